@@ -208,10 +208,8 @@ private:
         }
         for (const cluster::WorkloadPicture& w : picture_.workloads)
             if (w.kind == kind && w.ns == ns && w.name == name) rowsOf(w);
-        for (const cluster::ServicePicture& s : picture_.services)
-            if (kind == "Service" && s.ns == ns && s.name == name) rowsOf(s);
-        for (const cluster::IngressPicture& i : picture_.ingresses)
-            if (kind == "Ingress" && i.ns == ns && i.name == name) rowsOf(i);
+        if (const auto* s = picture_.service(ns, name); s && kind == "Service") rowsOf(*s);
+        if (const auto* i = picture_.ingress(ns, name); i && kind == "Ingress") rowsOf(*i);
         std::string visited = "service/";
         visited.append(ns).append("/").append(name);
         for (const cluster::VisitorsPicture& v : picture_.visitors)

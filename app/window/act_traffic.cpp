@@ -19,18 +19,13 @@ std::string Acts::aimOf(const Part& sign) const {
     const std::string ns = sign.ns.toStdString(), name = sign.name.toStdString();
     if (sign.workload != QLatin1String("Ingress")) return "service/" + ns + "/" + name;
     const auto now = picture();
-    if (now)
-        for (const cluster::IngressPicture& each : now->ingresses)
-            if (each.ns == ns && each.name == name && !each.rules.empty()) {
-                const cluster::IngressRulePicture& first = each.rules.front();
-                // A rule for "*.example.com" is for www.example.com, too.
-                const std::string host = first.host.empty() ? "*"
-                                         : first.host.starts_with('*')
-                                             ? "www" + first.host.substr(1)
-                                             : first.host;
-                return "ingress/" + host + (first.path.starts_with('/') ? "" : "/") + first.path;
-            }
-    return "ingress/*";
+    const cluster::IngressPicture* ingress = now ? now->ingress(ns, name) : nullptr;
+    if (!ingress || ingress->rules.empty()) return "ingress/*";
+    const cluster::IngressRulePicture& first = ingress->rules.front();
+    std::string host = first.host.empty() ? "*" : first.host;
+    // A rule for "*.example.com" is for www.example.com, too.
+    if (host.starts_with("*.")) host.replace(0, 1, "www");
+    return "ingress/" + host + (first.path.starts_with('/') ? "" : "/") + first.path;
 }
 
 void Acts::fillTrafficMenu(QMenu& menu, const Part& part, QPoint at) {
@@ -57,11 +52,13 @@ void Acts::fillTrafficMenu(QMenu& menu, const Part& part, QPoint at) {
 }
 
 void Acts::showWhoTalks() {
-    auto* box = new WhoTalksBox(window_);
-    connect(&session_, &Session::talkKnown, box, [box](const auto& rules) {
-        box->setRules(*rules);
-        box->show();
-    });
+    if (!window_->findChild<WhoTalksBox*>()) {
+        auto* box = new WhoTalksBox(window_);
+        connect(&session_, &Session::talkKnown, box, [box](const auto& rules) {
+            box->setRules(*rules);
+            box->show();
+        });
+    }
     session_.askWhoTalks();
 }
 
@@ -82,9 +79,9 @@ void Acts::request(const Part& from, const std::string& ns, const std::string& s
     const auto now = picture();
     if (!now) return;
     std::string to = ns == from.ns.toStdString() ? service : service + "." + ns;
-    for (const cluster::ServicePicture& each : now->services)
-        if (each.ns == ns && each.name == service && !each.ports.empty())
-            to += ":" + each.ports.front().substr(0, each.ports.front().find('/'));
+    const cluster::ServicePicture* asked = now->service(ns, service);
+    if (asked && !asked->ports.empty())
+        to += ":" + asked->ports.front().substr(0, asked->ports.front().find('/'));
     cluster::SendRequest what{.ns = from.ns.toStdString(), .pod = {}, .workload = {}, .to = to};
     (from.kind == Part::Kind::Workload ? what.workload : what.pod) = from.name.toStdString();
     act(std::move(what));

@@ -1,5 +1,7 @@
 #include "app/window/dock_pages.h"
 
+#include "cluster/visitors.h"
+
 #include <QEvent>
 
 namespace maqueta::app {
@@ -8,6 +10,8 @@ namespace {
 std::vector<views::ChartSample> chartSamples(const std::vector<history::Series::Sample>& samples) {
     std::vector<views::ChartSample> out;
     out.reserve(samples.size());
+    // A sample counts the visits of these last seconds.
+    constexpr double visited = cluster::VisitorGroup::window;
     double before = 0;
     for (const history::Series::Sample& sample : samples) {
         const double seconds = sample.at.seconds();
@@ -26,8 +30,8 @@ std::vector<views::ChartSample> chartSamples(const std::vector<history::Series::
                        .replicationASecond = rate(TransitKind::Replication),
                        .votesASecond = rate(TransitKind::Vote),
                        .commitMs = sample.commit.seconds() * 1000,
-                       .visitsASecond = double(sample.visits) / 10,
-                       .lostASecond = double(sample.lostVisits) / 10,
+                       .visitsASecond = double(sample.visits) / visited,
+                       .lostASecond = double(sample.lostVisits) / visited,
                        .medianMs = sample.median.seconds() * 1000,
                        .slowestMs = sample.slowest.seconds() * 1000});
         before = seconds;

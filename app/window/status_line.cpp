@@ -56,14 +56,12 @@ void StatusLine::setMoment(const Moment& moment, bool hasFile) {
     if (waiting > 0) pods += " · " + tr("%1 waiting").arg(waiting);
     if (unready > 0) pods += " · " + tr("%1 not ready").arg(unready);
     figures_.pods->setText(pods);
-    std::int64_t visits = 0, least = 1000;
-    for (const cluster::VisitorsPicture& each : now.visitors) {
-        visits += each.perSecond;
-        least = std::min(least, each.answeredOfThousand.value_or(1000));
-    }
-    figures_.visits->setText(
-        visits > 0 ? tr("%1 visits per s · %2 answered").arg(visits).arg(views::shareText(least))
-                   : QString());
+    const cluster::VisitsPicture visits = now.visits();
+    figures_.visits->setText(visits.perSecond > 0
+                                 ? tr("%1 visits per s · %2 answered")
+                                       .arg(visits.perSecond)
+                                       .arg(views::shareText(visits.answeredOfThousand))
+                                 : QString());
     // To be read by a pointer that rests there.
     if (moment.rests || figures_.workers->underMouse())
         figures_.workers->setToolTip(views::nodesAndWhy(now));

@@ -32,11 +32,7 @@ base::Status Visits::follow(const SendRequest& wish) {
     Visit visit;
     visit.began = now();
     if (wish.pod.empty() && wish.workload.empty()) {
-        if (!readAim(wish.to))
-            return base::refusal(
-                {MAQUETA_TEXT("Refusals", "visitors cannot go to \"{where}\": write "
-                                          "service/NAMESPACE/NAME, ingress/HOST/PATH or name/NAME"),
-                 {{"where", wish.to}}});
+        if (base::Status known = checkAim(wish.to); !known) return known;
         begin();
         readRules();
         state().request.clear();
@@ -239,35 +235,29 @@ void Visits::tellAllowed(const Visit& visit, const traffic::Client& client,
     if (!legOf(visit)) return;
     const traffic::Policies& policies = w_.traffic_->known->policies;
     using Way = traffic::Policies::Way;
-    const auto first = [&](const api::Pod* pod, Way way) {
-        const auto names = pod ? policies.judging(*pod, way) : std::vector<api::Text>();
-        return names.empty() ? std::string() : names.front().str();
-    };
+    const std::string in = policies.firstJudging(chosen.pod, Way::In).str();
+    const std::string sent = policies.firstJudging(client.pod, Way::Out).str();
     at = at + apart * 3;
     const bool out = chosen.fate == Fate::EgressForbidden;
     if (out || chosen.fate == Fate::IngressForbidden) {
         plan(visit, Question::Allowed, false,
              {out ? MAQUETA_TEXT("Interventions", "no: {policy} does not let it out")
                   : MAQUETA_TEXT("Interventions", "no: {policy} does not let it in"),
-              {{"policy", out ? first(client.pod, Way::Out) : first(chosen.pod, Way::In)}}},
+              {{"policy", out ? sent : in}}},
              at);
         return plan(visit, Question::Back, false,
                     {MAQUETA_TEXT("Interventions", "nothing: the packet was dropped"),
                      {{"why", "dropped"}}},
                     visit.began + visitPatience);
     }
-    std::string policy = first(chosen.pod, Way::In);
-    const bool ofNode =
-        !client.pod && chosen.pod && !client.node.empty() && chosen.pod->nodeName == client.node;
-    if (ofNode && !policy.empty())
+    if (client.isOnNodeOf(chosen.pod) && !in.empty())
         return plan(visit, Question::Allowed, true,
                     {MAQUETA_TEXT("Interventions", "yes: a pod's own node may always ask it")}, at);
-    if (policy.empty()) policy = first(client.pod, Way::Out);
-    const bool judged = !policy.empty();
+    const std::string& policy = in.empty() ? sent : in;
     plan(visit, Question::Allowed, true,
-         {judged ? MAQUETA_TEXT("Interventions", "yes: {policy} lets it pass")
-                 : MAQUETA_TEXT("Interventions", "yes: no policy forbids it"),
-          {{"policy", std::move(policy)}}},
+         {!policy.empty() ? MAQUETA_TEXT("Interventions", "yes: {policy} lets it pass")
+                          : MAQUETA_TEXT("Interventions", "yes: no policy forbids it"),
+          {{"policy", policy}}},
          at);
 }
 

@@ -6,6 +6,7 @@
 #include "base/sentence.h"
 #include "sim/time.h"
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <string>
@@ -38,6 +39,17 @@ struct RequestLeg {
     RequestAnswer& operator[](Question q) { return answers[static_cast<std::size_t>(q)]; }
     const RequestAnswer& operator[](Question q) const {
         return answers[static_cast<std::size_t>(q)];
+    }
+    // On its way for longer than an answer takes.
+    bool waits(sim::Time now) const {
+        constexpr sim::Duration usual = sim::seconds(1);
+        const RequestAnswer& allowed = (*this)[Question::Allowed];
+        return allowed.given(now) && now > allowed.at + usual &&
+               !(*this)[Question::Back].given(now);
+    }
+    // Until whoever asked gives up, rounded up.
+    std::int64_t secondsLeft(sim::Time now) const {
+        return std::max<std::int64_t>(1, (givesUp - now + sim::milliseconds(999)).wholeSeconds());
     }
     // The question that has been answered last; nothing is answered at first.
     int answered(sim::Time now) const {

@@ -74,6 +74,29 @@ const AutoscalerPicture* Picture::autoscalerOf(std::string_view kind, std::strin
     return nullptr;
 }
 
+const ServicePicture* Picture::service(std::string_view ns, std::string_view name) const {
+    for (const ServicePicture& each : services)
+        if (each.ns == ns && each.name == name) return &each;
+    return nullptr;
+}
+
+const IngressPicture* Picture::ingress(std::string_view ns, std::string_view name) const {
+    for (const IngressPicture& each : ingresses)
+        if (each.ns == ns && each.name == name) return &each;
+    return nullptr;
+}
+
+VisitsPicture Picture::visits(std::string_view name) const {
+    VisitsPicture all;
+    for (const VisitorsPicture& each : visitors) {
+        if (!name.empty() && each.name != name) continue;
+        all.perSecond += each.perSecond;
+        all.answeredOfThousand =
+            std::min(all.answeredOfThousand, each.answeredOfThousand.value_or(1000));
+    }
+    return all;
+}
+
 MachineSpec Picture::another(Role role) const {
     std::vector<std::pair<std::string_view, std::size_t>> zones; // as they came, with their workers
     for (const MachinePicture& m : machines) {

@@ -242,6 +242,10 @@ struct Picture {
     // The autoscaler that steers a workload; nullptr when none does.
     const AutoscalerPicture* autoscalerOf(std::string_view kind, std::string_view ns,
                                           std::string_view name) const;
+    const ServicePicture* service(std::string_view ns, std::string_view name) const;
+    const IngressPicture* ingress(std::string_view ns, std::string_view name) const;
+    // Of the visitors of that name; of all, when it is empty.
+    VisitsPicture visits(std::string_view name = {}) const;
     // What a pod counts as: its phase; but "Unknown" when the API says Running of one whose machine
     // has no power, or whose node is not Ready.
     std::string_view phaseOf(const PodPicture& pod) const;

@@ -192,16 +192,13 @@ void Supervisor::afterPart(network::ProcessId id) {
     const World::Process& p = w_.process(id);
     if (!p.running) return;
     if (p.kind == ProcessKind::Client) return hands().goOnBehindDrain(id);
-    bool exits = false;
-    if (p.kind == ProcessKind::Scheduler)
-        exits = w_.schedulers_[p.index]->wantsExit();
-    else if (p.kind == ProcessKind::ControllerManager) {
-        exits = w_.controllerManagers_[p.index]->wantsExit();
-        if (w_.controllerManagers_[p.index]->asksCloud())
-            for (const controllers::CloudRequest& request :
-                 w_.controllerManagers_.write(p.index).write().takeCloudRequests())
-                hands().serve(request);
-    }
+    if (p.kind == ProcessKind::ControllerManager && w_.controllerManagers_[p.index]->asksCloud())
+        for (const controllers::CloudRequest& request :
+             w_.controllerManagers_.write(p.index).write().takeCloudRequests())
+            hands().serve(request);
+    const bool exits =
+        (p.kind == ProcessKind::Scheduler && w_.schedulers_[p.index]->wantsExit()) ||
+        (p.kind == ProcessKind::ControllerManager && w_.controllerManagers_[p.index]->wantsExit());
     if (!exits) return;
     beat(reporter().partBeat(id, BeatKind::ProcessExited, std::string(text(p.kind)), {},
                              "ends itself: it lost its Lease"));

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace maqueta::cluster {
@@ -21,6 +22,8 @@ struct ServicePicture {
     std::int32_t ready = 0;         // of its endpoints
     std::int32_t all = 0;
     std::vector<std::string> workloads = {}; // whose pods these are
+
+    bool leadsTo(std::string_view podNs, std::string_view workload) const;
     friend bool operator==(const ServicePicture&, const ServicePicture&) = default;
 };
 
@@ -53,6 +56,12 @@ struct VisitorsPicture {
     std::optional<sim::Duration> slowest; // but for one in a hundred
     // Of a thousand that ended in the last ten seconds; nothing when none did.
     std::optional<std::int64_t> answeredOfThousand;
+};
+
+// Several of them together.
+struct VisitsPicture {
+    std::int64_t perSecond = 0;
+    std::int64_t answeredOfThousand = 1000; // of those who are served worst
 };
 
 } // namespace maqueta::cluster

@@ -54,6 +54,11 @@ RequestLeg seenAt(RequestLeg leg, sim::Time now) {
 
 } // namespace
 
+bool ServicePicture::leadsTo(std::string_view podNs, std::string_view workload) const {
+    return ns == podNs &&
+           std::find(workloads.begin(), workloads.end(), workload) != workloads.end();
+}
+
 std::string IngressPicture::hosts() const {
     std::vector<std::string_view> known;
     std::string out;

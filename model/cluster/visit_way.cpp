@@ -149,62 +149,62 @@ void Visits::ask(Visit visit, const api::Pod& pod, network::MachineId from, std:
     send(std::move(visit), clientOf(pod), from, aim, name.at);
 }
 
-// Asks the cluster's DNS, whose pods are reached as any others.
 Visits::NameAnswer Visits::resolve(const api::Pod& pod, network::MachineId from,
                                    std::string_view host) {
-    using Trouble = NameAnswer::Trouble;
-    constexpr sim::Duration lookUpTime = sim::microseconds(100);
     NameAnswer out{.at = now()};
     if (const network::Ip written = network::readIp(host); written.valid()) {
         out.addresses = {written};
         out.asked = false;
         return out;
     }
-    // Most pods have the usual one, and all of a namespace hear the same then.
-    const bool usual = traffic::hasUsualResolver(pod);
-    const traffic::Resolver resolver = usual ? traffic::Resolver() : traffic::resolverOf(pod);
-    if ((usual || resolver.asksCluster) && w_.configuration_.apiServer.addOns) {
-        const traffic::Client client = clientOf(pod);
-        const traffic::Route way = routeOf(client, traffic::dnsAddress, dnsPort, "UDP");
-        if (way.drawn.empty()) {
-            out.trouble = Trouble::NoServer;
-            return out;
-        }
-        const traffic::End& server = way.drawn.front();
-        const network::MachineId machine =
-            server.pod ? w_.findMachine(server.pod->nodeName) : network::MachineId();
-        const bool passes =
-            server.fate == traffic::Fate::Served || server.fate == traffic::Fate::NobodyListens;
-        const auto there = machine.valid() && passes ? carry(from, machine, now()) : std::nullopt;
-        const auto back = there ? carry(machine, from, *there + lookUpTime) : std::nullopt;
-        out.server = server.pod;
-        out.forbidden = !passes;
-        if (!back) {
-            out.trouble = Trouble::Silent;
-            return out;
-        }
-        out.at = *back;
-        if (server.fate == traffic::Fate::NobodyListens) {
-            out.trouble = Trouble::NoServer;
-            return out;
-        }
-    }
-    std::string key;
-    if (usual) {
-        key.append(pod.meta.ns.view()).append("/").append(host);
-        const auto& names = w_.traffic_->names;
-        if (const auto known = names.find(key); known != names.end()) out.addresses = known->second;
-    }
-    if (out.addresses.empty()) {
-        const auto found =
-            traffic::resolve(w_.traffic_->known->rules, usual ? traffic::resolverOf(pod) : resolver,
-                             host, traffic::RecordType::A);
-        for (const std::string& record : found.records)
-            out.addresses.push_back(network::readIp(record));
-        if (usual) state().names[key] = out.addresses;
-    }
-    if (out.addresses.empty()) out.trouble = Trouble::Unknown;
+    const bool asksCluster = traffic::hasUsualResolver(pod) || traffic::resolverOf(pod).asksCluster;
+    if (asksCluster && w_.configuration_.apiServer.addOns && !reachDns(pod, from, out)) return out;
+    out.addresses = addressesOf(pod, host);
+    if (out.addresses.empty()) out.trouble = NameAnswer::Trouble::Unknown;
     return out;
+}
+
+// The pods of the cluster's DNS are reached as any others. False when no answer comes back.
+bool Visits::reachDns(const api::Pod& pod, network::MachineId from, NameAnswer& out) {
+    using Trouble = NameAnswer::Trouble;
+    constexpr sim::Duration lookUpTime = sim::microseconds(100);
+    const traffic::Route way = routeOf(clientOf(pod), traffic::dnsAddress, dnsPort, "UDP");
+    if (way.drawn.empty()) {
+        out.trouble = Trouble::NoServer;
+        return false;
+    }
+    const traffic::End& server = way.drawn.front();
+    const network::MachineId machine =
+        server.pod ? w_.findMachine(server.pod->nodeName) : network::MachineId();
+    const bool passes =
+        server.fate == traffic::Fate::Served || server.fate == traffic::Fate::NobodyListens;
+    const auto there = machine.valid() && passes ? carry(from, machine, now()) : std::nullopt;
+    const auto back = there ? carry(machine, from, *there + lookUpTime) : std::nullopt;
+    out.server = server.pod;
+    out.forbidden = !passes;
+    out.at = back.value_or(out.at);
+    if (!back)
+        out.trouble = Trouble::Silent;
+    else if (server.fate == traffic::Fate::NobodyListens)
+        out.trouble = Trouble::NoServer;
+    return out.trouble == Trouble::None;
+}
+
+// All pods of a namespace that have the usual resolver hear the same: that is remembered.
+std::vector<network::Ip> Visits::addressesOf(const api::Pod& pod, std::string_view host) {
+    const bool usual = traffic::hasUsualResolver(pod);
+    std::string key(pod.meta.ns.view());
+    key.append("/").append(host);
+    const auto& names = w_.traffic_->names;
+    if (const auto known = names.find(key); usual && known != names.end()) return known->second;
+    std::vector<network::Ip> addresses;
+    for (const std::string& record :
+         traffic::resolve(w_.traffic_->known->rules, traffic::resolverOf(pod), host,
+                          traffic::RecordType::A)
+             .records)
+        addresses.push_back(network::readIp(record));
+    if (usual) state().names[key] = addresses;
+    return addresses;
 }
 
 // Back to the pod that called, or to where the request came from.

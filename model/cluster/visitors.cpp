@@ -73,6 +73,14 @@ std::optional<VisitAim> readAim(std::string_view to) {
     return VisitAim{VisitAim::Kind::Service, first, second};
 }
 
+base::Status checkAim(std::string_view to) {
+    if (readAim(to)) return {};
+    return base::refusal({MAQUETA_TEXT("Refusals", "visitors cannot go to \"{where}\": write "
+                                                   "service/NAMESPACE/NAME, ingress/HOST/PATH or "
+                                                   "name/NAME"),
+                          {{"where", std::string(to)}}});
+}
+
 std::string nameOfAim(std::string_view to) {
     const auto aim = readAim(to);
     if (!aim) return std::string(to);

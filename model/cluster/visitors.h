@@ -133,6 +133,8 @@ struct VisitAim {
     std::string second; // the Service's name, or the path
 };
 std::optional<VisitAim> readAim(std::string_view to);
+// Refused with the forms that there are.
+base::Status checkAim(std::string_view to);
 // "web" of "service/default/web": for captions.
 std::string nameOfAim(std::string_view to);
 

@@ -27,11 +27,8 @@ std::int64_t rateOf(const SetVisitors& wish, sim::Time now) {
 } // namespace
 
 base::Status Visits::set(const SetVisitors& wish) {
-    if (!readAim(wish.to) && wish.perSecond > 0)
-        return base::refusal(
-            {MAQUETA_TEXT("Refusals", "visitors cannot go to \"{where}\": write "
-                                      "service/NAMESPACE/NAME, ingress/HOST/PATH or name/NAME"),
-             {{"where", wish.to}}});
+    if (wish.perSecond > 0)
+        if (base::Status known = checkAim(wish.to); !known) return known;
     std::vector<VisitorGroup>& groups = state().groups;
     auto group = std::find_if(groups.begin(), groups.end(), [&](const VisitorGroup& g) {
         return g.wish.name == wish.name && g.wish.perSecond > 0;

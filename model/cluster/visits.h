@@ -63,6 +63,8 @@ private:
     void worked(Visit visit);
     void ask(Visit visit, const api::Pod& pod, network::MachineId from, std::string_view whom);
     NameAnswer resolve(const api::Pod& pod, network::MachineId from, std::string_view host);
+    bool reachDns(const api::Pod& pod, network::MachineId from, NameAnswer& out);
+    std::vector<network::Ip> addressesOf(const api::Pod& pod, std::string_view host);
     void answer(Visit visit);
     void wait(Visit visit, Visit::Stage stage, sim::Time at);
     void giveUp(Visit visit); // nobody answers: it waits as long as visitors do

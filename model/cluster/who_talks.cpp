@@ -33,15 +33,10 @@ Party partyOf(const api::Pod* pod) {
     return {pod, pod ? network::readIp(pod->status.podIp) : visitor};
 }
 
-std::string firstOf(const Policies& policies, const api::Pod* pod, Policies::Way way) {
-    const auto names = pod ? policies.judging(*pod, way) : std::vector<api::Text>();
-    return names.empty() ? std::string() : names.front().str();
-}
-
 TalkRule judge(const Policies& policies, const api::Pod* from, const api::Pod* to) {
     TalkRule rule;
-    const std::string in = firstOf(policies, to, Policies::Way::In);
-    const std::string out = firstOf(policies, from, Policies::Way::Out);
+    const std::string in = policies.firstJudging(to, Policies::Way::In).str();
+    const std::string out = policies.firstJudging(from, Policies::Way::Out).str();
     rule.policy = in.empty() ? out : in;
     rule.atCaller = in.empty() && !out.empty();
     if (rule.policy.empty()) return rule;

@@ -68,7 +68,7 @@ public:
             for (const std::string_view one : cluster::splitCalls(pod.calls)) {
                 const auto to = serviceNamed(picture_, pod.ns, cluster::readCall(one).host);
                 for (std::size_t i = 0; i < picture_.services.size(); ++i)
-                    if (comesFrom(picture_.services[i], pod)) add(i, to);
+                    if (picture_.services[i].leadsTo(pod.ns, pod.workload)) add(i, to);
             }
         }
     }
@@ -85,11 +85,6 @@ public:
     }
 
 private:
-    static bool comesFrom(const cluster::ServicePicture& service, const cluster::PodPicture& pod) {
-        return service.ns == pod.ns && std::find(service.workloads.begin(), service.workloads.end(),
-                                                 pod.workload) != service.workloads.end();
-    }
-
     const cluster::Picture& picture_;
     Asking out_;
     std::set<std::pair<std::size_t, std::size_t>> known_;

@@ -2,6 +2,7 @@
 
 #include "diagram/areas.h"
 #include "diagram/card_grid.h"
+#include "diagram/gaps.h"
 #include "diagram/plates.h"
 #include "diagram/pod_grid.h"
 #include "diagram/signs.h"
@@ -44,13 +45,6 @@ constexpr double lampRoom = 30; // of the rail, for each member beyond three
 constexpr double aboveLegend = 10;
 constexpr double legendHeight = 43; // two rows
 constexpr std::size_t mostPhotos = 2;
-constexpr double platesTop = 14;
-constexpr double plateHeight = 92;
-constexpr double leastPlate = 168;
-constexpr double widestPlate = 270;
-constexpr std::size_t mostPlateRows = 3;
-constexpr double namespaceLine = 22; // for its name, above its plates
-constexpr double aroundPlates = 6;
 constexpr double secondPodRow = 94; // that cards have room for below plates, and larger pods
 constexpr double floorHeight = 26;  // for DaemonSets' pods
 constexpr double postHeight = 12;   // of a Service's sign
@@ -78,7 +72,7 @@ public:
         }
         workers();
         roads();
-        gaps();
+        out_.gaps = gapsOf(picture_, out_);
         placePodsAnew(picture_, out_);
         finish();
         return std::move(out_);
@@ -202,49 +196,13 @@ private:
         out_.clientRoad.points = {{out_.client.right(), 28}, {out_.loadBalancer.x, 28}};
     }
 
-    // In rows below each other; the network follows, with the tray of waiting pods above it.
+    // The network follows, with the tray of waiting pods above it.
     void plates() {
-        std::vector<WorkloadPlate> all = platesOf(picture_);
-        std::stable_sort(all.begin(), all.end(),
-                         [](const auto& a, const auto& b) { return a.ns < b.ns; });
-        const bool areas = !all.empty() && all.front().ns != all.back().ns;
-        const double above = areas ? namespaceLine : 0;
-        const double pitch = above + plateHeight + cardGap;
-        const auto inRow = static_cast<std::size_t>((width_ + cardGap) / (leastPlate + cardGap));
-        const std::size_t room = inRow * mostPlateRows;
-        out_.platesUnseen = all.size() > room ? all.size() - room : 0;
-        all.resize(std::min(all.size(), room));
-        const std::size_t rows = (all.size() + inRow - 1) / inRow;
-        const std::size_t columns = rows == 0 ? 1 : (all.size() + rows - 1) / rows;
-        const auto gaps = static_cast<double>(columns - 1);
-        const double w =
-            std::min(widestPlate, (width_ - cardGap * gaps) / static_cast<double>(columns));
-        const double x0 = centre_ - (w * (gaps + 1) + cardGap * gaps) / 2;
-        for (std::size_t i = 0; i < all.size(); ++i) {
-            const std::size_t row = i / columns;
-            all[i].box = {x0 + (w + cardGap) * static_cast<double>(i % columns),
-                          platesTop + above + pitch * static_cast<double>(row), w, plateHeight};
-        }
-        if (areas) namespaces(all);
-        out_.plates = std::move(all);
-        const double y = platesTop + pitch * static_cast<double>(rows);
+        const double y = placePlates(picture_, left, width_, out_);
         out_.tray = {centre_ - 155, y, 310, 32};
         const double road = out_.tray.bottom() + cardGap;
         out_.highway = {left - highwayEnd, road, width_ + 2 * highwayEnd, thinHighway};
         out_.machineLane = out_.podLane = out_.highway.centre().y;
-    }
-
-    void namespaces(const std::vector<WorkloadPlate>& plates) {
-        for (const WorkloadPlate& plate : plates) {
-            const Box& b = plate.box;
-            const Box around{b.x - aroundPlates, b.y - namespaceLine, b.w + 2 * aroundPlates,
-                             b.h + namespaceLine + aroundPlates};
-            std::vector<NamespaceArea>& areas = out_.namespaces;
-            if (!areas.empty() && areas.back().name == plate.ns && areas.back().box.y == around.y)
-                areas.back().box = united(areas.back().box, around);
-            else
-                areas.push_back({plate.ns, around});
-        }
     }
 
     // The road is as high as what a followed request needs.
@@ -483,44 +441,6 @@ private:
         const double beside = left + width_ + highwayEnd / 2;
         out_.bypass.points = {
             balancer, {balancer.x, busY}, {beside, busY}, {beside, out_.machineLane}};
-    }
-
-    // --- cuts
-    std::optional<double> rampOf(std::uint32_t machine) const {
-        const ControlPlaneCard* plane = out_.controlPlane(machine);
-        const WorkerCard* worker = out_.worker(machine);
-        const Road* ramp = plane ? &plane->ramp : worker ? &worker->ramp : nullptr;
-        if (!ramp || ramp->points.empty()) return {};
-        return ramp->points.back().x;
-    }
-    struct Reach {
-        double low = 1e9;
-        double high = -1e9;
-        std::vector<std::uint32_t> machines;
-    };
-    Reach reachOf(const std::vector<std::uint32_t>& side) const {
-        Reach out;
-        for (const std::uint32_t m : side)
-            if (const auto x = rampOf(m)) {
-                out.low = std::min(out.low, *x);
-                out.high = std::max(out.high, *x);
-                out.machines.push_back(m);
-            }
-        return out;
-    }
-    void gaps() {
-        for (std::uint32_t i = 0; i < picture_.faults.size(); ++i) {
-            const cluster::FaultPicture& fault = picture_.faults[i];
-            if (!fault.isCut()) continue;
-            const Reach a = reachOf(fault.machines);
-            const Reach b = reachOf(fault.others);
-            Gap found{.fault = i, .x = {}, .leftIsA = a.high < b.low, .ramps = {}};
-            if (!a.machines.empty() && !b.machines.empty() && (found.leftIsA || b.high < a.low))
-                found.x = ((found.leftIsA ? a.high : b.high) + (found.leftIsA ? b.low : a.low)) / 2;
-            else
-                found.ramps = a.machines.size() <= b.machines.size() ? a.machines : b.machines;
-            out_.gaps.push_back(std::move(found));
-        }
     }
 
     // As wide as the picture, or wider: it stands below all that somebody put farther down.

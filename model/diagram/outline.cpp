@@ -175,9 +175,8 @@ private:
                 tellService(plate, shape);
                 signs[{plate.kind, plate.ns, plate.name}] = add(std::move(shape));
             } else if (plate.kind == "Ingress") {
-                for (const cluster::IngressPicture& ingress : picture_.ingresses)
-                    if (ingress.ns == plate.ns && ingress.name == plate.name)
-                        shape.detail = ingress.hosts();
+                if (const auto* ingress = picture_.ingress(plate.ns, plate.name))
+                    shape.detail = ingress->hosts();
                 signs[{plate.kind, plate.ns, plate.name}] = add(std::move(shape));
             } else {
                 const auto ready =
@@ -219,21 +218,18 @@ private:
     }
     // Its address, its pods, and the policies that judge who may ask them.
     void tellService(const WorkloadPlate& plate, Shape& shape) const {
-        for (const cluster::ServicePicture& service : picture_.services) {
-            if (service.ns != plate.ns || service.name != plate.name) continue;
-            shape.detail = service.address + " · " + readiness(service.ready, service.all);
-            if (service.ready == 0 && service.type != "ExternalName")
-                shape.state = ShapeState::Trouble;
-            std::set<std::string> policies;
-            for (const PodPicture& pod : picture_.pods)
-                if (pod.ns == service.ns &&
-                    std::find(service.workloads.begin(), service.workloads.end(), pod.workload) !=
-                        service.workloads.end())
-                    policies.insert(pod.policies.begin(), pod.policies.end());
-            for (const std::string& policy : policies)
-                shape.detail +=
-                    " · " + say({MAQUETA_TEXT("Outline", "policy {name}"), {{"name", policy}}});
-        }
+        const cluster::ServicePicture* service = picture_.service(plate.ns, plate.name);
+        if (!service) return;
+        shape.detail = service->address + " · " + readiness(service->ready, service->all);
+        if (service->ready == 0 && service->type != "ExternalName")
+            shape.state = ShapeState::Trouble;
+        std::set<std::string> policies;
+        for (const PodPicture& pod : picture_.pods)
+            if (service->leadsTo(pod.ns, pod.workload))
+                policies.insert(pod.policies.begin(), pod.policies.end());
+        for (const std::string& policy : policies)
+            shape.detail +=
+                " · " + say({MAQUETA_TEXT("Outline", "policy {name}"), {{"name", policy}}});
     }
 
     void process(std::size_t parent, std::uint32_t machine, ProcessKind kind, const char* name,

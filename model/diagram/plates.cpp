@@ -5,6 +5,32 @@
 #include <tuple>
 
 namespace maqueta::diagram {
+namespace {
+
+constexpr double platesTop = 14;
+constexpr double plateHeight = 92;
+constexpr double leastPlate = 168;
+constexpr double widestPlate = 270;
+constexpr std::size_t mostPlateRows = 3;
+constexpr double namespaceLine = 22; // for its name, above its plates
+constexpr double aroundPlates = 6;
+
+// One for each row that a namespace has plates in.
+std::vector<NamespaceArea> areasAround(const std::vector<WorkloadPlate>& plates) {
+    std::vector<NamespaceArea> areas;
+    for (const WorkloadPlate& plate : plates) {
+        const Box& b = plate.box;
+        const Box around{b.x - aroundPlates, b.y - namespaceLine, b.w + 2 * aroundPlates,
+                         b.h + namespaceLine + aroundPlates};
+        if (!areas.empty() && areas.back().name == plate.ns && areas.back().box.y == around.y)
+            areas.back().box = united(areas.back().box, around);
+        else
+            areas.push_back({plate.ns, around});
+    }
+    return areas;
+}
+
+} // namespace
 
 std::vector<WorkloadPlate> platesOf(const cluster::Picture& picture) {
     std::vector<WorkloadPlate> out;
@@ -30,6 +56,32 @@ std::vector<WorkloadPlate> platesOf(const cluster::Picture& picture) {
         out[at->second].pods.push_back(i);
     }
     return out;
+}
+
+double placePlates(const cluster::Picture& picture, double x0, double width, Layout& layout) {
+    std::vector<WorkloadPlate> plates = platesOf(picture);
+    std::stable_sort(plates.begin(), plates.end(),
+                     [](const auto& a, const auto& b) { return a.ns < b.ns; });
+    const bool areas = !plates.empty() && plates.front().ns != plates.back().ns;
+    const double above = areas ? namespaceLine : 0;
+    const double pitch = above + plateHeight + cardGap;
+    const auto inRow = static_cast<std::size_t>((width + cardGap) / (leastPlate + cardGap));
+    const std::size_t shown = std::min(plates.size(), inRow * mostPlateRows);
+    layout.platesUnseen = plates.size() - shown;
+    plates.resize(shown);
+    const std::size_t rows = (shown + inRow - 1) / inRow;
+    const std::size_t columns = rows == 0 ? 1 : (shown + rows - 1) / rows;
+    const auto gaps = static_cast<double>(columns - 1);
+    const double w = std::min(widestPlate, (width - cardGap * gaps) / static_cast<double>(columns));
+    const double first = x0 + (width - w * (gaps + 1) - cardGap * gaps) / 2;
+    for (std::size_t i = 0; i < shown; ++i) {
+        const std::size_t row = i / columns;
+        plates[i].box = {first + (w + cardGap) * static_cast<double>(i % columns),
+                         platesTop + above + pitch * static_cast<double>(row), w, plateHeight};
+    }
+    if (areas) layout.namespaces = areasAround(plates);
+    layout.plates = std::move(plates);
+    return platesTop + pitch * static_cast<double>(rows);
 }
 
 bool sameWorkloads(const cluster::Picture& before, const cluster::Picture& now) {

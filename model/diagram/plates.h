@@ -8,6 +8,8 @@ namespace maqueta::diagram {
 
 // Without their places.
 std::vector<WorkloadPlate> platesOf(const cluster::Picture& picture);
+// Places them in rows of that width, each namespace in an area of its own; returns the y below.
+double placePlates(const cluster::Picture& picture, double x0, double width, Layout& layout);
 // Whether a layout of workloads or traffic serves the second picture, too.
 bool sameWorkloads(const cluster::Picture& before, const cluster::Picture& now);
 

@@ -141,13 +141,7 @@ private:
     }
     bool lost() const {
         const cluster::RequestAnswer& back = leg_[Question::Back];
-        return (answered(Question::Back) && !back.good) || waits();
-    }
-    // It is on its way for longer than any answer takes.
-    bool waits() const {
-        constexpr sim::Duration usual = sim::seconds(1);
-        return !answered(Question::Back) && answered(Question::Allowed) &&
-               picture_.now > leg_[Question::Allowed].at + usual;
+        return (answered(Question::Back) && !back.good) || leg_.waits(picture_.now);
     }
 
     // What it has passed is solid. Before the pod is chosen it stands at the rules.

@@ -8,6 +8,8 @@
 
 #include <algorithm>
 #include <array>
+#include <cinttypes>
+#include <cstdio>
 
 namespace maqueta::node {
 namespace {
@@ -33,16 +35,13 @@ const Component& componentOf(const StaticPod& pod) {
     return found == components.end() ? components.front() : *found;
 }
 
+// 32 digits, as the MD5 that a kubelet makes of the manifest.
 std::string hashOf(const StaticPod& pod, const NodeConfig& node) {
-    static constexpr char digits[] = "0123456789abcdef";
-    std::string text;
-    for (std::uint64_t half = 0; half < 2; ++half)
-        for (std::uint64_t
-                 h = base::hashBytes(pod.component.view(), base::hashBytes(node.name.view(), half)),
-                 i = 0;
-             i < 16; ++i, h >>= 4)
-            text += digits[h & 15];
-    return text;
+    const std::uint64_t first = base::hashBytes(pod.component.view(), 1);
+    const std::uint64_t second = base::hashBytes(node.name.view(), first);
+    char digits[33];
+    std::snprintf(digits, sizeof digits, "%016" PRIx64 "%016" PRIx64, first, second);
+    return digits;
 }
 
 } // namespace

@@ -137,6 +137,11 @@ std::vector<Text> Policies::judging(const api::Pod& pod, Way way) const {
     return names;
 }
 
+Text Policies::firstJudging(const api::Pod* pod, Way way) const {
+    const std::vector<Text> names = pod ? judging(*pod, way) : std::vector<Text>();
+    return names.empty() ? Text() : names.front();
+}
+
 bool Policies::mayCall(const Party& caller, const Party& called, const Port& port) const {
     return allows(caller, called, port, called.pod, &Policy::egress);
 }

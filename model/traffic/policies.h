@@ -36,6 +36,8 @@ public:
     // By name, those that judge what comes to a pod, or what it sends.
     enum class Way : std::uint8_t { In, Out };
     std::vector<Text> judging(const api::Pod& pod, Way way) const;
+    // The one that people are told of; empty when there is none, or no pod.
+    Text firstJudging(const api::Pod* pod, Way way) const;
 
 private:
     struct PortRule {

@@ -104,13 +104,11 @@ private:
         Fate fate = Fate::Served;
         const api::Pod* judged = nullptr;
         const bool itself = pod && pod == client_.pod;
-        // Its own node may always ask a pod: so the kubelet's probes come through.
-        const bool ofNode =
-            !client_.pod && pod && !client_.node.empty() && pod->nodeName == client_.node;
         if (!itself && !ground_.policies().mayCall(caller, called, port)) {
             fate = Fate::EgressForbidden;
             judged = client_.pod;
-        } else if (!itself && !ofNode && !ground_.policies().mayBeCalled(caller, called, port)) {
+        } else if (!itself && !client_.isOnNodeOf(pod) &&
+                   !ground_.policies().mayBeCalled(caller, called, port)) {
             fate = Fate::IngressForbidden;
             judged = pod;
         } else if (pod && !ground_.listens(*pod, port)) {

@@ -35,6 +35,11 @@ struct Client {
     const api::Pod* pod = nullptr; // else a program on the node itself, or somebody outside
     Text node;                     // empty = outside the cluster
     Ip address;
+
+    // A program on the pod's own node, such as the kubelet with its probes: no policy keeps it out.
+    bool isOnNodeOf(const api::Pod* other) const {
+        return !pod && other && !node.empty() && other->nodeName == node;
+    }
 };
 
 enum class Fate : std::uint8_t {

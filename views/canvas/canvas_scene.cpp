@@ -34,7 +34,10 @@ void CanvasScene::setFrame(const Frame& frame) {
     const bool arranged = frame.layout != frame_.layout;
     frame_ = frame;
     if (empty()) return;
-    if (arranged || frame_.picture != before) follow(arranged ? nullptr : before.get());
+    if (arranged || frame_.picture != before) {
+        follow(arranged ? nullptr : before.get());
+        followRequest();
+    }
     takePose();
 }
 
@@ -83,7 +86,6 @@ void CanvasScene::takePose() {
                              .stillLife = frame_.speed > 8 || frame_.reducedMotion,
                              .fades = frame_.reducedMotion,
                              .settled = frame_.settled});
-    followRequest();
     update();
 }
 
@@ -149,6 +151,7 @@ void CanvasScene::drag(const DragItem& item) {
     }
     if (moves) {
         relayout();
+        followRequest();
         takePose(); // it follows the places
     }
     update();
@@ -259,6 +262,7 @@ void CanvasScene::setLook(const Look& look) {
             !layout_.workers.empty() && layout_.workers.front().look == diagram::WorkerLook::Cards;
         if (cards) {
             placePods();
+            followRequest();
             takePose(); // pods on their way have other places to go to
         }
         if (cards || !picture().faults.empty())

@@ -14,6 +14,7 @@
 #include "views/canvas/items/plate_item.h"
 #include "views/canvas/items/pod_item.h"
 #include "views/canvas/items/request_item.h"
+#include "views/canvas/items/shelf_item.h"
 #include "views/canvas/items/sign_item.h"
 #include "views/canvas/words.h"
 

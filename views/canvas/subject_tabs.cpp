@@ -50,14 +50,12 @@ Line workloadsLine(const cluster::Picture& now) {
 
 // How many visits are answered; without visitors, how many Services there are.
 Line trafficLine(const cluster::Picture& now) {
-    std::int64_t perSecond = 0, least = 1000;
-    for (const cluster::VisitorsPicture& v : now.visitors) {
-        perSecond += v.perSecond;
-        least = std::min(least, v.answeredOfThousand.value_or(1000));
-    }
-    if (perSecond > 0)
-        return {CanvasText::tr("%1 per s · %2 answered").arg(perSecond).arg(shareText(least)),
-                least < 1000};
+    const cluster::VisitsPicture visits = now.visits();
+    if (visits.perSecond > 0)
+        return {CanvasText::tr("%1 per s · %2 answered")
+                    .arg(visits.perSecond)
+                    .arg(shareText(visits.answeredOfThousand)),
+                visits.answeredOfThousand < 1000};
     if (now.services.empty()) return {CanvasText::tr("no Services")};
     return {CanvasText::tr("Services: %1").arg(now.services.size())};
 }

@@ -2,6 +2,7 @@
 
 #include "views/events/cause_chain.h"
 #include "views/style/fonts.h"
+#include "views/style/tables.h"
 #include "views/style/trace_words.h"
 
 #include <QEvent>
@@ -178,16 +179,12 @@ EventList::EventList(QWidget* parent)
 }
 
 void EventList::fitRows() {
-    const int letters = table_->fontMetrics().height();
-    table_->verticalHeader()->setDefaultSectionSize(letters + 9);
-    constexpr double widths[] = {6.4, 11.3, 9.3}; // of letters that are one high
-    for (int column = 0; column < 3; ++column)
-        table_->setColumnWidth(column, int(widths[column] * letters));
+    fitToLetters(*table_, {6.4, 11.3, 9.3});
 }
 
 void EventList::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    fitRows(); // a class sees larger letters
+    fitRows();
 }
 
 // A low page is all events.

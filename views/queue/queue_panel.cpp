@@ -1,6 +1,7 @@
 #include "views/queue/queue_panel.h"
 
 #include "views/style/fonts.h"
+#include "views/style/tables.h"
 
 #include <QCoreApplication>
 #include <QEvent>
@@ -145,16 +146,12 @@ void QueuePanel::changeEvent(QEvent* event) {
 }
 
 void QueuePanel::fitRows() {
-    const int letters = table_->fontMetrics().height();
-    table_->verticalHeader()->setDefaultSectionSize(letters + 9);
-    constexpr double widths[] = {14, 8, 5.6, 15.5, 4.3, 14.3}; // of letters that are one high
-    for (int column = 0; column < QueueModel::Helps; ++column)
-        table_->setColumnWidth(column, int(widths[column] * letters));
+    fitToLetters(*table_, {14, 8, 5.6, 15.5, 4.3, 14.3});
 }
 
 void QueuePanel::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    fitRows(); // a class sees larger letters
+    fitRows();
 }
 
 void QueuePanel::showCounts() {

@@ -197,12 +197,8 @@ void RequestPanel::showSteps(const cluster::Picture& picture, const cluster::Req
         const cluster::RequestAnswer& answer = leg.answers[i];
         const bool given = answer.given(picture.now);
         QString says = given ? sentenceText(answer.says) : before[i];
-        constexpr sim::Duration usual = sim::seconds(1);
-        const bool waits = i + 1 == steps_.size() && !given && last + 2 == int(steps_.size()) &&
-                           picture.now > leg.began + usual && leg.givesUp > picture.now;
-        if (waits)
-            says = tr("No answer yet, gives up in %1 s")
-                       .arg((leg.givesUp - picture.now + sim::milliseconds(999)).wholeSeconds());
+        if (i + 1 == steps_.size() && leg.waits(picture.now))
+            says = tr("No answer yet, gives up in %1 s").arg(leg.secondsLeft(picture.now));
         if (!says.isEmpty()) says.front() = says.front().toUpper();
         answered_[i] = given ? answer.at : leg.began;
         steps_[i]->setState({.question = questions[i],

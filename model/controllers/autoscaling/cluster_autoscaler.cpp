@@ -25,12 +25,8 @@ constexpr sim::Duration deliveryTime = sim::seconds(60);
 // The scheduler needs this long to find a new node: until then its pods are on their way.
 constexpr sim::Duration settlingTime = sim::seconds(30);
 
-const api::Deployment* deploymentOf(const Seen& seen, const ClusterAutoscaler& own) {
-    return seen.get<api::Deployment>(api::names::systemNamespace, own.deployment);
-}
-
 std::optional<ScalingFlags> flagsNow(const Seen& seen, const ClusterAutoscaler& own) {
-    const api::Deployment* deployment = deploymentOf(seen, own);
+    const auto* deployment = seen.get<api::Deployment>(api::names::systemNamespace, own.deployment);
     if (!deployment || deployment->status.availableReplicas == 0) return std::nullopt;
     return scalingFlagsOf(*deployment);
 }
@@ -276,13 +272,10 @@ Outcome reconcileSpareNode(Sync& sync) {
     if (!found) return Outcome::Done;
     const Node& node = found.as<Node>();
     const bool marked = hasTaint(node, toBeDeleted, noSchedule);
-    const bool empty = isEmpty(sync.seen(), name);
-    if (!marked || !empty) {
-        TaintChange change;
-        if (empty) change.add.push_back(toBeDeleted);
-        if (marked) change.remove.push_back(toBeDeleted);
-        return writeTaints(sync, found, change, noSchedule);
-    }
+    if (!isEmpty(sync.seen(), name)) // a pod has come meanwhile
+        return marked ? writeTaints(sync, found, {.add = {}, .remove = {toBeDeleted}}, noSchedule)
+                      : Outcome::Done;
+    if (!marked) return writeTaints(sync, found, {.add = {toBeDeleted}, .remove = {}}, noSchedule);
     if (sync.live())
         sync.step().state().clusterAutoscaler.requests.write().push_back(
             {.machine = name, .takesBack = true});

@@ -71,10 +71,7 @@ NodeRoom NodeRoom::like(const Seen& seen, const api::Node& node, const Text& nam
     room.node_.meta.labels = labels;
     room.node_.taints = {};
     seen.forEachPodOn(node.meta.name, [&](const api::Versioned& each) {
-        const Pod& pod = each.as<Pod>();
-        if (const api::OwnerReference* owner = pod.meta.controller();
-            owner && owner->kind == "DaemonSet")
-            room.take(pod);
+        if (const Pod& pod = each.as<Pod>(); belongsToNode(pod)) room.take(pod);
     });
     return room;
 }

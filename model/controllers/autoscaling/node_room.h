@@ -22,7 +22,6 @@ public:
     // Why the pod finds no room there, as the scheduler words it; empty = it does.
     std::string whyNot(const Seen& seen, const api::Pod& pod) const;
     void take(const api::Pod& pod);
-    const api::Node& node() const { return node_; }
 
 private:
     NodeRoom(const api::Node& node);

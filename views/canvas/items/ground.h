@@ -1,5 +1,4 @@
-// What lies around the machines: roads, the highway, the etcd rail, the tray of waiting pods, and
-// the snapshot shelf with its photos.
+// What lies around the machines: roads, the highway, the etcd rail and the tray of waiting pods.
 #pragma once
 
 #include "diagram/layout.h"
@@ -99,27 +98,6 @@ public:
 protected:
     void draw(Drawing& d) override;
     double corner() const override { return 16; }
-};
-
-class ShelfItem final : public PartItem {
-public:
-    explicit ShelfItem(const CanvasScene& scene)
-        : PartItem(scene, {.kind = Part::Kind::Shelf}, Level::Card) {}
-    QString spoken() const override;
-
-protected:
-    void draw(Drawing& d) override;
-    double corner() const override { return 10; }
-};
-
-class PhotoItem final : public PartItem {
-public:
-    PhotoItem(const CanvasScene& scene, Part part) : PartItem(scene, part, Level::Chip) {}
-    QString spoken() const override;
-
-protected:
-    void draw(Drawing& d) override;
-    double corner() const override { return 6; }
 };
 
 } // namespace maqueta::views

@@ -70,7 +70,8 @@ bool PodItem::inRequest(const cluster::RequestLeg& leg) const {
     if (pod.look != PodLook::Ready) return true;
     if (pod.ns == leg.ns && pod.name == leg.pod) return true;
     if (!leg.toWorkload.empty()) return pod.ns == leg.toNs && pod.workload == leg.toWorkload;
-    return pod.ns == leg.serviceNs && pod.workload == leg.service;
+    const auto* service = canvas().picture().service(leg.serviceNs, leg.service);
+    return service && service->leadsTo(pod.ns, pod.workload);
 }
 
 bool PodItem::inFocus() const {

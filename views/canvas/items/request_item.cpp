@@ -138,9 +138,7 @@ void RequestItem::drawLabel(Drawing& d, const diagram::RequestPath& path,
     if (path.lost && back.given(now.now))
         says = CanvasText::tr("no answer");
     else if (path.lost)
-        says = CanvasText::tr("no answer yet, gives up in %1 s")
-                   .arg(std::max<std::int64_t>(
-                       1, (leg.givesUp - now.now + sim::milliseconds(999)).wholeSeconds()));
+        says = CanvasText::tr("no answer yet, gives up in %1 s").arg(leg.secondsLeft(now.now));
     else if (!leg.toPod.empty() && path.towards != path.deciding &&
              !leg[cluster::Question::Allowed].given(now.now))
         says = CanvasText::tr("to %1").arg(toQString(leg.toWorkload));

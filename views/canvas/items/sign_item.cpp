@@ -28,31 +28,22 @@ const diagram::WorkloadPlate& SignItem::plate() const {
 }
 
 const cluster::ServicePicture* SignItem::service() const {
-    for (const cluster::ServicePicture& each : canvas().picture().services)
-        if (plate().kind == "Service" && each.ns == plate().ns && each.name == plate().name)
-            return &each;
-    return nullptr;
+    return plate().kind == "Service" ? canvas().picture().service(plate().ns, plate().name)
+                                     : nullptr;
 }
 
 const cluster::IngressPicture* SignItem::ingress() const {
-    for (const cluster::IngressPicture& each : canvas().picture().ingresses)
-        if (plate().kind == "Ingress" && each.ns == plate().ns && each.name == plate().name)
-            return &each;
-    return nullptr;
+    return plate().kind == "Ingress" ? canvas().picture().ingress(plate().ns, plate().name)
+                                     : nullptr;
 }
 
 // "40 per s", "100 % answered"; of all of them together where one pill stands for several.
 QStringList SignItem::visitorLines() const {
-    std::int64_t perSecond = 0, least = 1000;
-    for (const cluster::VisitorsPicture& each : canvas().picture().visitors)
-        if (plate().name.empty() || each.name == plate().name) {
-            perSecond += each.perSecond;
-            least = std::min(least, each.answeredOfThousand.value_or(1000));
-        }
-    if (perSecond == 0) return {CanvasText::tr("one request")};
-    const QString rate = CanvasText::tr("%1 per s").arg(perSecond);
-    const QString share = CanvasText::tr("%1 answered").arg(shareText(least));
-    return least < 1000 ? QStringList{share, rate} : QStringList{rate, share};
+    const cluster::VisitsPicture visits = canvas().picture().visits(plate().name);
+    if (visits.perSecond == 0) return {CanvasText::tr("one request")};
+    const QString rate = CanvasText::tr("%1 per s").arg(visits.perSecond);
+    const QString share = CanvasText::tr("%1 answered").arg(shareText(visits.answeredOfThousand));
+    return visits.answeredOfThousand < 1000 ? QStringList{share, rate} : QStringList{rate, share};
 }
 
 QString SignItem::spoken() const {
@@ -185,11 +176,8 @@ void SignItem::draw(Drawing& d) {
     const cluster::IngressPicture* gate = ingress();
     const cluster::RequestLeg* leg = canvas().followed();
     const bool asked = s && leg && s->ns == leg->serviceNs && s->name == leg->service;
-    bool troubled = false;
-    if (!s && !gate)
-        for (const cluster::VisitorsPicture& each : canvas().picture().visitors)
-            troubled = troubled || ((plate().name.empty() || each.name == plate().name) &&
-                                    each.answeredOfThousand.value_or(1000) < 1000);
+    const bool troubled = plate().kind == "Visitors" &&
+                          canvas().picture().visits(plate().name).answeredOfThousand < 1000;
     const QPainterPath shape = outline(box(), corner());
     d.fill(shape, look(Tone::Panel));
     d.stroke(shape,
@@ -201,7 +189,7 @@ void SignItem::draw(Drawing& d) {
         drawService(d, *s);
     else if (gate)
         drawIngress(d, *gate);
-    else if (plate().kind == "Visitors")
+    else
         drawVisitors(d);
 }
 

@@ -1,0 +1,29 @@
+// The shelf of etcd snapshots, with a photo of each that can be dragged onto the control plane.
+#pragma once
+
+#include "views/canvas/items/part_item.h"
+
+namespace maqueta::views {
+
+class ShelfItem final : public PartItem {
+public:
+    explicit ShelfItem(const CanvasScene& scene)
+        : PartItem(scene, {.kind = Part::Kind::Shelf}, Level::Card) {}
+    QString spoken() const override;
+
+protected:
+    void draw(Drawing& d) override;
+    double corner() const override { return 10; }
+};
+
+class PhotoItem final : public PartItem {
+public:
+    PhotoItem(const CanvasScene& scene, Part part) : PartItem(scene, part, Level::Chip) {}
+    QString spoken() const override;
+
+protected:
+    void draw(Drawing& d) override;
+    double corner() const override { return 6; }
+};
+
+} // namespace maqueta::views
