@@ -1,7 +1,9 @@
 #include "base/text.h"
 
 #include <cstring>
+#include <mutex>
 #include <new>
+#include <set>
 
 namespace maqueta::base {
 
@@ -12,9 +14,16 @@ Text::Text(std::string_view s) {
     std::memcpy(rep_ + 1, s.data(), s.size());
 }
 
+// Each is stored once, however often it is asked for. The table is never destroyed, because static
+// Texts point into it until the program has ended.
 Text Text::constant(std::string_view s) {
+    static std::mutex mutex;
+    static auto* const all = new std::set<Text, std::less<>>;
+    const std::lock_guard lock(mutex);
+    if (const auto known = all->find(s); known != all->end()) return *known;
     Text text(s);
     if (text.rep_) text.rep_->refs = immortal;
+    all->insert(text);
     return text;
 }
 

@@ -2,13 +2,15 @@
 
 #include "api/selector_json.h"
 #include "cluster/visitors.h"
+#include "node/images.h"
 
 #include <algorithm>
 
 namespace maqueta::cluster {
 namespace {
 
-// A container listens on the ports that it declares, and on those that it probes.
+// A container listens on the ports that it declares, and on those that it probes. One that declares
+// none, as those of `kubectl create deployment`, listens on the port of its image.
 bool opens(const api::Container& container, const traffic::Port& port) {
     for (const api::ContainerPort& its : container.ports)
         if (its.containerPort == port.number && its.protocol == port.protocol) return true;
@@ -19,7 +21,8 @@ bool opens(const api::Container& container, const traffic::Port& port) {
             if (*probe &&
                 api::numberMember(api::member(&(*probe)->value, way), "port", 0) == port.number)
                 return true;
-    return false;
+    return container.ports.empty() && port.number != 0 &&
+           port.number == node::exposedPort(container.image);
 }
 
 } // namespace

@@ -42,11 +42,10 @@ std::optional<sim::Time> Visits::carry(network::MachineId from, network::Machine
 // client stays with its pod.
 traffic::Route Visits::routeOf(const traffic::Client& client, network::Ip to, std::int32_t port,
                                const char* protocol) {
-    return traffic::route(RunningGround(w_), client, to, {port, base::Text::constant(protocol)},
-                          [&](std::size_t all, bool sticky) {
-                              return sticky ? base::mix(client.address.value) % all
-                                            : state().rng.below(all);
-                          });
+    return traffic::route(
+        RunningGround(w_), client, to, {port, protocol}, [&](std::size_t all, bool sticky) {
+            return sticky ? base::mix(client.address.value) % all : state().rng.below(all);
+        });
 }
 
 void Visits::send(Visit visit, const traffic::Client& client, network::MachineId from,
@@ -86,16 +85,20 @@ void Visits::atPod(Visit visit) {
         return giveUp(std::move(visit));
     }
     const api::Pod* object = objectOf(pod);
-    const traffic::Port port{pod.port, base::Text::constant("TCP")};
+    const traffic::Port port{pod.port, "TCP"};
     if (!object || !RunningGround(w_).listens(*object, port))
         return end(visit, VisitEnd::Refused, now());
+    // Those who would give up before their turn cost nothing: so a pod uses no more than its limit,
+    // and recovers as soon as fewer come.
+    const auto work = w_.traffic_->work.find(pod.uid);
+    if (work != w_.traffic_->work.end() && work->second.freeAt > visit.began + visitPatience)
+        return giveUp(std::move(visit));
     const std::int64_t times = visit.stands;
     wait(std::move(visit), Visit::Stage::Works, workOff(pod, *object, times));
 }
 
 // An answer takes processor time. What more visitors ask of a pod than its limit allows waits.
 sim::Time Visits::workOff(const VisitedPod& pod, const api::Pod& object, std::int64_t times) {
-    constexpr sim::Duration perAnswer = sim::milliseconds(5);
     std::int64_t limit = 0;
     for (const api::Container& c : object.spec->containers) limit += c.limits.milliCpu();
     if (limit <= 0) limit = w_.machine(pod.machine).spec.cpuMilli;
@@ -105,13 +108,13 @@ sim::Time Visits::workOff(const VisitedPod& pod, const api::Pod& object, std::in
     if (isNew && record && !record->containers.empty())
         work.before = record->containers.front().cpuMilli;
     work.machine = pod.machine;
-    work.freeAt = std::max(now(), work.freeAt) + perAnswer * times * 1000 / limit;
-    work.lately = work.lately + perAnswer * times;
+    work.freeAt = std::max(now(), work.freeAt) + cpuPerAnswer * times * 1000 / limit;
+    work.lately += times;
     sim::Duration late;
     if (record)
         for (const node::ContainerRecord& c : record->containers)
             if (c.silence.covers(now())) late = std::max(late, c.silence.late);
-    const sim::Duration alone = perAnswer * 1000 / std::min<std::int64_t>(limit, 1000);
+    const sim::Duration alone = cpuPerAnswer * 1000 / std::min<std::int64_t>(limit, 1000);
     return std::max(now() + alone, work.freeAt) + late;
 }
 

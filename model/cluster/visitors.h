@@ -102,8 +102,19 @@ struct StaleNode {
 struct PodWork {
     network::MachineId machine;
     sim::Time freeAt;        // when it has done all that was asked of it
-    sim::Duration lately;    // processor time since it was charged last
+    std::int64_t lately = 0; // requests since it was charged last
     std::int32_t before = 0; // what it used without visits, thousandths of a core
+};
+
+// The requests that a pod has worked on, for `kubectl logs`: a line each time that it is charged.
+struct PodLog {
+    struct Line {
+        sim::Time at;
+        std::int64_t requests = 0;
+    };
+    static constexpr std::size_t mostLines = 120; // the newest ones
+    network::MachineId machine;
+    sim::Cow<std::vector<Line>> lines;
 };
 
 struct TrafficState {
@@ -117,6 +128,7 @@ struct TrafficState {
     std::map<std::string, std::vector<network::Ip>, std::less<>> names;
     std::map<std::uint32_t, StaleNode> stale; // by machine
     std::map<base::Text, PodWork> work;       // by uid
+    std::map<base::Text, PodLog> logs;        // by uid
     sim::Time charged;
     // How long answers took: since `charged`, and in the stretch before it.
     Latencies latencies;

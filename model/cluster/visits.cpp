@@ -255,7 +255,7 @@ void Visits::look() {
     const auto& groups = w_.traffic_->groups;
     if (std::none_of(groups.begin(), groups.end(),
                      [](const VisitorGroup& g) { return g.wish.perSecond > 0; }) &&
-        w_.visits_.used() == 0) {
+        w_.visits_.used() == 0 && w_.traffic_->work.empty()) {
         state().looks = false;
         return;
     }
@@ -319,6 +319,20 @@ void Visits::readRules() {
         }
 }
 
+void Visits::writeLogs() {
+    for (const auto& [uid, work] : state().work) {
+        if (work.lately == 0) continue;
+        PodLog& log = state().logs[uid];
+        log.machine = work.machine;
+        std::vector<PodLog::Line>& lines = log.lines.write();
+        if (lines.size() == PodLog::mostLines) lines.erase(lines.begin());
+        lines.push_back({now(), work.lately});
+    }
+    std::erase_if(state().logs, [&](const auto& each) {
+        return !w_.runtime(each.second.machine).find(each.first);
+    });
+}
+
 // What visits cost becomes the measured use of the pods.
 void Visits::charge() {
     constexpr sim::Duration every = sim::seconds(5);
@@ -328,10 +342,12 @@ void Visits::charge() {
     state().median = state().latencies.percentile(50);
     state().slowest = state().latencies.percentile(99);
     state().latencies = {};
+    writeLogs();
     std::map<base::Text, PodWork>& all = state().work;
     for (auto it = all.begin(); it != all.end();) {
         PodWork& work = it->second;
-        const auto used = static_cast<std::int32_t>(work.lately.ns * 1000 / passed.ns);
+        const auto used =
+            static_cast<std::int32_t>(cpuPerAnswer.ns * work.lately * 1000 / passed.ns);
         const node::PodRecord* record = w_.runtimes_[work.machine.value]->find(it->first);
         const bool runs = record && !record->containers.empty() && w_.machine(work.machine).on;
         if (runs) {
@@ -343,7 +359,7 @@ void Visits::charge() {
                               w_.localTime(work.machine));
         }
         const bool over = !runs || (used == 0 && work.freeAt < now());
-        work.lately = {};
+        work.lately = 0;
         it = over ? all.erase(it) : std::next(it);
     }
 }

@@ -10,6 +10,7 @@
 namespace maqueta::cluster {
 
 inline constexpr sim::Duration visitPatience = sim::seconds(5); // for the whole answer
+inline constexpr sim::Duration cpuPerAnswer = sim::milliseconds(5);
 
 class Visits final : public StepPart {
 public:
@@ -78,6 +79,7 @@ private:
     void lookAtNodes();
     bool proxyRuns(network::MachineId machine) const;
     void charge();
+    void writeLogs();
     const api::Pod* objectOf(const VisitedPod& pod) const;
     // follow.cpp: what is told of a request that somebody follows. Of all others nothing.
     void beginLeg(Visit& visit, const api::Pod* pod, network::MachineId from,

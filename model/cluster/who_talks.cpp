@@ -25,7 +25,7 @@ std::vector<traffic::Port> portsOf(const api::Pod& pod) {
     for (const api::Container& container : pod.spec->containers)
         for (const api::ContainerPort& its : container.ports)
             ports.push_back({its.containerPort, its.protocol});
-    if (ports.empty()) ports.push_back({usualPort, base::Text::constant("TCP")});
+    if (ports.empty()) ports.push_back({usualPort, "TCP"});
     return ports;
 }
 
@@ -41,7 +41,7 @@ TalkRule judge(const Policies& policies, const api::Pod* from, const api::Pod* t
     rule.atCaller = in.empty() && !out.empty();
     if (rule.policy.empty()) return rule;
     const std::vector<traffic::Port> ports =
-        to ? portsOf(*to) : std::vector<traffic::Port>{{443, base::Text::constant("TCP")}};
+        to ? portsOf(*to) : std::vector<traffic::Port>{{443, "TCP"}};
     const Party caller = partyOf(from), called = partyOf(to);
     for (const traffic::Port& port : ports) {
         const bool leaves = policies.mayCall(caller, called, port);

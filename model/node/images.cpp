@@ -111,6 +111,17 @@ bool saysItIsMissing(std::string_view name) {
     });
 }
 
+std::int32_t exposedPort(std::string_view name) {
+    static constexpr std::pair<std::string_view, std::int32_t> ports[] = {
+        {"nginx", 80},     {"httpd", 80},    {"caddy", 80},       {"wordpress", 80},
+        {"tomcat", 8080},  {"redis", 6379},  {"postgres", 5432},  {"mysql", 3306},
+        {"mariadb", 3306}, {"mongo", 27017}, {"memcached", 11211}};
+    const std::string_view path = split(name).path;
+    for (const auto& [repository, port] : ports)
+        if (repository == path.substr(path.rfind('/') + 1)) return port;
+    return 0;
+}
+
 bool ImageTable::exists(std::string_view name) const {
     const Image& image = find(name);
     if (!image.exists) return false;

@@ -35,6 +35,8 @@ std::string_view referenceError(std::string_view name);
 // "missing", "nonexistent", "not-found", "no-such" or "does-not-exist" stands as a word of its own,
 // or a repository called so. "web:v3-missing" was never published, "nginx:1.27" was.
 bool saysItIsMissing(std::string_view name);
+// The TCP port of a well-known image, as its EXPOSE says: 80 for "nginx:1.27". 0 for all others.
+std::int32_t exposedPort(std::string_view name);
 
 class ImageTable {
 public:

@@ -60,6 +60,15 @@ std::int64_t failed(const cluster::VisitorsPicture& v) {
     return v.timedOut + v.refused;
 }
 
+// What all pods of web use, in thousandths of a core.
+int cpuOfWeb(const Story& story) {
+    int used = 0;
+    for (std::uint32_t i = 0; i < story.world().machineCount(); ++i)
+        for (const auto& pod : story.world().runtime({i}).pods())
+            if (pod->workload == "web") used += pod->containers.front().cpuMilli;
+    return used;
+}
+
 } // namespace
 
 class VisitorsStory : public QObject {
@@ -246,6 +255,35 @@ private Q_SLOTS:
         QCOMPARE(eighty.world().storeRoot().revision, other.world().storeRoot().revision);
         QCOMPARE(maker.make(eighty.world()).services.at(0).ports.at(0), std::string("80/TCP"));
         QCOMPARE(maker.make(other.world()).services.at(0).ports.at(0), std::string("81/TCP"));
+    }
+
+    void usageFallsWhenTheVisitorsHaveGone() {
+        Story story;
+        story.boot();
+        open(story, webWithService(2));
+        const int idle = cpuOfWeb(story);
+        story.run(sim::seconds(30));
+        QVERIFY(cpuOfWeb(story) > idle + 150);
+        story.act(cluster::SetVisitors{.name = "v1", .to = {}, .perSecond = 0});
+        story.run(sim::seconds(20));
+        QCOMPARE(cpuOfWeb(story), idle);
+    }
+
+    void anOverloadedPodRecoversWhenFewerCome() {
+        Story story;
+        story.boot();
+        std::vector<Json> objects = webWithService(1);
+        objects[0]["spec"]["template"]["spec"]["containers"][0]["resources"]["limits"] = {
+            {"cpu", "100m"}};
+        open(story, objects, 200); // it can answer 20 a second
+        story.run(sim::minutes(2));
+        QVERIFY(visitors(story).timedOut > visitors(story).sent / 2);
+        story.act(cluster::SetVisitors{.name = "v1", .to = shopWindow, .perSecond = 5});
+        story.run(sim::seconds(20));
+        const auto before = visitors(story);
+        story.run(sim::seconds(30));
+        QCOMPARE(failed(visitors(story)), failed(before));
+        QVERIFY(visitors(story).answered > before.answered + 100);
     }
 };
 
