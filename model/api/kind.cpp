@@ -84,7 +84,7 @@ constexpr std::array<KindInfo, static_cast<std::size_t>(Kind::Count)> kindInfos{
     {Kind::CSIStorageCapacity, storageGroup, "v1", "CSIStorageCapacity", "csistoragecapacities", "",
      true, uncollectedTrait},
     {Kind::VolumeAttachment, storageGroup, "v1", "VolumeAttachment", "volumeattachments", "", false,
-     statusTrait | versionedTrait | uncollectedTrait},
+     statusTrait | versionedTrait},
     {Kind::CertificateSigningRequest, "certificates.k8s.io", "v1", "CertificateSigningRequest",
      "certificatesigningrequests", "csr", false, statusTrait | uncollectedTrait},
     {Kind::FlowSchema, flowControlGroup, "v1", "FlowSchema", "flowschemas", "", false,

@@ -14,7 +14,8 @@ constexpr char oneController[] =
     MAQUETA_TEXT("Treatment", "one controller serves all Ingresses, whatever their class");
 constexpr char allAllowed[] = MAQUETA_TEXT("Treatment", "every request is allowed");
 constexpr char noWebhook[] = MAQUETA_TEXT("Treatment", "no webhook is called");
-constexpr char noDriver[] = MAQUETA_TEXT("Treatment", "no storage driver runs");
+constexpr char endlessStorage[] =
+    MAQUETA_TEXT("Treatment", "storage drivers never run out of room");
 constexpr char noLimits[] = MAQUETA_TEXT("Treatment", "the API server takes all requests alike");
 constexpr char noPolicy[] = MAQUETA_TEXT("Treatment", "no request is judged by it");
 
@@ -63,12 +64,12 @@ constexpr KindTreatment kindTable[] = {
      MAQUETA_TEXT("Treatment", "no request is passed on to its server")},
     {Kind::RuntimeClass, Treatment::Stored,
      MAQUETA_TEXT("Treatment", "all containers have the same runtime")},
-    {Kind::CSIDriver, Treatment::Stored, noDriver},
+    {Kind::CSIDriver, Treatment::Decides},
     {Kind::CSINode, Treatment::Decides},
     {Kind::PodTemplate, Treatment::Stored,
      MAQUETA_TEXT("Treatment", "in a real cluster nothing acts on it by itself, either")},
-    {Kind::CSIStorageCapacity, Treatment::Stored, noDriver},
-    {Kind::VolumeAttachment, Treatment::Stored, noDriver},
+    {Kind::CSIStorageCapacity, Treatment::Stored, endlessStorage},
+    {Kind::VolumeAttachment, Treatment::Runs},
     {Kind::CertificateSigningRequest, Treatment::Stored,
      MAQUETA_TEXT("Treatment", "nobody signs it")},
     {Kind::FlowSchema, Treatment::Stored, noLimits},
@@ -140,9 +141,9 @@ constexpr FieldTreatment fieldTable[] = {
     {"ConfigMapKeySelector", "name", noVariable, Kind::ConfigMap},
     {"ConfigMapEnvSource", "name", noVariable, Kind::ConfigMap},
     {"StorageClass", "provisioner",
-     MAQUETA_TEXT("Treatment",
-                  "no provisioner of this name runs: a claim of this class waits until "
-                  "you apply a PersistentVolume that fits it"),
+     MAQUETA_TEXT("Treatment", "unless there is a CSIDriver for it, no provisioner of this name "
+                               "runs: a claim of this class waits until "
+                               "you apply a PersistentVolume that fits it"),
      Kind::Other, provisions},
     {"MetricSpec", "type",
      MAQUETA_TEXT("Treatment", "only what pods use is measured: no API serves other metrics"),

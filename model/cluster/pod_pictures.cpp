@@ -1,5 +1,6 @@
 #include "cluster/pod_pictures.h"
 
+#include "api/kinds/attachments.h"
 #include "api/kinds/pod.h"
 #include "api/kinds/volumes.h"
 #include "api/names.h"
@@ -78,7 +79,8 @@ base::Sentence obstacleOf(const store::Root& root, const api::Pod& pod, const Po
         if (storage.waitsForConsumer() &&
             (claim.selectedNode.empty() || known.reason == "Unschedulable"))
             continue;
-        if (storage.provisions() && storage.provisioner != api::names::localProvisioner)
+        if (storage.provisions() && storage.provisioner != api::names::localProvisioner &&
+            !objectAt(root, api::keyOf(api::Kind::CSIDriver, {}, storage.provisioner)))
             return {MAQUETA_TEXT("Reasons",
                                  "its claim {claim} waits for a volume that {provisioner} would "
                                  "make; that is not simulated: apply a PersistentVolume for it"),
@@ -96,6 +98,14 @@ base::Sentence missingVolumeOf(const store::Root& root, const api::Pod& pod) {
         if (!need.volume.empty() && !objectAt(root, api::keyOf(need.kind, pod.meta.ns, need.name)))
             return {MAQUETA_TEXT("Reasons", "it waits for the {kind} {name}, which is not there"),
                     {{"kind", std::string(api::info(need.kind).name)}, {"name", need.name.str()}}};
+    const auto find = [&](api::Kind kind, const api::Text& ns, const api::Text& name) {
+        return objectAt(root, api::keyOf(kind, ns, name));
+    };
+    for (const api::Text& claim : api::claimsOf(pod))
+        if (!api::canMount(pod.meta.ns, claim, pod.nodeName, find))
+            return {MAQUETA_TEXT("Reasons",
+                                 "the volume of its claim {claim} is not attached to {node} yet"),
+                    {{"claim", claim.str()}, {"node", pod.nodeName.str()}}};
     return {};
 }
 

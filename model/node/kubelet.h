@@ -146,7 +146,7 @@ private:
 
     // pod/mounts.cpp: what a pod needs from the API before it can start
     bool hasMounts(std::uint32_t number, PodState& p, Work& s);
-    void askForNeeds(std::uint32_t number, PodState& p, Work& s);
+    void askForNeeds(std::uint32_t number, PodState& p, std::size_t first, Work& s);
     void onNeedReply(std::uint64_t cookie, const api::Response& response, Work& s);
     bool lacksVariable(PodState& p, std::size_t index, Work& s);
 

@@ -47,6 +47,7 @@ struct KubeletOptions {
     // exponentialbackoff).
     sim::Duration mountFirstBackoff = sim::milliseconds(500);
     sim::Duration mountLastBackoff = sim::seconds(122);
+    sim::Duration attachCheck = sim::seconds(2);  // the model's own: while a volume is not attached
     sim::Duration statusRetry = sim::seconds(10); // status manager's syncPeriod
 
     // Back-off of restarts and of pulls (pkg/kubelet/kubelet.go: backOffPeriod,

@@ -1,4 +1,6 @@
 // Claims, budgets and priorities in a running cluster.
+#include "api/kinds/attachments.h"
+#include "api/kinds/event.h"
 #include "stories/story.h"
 #include "test_program.h"
 
@@ -107,6 +109,36 @@ std::string classOf(const Story& story, std::string_view name) {
     return object.rest->value.value("/spec/storageClassName"_json_pointer, std::string("absent"));
 }
 
+// The pod "first" with a disk that a CSI driver makes.
+void applyCloudDisk(Story& story, bool attachRequired = true) {
+    Json disks = storageClass();
+    disks["provisioner"] = "disk.example.com";
+    const Json driver = {{"apiVersion", "storage.k8s.io/v1"},
+                         {"kind", "CSIDriver"},
+                         {"metadata", {{"name", "disk.example.com"}}},
+                         {"spec", {{"attachRequired", attachRequired}}}};
+    apply(story, {driver, disks, claim("data"), podWithClaim("first", "data")});
+}
+
+// The nodes that have an attachment.
+QStringList attachedTo(const Story& story) {
+    QStringList nodes;
+    api::forEach(story.world().storeRoot().table, api::Kind::VolumeAttachment, {},
+                 [&](const api::Versioned& each) {
+                     nodes << QString::fromStdString(api::readAttachment(*each.object).node.str());
+                 });
+    return nodes;
+}
+
+bool anEventSays(const Story& story, std::string_view words) {
+    bool found = false;
+    api::forEach(
+        story.world().storeRoot().table, api::Kind::Event, {}, [&](const api::Versioned& each) {
+            found = found || each.as<api::Event>().message.view().find(words) != words.npos;
+        });
+    return found;
+}
+
 } // namespace
 
 class VolumesStory : public QObject {
@@ -200,6 +232,61 @@ private Q_SLOTS:
         QVERIFY(story.runUntil([&] { return readyOn(story, "important") == "worker-1"; },
                                sim::minutes(3)));
         QCOMPARE(readyOn(story, "lesser"), std::string());
+    }
+
+    void aDiskFollowsItsPod_data() {
+        QTest::addColumn<bool>("powerCut");
+        QTest::addColumn<bool>("outOfService");
+        QTest::addColumn<int>("leastSeconds");
+        QTest::addColumn<int>("mostSeconds");
+        QTest::newRow("from a healthy node at once") << false << false << 9 << 35;
+        QTest::newRow("from a dead node after six minutes") << true << false << 368 << 390;
+        QTest::newRow("from a node out of service at once") << true << true << 8 << 25;
+    }
+    void aDiskFollowsItsPod() {
+        QFETCH(bool, powerCut);
+        QFETCH(bool, outOfService);
+        QFETCH(int, leastSeconds);
+        QFETCH(int, mostSeconds);
+        Story story;
+        story.boot();
+        applyCloudDisk(story);
+        QVERIFY(story.runUntil([&] { return !readyOn(story, "first").empty(); }, sim::minutes(1)));
+        const std::string node = readyOn(story, "first");
+        QCOMPARE(attachedTo(story), QStringList{node.c_str()});
+
+        Json closed = {{"apiVersion", "v1"},
+                       {"kind", "Node"},
+                       {"metadata", {{"name", node}}},
+                       {"spec", {{"unschedulable", true}}}};
+        apply(story, {closed, podWithClaim("second", "data")});
+        if (powerCut) story.act(cluster::PowerOff{node});
+        story.run(sim::seconds(90));
+        QVERIFY(anEventSays(story, "Volume is already used by pod(s) first"));
+        const auto picture = story.picture();
+        QVERIFY(picture.why(*picture.pod("default", "second")).text().find("not attached") !=
+                std::string::npos);
+
+        closed["spec"]["taints"] =
+            Json::array({{{"key", "node.kubernetes.io/out-of-service"}, {"effect", "NoExecute"}}});
+        if (outOfService) apply(story, {closed});
+        cluster::ClientRequest force;
+        force.method = "DELETE";
+        force.path = "/api/v1/namespaces/default/pods/first?gracePeriodSeconds=0";
+        story.act(force);
+        const double deleted = story.seconds();
+        QVERIFY(story.runUntil([&] { return !readyOn(story, "second").empty(); },
+                               sim::seconds(mostSeconds)));
+        QVERIFY(story.seconds() - deleted >= leastSeconds);
+        QCOMPARE(attachedTo(story), QStringList{readyOn(story, "second").c_str()});
+    }
+
+    void aDriverMayDoWithoutAttaching() {
+        Story story;
+        story.boot();
+        applyCloudDisk(story, false);
+        QVERIFY(story.runUntil([&] { return !readyOn(story, "first").empty(); }, sim::minutes(1)));
+        QVERIFY(attachedTo(story).isEmpty());
     }
 };
 

@@ -14,6 +14,7 @@
 #include "controllers/options.h"
 #include "controllers/policy/disruption.h"
 #include "controllers/policy/resource_quota.h"
+#include "controllers/volume/attach_detach.h"
 #include "controllers/volume/ephemeral.h"
 #include "controllers/volume/persistent_volume.h"
 #include "controllers/volume/protection.h"
@@ -74,6 +75,8 @@ constexpr std::array<ControllerInfo, static_cast<std::size_t>(Component::Count)>
      nullptr},
     {Component::ClusterAutoscaler, "cluster-autoscaler", nullptr, onChangeForClusterAutoscaler,
      nextClusterAutoscalerTick, tickClusterAutoscaler},
+    {Component::AttachDetach, "attachdetach-controller", nullptr, onChangeForAttachments, nullptr,
+     nullptr},
 }};
 
 constexpr std::array<LoopInfo, static_cast<std::size_t>(Loop::Count)> loopTable{{
@@ -128,6 +131,8 @@ constexpr std::array<LoopInfo, static_cast<std::size_t>(Loop::Count)> loopTable{
     {Loop::Reclaiming, Component::Provisioner, &Options::volumeWorkers, reconcileReclaiming, 15},
     {Loop::SpareNodes, Component::ClusterAutoscaler, &Options::autoscalerWorkers,
      reconcileSpareNode, 0},
+    {Loop::Attaching, Component::AttachDetach, &Options::volumeWorkers, reconcileAttaching, 0},
+    {Loop::Attachment, Component::AttachDetach, &Options::volumeWorkers, reconcileAttachment, 0},
 }};
 
 } // namespace

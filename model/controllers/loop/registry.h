@@ -43,6 +43,7 @@ enum class Component : std::uint8_t {
     EphemeralVolume,
     Provisioner,
     ClusterAutoscaler,
+    AttachDetach,
     Count
 };
 
@@ -80,6 +81,8 @@ enum class Loop : std::uint8_t {
     Provisioning,
     Reclaiming,
     SpareNodes, // empty ones, that the cluster autoscaler gives back
+    Attaching,
+    Attachment,
     Count
 };
 

@@ -12,6 +12,7 @@
 #include "controllers/node/node_health.h"
 #include "controllers/node/pod_gc.h"
 #include "controllers/options.h"
+#include "controllers/volume/attach_detach.h"
 #include "controllers/volume/persistent_volume.h"
 #include "controllers/workload/daemon_set.h"
 
@@ -76,6 +77,7 @@ struct State {
     DaemonBackoff daemonBackoff;
     ScaleMemories scales;
     VolumeResync volumes;
+    DetachRequests detachRequests;
     ClusterAutoscaler clusterAutoscaler;
 };
 

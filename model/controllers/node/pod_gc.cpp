@@ -61,14 +61,6 @@ void collectOrphaned(Step& step) {
     gc.quarantine = quarantine;
 }
 
-// It does not answer, and a person says by the taint that it will not come back.
-bool isOutOfService(const Node& node) {
-    return !node.ready() &&
-           std::any_of(node.taints->begin(), node.taints->end(), [](const api::Taint& taint) {
-               return taint.key == api::names::taintOutOfService;
-           });
-}
-
 // Pods there cannot end by themselves.
 void collectOutOfService(Step& step) {
     step.seen().forEach(Kind::Node, {}, [&](const Versioned& each) {
@@ -121,6 +113,13 @@ Outcome confirmNodeGone(Sync& sync) {
 }
 
 } // namespace
+
+bool isOutOfService(const Node& node) {
+    return !node.ready() &&
+           std::any_of(node.taints->begin(), node.taints->end(), [](const api::Taint& taint) {
+               return taint.key == api::names::taintOutOfService;
+           });
+}
 
 void startPodGc(Step& step) {
     step.state().podGc.next = step.now();

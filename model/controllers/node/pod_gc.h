@@ -3,6 +3,7 @@
 // (pkg/controller/podgc/gc_controller.go).
 #pragma once
 
+#include "api/kinds/node.h"
 #include "controllers/loop/key.h"
 #include "controllers/loop/registry.h"
 #include "sim/persistent_map.h"
@@ -24,5 +25,8 @@ sim::Time nextPodGcTick(const State& state);
 void tickPodGc(Step& step);
 // A key is a pod to collect, or, without a namespace, a node whose absence is to be confirmed.
 Outcome reconcilePodGc(Sync& sync);
+
+// It does not answer, and a person says by the taint that it will not come back.
+bool isOutOfService(const api::Node& node);
 
 } // namespace maqueta::controllers

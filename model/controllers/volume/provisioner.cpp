@@ -14,28 +14,35 @@ using base::Json;
 
 constexpr const char* provisionedBy = "pv.kubernetes.io/provisioned-by";
 
+bool isInstalled(const Seen& seen, const Text& provisioner) {
+    return provisioner == api::names::localProvisioner ||
+           seen.find(Kind::CSIDriver, {}, provisioner);
+}
+
+Json affinityTo(std::string_view label, const Text& value) {
+    const Json match{{"key", label}, {"operator", "In"}, {"values", Json::array({value.view()})}};
+    const Json term{{"matchExpressions", Json::array({match})}};
+    return {{"required", {{"nodeSelectorTerms", Json::array({term})}}}};
+}
+
 // The class of a claim, when this provisioner serves it.
 std::optional<api::StorageClass> servedClass(const Seen& seen, const api::VolumeClaim& claim) {
     if (claim.className.empty()) return std::nullopt;
     const Versioned found = seen.find(Kind::StorageClass, {}, claim.className);
     if (!found) return std::nullopt;
     api::StorageClass its = api::readStorageClass(*found.object);
-    if (its.provisioner != api::names::localProvisioner) return std::nullopt;
+    if (!isInstalled(seen, its.provisioner)) return std::nullopt;
     return its;
 }
 
-Json volumeFor(const Versioned& object, const api::VolumeClaim& claim, const api::StorageClass& its,
-               const Text& node) {
+Json volumeFor(const Seen& seen, const Versioned& object, const api::VolumeClaim& claim,
+               const api::StorageClass& its, const Text& node) {
     const std::string name = "pvc-" + claim.uid.str();
     const Json& spec = contentOf(*object.object).value("spec", Json::object());
-    Json hostname{{"key", api::names::labelHostname},
-                  {"operator", "In"},
-                  {"values", Json::array({node.view()})}};
-    return {
+    Json volume = {
         {"apiVersion", "v1"},
         {"kind", "PersistentVolume"},
-        {"metadata",
-         {{"name", name}, {"annotations", {{provisionedBy, api::names::localProvisioner}}}}},
+        {"metadata", {{"name", name}, {"annotations", {{provisionedBy, its.provisioner.view()}}}}},
         {"spec",
          {{"capacity", {{"storage", claim.request.text()}}},
           {"accessModes", spec.value("accessModes", Json::array())},
@@ -43,26 +50,38 @@ Json volumeFor(const Versioned& object, const api::VolumeClaim& claim, const api
           {"persistentVolumeReclaimPolicy",
            its.reclaimPolicy.empty() ? "Delete" : its.reclaimPolicy.str()},
           {"storageClassName", claim.className.view()},
-          {"hostPath",
-           {{"path", "/var/local-path-provisioner/" + name + "_" + claim.ns + "_" + claim.name},
-            {"type", "DirectoryOrCreate"}}},
           {"claimRef",
            {{"apiVersion", "v1"},
             {"kind", "PersistentVolumeClaim"},
             {"namespace", claim.ns.view()},
             {"name", claim.name.view()},
             {"uid", claim.uid.view()},
-            {"resourceVersion", std::to_string(object.resourceVersion)}}},
-          {"nodeAffinity",
-           {{"required",
-             {{"nodeSelectorTerms",
-               Json::array({{{"matchExpressions", Json::array({std::move(hostname)})}}})}}}}}}}};
+            {"resourceVersion", std::to_string(object.resourceVersion)}}}}}};
+    Json& made = volume["spec"];
+    if (its.provisioner == api::names::localProvisioner) {
+        made["hostPath"] = {
+            {"path", "/var/local-path-provisioner/" + name + "_" + claim.ns + "_" + claim.name},
+            {"type", "DirectoryOrCreate"}};
+        made["nodeAffinity"] = affinityTo(api::names::labelHostname, node);
+        return volume;
+    }
+    made["csi"] = {{"driver", its.provisioner.view()}, {"volumeHandle", "vol-" + claim.uid}};
+    // A disk stays in its zone; what many nodes write to is a share.
+    const auto* first = seen.get<api::Node>({}, node);
+    const Text* zone = first ? first->meta.labels.find(api::names::labelZone) : nullptr;
+    if (zone && !claim.hasMode("ReadWriteMany"))
+        made["nodeAffinity"] = affinityTo(api::names::labelZone, *zone);
+    return volume;
 }
 
 } // namespace
 
 void onChangeForProvisioner(Step& step, Kind kind, const Versioned&, const Versioned& now) {
     if (!now) return;
+    if (kind == Kind::CSIDriver || kind == Kind::StorageClass)
+        step.seen().forEach(Kind::PersistentVolumeClaim, {}, [&](const Versioned& claim) {
+            step.add(Loop::Provisioning, {claim->meta.ns, claim->meta.name});
+        });
     if (kind == Kind::PersistentVolumeClaim)
         step.add(Loop::Provisioning, {now->meta.ns, now->meta.name});
     if (kind == Kind::PersistentVolume && now->meta.annotations.contains(provisionedBy))
@@ -93,7 +112,8 @@ Outcome reconcileProvisioning(Sync& sync) {
                "External provisioner is provisioning volume for claim \"" + claim.ns + "/" +
                    claim.name + "\"");
     const Answer* answer = sync.ask([&] {
-        return createRequest(Kind::PersistentVolume, {}, volumeFor(object, claim, *its, node));
+        return createRequest(Kind::PersistentVolume, {},
+                             volumeFor(sync.seen(), object, claim, *its, node));
     });
     if (!answer) return Outcome::Waiting;
     if (answer->exists()) return Outcome::Done;
@@ -111,7 +131,7 @@ Outcome reconcileReclaiming(Sync& sync) {
     if (!object || object->meta.terminating()) return Outcome::Done;
     const api::Volume volume = api::readVolume(*object.object);
     const Text* by = object->meta.annotations.find(provisionedBy);
-    if (!by || *by != api::names::localProvisioner || volume.phase != "Released" ||
+    if (!by || !isInstalled(sync.seen(), *by) || volume.phase != "Released" ||
         volume.reclaimPolicy != "Delete")
         return Outcome::Done;
     const Answer* answer =

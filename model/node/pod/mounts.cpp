@@ -1,6 +1,7 @@
 // What a pod needs from the API before it can start: asked for once, and again after each failure.
 #include "node/kubelet.h"
 
+#include "api/kinds/attachments.h"
 #include "node/pod/status.h"
 #include "node/tokens.h"
 
@@ -10,14 +11,27 @@ namespace maqueta::node {
 
 // False while the pod waits: for answers, or for a volume whose content is not there.
 bool Kubelet::hasMounts(std::uint32_t number, PodState& p, Work& s) {
-    if (p.needs->all.empty() || p.needs->met) return true;
+    if ((p.needs->all.empty() && p.needs->claims.empty()) || p.needs->met) return true;
     Needs& needs = p.needs.write();
     if (needs.unanswered > 0) return false;
-    if (!needs.answered) {
-        askForNeeds(number, p, s);
+    if (!std::exchange(needs.answered, false)) needs.found.clear();
+    // One answer leads to the next question: the claim, its volume, that one's attachment.
+    const std::size_t known = needs.found.size();
+    const auto find = [&](api::Kind kind, const Text&, const Text& name) {
+        return needs.want(kind, name);
+    };
+    for (const Need& need : needs.all) needs.want(need.kind, need.name);
+    bool attached = true;
+    for (const Text& claim : needs.claims)
+        attached = api::canMount(p.object().meta.ns, claim, p.object().nodeName, find) && attached;
+    if (needs.found.size() > known) {
+        askForNeeds(number, p, known, s);
         return false;
     }
-    needs.answered = false;
+    if (!attached) {
+        p.retryAt = s.now + options_->attachCheck;
+        return false;
+    }
     bool missing = false;
     needs.met = true;
     for (const Need& need : needs.all) {
@@ -36,22 +50,15 @@ bool Kubelet::hasMounts(std::uint32_t number, PodState& p, Work& s) {
     return false;
 }
 
-void Kubelet::askForNeeds(std::uint32_t number, PodState& p, Work& s) {
+void Kubelet::askForNeeds(std::uint32_t number, PodState& p, std::size_t first, Work& s) {
     Needs& needs = p.needs.write();
-    needs.found.clear();
-    for (const Need& need : needs.all) {
-        const bool known = std::any_of(needs.found.begin(), needs.found.end(), [&](const auto& f) {
-            return f.kind == need.kind && f.name == need.name;
-        });
-        if (!known) needs.found.push_back({need.kind, need.name, {}});
-    }
-    needs.unanswered = needs.found.size();
+    needs.unanswered = needs.found.size() - first;
     const Text ns = p.object().meta.ns;
-    for (std::size_t i = 0; i < needs.found.size(); ++i) {
+    for (std::size_t i = first; i < needs.found.size(); ++i) {
         const base::Ref<api::Request> request(new api::Request);
         request->verb = api::Verb::Get;
         request->kind = needs.found[i].kind;
-        request->ns = ns;
+        if (api::info(request->kind).namespaced) request->ns = ns;
         request->name = needs.found[i].name;
         request->userAgent = "kubelet";
         call(request, tokenOf(Cookie::Need, number) | std::uint64_t{i} << needIndexShift, s);

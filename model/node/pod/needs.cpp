@@ -78,6 +78,13 @@ std::vector<Need> needsOf(const api::PodSpec& spec) {
     return collector.take();
 }
 
+const api::Object* Needs::want(Kind kind, const Text& name) {
+    for (const Found& each : found)
+        if (each.kind == kind && each.name == name) return each.object.get();
+    found.push_back({kind, name, {}});
+    return nullptr;
+}
+
 std::string Needs::lackOf(const Need& need) const {
     const auto at = std::find_if(found.begin(), found.end(), [&](const Found& f) {
         return f.kind == need.kind && f.name == need.name;

@@ -1,5 +1,5 @@
-// The ConfigMaps and Secrets without which a pod does not start: for a missing volume the whole pod
-// waits (pkg/kubelet/volumemanager), for a missing variable its container
+// The ConfigMaps, Secrets and claims without which a pod does not start: for a missing volume the
+// whole pod waits (pkg/kubelet/volumemanager), for a missing variable its container
 // (pkg/kubelet/kubelet_pods.go, makeEnvironmentVariables).
 #pragma once
 
@@ -27,12 +27,15 @@ struct Needs {
         api::ObjectRef object; // empty = there is none
     };
     std::vector<Need> all;
+    std::vector<Text> claims; // whose volumes it mounts
     std::vector<Found> found; // each object once, in order of the questions
     std::size_t unanswered = 0;
     bool answered = false; // by now; they are asked for again after each failure
     bool met = false;      // nothing is missing: it is not asked for again
     sim::Duration backoff; // between two tries to mount
 
+    // The object that was found. One that nobody has asked for yet is added to `found`.
+    const api::Object* want(api::Kind kind, const Text& name);
     // "configmap "settings" not found"; empty = it is there.
     std::string lackOf(const Need& need) const;
 };

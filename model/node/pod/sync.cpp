@@ -6,6 +6,7 @@
 // pass, at the relist after its end.
 #include "node/kubelet.h"
 
+#include "api/kinds/volumes.h"
 #include "node/pod/hooks.h"
 #include "node/pod/probes.h"
 #include "node/pod/status.h"
@@ -91,6 +92,8 @@ bool Kubelet::admit(std::uint32_t number, PodState& p, Work& s) {
     p.containers.resize(containerCount(*pod.spec));
     if (std::vector<Need> needs = needsOf(*pod.spec); !needs.empty())
         p.needs.write().all = std::move(needs);
+    if (std::vector<Text> claims = api::claimsOf(pod); !claims.empty() && !record)
+        p.needs.write().claims = std::move(claims);
     p.stage = PodStage::Syncing;
     if (pod.finished()) {
         p.reported = p.pod.object;

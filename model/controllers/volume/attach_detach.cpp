@@ -1,0 +1,216 @@
+#include "controllers/volume/attach_detach.h"
+
+#include "api/kinds/attachments.h"
+#include "api/kinds/volumes.h"
+#include "controllers/loop/kept.h"
+#include "controllers/loop/step.h"
+#include "controllers/node/pod_gc.h"
+
+#include <algorithm>
+
+namespace maqueta::controllers {
+namespace {
+
+using api::Kind;
+using api::Versioned;
+using base::Json;
+
+constexpr std::string_view attacherFinalizer = "external-attacher/";
+constexpr sim::Duration unmountCheck = sim::seconds(1);
+
+std::optional<api::ClaimReference> claimOfVolume(const Seen& seen, const Text& volume) {
+    const Versioned found = seen.find(Kind::PersistentVolume, {}, volume);
+    return found ? api::readVolume(*found.object).claim : std::nullopt;
+}
+
+bool holdsClaim(const api::Pod& pod, const Text& ns, const Text& claim) {
+    return pod.meta.ns == ns && !pod.nodeName.empty() && !pod.finished() &&
+           api::mountsClaim(pod, claim);
+}
+
+std::vector<const api::Pod*> podsThatNeed(const Seen& seen,
+                                          const api::VolumeAttachment& attachment) {
+    std::vector<const api::Pod*> pods;
+    if (const auto claim = claimOfVolume(seen, attachment.volume))
+        seen.forEachPodOn(attachment.node, [&](const Versioned& each) {
+            if (const auto& pod = each.as<api::Pod>(); holdsClaim(pod, claim->ns, claim->name))
+                pods.push_back(&pod);
+        });
+    return pods;
+}
+
+Json attachmentFor(const Text& volume, const Text& node, const Text& driver) {
+    std::string finalizer = attacherFinalizer + driver;
+    std::replace(finalizer.begin(), finalizer.end(), '.', '-');
+    return {{"apiVersion", "storage.k8s.io/v1"},
+            {"kind", "VolumeAttachment"},
+            {"metadata",
+             {{"name", api::attachmentName(volume, node).view()},
+              {"finalizers", Json::array({finalizer})}}},
+            {"spec",
+             {{"attacher", driver.view()},
+              {"nodeName", node.view()},
+              {"source", {{"persistentVolumeName", volume.view()}}}}}};
+}
+
+std::string multiAttachError(const Seen& seen, const api::VolumeAttachment& other) {
+    std::string users;
+    for (const api::Pod* pod : podsThatNeed(seen, other))
+        users.append(users.empty() ? "" : ", ").append(pod->meta.name);
+    return "Multi-Attach error for volume \"" + other.volume + "\" Volume is already " +
+           (users.empty() ? "exclusively attached to one node and can't be attached to another"
+                          : "used by pod(s) " + users);
+}
+
+// True when that moment is still to come: the attachment is looked at again then.
+bool postponed(Sync& sync, sim::Time until) {
+    if (sync.now() >= until) return false;
+    sync.step().addAfter(Loop::Attachment, sync.key(), until - sync.now());
+    return true;
+}
+
+// A kubelet that has renewed its Lease since its last pod went has unmounted the volume.
+bool mayDetach(Sync& sync, const Text& nodeName) {
+    const auto* node = sync.seen().get<api::Node>({}, nodeName);
+    if (node && isOutOfService(*node)) return true;
+    const std::int64_t lease =
+        sync.seen().find(Kind::Lease, api::names::nodeLeaseNamespace, nodeName).resourceVersion;
+    State& state = sync.step().state();
+    if (!state.detachRequests.contains(sync.key().name))
+        state.detachRequests.set(sync.key().name, {sync.now(), lease});
+    const DetachRequest& request = *state.detachRequests.find(sync.key().name);
+    return lease > request.leaseVersion ||
+           sync.now() >= request.since + state.options.maxWaitForUnmount;
+}
+
+Outcome finishAttach(Sync& sync, const Versioned& object,
+                     const std::vector<const api::Pod*>& pods) {
+    const api::VolumeAttachment attachment = api::readAttachment(*object.object);
+    if (attachment.attached ||
+        postponed(sync, object->meta.creationTime + sync.step().state().options.attachTime))
+        return Outcome::Done;
+    const Written written =
+        writeKept(sync, object, api::Subresource::Status,
+                  [](api::ObjectMeta&, Json& content) { content["status"]["attached"] = true; });
+    if (written.outcome != Outcome::Done) return written.outcome;
+    for (const api::Pod* pod : pods)
+        sync.event(*pod, "Normal", "SuccessfulAttachVolume",
+                   "AttachVolume.Attach succeeded for volume \"" + attachment.volume + "\"");
+    return Outcome::Done;
+}
+
+Outcome finishDetach(Sync& sync, const Versioned& object) {
+    if (postponed(sync, *object->meta.deletionTime + sync.step().state().options.detachTime))
+        return Outcome::Done;
+    const auto release = [](api::ObjectMeta& meta, Json&) {
+        std::erase_if(meta.finalizers.write(),
+                      [](const Text& each) { return each.view().starts_with(attacherFinalizer); });
+    };
+    return writeKept(sync, object, api::Subresource::None, release).outcome;
+}
+
+} // namespace
+
+void onChangeForAttachments(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
+    const Versioned& object = now ? now : before;
+    const auto lookAtClaimOf = [&](const Text& volume) {
+        if (const auto claim = claimOfVolume(step.seen(), volume))
+            step.add(Loop::Attaching, {claim->ns, claim->name});
+    };
+    if (kind == Kind::Pod) {
+        const auto& pod = object.as<api::Pod>();
+        if (pod.nodeName.empty()) return;
+        for (const Text& claim : api::claimsOf(pod))
+            step.add(Loop::Attaching, {pod.meta.ns, claim});
+    } else if (kind == Kind::PersistentVolumeClaim) {
+        step.add(Loop::Attaching, {object->meta.ns, object->meta.name});
+    } else if (kind == Kind::PersistentVolume) {
+        lookAtClaimOf(object->meta.name);
+    } else if (kind == Kind::VolumeAttachment) {
+        step.add(Loop::Attachment, {{}, object->meta.name});
+        if (!now || !before) lookAtClaimOf(api::readAttachment(*object.object).volume);
+    }
+}
+
+Outcome reconcileAttaching(Sync& sync) {
+    const Seen& seen = sync.seen();
+    const Key& key = sync.key();
+    const Versioned claim = seen.find(Kind::PersistentVolumeClaim, key.ns, key.name);
+    if (!claim) return Outcome::Done;
+    const Text name = api::readClaim(*claim.object).volumeName;
+    const Versioned volume = seen.find(Kind::PersistentVolume, {}, name);
+    if (!volume) return Outcome::Done;
+    const Text driver =
+        api::attacherOf(*volume.object, [&](Kind kind, const Text& ns, const Text& its) {
+            return seen.find(kind, ns, its).object.get();
+        });
+    if (driver.empty()) return Outcome::Done;
+
+    // Asked of the server: an attachment that the informer has not heard of yet holds the disk,
+    // too.
+    const Answer* all = sync.ask([] {
+        RequestDraft request = getRequest(Kind::VolumeAttachment, {}, {});
+        request->verb = api::Verb::List;
+        return request;
+    });
+    if (!all) return Outcome::Waiting;
+    if (!all->ok()) return Outcome::Failed;
+    std::vector<api::VolumeAttachment> attachments;
+    api::forEach(all->table, Kind::VolumeAttachment, {}, [&](const Versioned& each) {
+        api::VolumeAttachment attachment = api::readAttachment(*each.object);
+        if (attachment.volume != name) return;
+        attachments.push_back(std::move(attachment));
+        if (sync.live()) sync.step().add(Loop::Attachment, {{}, each->meta.name});
+    });
+    std::vector<const api::Pod*> pods;
+    seen.forEach(Kind::Pod, key.ns, [&](const Versioned& each) {
+        if (const auto& pod = each.as<api::Pod>(); holdsClaim(pod, key.ns, key.name))
+            pods.push_back(&pod);
+    });
+    const std::vector<Text> modes = api::readVolume(*volume.object).accessModes;
+    const bool shared = std::any_of(modes.begin(), modes.end(),
+                                    [](const Text& mode) { return mode.view().ends_with("Many"); });
+    for (const api::Pod* pod : pods) {
+        if (std::any_of(attachments.begin(), attachments.end(),
+                        [&](const auto& each) { return each.node == pod->nodeName; }))
+            continue;
+        if (!shared && !attachments.empty()) {
+            sync.event(*pod, "Warning", "FailedAttachVolume",
+                       multiAttachError(seen, attachments.front()));
+            continue;
+        }
+        const Answer* answer = sync.ask([&] {
+            return createRequest(Kind::VolumeAttachment, {},
+                                 attachmentFor(name, pod->nodeName, driver));
+        });
+        if (!answer) return Outcome::Waiting;
+        if (!answer->ok()) return Outcome::Failed;
+        attachments.push_back({name, pod->nodeName});
+    }
+    return Outcome::Done;
+}
+
+Outcome reconcileAttachment(Sync& sync) {
+    const Text& name = sync.key().name;
+    DetachRequests& requests = sync.step().state().detachRequests;
+    const Versioned object = sync.seen().find(Kind::VolumeAttachment, {}, name);
+    if (!object || object->meta.terminating()) {
+        requests.erase(name);
+        return object ? finishDetach(sync, object) : Outcome::Done;
+    }
+    const api::VolumeAttachment attachment = api::readAttachment(*object.object);
+    if (const auto pods = podsThatNeed(sync.seen(), attachment); !pods.empty()) {
+        requests.erase(name);
+        return finishAttach(sync, object, pods);
+    }
+    if (!mayDetach(sync, attachment.node)) {
+        sync.step().addAfter(Loop::Attachment, sync.key(), unmountCheck);
+        return Outcome::Done;
+    }
+    const Answer* answer =
+        sync.ask([&] { return deleteRequest(Kind::VolumeAttachment, {}, name); });
+    if (!answer) return Outcome::Waiting;
+    return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
+}
+
+} // namespace maqueta::controllers
