@@ -5,6 +5,8 @@
 #include "app/door/component_page.h"
 #include "app/door/dates.h"
 #include "app/door/eras.h"
+#include "app/door/exec.h"
+#include "app/door/logs.h"
 #include "app/door/understand.h"
 #include "app/door/watches.h"
 #include "app/door/world_around.h"
@@ -14,11 +16,6 @@
 
 namespace maqueta::app {
 namespace {
-
-std::string headerIn(const HttpRequest& http, std::string_view name) {
-    const std::string* found = headerOf(http.headers, name);
-    return found ? *found : std::string();
-}
 
 api::Failure unavailable(const std::string& why) {
     return {503, "ServiceUnavailable", why, base::shareJson({{"retryAfterSeconds", 1}})};
@@ -41,7 +38,7 @@ std::int64_t ServedCluster::clientsNow() const {
 class Desk::Work {
 public:
     Work(ServedCluster& cluster, ResponseWriter& writer)
-        : cluster_(cluster), writer_(writer), watches_(writer) {}
+        : cluster_(cluster), writer_(writer), watches_(writer), logs_(writer) {}
 
     void ask(RequestNumber number, const HttpRequest& http) {
         const WorldAround around(world());
@@ -51,6 +48,7 @@ public:
         Understood asked = understand(http, server->picture().table, cluster_.clientsNow());
         using What = Understood::What;
         if (asked.what == What::Page) return writer_.respond(number, std::move(asked.page));
+        if (asked.what == What::Kubelet) return askKubelet(number, asked, http);
         if (asked.what == What::Health)
             return writer_.respond(number, componentPage(asked, around));
         if (asked.what == What::Write && !asked.request->dryRun)
@@ -68,11 +66,13 @@ public:
 
     void forget(RequestNumber number) {
         watches_.forget(number);
+        logs_.forget(number);
         writes_.erase(number);
     }
 
     void movedOn() {
         answerWrites();
+        logs_.tell(world(), shown());
         if (watches_.empty()) return;
         const WorldAround around(world());
         std::string why;
@@ -88,6 +88,7 @@ public:
                                         "the model has gone to another moment meanwhile")));
         writes_.clear();
         watches_.endAll();
+        logs_.endAll();
         eras_.next();
     }
 
@@ -109,15 +110,33 @@ private:
         return {server, around, shown(), cluster_.clientsNow()};
     }
 
+    void askKubelet(RequestNumber number, const Understood& asked, const HttpRequest& http) {
+        const auto refuse = [&](const api::Failure& why) {
+            writer_.respond(number, failureResponse(why));
+        };
+        const api::Pod& pod = *asked.container.pod;
+        if (pod.nodeName.empty())
+            return refuse(
+                api::badRequest("pod " + pod.meta.name + " does not have a host assigned"));
+        if (!WorldAround(world()).kubeletAnswers(pod.nodeName))
+            return refuse(
+                {500,
+                 {},
+                 "error dialing backend: dial tcp " + pod.status.hostIp + ":10250: i/o timeout",
+                 {}});
+        if (asked.route.sub == "log") return logs_.begin(number, asked, world(), shown());
+        writer_.respond(number, execInPod(http, asked, cluster_));
+    }
+
     // A write is an act with its whole body, in the cluster's own time and versions.
     void write(RequestNumber number, Understood asked, const HttpRequest& http) {
         cluster::ClientRequest act;
         act.method = http.method;
         act.path = http.target;
-        act.contentType = http.method == "PATCH" ? headerIn(http, "Content-Type") : "";
+        act.contentType = http.method == "PATCH" ? headerText(http, "Content-Type") : "";
         act.user = userOf(http).name;
-        act.client = headerIn(http, "User-Agent");
-        act.session = headerIn(http, "Kubectl-Session");
+        act.client = headerText(http, "User-Agent");
+        act.session = headerText(http, "Kubectl-Session");
         if (asked.body) {
             base::Json body = asked.body->value;
             eras_.take(body);
@@ -147,6 +166,7 @@ private:
     ServedCluster& cluster_;
     ResponseWriter& writer_;
     Watches watches_;
+    Logs logs_;
     Eras eras_;
     std::map<RequestNumber, Write> writes_;
 };

@@ -19,4 +19,9 @@ const std::string* headerOf(const Headers& headers, std::string_view name) {
     return nullptr;
 }
 
+std::string headerText(const HttpRequest& request, std::string_view name) {
+    const std::string* found = headerOf(request.headers, name);
+    return found ? *found : std::string();
+}
+
 } // namespace maqueta::app

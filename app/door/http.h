@@ -22,6 +22,12 @@ struct HttpRequest {
     std::string body;
 };
 
+// The value of a request's header; empty when it is not there.
+std::string headerText(const HttpRequest& request, std::string_view name);
+
+// The body of such an answer is all that is said in the other protocol; then the connection ends.
+inline constexpr int switchingProtocols = 101;
+
 struct HttpResponse {
     int status = 200;
     std::string contentType = "application/json";

@@ -29,6 +29,8 @@ using Milliseconds = std::chrono::milliseconds;
 constexpr unsigned char tlsHandshake = 0x16; // the first byte of every TLS connection
 constexpr Milliseconds farewell{1'000};      // for a client to read the last answer and to go
 constexpr Milliseconds beforeNextTry{100};   // when there is no file descriptor left
+// kubectl drops what comes before it has opened its channels (kubernetes/kubernetes#131189).
+constexpr Milliseconds afterUpgrade{150};
 
 Refusal refusalOf(const error_code& error, const ListenerOptions& options) {
     if (error == http::error::body_limit)
@@ -124,15 +126,14 @@ public:
         head.set(http::field::content_type, inOneLine(std::move(response.contentType)));
         head.set(http::field::cache_control, "no-cache, private");
         for (auto& [name, value] : response.headers) head.insert(name, inOneLine(std::move(value)));
+        if (response.status == switchingProtocols) return upgrade(head, std::move(response.body));
         head.keep_alive(keepAlive_);
         goesOn_ = response.goesOn;
         if (goesOn_)
             head.chunked(true);
         else
             head.content_length(response.body.size());
-        std::ostringstream text;
-        text << head.base(); // the whole message would end here
-        write(std::move(text).str());
+        writeHead(head);
         if (goesOn_) {
             piece(response.body);
         } else {
@@ -178,6 +179,24 @@ private:
     enum class State { Reading, Answering, Leaving, Closed };
 
     Tcp::socket& socket() { return stream_.next_layer(); }
+
+    void writeHead(const http::response_header<>& head) {
+        std::ostringstream text;
+        text << head;
+        write(std::move(text).str());
+    }
+    void upgrade(const http::response_header<>& head, std::string conversation) {
+        writeHead(head);
+        keepAlive_ = false;
+        sockets_.answered(std::exchange(number_, 0));
+        deadline_.expires_after(afterUpgrade);
+        deadline_.async_wait(
+            [self = shared_from_this(), bytes = std::move(conversation)](const error_code& error) {
+                if (error) return;
+                self->write(bytes);
+                self->finishAnswer();
+            });
+    }
 
     void greet() {
         unsigned char first = 0;

@@ -4,16 +4,10 @@
 #include "app/door/body.h"
 #include "app/door/discovery_pages.h"
 #include "app/door/open_api.h"
-#include "app/door/pod_pages.h"
 #include "app/door/reviews.h"
 
 namespace maqueta::app {
 namespace {
-
-std::string headerText(const HttpRequest& http, std::string_view name) {
-    const std::string* found = headerOf(http.headers, name);
-    return found ? *found : std::string();
-}
 
 Understood page(HttpResponse response) {
     Understood result;
@@ -85,6 +79,25 @@ HttpResponse reviewPage(const HttpRequest& http, const api::http::Route& route,
     return jsonResponse(201, std::get<base::Json>(answer));
 }
 
+bool leadsIntoContainers(const api::http::Route& route) {
+    const std::string way = route.sub.substr(0, route.sub.find('/'));
+    return route.group.empty() && (way == "log" || way == "exec" || way == "attach" ||
+                                   way == "portforward" || way == "proxy");
+}
+
+Understood forKubelet(Understood asked, const store::Table& objects) {
+    const api::http::Route& route = asked.route;
+    asked.page = failureResponse(api::badRequest(
+        "no program runs in the containers of this model, so \"" + route.sub + "\" leads nowhere"));
+    if (route.plural != "pods" || (route.sub != "log" && route.sub != "exec")) return asked;
+    auto container = containerFor(asked.url, route, objects);
+    if (const auto* failure = std::get_if<api::Failure>(&container))
+        return page(failureResponse(*failure));
+    asked.what = Understood::What::Kubelet;
+    asked.container = std::get<PodContainer>(std::move(container));
+    return asked;
+}
+
 } // namespace
 
 Understood understand(const HttpRequest& http, const store::Table& objects, std::int64_t unixNow) {
@@ -106,8 +119,8 @@ Understood understand(const HttpRequest& http, const store::Table& objects, std:
     if (!route || !servesGroup(*route, objects)) return page(noSuchPage());
     if (!reviewKind(*route).empty())
         return page(reviewPage(http, *route, {user, unixNow, objects}));
-    if (auto found = podPage(asked.url, *route, objects)) return page(*std::move(found));
     asked.route = *route;
+    if (leadsIntoContainers(*route)) return forKubelet(std::move(asked), objects);
     asked.style.accepted = *accepted;
     asked.style.includeObject = asked.url.value("includeObject");
     const auto resource = api::http::findResource(objects, *route);

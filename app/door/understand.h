@@ -5,6 +5,7 @@
 #include "api/http/request.h"
 #include "app/door/answer.h"
 #include "app/door/http.h"
+#include "app/door/pod_container.h"
 
 #include <optional>
 
@@ -12,11 +13,12 @@ namespace maqueta::app {
 
 struct Understood {
     enum class What {
-        Page,  // `page` is the answer
-        Read,  // the API answers `request`
-        Watch, // the same, and goes on
-        Write, // `request` changes something, or asks for a dry run of it
-        Health // how the control plane's processes are; `page` answers where there are none
+        Page,    // `page` is the answer
+        Read,    // the API answers `request`
+        Watch,   // the same, and goes on
+        Write,   // `request` changes something, or asks for a dry run of it
+        Kubelet, // the log of `container`, or a program in it; `page` answers where there is none
+        Health   // how the control plane's processes are; `page` answers where there are none
     } what = What::Page;
     HttpResponse page;
 
@@ -25,6 +27,7 @@ struct Understood {
     api::http::Resource resource;
     base::Ref<api::Request> request;
     base::JsonRef body;
+    PodContainer container;
     AnswerStyle style;                 // without the moment
     std::vector<std::string> warnings; // for the answer's Warning headers
 };

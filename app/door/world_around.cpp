@@ -45,6 +45,19 @@ std::vector<ComponentHealth> WorldAround::components() const {
             {"etcd-0", agrees ? "" : "context deadline exceeded"}};
 }
 
+bool WorldAround::kubeletAnswers(const base::Text& node) const {
+    const network::MachineId machine = world_.findMachine(node);
+    return machine.valid() && isThere(world_.findProcess(machine, ProcessKind::Kubelet));
+}
+
+const node::ContainerRecord* WorldAround::recordOf(const PodContainer& container) const {
+    const api::Pod& pod = *container.pod;
+    if (!kubeletAnswers(pod.nodeName)) return nullptr;
+    const node::PodRecord* record =
+        world_.runtime(world_.findMachine(pod.nodeName)).find(pod.meta.uid);
+    return record ? record->find(container.name) : nullptr;
+}
+
 store::ResponseRef WorldAround::ask(const store::Request& request) const {
     const cluster::World::Electorate electorate = world_.electorate();
     if (electorate.leader.valid() && world_.quorum(electorate).holds())
@@ -56,10 +69,9 @@ store::ResponseRef WorldAround::ask(const store::Request& request) const {
 
 std::optional<api::MetricsSample> WorldAround::measure(const base::Text& node,
                                                        api::MetricsScrape question) const {
+    if (!kubeletAnswers(node)) return std::nullopt;
     const network::MachineId machine = world_.findMachine(node);
-    if (!machine.valid()) return std::nullopt;
     const network::ProcessId kubelet = world_.findProcess(machine, ProcessKind::Kubelet);
-    if (!isThere(kubelet)) return std::nullopt;
     const sim::Time now = world_.localTime(machine);
     const node::Runtime& runtime = world_.runtime(machine);
     return api::MetricsSample{question.round,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/door/asked_server.h"
+#include "app/door/pod_container.h"
 #include "cluster/world.h"
 
 namespace maqueta::app {
@@ -19,6 +20,9 @@ public:
     const api::ApiServer* server(std::string& why) const;
     // What that server hears from the components that it can ask.
     std::vector<ComponentHealth> components() const;
+    bool kubeletAnswers(const base::Text& node) const;
+    // What its kubelet knows of a container; nullptr when it never ran, or nobody answers.
+    const node::ContainerRecord* recordOf(const PodContainer& container) const;
 
     sim::Time now() const override { return world_.now(); }
     store::ResponseRef ask(const store::Request& request) const override;

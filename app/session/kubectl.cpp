@@ -336,8 +336,6 @@ KubectlAnswer kubectl(const QString& line, const cluster::World& world) {
 
 QString kubectlOutcome(const cluster::Intervention& act, const cluster::Beat& answered) {
     namespace field = cluster::field;
-    if (const auto* request = std::get_if<cluster::SendRequest>(&act))
-        return kubectlExecOutcome(*request, answered);
     const auto said = [&](cluster::BeatKey<std::string> key) {
         return QString::fromStdString(std::string(answered.get(key)));
     };

@@ -5,6 +5,7 @@
 // says, with what to do instead; nothing of a line is passed over.
 #pragma once
 
+#include "app/door/programs.h"
 #include "cluster/world.h"
 
 #include <QString>
@@ -16,6 +17,7 @@ namespace maqueta::app {
 struct KubectlAnswer {
     QString text = {};                            // to be printed at once; may be empty
     std::vector<cluster::Intervention> acts = {}; // their answers come with the cluster's time
+    std::optional<PodProgram> program = {};       // of exec: its request is the one act
 };
 
 // `world` is the displayed moment. Files are read from the folder that the program runs in.
@@ -24,5 +26,8 @@ KubectlAnswer kubectl(const QString& line, const cluster::World& world);
 // What kubectl prints when the API has answered ("deployment.apps/web scaled"), and while a drain
 // waits for a budget.
 QString kubectlOutcome(const cluster::Intervention& act, const cluster::Beat& answered);
+
+// What kubectl prints of a program that ran in a pod.
+QString kubectlOutcome(const ProgramOutput& output);
 
 } // namespace maqueta::app

@@ -54,9 +54,7 @@ struct KubectlObject {
 std::vector<KubectlObject> kubectlObjects(const KubectlWords& words, qsizetype at,
                                           const cluster::World& world, QString& wrong);
 
-// kubectl_exec.cpp; told: that an answer came back, or none.
 KubectlAnswer kubectlExec(const QString& line, const cluster::World& world);
-QString kubectlExecOutcome(const cluster::SendRequest& act, const cluster::Beat& told);
 QString kubectlGet(const KubectlWords& words, const cluster::World& world);
 QString kubectlDescribe(const KubectlWords& words, const cluster::World& world);
 // "Error from server (AlreadyExists): ..." when there is one; empty when there is none.

@@ -20,7 +20,6 @@ public:
     }
 
     void onBeat(const cluster::Beat& beat) override {
-        if (std::holds_alternative<cluster::SendRequest>(act_)) return onStep(beat);
         const bool answer = beat.kind == cluster::BeatKind::RequestAnswered ||
                             beat.kind == cluster::BeatKind::EvictionBlocked;
         if (!answer || beat.get(cluster::field::act) != static_cast<std::int64_t>(number_)) return;
@@ -32,15 +31,6 @@ public:
                  (!beat.get(cluster::field::ok) || beat.get(cluster::field::verb) == "drained"))
             awaited_ = 0;
     }
-    // What comes back to who asked ends it; whom that one asked in turn is told before.
-    void onStep(const cluster::Beat& beat) {
-        constexpr std::int64_t whatComesBack = 4;
-        if (beat.kind != cluster::BeatKind::RequestStep || awaited_ == 0) return;
-        if (asker_.empty()) asker_ = beat.part;
-        if (beat.get(cluster::field::question) != whatComesBack || beat.part != asker_) return;
-        said_ << kubectlOutcome(act_, beat);
-        awaited_ = 0;
-    }
     bool done() const { return awaited_ == 0; }
     const QStringList& said() const { return said_; }
 
@@ -48,7 +38,6 @@ private:
     const cluster::Intervention& act_;
     std::uint64_t number_;
     std::size_t awaited_ = 1;
-    std::string asker_; // of a request
     QStringList said_;
 };
 
@@ -87,6 +76,10 @@ void Session::carryOut(const QString& line, const std::optional<Player::Displaye
         answer(answered);
         terminalAct_ = player_->history().journal().path().back()->number;
         terminal_ = player_->history().world();
+        if (meant.program) {
+            Q_EMIT printed(kubectlOutcome(outputOf(*meant.program, *terminal_)));
+            continue;
+        }
         ApiSpeaker speaker(act, terminalAct_);
         const sim::Time latest = terminal_->now() + longestAnswer;
         while (!speaker.done() && terminal_->now() < latest)

@@ -170,7 +170,7 @@ HttpResponse ApiRecording::watch(app::Understood asked, const std::string& caseI
 HttpResponse ApiRecording::send(const HttpRequest& http, const std::string& caseId) {
     app::Understood asked = app::understand(http, cluster_.server().picture().table);
     using What = app::Understood::What;
-    if (asked.what == What::Page || asked.what == What::Health) return asked.page;
+    if (!asked.request) return asked.page;
     if (asked.what == What::Watch) return watch(std::move(asked), caseId);
     const api::ResponseRef answer = asked.what == What::Read
                                         ? app::askNow(cluster_.server(), *around_, asked.request)

@@ -54,7 +54,7 @@ void SmallDesk::ask(app::RequestNumber number, const app::HttpRequest& http) {
     const std::int64_t unixNow = std::time(nullptr);
     app::Understood asked = app::understand(http, cluster_.server().picture().table, unixNow);
     using What = app::Understood::What;
-    if (asked.what == What::Page || asked.what == What::Health) {
+    if (!asked.request) {
         if (http.target.starts_with("/apis?") || http.target == "/apis") forgetMetrics(asked.page);
         return writer_.respond(number, std::move(asked.page));
     }
