@@ -1,4 +1,4 @@
-// `maqueta serve`, and the kubectl of this machine as its client.
+// `maqueta serve`, and real clients: kubectl, helm and the library for JavaScript.
 #include "app/program.h"
 
 #include <QRegularExpression>
@@ -7,6 +7,7 @@
 #include <csignal>
 
 using maqueta::tests::Ending;
+using maqueta::tests::sourcePath;
 
 class ServeTest : public maqueta::tests::ProgramTest {
     Q_OBJECT
@@ -41,15 +42,27 @@ class ServeTest : public maqueta::tests::ProgramTest {
         QProcess process_;
     };
 
-    QString kubectl_ = QStandardPaths::findExecutable("kubectl");
+    // That of this machine, or the one that packaging/test.sh has fetched.
+    static QString client(const QString& name) {
+        const QString own = QStandardPaths::findExecutable(name);
+        return own.isEmpty()
+                   ? QStandardPaths::findExecutable(name, {sourcePath("build/clients/tools/bin")})
+                   : own;
+    }
+    QString kubectl_ = client("kubectl");
 
     Ending kubectl(const QStringList& words, const QByteArray& input = {}) const {
+        return call(kubectl_, words, input);
+    }
+    Ending type(const QString& line) const { return kubectl(QProcess::splitCommand(line)); }
+    Ending call(const QString& program, const QStringList& words,
+                const QByteArray& input = {}) const {
         QProcess process;
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert("KUBECONFIG", folder_.filePath("kubeconfig"));
         environment.insert("HOME", folder_.path());
         process.setProcessEnvironment(environment);
-        process.start(kubectl_, words);
+        process.start(program, words);
         process.write(input);
         process.closeWriteChannel();
         if (!process.waitForFinished(60'000)) return {};
@@ -170,6 +183,77 @@ private Q_SLOTS:
         const Ending later = start({"run", "end.maqueta", "--for", "10s", "--format", "json"});
         QCOMPARE(later.status, 0);
         QCOMPARE(later.out.count("\"default/web-"), 3);
+    }
+
+    void aPodAsksAServiceAndItsLogTellsOfIt() {
+        if (kubectl_.isEmpty()) QSKIP("there is no kubectl on this machine");
+        Serving serving(folder_.path(), {"--kubeconfig", "kubeconfig", "--speed", "20"});
+        QVERIFY(serving.line().endsWith("/kubeconfig"));
+        for (const char* line :
+             {"create deployment web --image=nginx", "expose deployment web --port=80",
+              "rollout status deployment/web", "rollout status -n kube-system deployment/coredns"})
+            QVERIFY2(type(line).status == 0, line);
+        const auto exec = [&](const char* line) {
+            return type(QString("exec deploy/web -- ") + line);
+        };
+        QTRY_VERIFY(exec("curl -s http://web").out.startsWith("200 OK: web-"));
+        QCOMPARE(exec("curl web -so /dev/null -w %{http_code}").out, "200");
+        QVERIFY(exec("sh -c \"wget -qO- -T 2 'web:80'\"").out.startsWith("200 OK"));
+        const Ending unknown = exec("curl nosuch");
+        QCOMPARE(unknown.status, 6);
+        QVERIFY(unknown.errors.contains("Could not resolve host: nosuch"));
+        const QString address = type("get service web -o jsonpath={.spec.clusterIP}").out;
+        QVERIFY(
+            exec("nslookup web")
+                .out.endsWith("Name:\tweb.default.svc.cluster.local\nAddress: " + address + "\n"));
+        QCOMPARE(exec("nslookup nosuch").status, 1);
+        QCOMPARE(exec("ls").status, 127);
+
+        QVERIFY(type("logs deploy/web").out.startsWith("[model] nginx starts on worker-"));
+        QTRY_VERIFY(type("logs deploy/web --tail=1").out.startsWith("[model] got "));
+        QCOMPARE(type("create job once --image=busybox").status, 0);
+        QTRY_VERIFY_WITH_TIMEOUT(type("logs job/once").status == 0, 30'000);
+        QVERIFY(type("logs -f job/once").out.endsWith("ends with exit code 0 (Completed)\n"));
+    }
+
+    void helmInstallsUpgradesAndRollsBack() {
+        const QString helm = client("helm");
+        if (helm.isEmpty() || kubectl_.isEmpty())
+            QSKIP("there is no helm or no kubectl on this machine");
+        qInfo("helm %s", qPrintable(call(helm, {"version", "--short"}).out.trimmed()));
+        Serving serving(folder_.path(), {"--kubeconfig", "kubeconfig", "--speed", "20"});
+        QVERIFY(serving.line().endsWith("/kubeconfig"));
+        const QString chart = sourcePath("tests/data/chart");
+        // What the Deployment and the ConfigMap say afterwards, or helm's complaint.
+        const auto after = [&](QStringList words) {
+            const Ending ending = call(helm, words << "--wait");
+            if (ending.status != 0) return "failed: " + ending.errors;
+            return type("get deployment shop -o jsonpath={..image}").out + " " +
+                   type("get configmap shop -o jsonpath={.data.version}").out;
+        };
+        const auto objects = [&] {
+            return type("get deploy,svc,cm,secret,sa,ingress -o name").out.count("/shop\n");
+        };
+        QCOMPARE(after({"install", "shop", chart}), "shop:v1 v1");
+        QCOMPARE(objects(), 6);
+        QCOMPARE(after({"upgrade", "shop", chart, "--set", "version=v2"}), "shop:v2 v2");
+        QCOMPARE(after({"rollback", "shop", "1"}), "shop:v1 v1");
+        QCOMPARE(call(helm, {"uninstall", "shop"}).status, 0);
+        QCOMPARE(objects(), 0);
+    }
+
+    void aLibrarysInformerHearsOfEveryPatch() {
+        const QString library =
+            sourcePath("build/clients/node_modules/@kubernetes/client-node/dist/index.js");
+        if (!QFile::exists(library))
+            QSKIP("packaging/test.sh has not fetched @kubernetes/client-node");
+        Serving serving(folder_.path(), {"--kubeconfig", "kubeconfig"});
+        QVERIFY(serving.line().endsWith("/kubeconfig"));
+        const Ending ending = call(client("node"), {sourcePath("tests/app/informer.mjs"), library});
+        QVERIFY2(ending.status == 0, qPrintable(ending.errors));
+        QCOMPARE(
+            ending.out,
+            "add first\nupdate json\nupdate merge\nupdate strategic\nupdate apply\ndelete apply\n");
     }
 };
 

@@ -52,6 +52,14 @@ private Q_SLOTS:
         QVERIFY(said("get leases -n kube-system").contains("kube-scheduler"));
     }
 
+    void curlIsAnActAndNslookupIsNone() {
+        const cluster::SendRequest request{.pod = {}, .workload = "web", .to = "http://db:5432"};
+        QVERIFY(std::get<cluster::SendRequest>(act("exec deploy/web -- curl db:5432 -m 2")) ==
+                request);
+        QVERIFY(kubectl("exec deploy/web -- nslookup db", story_.world()).acts.empty());
+        QVERIFY(said("exec deploy/web -- nslookup db").endsWith("exit code 1"));
+    }
+
     void oneSomeAndNone() {
         QCOMPARE(lines("get deploy web").size(), 2);
         QCOMPARE(lines("get deployment/web"), lines("get deployments.apps web"));
