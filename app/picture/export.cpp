@@ -36,7 +36,7 @@ Draws a cluster at a moment of its run.
                     .mmd, .dot  text that Mermaid and Graphviz draw
                     .yaml       what was deployed, as manifests to apply again
 
-How it is drawn, where it is (--only: the text formats, too, but .yaml):
+How it is drawn, where it is (--subject and --only: the text formats, too, but .yaml):
 
   --theme T       light or dark (light)
   --subject S     control-plane, workloads or traffic (control-plane): what stands above the network
@@ -130,7 +130,8 @@ int exportCommand(const std::vector<std::string>& words) {
     }
     if (outcome.kind == views::ExportOutcome::Kind::Failed)
         return complain(base::Error{.message = outcome.why.toStdString()}, workFailed);
-    if (const QString left = views::leftOutText(source.frame, wish->format); !left.isEmpty())
+    if (const QString left = views::leftOutText(source.frame, wish->options, wish->format);
+        !left.isEmpty())
         std::fprintf(stderr, "%s\n", qPrintable(left));
     if (!outcome.why.isEmpty())
         complain(base::Error{.message = outcome.why.toStdString()}, success);

@@ -52,10 +52,10 @@ const char* uselessFor(const views::FormatInfo& info, const Arguments& arguments
     if (film && arguments.has("--transparent")) return "--transparent";
     if (!info.opens && arguments.has("--no-document")) return "--no-document";
     if (info.nature == views::Nature::Drawn || film) return nullptr;
-    if (const char* name = given({"--theme", "--subject", "--size", "--scale", "--view",
-                                  "--transparent", "--no-legend", "--no-caption"}))
+    if (const char* name = given({"--theme", "--size", "--scale", "--view", "--transparent",
+                                  "--no-legend", "--no-caption"}))
         return name;
-    return info.nature == views::Nature::Objects ? given({"--only"}) : nullptr;
+    return info.nature == views::Nature::Objects ? given({"--only", "--subject"}) : nullptr;
 }
 
 } // namespace

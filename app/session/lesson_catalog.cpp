@@ -11,9 +11,15 @@ QStringList welcomeLessons() {
 }
 
 QStringList workloadLessons() {
-    return {QStringLiteral("stateful-set"),     QStringLiteral("stateful-node-failure"),
-            QStringLiteral("job-retries"),      QStringLiteral("autoscaler"),
-            QStringLiteral("request"),          QStringLiteral("visitors"),
+    return {QStringLiteral("stateful-set"),
+            QStringLiteral("stateful-node-failure"),
+            QStringLiteral("job-retries"),
+            QStringLiteral("autoscaler"),
+            QStringLiteral("request"),
+            QStringLiteral("service-without-pods"),
+            QStringLiteral("policy-forgets-dns"),
+            QStringLiteral("visitors"),
+            QStringLiteral("probes-and-zones"),
             QStringLiteral("update-under-load")};
 }
 

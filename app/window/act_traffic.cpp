@@ -57,6 +57,7 @@ void Acts::showWhoTalks() {
         connect(&session_, &Session::talkKnown, box, [box](const auto& rules) {
             box->setRules(*rules);
             box->show();
+            box->activateWindow();
         });
     }
     session_.askWhoTalks();

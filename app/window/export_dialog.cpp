@@ -229,7 +229,7 @@ void ExportDialog::changed() {
     form_->setRowVisible(legend_, drawn && what() != What::Selected);
     form_->setRowVisible(caption_, drawn);
     form_->setRowVisible(document_, info.opens);
-    leftOut_->setText(views::leftOutText(scene_.source->frame, format()));
+    leftOut_->setText(views::leftOutText(scene_.source->frame, options(), format()));
     leftOut_->setVisible(!leftOut_->text().isEmpty());
     later_.start();
 }

@@ -217,7 +217,12 @@ void MainWindow::showMoment() {
         subjects_->setPicture(*frame.picture);
         showRequest(*frame.picture);
     }
-    caption_->setCaption(moment->frame.caption);
+    // The invitation at the power switch is not on this board, so the sentence invites.
+    if (canvas_->subject() == diagram::Subject::Traffic && !frame.invitation.machine.isEmpty() &&
+        !frame.picture->services.empty() && frame.caption.beat == 0)
+        frame.caption = {tr("How does a request find its way?"),
+                         tr("Right-click a sign, or drag a pod to one.")};
+    caption_->setCaption(frame.caption);
     lessons_->setPlaying(moment->lesson.id);
     question_->setState(moment->lesson);
     showTime(*moment);

@@ -17,7 +17,7 @@ StatusLine::StatusLine(const QVector<QToolButton*>& openers, QWidget* parent)
     clock_->setObjectName(QStringLiteral("clock"));
     addWidget(clock_);
     for (QLabel*& label : all_) addWidget(label = new QLabel(this));
-    figures_ = {all_[0], all_[1], all_[2], all_[3], all_[4]};
+    figures_ = {all_[0], all_[1], all_[2], all_[3], all_[4], all_[5]};
     branch_ = new QToolButton(this);
     branch_->setObjectName(QStringLiteral("branch"));
     branch_->setPopupMode(QToolButton::InstantPopup);
@@ -62,6 +62,11 @@ void StatusLine::setMoment(const Moment& moment, bool hasFile) {
                                        .arg(visits.perSecond)
                                        .arg(views::shareText(visits.answeredOfThousand))
                                  : QString());
+    const auto inMs = [](sim::Duration time) { return qRound(time.seconds() * 1000); };
+    figures_.latency->setText(
+        visits.median > sim::Duration{}
+            ? tr("median %1 ms · p99 %2 ms").arg(inMs(visits.median)).arg(inMs(visits.slowest))
+            : QString());
     // To be read by a pointer that rests there.
     if (moment.rests || figures_.workers->underMouse())
         figures_.workers->setToolTip(views::nodesAndWhy(now));
@@ -86,7 +91,8 @@ void StatusLine::fit() {
     constexpr int ends = 4 * gap; // of the bar, the clock and the branch
     int room = width() - clock_->sizeHint().width() - branch_->sizeHint().width() - ends;
     for (const QToolButton* opener : openers_) room -= opener->sizeHint().width() + gap;
-    for (QLabel* label : all_) {
+    for (QLabel* label : {figures_.visits, figures_.latency, figures_.control, figures_.etcd,
+                          figures_.workers, figures_.pods}) {
         const int wanted = label->sizeHint().width() + gap;
         const bool shown = !label->text().isEmpty() && wanted <= room;
         label->setVisible(shown);

@@ -35,8 +35,9 @@ private:
         QLabel* workers;
         QLabel* pods;
         QLabel* visits;
+        QLabel* latency;
     } figures_;
-    std::array<QLabel*, 5> all_; // of the figures, the first is the last to go
+    std::array<QLabel*, 6> all_; // of the figures
     QToolButton* branch_;
     QVector<QToolButton*> openers_;
 };

@@ -113,6 +113,7 @@ void MainWindow::applyTextSize() {
 void MainWindow::showSubject(diagram::Subject subject) {
     canvas_->setSubject(subject);
     subjects_->setSubject(subject);
+    showMoment();
     canvas_->setFocus();
 }
 

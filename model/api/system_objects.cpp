@@ -88,6 +88,16 @@ Json dnsService() {
          {"kubernetes.io/name", "CoreDNS"}});
 }
 
+// pkg/controlplane/controller/kubernetesservice: the name by which pods know the API.
+Json apiService() {
+    const Json port = {{"name", "https"}, {"port", 443}, {"targetPort", 6443}};
+    Json service = object("v1", "Service", "kubernetes",
+                          {{"spec", {{"clusterIP", "10.96.0.1"}, {"ports", Json::array({port})}}}},
+                          {{"component", "apiserver"}, {"provider", "kubernetes"}});
+    service["metadata"]["namespace"] = "default";
+    return service;
+}
+
 // cmd/kubeadm/app/phases/addons/proxy/manifests.go
 Json proxyDaemonSet() {
     const Json labels = {{"k8s-app", "kube-proxy"}};
@@ -118,6 +128,7 @@ std::vector<Json> addOns() {
             object("v1", "ConfigMap", "coredns", {{"data", {{"Corefile", corefile}}}}),
             object("v1", "ConfigMap", "kube-proxy",
                    {{"data", {{"config.conf", "kind: KubeProxyConfiguration\nmode: iptables\n"}}}}),
+            apiService(),
             dnsService(),
             dnsDeployment(),
             proxyDaemonSet(),
@@ -152,7 +163,7 @@ std::vector<SystemImage> systemImages() {
 }
 
 bool isSystemObject(std::string_view ns, std::string_view name) {
-    if (ns != names::systemNamespace) return false;
+    if (ns != names::systemNamespace) return ns == "default" && name == "kubernetes";
     constexpr std::array<std::string_view, 9> roots = {"coredns",
                                                        "kube-dns",
                                                        "kube-proxy",

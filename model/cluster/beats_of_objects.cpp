@@ -84,7 +84,8 @@ Change podChange(const World& world, const api::Pod* before, const api::Pod& now
         c = {BeatKind::PodScheduled, "is bound to " + now.nodeName.str(), {}, true};
     } else if (!before->ready() && now.ready()) {
         c = {BeatKind::PodReady, "is Ready", {{field::ip, now.status.podIp.str()}}, true};
-    } else if (before->ready() && !now.ready() && !now.meta.terminating()) {
+    } else if (before->ready() && !now.ready() && !now.meta.terminating() &&
+               now.status.phase != api::PodPhase::Succeeded) {
         c = {BeatKind::PodNotReady, "is not Ready any more", {}, true};
     } else {
         return c;

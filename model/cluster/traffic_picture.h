@@ -62,6 +62,7 @@ struct VisitorsPicture {
 struct VisitsPicture {
     std::int64_t perSecond = 0;
     std::int64_t answeredOfThousand = 1000; // of those who are served worst
+    sim::Duration median, slowest;          // the same
 };
 
 } // namespace maqueta::cluster

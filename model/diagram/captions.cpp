@@ -16,6 +16,10 @@ namespace field = cluster::field;
 bool isRequest(const Beat& b) {
     return b.get(field::isRequest);
 }
+// An init container that has done its job is routine.
+bool isNotableEnd(const Beat& b) {
+    return !b.get(field::init) || b.get(field::code) != 0;
+}
 bool accepted(const Beat& b) {
     return b.get(field::ok);
 }
@@ -348,7 +352,8 @@ constexpr CaptionRule rules[] = {
      MAQUETA_TEXT("Captions", "the kubelet tries again, later and later.")},
     {BeatKind::ContainerStarted, nullptr, MAQUETA_TEXT("Captions", "The container starts"),
      MAQUETA_TEXT("Captions", "on {node}.")},
-    {BeatKind::ContainerEnded, nullptr, MAQUETA_TEXT("Captions", "A container of {object} ended:"),
+    {BeatKind::ContainerEnded, isNotableEnd,
+     MAQUETA_TEXT("Captions", "A container of {object} ended:"),
      MAQUETA_TEXT("Captions", "{reason}.")},
     {BeatKind::BackOff, nullptr, MAQUETA_TEXT("Captions", "{reason}:"),
      MAQUETA_TEXT("Captions", "the kubelet waits before it tries again.")},

@@ -2,11 +2,13 @@
 
 #include "diagram/areas.h"
 #include "diagram/card_grid.h"
+#include "diagram/card_words.h"
 #include "diagram/gaps.h"
 #include "diagram/plates.h"
 #include "diagram/pod_grid.h"
 #include "diagram/signs.h"
 #include "diagram/word_width.h"
+#include "diagram/worker_grid.h"
 
 #include <algorithm>
 
@@ -28,12 +30,7 @@ constexpr double widestCard = 450; // above five or six workers: its name has mo
 constexpr double slimPlane = 300;  // in rows of up to four: its name beside what the API says
 constexpr double slimStore = 260;
 constexpr double storeHeight = 46; // of a card with the one chip of external etcd, on one line
-constexpr double workerWidth = 260;
-constexpr double workerHeight = 166;
-constexpr double widestWorker = 400;
-constexpr double nameAt = 52;    // behind switch and lamp
-constexpr double earInside = 79; // from the right edge: "kubelet" has room behind it
-constexpr double cardEdge = 6;   // where tokens pass above what is written on a card
+constexpr double cardEdge = 6;     // where tokens pass above what is written on a card
 constexpr double rampHeight = 24;
 constexpr double highwayHeight = 64;
 constexpr double thinHighway = 30;   // where no message of the control plane is drawn
@@ -45,17 +42,14 @@ constexpr double lampRoom = 30; // of the rail, for each member beyond three
 constexpr double aboveLegend = 10;
 constexpr double legendHeight = 43; // two rows
 constexpr std::size_t mostPhotos = 2;
-constexpr double secondPodRow = 94; // that cards have room for below plates, and larger pods
-constexpr double floorHeight = 26;  // for DaemonSets' pods
-constexpr double postHeight = 12;   // of a Service's sign
+constexpr double postHeight = 12; // of a Service's sign
 constexpr double trafficRoad = 44;
-constexpr double proxyRow = 37;
 
 // Lays a layout out in passes, top to bottom.
 class Surveyor {
 public:
-    Surveyor(const Picture& picture, const LayoutOptions& options)
-        : picture_(picture), options_(options) {}
+    Surveyor(const Picture& picture, const LayoutOptions& options, double words)
+        : picture_(picture), options_(options), words_(words) {}
 
     Layout survey() {
         out_.subject = options_.subject;
@@ -122,29 +116,11 @@ private:
                       .cellH = storeHeight,
                       .rowGap = 1.5 * cardGap};
         const std::size_t w = workers_.size();
-        if (w >= options_.tilesFrom) {
-            look_ = WorkerLook::Tiles;
-            workerGrid_ = {.columns = columnsFor(w, 14, 14, 2, 2.4),
-                           .cellW = 14,
-                           .cellH = 14,
-                           .rowGap = 2,
-                           .columnGap = 2};
-        } else if (w >= options_.compactFrom) {
-            look_ = WorkerLook::Compact;
-            workerGrid_ = {.columns = std::max<std::size_t>(8, columnsFor(w, 124, 78, 12, 2.4)),
-                           .cellW = 124,
-                           .cellH = 78,
-                           .rowGap = 12,
-                           .columnGap = 12};
-        } else {
-            // Up to six in a row: a second row would cost a small window more of its scale.
-            const std::size_t few = w <= 6 ? std::max<std::size_t>(4, w) : 4;
-            workerGrid_ = {
-                .columns = w <= 8 ? few : columnsFor(w, cardWidth(), workerHeight, cardGap, 2),
-                .cellW = cardWidth(),
-                .cellH = workerHeight + (haveFloor(picture_) ? floorHeight : 0) + moreHeight()};
-        }
+        look_ = lookFor(w, options_);
+        workerGrid_ = workerGridOf(picture_, workers_, options_, words_);
         width_ = baseWidth;
+        if (options_.subject == Subject::Workloads)
+            width_ = std::max(width_, widthForPlates(picture_, words_));
         if (!workers_.empty())
             width_ = std::max(width_, workerGrid_.width(std::min(w, workerGrid_.columns)));
         if (n > 0) width_ = std::max(width_, cpGrid_.width(std::min(n, cpGrid_.columns)));
@@ -153,36 +129,7 @@ private:
         centre_ = left + width_ / 2;
     }
 
-    // Cards have more room where the band above the network is low. Traffic needs a row for
-    // kube-proxy, and a second one for pods only where they are many.
-    double moreHeight() const {
-        if (options_.subject == Subject::ControlPlane) return 0;
-        if (options_.subject == Subject::Workloads) return secondPodRow;
-        constexpr std::size_t inOneRow = 5;
-        std::vector<std::size_t> pods(picture_.machines.size());
-        for (const cluster::PodPicture& pod : picture_.pods)
-            if (pod.machine >= 0) ++pods[static_cast<std::size_t>(pod.machine)];
-        const bool many = std::any_of(pods.begin(), pods.end(),
-                                      [](std::size_t count) { return count > inOneRow; });
-        return proxyRow + (many ? secondPodRow / 2 : 0);
-    }
-
-    // Of a worker's card: its name has room, up to a width.
-    double cardWidth() const {
-        constexpr double boldness = 1.08, besideName = 8;
-        double widest = workerWidth;
-        for (const std::uint32_t m : workers_)
-            widest = std::max(
-                widest, nameAt + besideName + earInside +
-                            boldness * wordWidth(hostOf(picture_.machines[m].spec.name), 16, 1));
-        return std::min(widest, widestWorker);
-    }
-
-    // How many columns make the block about `aspect` times as wide as high.
-    static std::size_t columnsFor(std::size_t n, double w, double h, double space, double aspect) {
-        const double ideal = std::sqrt(static_cast<double>(n) * aspect * (h + space) / (w + space));
-        return std::max<std::size_t>(4, static_cast<std::size_t>(std::lround(ideal)));
-    }
+    Band bandAt(double y) const { return {left, y, width_, words_, options_.onPaper}; }
 
     void top() {
         out_.client = {left, 10, 150, 36};
@@ -198,7 +145,7 @@ private:
 
     // The network follows, with the tray of waiting pods above it.
     void plates() {
-        const double y = placePlates(picture_, left, width_, out_);
+        const double y = placePlates(picture_, bandAt(14), out_);
         out_.tray = {centre_ - 155, y, 310, 32};
         const double road = out_.tray.bottom() + cardGap;
         out_.highway = {left - highwayEnd, road, width_ + 2 * highwayEnd, thinHighway};
@@ -207,7 +154,7 @@ private:
 
     // The road is as high as what a followed request needs.
     void signs() {
-        const double y = placeSigns(picture_, left, width_, out_);
+        const double y = placeSigns(picture_, bandAt(12), out_);
         out_.highway = {left, y + postHeight, width_, trafficRoad};
         out_.machineLane = out_.podLane = out_.highway.centre().y;
         if (out_.plates.empty() || out_.plates.front().kind != "Visitors") return;
@@ -443,24 +390,18 @@ private:
             balancer, {balancer.x, busY}, {beside, busY}, {beside, out_.machineLane}};
     }
 
-    // As wide as the picture, or wider: it stands below all that somebody put farther down.
-    void lowerLegend() {
-        if (out_.legend.empty()) return;
-        const auto below = [&](const Box& box) {
-            out_.legend.y = std::max(out_.legend.y, box.bottom() + aboveLegend);
-        };
-        for (const auto& card : out_.controlPlanes) below(card.box);
-        for (const auto& card : out_.workers) below(card.box);
-        for (const ZoneArea& zone : out_.zones) below(zone.box);
-    }
-
     void finish() {
         if (!workers_.empty() && look_ == WorkerLook::Cards) out_.zones = areasOf(picture_, out_);
-        lowerLegend();
         Box all = united(out_.highway, {left, 8, width_, 40});
         for (const ZoneArea& zone : out_.zones) all = united(all, zone.box);
         for (const auto& card : out_.controlPlanes) all = united(all, card.box);
         for (const auto& card : out_.workers) all = united(all, card.box);
+        const bool haveSigns = !picture_.services.empty() || !picture_.ingresses.empty();
+        if (options_.onPaper && options_.subject != Subject::Traffic && haveSigns)
+            all.h = placeSigns(picture_, bandAt(all.bottom() + rampHeight), out_) - all.y;
+        // It stands below all that somebody put farther down, too.
+        if (!out_.legend.empty())
+            out_.legend.y = std::max(out_.legend.y, all.bottom() + aboveLegend);
         constexpr double margin = 12;
         constexpr double belowLegend = 3;
         const double bottom =
@@ -470,6 +411,7 @@ private:
 
     const Picture& picture_;
     const LayoutOptions& options_;
+    double words_; // small words are drawn this large at most
     Layout out_;
     std::vector<std::uint32_t> controlPlanes_;
     std::vector<std::uint32_t> stores_;
@@ -483,10 +425,27 @@ private:
     double middleTop_ = 0;
 };
 
+// Words keep their size on a projector, so in a larger picture they need larger boxes, which make
+// the picture larger again. This is the size at which that ends.
+double largestWords(const Picture& picture, LayoutOptions options) {
+    constexpr double screenWidth = 1366, screenHeight = 570, smallestText = 16;
+    options.positions.clear(); // cards keep their size while somebody moves them
+    options.onPaper = false;
+    double words = picture.machines.size() < options.compactFrom ? smallWords * projectorWords
+                                                                 : largestCardWords;
+    while (words < largestCardWords) {
+        const Box all = Surveyor(picture, options, words).survey().bounds;
+        const double drawn = smallestText * std::max(all.w / screenWidth, all.h / screenHeight);
+        if (drawn <= words) break;
+        words = std::min(std::ceil(2 * drawn) / 2, largestCardWords);
+    }
+    return words;
+}
+
 } // namespace
 
 Layout layoutOf(const Picture& picture, const LayoutOptions& options) {
-    return Surveyor(picture, options).survey();
+    return Surveyor(picture, options, largestWords(picture, options)).survey();
 }
 
 } // namespace maqueta::diagram

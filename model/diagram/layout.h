@@ -29,6 +29,8 @@ struct LayoutOptions {
     std::size_t tilesFrom = 1000;
     bool legend = true;
     Subject subject = Subject::ControlPlane;
+    // Paper has no tabs and more room: it shows more plates, and Services whatever the subject is.
+    bool onPaper = false;
 };
 
 // The four chips of a control-plane card, in their order.
@@ -61,6 +63,7 @@ struct PodSlot {
     double radius = 0;
     PodName name = PodName::None; // of a row only the last pod has it
     double nameRoom = 0;          // how wide it may be
+    std::size_t standsFor = 1;    // pods of its workload: "web × 7"
 };
 
 struct WorkerCard {
@@ -88,6 +91,8 @@ struct WorkloadPlate {
     std::string kind; // "Deployment"; of a pod that nobody owns "Pod"
     Box box;
     std::vector<std::uint32_t> pods; // indices into Picture::pods
+
+    bool isSign() const { return kind == "Service" || kind == "Ingress" || kind == "Visitors"; }
 };
 
 // Behind the plates of one namespace that stand in one row.
@@ -96,10 +101,16 @@ struct NamespaceArea {
     Box box;
 };
 
-// Between two signs that stand side by side: the left one asks the right one.
+// "23 more": plates or signs that found no room.
+struct MorePlates {
+    std::size_t count = 0;
+    Box box;
+};
+
+// One sign asks another: straight where they stand side by side, else over those between them.
 struct AskArrow {
-    Point from;
-    Point to;
+    std::size_t from = 0, to = 0; // indices into Layout::plates
+    Road road;
 };
 
 // Where a cut of the network is seen: a gap in the highway between the two sides, or where they
@@ -143,7 +154,8 @@ struct Layout {
     std::vector<WorkloadPlate> plates;     // or signs of Services and Ingresses, and visitors
     std::vector<NamespaceArea> namespaces; // behind the plates; two at least, or none
     std::vector<AskArrow> asks;
-    std::size_t platesUnseen = 0; // that found no room
+    std::size_t asksUnseen = 0; // signs in several rows have no arrows
+    std::vector<MorePlates> more;
     Box gauge; // of a Deployment that is on its way, between the rail and the tray
     std::vector<WorkerCard> workers;
     std::vector<ZoneArea> zones; // two at least, or none

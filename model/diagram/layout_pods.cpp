@@ -64,7 +64,8 @@ bool stands(const cluster::FaultPicture& a, const cluster::FaultPicture& b) {
 }
 bool stands(const PodPicture& a, const PodPicture& b) {
     return a.machine == b.machine && a.created == b.created && isOver(a) == isOver(b) &&
-           (a.look == PodLook::Assigned) == (b.look == PodLook::Assigned) && a.uid == b.uid &&
+           (a.look == PodLook::Assigned) == (b.look == PodLook::Assigned) &&
+           (a.look == PodLook::Ready) == (b.look == PodLook::Ready) && a.uid == b.uid &&
            a.name == b.name && a.ns == b.ns;
 }
 template <class T>
@@ -87,7 +88,8 @@ Standing standingOf(const Picture& before, const Picture& now) {
     bool same = true;
     const bool asMany = now.pods.compare(
         before.pods, [&](std::size_t i) { same = same && stands(before.pods[i], now.pods[i]); });
-    return same && asMany ? Standing::Same : Standing::Ground;
+    if (same && asMany) return Standing::Same;
+    return rowDemandOf(before) == rowDemandOf(now) ? Standing::Ground : Standing::Other;
 }
 
 void placePodsAnew(const Picture& picture, Layout& layout) {

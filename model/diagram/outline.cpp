@@ -3,6 +3,7 @@
 #include "base/sentence.h"
 #include "base/utf8.h"
 #include "diagram/calls.h"
+#include "diagram/pod_grid.h"
 
 #include <algorithm>
 #include <map>
@@ -161,6 +162,7 @@ private:
     void plates() {
         std::map<std::tuple<std::string, std::string, std::string>, std::size_t> signs;
         std::vector<std::pair<std::size_t, const WorkloadPlate*>> visitors;
+        const std::size_t first = out_.shapes.size();
         for (const WorkloadPlate& plate : layout_.plates) {
             Shape shape{.id = "plate/" + plate.kind + "/" + plate.ns + "/" + plate.name,
                         .kind = ShapeKind::Plate,
@@ -187,6 +189,12 @@ private:
                 add(std::move(shape));
             }
         }
+        for (const MorePlates& more : layout_.more)
+            add({.id = "more/plates",
+                 .kind = ShapeKind::Note,
+                 .name = say({MAQUETA_TEXT("Outline", "{count} more"),
+                              {{"count", std::to_string(more.count)}}}),
+                 .box = more.box});
         const std::string asks = say({MAQUETA_TEXT("Outline", "asks")});
         const Asking asking = whoAsks(picture_);
         const auto shapeOf = [&](std::size_t sign) {
@@ -201,7 +209,7 @@ private:
                     {.id = ownId("asks/" + out_.shapes[from].id + "/" + std::get<2>(found->first)),
                      .from = from,
                      .to = found->second,
-                     .road = {},
+                     .road = roadOf(from - first, found->second - first),
                      .says = asks});
         };
         for (const auto& [shape, plate] : visitors)
@@ -211,6 +219,11 @@ private:
         if (signs.empty()) return;
         for (const auto& [from, to] : asking.asks)
             if (const auto found = shapeOf(from); found != signs.end()) arrow(found->second, to);
+    }
+    Road roadOf(std::size_t from, std::size_t to) const {
+        for (const AskArrow& arrow : layout_.asks)
+            if (arrow.from == from && arrow.to == to) return arrow.road;
+        return {};
     }
     std::string readiness(std::int64_t ready, std::int64_t all) const {
         return say({MAQUETA_TEXT("Outline", "{ready} of {all} ready"),
@@ -304,13 +317,14 @@ private:
         add({.id = "pod/" + called(pod),
              .kind = ShapeKind::Pod,
              .state = stateOf(pod),
-             .name = pod.name,
+             .name = slot.standsFor > 1 ? labelOf(pod, slot) : pod.name,
              .detail = pod.reason.empty() ? pod.phase : pod.phase + " · " + pod.reason,
              .box = {slot.at.x - slot.radius, slot.at.y - slot.radius, 2 * slot.radius,
                      2 * slot.radius},
              .parent = parent,
              .workload = pod.workload,
-             .label = slot.name});
+             .label = slot.name,
+             .shortName = plainText(labelOf(pod, slot))});
     }
     void unseen(std::size_t count, const std::string& of, std::size_t parent, const Box& box) {
         if (count == 0) return;

@@ -40,6 +40,7 @@ struct Shape {
     std::optional<std::size_t> parent = {}; // index of the shape that it is on; it comes before
     std::string workload = {};              // of a pod
     PodName label = PodName::None;          // where a pod's label stands in the layout
+    std::string shortName = {};             // what that label says
 };
 
 struct Line {
@@ -48,7 +49,7 @@ struct Line {
     std::size_t to = 0;
     Road road;           // from edge to edge
     bool broken = false; // nothing gets through
-    // Who asks whom: an arrow with its word, and no road.
+    // Who asks whom: an arrow with its word. It has a road where the canvas draws it, too.
     std::string says = {};
 };
 

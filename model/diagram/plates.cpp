@@ -1,4 +1,6 @@
 #include "diagram/plates.h"
+#include "diagram/card_grid.h"
+#include "diagram/word_width.h"
 
 #include <algorithm>
 #include <map>
@@ -7,11 +9,11 @@
 namespace maqueta::diagram {
 namespace {
 
-constexpr double platesTop = 14;
 constexpr double plateHeight = 92;
 constexpr double leastPlate = 168;
 constexpr double widestPlate = 270;
 constexpr std::size_t mostPlateRows = 3;
+constexpr std::size_t mostPlatesOnPaper = 60;
 constexpr double namespaceLine = 22; // for its name, above its plates
 constexpr double aroundPlates = 6;
 
@@ -28,6 +30,22 @@ std::vector<NamespaceArea> areasAround(const std::vector<WorkloadPlate>& plates)
             areas.push_back({plate.ns, around});
     }
     return areas;
+}
+
+std::vector<WorkloadPlate> byNamespace(std::vector<WorkloadPlate> plates) {
+    std::stable_sort(plates.begin(), plates.end(),
+                     [](const auto& a, const auto& b) { return a.ns < b.ns; });
+    return plates;
+}
+
+// Of as many as are ever shown.
+std::vector<double> plateWidths(const std::vector<WorkloadPlate>& plates, double words) {
+    constexpr double besideName = 50;
+    const double least = std::max(leastPlate, 10 * words); // for its figure and "3 of 3"
+    std::vector<double> widths;
+    for (std::size_t i = 0; i < std::min(plates.size(), mostPlatesOnPaper); ++i)
+        widths.push_back(std::max(least, besideName + titleWidth(plates[i].name, 15, words)));
+    return widths;
 }
 
 } // namespace
@@ -58,30 +76,43 @@ std::vector<WorkloadPlate> platesOf(const cluster::Picture& picture) {
     return out;
 }
 
-double placePlates(const cluster::Picture& picture, double x0, double width, Layout& layout) {
-    std::vector<WorkloadPlate> plates = platesOf(picture);
-    std::stable_sort(plates.begin(), plates.end(),
-                     [](const auto& a, const auto& b) { return a.ns < b.ns; });
-    const bool areas = !plates.empty() && plates.front().ns != plates.back().ns;
+double widthForPlates(const cluster::Picture& picture, double words) {
+    constexpr double widest = 1600, step = 16;
+    const std::vector<double> widths = plateWidths(byNamespace(platesOf(picture)), words);
+    const auto rowsIn = [&](double width) {
+        return Flow{.firstRow = {0, 0, width, 0}, .gap = cardGap}.rowsFor(widths);
+    };
+    const std::size_t rows = rowsIn(widest);
+    double width = widest;
+    while (width > step && rowsIn(width - step) == rows) width -= step;
+    return width;
+}
+
+double placePlates(const cluster::Picture& picture, const Band& band, Layout& layout) {
+    std::vector<WorkloadPlate> plates = byNamespace(platesOf(picture));
+    if (plates.empty()) return band.y;
+    const bool areas = plates.front().ns != plates.back().ns;
     const double above = areas ? namespaceLine : 0;
-    const double pitch = above + plateHeight + cardGap;
-    const auto inRow = static_cast<std::size_t>((width + cardGap) / (leastPlate + cardGap));
-    const std::size_t shown = std::min(plates.size(), inRow * mostPlateRows);
-    layout.platesUnseen = plates.size() - shown;
-    plates.resize(shown);
-    const std::size_t rows = (shown + inRow - 1) / inRow;
-    const std::size_t columns = rows == 0 ? 1 : (shown + rows - 1) / rows;
-    const auto gaps = static_cast<double>(columns - 1);
-    const double w = std::min(widestPlate, (width - cardGap * gaps) / static_cast<double>(columns));
-    const double first = x0 + (width - w * (gaps + 1) - cardGap * gaps) / 2;
-    for (std::size_t i = 0; i < shown; ++i) {
-        const std::size_t row = i / columns;
-        plates[i].box = {first + (w + cardGap) * static_cast<double>(i % columns),
-                         platesTop + above + pitch * static_cast<double>(row), w, plateHeight};
+    const Flow flow{.firstRow = {band.x, band.y + above, band.width, plateHeight},
+                    .pitch = above + plateHeight + cardGap,
+                    .gap = cardGap,
+                    .mostGrowth = widestPlate - leastPlate};
+    std::vector<double> widths = plateWidths(plates, band.words);
+    while (!band.onPaper && flow.rowsFor(widths) > mostPlateRows) widths.pop_back();
+    const std::vector<Box> boxes = flow.place(widths);
+    const double below = boxes.back().bottom() + cardGap;
+    if (plates.size() > boxes.size())
+        layout.more.push_back({plates.size() - boxes.size(), {band.x, below, leastPlate, 32}});
+    plates.resize(boxes.size());
+    double right = 0;
+    for (const Box& box : boxes) right = std::max(right, box.right());
+    for (std::size_t i = 0; i < boxes.size(); ++i) {
+        plates[i].box = boxes[i];
+        plates[i].box.x += (flow.firstRow.right() - right) / 2;
     }
     if (areas) layout.namespaces = areasAround(plates);
     layout.plates = std::move(plates);
-    return platesTop + pitch * static_cast<double>(rows);
+    return below;
 }
 
 bool sameWorkloads(const cluster::Picture& before, const cluster::Picture& now) {

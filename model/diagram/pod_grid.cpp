@@ -4,6 +4,7 @@
 #include "diagram/word_width.h"
 
 #include <algorithm>
+#include <map>
 #include <string_view>
 
 namespace maqueta::diagram {
@@ -28,7 +29,9 @@ constexpr double widestRowPitch = 19;
 constexpr double leastRowPitch = 10;
 constexpr double beforeName = 5;
 constexpr std::size_t mostColumns = 2; // of rows
-constexpr std::size_t mostInRows = 48; // more pods never have room there
+constexpr std::size_t mostInRow = 4;   // before they may become one with a number
+constexpr std::size_t mostRowLines = 12;
+constexpr double shortName = 48; // two of them stand side by side
 
 constexpr double widestGridPitch = 39;
 constexpr double widestCellPitch = 20;
@@ -71,11 +74,27 @@ bool placeLarge(const Box& area, double words, const std::vector<std::uint32_t>&
 struct Row {
     std::string_view workload;
     std::vector<std::uint32_t> pods;
+    std::size_t lastStandsFor = 1;
 };
+
+// Leaves a few that are not Ready, and one for all others.
+void shortenRow(const cluster::Picture& picture, Row& row) {
+    if (row.pods.size() <= mostInRow) return;
+    const auto ready = std::stable_partition(row.pods.begin(), row.pods.end(), [&](auto pod) {
+        return picture.pods[pod].look != cluster::PodLook::Ready;
+    });
+    const auto single = std::min(static_cast<std::size_t>(ready - row.pods.begin()), mostInRow - 1);
+    row.lastStandsFor = row.pods.size() - single;
+    row.pods.resize(single + 1);
+}
+
+double lineHeight(double words) {
+    return std::max(usualRow, 1.1 * words);
+}
 
 bool placeRows(const Box& area, double words, const std::vector<Row>& rows, double widestName,
                std::vector<PodSlot>& out) {
-    const double rowHeight = std::max(usualRow, 1.1 * words);
+    const double rowHeight = lineHeight(words);
     const auto high = static_cast<std::size_t>(area.h / rowHeight);
     const std::size_t columns = (rows.size() + high - 1) / high;
     if (columns > mostColumns) return false;
@@ -100,6 +119,7 @@ bool placeRows(const Box& area, double words, const std::vector<Row>& rows, doub
                          .radius = ofRowPitch * pitch};
             if (i + 1 == pods.size()) {
                 slot.name = PodName::Behind;
+                slot.standsFor = rows[r].lastStandsFor;
                 slot.nameRoom = x + width - slot.at.x - slot.radius - 2 * beforeName;
             }
             out.push_back(slot);
@@ -146,6 +166,46 @@ const std::string& labelOf(const cluster::PodPicture& pod) {
     return pod.workloadKind == "StatefulSet" ? pod.name : pod.workload;
 }
 
+std::string labelOf(const cluster::PodPicture& pod, const PodSlot& slot) {
+    if (slot.name == PodName::Below) return labelOf(pod);
+    return slot.standsFor > 1 ? pod.workload + " × " + std::to_string(slot.standsFor)
+                              : pod.workload;
+}
+
+double RowDemand::width(double words) const {
+    return widestName * words / smallWords + 2 * widestRowPitch + beforeName;
+}
+
+double RowDemand::height(double words) const {
+    // The bars above the rows move apart for larger words, too.
+    const double rows = lineHeight(words) * static_cast<double>(lines);
+    return lines > RowDemand().lines ? rows + lineHeight(words) - barsApart + 1 : 0;
+}
+
+RowDemand rowDemandOf(const cluster::Picture& picture) {
+    constexpr std::size_t mostMachines = 50; // more have small cards, without names
+    constexpr double countWidth = 30;        // " × 12"
+    RowDemand demand;
+    if (picture.machines.size() > mostMachines) return demand;
+    std::vector<std::map<std::string_view, std::size_t>> rows(picture.machines.size());
+    for (const cluster::PodPicture& pod : picture.pods) {
+        const auto machine = static_cast<std::size_t>(pod.machine);
+        if (pod.machine >= 0 && pod.workloadKind != "DaemonSet" &&
+            picture.machines[machine].spec.role == cluster::Role::Worker)
+            ++rows[machine][pod.workload];
+    }
+    for (const auto& ofCard : rows) {
+        double widest = 0;
+        for (const auto& [name, pods] : ofCard)
+            widest = std::max(widest,
+                              wordWidth(name, smallWords, 1) + (pods > mostInRow ? countWidth : 0));
+        const std::size_t lines = widest <= shortName ? (ofCard.size() + 1) / 2 : ofCard.size();
+        demand.lines = std::clamp(lines, demand.lines, mostRowLines);
+        demand.widestName = std::max(demand.widestName, widest);
+    }
+    return demand;
+}
+
 bool haveFloor(const cluster::Picture& picture) {
     return std::any_of(picture.workloads.begin(), picture.workloads.end(),
                        [](const auto& each) { return each.kind == "DaemonSet"; });
@@ -180,7 +240,6 @@ std::size_t placePods(const cluster::Picture& picture, const Box& area,
 
 std::size_t placePodsFor(const cluster::Picture& picture, double words, const Box& area,
                          const std::vector<std::uint32_t>& pods, std::vector<PodSlot>& out) {
-    if (pods.size() > mostInRows) return placeGrid(area, pods, widestGridPitch, out);
     std::vector<Row> rows;
     double widestName = 0;
     double widestLabel = 0;
@@ -195,9 +254,18 @@ std::size_t placePodsFor(const cluster::Picture& picture, double words, const Bo
         }
         row->pods.push_back(pod);
     }
-    if (pods.empty() || placeLarge(area, words, pods, widestLabel, out) ||
-        placeRows(area, words, rows, widestName, out))
+    if (pods.empty() || placeLarge(area, words, pods, widestLabel, out)) return 0;
+    const auto isCut = [&](const PodSlot& slot) {
+        return slot.name != PodName::None &&
+               slot.nameRoom < wordWidth(picture.pods[slot.pod].workload, words, 1);
+    };
+    const auto before = static_cast<std::ptrdiff_t>(out.size());
+    if (placeRows(area, words, rows, widestName, out) &&
+        std::none_of(out.begin() + before, out.end(), isCut))
         return 0;
+    out.erase(out.begin() + before, out.end());
+    for (Row& row : rows) shortenRow(picture, row);
+    if (placeRows(area, words, rows, widestName, out)) return 0;
     return placeGrid(area, pods, widestGridPitch, out);
 }
 

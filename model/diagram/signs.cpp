@@ -4,11 +4,12 @@
 #include "diagram/word_width.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace maqueta::diagram {
 namespace {
 
-constexpr double top = 12;
+constexpr double arrowLane = 8;   // above the signs
 constexpr double wideSign = 46;   // two lines
 constexpr double narrowSign = 25; // one line
 constexpr double rowGap = 5;
@@ -16,11 +17,12 @@ constexpr double pillWidth = 116;
 constexpr double besidePill = 38;
 constexpr double apart = 34; // room for an arrow with its word
 constexpr double besides = 10;
-constexpr double widestSign = 190;
-constexpr double aroundName = 72; // the hexagon before it, "4" and the tip behind it
+constexpr double signGrowth = 70;
+constexpr double aroundName = 66; // the hexagon before it, "4" and the tip behind it
 constexpr std::size_t mostPills = 2;
 constexpr std::size_t mostInOneRow = 7;
-constexpr std::size_t mostInTwoRows = 14;
+constexpr std::size_t mostOnScreen = 14;
+constexpr std::size_t mostSignsOnPaper = 60;
 
 // Signs in the order in which a request comes to them, then all others by name.
 class Order {
@@ -89,64 +91,98 @@ WorkloadPlate plateOf(const cluster::Picture& picture, std::size_t sign) {
     return {.ns = service.ns, .name = service.name, .kind = "Service", .box = {}, .pods = {}};
 }
 
+// Between the plates that visitors and these signs get, from `firstPill` on; still without roads.
+std::vector<AskArrow> arrowsOf(const Asking& asking, const std::vector<std::size_t>& signs,
+                               std::size_t firstPill, std::size_t pills) {
+    const std::size_t firstSign = firstPill + pills;
+    std::vector<AskArrow> arrows;
+    for (std::size_t to = 0; to < signs.size(); ++to) {
+        for (std::size_t i = 0; i < std::min(pills, asking.visitors.size()); ++i)
+            if (asking.visitors[i] == signs[to])
+                arrows.push_back({firstPill + i, firstSign + to, {}});
+        for (std::size_t from = 0; from < signs.size(); ++from)
+            if (from != to && asking.between(signs[from], signs[to]))
+                arrows.push_back({firstSign + from, firstSign + to, {}});
+    }
+    return arrows;
+}
+
+// Each has a lane of its own, and its own places on the upper edges of the two signs.
+Road roadOver(const Box& from, const Box& to, double top, double lane) {
+    const double y = top - arrowLane * (lane + 0.5);
+    const auto on = [&](const Box& box) {
+        return std::min(box.x + 20 + 14 * lane, box.right() - 16);
+    };
+    return {{{on(from), from.y}, {on(from), y}, {on(to), y}, {on(to), to.y - 1}}};
+}
+
 } // namespace
 
-double placeSigns(const cluster::Picture& picture, double x0, double width, Layout& out) {
+double placeSigns(const cluster::Picture& picture, const Band& band, Layout& out) {
     const Asking asking = whoAsks(picture);
-    const std::vector<std::size_t> signs =
-        mostImportant(picture, Order(picture, asking).signs(), mostInTwoRows);
-    out.platesUnseen = picture.services.size() + picture.ingresses.size() - signs.size();
-    const bool visited = !picture.visitors.empty() || !picture.request.empty();
-    const double first = x0 + (visited ? pillWidth + besidePill : 0);
-    const double room = x0 + width - first;
-    const auto count = static_cast<double>(signs.size());
-    double widestName = 0;
-    for (const std::size_t i : signs)
-        widestName = std::max(widestName, wordWidth(plateOf(picture, i).name, 15, 1));
-    const double inRow = count > 0 ? (room - apart * (count - 1)) / count : room;
-    const bool oneRow = signs.size() <= mostInOneRow && widestName + aroundName <= inRow;
-    const double height = oneRow ? wideSign : 2 * narrowSign + rowGap;
+    const std::vector<std::size_t> signs = mostImportant(
+        picture, Order(picture, asking).signs(), band.onPaper ? mostSignsOnPaper : mostOnScreen);
+    const std::size_t groups =
+        std::max<std::size_t>(picture.visitors.size(), picture.request.empty() ? 0 : 1);
+    const std::size_t pills = std::min(groups, mostPills);
+    const std::size_t unseen =
+        picture.services.size() + picture.ingresses.size() + groups - signs.size() - pills;
+    const double pill = std::max(pillWidth, 6.5 * band.words);
+    const auto widthsAt = [&](double px) {
+        std::vector<double> widths;
+        for (const std::size_t i : signs)
+            widths.push_back(
+                std::max(pill, aroundName + titleWidth(plateOf(picture, i).name, px, band.words)));
+        if (unseen > 0) widths.push_back(pill);
+        return widths;
+    };
+    const double indent = pills > 0 ? pill + besidePill : 0;
+    Flow flow{.firstRow = {band.x + indent, band.y, band.width - indent,
+                           std::max(wideSign, 2.3 * band.words)},
+              .gap = apart,
+              .mostGrowth = signGrowth};
+    const bool oneRow = signs.size() <= mostInOneRow && flow.rowsFor(widthsAt(15)) <= 1;
 
-    if (visited) {
-        const std::size_t pills = std::clamp<std::size_t>(picture.visitors.size(), 1, mostPills);
-        const double each =
-            (height - rowGap * static_cast<double>(pills - 1)) / static_cast<double>(pills);
-        for (std::size_t i = 0; i < pills; ++i)
-            out.plates.push_back(
-                {.ns = {},
-                 .name = i < picture.visitors.size() ? picture.visitors[i].name : std::string(),
-                 .kind = "Visitors",
-                 .box = {x0, top + (each + rowGap) * static_cast<double>(i), pillWidth, each},
-                 .pods = {}});
-        out.platesUnseen += picture.visitors.size() - std::min(picture.visitors.size(), pills);
+    const std::size_t firstSign = out.plates.size() + pills;
+    const auto goesOver = [&](const AskArrow& arrow) {
+        return arrow.to != std::max(arrow.from + 1, firstSign);
+    };
+    out.asks = arrowsOf(asking, signs, out.plates.size(), pills);
+    if (!oneRow) {
+        out.asksUnseen = std::exchange(out.asks, {}).size();
+        flow.firstRow.h = std::max(narrowSign, 1.3 * band.words);
+        flow.pitch = flow.firstRow.h + rowGap;
+        flow.gap = besides;
     }
-    const std::size_t firstSign = out.plates.size();
-    const std::size_t columns = oneRow ? signs.size() : (signs.size() + 1) / 2;
-    const double gap = oneRow ? apart : besides;
-    const double w = std::min(widestSign, (room - gap * (static_cast<double>(columns) - 1)) /
-                                              static_cast<double>(columns));
-    for (std::size_t n = 0; n < signs.size(); ++n) {
-        const std::size_t row = n / columns;
-        const auto column = static_cast<double>(n - row * columns);
-        WorkloadPlate plate = plateOf(picture, signs[n]);
-        plate.box = {first + (w + gap) * column,
-                     top + (narrowSign + rowGap) * static_cast<double>(row), w,
-                     oneRow ? wideSign : narrowSign};
-        out.plates.push_back(std::move(plate));
+    flow.firstRow.y +=
+        arrowLane * static_cast<double>(std::count_if(out.asks.begin(), out.asks.end(), goesOver));
+    const double top = flow.firstRow.y;
+    const std::vector<Box> boxes = flow.place(widthsAt(oneRow ? 15 : 13));
+    const double ofPills = oneRow ? flow.firstRow.h : flow.pitch + flow.firstRow.h;
+    const double bottom = std::max(top + ofPills, boxes.empty() ? 0 : boxes.back().bottom());
+
+    for (std::size_t i = 0; i < pills; ++i) {
+        const double pitch = (ofPills + rowGap) / static_cast<double>(pills);
+        out.plates.push_back(
+            {.ns = {},
+             .name = i < picture.visitors.size() ? picture.visitors[i].name : std::string(),
+             .kind = "Visitors",
+             .box = {band.x, bottom - ofPills + pitch * static_cast<double>(i), pill,
+                     pitch - rowGap},
+             .pods = {}});
     }
-    if (oneRow) { // where the one who asks stands beside the one that is asked
-        const auto arrow = [&](std::size_t from, std::size_t to) {
-            const Box& a = out.plates[from].box;
-            const Box& b = out.plates[to].box;
-            out.asks.push_back({{a.right() + 4, a.centre().y}, {b.x - 4, b.centre().y}});
-        };
-        if (!signs.empty() && std::find(asking.visitors.begin(), asking.visitors.end(),
-                                        signs.front()) != asking.visitors.end())
-            arrow(0, firstSign);
-        for (std::size_t n = 0; n + 1 < signs.size(); ++n)
-            if (asking.between(signs[n], signs[n + 1])) arrow(firstSign + n, firstSign + n + 1);
+    for (std::size_t i = 0; i < signs.size(); ++i)
+        out.plates.emplace_back(plateOf(picture, signs[i])).box = boxes[i];
+    if (unseen > 0) out.more.push_back({unseen, boxes.back()});
+    double lane = 0;
+    for (AskArrow& arrow : out.asks) {
+        const Box& from = out.plates[arrow.from].box;
+        const Box& to = out.plates[arrow.to].box;
+        const double y = from.centre().y;
+        arrow.road = goesOver(arrow) ? roadOver(from, to, top, ++lane)
+                                     : Road{{{from.right() + 4, y}, {to.x - 4, y}}};
     }
-    return top + height;
+    return bottom;
 }
 
 } // namespace maqueta::diagram

@@ -2,11 +2,12 @@
 // each Service and Ingress. Who asks stands left of whom it asks, as far as that goes.
 #pragma once
 
+#include "diagram/flow.h"
 #include "diagram/layout.h"
 
 namespace maqueta::diagram {
 
-// Places them in a band of that width, with the road on which visitors come; returns the y below.
-double placeSigns(const cluster::Picture& picture, double x0, double width, Layout& layout);
+// Places them behind the plates that the layout has, with their arrows; returns the y below.
+double placeSigns(const cluster::Picture& picture, const Band& band, Layout& layout);
 
 } // namespace maqueta::diagram

@@ -1,5 +1,7 @@
 #include "diagram/word_width.h"
 
+#include <algorithm>
+
 namespace maqueta::diagram {
 
 // Letters of Inter at 12 px.
@@ -16,6 +18,11 @@ double wordWidth(std::string_view word, double px, double larger) {
             width += 7.1;
     }
     return width * px / 12 * larger;
+}
+
+double titleWidth(std::string_view name, double px, double words) {
+    constexpr double bold = 1.06;
+    return wordWidth(name, std::max(px * projectorWords, words), bold);
 }
 
 } // namespace maqueta::diagram

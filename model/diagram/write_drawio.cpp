@@ -96,7 +96,7 @@ std::string styleOf(const Shape& shape, std::size_t hue) {
 // A pod is called by its workload, where the canvas has the name, too; its own name is in its id.
 std::string labelOf(const Shape& shape) {
     if (shape.kind == ShapeKind::Pod)
-        return shape.label == PodName::None ? std::string() : shape.workload;
+        return shape.label == PodName::None ? std::string() : shape.shortName;
     return shape.detail.empty() ? shape.name : shape.name + "\n" + shape.detail;
 }
 
@@ -154,15 +154,10 @@ private:
         const Shape& from = outline_.shapes[line.from];
         const Shape& to = outline_.shapes[line.to];
         const auto& points = line.road.points;
-        if (!line.says.empty()) {
-            out_ += "        <mxCell id=\"" + xml(line.id) + "\" value=\"" + xml(line.says) +
-                    "\" style=\"endArrow=open;html=0;curved=1;strokeColor=#10151C;fontSize=" +
-                    std::to_string(detailSize) + ";\" edge=\"1\" parent=\"1\" source=\"" +
-                    xml(from.id) + "\" target=\"" + xml(to.id) +
-                    "\"><mxGeometry relative=\"1\" as=\"geometry\"/></mxCell>\n";
-            return;
-        }
         std::string style = "endArrow=none;rounded=1;strokeWidth=4;strokeColor=#7A8AA0;";
+        if (!line.says.empty())
+            style = "endArrow=open;rounded=1;strokeColor=#10151C;verticalAlign=bottom;fontSize=" +
+                    std::to_string(detailSize) + ";";
         if (line.broken) style += "dashed=1;strokeColor=#C0223B;";
         std::string way;
         if (points.size() >= 2) {
@@ -176,7 +171,10 @@ private:
                 way += "<mxPoint x=\"" + number(walk[i].x) + "\" y=\"" + number(walk[i].y) + "\"/>";
         }
         if (!way.empty()) way = "<Array as=\"points\">" + way + "</Array>";
-        out_ += "        <mxCell id=\"" + xml(line.id) + "\" style=\"" + style +
+        // Arrows that go over other signs lie too close together for a word.
+        const std::string word =
+            line.says.empty() || !way.empty() ? "" : "\" value=\"" + xml(line.says);
+        out_ += "        <mxCell id=\"" + xml(line.id) + word + "\" style=\"" + style +
                 "\" edge=\"1\" parent=\"1\" source=\"" + xml(from.id) + "\" target=\"" +
                 xml(to.id) + "\"><mxGeometry relative=\"1\" as=\"geometry\">" + way +
                 "</mxGeometry></mxCell>\n";

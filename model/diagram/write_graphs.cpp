@@ -89,6 +89,18 @@ Below rowsOfMachines(const Outline& outline, const Family& family) {
     for (const auto& row : {above, below})
         inRows(row, machinesInRow(outline, family, row), machines);
     for (const auto& [upper, lower] : machines) out.emplace_back(bottomOf(upper), topOf(lower));
+    // Plates follow in rows of their own; those that are asked stand below whoever asks them.
+    constexpr std::size_t platesInRow = 5;
+    std::vector<std::size_t> plates;
+    for (const std::size_t root : family.roots) {
+        const auto leadsHere = [&](const Line& line) { return line.to == root; };
+        if (outline.shapes[root].id.starts_with("plate/") &&
+            std::none_of(outline.lines.begin(), outline.lines.end(), leadsHere))
+            plates.push_back(root);
+    }
+    for (std::size_t i = 0; !below.empty() && i < std::min(platesInRow, plates.size()); ++i)
+        out.emplace_back(bottomOf(below.back()), plates[i]);
+    inRows(plates, platesInRow, out);
     return out;
 }
 
@@ -291,8 +303,7 @@ std::string writeDot(const Outline& outline) {
         if (isCluster(line.to)) add("lhead=" + dotString("cluster_" + std::to_string(line.to)));
         if (line.broken) add("style=dashed, color=\"#C0223B\"");
         if (!line.says.empty())
-            add("dir=forward, penwidth=1, constraint=false, fontsize=10, label=" +
-                dotString(line.says));
+            add("dir=forward, penwidth=1, fontsize=10, label=" + dotString(line.says));
         out += "    " + end(line.from, true) + " -- " + end(line.to, false) +
                (how.empty() ? "" : " [" + how + "]") + ";\n";
     }

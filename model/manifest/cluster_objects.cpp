@@ -50,6 +50,7 @@ bool isAskedFor(const api::Object& object) {
     case Kind::Node:
     case Kind::Lease:
     case Kind::Event:
+    case Kind::VolumeAttachment:
     case Kind::EndpointSlice:
     case Kind::Endpoints: return false;
     case Kind::Namespace:

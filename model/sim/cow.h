@@ -24,10 +24,7 @@ public:
     const T* operator->() const { return &read(); }
     // The T to edit, owned by this copy alone. Valid until this Cow is copied.
     T& write() {
-        if (!box_)
-            box_ = base::Ref<Box>(new Box(T{}));
-        else if (!box_.unique())
-            box_ = base::Ref<Box>(new Box(box_->value));
+        if (!box_.unique()) detach();
         return box_->value;
     }
     bool shares(const Cow& other) const { return box_ == other.box_; }
@@ -40,7 +37,11 @@ private:
         explicit Box(T&& v) : value(std::move(v)) {}
         T value;
     };
-    static const T& nothing() {
+    // Both are rare. Kept apart, they leave read() and write() small enough to be inlined.
+    [[gnu::noinline]] void detach() {
+        box_ = base::Ref<Box>(box_ ? new Box(box_->value) : new Box(T{}));
+    }
+    [[gnu::noinline]] static const T& nothing() {
         thread_local const T empty{};
         return empty;
     }

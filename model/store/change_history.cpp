@@ -29,6 +29,10 @@ void ChangeHistory::push(std::span<const Change> changes, std::uint64_t lineage,
         own->starts.assign(last->starts.begin(), last->starts.end());
         last = std::move(own);
     }
+    // The end of a lease deletes thousands of keys at once: the next revision must not double that.
+    if (const std::size_t all = last->changes.size() + changes.size();
+        all > last->changes.capacity())
+        last->changes.reserve(all + chunkSize);
     last->starts.push_back(static_cast<std::uint32_t>(last->changes.size()));
     last->changes.insert(last->changes.end(), changes.begin(), changes.end());
     ++size_;

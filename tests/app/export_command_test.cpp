@@ -41,6 +41,22 @@ private Q_SLOTS:
         QVERIFY2(read(name).startsWith(begins), read(name).left(40).constData());
     }
 
+    void everyFormatHasServicesAndTheirCalls() {
+        const QString shop = maqueta::tests::sourcePath("resources/examples/shop.yaml");
+        for (const char* subject : {"control-plane", "workloads", "traffic"}) {
+            for (const char* name : {"s.mmd", "s.dot", "s.drawio", "s.svg"})
+                QCOMPARE(
+                    run({"--apply", shop, "--at", "1m", "--subject", subject, "--to", name}).status,
+                    0);
+            QVERIFY2(read("s.mmd").contains("Service db"), subject);
+            // web asks api and cart, and both ask db.
+            QCOMPARE(read("s.mmd").count("asks"), 4);
+            QCOMPARE(read("s.dot").count("asks"), 4);
+            QCOMPARE(read("s.drawio").count("endArrow=open"), 4);
+            QVERIFY2(read("s.svg").contains(">asks<"), subject);
+        }
+    }
+
     void whatWasDeployedCanBeAppliedAgain() {
         write("web.yaml", "apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: web}\n");
         QCOMPARE(run({"--apply", "web.yaml", "--at", "30s", "--to", "once.yaml"}).errors,

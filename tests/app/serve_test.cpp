@@ -206,6 +206,7 @@ private Q_SLOTS:
         QVERIFY(
             exec("nslookup web")
                 .out.endsWith("Name:\tweb.default.svc.cluster.local\nAddress: " + address + "\n"));
+        QVERIFY(exec("nslookup kubernetes.default").out.endsWith("Address: 10.96.0.1\n"));
         QCOMPARE(exec("nslookup nosuch").status, 1);
         QCOMPARE(exec("ls").status, 127);
 

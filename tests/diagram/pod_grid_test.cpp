@@ -119,7 +119,11 @@ private Q_SLOTS:
         for (int pods = 1; pods < 200; ++pods) {
             const Placed placed(
                 {{"web", pods / 2}, {"a-long-name-of-a-workload", pods - pods / 2}});
-            QCOMPARE(placed.slots.size() + placed.unseen, std::size_t(pods));
+            std::size_t shown = 0;
+            for (const PodSlot& slot : placed.slots) shown += slot.standsFor;
+            QCOMPARE(shown, std::size_t(pods));
+            QCOMPARE(placed.unseen, 0U);
+            QCOMPARE(placed.names().size(), std::min(pods, 2));
             QVERIFY(!placed.slots.empty());
             for (std::size_t i = 0; i < placed.slots.size(); ++i) {
                 const PodSlot& a = placed.slots[i];

@@ -71,6 +71,16 @@ private Q_SLOTS:
         screen_.paste("x");
         QCOMPARE(sent_, QByteArray("\x1b[200~x\x1b[201~"));
     }
+
+    void whiteIsReadableOnEveryGround() {
+        VtScreen light([](const QByteArray&) {});
+        light.setGround(Qt::white);
+        light.take("\x1b[97ma\x1b[40mb\x1b[39mc");
+        const auto cells = light.row(0);
+        QVERIFY(cells[0].ink.lightness() < 80);
+        for (const auto& onBlack : {cells[1], cells[2]})
+            QVERIFY(onBlack.ink.lightness() - onBlack.ground.lightness() > 150);
+    }
 };
 
 MAQUETA_TEST(VtScreenTest)

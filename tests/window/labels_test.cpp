@@ -407,6 +407,11 @@ private Q_SLOTS:
         QVERIFY(performance.ok());
         app::Player player(app::lessonDocument(*lesson, *performance), {});
         player.startLesson(*lesson, *performance);
+        using Of = lessons::Lesson::Subject;
+        stage_.canvas()->setSubject(lesson->subject == Of::Workloads ? diagram::Subject::Workloads
+                                    : lesson->subject == Of::Traffic
+                                        ? diagram::Subject::Traffic
+                                        : diagram::Subject::ControlPlane);
         views::CaptionStrip* strip = stage_.window().captionStrip();
         std::size_t told = 0;
         for (int steps = 0; steps < 40 && !player.moment()->lesson.finished; ++steps) {
@@ -423,6 +428,7 @@ private Q_SLOTS:
             told = std::max(told, std::size_t(moment->frame.caption.beat));
         }
         QCOMPARE(told, performance->beats.size());
+        stage_.canvas()->setSubject(diagram::Subject::ControlPlane);
         stage_.canvas()->setPresenting(false);
         stage_.window().captionStrip()->setPresenting(false);
         QVERIFY2(wrong_.isEmpty(), qPrintable("\n  " + wrong_.join("\n  ")));

@@ -41,10 +41,9 @@ public:
         if (!s_.layout_.shelf.empty()) single<ShelfItem>("shelf", s_.layout_.shelf);
         single<FleetItem>("fleet", s_.layout_.bounds);
         single<TokensItem>("tokens", s_.layout_.bounds);
-        if (s_.layout_.subject == diagram::Subject::Traffic) {
+        if (s_.layout_.subject == diagram::Subject::Traffic)
             single<RequestItem>("request", s_.layout_.bounds);
-            single<AsksItem>("asks", s_.layout_.bounds);
-        }
+        if (!s_.layout_.plates.empty()) single<AsksItem>("asks", s_.layout_.bounds);
         single<GlyphsItem>("glyphs", s_.layout_.bounds);
         single<InvitationItem>("invitation", s_.layout_.bounds);
         pills();
@@ -134,7 +133,7 @@ private:
             const QString key =
                 QStringLiteral("plate:%1:%2/%3")
                     .arg(toQString(plate.kind), toQString(plate.ns), toQString(plate.name));
-            if (s_.layout_.subject == diagram::Subject::Traffic)
+            if (plate.isSign())
                 putPlate<SignItem>(key, part, i, plate.box);
             else
                 putPlate<PlateItem>(key, part, i, plate.box);

@@ -37,13 +37,15 @@ Line controlPlaneLine(const cluster::Picture& now) {
 
 // The first that lacks something; else how many there are.
 Line workloadsLine(const cluster::Picture& now) {
+    const auto lacks = [](const std::string& name, int has, int wanted) {
+        return Line{CanvasText::tr("%1: %2 of %3").arg(toQString(name)).arg(has).arg(wanted), true};
+    };
     for (const cluster::DeploymentPicture& d : now.deployments)
-        if (d.available < d.replicas)
-            return {CanvasText::tr("%1: %2 of %3")
-                        .arg(toQString(d.name))
-                        .arg(d.available)
-                        .arg(d.replicas),
-                    true};
+        if (d.available < d.replicas) return lacks(d.name, d.available, d.replicas);
+    for (const cluster::WorkloadPicture& w : now.workloads) {
+        const int has = w.kind == "Job" ? w.succeeded : w.ready;
+        if (w.kind != "CronJob" && has < w.wanted) return lacks(w.name, has, w.wanted);
+    }
     const std::size_t all = diagram::platesOf(now).size();
     return {all == 0 ? CanvasText::tr("none") : CanvasText::tr("%1 ready").arg(all)};
 }

@@ -53,19 +53,23 @@ void drawCaption(Drawing& d, const Caption& caption, const QRectF& strip) {
                {.px = px, .ink = look(Tone::Ink)});
 }
 
+diagram::LayoutOptions layoutFor(const Frame& frame, const PictureOptions& options) {
+    // People move cards on the board of the control plane alone.
+    diagram::LayoutOptions layout;
+    if (options.subject == diagram::Subject::ControlPlane) layout = frame.options();
+    layout.legend = options.legend;
+    layout.subject = options.subject;
+    // A view and a film show what the window shows.
+    layout.onPaper = options.view.isNull() && !options.keepStrip;
+    return layout;
+}
+
 // The scene, and which part of it goes where on the page.
 class Sheet {
 public:
     Sheet(const Frame& frame, const PictureOptions& options) : frame_(frame), options_(options) {
         if (!frame.picture) return;
-        const bool other = options.subject != diagram::Subject::ControlPlane;
-        if (!options.legend || other) {
-            diagram::LayoutOptions layout;
-            if (frame.layout && !other) layout = *frame.layout;
-            layout.legend = options.legend;
-            layout.subject = options.subject;
-            frame_.layout = std::make_shared<const diagram::LayoutOptions>(std::move(layout));
-        }
+        frame_.layout = std::make_shared<const diagram::LayoutOptions>(layoutFor(frame, options));
         scene_.setFrame(frame_);
         scene_.setLook({.theme = options.theme, .scale = options.zoom});
         scene_.showOnly(options.only);
@@ -292,7 +296,8 @@ QByteArray writeText(const ExportSource& source, const PictureOptions& options,
                      PictureFormat format) {
     if (infoOf(format).nature == Nature::Objects) return QByteArray::fromStdString(source.objects);
     if (!source.frame.picture) return {};
-    const diagram::Layout layout = diagram::layoutOf(*source.frame.picture, source.frame.options());
+    const diagram::Layout layout =
+        diagram::layoutOf(*source.frame.picture, layoutFor(source.frame, options));
     diagram::OutlineOptions wanted{.only = {}, .local = outlinePattern};
     for (const Part& part : options.only) wanted.only.push_back(outlineName(part));
     const diagram::Outline outline = diagram::outlineOf(*source.frame.picture, layout, wanted);
@@ -351,14 +356,25 @@ ExportOutcome exportPicture(const ExportSource& source, const PictureOptions& op
     return outcome;
 }
 
-QString leftOutText(const Frame& frame, PictureFormat format) {
+QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFormat format) {
     if (infoOf(format).nature == Nature::Objects || !frame.picture) return {};
     QStringList kinds;
     for (const auto& [kind, count] : frame.picture->keptKinds)
         kinds << QStringLiteral("%1 %2").arg(count).arg(QString::fromStdString(kind));
-    if (kinds.isEmpty()) return {};
-    return ExportText::tr("Left out, because it is not simulated: %1")
-        .arg(kinds.join(QStringLiteral(", ")));
+    QStringList lines;
+    if (!kinds.isEmpty())
+        lines << ExportText::tr("Left out, because it is not simulated: %1")
+                     .arg(kinds.join(QStringLiteral(", ")));
+    const diagram::Layout layout = diagram::layoutOf(*frame.picture, layoutFor(frame, options));
+    std::size_t plates = 0;
+    for (const diagram::MorePlates& more : layout.more) plates += more.count;
+    if (plates > 0)
+        lines << ExportText::tr("Workloads and Services that have no room: %1").arg(plates);
+    if (layout.asksUnseen > 0 && infoOf(format).nature != Nature::Outline)
+        lines << ExportText::tr("Calls between Services that have no room: %1. draw.io, Mermaid "
+                                "and DOT show them.")
+                     .arg(layout.asksUnseen);
+    return lines.join('\n');
 }
 
 ExportOutcome writeFile(const QString& path, const QByteArray& bytes) {

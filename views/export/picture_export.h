@@ -52,8 +52,8 @@ QByteArray renderPdf(const Frame& frame, const PictureOptions& options,
 // Of the formats that are text. Empty when nothing of what was asked for is there.
 QByteArray writeText(const ExportSource& source, const PictureOptions& options,
                      PictureFormat format);
-// What is deployed and not in a picture, because the model does not simulate it; empty = nothing.
-QString leftOutText(const Frame& frame, PictureFormat format);
+// What is deployed and not in a picture, and why; empty = nothing.
+QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFormat format);
 // Completes the file or leaves what was there.
 ExportOutcome writeFile(const QString& path, const QByteArray& bytes);
 

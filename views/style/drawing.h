@@ -6,6 +6,7 @@
 #pragma once
 
 #include "diagram/card_words.h"
+#include "diagram/word_width.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 #include "views/style/stock.h"
@@ -48,7 +49,9 @@ struct Look {
     }
     double smallestText() const { return presenting ? 16 : 12; }
     double px(double wanted) const {
-        return std::max(presenting ? wanted * 1.34 : wanted, smallestText() / scale) * letters;
+        return std::max(presenting ? wanted * diagram::projectorWords : wanted,
+                        smallestText() / scale) *
+               letters;
     }
     double stroke(double width) const { return presenting ? width * 1.5 : width; }
     // Whether worker cards have room for their small words, which they make for larger ones.

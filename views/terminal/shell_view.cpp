@@ -17,16 +17,6 @@ namespace {
 constexpr int shellMargin = 8;
 constexpr int rowsOfWheel = 3;
 
-// Black to white, then the bright ones; each keeps a contrast of 4.5 to its ground, but for the
-// one that is nearly the ground.
-std::array<QColor, 16> coloursOn(const QColor& ground) {
-    if (ground.lightness() < 128)
-        return {0x3b4252, 0xf0807f, 0x7fc97f, 0xe5c07b, 0x82aaff, 0xd59bf6, 0x6fd0d6, 0xd8dee9,
-                0x8a94a8, 0xff9c9a, 0xa3e2a0, 0xffd98f, 0xa6c3ff, 0xe6bdff, 0x93e6ea, 0xffffff};
-    return {0x1f2430, 0xb3261e, 0x1b6e2f, 0x7a5600, 0x1f4fb3, 0x8a2a9b, 0x0b6672, 0x5c6370,
-            0x4a5160, 0xa81f17, 0x155f27, 0x6b4b00, 0x17439d, 0x782188, 0x085863, 0x1f2430};
-}
-
 // The window's own keys work here, too; all others are the program's.
 bool isOfWindow(const QKeyEvent& event) {
     const Qt::KeyboardModifiers held =
@@ -59,7 +49,7 @@ void ShellView::applyStyle() {
     setFont(font);
     cell_ = {metrics.horizontalAdvance(QLatin1Char('M')), std::ceil(metrics.lineSpacing())};
     ascent_ = metrics.ascent();
-    screen_.setColours(coloursOn(palette().color(QPalette::Base)));
+    screen_.setGround(palette().color(QPalette::Base));
     setAccessibleName(tr("Terminal"));
 }
 

@@ -8,6 +8,16 @@ namespace {
 
 constexpr std::size_t mostAbove = 5000;
 
+// Black to white, then the bright ones; each keeps a contrast of 4.5 to its ground, but for the
+// one that is nearly the ground.
+std::array<QColor, 16> coloursOn(const QColor& ground) {
+    if (ground.lightness() < 128)
+        return {0x252b36, 0xf0807f, 0x7fc97f, 0xe5c07b, 0x82aaff, 0xd59bf6, 0x6fd0d6, 0xd8dee9,
+                0x8a94a8, 0xff9c9a, 0xa3e2a0, 0xffd98f, 0xa6c3ff, 0xe6bdff, 0x93e6ea, 0xffffff};
+    return {0x1f2430, 0xb3261e, 0x1b6e2f, 0x7a5600, 0x1f4fb3, 0x8a2a9b, 0x0b6672, 0x5c6370,
+            0x4a5160, 0xa81f17, 0x155f27, 0x6b4b00, 0x17439d, 0x782188, 0x085863, 0x1f2430};
+}
+
 bool isBlank(const VTermScreenCell& cell) {
     return cell.chars[0] == 0 && VTERM_COLOR_IS_DEFAULT_BG(&cell.bg) && !cell.attrs.reverse;
 }
@@ -147,19 +157,10 @@ void VtScreen::paste(const QString& text) {
     vterm_keyboard_end_paste(term_);
 }
 
-void VtScreen::setColours(const std::array<QColor, 16>& colours) {
-    for (int i = 0; i < 16; ++i) {
-        const QColor& from = colours[static_cast<std::size_t>(i)];
-        VTermColor colour;
-        vterm_color_rgb(&colour, static_cast<std::uint8_t>(from.red()),
-                        static_cast<std::uint8_t>(from.green()),
-                        static_cast<std::uint8_t>(from.blue()));
-        vterm_state_set_palette_color(vterm_obtain_state(term_), i, &colour);
-    }
-}
-
 VtCell VtScreen::cellOf(VTermScreenCell cell) const {
-    const auto colour = [this](VTermColor& from) {
+    const auto colour = [this](VTermColor& from, const QColor& on) {
+        if (VTERM_COLOR_IS_INDEXED(&from) && from.indexed.idx < 16)
+            return coloursOn(on)[from.indexed.idx];
         vterm_screen_convert_color_to_rgb(screen_, &from);
         return QColor(from.rgb.red, from.rgb.green, from.rgb.blue);
     };
@@ -171,8 +172,12 @@ VtCell VtScreen::cellOf(VTermScreenCell cell) const {
         out.text += QString::fromUcs4(&letter, 1);
     }
     out.width = std::max<int>(cell.width, 1);
-    if (!VTERM_COLOR_IS_DEFAULT_FG(&cell.fg)) out.ink = colour(cell.fg);
-    if (!VTERM_COLOR_IS_DEFAULT_BG(&cell.bg)) out.ground = colour(cell.bg);
+    // A program that paints its own ground, as k9s does, means the colours of a dark terminal.
+    if (!VTERM_COLOR_IS_DEFAULT_BG(&cell.bg)) out.ground = colour(cell.bg, Qt::black);
+    if (!VTERM_COLOR_IS_DEFAULT_FG(&cell.fg))
+        out.ink = colour(cell.fg, out.ground.isValid() ? out.ground : ground_);
+    else if (out.ground.isValid())
+        out.ink = coloursOn(out.ground).back();
     out.bold = cell.attrs.bold;
     out.italic = cell.attrs.italic;
     out.underlined = cell.attrs.underline != VTERM_UNDERLINE_OFF;

@@ -41,8 +41,8 @@ public:
     // False when the terminal has no use for the key.
     bool press(const QKeyEvent& event);
     void paste(const QString& text);
-    // The sixteen colours that programs name, readable on the terminal's ground.
-    void setColours(const std::array<QColor, 16>& colours);
+    // The sixteen colours that programs name are chosen so that they can be read on it.
+    void setGround(const QColor& ground) { ground_ = ground; }
 
     int rows() const { return rows_; }
     int columns() const { return columns_; }
@@ -67,6 +67,7 @@ private:
     std::deque<Row> above_;
     bool showsCursor_ = true;
     bool wholeScreen_ = false;
+    QColor ground_ = Qt::white;
 };
 
 } // namespace maqueta::views

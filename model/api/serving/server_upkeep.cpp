@@ -186,7 +186,8 @@ void ApiServer::ensureSystemObjects(ServerOutbox& out) {
             const Kind kind = findKind(object["apiVersion"].get<std::string>(),
                                        object["kind"].get<std::string>());
             const auto name = object["metadata"]["name"].get<std::string>();
-            if (cached(keyOf(kind, names::systemNamespace, name))) continue;
+            if (cached(keyOf(kind, object["metadata"]["namespace"].get<std::string>(), name)))
+                continue;
             if (name == addOnsDone && missing) continue;
             createOne(creation(kind, std::move(object)));
         }

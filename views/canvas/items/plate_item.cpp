@@ -32,9 +32,10 @@ QString shortImage(const std::string& image) {
     return toQString(image.substr(image.rfind('/') + 1));
 }
 
-// Its end, which tells the versions and parts of one program apart.
+// Its tag, or the end of that, which tells the versions of one program apart.
 QString briefImage(const std::string& image) {
-    return QStringLiteral("…") + shortImage(image).right(10);
+    const QString tag = shortImage(image).section(':', -1);
+    return tag.size() <= 10 ? tag : QStringLiteral("…") + tag.right(9);
 }
 
 } // namespace
@@ -202,10 +203,8 @@ void PlateItem::draw(Drawing& d) {
     const bool two = !says.more.isEmpty();
     d.text({x, middle + (two ? -line * 0.2 : line * 0.36)}, says.number, number);
     if (!two) return;
-    Words cut = more;
-    cut.widest = b.right() - plateInset - x;
-    const QString fits = d.firstThatFits({says.more, says.brief}, more, cut.widest);
-    d.text({x, middle + line * 1.1}, fits.isEmpty() ? says.more : fits, cut);
+    d.text({x, middle + line * 1.1},
+           d.firstThatFits({says.more, says.brief}, more, b.right() - plateInset / 2 - x), more);
 }
 
 } // namespace maqueta::views

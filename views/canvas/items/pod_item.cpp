@@ -255,7 +255,9 @@ void PodItem::draw(Drawing& d) {
     } else {
         drawStill(d, pod, style);
     }
-    if (canvas().layout().subject == diagram::Subject::Traffic && !inTray_) drawTraffic(d, pod);
+    const diagram::LayoutOptions& options = canvas().frame().options();
+    if ((options.subject == diagram::Subject::Traffic || options.onPaper) && !inTray_)
+        drawTraffic(d, pod);
     if (!d.look().smallWordsFit() || slot_.name == diagram::PodName::None) return;
     const bool below = slot_.name == diagram::PodName::Below;
     // Clear of the disk that a StatefulSet's pod stands on, in all pods of a row alike.
@@ -263,7 +265,7 @@ void PodItem::draw(Drawing& d) {
     d.text(below ? QPointF(slot_.at.x, slot_.at.y + underPod)
                  : QPointF(slot_.at.x + slot_.radius + 5,
                            slot_.at.y + 4.5 + 0.36 * (d.look().px(12) - 12)),
-           toQString(below ? diagram::labelOf(pod) : pod.workload),
+           toQString(diagram::labelOf(pod, slot_)),
            {.px = 12,
             .ink = d(style.slotOnly ? Tone::InkSoft : Tone::Ink),
             .align = below ? Qt::AlignHCenter : Qt::AlignLeft,

@@ -74,9 +74,8 @@ double SignItem::corner() const {
     return plate().kind == "Visitors" ? box().height() / 2 : 5;
 }
 
-QPainterPath SignItem::outline(const QRectF& box, double round) const {
+QPainterPath SignItem::outline(const QRectF& box, double /*round*/) const {
     if (plate().kind == "Visitors") return PartItem::outline(box, box.height() / 2);
-    (void)round;
     QPainterPath path(box.topLeft());
     for (const QPointF& p :
          {QPointF(box.right() - signTip, box.top()), QPointF(box.right(), box.center().y()),
@@ -141,8 +140,11 @@ void SignItem::drawIngress(Drawing& d, const cluster::IngressPicture& i) {
         .px = tall ? 15.0 : 13.0, .weight = semiBold, .ink = look(Tone::Ink), .widest = widest};
     d.text({x, line + look.px(name.px) * 0.36}, toQString(i.name), name);
     if (!tall || look.detail() == Detail::Small) return;
-    const Words hosts{.px = 12, .ink = look(Tone::InkSoft), .widest = widest};
-    d.text({x, b.bottom() - 8}, toQString(i.hosts()), hosts);
+    const Words hosts{.px = 12, .ink = look(Tone::InkSoft)};
+    d.text({x, b.bottom() - 8},
+           d.firstThatFits({toQString(i.hosts()), QStringLiteral("Ingress")}, hosts,
+                           widest + signTip / 2),
+           hosts);
 }
 
 void SignItem::drawVisitors(Drawing& d) {
@@ -198,16 +200,21 @@ void AsksItem::draw(Drawing& d) {
     const Words word{.px = 12, .ink = look(Tone::InkSoft), .align = Qt::AlignHCenter};
     const QString asks = CanvasText::tr("asks");
     for (const diagram::AskArrow& arrow : canvas().layout().asks) {
-        const QPointF from = toQt(arrow.from), to = toQt(arrow.to);
-        QPainterPath line(from);
-        line.lineTo(to);
+        const std::vector<diagram::Point>& points = arrow.road.points;
+        const QPointF from = toQt(points.front()), to = toQt(points.back());
+        const bool straight = points.size() == 2;
+        QPainterPath line = toQt(arrow.road, 4);
         line.moveTo(to + QPointF(-5, -4.5));
         line.lineTo(to);
-        line.lineTo(to + QPointF(-5, 4.5));
-        d.stroke(line, look(Tone::Ink), look.stroke(1.6));
-        if (d.fits(asks, word, to.x() - from.x() + 8))
+        line.lineTo(to + (straight ? QPointF(-5, 4.5) : QPointF(5, -4.5)));
+        d.stroke(line, look(straight ? Tone::Ink : Tone::InkSoft),
+                 look.stroke(straight ? 1.6 : 1.2));
+        if (straight && d.fits(asks, word, to.x() - from.x() + 8))
             d.text({(from.x() + to.x()) / 2, from.y() - 7}, asks, word);
     }
+    for (const diagram::MorePlates& more : canvas().layout().more)
+        d.text(toQt(more.box.centre()) + QPointF(0, 0.36 * look.px(12)),
+               CanvasText::tr("%1 more").arg(more.count), word);
 }
 
 } // namespace maqueta::views

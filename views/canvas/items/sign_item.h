@@ -32,7 +32,7 @@ private:
     std::size_t plate_ = 0; // index into Layout::plates
 };
 
-// "asks", between two signs.
+// "asks", between two signs, and "23 more" behind the last plate or sign.
 class AsksItem final : public PartItem {
 public:
     explicit AsksItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Card) {}
