@@ -335,7 +335,9 @@ private:
         }
         const double step = (toY > from.y ? 1 : -1) * cardGap / 2;
         std::vector<double> gutters{own.x - cardGap / 2, own.right() + cardGap / 2};
-        const auto isFree = [&](double x) { return free(x, from.y, toY, own); };
+        const auto isFree = [&](double x) {
+            return x > out_.highway.x && free(x, from.y, toY, own);
+        };
         if (look_ == WorkerLook::Cards && std::none_of(gutters.begin(), gutters.end(), isFree)) {
             for (const auto& card : out_.controlPlanes) addGutters(card.box, gutters);
             for (const auto& card : out_.workers) addGutters(card.box, gutters);

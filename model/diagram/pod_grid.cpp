@@ -179,7 +179,7 @@ double RowDemand::width(double words) const {
 double RowDemand::height(double words) const {
     // The bars above the rows move apart for larger words, too.
     const double rows = lineHeight(words) * static_cast<double>(lines);
-    return lines > RowDemand().lines ? rows + lineHeight(words) - barsApart + 1 : 0;
+    return rows + lineHeight(words) - barsApart + 1;
 }
 
 RowDemand rowDemandOf(const cluster::Picture& picture) {

@@ -150,14 +150,14 @@ double placeSigns(const cluster::Picture& picture, const Band& band, Layout& out
     out.asks = arrowsOf(asking, signs, out.plates.size(), pills);
     if (!oneRow) {
         out.asksUnseen = std::exchange(out.asks, {}).size();
-        flow.firstRow.h = std::max(narrowSign, 1.3 * band.words);
+        if (!band.onPaper) flow.firstRow.h = std::max(narrowSign, 1.3 * band.words);
         flow.pitch = flow.firstRow.h + rowGap;
         flow.gap = besides;
     }
     flow.firstRow.y +=
         arrowLane * static_cast<double>(std::count_if(out.asks.begin(), out.asks.end(), goesOver));
     const double top = flow.firstRow.y;
-    const std::vector<Box> boxes = flow.place(widthsAt(oneRow ? 15 : 13));
+    const std::vector<Box> boxes = flow.place(widthsAt(oneRow || band.onPaper ? 15 : 13));
     const double ofPills = oneRow ? flow.firstRow.h : flow.pitch + flow.firstRow.h;
     const double bottom = std::max(top + ofPills, boxes.empty() ? 0 : boxes.back().bottom());
 

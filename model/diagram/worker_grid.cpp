@@ -24,11 +24,12 @@ std::size_t columnsFor(std::size_t n, double w, double h, double space, double a
 }
 
 // Cards have more room where the band above the network is low. Traffic needs a row for kube-proxy.
-double workerCardHeight(const cluster::Picture& picture, Subject subject, double forRows) {
+double workerCardHeight(const cluster::Picture& picture, Subject subject, double forRows,
+                        bool oneRow) {
     const double height = workerHeight + (haveFloor(picture) ? floorHeight : 0);
     const double lacking = forRows - usualPodArea;
     if (subject == Subject::Traffic) return height + proxyRow + std::max(0.0, lacking + 5);
-    return height + std::max(subject == Subject::Workloads ? secondPodRow : 0, lacking);
+    return height + std::max(subject == Subject::Workloads && oneRow ? secondPodRow : 0, lacking);
 }
 
 } // namespace
@@ -59,12 +60,11 @@ CardGrid workerGridOf(const cluster::Picture& picture, const std::vector<std::ui
     for (const std::uint32_t m : workers)
         width = std::max(width, nameAt + besideName + earInside +
                                     titleWidth(hostOf(picture.machines[m].spec.name), 12, words));
-    CardGrid grid{.columns = 4,
-                  .cellW = std::min(width, widestWorker),
-                  .cellH = workerCardHeight(picture, options.subject, rows.height(words))};
+    CardGrid grid{.columns = 4, .cellW = std::min(width, widestWorker)};
     // Up to six in a row: a second row would cost a small window more of its scale.
     if (n == 5 || n == 6) grid.columns = grid.width(n) <= widestRowOfWorkers ? n : 3;
     if (n > 8) grid.columns = columnsFor(n, grid.cellW, workerHeight, cardGap, 2);
+    grid.cellH = workerCardHeight(picture, options.subject, rows.height(words), n <= grid.columns);
     return grid;
 }
 

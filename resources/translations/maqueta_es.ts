@@ -1299,6 +1299,10 @@
         <source>namespace %1</source>
         <translation>namespace %1</translation>
     </message>
+    <message>
+        <source>%1 more</source>
+        <translation>%1 más</translation>
+    </message>
 </context>
 <context>
     <name>Captions</name>
@@ -2577,6 +2581,14 @@
         <source>Left out, because it is not simulated: %1</source>
         <translation>Omitido, porque no se simula: %1</translation>
     </message>
+    <message>
+        <source>Workloads and Services that have no room: %1</source>
+        <translation>Cargas y Services que no caben: %1</translation>
+    </message>
+    <message>
+        <source>Calls between Services that have no room: %1. draw.io, Mermaid and DOT show them.</source>
+        <translation>Llamadas entre Services que no caben: %1. draw.io, Mermaid y DOT las muestran.</translation>
+    </message>
 </context>
 <context>
     <name>Facts</name>
@@ -3716,12 +3728,8 @@ exec KIND/NAME -- curl http://SERVICE:PORT
 Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</translation>
     </message>
     <message>
-        <source>of all programs it has curl and wget: exec deploy/web -- curl http://db:5432</source>
-        <translation>de todos los programas tiene curl y wget: exec deploy/web -- curl http://db:5432</translation>
-    </message>
-    <message>
-        <source>(%1 answers after %2)</source>
-        <translation>(%1 responde tras %2)</translation>
+        <source>of all programs it has curl, wget and nslookup: exec deploy/web -- curl http://db:5432</source>
+        <translation>de todos los programas tiene curl, wget y nslookup: exec deploy/web -- curl http://db:5432</translation>
     </message>
 </context>
 <context>
@@ -3904,6 +3912,10 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
     <message>
         <source>namespace {name}</source>
         <translation>namespace {name}</translation>
+    </message>
+    <message>
+        <source>{count} more</source>
+        <translation>{count} más</translation>
     </message>
 </context>
 <context>
@@ -4450,6 +4462,10 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
     <message>
         <source>its claim {claim} waits for a PersistentVolume of the class {class}, and nothing makes one</source>
         <translation>su claim {claim} espera un PersistentVolume de la clase {class}, y nada crea uno</translation>
+    </message>
+    <message>
+        <source>the volume of its claim {claim} is not attached to {node} yet</source>
+        <translation>el volumen de su claim {claim} aún no está conectado a {node}</translation>
     </message>
 </context>
 <context>
@@ -5752,10 +5768,6 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
         <translation>no se llama a ningún webhook</translation>
     </message>
     <message>
-        <source>no storage driver runs</source>
-        <translation>no corre ningún driver de almacenamiento</translation>
-    </message>
-    <message>
         <source>the API server takes all requests alike</source>
         <translation>el servidor de la API trata igual todas las peticiones</translation>
     </message>
@@ -5836,16 +5848,20 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
         <translation>no hay {kind} «{name}»: el contenedor no arranca hasta que exista</translation>
     </message>
     <message>
-        <source>no provisioner of this name runs: a claim of this class waits until you apply a PersistentVolume that fits it</source>
-        <translation>no corre ningún provisioner con ese nombre: un claim de esta clase espera hasta que apliques un PersistentVolume que le sirva</translation>
-    </message>
-    <message>
         <source>only what pods use is measured: no API serves other metrics</source>
         <translation>solo se mide lo que usan los pods: ninguna API sirve otras métricas</translation>
     </message>
     <message>
         <source>one controller serves all Ingresses, whatever their class</source>
         <translation>un controlador atiende todos los Ingress, sea cual sea su clase</translation>
+    </message>
+    <message>
+        <source>storage drivers never run out of room</source>
+        <translation>a los drivers de almacenamiento nunca les falta espacio</translation>
+    </message>
+    <message>
+        <source>unless there is a CSIDriver for it, no provisioner of this name runs: a claim of this class waits until you apply a PersistentVolume that fits it</source>
+        <translation>salvo que tenga un CSIDriver, no corre ningún provisioner con ese nombre: un claim de esta clase espera hasta que apliques un PersistentVolume que le sirva</translation>
     </message>
 </context>
 <context>
@@ -7535,6 +7551,14 @@ GPL-3.0-or-later</translation>
         <source>Let kubectl in…</source>
         <translation>Dejar entrar a kubectl…</translation>
     </message>
+    <message>
+        <source>How does a request find its way?</source>
+        <translation>¿Cómo encuentra su camino una petición?</translation>
+    </message>
+    <message>
+        <source>Right-click a sign, or drag a pod to one.</source>
+        <translation>Haz clic derecho en un cartel o arrastra un pod a uno.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::PictureSaver</name>
@@ -7765,6 +7789,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>%1 visits per s · %2 answered</source>
         <translation>%1 visitas por s · %2 con respuesta</translation>
+    </message>
+    <message>
+        <source>median %1 ms · p99 %2 ms</source>
+        <translation>mediana %1 ms · p99 %2 ms</translation>
     </message>
 </context>
 <context>
