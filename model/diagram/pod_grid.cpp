@@ -102,11 +102,11 @@ bool placeRows(const Box& area, double words, const std::vector<Row>& rows, doub
     std::size_t longest = 0;
     for (const Row& row : rows) longest = std::max(longest, row.pods.size());
     // Where a name is very long it is cut, so that each pod can still be seen.
-    const double pitch =
-        std::clamp((width - beforeName - widestName) / static_cast<double>(longest), leastRowPitch,
-                   widestRowPitch);
+    const double pitch = std::clamp((std::min(width - widestName, width / 2) - beforeName) /
+                                        static_cast<double>(longest),
+                                    leastRowPitch, widestRowPitch);
     const double forPods = pitch * static_cast<double>(longest) + beforeName;
-    if (forPods > width / 2) return false;
+    if (forPods > width / 2 + 0.01) return false;
     const std::size_t inColumn = (rows.size() + columns - 1) / columns;
     for (std::size_t r = 0; r < rows.size(); ++r) {
         const std::size_t column = r / inColumn;

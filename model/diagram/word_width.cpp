@@ -22,7 +22,12 @@ double wordWidth(std::string_view word, double px, double larger) {
 
 double titleWidth(std::string_view name, double px, double words) {
     constexpr double bold = 1.06;
-    return wordWidth(name, std::max(px * projectorWords, words), bold);
+    // Names that differ in digits alone are fitted alike, by the widest digit.
+    constexpr double widerDigit = 0.07;
+    const auto digits =
+        std::count_if(name.begin(), name.end(), [](char c) { return c >= '0' && c <= '9'; });
+    const double size = std::max(px * projectorWords, words);
+    return wordWidth(name, size, bold) + widerDigit * size * static_cast<double>(digits);
 }
 
 } // namespace maqueta::diagram

@@ -54,11 +54,11 @@ CardGrid workerGridOf(const cluster::Picture& picture, const std::vector<std::ui
                 .cellH = 78,
                 .rowGap = 12,
                 .columnGap = 12};
-    constexpr double besideName = 8, besidePods = 20;
+    constexpr double behindName = 8, besidePods = 20;
     const RowDemand rows = rowDemandOf(picture);
     double width = std::max(workerWidth, rows.width(words) + besidePods);
     for (const std::uint32_t m : workers)
-        width = std::max(width, nameAt + besideName + earInside +
+        width = std::max(width, nameAt + behindName + earInside +
                                     titleWidth(hostOf(picture.machines[m].spec.name), 12, words));
     CardGrid grid{.columns = 4, .cellW = std::min(width, widestWorker)};
     // Up to six in a row: a second row would cost a small window more of its scale.

@@ -141,7 +141,7 @@ void Kubelet::syncMirrors(Work& s) {
         const base::Ref<api::Request> request(new api::Request);
         request->kind = api::Kind::Pod;
         request->ns = api::names::systemNamespace;
-        request->userAgent = Text::constant("kubelet");
+        request->userAgent = "kubelet";
         if (!mirror) {
             request->verb = api::Verb::Create;
             request->json = base::shareJson(mirrorPod(pod, *config_));

@@ -5,11 +5,11 @@
 
 namespace maqueta::views {
 
-void fitToLetters(QTableView& table, std::initializer_list<double> widths) {
-    const int letters = table.fontMetrics().height();
-    table.verticalHeader()->setDefaultSectionSize(letters + 9);
+void fitToLetters(QTableView& view, std::initializer_list<double> widths) {
+    const int letters = view.fontMetrics().height();
+    view.verticalHeader()->setDefaultSectionSize(letters + 9);
     int column = 0;
-    for (const double width : widths) table.setColumnWidth(column++, int(width * letters));
+    for (const double width : widths) view.setColumnWidth(column++, int(width * letters));
 }
 
 } // namespace maqueta::views

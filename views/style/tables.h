@@ -8,6 +8,6 @@ class QTableView;
 namespace maqueta::views {
 
 // Widths of the first columns, as multiples of a letter's height.
-void fitToLetters(QTableView& table, std::initializer_list<double> widths);
+void fitToLetters(QTableView& view, std::initializer_list<double> widths);
 
 } // namespace maqueta::views
