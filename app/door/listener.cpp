@@ -94,7 +94,8 @@ private:
     std::uint16_t port_ = 0;
     RequestNumber last_ = 0;
     std::map<RequestNumber, DoorConnection*> open_;
-    asio::io_context context_{1};
+    // Without the hint of one thread: with it, posts of other threads overtake those of its own.
+    asio::io_context context_;
     asio::ssl::context tls_{asio::ssl::context::tls_server};
     Tcp::acceptor acceptor_{context_};
     asio::steady_timer nextTry_{context_};
