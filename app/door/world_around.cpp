@@ -21,6 +21,13 @@ network::ProcessId WorldAround::chosen() const {
 }
 
 const api::ApiServer* WorldAround::server(std::string& why) const {
+    for (std::uint32_t i = 0; i < world_.machineCount(); ++i) {
+        const cluster::World::Machine& machine = world_.machine({i});
+        if (machine.spec.role != cluster::Role::Client || !machine.exists) continue;
+        if (machine.on && world_.plugged({i})) break;
+        why = "the client's machine is not on the network";
+        return nullptr;
+    }
     const network::ProcessId server = chosen();
     if (isThere(server)) return &world_.apiServer(world_.process(server));
     const network::ProcessId balancer = world_.balancerProcess();

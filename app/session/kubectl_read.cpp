@@ -5,6 +5,7 @@
 #include "api/print.h"
 #include "api/selector.h"
 #include "api/treatment.h"
+#include "app/door/world_around.h"
 #include "app/session/kubectl_words.h"
 #include "manifest/write_yaml.h"
 #include "views/style/trace_words.h"
@@ -37,15 +38,14 @@ const store::Root* openDoor(const cluster::World& world, QString& closed) {
     const network::ProcessId balancer = world.balancerProcess();
     bool silent = balancer.valid() && !reachable(world.process(balancer));
     bool refused = balancer.valid() && !world.process(balancer).running;
-    const store::Root* root = nullptr;
+    std::string why;
+    const api::ApiServer* server = WorldAround(world).server(why);
+    const store::Root* root = server && server->ready() ? &server->picture() : nullptr;
     for (std::uint32_t i = 0; i < world.processCount(); ++i) {
         const auto& p = world.process(network::ProcessId{i});
         const bool client = p.kind == cluster::ProcessKind::Client &&
                             !world.isFurtherTerminal(network::ProcessId{i});
         if (client && !reachable(p)) silent = true;
-        if (!root && p.kind == cluster::ProcessKind::ApiServer && p.running && reachable(p) &&
-            world.apiServer(p).ready())
-            root = &world.apiServer(p).picture();
     }
     if (silent) {
         closed = QStringLiteral("Unable to connect to the server: dial tcp: i/o timeout");

@@ -231,6 +231,15 @@ private Q_SLOTS:
             dumped("Widget.example.com \"x\" is invalid: spec.size: Invalid value: 0: spec.size in "
                    "body should be greater than or equal to 1"));
     }
+
+    void aClientWithoutPowerReadsNothing() {
+        DeskStage stage;
+        QCOMPARE(stage.ask("GET", maps).status, 200);
+        for (const cluster::MachineSpec& machine : stage.history().startTopology().machines)
+            if (machine.role == cluster::Role::Client)
+                QVERIFY(stage.act(cluster::PowerOff{machine.name}).ok());
+        QCOMPARE(stage.ask("GET", maps).status, 503);
+    }
 };
 
 MAQUETA_TEST(DeskTest)
