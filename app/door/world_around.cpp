@@ -68,7 +68,9 @@ const node::ContainerRecord* WorldAround::recordOf(const PodContainer& container
 store::ResponseRef WorldAround::ask(const store::Request& request) const {
     const cluster::World::Electorate electorate = world_.electorate();
     if (electorate.leader.valid() && world_.quorum(electorate).holds())
-        return world_.member(world_.process(electorate.leader)).store().range(request.range);
+        return world_.member(world_.process(electorate.leader))
+            .store()
+            .range(request.as<store::RangeRequest>());
     auto none = base::makeRef<store::Response>();
     none->error = store::ErrorCode::Timeout;
     return none;

@@ -39,12 +39,13 @@ const char* labelOf(const api::Request& request) {
 constexpr std::string_view leaseKeys = "/registry/leases/";
 
 bool isRoutine(const store::Request& request) {
-    if (request.type == store::RequestType::Range)
-        return request.range.key.view().starts_with(leaseKeys);
-    const auto& ops = request.txn.success;
-    return request.type == store::RequestType::Txn && !ops.empty() &&
-           std::all_of(ops.begin(), ops.end(),
-                       [](const store::Op& op) { return op.key.view().starts_with(leaseKeys); });
+    if (request.type() == store::RequestType::Range)
+        return request.as<store::RangeRequest>().key.view().starts_with(leaseKeys);
+    if (request.type() != store::RequestType::Txn) return false;
+    const auto& ops = request.as<store::TxnRequest>().success;
+    return !ops.empty() && std::all_of(ops.begin(), ops.end(), [](const store::Op& op) {
+        return op.key.view().starts_with(leaseKeys);
+    });
 }
 
 bool isRoutine(const store::EntryRef& entry) {
@@ -91,7 +92,7 @@ struct Look {
 
     Appearance operator()(const std::monostate&) const { return {}; }
     Appearance operator()(const store::CallMessage& m) const {
-        const bool write = m.request->type == store::RequestType::Txn;
+        const bool write = m.request->type() == store::RequestType::Txn;
         return {TransitKind::Request, isRoutine(*m.request),
                 write ? MAQUETA_TEXT("Messages", "write") : MAQUETA_TEXT("Messages", "read")};
     }

@@ -52,8 +52,12 @@ void EventRecorder::record(const api::ObjectReference& about, std::string_view t
     auto& seen = seen_.write();
     auto at = std::find_if(seen.begin(), seen.end(), [&](const Seen& s) { return s.hash == hash; });
     if (at == seen.end()) {
+        // The pods of a node say the same things, so their events share the text.
+        const auto same = std::find_if(seen.begin(), seen.end(),
+                                       [&](const Seen& s) { return s.message == message; });
+        Text text = same != seen.end() ? same->message : Text(message);
         if (seen.size() == remembered) seen.erase(seen.begin());
-        seen.push_back({hash, 0, out.now()});
+        seen.push_back({hash, 0, out.now(), std::move(text)});
         at = seen.end() - 1;
     }
     ++at->count;
@@ -63,7 +67,7 @@ void EventRecorder::record(const api::ObjectReference& about, std::string_view t
     event->meta.ns = about.ns.empty() ? Text("default") : about.ns;
     event->involvedObject = about;
     event->reason = api::eventWord(reason);
-    event->message = message;
+    event->message = at->message;
     event->type = api::eventWord(type);
     event->component = agent;
     event->host = host;

@@ -22,6 +22,7 @@ private:
         std::uint64_t hash = 0; // of everything but the times
         std::int32_t count = 0;
         sim::Time first;
+        Text message;
     };
     struct Budget {
         std::uint64_t object = 0; // hash of its uid

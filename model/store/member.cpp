@@ -382,7 +382,7 @@ void Member::applyEntry(const EntryRef& entry, Outbox& out) {
     const Applied applied = store_.apply(entry, out.memo());
     if (applied.batch) notifyWatches(applied, out);
     if (leads()) trackLease(request, applied.response, out.now());
-    if (request.type == RequestType::Compact && applied.response->error == ErrorCode::None)
+    if (request.type() == RequestType::Compact && applied.response->error == ErrorCode::None)
         out.record(HistoryCompacted{store_.compactRevision()});
     if (entry->proposer == id()) answerProposal(*entry, applied.response, out);
 }

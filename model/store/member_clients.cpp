@@ -11,10 +11,11 @@ void Member::onClient(network::ProcessId client, const CallMessage& message, Out
     if (options_.storeFull && request.needsSpace()) {
         if (!store_.alarmed(id())) askAlarm(id(), true, out.now());
         refuse(client, message.call, ErrorCode::NoSpace, out);
-    } else if (request.type != RequestType::Range) {
+    } else if (request.type() != RequestType::Range) {
         propose(message.request, client, message.call, out.now());
-    } else if (request.range.serializable) {
-        answer(client, message.call, store_.range(request.range), message.request, out);
+    } else if (request.as<RangeRequest>().serializable) {
+        answer(client, message.call, store_.range(request.as<RangeRequest>()), message.request,
+               out);
     } else {
         reads_.push_back({client, message.call, message.request, out.now(), 0});
         if (readAsked_ == 0) askReadIndex(out.now());
@@ -53,8 +54,7 @@ void Member::askAlarm(MemberId member, bool raised, sim::Time now) {
     if (now - alarmAskedAt_ < options_.alarmRetry) return;
     alarmAskedAt_ = now;
     base::Ref<Request> request(new Request);
-    request->type = RequestType::Alarm;
-    request->alarm = {member, raised};
+    request->body = AlarmRequest{member, raised};
     propose(std::move(request), {}, 0, now);
 }
 
@@ -166,7 +166,8 @@ bool Member::answerReads(Outbox& out) {
         }
         std::erase_if(reads_, [&](const Read& read) {
             if (read.context != confirmed.context) return false;
-            answer(read.client, read.call, store_.range(read.request->range), read.request, out);
+            answer(read.client, read.call, store_.range(read.request->as<RangeRequest>()),
+                   read.request, out);
             return true;
         });
         if (confirmed.context != readAsked_) continue;

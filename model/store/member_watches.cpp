@@ -104,8 +104,9 @@ void Member::promoteLeases(sim::Time now) {
 }
 
 void Member::trackLease(const Request& request, const ResponseRef& response, sim::Time now) {
-    if (request.type == RequestType::LeaseGrant && response->error == ErrorCode::None)
-        leaseDeadlines_.set({now + request.leaseGrant.ttl, request.leaseGrant.id}, false);
+    if (request.type() == RequestType::LeaseGrant && response->error == ErrorCode::None)
+        leaseDeadlines_.set(
+            {now + request.as<LeaseGrantRequest>().ttl, request.as<LeaseGrantRequest>().id}, false);
 }
 
 void Member::expireLeases(sim::Time now, Outbox& out) {
@@ -117,8 +118,7 @@ void Member::expireLeases(sim::Time now, Outbox& out) {
         if (!store_.leases().contains(due.lease)) continue;
         if (!again) out.record(LeaseExpired{due.lease});
         base::Ref<Request> revoke(new Request);
-        revoke->type = RequestType::LeaseRevoke;
-        revoke->leaseRevoke.id = due.lease;
+        revoke->body = LeaseRevokeRequest{due.lease};
         propose(std::move(revoke), {}, 0, now);
         leaseDeadlines_.set({now + options_.leaseRetry, due.lease}, true);
     }

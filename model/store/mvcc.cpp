@@ -63,21 +63,24 @@ Applied Mvcc::run(const Request& request) {
         response->revision = revision();
         return {response, nullptr, nullptr};
     }
-    switch (request.type) {
-    case RequestType::Txn: return runTxn(request.txn);
-    case RequestType::LeaseRevoke: return revoke(request.leaseRevoke.id);
-    case RequestType::Compact: response->error = compact(request.compact.revision); break;
+    switch (request.type()) {
+    case RequestType::Txn: return runTxn(request.as<TxnRequest>());
+    case RequestType::LeaseRevoke: return revoke(request.as<LeaseRevokeRequest>().id);
+    case RequestType::Compact:
+        response->error = compact(request.as<CompactRequest>().revision);
+        break;
     case RequestType::LeaseGrant:
-        if (state_.leases.contains(request.leaseGrant.id))
+        if (state_.leases.contains(request.as<LeaseGrantRequest>().id))
             response->error = ErrorCode::LeaseExists;
         else
-            state_.leases.write(request.leaseGrant.id).ttl = request.leaseGrant.ttl;
+            state_.leases.write(request.as<LeaseGrantRequest>().id).ttl =
+                request.as<LeaseGrantRequest>().ttl;
         break;
     case RequestType::Alarm:
-        if (request.alarm.raised)
-            state_.alarms.set(request.alarm.member, true);
+        if (request.as<AlarmRequest>().raised)
+            state_.alarms.set(request.as<AlarmRequest>().member, true);
         else
-            state_.alarms.erase(request.alarm.member);
+            state_.alarms.erase(request.as<AlarmRequest>().member);
         break;
     case RequestType::Range: break; // never in the log
     }

@@ -40,14 +40,17 @@ bool Request::needsSpace() const {
         return std::any_of(ops.begin(), ops.end(),
                            [](const Op& op) { return op.type == Op::Type::Put; });
     };
-    return type == RequestType::LeaseGrant ||
-           (type == RequestType::Txn && (puts(txn.success) || puts(txn.failure)));
+    if (const auto* txn = std::get_if<TxnRequest>(&body))
+        return puts(txn->success) || puts(txn->failure);
+    return type() == RequestType::LeaseGrant;
 }
 
 std::size_t Request::bytes() const {
-    switch (type) {
-    case RequestType::Range: return 24 + range.key.size() + range.end.size();
+    switch (type()) {
+    case RequestType::Range:
+        return 24 + as<RangeRequest>().key.size() + as<RangeRequest>().end.size();
     case RequestType::Txn: {
+        const auto& txn = as<TxnRequest>();
         std::size_t n = 16 + txn.getOnFailure.size();
         for (const Compare& c : txn.compare) n += 14 + c.key.size();
         return n + opsBytes(txn.success) + opsBytes(txn.failure);
@@ -61,19 +64,25 @@ std::size_t Request::bytes() const {
 }
 
 std::uint64_t Request::digest() const {
-    std::uint64_t h = base::mix(static_cast<std::uint64_t>(type));
-    switch (type) {
-    case RequestType::Range:
+    std::uint64_t h = base::mix(static_cast<std::uint64_t>(type()));
+    switch (type()) {
+    case RequestType::Range: {
+        const auto& range = as<RangeRequest>();
         h = hash(hash(hash(h, range.key), range.end), range.revision);
         return base::mix(hash(h, range.limit), range.serializable);
-    case RequestType::Txn:
+    }
+    case RequestType::Txn: {
+        const auto& txn = as<TxnRequest>();
         h = base::mix(h, txn.compare.size());
         for (const Compare& c : txn.compare) h = hash(hash(h, c.key), c.modRevision);
         return hash(opsDigest(opsDigest(h, txn.success), txn.failure), txn.getOnFailure);
-    case RequestType::Compact: return hash(h, compact.revision);
-    case RequestType::LeaseGrant: return hash(hash(h, leaseGrant.id), leaseGrant.ttl.ns);
-    case RequestType::LeaseRevoke: return hash(h, leaseRevoke.id);
-    case RequestType::Alarm: return base::mix(base::mix(h, alarm.member), alarm.raised);
+    }
+    case RequestType::Compact: return hash(h, as<CompactRequest>().revision);
+    case RequestType::LeaseGrant:
+        return hash(hash(h, as<LeaseGrantRequest>().id), as<LeaseGrantRequest>().ttl.ns);
+    case RequestType::LeaseRevoke: return hash(h, as<LeaseRevokeRequest>().id);
+    case RequestType::Alarm:
+        return base::mix(base::mix(h, as<AlarmRequest>().member), as<AlarmRequest>().raised);
     }
     return h;
 }

@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <variant>
 #include <vector>
 
 namespace maqueta::store {
@@ -66,13 +67,20 @@ enum class RequestType : std::uint8_t { Range, Txn, Compact, LeaseGrant, LeaseRe
 
 // One request of a client. Immutable; the Raft log of every member shares it.
 struct Request : base::RefCounted {
-    RequestType type = RequestType::Range;
-    RangeRequest range;
-    TxnRequest txn;
-    CompactRequest compact;
-    LeaseGrantRequest leaseGrant;
-    LeaseRevokeRequest leaseRevoke;
-    AlarmRequest alarm;
+    // In the order of RequestType. A log holds 100,000 requests, so the kinds share their room.
+    std::variant<RangeRequest, TxnRequest, CompactRequest, LeaseGrantRequest, LeaseRevokeRequest,
+                 AlarmRequest>
+        body;
+
+    RequestType type() const { return static_cast<RequestType>(body.index()); }
+    template <class T>
+    const T& as() const {
+        return std::get<T>(body);
+    }
+    template <class T>
+    T& as() {
+        return std::get<T>(body);
+    }
 
     // It stores something: refused while a disk is full. Deletions and compaction are not.
     bool needsSpace() const;

@@ -122,8 +122,7 @@ public:
     // etcd forgets every revision before the newest one.
     void compact() {
         base::Ref<store::Request> request(new store::Request);
-        request->type = store::RequestType::Compact;
-        request->compact.revision = member_.revision();
+        request->body = store::CompactRequest{member_.revision()};
         member_.onClient(person, store::CallMessage{1, request}, storeOut_);
     }
     // Cuts or restores the controller manager's connection to the API server.

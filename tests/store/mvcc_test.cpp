@@ -65,16 +65,16 @@ private Q_SLOTS:
         a = s.apply(putIf("/a", 2, "2"));
         QVERIFY(a.response->succeeded);
         Request both;
-        both.type = RequestType::Txn;
-        both.txn.success.push_back({Op::Type::Put, "/b", {}, value("b"), 0});
-        both.txn.success.push_back({Op::Type::DeleteRange, "/a", {}, nullptr, 0});
+        auto& txn = both.body.emplace<TxnRequest>();
+        txn.success.push_back({Op::Type::Put, "/b", {}, value("b"), 0});
+        txn.success.push_back({Op::Type::DeleteRange, "/a", {}, nullptr, 0});
         a = s.apply(request(both));
         QCOMPARE(a.changes->changes.size(), 2U);
         QCOMPARE(s.mvcc.revision(), 4);
         QCOMPARE(s.at("/a"), std::string("(none)"));
         QCOMPARE(a.changes->changes[1].now.modRevision, 4);
         QCOMPARE(textOf(a.changes->changes[1].previous), std::string("2"));
-        both.txn.success[0].lease = 9; // no such lease
+        txn.success[0].lease = 9; // no such lease
         a = s.apply(request(both));
         QVERIFY(a.response->error == ErrorCode::LeaseNotFound);
         QCOMPARE(s.mvcc.revision(), 4);
@@ -134,8 +134,7 @@ private Q_SLOTS:
         s.apply(put("/c", "1", 7));
         s.apply(put("/b", "2")); // leaves the lease
         Request revoke;
-        revoke.type = RequestType::LeaseRevoke;
-        revoke.leaseRevoke.id = 7;
+        revoke.body = LeaseRevokeRequest{7};
         const Applied a = s.apply(request(revoke));
         QCOMPARE(a.changes->changes.size(), 2U); // at one revision
         QCOMPARE(s.mvcc.root().table.size(), 1U);

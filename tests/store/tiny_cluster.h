@@ -38,41 +38,39 @@ inline RequestRef request(Request r) {
 }
 inline RequestRef put(const std::string& key, const std::string& text, LeaseId lease = 0) {
     Request r;
-    r.type = RequestType::Txn;
-    r.txn.success.push_back({Op::Type::Put, key, {}, value(text), lease});
+    auto& txn = r.body.emplace<TxnRequest>();
+    txn.success.push_back({Op::Type::Put, key, {}, value(text), lease});
     return request(r);
 }
 // Puts only when the key was last changed at that revision; 0 = it must not exist.
 inline RequestRef putIf(const std::string& key, std::int64_t revision, const std::string& text) {
     Request r;
-    r.type = RequestType::Txn;
-    r.txn.compare.push_back({key, revision});
-    r.txn.success.push_back({Op::Type::Put, key, {}, value(text), 0});
-    r.txn.getOnFailure = key;
+    auto& txn = r.body.emplace<TxnRequest>();
+    txn.compare.push_back({key, revision});
+    txn.success.push_back({Op::Type::Put, key, {}, value(text), 0});
+    txn.getOnFailure = key;
     return request(r);
 }
 inline RequestRef erase(const std::string& key, const std::string& end = {}) {
     Request r;
-    r.type = RequestType::Txn;
-    r.txn.success.push_back({Op::Type::DeleteRange, key, end, nullptr, 0});
+    auto& txn = r.body.emplace<TxnRequest>();
+    txn.success.push_back({Op::Type::DeleteRange, key, end, nullptr, 0});
     return request(r);
 }
 inline RequestRef get(const std::string& key, const std::string& end = {},
                       std::int64_t revision = 0, bool serializable = false) {
     Request r;
-    r.range = {key, end, revision, 0, serializable};
+    r.as<RangeRequest>() = {key, end, revision, 0, serializable};
     return request(r);
 }
 inline RequestRef compactTo(std::int64_t revision) {
     Request r;
-    r.type = RequestType::Compact;
-    r.compact.revision = revision;
+    r.body = CompactRequest{revision};
     return request(r);
 }
 inline RequestRef grant(LeaseId id, sim::Duration ttl) {
     Request r;
-    r.type = RequestType::LeaseGrant;
-    r.leaseGrant = {id, ttl};
+    r.body = LeaseGrantRequest{id, ttl};
     return request(r);
 }
 

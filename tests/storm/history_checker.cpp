@@ -98,7 +98,7 @@ void HistoryChecker::answered(const Key& key, const store::AnswerMessage& answer
     const store::Response& response = *answer.response;
     if (asked.generation != generation || leavesOpen(response.error)) return;
     ++answers_;
-    if (asked.request->type != RequestType::Range)
+    if (asked.request->type() != RequestType::Range)
         checkWrite(asked, response);
     else
         checkRange(asked, response);
@@ -131,7 +131,7 @@ void HistoryChecker::checkWrite(const Asked& asked, const store::Response& respo
 }
 
 void HistoryChecker::checkRange(const Asked& asked, const store::Response& response) {
-    const store::RangeRequest& range = asked.request->range;
+    const store::RangeRequest& range = asked.request->as<store::RangeRequest>();
     if (response.error != ErrorCode::None) return;
     if (!range.serializable && response.revision < asked.floor)
         court_.report(promise::linearizability,

@@ -39,22 +39,23 @@ bool ReferenceStore::apply(const store::EntryRef& entry) {
     if (!alarms_.empty() && request.needsSpace()) {
         result.error = ErrorCode::NoSpace;
     } else {
-        switch (request.type) {
-        case RequestType::Txn: txn(request.txn, result); break;
+        switch (request.type()) {
+        case RequestType::Txn: txn(request.as<store::TxnRequest>(), result); break;
         case RequestType::Compact:
-            if (request.compact.revision <= compacted_)
+            if (request.as<store::CompactRequest>().revision <= compacted_)
                 result.error = ErrorCode::Compacted;
-            else if (request.compact.revision > revision())
+            else if (request.as<store::CompactRequest>().revision > revision())
                 result.error = ErrorCode::FutureRevision;
             else
-                compacted_ = request.compact.revision;
+                compacted_ = request.as<store::CompactRequest>().revision;
             break;
         case RequestType::LeaseGrant:
-            if (!leases_.try_emplace(request.leaseGrant.id).second)
+            if (!leases_.try_emplace(request.as<store::LeaseGrantRequest>().id).second)
                 result.error = ErrorCode::LeaseExists;
             break;
         case RequestType::LeaseRevoke:
-            if (const auto lease = leases_.find(request.leaseRevoke.id); lease == leases_.end()) {
+            if (const auto lease = leases_.find(request.as<store::LeaseRevokeRequest>().id);
+                lease == leases_.end()) {
                 result.error = ErrorCode::LeaseNotFound;
             } else {
                 const std::set<std::string> keys = lease->second;
@@ -65,10 +66,10 @@ bool ReferenceStore::apply(const store::EntryRef& entry) {
             }
             break;
         case RequestType::Alarm:
-            if (request.alarm.raised)
-                alarms_.insert(request.alarm.member);
+            if (request.as<store::AlarmRequest>().raised)
+                alarms_.insert(request.as<store::AlarmRequest>().member);
             else
-                alarms_.erase(request.alarm.member);
+                alarms_.erase(request.as<store::AlarmRequest>().member);
             break;
         case RequestType::Range: break;
         }

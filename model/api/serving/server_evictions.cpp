@@ -54,12 +54,12 @@ void ApiServer::spend(Operation op, WritePlan made, ServerOutbox& out) {
     op.budget = made.budget;
     op.budgetNext = made.object;
     const base::Ref<store::Request> ask(new store::Request);
-    ask->type = store::RequestType::Txn;
+    auto& txn = ask->body.emplace<store::TxnRequest>();
     store::Op change;
     change.key = op.budget->key();
     change.value = op.budgetNext;
-    ask->txn.compare.push_back({change.key, op.budget.resourceVersion});
-    ask->txn.success.push_back(std::move(change));
+    txn.compare.push_back({change.key, op.budget.resourceVersion});
+    txn.success.push_back(std::move(change));
     op.stage = Operation::Stage::SpendBudget;
     op.sent = {};
     send(std::move(op), ask, out);
@@ -107,7 +107,7 @@ void ApiServer::retryEvictions(ServerOutbox& out) {
 
 void ApiServer::fetchBudget(Operation op, ServerOutbox& out) {
     const base::Ref<store::Request> ask(new store::Request);
-    ask->range.key = op.budget->key();
+    ask->as<store::RangeRequest>().key = op.budget->key();
     op.stage = Operation::Stage::FetchBudget;
     send(std::move(op), ask, out);
 }

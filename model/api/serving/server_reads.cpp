@@ -89,24 +89,25 @@ void ApiServer::readQuorum(Operation op, ServerOutbox& out) {
     if (isFull()) return refuse(op, tooManyRequests(), out);
     const Request& request = *op.request;
     const base::Ref<store::Request> ask(new store::Request);
+    auto& range = ask->as<store::RangeRequest>();
     if (request.verb == Verb::Get) {
         op.stage = Operation::Stage::ReadObject;
-        ask->range.key = storageKey(request, request.name);
+        range.key = storageKey(request, request.name);
     } else {
         op.stage = Operation::Stage::ReadList;
         const Text prefix = storagePrefix(request);
-        ask->range.key = prefix;
-        ask->range.end = prefixEnd(prefix);
+        range.key = prefix;
+        range.end = prefixEnd(prefix);
         if (!request.list.continueToken.empty()) {
             const auto from = parseContinue(request.list.continueToken, prefix);
             if (!from) return refuse(op, badRequest("continue key is not valid"), out);
-            ask->range.key = from->start;
-            ask->range.revision = std::max<std::int64_t>(from->revision, 0);
+            range.key = from->start;
+            range.revision = std::max<std::int64_t>(from->revision, 0);
         }
-        if (request.list.exact) ask->range.revision = request.resourceVersion;
-        ask->range.limit = request.list.limit > 0 ? request.list.limit + 1 : 0;
+        if (request.list.exact) range.revision = request.resourceVersion;
+        range.limit = request.list.limit > 0 ? request.list.limit + 1 : 0;
     }
-    op.key = ask->range.key;
+    op.key = range.key;
     ++reading_;
     send(std::move(op), ask, out);
 }

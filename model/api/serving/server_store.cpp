@@ -37,7 +37,7 @@ void ApiServer::send(Operation op, store::RequestRef request, ServerOutbox& out)
         nextDeadline_ = op.deadline;
         arm(nextDeadline_, out);
     }
-    if (request->type == store::RequestType::Range) op.sent = request;
+    if (request->type() == store::RequestType::Range) op.sent = request;
     if (op.stage == Operation::Stage::Health) healthCall_ = call;
     operations_.set(call, std::move(op));
     out.sendToStore(store::CallMessage{call, std::move(request)});
@@ -152,8 +152,8 @@ void ApiServer::reconnect(ServerOutbox& out) {
 
 void ApiServer::fillCache(ServerOutbox& out) {
     const base::Ref<store::Request> request(new store::Request);
-    request->range.key = everything;
-    request->range.end = everythingEnd;
+    request->as<store::RangeRequest>().key = everything;
+    request->as<store::RangeRequest>().end = everythingEnd;
     Operation op;
     op.stage = Operation::Stage::FillCache;
     op.deadline = out.now() + fillTimeout;
@@ -259,7 +259,7 @@ void ApiServer::checkHealth(ServerOutbox& out) {
     const bool answering = healthy_ && heardAt_ + options_.healthInterval > out.now();
     if (answering) return;
     const base::Ref<store::Request> request(new store::Request);
-    request->range.key = "/registry/health";
+    request->as<store::RangeRequest>().key = "/registry/health";
     Operation op;
     op.stage = Operation::Stage::Health;
     op.deadline = out.now() + healthTimeout;

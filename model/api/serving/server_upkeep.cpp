@@ -88,12 +88,11 @@ bool ApiServer::leaseForEvent(ServerOutbox& out) {
     if (grantUnderWay_) return false;
     grantUnderWay_ = true;
     const base::Ref<store::Request> ask(new store::Request);
-    ask->type = store::RequestType::LeaseGrant;
     const sim::Duration longer = std::min(leaseReuse, options_.eventTtl / 20);
     eventLease_ = {};
     eventLease_.id = static_cast<store::LeaseId>(rng_.next() >> 1);
     eventLease_.reuseUntil = out.now() + longer;
-    ask->leaseGrant = {eventLease_.id, options_.eventTtl + longer};
+    ask->body = store::LeaseGrantRequest{eventLease_.id, options_.eventTtl + longer};
     Operation op;
     op.stage = Operation::Stage::GrantLease;
     op.deadline = out.now() + options_.requestTimeout;
@@ -121,10 +120,10 @@ void ApiServer::compact(ServerOutbox& out) {
     const base::Ref<Kept> record(new Kept(Kind::Other));
     record->rest = base::shareJson({{"revision", compactTo_}});
     const base::Ref<store::Request> ask(new store::Request);
-    ask->type = store::RequestType::Txn;
-    ask->txn.compare.push_back({compactKey, compactKeyRevision_});
-    ask->txn.success.push_back({store::Op::Type::Put, compactKey, {}, record, 0});
-    ask->txn.getOnFailure = compactKey;
+    auto& txn = ask->body.emplace<store::TxnRequest>();
+    txn.compare.push_back({compactKey, compactKeyRevision_});
+    txn.success.push_back({store::Op::Type::Put, compactKey, {}, record, 0});
+    txn.getOnFailure = compactKey;
     Operation op;
     op.stage = Operation::Stage::CompactKey;
     op.deadline = out.now() + options_.requestTimeout;
@@ -141,8 +140,7 @@ void ApiServer::takeCompactKey(const store::Response& response, ServerOutbox& ou
     compactKeyRevision_ = response.revision;
     if (revision == 0) return;
     const base::Ref<store::Request> ask(new store::Request);
-    ask->type = store::RequestType::Compact;
-    ask->compact.revision = revision;
+    ask->body = store::CompactRequest{revision};
     Operation op;
     op.stage = Operation::Stage::Compact;
     op.deadline = out.now() + options_.requestTimeout;

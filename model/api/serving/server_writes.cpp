@@ -133,7 +133,7 @@ void ApiServer::create(Operation op, ServerOutbox& out) {
             // It may have been created a moment ago through another server.
             op.stage = Operation::Stage::CheckNamespace;
             const base::Ref<store::Request> ask(new store::Request);
-            ask->range.key = key;
+            ask->as<store::RangeRequest>().key = key;
             return send(std::move(op), ask, out);
         }
         if (ns->meta.terminating())
@@ -188,7 +188,7 @@ void ApiServer::advance(Operation op, bool verified, ServerOutbox& out) {
 void ApiServer::fetch(Operation op, ServerOutbox& out) {
     op.stage = Operation::Stage::Fetch;
     const base::Ref<store::Request> ask(new store::Request);
-    ask->range.key = op.key;
+    ask->as<store::RangeRequest>().key = op.key;
     send(std::move(op), ask, out);
 }
 
@@ -209,10 +209,10 @@ void ApiServer::commit(Operation op, ServerOutbox& out) {
         }
     }
     const base::Ref<store::Request> ask(new store::Request);
-    ask->type = store::RequestType::Txn;
-    ask->txn.compare.push_back({op.key, op.before.resourceVersion});
-    ask->txn.success.push_back(std::move(change));
-    ask->txn.getOnFailure = op.key;
+    auto& txn = ask->body.emplace<store::TxnRequest>();
+    txn.compare.push_back({op.key, op.before.resourceVersion});
+    txn.success.push_back(std::move(change));
+    txn.getOnFailure = op.key;
     op.stage = Operation::Stage::Commit;
     op.sent = {};
     send(std::move(op), ask, out);

@@ -9,7 +9,7 @@ public:
     explicit Around(const SmallCluster& cluster) : cluster_(cluster) {}
     sim::Time now() const override { return cluster_.now(); }
     store::ResponseRef ask(const store::Request& request) const override {
-        return cluster_.member().store().range(request.range);
+        return cluster_.member().store().range(request.as<store::RangeRequest>());
     }
     // Nothing measured in the recorded cluster.
     std::optional<api::MetricsSample> measure(const base::Text&,

@@ -42,7 +42,7 @@ plant(store/member.cpp "if (!entry->request) return" "if (!entry->request || (st
 # 8: a compaction takes a revision back.
 plant(store/mvcc.cpp "state_.compactRevision = to;" "state_.compactRevision = to; if (storm::planted == 8) --state_.root.revision;")
 # 9: every read is answered from what the member happens to have.
-plant(store/member_clients.cpp "request.range.serializable" "request.range.serializable || storm::planted == 9")
+plant(store/member_clients.cpp "request.as<RangeRequest>().serializable" "request.as<RangeRequest>().serializable || storm::planted == 9")
 # 10: a write is acknowledged when it is asked for.
 plant(store/member_clients.cpp "propose(message.request, client, message.call, out.now())" "if (storm::planted == 10) { base::Ref<Response> early(new Response); early->succeeded = true; early->revision = revision() + 1; answer(client, message.call, early, message.request, out); }\n        propose(message.request, client, message.call, out.now())")
 # 11: a transaction does not compare.
