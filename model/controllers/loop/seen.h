@@ -58,10 +58,9 @@ public:
     // Walks the pods, ReplicaSets, revisions or Jobs whose controller has that uid; the empty uid
     // means those of the namespace that have none.
     template <class F>
-    void forEachControlledBy(std::string_view uid, api::Kind kind, std::string_view ns,
-                             F&& f) const {
+    void forEachControlledBy(const Text& uid, api::Kind kind, const Text& ns, F&& f) const {
         const std::uint64_t owner = hashOf(uid);
-        for (auto it = controlled_.lowerBound(Controlled{owner, kind, {Text(ns), {}}});
+        for (auto it = controlled_.lowerBound(Controlled{owner, kind, {ns, {}}});
              !it.atEnd() && it.key().owner == owner && it.key().kind == kind &&
              it.key().key.ns == ns;
              ++it)

@@ -183,16 +183,15 @@ void Cache::leaveZone(const api::Node& node, std::uint32_t slot) {
 void Cache::countImages(const api::Node& node, std::uint32_t slot, bool here) {
     for (const api::NodeImage& image : *node.images) {
         for (const Text& name : image.names) {
-            if (here) {
-                ImageState& state = images_.write(name);
-                if (state.nodes.empty()) state.sizeBytes = image.sizeBytes;
-                state.nodes.set(slot, 1);
-            } else if (const ImageState* known = images_.find(name)) {
-                if (known->nodes.size() == 1 && known->nodes.contains(slot))
-                    images_.erase(name);
-                else
-                    images_.write(name).nodes.erase(slot);
-            }
+            const ImageState* known = images_.find(name);
+            if ((known && known->isOn(slot)) == here) continue;
+            ImageState& state = images_.write(name);
+            if (state.nodes == 0) state.sizeBytes = image.sizeBytes;
+            std::vector<bool>& bySlot = state.bySlot.write();
+            if (bySlot.size() <= slot) bySlot.resize(slot + 1);
+            bySlot[slot] = here;
+            state.nodes = here ? state.nodes + 1 : state.nodes - 1;
+            if (state.nodes == 0) images_.erase(name);
         }
     }
 }

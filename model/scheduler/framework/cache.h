@@ -72,8 +72,11 @@ struct TermOwners {
 
 // One image as nodes report it.
 struct ImageState {
-    std::int64_t sizeBytes = 0;                    // as the first node said that had it
-    sim::PersistentMap<std::uint32_t, char> nodes; // slots of those that have it
+    std::int64_t sizeBytes = 0; // as the first node said that had it
+    std::size_t nodes = 0;      // that have it
+    sim::Cow<std::vector<bool>> bySlot;
+
+    bool isOn(std::uint32_t slot) const { return slot < bySlot->size() && (*bySlot)[slot]; }
 };
 
 class Cache {

@@ -21,12 +21,12 @@ public:
             const ImageState* image = attempt().cache.image(name);
             if (!image) continue;
             // An image on few nodes counts less, or its pods would all go to the same node.
-            const double spread = static_cast<double>(image->nodes.size()) /
+            const double spread = static_cast<double>(image->nodes) /
                                   static_cast<double>(attempt().cache.nodeCount());
             const auto size =
                 static_cast<std::int64_t>(static_cast<double>(image->sizeBytes) * spread);
             for (std::size_t i = 0; i < nodes.size(); ++i)
-                if (image->nodes.contains(nodes[i]->slot)) scores[i] += size;
+                if (image->isOn(nodes[i]->slot)) scores[i] += size;
         }
         const std::int64_t most =
             mostSizePerContainer * static_cast<std::int64_t>(facts().images.size());

@@ -292,8 +292,10 @@ private:
     void addPods(const Spread& spread, bool needAll, const F& valueOf,
                  std::vector<std::int64_t>& totals) const {
         const Cache& cache = attempt().cache;
-        if (everyNodeCounts(spread, soft_, needAll) &&
-            spread.column.labelled == cache.nodeCount()) {
+        // The sums leave out nodes without the label. Their pods count only for an empty label.
+        const bool sumsSuffice = spread.column.labelled == cache.nodeCount() ||
+                                 !spread.column.ids.contains(std::string_view());
+        if (sumsSuffice && everyNodeCounts(spread, soft_, needAll)) {
             const TopologySums sums = sumsOf(spread);
             for (std::size_t i = 0; i < spread.column.size(); ++i)
                 if (totals[i] != absent) totals[i] += sums.of(static_cast<std::int32_t>(i));
