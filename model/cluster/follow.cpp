@@ -2,6 +2,7 @@
 // written down as the visit finds its way, each with the moment at which it is given; a beat tells
 // it then. Of all other visits these functions do nothing.
 #include "api/kinds/pod.h"
+#include "cluster/ground.h"
 #include "cluster/hands.h"
 #include "cluster/visits.h"
 
@@ -46,12 +47,13 @@ base::Status Visits::follow(const SendRequest& wish) {
     readRules();
     const network::MachineId from = pods.front().machine;
     const node::PodRecord& record = *w_.runtime(from).find(pods.front().uid);
-    const api::Pod* pod = objectOf({from, record.uid, record.ns, record.name});
-    if (!pod) return hands().refuseTarget(wish.ns, wish.pod, wish.workload);
+    const api::Pod* pod = RunningGround(w_).podNamed(record.ns, record.name);
+    if (!pod || pod->meta.uid != record.uid)
+        return hands().refuseTarget(wish.ns, wish.pod, wish.workload);
     state().request.clear();
     visit.followed = ++state().followed;
     visit.entry = from;
-    ask(std::move(visit), *pod, from, wish.to);
+    ask(std::move(visit), ServingPod(*pod, from), from, readCall(wish.to));
     return {};
 }
 

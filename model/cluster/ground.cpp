@@ -29,6 +29,7 @@ bool opens(const api::Container& container, const traffic::Port& port) {
 
 const traffic::Rules& RunningGround::rulesOf(std::string_view node) const {
     const TrafficState& state = *w_.traffic();
+    if (state.stale.empty()) return state.known->rules;
     const network::MachineId machine = w_.findMachine(node);
     const auto stale = machine.valid() ? state.stale.find(machine.value) : state.stale.end();
     return (stale != state.stale.end() ? stale->second.known : state.known)->rules;
@@ -47,17 +48,15 @@ api::Text RunningGround::nodeAt(network::Ip address) const {
 }
 
 const api::Pod* RunningGround::podNamed(std::string_view ns, std::string_view name) const {
-    const auto& known = w_.traffic()->pods;
-    std::string target(ns);
-    target.append("/").append(name);
-    if (const auto found = known.find(target); found != known.end()) return found->second;
     const auto* entry = w_.traffic()->objects.find(api::keyOf(api::Kind::Pod, ns, name));
     return entry ? &api::objectAs<api::Pod>(*entry->value) : nullptr;
 }
 
 const api::Pod* RunningGround::podAt(network::Ip address, std::string_view target) const {
     const auto& known = w_.traffic()->pods;
-    if (const auto found = known.find(target); found != known.end()) return found->second;
+    if (const auto found = known.find(address);
+        found != known.end() && found->second->target == target)
+        return found->second->object.get();
     if (const std::size_t slash = target.find('/'); slash != std::string_view::npos)
         return podNamed(target.substr(0, slash), target.substr(slash + 1));
     for (std::uint32_t i = 0; i < w_.machineCount(); ++i)
@@ -86,16 +85,19 @@ const api::Pod* RunningGround::podOnNode(std::string_view node, const traffic::P
 bool RunningGround::listens(const api::Pod& pod, const traffic::Port& port) const {
     const network::MachineId machine = w_.findMachine(pod.nodeName);
     if (!machine.valid() || !w_.machine(machine).on) return true;
-    const sim::Time now = w_.localTime(machine);
-    const node::PodRecord* record = w_.runtime(machine).find(pod.meta.uid);
+    return listens(pod, machine, w_.runtime(machine).find(pod.meta.uid), port);
+}
+
+bool RunningGround::listens(const api::Pod& pod, network::MachineId machine,
+                            const node::PodRecord* record, const traffic::Port& port) const {
     if (!record) return false;
+    const sim::Time now = w_.localTime(machine);
     for (const api::Container& c : pod.spec->containers) {
         const node::ContainerRecord* its = record->find(c.name);
         if (!its || !its->current.running(now) || !opens(c, port)) continue;
         // From SIGTERM on it takes no new connections.
-        const sim::Duration toEnd = w_.kubeletOptions().images.find(c.image).stopTime;
         if (!its->current.assumed && its->current.endsAt != sim::Time::never() &&
-            now + toEnd >= its->current.endsAt)
+            now + w_.kubeletOptions().images.find(c.image).stopTime >= its->current.endsAt)
             continue;
         return !its->silence.covers(now) || its->silence.late > sim::Duration{};
     }

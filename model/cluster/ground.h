@@ -17,6 +17,9 @@ public:
     const api::Pod* podOnNode(std::string_view node, const traffic::Port& port) const override;
     // Of a pod whose machine cannot say so, nobody knows: what is sent there is lost on the way.
     bool listens(const api::Pod& pod, const traffic::Port& port) const override;
+    // The same, for a caller that has looked the pod up in the runtime of its machine.
+    bool listens(const api::Pod& pod, network::MachineId machine, const node::PodRecord* record,
+                 const traffic::Port& port) const;
     const api::Pod* podNamed(std::string_view ns, std::string_view name) const;
 
 private:

@@ -1,4 +1,5 @@
 #include "cluster/visitors.h"
+#include "traffic/names.h"
 
 #include <algorithm>
 #include <bit>
@@ -116,6 +117,17 @@ CallAim readCall(std::string_view to) {
     for (const char c : to.substr(colon + 1))
         if (c >= '0' && c <= '9' && aim.port < 100'000) aim.port = aim.port * 10 + (c - '0');
     return aim;
+}
+
+ServingPod::ServingPod(const api::Pod& pod, network::MachineId on)
+    : object(&pod)
+    , target(pod.meta.ns + "/" + pod.meta.name)
+    , machine(on)
+    , address(network::readIp(pod.status.podIp))
+    , usualResolver(traffic::hasUsualResolver(pod)) {
+    for (const api::Container& c : pod.spec->containers) cpuLimit += c.limits.milliCpu();
+    if (const base::Text* note = pod.meta.annotations.find(callsNote))
+        for (const std::string_view call : splitCalls(*note)) calls.push_back(readCall(call));
 }
 
 } // namespace maqueta::cluster

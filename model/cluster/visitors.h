@@ -4,6 +4,7 @@
 // Visits are simulated one by one, up to mostPerSecond in all. Above that each stands for several.
 #pragma once
 
+#include "api/kinds/pod.h"
 #include "cluster/followed.h"
 #include "cluster/intervention.h"
 #include "network/address.h"
@@ -67,12 +68,33 @@ struct VisitorGroup {
     VisitCounts lately(sim::Time now) const;
 };
 
+// Whom a program asks: "db", "db:5432", "http://db.shop/path".
+struct CallAim {
+    std::string host;
+    std::int32_t port = 0; // 0 = the first one of the Service
+};
+CallAim readCall(std::string_view to);
+// Each of "db:5432, cart".
+std::vector<std::string_view> splitCalls(std::string_view calls);
+
+// What every visit needs to know of a pod, read once from one version of its object.
+struct ServingPod : base::RefCounted {
+    ServingPod(const api::Pod& pod, network::MachineId on);
+
+    base::Ref<const api::Pod> object;
+    std::string target; // "namespace/name", as an endpoint names it
+    network::MachineId machine;
+    network::Ip address;
+    bool usualResolver;
+    std::int64_t cpuLimit = 0; // thousandths of a core; 0 = none
+    std::vector<CallAim> calls;
+};
+using ServingPodRef = base::Ref<const ServingPod>;
+
 // A pod that a visit has come to, directly or because another one called it.
 struct VisitedPod {
     network::MachineId machine;
-    base::Text uid;
-    base::Text ns;
-    base::Text name;
+    ServingPodRef pod; // as it was when the visit looked last
     std::int32_t port = 0;
     std::uint32_t calls = 0; // that it has made for this visit
     std::int16_t leg = -1;   // of a followed request: by which it came here
@@ -122,10 +144,10 @@ struct TrafficState {
     sim::Rng rng = sim::Rng();
     base::Ref<const traffic::Known> known; // to every other node
     store::Table objects;                  // as they were when it was read
-    // Made of these, because many visits ask for the same: pods of Services by "namespace/name",
-    // and what DNS says by "namespace/host".
-    std::map<std::string, const api::Pod*, std::less<>> pods;
-    std::map<std::string, std::vector<network::Ip>, std::less<>> names;
+    // Made of these, because many visits ask for the same: pods of Services by their address, and
+    // what DNS says by namespace and host.
+    std::map<network::Ip, ServingPodRef> pods;
+    std::map<base::Text, std::map<std::string, std::vector<network::Ip>, std::less<>>> names;
     std::map<std::uint32_t, StaleNode> stale; // by machine
     std::map<base::Text, PodWork> work;       // by uid
     std::map<base::Text, PodLog> logs;        // by uid
@@ -149,14 +171,5 @@ std::optional<VisitAim> readAim(std::string_view to);
 base::Status checkAim(std::string_view to);
 // "web" of "service/default/web": for captions.
 std::string nameOfAim(std::string_view to);
-
-// Whom a program asks: "db", "db:5432", "http://db.shop/path".
-struct CallAim {
-    std::string host;
-    std::int32_t port = 0; // 0 = the first one of the Service
-};
-CallAim readCall(std::string_view to);
-// Each of "db:5432, cart".
-std::vector<std::string_view> splitCalls(std::string_view calls);
 
 } // namespace maqueta::cluster

@@ -86,9 +86,9 @@ void Visits::arrive(std::uint32_t index, std::uint16_t life) {
 }
 
 // From outside, by one of the nodes.
-void Visits::enter(Visit visit, const SetVisitors& wish) {
+void Visits::enter(Visit&& visit, const SetVisitors& wish) {
     visit.entry = entryNode();
-    beginLeg(visit, nullptr, visit.entry, nameOfAim(wish.to));
+    if (visit.followed != 0) beginLeg(visit, nullptr, visit.entry, nameOfAim(wish.to));
     if (!visit.entry.valid()) return giveUp(std::move(visit));
     const network::MachineId entry = visit.entry;
     const auto aim = aimOf(wish, entry);
@@ -116,6 +116,7 @@ void Visits::enter(Visit visit, const SetVisitors& wish) {
 // One of the workers that answer the balancer's checks.
 network::MachineId Visits::entryNode() {
     std::vector<network::MachineId> nodes;
+    nodes.reserve(w_.machines_.size());
     const auto& stale = w_.traffic_->stale;
     for (std::uint32_t i = 0; i < w_.machines_.size(); ++i) {
         const World::Machine& m = w_.machines_[i];
@@ -183,7 +184,7 @@ std::optional<Visits::Aim> Visits::aimAt(const traffic::Service& service, networ
     return std::nullopt;
 }
 
-void Visits::wait(Visit visit, Visit::Stage stage, sim::Time at) {
+void Visits::wait(Visit&& visit, Visit::Stage stage, sim::Time at) {
     visit.stage = stage;
     const std::uint32_t slot = w_.visits_.put(std::move(visit));
     w_.queue_.push({.at = std::max(at, now()),
@@ -191,7 +192,7 @@ void Visits::wait(Visit visit, Visit::Stage stage, sim::Time at) {
                     .payload = slot});
 }
 
-void Visits::giveUp(Visit visit) {
+void Visits::giveUp(Visit&& visit) {
     const sim::Time at = visit.began + visitPatience;
     wait(std::move(visit), Visit::Stage::GivesUp, at);
 }
@@ -308,14 +309,20 @@ void Visits::readRules() {
     if (newest) now.objects = newest->table;
     const auto before = std::exchange(now.known, traffic::known(now.objects, now.known));
     if (before.get() != now.known.get()) now.names.clear();
-    now.pods.clear();
+    auto older = std::exchange(now.pods, {});
     const RunningGround ground(w_);
     for (const traffic::Service& service : now.known->rules.services())
         for (const traffic::Endpoint& each : service.endpoints) {
             if (now.pods.size() >= mostRemembered) return;
             if (each.target.empty()) continue;
-            if (const api::Pod* pod = ground.podAt(each.address, each.target))
-                now.pods.emplace(each.target.view(), pod);
+            const api::Pod* pod = ground.podAt(each.address, each.target);
+            if (!pod) continue;
+            const network::MachineId machine = w_.findMachine(pod->nodeName);
+            auto old = older.extract(each.address);
+            if (old && old.mapped()->object.get() == pod && old.mapped()->machine == machine)
+                now.pods.insert(std::move(old));
+            else
+                now.pods.emplace(each.address, ServingPodRef(new ServingPod(*pod, machine)));
         }
 }
 

@@ -47,7 +47,7 @@ private:
         const api::Pod* server = nullptr; // of the cluster's DNS
     };
     void begin();
-    void enter(Visit visit, const SetVisitors& wish);
+    void enter(Visit&& visit, const SetVisitors& wish);
     void planArrival(std::uint32_t group);
     std::int64_t standsFor() const;
     network::MachineId entryNode();
@@ -55,32 +55,34 @@ private:
     std::optional<Aim> aimAt(const traffic::Service& service, network::MachineId entry,
                              std::int32_t port) const;
     // One connection of this client.
-    traffic::Route routeOf(const traffic::Client& client, network::Ip to, std::int32_t port,
-                           const char* protocol);
+    traffic::Route routeOf(const traffic::Client& client, network::Ip to,
+                           const traffic::Port& port);
     // To one of the pods that answer there; from a machine, at a moment that may lie ahead.
-    void send(Visit visit, const traffic::Client& client, network::MachineId from, const Aim& aim,
+    void send(Visit&& visit, const traffic::Client& client, network::MachineId from, const Aim& aim,
               sim::Time at);
-    void atPod(Visit visit);
-    void worked(Visit visit);
-    void ask(Visit visit, const api::Pod& pod, network::MachineId from, std::string_view whom);
-    NameAnswer resolve(const api::Pod& pod, network::MachineId from, std::string_view host);
-    bool reachDns(const api::Pod& pod, network::MachineId from, NameAnswer& out);
-    std::vector<network::Ip> addressesOf(const api::Pod& pod, std::string_view host);
-    void answer(Visit visit);
-    void wait(Visit visit, Visit::Stage stage, sim::Time at);
-    void giveUp(Visit visit); // nobody answers: it waits as long as visitors do
+    void atPod(Visit&& visit);
+    void worked(Visit&& visit);
+    void ask(Visit&& visit, const ServingPod& pod, network::MachineId from, const CallAim& call);
+    NameAnswer resolve(const ServingPod& pod, network::MachineId from, std::string_view host);
+    bool reachDns(const ServingPod& pod, network::MachineId from, NameAnswer& out);
+    std::vector<network::Ip> addressesOf(const ServingPod& pod, std::string_view host);
+    void answer(Visit&& visit);
+    void wait(Visit&& visit, Visit::Stage stage, sim::Time at);
+    void giveUp(Visit&& visit); // nobody answers: it waits as long as visitors do
     void end(const Visit& visit, VisitEnd how, sim::Time at);
     void tellFailure(VisitorGroup& group, VisitEnd how);
     bool reaches(network::MachineId from, network::MachineId to) const;
     // When something sent then arrives; nothing when it does not.
     std::optional<sim::Time> carry(network::MachineId from, network::MachineId to, sim::Time at);
-    sim::Time workOff(const VisitedPod& pod, const api::Pod& object, std::int64_t times);
+    std::optional<sim::Time> workOff(const Visit& visit, const node::PodRecord& record);
     void readRules();
     void lookAtNodes();
     bool proxyRuns(network::MachineId machine) const;
     void charge();
     void writeLogs();
-    const api::Pod* objectOf(const VisitedPod& pod) const;
+    ServingPodRef servingPod(const traffic::End& end) const; // empty when it is no pod
+    // Takes the newest version of the pod. False when the pod is gone.
+    bool refresh(VisitedPod& visited) const;
     // follow.cpp: what is told of a request that somebody follows. Of all others nothing.
     void beginLeg(Visit& visit, const api::Pod* pod, network::MachineId from,
                   std::string_view asks);

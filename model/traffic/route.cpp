@@ -1,9 +1,33 @@
 #include "traffic/route.h"
 
-#include <algorithm>
-
 namespace maqueta::traffic {
 namespace {
+
+// pkg/proxy/topology.go: those that are ready, else those that end and still serve.
+class UsableBackends {
+public:
+    // With a node: only those on it.
+    UsableBackends(const Service& service, const ServicePort& port, const Text* node)
+        : service_(service), node_(node) {
+        for (const bool ending : {false, true}) {
+            ending_ = ending;
+            for (const Backend& backend : port.backends) count_ += contains(backend);
+            if (count_ > 0) break;
+        }
+    }
+    std::size_t count() const { return count_; }
+    bool contains(const Backend& backend) const {
+        const Endpoint& endpoint = service_.endpoints[backend.endpoint];
+        if (node_ && !(endpoint.node == *node_)) return false;
+        return ending_ ? endpoint.serving && endpoint.terminating : endpoint.ready;
+    }
+
+private:
+    const Service& service_;
+    const Text* node_;
+    bool ending_ = false;
+    std::size_t count_ = 0;
+};
 
 class Router {
 public:
@@ -31,33 +55,20 @@ private:
         return std::move(route_);
     }
 
-    // pkg/proxy/topology.go: those that are ready, else those that end and still serve.
-    static std::vector<const Backend*> usable(const Service& service, const ServicePort& port,
-                                              const Text* node) {
-        std::vector<const Backend*> ready, ending;
-        for (const Backend& backend : port.backends) {
-            const Endpoint& endpoint = service.endpoints[backend.endpoint];
-            if (node && !(endpoint.node == *node)) continue;
-            if (endpoint.ready)
-                ready.push_back(&backend);
-            else if (endpoint.serving && endpoint.terminating)
-                ending.push_back(&backend);
-        }
-        return ready.empty() ? ending : ready;
-    }
-
     Route toBackends(const Service& service, const ServicePort& port, bool local,
                      const Text& node) {
-        auto backends = usable(service, port, local ? &node : nullptr);
-        if (backends.empty())
-            return fail(local && !usable(service, port, nullptr).empty() ? Fate::NoLocalEndpoints
-                                                                         : Fate::NoEndpoints);
+        const UsableBackends usable(service, port, local ? &node : nullptr);
+        if (usable.count() == 0)
+            return fail(local && UsableBackends(service, port, nullptr).count() > 0
+                            ? Fate::NoLocalEndpoints
+                            : Fate::NoEndpoints);
         route_.sticky = service.sticky;
-        const std::size_t all = backends.size();
-        if (draw_) backends = {backends[(*draw_)(all, service.sticky)]};
-        for (const Backend* backend : backends)
-            judge(service.endpoints[backend->endpoint], *backend);
-        route_.among = all;
+        route_.among = usable.count();
+        const std::size_t drawn = draw_ ? (*draw_)(usable.count(), service.sticky) : 0;
+        std::size_t number = 0;
+        for (const Backend& backend : port.backends)
+            if (usable.contains(backend) && (!draw_ || number++ == drawn))
+                judge(service.endpoints[backend.endpoint], backend);
         return std::move(route_);
     }
 
@@ -80,8 +91,7 @@ private:
         const api::Pod* pod = ground_.podOnNode(node, {port, protocol_});
         if (!pod) return fail(Fate::NobodyListens);
         route_.fate = Fate::Served;
-        route_.ends.push_back({pod, address, port});
-        route_.drawn = route_.ends;
+        keep({pod, address, port});
         route_.among = 1;
         return std::move(route_);
     }
@@ -111,19 +121,25 @@ private:
                    !ground_.policies().mayBeCalled(caller, called, port)) {
             fate = Fate::IngressForbidden;
             judged = pod;
-        } else if (pod && !ground_.listens(*pod, port)) {
+        } else if (pod && !draw_ && !ground_.listens(*pod, port)) {
             fate = Fate::NobodyListens;
         }
-        route_.drawn.push_back({pod, address, number, fate});
+        keep({pod, address, number, fate});
         if (fate == Fate::Served) {
             route_.fate = fate;
             route_.judged = nullptr;
-            route_.ends.push_back({pod, address, number});
-        } else if (route_.ends.empty() && !said_) {
+        } else if (!said_) {
             route_.fate = fate;
             route_.judged = judged;
         }
         said_ = true;
+    }
+
+    void keep(const End& end) {
+        if (draw_)
+            route_.drawn = end;
+        else if (end.fate == Fate::Served)
+            route_.ends.push_back(end);
     }
 
     const Ground& ground_;

@@ -10,6 +10,7 @@
 #include "traffic/rules.h"
 
 #include <functional>
+#include <optional>
 #include <vector>
 
 namespace maqueta::traffic {
@@ -64,9 +65,9 @@ struct End {
 
 struct Route {
     Fate fate = Fate::NobodyListens;
-    std::vector<End> ends;            // that may get it
-    std::vector<End> drawn;           // kube-proxy draws one of these, whatever policies say
-    std::size_t among = 0;            // how many there were to draw from
+    std::vector<End> ends;    // without a draw: all that may get it
+    std::optional<End> drawn; // with a draw: the one that kube-proxy took, whatever policies say
+    std::size_t among = 0;    // how many there were to draw from
     const api::Pod* judged = nullptr; // whose NetworkPolicy forbids it
     const Service* service = nullptr; // whose address was replaced
     bool sticky = false;              // the client stays with its pod
@@ -75,7 +76,8 @@ struct Route {
 Route route(const Ground& ground, const Client& client, Ip to, const Port& port);
 // The number of the one that kube-proxy draws; sticky = a client stays with its pod.
 using Draw = std::function<std::size_t(std::size_t all, bool sticky)>;
-// The same for one connection: only the end that is drawn is looked at.
+// The same for one connection: only the end that is drawn is looked at. The caller asks whether
+// that end listens when the packet arrives there.
 Route route(const Ground& ground, const Client& client, Ip to, const Port& port, const Draw& draw);
 
 } // namespace maqueta::traffic
