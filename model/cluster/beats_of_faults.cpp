@@ -1,4 +1,5 @@
 // What the beats of a power cut, a pulled cable or a cut network tell of the nodes behind them.
+#include "api/system_objects.h"
 #include "cluster/parts.h"
 
 #include <algorithm>
@@ -124,8 +125,8 @@ void Reporter::watchWrites() {
     std::int64_t running = 0;
     for (std::uint32_t i = 0; i < w_.machines_.size(); ++i)
         for (const auto& record : w_.runtimes_[i]->pods())
-            running +=
-                w_.machines_[i].on && record->anyRunning(w_.localTime(network::MachineId{i}));
+            running += w_.machines_[i].on && !api::isSystemObject(record->ns, record->name) &&
+                       record->anyRunning(w_.localTime(network::MachineId{i}));
     Beat b;
     b.kind = takes ? BeatKind::WritesResumed : BeatKind::WritesStopped;
     b.part = "control plane";

@@ -88,6 +88,10 @@ void Visits::plan(const Visit& visit, Question question, bool good, base::Senten
                   sim::Time at) {
     RequestLeg& leg = *legOf(visit);
     if (leg[question].at != sim::Time::never()) return; // the first reason stands
+    // A refusal is known at once, but people hear the answers in the order of their questions.
+    for (std::size_t before = 0; before < static_cast<std::size_t>(question); ++before)
+        if (const sim::Time given = leg.answers[before].at; given != sim::Time::never())
+            at = std::max(at, given + apart);
     // What a caption may say, whatever the sentence needs.
     const base::SentenceFields facts = {
         {"name", leg.asks},           {"service", leg.service},
@@ -306,6 +310,7 @@ void Visits::tellEnd(const Visit& visit, VisitEnd how, sim::Time at) {
                : MAQUETA_TEXT("Interventions", "a refusal"),
           {{"seconds", lengthText(visitPatience)}, {"why", late ? "late" : "refused"}}},
          at + apart);
+    const sim::Time told = std::max(at, (*legOf(visit))[Question::Back].at);
     Visit outer = visit;
     for (int i = 1; !outer.pods.empty(); ++i) {
         outer.leg = outer.pods.back().leg;
@@ -314,7 +319,7 @@ void Visits::tellEnd(const Visit& visit, VisitEnd how, sim::Time at) {
         plan(outer, Question::Back, false,
              {MAQUETA_TEXT("Interventions", "an error: {pod} got no answer itself"),
               {{"pod", legOf(outer)->toPod}, {"why", "inner"}}},
-             at + apart * (i + 1));
+             told + apart * i);
     }
 }
 

@@ -127,7 +127,7 @@ struct PodPicture {
     std::int64_t memory = 0;
     sim::Time created;
     std::string calls;                 // whom it asks for an answer: "db:5432, cart"
-    std::vector<std::string> policies; // NetworkPolicies that judge who may call it
+    std::vector<std::string> policies; // NetworkPolicies that judge what it gets or sends
 };
 
 struct DeploymentPicture {

@@ -205,8 +205,11 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
     if (!fresh) return;
     const auto picture = std::make_shared<PodPicture>(
         pictureOf(root, object, pod.machine, host && host->ready, pod.running));
-    for (const api::Text& policy : known_->policies.judging(object, traffic::Policies::Way::In))
-        picture->policies.push_back(policy.str());
+    std::vector<std::string>& policies = picture->policies;
+    for (const auto way : {traffic::Policies::Way::In, traffic::Policies::Way::Out})
+        for (const api::Text& policy : known_->policies.judging(object, way))
+            if (std::find(policies.begin(), policies.end(), policy.view()) == policies.end())
+                policies.push_back(policy.str());
     pod.picture = picture;
     pod.finished = object.finished();
     pod.waitsForOthers = object.nodeName.empty() && !api::claimsOf(object).empty();

@@ -47,10 +47,11 @@ base::Status Visits::set(const SetVisitors& wish) {
 
 // Rules are read, and nodes looked at, only while somebody asks for something.
 void Visits::begin() {
-    if (std::exchange(state().looks, true)) return;
+    if (state().looks) return;
     state().rng = sim::Rng::stream(w_.seed_ ^ static_cast<std::uint64_t>(now().ns), "visitors");
     state().charged = now();
     readRules();
+    state().looks = true;
     lookAtNodes();
     w_.queue_.push({.at = now() + sim::seconds(1),
                     .kind = static_cast<std::uint16_t>(World::EventKind::TrafficLook)});
@@ -303,10 +304,14 @@ void Visits::readRules() {
         const World::Process& p = w_.processes_[i];
         if (p.kind != ProcessKind::ApiServer || !p.running) continue;
         const store::Root& root = w_.apiServers_[p.index]->picture();
+        if (root.table.empty()) continue; // it has just started, and serves nothing yet
         if (!newest || root.revision > newest->revision) newest = &root;
     }
     TrafficState& now = state();
-    if (newest) now.objects = newest->table;
+    if (newest)
+        now.objects = newest->table;
+    else if (!now.looks) // nodes made their rules before the first visit came
+        now.objects = w_.storeRoot().table;
     const auto before = std::exchange(now.known, traffic::known(now.objects, now.known));
     if (before.get() != now.known.get()) now.names.clear();
     auto older = std::exchange(now.pods, {});

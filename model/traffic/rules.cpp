@@ -83,6 +83,9 @@ Rules::Rules(const store::Table& objects) {
     api::forEachObject(objects, Kind::Service, {}, [&](const api::Object& object) {
         services_.push_back(readService(object));
     });
+    // The store has "shop-test/web" before "shop/web".
+    std::stable_sort(services_.begin(), services_.end(),
+                     [](const Service& a, const Service& b) { return a.ns < b.ns; });
     api::forEachObject(objects, Kind::EndpointSlice, {}, [&](const api::Object& object) {
         const Text* of = object.meta.labels.find(serviceLabel);
         const Service* found = of ? find(object.meta.ns, *of) : nullptr;

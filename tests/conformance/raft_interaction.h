@@ -27,7 +27,8 @@ inline std::string entryText(const Entry& e) {
     }
     // The data of a proposal travels as the key of a request; Go's %q writes it.
     std::ostringstream data;
-    data << std::quoted(e.request ? e.request->as<store::RangeRequest>().key.str() : std::string());
+    data << std::quoted(e.request ? e.request->as<maqueta::store::RangeRequest>().key.str()
+                                  : std::string());
     return out + "EntryNormal " + data.str();
 }
 
@@ -271,7 +272,7 @@ private:
     std::string propose(Node& n, const std::string& data) {
         Ref<Entry> e(new Entry);
         Ref<Request> r(new Request);
-        r->as<store::RangeRequest>().key = data;
+        r->as<maqueta::store::RangeRequest>().key = data;
         e->request = std::move(r);
         e->payload = data.size();
         return give(n, std::move(e));

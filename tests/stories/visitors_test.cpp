@@ -285,6 +285,40 @@ private Q_SLOTS:
         QCOMPARE(failed(visitors(story)), failed(before));
         QVERIFY(visitors(story).answered > before.answered + 100);
     }
+
+    void nodesKeepTheirRulesWithoutAnApiServer() {
+        Story story;
+        story.boot();
+        story.act(cluster::ApplyObjects{.objects = webWithService(4), .title = "web"});
+        story.run(sim::seconds(30));
+        for (const char* machine : {"control-plane-1", "control-plane-2", "control-plane-3"})
+            story.act(cluster::PowerOff{machine});
+        story.act(cluster::SetVisitors{.name = "v1", .to = shopWindow, .perSecond = 40});
+        story.run(sim::seconds(10));
+        // Its API server starts, and has nothing to tell without a majority of etcd.
+        story.act(cluster::PowerOn{"control-plane-1"});
+        story.run(sim::minutes(1));
+        QVERIFY(visitors(story).answered > 2000);
+        QCOMPARE(failed(visitors(story)), std::int64_t{0});
+    }
+
+    void aNamespaceMayBeginWithTheNameOfAnother() {
+        std::vector<Json> objects = webWithService(2);
+        Json other = objects.back();
+        objects.push_back({{"apiVersion", "v1"},
+                           {"kind", "Namespace"},
+                           {"metadata", {{"name", "default-test"}}}});
+        for (const char* name : {"a", "b", "c", "d"}) {
+            other["metadata"] = {{"name", name}, {"namespace", "default-test"}};
+            objects.push_back(other);
+        }
+        Story story;
+        story.boot();
+        open(story, objects);
+        story.run(sim::seconds(10));
+        QVERIFY(visitors(story).answered > 300);
+        QCOMPARE(failed(visitors(story)), std::int64_t{0});
+    }
 };
 
 MAQUETA_TEST(VisitorsStory)
