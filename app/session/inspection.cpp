@@ -4,6 +4,7 @@
 #include "api/treatment.h"
 #include "history/history.h"
 #include "manifest/write_yaml.h"
+#include "traffic/rules.h"
 #include "views/canvas/words.h"
 #include "views/glossary/glossary.h"
 #include "views/style/texts.h"
@@ -20,6 +21,7 @@ using cluster::Beat;
 using views::Part;
 
 constexpr std::size_t mostEvents = 60;
+constexpr std::size_t mostEndpoints = 30;
 
 QString q(const std::string& text) {
     return QString::fromStdString(text);
@@ -185,6 +187,7 @@ private:
             row(tr("CPU requested"), cores(p.cpuMilli));
             row(tr("Memory requested"), gib(p.memory));
             row(tr("Created"), clock(p.created));
+            trafficRowsOf(p);
         }
         const std::string object = "Pod " + ns + "/" + name;
         beats([&](const Beat& b) { return b.object == object; });
@@ -208,6 +211,11 @@ private:
         }
         for (const cluster::WorkloadPicture& w : picture_.workloads)
             if (w.kind == kind && w.ns == ns && w.name == name) rowsOf(w);
+        for (const cluster::PodPicture& p : picture_.pods)
+            if (p.workloadKind == kind && p.ns == ns && p.workload == name && !picture_.isOld(p)) {
+                trafficRowsOf(p);
+                break;
+            }
         if (const auto* s = picture_.service(ns, name); s && kind == "Service") rowsOf(*s);
         if (const auto* i = picture_.ingress(ns, name); i && kind == "Ingress") rowsOf(*i);
         std::string visited = "service/";
@@ -244,7 +252,31 @@ private:
         QStringList ports;
         for (const std::string& port : s.ports) ports << q(port);
         row(tr("Ports"), ports.join(QStringLiteral(", ")));
-        row(tr("Endpoints that are ready"), tr("%1 of %2").arg(s.ready).arg(s.all));
+        row(tr("Ready"), tr("%1 of %2").arg(s.ready).arg(s.all));
+        const traffic::Rules rules(history_.world().storeRoot().table);
+        const traffic::Service* service = rules.find(s.ns, s.name);
+        if (!service) return;
+        std::vector<traffic::Endpoint> endpoints = service->endpoints;
+        std::stable_partition(endpoints.begin(), endpoints.end(),
+                              [](const traffic::Endpoint& e) { return !e.ready; });
+        endpoints.resize(std::min(endpoints.size(), mostEndpoints));
+        for (const traffic::Endpoint& endpoint : endpoints) rowOf(endpoint);
+        if (const std::size_t more = service->endpoints.size() - endpoints.size(); more > 0)
+            row(tr("More endpoints"), QString::number(more));
+    }
+    void rowOf(const traffic::Endpoint& e) {
+        QStringList conditions{e.ready ? tr("ready") : tr("not ready")};
+        if (e.terminating) conditions << tr("terminating");
+        if (e.serving && !e.ready) conditions << tr("still serving");
+        QStringList lines{conditions.join(QStringLiteral(", ")), q(e.target.str()).section('/', 1),
+                          q(e.node.str())};
+        lines.removeAll(QString());
+        row(q(e.address.text()), lines.join('\n'));
+    }
+    void trafficRowsOf(const cluster::PodPicture& pod) {
+        if (!pod.calls.empty()) row(tr("Calls"), q(pod.calls));
+        for (const std::string& policy : pod.policies)
+            row(QStringLiteral("NetworkPolicy"), q(policy));
     }
     // "shop.example.com/cart": "cart:80"
     void rowsOf(const cluster::IngressPicture& i) {
