@@ -10,6 +10,10 @@ QStringList welcomeLessons() {
             QStringLiteral("network-partition"), QStringLiteral("snapshot-recovery")};
 }
 
+QStringList nodeLessons() {
+    return {QStringLiteral("node-return"), QStringLiteral("node-drain")};
+}
+
 QStringList workloadLessons() {
     return {QStringLiteral("stateful-set"),
             QStringLiteral("stateful-node-failure"),

@@ -14,6 +14,12 @@ namespace {
 constexpr double trailMs = 3000;        // of messages behind the picture
 constexpr double shortCaptionsFrom = 2; // times speed
 
+bool isAboutScheduling(const diagram::Director::Told* told) {
+    using enum cluster::BeatKind;
+    return told && (told->beat.kind == NodesFiltered || told->beat.kind == NodesScored ||
+                    told->beat.kind == PodScheduled);
+}
+
 } // namespace
 
 views::Caption Player::caption() const {
@@ -28,7 +34,9 @@ views::Caption Player::captionOf(const diagram::Director::Told* told) const {
     if (!lesson_ || (lesson_->over() && told && told->rule))
         return told ? views::captionText(*told) : views::Caption{};
     views::Caption said = lesson_->caption(told);
-    if (pacing_ == diagram::Pacing::Story && rate_ >= shortCaptionsFrom) said.rest.clear();
+    // A bold half that is no whole sentence needs the other one.
+    const bool fast = pacing_ == diagram::Pacing::Story && rate_ >= shortCaptionsFrom;
+    if (fast && said.bold.endsWith('.')) said.rest.clear();
     return said;
 }
 
@@ -90,7 +98,9 @@ std::shared_ptr<const Moment> Player::moment() {
     frame.movieMs = movie_;
     frame.caption = caption();
     if (lesson_) frame.focus = lesson_->focus(told(), movie_);
-    if (lesson_ && lesson_->asks()) frame.transits = nullptr; // nothing moves while people think
+    frame.verdicts = frame.focus.isEmpty() || isAboutScheduling(told());
+    frame.asks = lesson_ && lesson_->asks();
+    if (frame.asks) frame.transits = nullptr; // nothing moves while people think
     frame.layout = layout_;
     frame.settled = rests;
     frame.speed = pacing_ == diagram::Pacing::Story ? rate_ : 1;

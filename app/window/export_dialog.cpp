@@ -176,6 +176,7 @@ views::PictureOptions ExportDialog::options() const {
     case What::Selected: options.only = scene_.selected; break;
     case What::View:
         options.view = scene_.view;
+        options.wider = scene_.wider;
         options.zoom = scene_.zoom;
         break;
     }

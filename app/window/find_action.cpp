@@ -73,7 +73,10 @@ void FindAction::openOver(QWidget* window) {
 void FindAction::match(const QString& letters) {
     std::vector<std::pair<int, std::size_t>> found;
     for (std::size_t i = 0; i < all_.size(); ++i)
-        if (const int fit = fitness(letters, all_[i].name); fit >= 0) found.emplace_back(fit, i);
+        if (const int fit = fitness(letters, all_[i].name); fit >= 0) {
+            const bool whole = all_[i].name.compare(letters, Qt::CaseInsensitive) == 0;
+            found.emplace_back(whole ? -1 : fit, i);
+        }
     std::stable_sort(found.begin(), found.end(),
                      [](const auto& a, const auto& b) { return a.first < b.first; });
     list_->clear();

@@ -1,4 +1,5 @@
 #include "app/window/glossary_box.h"
+#include "views/style/fonts.h"
 
 #include <QDialogButtonBox>
 #include <QVBoxLayout>
@@ -16,7 +17,7 @@ GlossaryBox::GlossaryBox(const cluster::Picture& picture, QWidget* parent)
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(QStringLiteral("glossary"));
     setWindowTitle(tr("Glossary"));
-    resize(380, 460);
+    resize(views::scaled(280), 460);
     auto* rows = new QVBoxLayout(this);
     rows->setContentsMargins(16, 14, 16, 14);
     rows->setSpacing(10);
@@ -30,7 +31,7 @@ GlossaryBox::GlossaryBox(const cluster::Picture& picture, QWidget* parent)
     search_->setClearButtonEnabled(true);
     names_->setAccessibleName(tr("Words"));
     says_->setWordWrap(true);
-    says_->setMinimumHeight(5 * fontMetrics().lineSpacing());
+    says_->setMinimumHeight(7 * fontMetrics().lineSpacing());
     says_->setAlignment(Qt::AlignTop);
     for (const views::Term& term : terms_) names_->addItem(term.name);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::close);

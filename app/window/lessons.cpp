@@ -2,6 +2,7 @@
 #include "app/session/lesson_catalog.h"
 #include "app/window/main_window.h"
 #include "views/lessons/lesson_words.h"
+#include "views/style/fonts.h"
 
 namespace maqueta::app {
 
@@ -34,13 +35,14 @@ void MainWindow::showLessons() {
     const bool panel = makeRoomForPanel();
     const bool room = height() >= (dock_->openPage() ? roomyHeight : smallHeight);
     subjects_->setVisible(room && height() >= lowHeight && !panel);
+    const bool crowded = views::panelScale() > 1 && height() < views::scaled(lowHeight);
     lessons_->setVisible(preferences_.settings().value("lessons", true).toBool() &&
-                         !isPresenting() && room);
+                         !isPresenting() && room && !crowded);
 }
 
 void MainWindow::makeLessonMenu() {
     QMenu* menu = top_->addMenu(tr("&Lessons"));
-    for (const QStringList& ids : {welcomeLessons(), workloadLessons()}) {
+    for (const QStringList& ids : {welcomeLessons(), nodeLessons(), workloadLessons()}) {
         for (const QString& id : ids)
             if (const auto lesson = loadLesson(id))
                 add(menu, views::inLanguage(lesson->title), {}, [this, id] { startLesson(id); });

@@ -340,6 +340,7 @@ void MainWindow::applyTheme() {
     subjects_->setTheme(theme);
     request_->setTheme(theme);
     caption_->setTheme(theme);
+    focusRing_.setTheme(theme);
     timeline_->setTheme(theme);
     compare_->setTheme(theme);
     palette_->setTheme(theme);

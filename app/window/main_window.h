@@ -14,6 +14,7 @@
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/subject_tabs.h"
 #include "views/chrome/caption_strip.h"
+#include "views/chrome/focus_ring.h"
 #include "views/chrome/top_bar.h"
 #include "views/inspector/inspector.h"
 #include "views/lessons/lesson_strip.h"
@@ -135,6 +136,7 @@ private:
     views::Inspector* inspector_;
     views::LessonStrip* lessons_;
     views::QuestionBar* question_;
+    views::FocusRing focusRing_;
     RecoveryBar* recovery_ = nullptr;
     DocumentFiles* files_ = nullptr;
     PictureSaver* pictures_ = nullptr;

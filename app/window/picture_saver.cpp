@@ -127,6 +127,7 @@ void PictureSaver::ask(std::shared_ptr<const views::ExportSource> source) {
                                     {.source = source,
                                      .selected = canvas_->selection(),
                                      .view = canvas_->seen(),
+                                     .wider = canvas_->wider(),
                                      .zoom = canvas_->zoom(),
                                      .theme = canvas_->theme(),
                                      .subject = canvas_->subject()},

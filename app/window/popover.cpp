@@ -91,6 +91,13 @@ void Popover::fitForm() {
 }
 
 void Popover::openAt(QPoint global) {
+    fitForm();
+    if (const QWidget* window = parentWidget() ? parentWidget()->window() : nullptr)
+        global.setX(window->mapToGlobal(QPoint(std::max(0, window->width() - width() - 8), 0)).x());
+    showAt(global);
+}
+
+void Popover::showAt(QPoint global) {
     const QScreen* screen = QGuiApplication::screenAt(global);
     if (!screen) screen = QGuiApplication::primaryScreen();
     room_ = screen->availableGeometry().adjusted(8, 8, -8, -8);
@@ -111,7 +118,7 @@ void Popover::openAt(QPoint global) {
 
 void Popover::openOver(const QWidget& window) {
     fitForm();
-    openAt(window.mapToGlobal(window.rect().center()) - rect().center());
+    showAt(window.mapToGlobal(window.rect().center()) - rect().center());
 }
 
 void Popover::finish() {

@@ -29,8 +29,7 @@ public:
     void onDone(std::function<QString()> done) { done_ = std::move(done); }
     // After what it holds has changed.
     void fitForm();
-    // Its top left corner, or as near to it as there is room: on the screen, and where it is not
-    // too high, above the sentence below the picture.
+    // At that height, at the edge of the window where the inspector stands.
     void openAt(QPoint global);
     void openOver(const QWidget& window);
     void finish();
@@ -39,6 +38,9 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
+    // Its top left corner, or as near to it as there is room: on the screen, and where it is not
+    // too high, above the sentence below the picture.
+    void showAt(QPoint global);
     QLabel* heading_;
     QScrollArea* scroll_; // of what it asks for: a screen may be lower than that
     QFormLayout* form_;

@@ -50,6 +50,14 @@ void MainWindow::findAction() {
                            canvas_->setFocusedPart(part);
                        }});
     }
+    for (const auto& named : views::PaletteView::namedItems())
+        all.push_back({named.second, tr("in the palette"), [this, item = named.first] {
+                           canvas_->setFocus();
+                           if (selected())
+                               acts_->use(views::itemNamed(item), selected(), centreOfCanvas());
+                           else
+                               palette_->arm(item);
+                       }});
     (new FindAction(std::move(all), this))->openOver(this);
 }
 
@@ -108,6 +116,8 @@ void MainWindow::applyTextSize() {
     canvas_->setTextScale(scale);
     qApp->setFont(views::panelFont(13));
     applyTheme();
+    dock_->fitInto(height());
+    showLessons();
 }
 
 void MainWindow::showSubject(diagram::Subject subject) {
@@ -146,7 +156,10 @@ void MainWindow::showGlossary() {
     if (!moment) return;
     auto* box = new GlossaryBox(*moment->frame.picture, this);
     connect(box, &GlossaryBox::lit, canvas_, &views::CanvasView::light);
+    // At the edge, so that it hides little of what it lights.
+    box->move(canvas_->mapToGlobal(QPoint(canvas_->width() - box->width(), 0)));
     box->show();
+    box->activateWindow();
 }
 
 void MainWindow::resetLayout() {

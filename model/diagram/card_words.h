@@ -7,9 +7,10 @@
 namespace maqueta::diagram {
 
 // In scene units: as small words are made, and the largest that cards have room for. Beyond that
-// bars and pods stand without words.
+// the bars give way to one line of numbers, and beyond largestPodWords pods have no names.
 inline constexpr double smallWords = 12;
 inline constexpr double largestCardWords = 26;
+inline constexpr double largestPodWords = 32;
 
 // From the top of the bar for the CPU to that for memory, and on to the pods.
 inline constexpr double barsApart = 17;

@@ -13,6 +13,12 @@ constexpr std::size_t mostTold = 2000;
 constexpr std::size_t mostHops = 6;
 constexpr sim::Duration tellAgainAfter = sim::seconds(45);
 
+// A cluster that goes on from a saved state comes up without saying that writes have resumed.
+bool showsThatWritesWork(const cluster::Beat& beat) {
+    return beat.kind == cluster::BeatKind::WritesResumed ||
+           beat.kind == cluster::BeatKind::LeaseTaken;
+}
+
 } // namespace
 
 void Director::setScript(std::vector<Cue> cues) {
@@ -96,11 +102,17 @@ void Director::watch(const cluster::Beat& beat, double shown) {
 }
 
 void Director::tell(const cluster::Beat& beat, const CaptionRule* rule, const Cue* cue) {
+    std::optional<std::size_t> sinceWritesStopped;
+    if (rule && beat.kind == cluster::BeatKind::WritesStopped)
+        sinceWritesStopped = 0;
+    else if (rule && !showsThatWritesWork(beat) && !told_.empty())
+        if (const auto before = told_.back().sinceWritesStopped) sinceWritesStopped = *before + 1;
     told_.push_back({.movie = film_.end(),
                      .rule = rule,
                      .beat = beat,
                      .number = rule ? ++number_ : 0,
-                     .cue = cue ? static_cast<int>(cue - script_.data()) : -1});
+                     .cue = cue ? static_cast<int>(cue - script_.data()) : -1,
+                     .sinceWritesStopped = sinceWritesStopped});
     if (told_.size() > mostTold) told_.pop_front();
 }
 
@@ -124,7 +136,21 @@ void Director::cutAfter(double movie) {
 const Director::Told* Director::captionAt(double movie) const {
     const auto after = std::upper_bound(told_.begin(), told_.end(), movie,
                                         [](double m, const Told& told) { return m < told.movie; });
-    return after == told_.begin() ? nullptr : &*(after - 1);
+    if (after == told_.begin()) return nullptr;
+    const auto last = after - 1;
+    const auto back = static_cast<std::ptrdiff_t>(last->sinceWritesStopped.value_or(0));
+    if (back == 0 || back > last - told_.begin()) return &*last;
+    const double read =
+        last->movie + 2 * MovieMap::readingMs(captionLength(*last->rule, last->beat));
+    if (movie <= read) return &*last;
+    // A later act may have ended some of the pods that were counted.
+    static constexpr CaptionRule withoutCount{
+        cluster::BeatKind::WritesStopped, nullptr,
+        MAQUETA_TEXT("Captions", "Nothing can be changed now."),
+        MAQUETA_TEXT("Captions", "Pods that run keep running.")};
+    static const Told afterAnAct{.rule = &withoutCount, .beat = {}};
+    const Told& first = *(last - back);
+    return last->number - first.number == back ? &first : &afterAnAct;
 }
 
 } // namespace maqueta::diagram

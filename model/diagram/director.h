@@ -13,6 +13,7 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <optional>
 
 namespace maqueta::diagram {
 
@@ -52,8 +53,11 @@ public:
         cluster::Beat beat;
         int number = 0; // in its story, from 1
         int cue = -1;   // of the script's cues
+        // While nothing can be changed: how many sentences ago that was said.
+        std::optional<std::size_t> sinceWritesStopped = {};
     };
-    // What the strip says then; null when nothing was told yet.
+    // What the strip says then; null when nothing was told yet. While nothing can be changed,
+    // that sentence returns when people have read a later one.
     const Told* captionAt(double movie) const;
     const std::deque<Told>& told() const { return told_; }
 

@@ -118,22 +118,27 @@ private:
         const std::size_t w = workers_.size();
         look_ = lookFor(w, options_);
         workerGrid_ = workerGridOf(picture_, workers_, options_, words_);
-        width_ = baseWidth;
+        for (CardGrid* grid : {&cpGrid_, &storeGrid_, &workerGrid_})
+            grid->cellW = wide(grid->cellW);
+        width_ = wide(baseWidth);
         if (options_.subject == Subject::Workloads)
             width_ = std::max(width_, widthForPlates(picture_, words_));
         if (!workers_.empty())
             width_ = std::max(width_, workerGrid_.width(std::min(w, workerGrid_.columns)));
         if (n > 0) width_ = std::max(width_, cpGrid_.width(std::min(n, cpGrid_.columns)));
         if (s > 0) width_ = std::max(width_, storeGrid_.width(std::min(s, storeGrid_.columns)));
-        if (n <= 3) cpGrid_.cellW = std::clamp((width_ - 2 * cardGap) / 3, wideCard, widestCard);
+        if (n <= 3)
+            cpGrid_.cellW =
+                std::clamp((width_ - 2 * cardGap) / 3, wide(wideCard), wide(widestCard));
         centre_ = left + width_ / 2;
     }
 
+    double wide(double length) const { return length * options_.wider; }
     Band bandAt(double y) const { return {left, y, width_, words_, options_.onPaper}; }
 
     void top() {
-        out_.client = {left, 10, 150, 36};
-        out_.loadBalancer = {centre_ - 128, 10, 256, 36};
+        out_.client = {left, 10, wide(150), 36};
+        out_.loadBalancer = {centre_ - wide(128), 10, wide(256), 36};
         out_.shelf = {left + width_ - 314, 8, 314, 40};
         out_.camera = {out_.shelf.x + 6, 12, 34, 32};
         const std::size_t n = std::min(picture_.snapshots.size(), mostPhotos);
@@ -182,7 +187,8 @@ private:
 
     Box placed(Box box, std::uint32_t machine) const {
         const auto at = options_.positions.find(picture_.machines[machine].spec.name);
-        return at == options_.positions.end() ? box : Box{at->second.x, at->second.y, box.w, box.h};
+        return at == options_.positions.end() ? box
+                                              : Box{wide(at->second.x), at->second.y, box.w, box.h};
     }
 
     void controlPlanes() {
@@ -191,7 +197,7 @@ private:
             ControlPlaneCard card;
             card.machine = controlPlanes_[i];
             card.box = placed(boxes[i], card.machine);
-            card.slim = cpGrid_.cellW == slimPlane;
+            card.slim = controlPlanes_.size() > 3;
             const Box& b = card.box;
             card.power = {b.right() - 56, b.y + 4, 52, 32};
             placeChips(card);
@@ -257,9 +263,9 @@ private:
         const std::size_t members = external() ? stores_.size() : controlPlanes_.size();
         const double lamps =
             lampRoom * static_cast<double>(std::clamp<std::size_t>(members, 3, 7) - 3);
-        out_.rail = {left, y, 324 + lamps, 32};
-        out_.tray = {centre_ + 30 + lamps, y, 274, 32};
-        out_.gauge = {out_.rail.right() + 10, y - 1, 222, 34};
+        out_.rail = {left, y, wide(324) + lamps, 32};
+        out_.tray = {centre_ + 30 + lamps, y, wide(274), 32};
+        out_.gauge = {out_.rail.right() + 10, y - 1, wide(222), 34};
         out_.highway = {left - highwayEnd, y + 46, width_ + 2 * highwayEnd, highwayHeight};
         out_.machineLane = out_.highway.y + machineLaneAt;
         out_.podLane = out_.highway.y + podLaneAt;
@@ -277,10 +283,10 @@ private:
             card.entry = {b.centre().x, b.y};
             if (look_ == WorkerLook::Cards && options_.subject == Subject::Traffic) {
                 // A request goes into the card there: behind the name.
-                constexpr double beside = 18;
+                constexpr double beside = 14;
                 const double name =
-                    wordWidth(hostOf(picture_.machines[card.machine].spec.name), 16, 1);
-                card.entry.x = std::min(std::max(b.centre().x, b.x + nameAt + 1.08 * name + beside),
+                    titleWidth(hostOf(picture_.machines[card.machine].spec.name), 16, words_);
+                card.entry.x = std::min(std::max(b.centre().x, b.x + nameAt + name + beside),
                                         b.right() - beside);
             }
             if (look_ == WorkerLook::Cards) {
@@ -433,6 +439,7 @@ double largestWords(const Picture& picture, LayoutOptions options) {
     constexpr double screenWidth = 1366, screenHeight = 570, smallestText = 16;
     options.positions.clear(); // cards keep their size while somebody moves them
     options.onPaper = false;
+    options.wider = 1;
     double words = picture.machines.size() < options.compactFrom ? smallWords * projectorWords
                                                                  : largestCardWords;
     while (words < largestCardWords) {

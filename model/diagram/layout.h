@@ -31,6 +31,8 @@ struct LayoutOptions {
     Subject subject = Subject::ControlPlane;
     // Paper has no tabs and more room: it shows more plates, and Services whatever the subject is.
     bool onPaper = false;
+    // Cards, and the x of `positions`, times this: a low, wide window has room for names that way.
+    double wider = 1;
 };
 
 // The four chips of a control-plane card, in their order.

@@ -33,7 +33,7 @@ void fillTray(const std::vector<std::uint32_t>& waiting, Layout& layout) {
 }
 
 void moveBarsApart(double words, WorkerCard& card) {
-    const double apart = std::max(barsApart, 1.1 * words);
+    const double apart = words > largestCardWords ? barsApart : std::max(barsApart, 1.1 * words);
     if (card.cpu.y > card.podArea.y) { // they stand at the card's foot
         const double gap = card.cpu.y - card.podArea.bottom();
         card.cpu.y = card.memory.y - apart;

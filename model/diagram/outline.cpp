@@ -229,7 +229,7 @@ private:
         return say({MAQUETA_TEXT("Outline", "{ready} of {all} ready"),
                     {{"ready", std::to_string(ready)}, {"all", std::to_string(all)}}});
     }
-    // Its address, its pods, and the policies that judge who may ask them.
+    // Its address, its pods, and the policies that judge them.
     void tellService(const WorkloadPlate& plate, Shape& shape) const {
         const cluster::ServicePicture* service = picture_.service(plate.ns, plate.name);
         if (!service) return;

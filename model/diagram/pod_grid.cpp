@@ -28,8 +28,8 @@ constexpr double rowRadius = ofRowPitch * usualRow;
 constexpr double widestRowPitch = 19;
 constexpr double leastRowPitch = 10;
 constexpr double beforeName = 5;
-constexpr std::size_t mostColumns = 2; // of rows
-constexpr std::size_t mostInRow = 4;   // before they may become one with a number
+constexpr double leastColumn = 110;  // of rows
+constexpr std::size_t mostInRow = 4; // before they may become one with a number
 constexpr std::size_t mostRowLines = 12;
 constexpr double shortName = 48; // two of them stand side by side
 
@@ -97,8 +97,9 @@ bool placeRows(const Box& area, double words, const std::vector<Row>& rows, doub
     const double rowHeight = lineHeight(words);
     const auto high = static_cast<std::size_t>(area.h / rowHeight);
     const std::size_t columns = (rows.size() + high - 1) / high;
-    if (columns > mostColumns) return false;
     const double width = area.w / static_cast<double>(columns);
+    if (columns > 2 && width < std::max(leastColumn, widestName + widestRowPitch + 2 * beforeName))
+        return false;
     std::size_t longest = 0;
     for (const Row& row : rows) longest = std::max(longest, row.pods.size());
     // Where a name is very long it is cut, so that each pod can still be seen.
@@ -265,7 +266,11 @@ std::size_t placePodsFor(const cluster::Picture& picture, double words, const Bo
         return 0;
     out.erase(out.begin() + before, out.end());
     for (Row& row : rows) shortenRow(picture, row);
-    if (placeRows(area, words, rows, widestName, out)) return 0;
+    // Of a cut name in very large words too little would be left.
+    if (placeRows(area, words, rows, widestName, out) &&
+        (words <= largestCardWords || std::none_of(out.begin() + before, out.end(), isCut)))
+        return 0;
+    out.erase(out.begin() + before, out.end());
     return placeGrid(area, pods, widestGridPitch, out);
 }
 

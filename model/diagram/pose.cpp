@@ -117,6 +117,7 @@ private:
         if (index < 0) return;
         const auto pod = static_cast<std::uint32_t>(index);
         const cluster::PodPicture& picture = m_.picture.pods[pod];
+        if (b.at < picture.created) return; // of an earlier pod with this name
         if (picture.look == PodLook::Assigned) out_.heard.push_back(pod);
         if (picture.machine < 0 || ms >= podFlightMs || ms < 0 || m_.stillLife) return;
         const WorkerCard* card = m_.layout.worker(static_cast<std::uint32_t>(picture.machine));
@@ -343,6 +344,7 @@ private:
 
     // --- the scheduler's words
     void verdicts() {
+        if (!m_.verdicts) return;
         constexpr double busyMs = 2500;
         constexpr std::size_t busyPods = 3;
         std::string_view pod;
@@ -361,7 +363,8 @@ private:
         if (lately.size() >= busyPods) return;
         for (const Beat* b : said) {
             const double ms = age(*b);
-            const double opacity = std::clamp(std::min(ms, verdictMs - ms) / appearMs, 0.0, 1.0);
+            const double opacity =
+                m_.settled ? 1 : std::clamp(std::min(ms, verdictMs - ms) / appearMs, 0.0, 1.0);
             const bool scored = b->kind == BeatKind::NodesScored;
             const std::size_t first = out_.verdicts.size();
             const auto add = [&](std::string_view node, NodeMark verdict) {

@@ -39,6 +39,8 @@ struct PoseInput {
     bool stillLife = false; // only messages in flight move (above 8x, or reduced motion)
     bool fades = false;     // they do not move either: they fade at one end and at the other
     bool settled = false;   // nothing is on its way in, nothing flashes: time stands still
+    bool oneMover = false;  // a lesson tells a beat: all messages but one stay in the background
+    bool verdicts = true;   // what the scheduler says of each node is shown
 };
 
 struct Token {

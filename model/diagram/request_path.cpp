@@ -10,7 +10,7 @@ using cluster::Question;
 constexpr double besideMiddle = 6; // up and down one ramp
 constexpr double abovePod = 5;
 constexpr double besidePod = 7;
-constexpr double besideName = 178; // of the network, at its right end
+constexpr double fromRoadEnd = 24; // behind the last ramp
 
 const PodSlot* slotOf(const WorkerCard& card, std::int32_t pod) {
     for (const PodSlot& slot : card.pods)
@@ -126,7 +126,7 @@ private:
             mark(Question::Where, {home->proxy.right() - 3, home->proxy.centre().y});
         else if (!leg_.dnsNode.empty())
             mark(Question::Where,
-                 *(out_.dns = Point{layout_.highway.right() - besideName, lane()}));
+                 *(out_.dns = Point{layout_.highway.right() - fromRoadEnd, lane()}));
         else if (leg_.pod.empty() && !layout_.plates.empty())
             mark(Question::Where,
                  {layout_.plates.front().box.right() - 6, layout_.plates.front().box.y + 3});

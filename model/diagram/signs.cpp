@@ -10,11 +10,11 @@ namespace maqueta::diagram {
 namespace {
 
 constexpr double arrowLane = 8;   // above the signs
-constexpr double wideSign = 46;   // two lines
+constexpr double wideSign = 50;   // two lines
 constexpr double narrowSign = 25; // one line
 constexpr double rowGap = 5;
 constexpr double pillWidth = 116;
-constexpr double besidePill = 38;
+constexpr double besidePill = 42;
 constexpr double apart = 34; // room for an arrow with its word
 constexpr double besides = 10;
 constexpr double signGrowth = 70;
@@ -122,8 +122,9 @@ double placeSigns(const cluster::Picture& picture, const Band& band, Layout& out
     const Asking asking = whoAsks(picture);
     const std::vector<std::size_t> signs = mostImportant(
         picture, Order(picture, asking).signs(), band.onPaper ? mostSignsOnPaper : mostOnScreen);
+    const bool followsVisitor = !picture.request.empty() && picture.request.front().pod.empty();
     const std::size_t groups =
-        std::max<std::size_t>(picture.visitors.size(), picture.request.empty() ? 0 : 1);
+        std::max<std::size_t>(picture.visitors.size(), followsVisitor ? 1 : 0);
     const std::size_t pills = std::min(groups, mostPills);
     const std::size_t unseen =
         picture.services.size() + picture.ingresses.size() + groups - signs.size() - pills;
@@ -138,7 +139,7 @@ double placeSigns(const cluster::Picture& picture, const Band& band, Layout& out
     };
     const double indent = pills > 0 ? pill + besidePill : 0;
     Flow flow{.firstRow = {band.x + indent, band.y, band.width - indent,
-                           std::max(wideSign, 2.3 * band.words)},
+                           std::max(wideSign, 2.5 * band.words)},
               .gap = apart,
               .mostGrowth = signGrowth};
     const bool oneRow = signs.size() <= mostInOneRow && flow.rowsFor(widthsAt(15)) <= 1;

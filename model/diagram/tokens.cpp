@@ -143,11 +143,13 @@ public:
         for (const auto& [road, seen] : bundles) {
             Token bundle = tokenOf(m_, router_, *seen.front());
             bundle.count = static_cast<int>(seen.size());
+            bundle.quiet = m_.oneMover;
             out.push_back(bundle);
         }
         for (std::size_t i = alone; i-- > 0;) {
             Token token = tokenOf(m_, router_, own_[i]);
-            if (i < 2) token.label = own_[i].transit->label;
+            token.quiet = m_.oneMover && i > 0;
+            if (i < 2 && !token.quiet) token.label = own_[i].transit->label;
             out.push_back(token);
         }
     }

@@ -1121,7 +1121,7 @@
     </message>
     <message>
         <source>%1 ready</source>
-        <translation>%1 listos</translation>
+        <translation>listas: %1</translation>
     </message>
     <message>
         <source>Control plane</source>
@@ -1302,6 +1302,18 @@
     <message>
         <source>%1 more</source>
         <translation>%1 más</translation>
+    </message>
+    <message>
+        <source>knows 1 Service</source>
+        <translation>conoce 1 Service</translation>
+    </message>
+    <message>
+        <source>1 Service</source>
+        <translation>1 Service</translation>
+    </message>
+    <message>
+        <source>CPU %1 % · Memory %2 %</source>
+        <translation>CPU %1 % · Memoria %2 %</translation>
     </message>
 </context>
 <context>
@@ -2109,6 +2121,10 @@
     <message>
         <source>the cluster autoscaler gives it back.</source>
         <translation>el autoescalador del clúster la devuelve.</translation>
+    </message>
+    <message>
+        <source>Pods that run keep running.</source>
+        <translation>Los pods en marcha siguen en marcha.</translation>
     </message>
 </context>
 <context>
@@ -3206,10 +3222,6 @@
         <translation>Puertos</translation>
     </message>
     <message>
-        <source>Endpoints that are ready</source>
-        <translation>Endpoints listos</translation>
-    </message>
-    <message>
         <source>Visits</source>
         <translation>Visitas</translation>
     </message>
@@ -3236,6 +3248,30 @@
     <message>
         <source>99 of 100 are faster than</source>
         <translation>99 de 100 tardan menos de</translation>
+    </message>
+    <message>
+        <source>More endpoints</source>
+        <translation>Más endpoints</translation>
+    </message>
+    <message>
+        <source>ready</source>
+        <translation>listo</translation>
+    </message>
+    <message>
+        <source>not ready</source>
+        <translation>no listo</translation>
+    </message>
+    <message>
+        <source>terminating</source>
+        <translation>terminando</translation>
+    </message>
+    <message>
+        <source>still serving</source>
+        <translation>aún atiende</translation>
+    </message>
+    <message>
+        <source>Calls</source>
+        <translation>Llama a</translation>
     </message>
 </context>
 <context>
@@ -7558,6 +7594,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Right-click a sign, or drag a pod to one.</source>
         <translation>Haz clic derecho en un cartel o arrastra un pod a uno.</translation>
+    </message>
+    <message>
+        <source>in the palette</source>
+        <translation>en la paleta</translation>
     </message>
 </context>
 <context>

@@ -71,7 +71,7 @@ class RoadsTest : public QObject {
     bool ofAWait(const views::Written& word) const {
         const auto& rings = scene().pose().rings;
         return std::any_of(rings.begin(), rings.end(), [&](const diagram::Ring& ring) {
-            return views::ringText(ring) == word.wanted;
+            return word.wanted.endsWith(views::ringText(ring));
         });
     }
     // Who sends messages to whom.

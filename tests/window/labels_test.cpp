@@ -3,7 +3,6 @@
 //
 // ctest runs it twice: at 100 %, and as window/labels_200 with twice as many pixels.
 #include "app/session/lesson_catalog.h"
-#include "app/session/player.h"
 #include "app/window/acts.h"
 #include "app/window/popover.h"
 #include "app/window/preferences_dialog.h"
@@ -13,17 +12,12 @@
 #include "views/lessons/question_bar.h"
 #include "views/style/drawing.h"
 #include "views/style/fonts.h"
-#include "window/window_stage.h"
+#include "window/word_checks.h"
 
-#include <QAbstractButton>
 #include <QAction>
 #include <QApplication>
 #include <QFileDialog>
-#include <QLabel>
 #include <QMenu>
-#include <QScrollArea>
-#include <QScrollBar>
-#include <QTabBar>
 #include <QTabWidget>
 #include <QTimer>
 #include <QToolButton>
@@ -33,110 +27,11 @@
 using namespace maqueta;
 using tests::waitMs;
 
-namespace {
-
-constexpr double slack = 1.5;  // of a pixel's rounding
-constexpr int tabMargins = 14; // beside its text, as the sheet of styles has them
-
-QString where(const QWidget* widget) {
-    QStringList names;
-    for (const QWidget* w = widget; w; w = w->parentWidget())
-        names.prepend(w->objectName().isEmpty() ? QString::fromLatin1(w->metaObject()->className())
-                                                : w->objectName());
-    return names.join(" > ");
-}
-
-// What a widget says in one line of its own; empty when it has no such text.
-QString lineOf(const QWidget* widget) {
-    if (const auto* label = qobject_cast<const QLabel*>(widget))
-        return label->wordWrap() || label->textFormat() == Qt::RichText ||
-                       Qt::mightBeRichText(label->text())
-                   ? QString()
-                   : label->text();
-    if (const auto* button = qobject_cast<const QAbstractButton*>(widget)) return button->text();
-    return {};
-}
-
-} // namespace
-
-class LabelsTest : public QObject {
+class LabelsTest : public tests::WordChecks {
     Q_OBJECT
 
 private:
-    tests::WindowStage stage_;
-    QStringList wrong_;
     bool lost_ = false;
-
-    // What was found wrong; told all at once.
-    void complain(const QString& what) {
-        if (!wrong_.contains(what)) wrong_.append(what);
-    }
-
-    // A tab is its text, in heavier letters when it is chosen, and what the sheet of styles adds.
-    void checkTabs(const QWidget* root) {
-        for (const QTabBar* bar : root->findChildren<QTabBar*>()) {
-            if (!bar->isVisible()) continue;
-            QFont heavy = bar->font();
-            heavy.setWeight(QFont::DemiBold);
-            for (int i = 0; i < bar->count(); ++i) {
-                if (!bar->isTabVisible(i)) continue;
-                const bool chosen = i == bar->currentIndex();
-                const QFontMetrics metrics = chosen ? QFontMetrics(heavy) : bar->fontMetrics();
-                const int need = metrics.horizontalAdvance(bar->tabText(i));
-                const int room = bar->tabRect(i).width() - tabMargins;
-                if (need > room)
-                    complain(QStringLiteral("the tab \"%1\" is cut: it needs %2 of %3 px in %4")
-                                 .arg(bar->tabText(i))
-                                 .arg(need)
-                                 .arg(room)
-                                 .arg(where(bar)));
-                if (bar->tabRect(i).right() - tabMargins > bar->rect().right())
-                    complain(QStringLiteral("the tab \"%1\" leaves its bar").arg(bar->tabText(i)));
-            }
-        }
-    }
-
-    // On a screen that is too low for a form.
-    static bool canBeScrolledTo(const QWidget* widget) {
-        for (const QWidget* w = widget->parentWidget(); w; w = w->parentWidget())
-            if (const auto* area = qobject_cast<const QScrollArea*>(w))
-                return area->verticalScrollBar()->maximum() > 0;
-        return false;
-    }
-
-    void checkTexts(const QWidget* root) {
-        checkTabs(root);
-        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest); // of a slow computer
-        for (const QWidget* widget : root->findChildren<QWidget*>()) {
-            const QString text = lineOf(widget);
-            if (text.isEmpty() || !widget->isVisible() || widget->window() != root) continue;
-            QString plain = text;
-            const int need = widget->fontMetrics().horizontalAdvance(plain.remove('&'));
-            if (need > widget->contentsRect().width() + 1)
-                complain(QStringLiteral("\"%1\" is cut: it needs %2 of %3 px in %4")
-                             .arg(text)
-                             .arg(need)
-                             .arg(widget->contentsRect().width())
-                             .arg(where(widget)));
-            const QRect inWindow(widget->mapTo(root, QPoint()), widget->size());
-            if (!root->rect().contains(inWindow) && !canBeScrolledTo(widget))
-                complain(QStringLiteral("\"%1\" leaves the window").arg(text));
-            for (const QObject* other : widget->parentWidget()->children()) {
-                const auto* beside = qobject_cast<const QWidget*>(other);
-                if (!beside || beside == widget || !beside->isVisible() || lineOf(beside).isEmpty())
-                    continue;
-                if (beside->geometry().intersects(widget->geometry()))
-                    complain(QStringLiteral("\"%1\" lies on \"%2\"").arg(text, lineOf(beside)));
-            }
-        }
-    }
-
-    void checkPanels() {
-        checkTexts(&stage_.window());
-        const views::CaptionStrip* caption = stage_.window().captionStrip();
-        if (caption->isVisible() && !caption->shownWhole())
-            complain(QStringLiteral("the caption \"%1\" is cut").arg(caption->text()));
-    }
 
     // What stands in a form or a dialog that was opened; closes it.
     void checkOpened(const QString& what) {
@@ -157,37 +52,6 @@ private:
         QVERIFY(QTest::qWaitForWindowActive(&stage_.window()));
         QTest::keyClick(stage_.canvas(), key, modifiers);
         checkOpened(QKeySequence(int(modifiers) | key).toString());
-    }
-
-    void checkCanvas() {
-        std::vector<views::Written> words;
-        views::CanvasView* canvas = stage_.canvas();
-        canvas->recordWords(&words);
-        const QPixmap seen = canvas->viewport()->grab();
-        canvas->recordWords(nullptr);
-        QVERIFY(words.size() > 25);                        // fewer on a small picture
-        std::erase_if(words, [](const views::Written& w) { // glyphs of pods are no words
-            return w.ink.isEmpty() || w.wanted == "?" || w.wanted == "!";
-        });
-        const double ratio = seen.devicePixelRatio();
-        const QRectF all({0, 0}, QSizeF(seen.size()));
-        for (std::size_t i = 0; i < words.size(); ++i) {
-            const views::Written& w = words[i];
-            if (w.shown != w.wanted)
-                complain(QStringLiteral("\"%1\" is cut: \"%2\"").arg(w.wanted, w.shown));
-            if (w.px < 11.5 * ratio)
-                complain(QStringLiteral("\"%1\" has %2 px").arg(w.wanted).arg(w.px / ratio));
-            if (!all.adjusted(-slack, -slack, slack, slack).contains(w.ink))
-                complain(QStringLiteral("\"%1\" leaves the canvas").arg(w.wanted));
-            for (std::size_t k = i + 1; k < words.size(); ++k) {
-                const QRectF common = w.ink & words[k].ink;
-                if (w.above == words[k].above && common.width() > slack * ratio &&
-                    common.height() > slack * ratio)
-                    complain(
-                        QStringLiteral("\"%1\" lies on \"%2\"").arg(w.wanted, words[k].wanted));
-            }
-        }
-        staysOnItsCard(words, ratio);
     }
 
     void passTo(sim::Duration at) {
@@ -235,24 +99,6 @@ private:
             }
         }
         if (badges < 3) complain("there are fewer badges than faults");
-    }
-
-    // What begins on a card or chip ends on it, unless it has a ground of its own above all.
-    void staysOnItsCard(const std::vector<views::Written>& words, double ratio) {
-        const views::CanvasView* canvas = stage_.canvas();
-        for (const views::Part& part : canvas->parts()) {
-            if (part.kind != views::Part::Kind::Machine && part.kind != views::Part::Kind::Process)
-                continue;
-            QRectF box = canvas->mapFromScene(canvas->boxOf(part)).boundingRect();
-            box = {box.topLeft() * ratio, box.size() * ratio};
-            for (const views::Written& w : words) {
-                const QPointF begin(w.ink.left() + 1, w.ink.center().y());
-                const bool ofAFlow = w.wanted.startsWith(QChar(0xD7)); // on its way out
-                if (!w.above && !ofAFlow && box.adjusted(4, 4, -4, -4).contains(begin) &&
-                    w.ink.right() > box.right() + slack)
-                    complain(QStringLiteral("\"%1\" leaves its card").arg(w.wanted));
-            }
-        }
     }
 
 private Q_SLOTS:
@@ -376,61 +222,6 @@ private Q_SLOTS:
         QVERIFY2(forms > 12, qPrintable(QString::number(forms)));
         inspector->hide();
         stage_.canvas()->select({});
-        QVERIFY2(wrong_.isEmpty(), qPrintable("\n  " + wrong_.join("\n  ")));
-    }
-
-    // Every beat of every lesson and every question, as a class sees it.
-    void norIsALesson_data() {
-        QTest::addColumn<QString>("id");
-        QTest::addColumn<QString>("language");
-        QStringList ids = app::welcomeLessons();
-        ids << app::workloadLessons() << "start-up"
-            << "node-return"
-            << "node-drain";
-        for (const QString& id : std::as_const(ids))
-            for (const char* language : {"en", "es"})
-                QTest::addRow("%s %s", qPrintable(id), language) << id << QString(language);
-    }
-    void norIsALesson() {
-        QFETCH(QString, id);
-        QFETCH(QString, language);
-        wrong_.clear();
-        stage_.session().pause();
-        stage_.preferences().setLanguage(language);
-        stage_.canvas()->select({});
-        stage_.canvas()->setPresenting(true);
-        stage_.window().captionStrip()->setPresenting(true);
-        stage_.window().resize(1366, 768);
-        QTest::qWait(100);
-        const auto lesson = app::loadLesson(id);
-        const auto performance = lessons::perform(*lesson, document::interventionFromJson);
-        QVERIFY(performance.ok());
-        app::Player player(app::lessonDocument(*lesson, *performance), {});
-        player.startLesson(*lesson, *performance);
-        using Of = lessons::Lesson::Subject;
-        stage_.canvas()->setSubject(lesson->subject == Of::Workloads ? diagram::Subject::Workloads
-                                    : lesson->subject == Of::Traffic
-                                        ? diagram::Subject::Traffic
-                                        : diagram::Subject::ControlPlane);
-        views::CaptionStrip* strip = stage_.window().captionStrip();
-        std::size_t told = 0;
-        for (int steps = 0; steps < 40 && !player.moment()->lesson.finished; ++steps) {
-            player.stepForward();
-            for (int ticks = 0; ticks < 5000 && !player.moment()->rests; ++ticks) player.tick(16);
-            const auto moment = player.moment();
-            stage_.canvas()->setFrame(moment->frame);
-            stage_.canvas()->fit();
-            strip->notify({}, false);
-            strip->setCaption(moment->frame.caption);
-            strip->grab();
-            if (!strip->shownWhole()) complain("the sentence is cut: " + strip->text());
-            checkCanvas();
-            told = std::max(told, std::size_t(moment->frame.caption.beat));
-        }
-        QCOMPARE(told, performance->beats.size());
-        stage_.canvas()->setSubject(diagram::Subject::ControlPlane);
-        stage_.canvas()->setPresenting(false);
-        stage_.window().captionStrip()->setPresenting(false);
         QVERIFY2(wrong_.isEmpty(), qPrintable("\n  " + wrong_.join("\n  ")));
     }
 

@@ -146,6 +146,17 @@ private Q_SLOTS:
         panelsLeaveThePictureAlone();
     }
 
+    // The bars give way before any name or number does.
+    void twelveWorkersStayNamed() {
+        for (int i = 0; i < 6; ++i) stage_.session().act(cluster::AddMachine{});
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.picture().machine("worker-12") != nullptr, waitMs);
+        stage_.goTo(stage_.picture().now + sim::seconds(60));
+        QCOMPARE(count("worker-\\d+"), 12);
+        QCOMPARE(count("API server"), 3);
+        QCOMPARE(count("CPU.*"), 12);
+        QCOMPARE(count("web|api|cart|db|mail"), 17);
+    }
+
     void afterwardsTheInspectorStandsBesideThePicture() {
         stage_.key(Qt::Key_F11);
         onALaptop();

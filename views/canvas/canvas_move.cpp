@@ -10,6 +10,12 @@ namespace {
 constexpr double smallestCard = 60; // pills stay where they are
 constexpr double guideReach = 6;    // pixels
 
+// A document keeps places as they are at the usual width of cards.
+CardMoves narrowed(CardMoves moves, double wider) {
+    for (auto& move : moves) move.second.rx() /= wider;
+    return moves;
+}
+
 } // namespace
 
 QVector<std::pair<QString, QRectF>> CanvasView::movable() const {
@@ -61,7 +67,7 @@ void CanvasView::moveCards(QPoint at, bool snap) {
     }
     diagram::LayoutOptions options = frame_.options();
     for (const auto& [name, box] : moving_)
-        options.positions[name.toStdString()] = {box.x() + by.x(), box.y() + by.y()};
+        options.positions[name.toStdString()] = {(box.x() + by.x()) / wider(), box.y() + by.y()};
     preview_ = std::make_shared<const diagram::LayoutOptions>(std::move(options));
     showFrame();
 }
@@ -72,14 +78,14 @@ void CanvasView::finishMove() {
     if (preview_)
         for (const auto& [name, box] : moving_) {
             const diagram::Point to = preview_->positions.at(name.toStdString());
-            moves.append({name, {to.x, to.y}});
+            moves.append({name, {to.x * wider(), to.y}});
         }
     const bool back = std::equal(
         moves.cbegin(), moves.cend(), moving_.cbegin(), moving_.cend(),
         [](const auto& to, const auto& card) { return to.second == card.second.topLeft(); });
     if (back) return cancelMove();
     moving_.clear();
-    Q_EMIT cardsMoved(moves);
+    Q_EMIT cardsMoved(narrowed(moves, wider()));
 }
 
 void CanvasView::cancelMove() {
@@ -93,13 +99,13 @@ void CanvasView::cancelMove() {
 void CanvasView::nudge(QPointF by) {
     CardMoves moves;
     for (const auto& [name, box] : movable()) moves.append({name, box.topLeft() + by});
-    if (!moves.isEmpty()) Q_EMIT cardsMoved(moves);
+    if (!moves.isEmpty()) Q_EMIT cardsMoved(narrowed(moves, wider()));
 }
 
 void CanvasView::align(Alignment how) {
     const auto cards = movable();
     const CardMoves moves = aligned(cards, how, cardsBut(cards));
-    if (!moves.isEmpty()) Q_EMIT cardsMoved(moves);
+    if (!moves.isEmpty()) Q_EMIT cardsMoved(narrowed(moves, wider()));
 }
 
 QStringList CanvasView::labelKeys() const {
@@ -116,7 +122,7 @@ CardMoves CanvasView::placesOf(Arrangement how, const QString& label) const {
     for (const auto& [name, at] :
          arranged(how, label.toStdString(), scene_->picture(), scene_->layout()))
         moves.append({QString::fromStdString(name), {at.x, at.y}});
-    return moves;
+    return narrowed(moves, wider());
 }
 
 } // namespace maqueta::views

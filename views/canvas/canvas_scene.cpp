@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace maqueta::views {
 
@@ -85,8 +86,34 @@ void CanvasScene::takePose() {
                              .straight = frame_.speed > 4,
                              .stillLife = frame_.speed > 8 || frame_.reducedMotion,
                              .fades = frame_.reducedMotion,
-                             .settled = frame_.settled});
+                             .settled = frame_.settled,
+                             .oneMover = !frame_.focus.isEmpty(),
+                             .verdicts = frame_.verdicts});
     update();
+}
+
+diagram::LayoutOptions CanvasScene::layoutOptions() const {
+    diagram::LayoutOptions options = frame_.options();
+    options.wider *= wider_;
+    return options;
+}
+
+void CanvasScene::widenFor(QSizeF room) {
+    constexpr double wordsThatFit = 19, roomyWords = 14.5; // on a card of the usual width
+    constexpr double step = 0.05, most = 2;
+    double wider = 1;
+    if (!layout_.workers.empty() && layout_.workers.front().look == diagram::WorkerLook::Cards) {
+        const diagram::Box usual = diagram::layoutOf(picture(), frame_.options()).bounds;
+        Look look = look_;
+        look.scale = room.height() / usual.h;
+        const double words = look.px(diagram::smallWords);
+        const double wanted = std::min(words / roomyWords, room.width() / look.scale / usual.w);
+        if (words > wordsThatFit) wider = std::clamp(std::floor(wanted / step) * step, 1.0, most);
+    }
+    if (std::exchange(wider_, wider) == wider) return;
+    relayout();
+    followRequest();
+    takePose();
 }
 
 void CanvasScene::relayout() {
@@ -95,7 +122,7 @@ void CanvasScene::relayout() {
     if (const auto role = arriving(marks_.dragged))
         makeRoomFor(*role);
     else
-        layout_ = diagram::layoutOf(picture(), frame_.options());
+        layout_ = diagram::layoutOf(picture(), layoutOptions());
     if (look_.px(diagram::smallWords) > diagram::smallWords) placePods();
     zones_.clear();
     for (const cluster::MachinePicture& m : picture().machines)
@@ -108,7 +135,7 @@ void CanvasScene::relayout() {
 void CanvasScene::placePods() {
     const double words = look_.px(diagram::smallWords);
     diagram::placeCardsFor(
-        picture(), words <= diagram::largestCardWords ? words : diagram::smallWords, layout_);
+        picture(), words <= diagram::largestPodWords ? words : diagram::smallWords, layout_);
 }
 
 void CanvasScene::bringIntoLine() {
@@ -134,7 +161,7 @@ void CanvasScene::makeRoomFor(cluster::Role role) {
     machine.spec = then.another(role);
     machine.on = true;
     then.machines.push_back(machine);
-    layout_ = diagram::layoutOf(then, frame_.options());
+    layout_ = diagram::layoutOf(then, layoutOptions());
     newcomer_ = toQt(layout_.boxOf(index));
     // It has a place, but is not there yet.
     std::erase_if(layout_.controlPlanes, [&](const auto& card) { return card.machine == index; });
@@ -192,7 +219,7 @@ CanvasScene::Reach CanvasScene::reachIn(double width) const {
 }
 
 bool CanvasScene::keepsItsSizeIn(double width) const {
-    return layout_.bounds.w <= width && legendIn(reachIn(width)).h <= legendBox_.height();
+    return layout_.bounds.w / wider_ <= width && legendIn(reachIn(width)).h <= legendBox_.height();
 }
 
 CanvasScene::Fit CanvasScene::fitInto(QSizeF room, double largest) {

@@ -51,6 +51,9 @@ public:
     // How to see all of it in so much room, at `largest` at most. The legend takes the width that
     // is left beside the cards, and the picture shrinks where its rows need height.
     Fit fitInto(QSizeF room, double largest);
+    // Words keep their size in a low room. Cards then take the spare width, and keep their names.
+    void widenFor(QSizeF room);
+    double wider() const { return wider_; }
     // At that scale and without the legend, as much of it as the room holds.
     Fit fitWithoutLegend(QSizeF room, double scale);
     // How much height that needs, in units.
@@ -148,6 +151,7 @@ private:
         double left = 0;
         double right = 0;
     };
+    diagram::LayoutOptions layoutOptions() const;
     Reach reachIn(double width) const; // of a view that shows so much
     diagram::Box legendIn(const std::optional<Reach>& reach) const;
     void placeLegend();
@@ -167,6 +171,7 @@ private:
     QHash<QString, PartItem*> items_;  // by a key that stays the same while the part exists
     std::optional<Reach> legendReach_; // none: it ends with the cards
     QRectF legendBox_;
+    double wider_ = 1;
     bool legendIsShort_ = false;
     bool legendIsHidden_ = false;
     // The ground with its grid, as it was drawn last.

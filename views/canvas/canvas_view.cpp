@@ -160,6 +160,10 @@ QRectF CanvasView::seen() const {
     return mapToScene(viewport()->rect()).boundingRect();
 }
 
+double CanvasView::wider() const {
+    return scene_->wider();
+}
+
 double CanvasView::zoom() const {
     return transform().m11();
 }
@@ -175,8 +179,9 @@ void CanvasView::seenChanged() {
 void CanvasView::fit() {
     fitted_ = true;
     if (scene_->empty()) return;
-    CanvasScene::Fit fit =
-        scene_->fitInto(keptRoom_.isEmpty() ? viewport()->size() : keptRoom_, largestFitted);
+    const QSize room = keptRoom_.isEmpty() ? viewport()->size() : keptRoom_;
+    scene_->widenFor(room);
+    CanvasScene::Fit fit = scene_->fitInto(room, largestFitted);
     if (!keptRoom_.isEmpty()) {
         fit = scene_->fitWithoutLegend(viewport()->size(), fit.scale);
         const int height = int(std::ceil(scene_->heightWithoutLegend() * fit.scale));

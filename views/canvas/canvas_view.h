@@ -55,6 +55,7 @@ public:
     // What is in sight, in units of the scene, and how many pixels one of them has.
     QRectF seen() const;
     double zoom() const;
+    double wider() const; // LayoutOptions::wider of what it shows
     // A panel is open below a picture that is presented: from now on the picture stays as large as
     // it would be in `room`, and does without its legend. No room = as large as it fits, again.
     void keepSizeOf(QSize room);

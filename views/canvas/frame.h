@@ -49,6 +49,8 @@ struct Frame {
     double speed = 1;           // above 4 hops are straight, above 8 only states change
     bool reducedMotion = false; // moves become fades
     bool settled = false;       // time stands still: what fades in or flashes is seen as it will be
+    bool verdicts = true; // of the scheduler; a lesson shows them only where it speaks of them
+    bool asks = false;    // a lesson asks a question: the picture does not give the answer away
 
     const diagram::LayoutOptions& options() const {
         static const diagram::LayoutOptions none;

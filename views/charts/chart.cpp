@@ -194,7 +194,8 @@ void Chart::resizeEvent(QResizeEvent* event) {
     constexpr int roomForNames = 150;
     const bool low = height() < roomForNames;
     chart()->legend()->setAlignment(low ? Qt::AlignRight : Qt::AlignTop);
-    chart()->setMargins(low ? QMargins() : QMargins(8, 2, 8, 2));
+    const int lastLabel = fontMetrics().height(); // half of it stands beyond the axis
+    chart()->setMargins(low ? QMargins(0, 0, lastLabel, 0) : QMargins(8, 2, 4 + lastLabel, 2));
     chart()->layout()->setContentsMargins(0, 0, 0, 0);
     QChartView::resizeEvent(event);
 }

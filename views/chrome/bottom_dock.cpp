@@ -13,10 +13,10 @@
 namespace maqueta::views {
 namespace {
 
-constexpr int dockHeight = 252; // twelve lines of a terminal
+constexpr int dockHeight = 264; // twelve lines of a terminal
 constexpr int edgeHeight = 5;
 constexpr int lowDock = 150;       // on a screen so low that the picture needs the rest
-constexpr int besideTheDock = 490; // what all else takes, with a picture that can be read
+constexpr int besideTheDock = 484; // what all else takes, with a picture that can be read
 constexpr int leastBeside = 260;   // the same, where somebody wants a taller dock
 
 } // namespace
@@ -64,7 +64,7 @@ void BottomDock::fitInto(int windowHeight) {
     windowHeight_ = windowHeight;
     const int wanted = wanted_ > 0 ? wanted_ : scaled(dockHeight);
     if (most_ > 0) return setFixedHeight(std::min(std::max(wanted, lowDock), most_));
-    const int room = windowHeight - (wanted_ > 0 ? leastBeside : besideTheDock);
+    const int room = windowHeight - scaled(wanted_ > 0 ? leastBeside : besideTheDock);
     setFixedHeight(std::clamp(wanted, lowDock, std::max(lowDock, room)));
 }
 

@@ -27,7 +27,7 @@ struct Sentence {
 bool drawSentence(QPainter& p, const Sentence& sentence) {
     const QFont fonts[] = {panelFont(sentence.px, semiBold), panelFont(sentence.px)};
     const QFontMetricsF metrics[] = {QFontMetricsF(fonts[0]), QFontMetricsF(fonts[1])};
-    const double step = sentence.px * 1.3;
+    const double step = sentence.px * panelScale() * 1.3;
     double base =
         sentence.height / 2 + metrics[0].capHeight() / 2 - step * (sentence.lines - 1) / 2;
     double x = 0;
@@ -154,7 +154,7 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
     const double onOneLine = px * 0.8;
     while (px > onOneLine && widthAt(px) > room) px -= 0.5;
     const bool two = widthAt(px) > room;
-    if (two) px = std::min(px, height() * 0.32);
+    if (two) px = std::min(px, height() / panelScale() * 0.32);
     double x = margin;
     if (!notice_.isEmpty() && refusal_) {
         p.setPen(QPen(colour(Tone::Failed, theme_), 2.4, Qt::SolidLine, Qt::RoundCap));

@@ -27,8 +27,7 @@ QWidget#questionBar, QWidget#runStrip { background: @panel; border: 0; }
 QLabel#question { font-size: 16px; font-weight: 600; color: @ink; }
 QToolButton#answer { background: @panel; border: 1px solid @line2; font-size: 14px; color: @ink; }
 QToolButton#answer:hover { border: 1px solid @ink; }
-QToolButton#answer:focus, QToolButton#skip:focus { border: 1px solid @lead; background: @hover;
-    color: @ink; }
+QToolButton#answer:focus, QToolButton#skip:focus { background: @hover; color: @ink; }
 QLabel#brand { font-size: 14px; font-weight: 600; color: @ink; }
 QFrame#topLine { background: @line2; border: 0; }
 QToolButton { border: 0; border-radius: 7px; padding: 6px 10px; color: @ink2; background:
@@ -40,7 +39,6 @@ QToolButton::menu-indicator { image: none; }
 QWidget#topBar QToolButton#find { border: 1px solid @line2; min-width: 150px; }
 QWidget#topBar QToolButton#present { border: 1px solid @ink; color: @ink; }
 QWidget#topBar QToolButton#present:checked { background: @lead; }
-QToolButton:focus, QPushButton:focus { border: 1px solid @lead; }
 QMenuBar { background: transparent; border: 0; spacing: 1px; }
 QMenuBar::item { padding: 6px 11px; border-radius: 7px; color: @ink2; background: transparent; }
 QMenuBar::item:selected { background: @hover; color: @ink; }
@@ -72,7 +70,6 @@ QTableView, QListView, QTextEdit, QPlainTextEdit, QTextBrowser, QScrollArea, QSc
         selection-color: @ink; }
 QTableView, QListView, QTextEdit, QPlainTextEdit { border: 1px solid transparent; }
 QTableView, QListView { outline: 0; }
-QTableView:focus, QTextEdit:focus, QPlainTextEdit:focus { border: 1px solid @lead; }
 QTabBar::tab:focus { border-bottom: 2px solid @lead; }
 QListView#palette::item { border: 1px solid transparent; border-radius: 7px; }
 QListView#palette::item:selected { background: @hover; color: @ink; }
@@ -84,7 +81,6 @@ QHeaderView::section { background: @panel; color: @ink2; border: 0; padding: 3px
 QLineEdit, QSpinBox, QComboBox { background: @canvas; color: @ink; border: 1px solid @line2;
     border-radius: 7px;
     padding: 5px 8px; min-height: 18px; selection-background-color: @lead; }
-QLineEdit:focus, QSpinBox:focus, QComboBox:focus { border: 1px solid @lead; }
 QComboBox QAbstractItemView { background: @panel; color: @ink; border: 1px solid @line2;
     selection-background-color: @hover; selection-color: @ink; }
 QSpinBox { padding-right: 24px; }
@@ -94,9 +90,10 @@ QSpinBox::down-button { subcontrol-position: bottom right; margin: 0 3px 3px 0; 
 QSpinBox::up-button:hover, QSpinBox::down-button:hover { background: @hover; border-radius: 4px; }
 QSpinBox::up-arrow { image: url(:/icons/up-@theme.svg); width: 10px; height: 6px; }
 QSpinBox::down-arrow { image: url(:/icons/down-@theme.svg); width: 10px; height: 6px; }
+QCheckBox { padding: 2px 4px; }
 QCheckBox::indicator { width: 14px; height: 14px; background: @canvas;
     border: 1px solid @line2; border-radius: 4px; }
-QCheckBox::indicator:hover, QCheckBox::indicator:focus { border-color: @lead; }
+QCheckBox::indicator:hover { border-color: @lead; }
 QCheckBox::indicator:checked { background: @ink; border-color: @ink;
     image: url(:/icons/tick-@theme.svg); }
 QComboBox::drop-down { border: 0; width: 22px; }
@@ -141,8 +138,8 @@ QToolButton#fold:checked, QToolButton#foldFirst:checked { background: transparen
         sheet.replace(QLatin1String(word), colour(tone, theme).name());
     sheet.replace(QLatin1String("@theme"),
                   theme == Theme::Light ? QLatin1String("light") : QLatin1String("dark"));
-    // Every size of letters follows the one that the person chose.
-    static const QRegularExpression size(QStringLiteral("font-size: ([0-9.]+)px"));
+    // Letters, and the lines that hold them, follow the size that the person chose.
+    static const QRegularExpression size(QStringLiteral("(?:font-size|min-height): ([0-9.]+)px"));
     QString out;
     qsizetype from = 0;
     for (auto found = size.globalMatch(sheet); found.hasNext();) {

@@ -59,6 +59,7 @@ diagram::LayoutOptions layoutFor(const Frame& frame, const PictureOptions& optio
     if (options.subject == diagram::Subject::ControlPlane) layout = frame.options();
     layout.legend = options.legend;
     layout.subject = options.subject;
+    if (!options.view.isNull()) layout.wider = options.wider;
     // A view and a film show what the window shows.
     layout.onPaper = options.view.isNull() && !options.keepStrip;
     return layout;

@@ -17,6 +17,7 @@ struct PictureOptions {
     Theme theme = Theme::Light;
     QVector<Part> only = {}; // these, machines with all that is on them; empty = everything
     QRectF view = {};        // this part of the scene; null = all of what is drawn
+    double wider = 1;        // LayoutOptions::wider of that view
     double zoom = 1;         // pixels a unit of the scene, where `size` does not say otherwise
     QSize size = {};         // in pixels, the caption's strip included; empty = as `zoom` makes it
     double pixelRatio =

@@ -337,6 +337,18 @@ PaletteView::PaletteView(QWidget* parent)
     setOpen(true);
 }
 
+QVector<std::pair<QString, QString>> PaletteView::namedItems() {
+    QVector<std::pair<QString, QString>> all;
+    for (const PaletteItem& entry : items)
+        all.append({QString::fromLatin1(entry.item), local(entry.name)});
+    return all;
+}
+
+void PaletteView::arm(const QString& item) {
+    armed_ = item;
+    Q_EMIT armedChanged(armed_);
+}
+
 void PaletteView::disarm() {
     if (armed_.isEmpty()) return;
     armed_.clear();

@@ -44,6 +44,9 @@ public:
     // The item that the next click on the canvas places; empty = none.
     QString armed() const { return armed_; }
     void disarm();
+    // Every item with its name, also those that the narrow strip leaves out.
+    static QVector<std::pair<QString, QString>> namedItems();
+    void arm(const QString& item);
     // The place of an item, for tests.
     QRect rectOf(const QString& item) const;
     QWidget* viewport() const { return list_->viewport(); }

@@ -58,7 +58,12 @@ void QuestionStep::setLook(Theme theme, bool presenting) {
 }
 
 QSize QuestionStep::sizeHint() const {
-    return {scaled(200), scaled(int(std::lround(sizeOf(62, presenting_))))};
+    const auto widthOf = [&](const QString& text, int weight) {
+        return QFontMetrics(panelFont(sizeOf(13, presenting_), weight)).horizontalAdvance(text);
+    };
+    constexpr int around = 20;
+    return {around + std::max(widthOf(state_.question, semiBold), widthOf(state_.says, regular)),
+            scaled(int(std::lround(sizeOf(62, presenting_))))};
 }
 
 void QuestionStep::paintEvent(QPaintEvent*) {
@@ -103,6 +108,7 @@ RequestPanel::RequestPanel(QWidget* parent)
     : QWidget(parent)
     , title_(new QLabel(this))
     , legs_(new QHBoxLayout)
+    , questions_(new QHBoxLayout)
     , time_(new QLabel(this))
     , close_(new QToolButton(this)) {
     setObjectName(QStringLiteral("requestPanel"));
@@ -121,16 +127,15 @@ RequestPanel::RequestPanel(QWidget* parent)
     head->addStretch(1);
     head->addWidget(time_);
     head->addWidget(close_);
-    auto* questions = new QHBoxLayout;
-    questions->setSpacing(0);
+    questions_->setSpacing(0);
     for (std::size_t i = 0; i < steps_.size(); ++i) {
         steps_[i] = new QuestionStep(static_cast<int>(i) + 1, this);
-        questions->addWidget(steps_[i], 1);
+        questions_->addWidget(steps_[i], 1);
         connect(steps_[i], &QAbstractButton::clicked, this,
                 [this, i] { Q_EMIT momentWanted(answered_[i]); });
     }
     rows->addLayout(head);
-    rows->addLayout(questions);
+    rows->addLayout(questions_);
     connect(close_, &QToolButton::clicked, this, [this] {
         closed_ = began_;
         hide();
@@ -208,6 +213,13 @@ void RequestPanel::showSteps(const cluster::Picture& picture, const cluster::Req
                              .now = int(i) == last,
                              .last = i + 1 == steps_.size()});
     }
+    // The steps are equally wide, unless that would cut an answer.
+    const int share = questions_->geometry().width() / int(steps_.size());
+    const bool fit = std::all_of(steps_.begin(), steps_.end(), [&](const QuestionStep* step) {
+        return step->sizeHint().width() <= share;
+    });
+    for (QuestionStep* step : steps_)
+        questions_->setStretchFactor(step, fit ? 1 : step->sizeHint().width());
 }
 
 void RequestPanel::setTheme(Theme theme) {
@@ -217,6 +229,9 @@ void RequestPanel::setTheme(Theme theme) {
 
 void RequestPanel::setPresenting(bool presenting) {
     presenting_ = presenting;
+    setStyleSheet(presenting
+                      ? QStringLiteral("QToolButton, QLabel { font-size: %1px; }").arg(scaled(17))
+                      : QString());
     settle();
 }
 

@@ -68,6 +68,7 @@ private:
 
     QLabel* title_;
     QHBoxLayout* legs_;
+    QHBoxLayout* questions_;
     QLabel* time_;
     QToolButton* close_;
     std::array<QuestionStep*, cluster::questionCount> steps_;

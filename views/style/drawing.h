@@ -48,16 +48,22 @@ struct Look {
         return c;
     }
     double smallestText() const { return presenting ? 16 : 12; }
-    double px(double wanted) const {
+    double usualPx(double wanted) const {
         return std::max(presenting ? wanted * diagram::projectorWords : wanted,
-                        smallestText() / scale) *
-               letters;
+                        smallestText() / scale);
     }
+    // Letters grow only as far as cards keep their names. Zooming in makes room for more.
+    double lettersThatFit() const {
+        constexpr double largest = 23;
+        return std::min(letters, std::max(1.0, largest / usualPx(diagram::smallWords)));
+    }
+    double px(double wanted) const { return usualPx(wanted) * lettersThatFit(); }
     double stroke(double width) const { return presenting ? width * 1.5 : width; }
     // Whether worker cards have room for their small words, which they make for larger ones.
     bool smallWordsFit() const { return px(diagram::smallWords) <= diagram::largestCardWords; }
+    bool podNamesFit() const { return px(diagram::smallWords) <= diagram::largestPodWords; }
     Detail detail() const {
-        const double readable = scale * 12 / smallestText() / letters;
+        const double readable = scale * 12 / smallestText() / lettersThatFit();
         return readable >= 0.8 ? Detail::Full : readable >= 0.5 ? Detail::Medium : Detail::Small;
     }
 };

@@ -155,7 +155,7 @@ void Transport::place() {
     put(play_, 84, 40, 40);
     put(forward_, 128, 32, 32);
     put(speed_, 168, 100, 27);
-    const int width = until_->fontMetrics().horizontalAdvance(until_->text()) + 16;
+    const int width = QFontMetrics(textFont(13)).horizontalAdvance(until_->text()) + 16;
     if (tall_)
         until_->setGeometry(px(12), height_ - px(23), px(width), px(20));
     else

@@ -197,6 +197,7 @@ void writeSign(Drawing& d, const NetworkSign& sign) {
 // Two lines where they leave some of the road; else one, where that is not in the way. Letters that
 // are large for the road must not fill it.
 NetworkSign networkSign(const CanvasScene& scene, const Look& look) {
+    if (scene.requestPath()) return {}; // a followed request needs the whole road
     const diagram::Layout& layout = scene.layout();
     const QRectF b = toQt(layout.highway);
     double firstRamp = b.right();
@@ -433,6 +434,7 @@ void RailItem::draw(Drawing& d) {
         ways = {CanvasText::tr("two believe they lead · term %1 does").arg(picture.etcdTerm),
                 CanvasText::tr("two crowns · term %1 leads").arg(picture.etcdTerm),
                 CanvasText::tr("two crowns")};
+    if (canvas().frame().asks) ways = {CanvasText::tr("%1 copies").arg(members)};
     const Words soft{.px = 12, .ink = look(Tone::Ink)};
     d.text({x, b.center().y() + look.px(12) * 0.36}, d.firstThatFits(ways, soft, b.right() - x - 8),
            soft);

@@ -114,6 +114,7 @@ QString MachineItem::badge(Tone& tone, bool brief) const {
     const std::optional<sim::Duration> silence = silenceOf(canvas().picture(), m);
     tone = Tone::InkSoft; // what the API still says, and how old that is
     if (m.on && m.plugged && silence.value_or(sim::Duration{}) < newsLate) return {};
+    if (waitStandsForBadge(canvas(), index())) return {};
     if (!silence || brief) return CanvasText::tr("Ready?");
     return CanvasText::tr("Ready? %1 s").arg(silence->wholeSeconds());
 }
@@ -165,7 +166,7 @@ void ControlPlaneItem::draw(Drawing& d) {
         says.clear(); // the card says it by its outline, as a small one among many does
         d.box(b, corner(), {}, look(tone), look.stroke(2.4));
     }
-    if (!says.isEmpty() && detail != Detail::Small) {
+    if (!says.isEmpty() && look.smallWordsFit()) {
         drawBadge(d, {right + 6, power.y()}, says, tone);
         right -= d.width(says, badgeWords) + 30;
     }
@@ -257,14 +258,19 @@ void ChipItem::draw(Drawing& d) {
         process_ < 0 ? nullptr : &canvas().picture().processes[static_cast<std::size_t>(process_)];
     const bool leads = process && process->leads && process->running;
     const bool keyed = leads || (process && process->believes); // a crown or a key has its place
-    d.box(b, corner(), look(Tone::Canvas), leads ? look(Tone::Leader) : border(look, Tone::Border),
-          look.stroke(leads ? 2 : 1));
+    const QVector<Part>& focus = canvas().frame().focus;
+    const bool named = focus.contains(part()) ||
+                       focus.contains(Part{.kind = Part::Kind::Process, .process = part().process});
+    d.box(b, corner(), look(Tone::Canvas),
+          leads ? look(Tone::Leader) : border(look, named ? Tone::Ink : Tone::Border),
+          look.stroke(leads || named ? 2 : 1));
     const Detail detail = look.detail();
     const auto kind = part().process;
     const double middle = b.center().y();
     const bool oneLine = slim_ || detail != Detail::Full;
     const double dotY = oneLine ? middle : b.y() + 18;
-    if (detail == Detail::Small) return drawDot(d, {b.x() + 12, dotY}, process);
+    if (look.px(13) > b.height() * (slim_ ? 1 : 0.6))
+        return drawDot(d, {b.x() + 12, dotY}, process);
     const Words name{.px = 13, .weight = semiBold, .ink = look(Tone::Ink)};
     // A Controller Manager's key stands at the foot of its chip, where letters are not large; where
     // there is room for the name alone, heads sit on the chip's corner.

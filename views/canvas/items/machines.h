@@ -57,6 +57,7 @@ protected:
 private:
     void drawHeader(Drawing& d);
     void drawFloor(Drawing& d, const QRectF& floor);
+    void drawRequests(Drawing& d, const diagram::WorkerCard& card);
     void drawBar(Drawing& d, const QRectF& trough, const QString& name, double requested,
                  double used);
     void drawNarrow(Drawing& d);

@@ -7,6 +7,7 @@
 #include "views/canvas/overlay.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
+#include "views/style/texts.h"
 
 #include <algorithm>
 #include <map>
@@ -54,6 +55,18 @@ Words ringWords(const Look& look) {
     return {.px = 12, .weight = semiBold, .ink = look(Tone::Ink)};
 }
 
+// A machine says the least that explains it, and all of it below the pointer.
+bool saysAll(const CanvasScene& canvas, std::uint32_t machine) {
+    return canvas.marks().hovered.machine ==
+           toQString(canvas.picture().machines[machine].spec.name);
+}
+
+bool endsFirst(const diagram::Ring& ring, const std::vector<diagram::Ring>& all) {
+    return std::none_of(all.begin(), all.end(), [&](const diagram::Ring& other) {
+        return other.machine == ring.machine && other.remaining < ring.remaining;
+    });
+}
+
 std::vector<RingPill> ringPills(const Drawing& d, const CanvasScene& canvas) {
     constexpr double overlap = 9; // of the card: below what stands on it
     const Look& look = d.look();
@@ -62,12 +75,19 @@ std::vector<RingPill> ringPills(const Drawing& d, const CanvasScene& canvas) {
     std::set<std::pair<std::uint32_t, diagram::Wait::Kind>> said; // two Leases, one wait
     std::vector<RingPill> pills;
     for (const diagram::Ring& ring : canvas.pose().rings) {
+        const bool all = saysAll(canvas, ring.machine);
+        if (!all && !endsFirst(ring, canvas.pose().rings)) continue;
         const QRectF card = toQt(canvas.layout().boxOf(ring.machine));
         if (card.width() < smallestRinged || !said.insert({ring.machine, ring.kind}).second)
             continue;
         const auto right = taken.try_emplace(ring.machine, card.right() - 10).first;
-        const QString text = ringText(ring);
-        const double w = d.width(text, ringWords(look)) + 38;
+        constexpr double aroundText = 38;
+        QString text = ringText(ring);
+        if (const QString both = CanvasText::tr("Ready?") + ' ' + text;
+            !all && ring.kind == diagram::Wait::Kind::NodeGrace &&
+            d.fits(both, ringWords(look), card.width() - aroundText))
+            text = both;
+        const double w = d.width(text, ringWords(look)) + aroundText;
         pills.push_back({&ring, QRectF(right->second - w, card.bottom() - overlap, w, h), text});
         right->second -= w + 6;
     }
@@ -292,6 +312,7 @@ void TokensItem::draw(Drawing& d) {
     }
     if (d.look().detail() != Detail::Small)
         for (std::size_t i = 0; i < pose.missed.size(); ++i) {
+            if (!saysAll(canvas(), pose.missed[i].machine)) continue;
             d.painter().setOpacity(pose.missed[i].opacity);
             drawLabel(d, signs[static_cast<qsizetype>(i)], missedText(pose.missed[i].count));
         }
@@ -351,6 +372,16 @@ void GlyphsItem::drawMembers(Drawing& d) {
         d.fillAt(at, hourglassSand(std::round(glass.left * 24) / 24), look(Tone::Pending), size);
         d.strokeAt(at, hourglassGlyph(), look(Tone::Ink), look.stroke(1.5), size);
     }
+}
+
+bool waitStandsForBadge(const CanvasScene& scene, std::uint32_t machine) {
+    const auto& rings = scene.pose().rings;
+    return std::any_of(rings.begin(), rings.end(),
+                       [&](const diagram::Ring& ring) {
+                           return ring.machine == machine &&
+                                  ring.kind == diagram::Wait::Kind::NodeGrace;
+                       }) &&
+           !saysAll(scene, machine);
 }
 
 QVector<QRectF> badgesOf(const CanvasScene& scene) {

@@ -88,6 +88,12 @@ void PartItem::drawMarks(Drawing& d) const {
     if (verdict.accepted && !verdict.ground) {
         const bool here = marks.dropTarget == part_;
         const QPainterPath shape = outline(box_, r);
+        // A machine that the scheduler would rule out takes the drop, but does not invite it.
+        if (const NodeOpinion* opinion = marks.context.of(part_.machine);
+            opinion && !opinion->fits) {
+            if (here) d.stroke(shape, look(Tone::Failed), 2, {4, 3});
+            return;
+        }
         d.fill(shape, look(Tone::Leader, here ? 0.16 : 0.05));
         d.stroke(shape, look(Tone::Leader), here ? 3 : 1.6);
     }

@@ -62,6 +62,18 @@ bool isAdded(const cluster::Picture& now, const cluster::PodPicture& pod) {
            pod.created - *scaler->scaled < atOnce;
 }
 
+// To its machine, to its workload, or to a Service that leads to it.
+bool belongsTo(const cluster::Picture& now, const cluster::PodPicture& pod, const Part& part) {
+    if (part.kind == Part::Kind::Machine)
+        return pod.machine >= 0 &&
+               part.machine ==
+                   toQString(now.machines[static_cast<std::size_t>(pod.machine)].spec.name);
+    if (part.workload != QLatin1String("Service"))
+        return part == workloadPart(pod.workloadKind, pod.ns, pod.workload);
+    const auto* service = now.service(part.ns.toStdString(), part.name.toStdString());
+    return service && service->leadsTo(pod.ns, pod.workload);
+}
+
 } // namespace
 
 // Of a followed request: who asks, and all who might answer. Problems are never dimmed.
@@ -80,13 +92,12 @@ bool PodItem::inFocus() const {
         return inRequest(*leg);
     if (PartItem::inFocus()) return true;
     const cluster::Picture& now = canvas().picture();
-    const std::int32_t machine = slot_.pod < now.pods.size() ? now.pods[slot_.pod].machine : -1;
-    if (machine < 0) return false;
-    const QString name = toQString(now.machines[static_cast<std::size_t>(machine)].spec.name);
+    if (slot_.pod >= now.pods.size()) return false;
+    const cluster::PodPicture& pod = now.pods[slot_.pod];
+    if (pod.look != PodLook::Ready) return true; // its outline alone is faint enough
     const QVector<Part>& focus = canvas().frame().focus;
-    return std::any_of(focus.cbegin(), focus.cend(), [&](const Part& part) {
-        return part.kind == Part::Kind::Machine && part.machine == name;
-    });
+    return std::any_of(focus.cbegin(), focus.cend(),
+                       [&](const Part& part) { return belongsTo(now, pod, part); });
 }
 
 void drawPod(Drawing& d, const cluster::PodPicture& pod, const PodStyle& style) {
@@ -177,7 +188,10 @@ void drawPod(Drawing& d, const cluster::PodPicture& pod, const PodStyle& style) 
             break;
         case PodLook::Succeeded:
             d.stroke(outer, tint(0.6), line);
-            if (roomy) d.strokeAt(style.at, tickGlyph(r * 0.4), look(Tone::Running), line);
+            if (signOf(pod) == PodSign::Ordinal) // it was deleted: it has no work that gets done
+                sign(look(Tone::Ink));
+            else if (roomy)
+                d.strokeAt(style.at, tickGlyph(r * 0.4), look(Tone::Running), line);
             break;
         case PodLook::Failed:
             d.fill(outer, tint(0.1));
@@ -219,7 +233,7 @@ void PodItem::drawTraffic(Drawing& d, const cluster::PodPicture& pod) {
     const double r = slot_.radius;
     const QPointF at = toQt(slot_.at);
     if (!pod.policies.empty()) {
-        const bool named = slot_.name == diagram::PodName::Below && d.look().smallWordsFit();
+        const bool named = slot_.name == diagram::PodName::Below && d.look().podNamesFit();
         const double side =
             named ? std::max(r + 5, std::min(slot_.nameRoom / 2 - 3, 1.5 * r)) : r + 3;
         drawFence(d, {at.x() - side, at.y() - r - 4, 2 * side,
@@ -247,6 +261,9 @@ void PodItem::draw(Drawing& d) {
     style.old = canvas().picture().isOld(pod);
     style.added = isAdded(canvas().picture(), pod);
     d.painter().setOpacity(appear);
+    // Dimmed pods keep their contrast, so the one that a sentence names needs a sign of its own.
+    if (canvas().frame().focus.contains(part()))
+        d.stroke(hexagon(style.at, style.radius + 4), d(Tone::Ink), d.look().stroke(1.4));
     if (inTray_ && assigned) {
         cluster::PodPicture bound = pod; // still hollow: nothing runs yet
         bound.look = PodLook::Waiting;
@@ -258,7 +275,7 @@ void PodItem::draw(Drawing& d) {
     const diagram::LayoutOptions& options = canvas().frame().options();
     if ((options.subject == diagram::Subject::Traffic || options.onPaper) && !inTray_)
         drawTraffic(d, pod);
-    if (!d.look().smallWordsFit() || slot_.name == diagram::PodName::None) return;
+    if (!d.look().podNamesFit() || slot_.name == diagram::PodName::None) return;
     const bool below = slot_.name == diagram::PodName::Below;
     // Clear of the disk that a StatefulSet's pod stands on, in all pods of a row alike.
     const double underPod = 1.3 * slot_.radius + 0.8 * d.look().px(12);

@@ -27,7 +27,7 @@ public:
     PodItem(const CanvasScene& scene, Part part) : PartItem(scene, part, Level::Pod) {}
     void setSlot(const diagram::PodSlot& slot, bool inTray);
     QString spoken() const override;
-    bool inFocus() const override; // with its machine, too
+    bool inFocus() const override; // with what it belongs to, too
 
 protected:
     void draw(Drawing& d) override;

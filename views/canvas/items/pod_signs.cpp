@@ -21,9 +21,11 @@ int ordinalOf(const cluster::PodPicture& pod) {
 
 void drawMark(Drawing& d, QPointF at, double radius, const QString& sign, const QColor& ink) {
     Look plain = d.look();
-    plain.scale = 100;
+    plain.scale = 100; // the pod alone decides how large its sign is
+    plain.presenting = false;
+    plain.letters = 1;
     Drawing free(d.painter(), plain);
-    const double px = radius * (sign.size() < 3 ? 0.84 : 0.6);
+    const double px = radius * (sign.size() < 3 ? 0.9 : 0.6);
     free.text({at.x(), at.y() + px * 0.36}, sign,
               {.px = px, .weight = semiBold, .ink = ink, .align = Qt::AlignHCenter});
 }

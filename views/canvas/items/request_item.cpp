@@ -55,8 +55,10 @@ void drawProxy(Drawing& d, const CanvasScene& scene, std::uint32_t machine, cons
         if (path && path->towards == index) return; // the request passes there
         const cluster::MachinePicture& m = scene.picture().machines[machine];
         const Words soft{.px = 12, .ink = look(Tone::InkSoft)};
-        const QString knows = CanvasText::tr("knows %1 Services").arg(m.services);
-        const QString brief = CanvasText::tr("%1 Services").arg(m.services);
+        const QString knows = m.services == 1 ? CanvasText::tr("knows 1 Service")
+                                              : CanvasText::tr("knows %1 Services").arg(m.services);
+        const QString brief = m.services == 1 ? CanvasText::tr("1 Service")
+                                              : CanvasText::tr("%1 Services").arg(m.services);
         const QString fits = d.firstThatFits({knows, brief}, soft, row.width() - 30);
         if (fits.isEmpty() || !m.exists) return;
         d.strokeAt({row.x() + 14, row.center().y()}, pennant(), look(Tone::InkSoft), 1.4);
@@ -67,8 +69,8 @@ void drawProxy(Drawing& d, const CanvasScene& scene, std::uint32_t machine, cons
     d.strokeAt({row.x() + 14, row.center().y()}, pennant(), look(Tone::Ink), 1.7);
     const double x = row.x() + 28;
     const double room = row.right() - 12 - x;
-    const Words asked{.px = 12, .ink = look(Tone::InkSoft), .mono = true};
-    const Words gets{.px = 12, .weight = semiBold, .ink = look(Tone::Ink), .mono = true};
+    Words asked{.px = 12, .ink = look(Tone::InkSoft), .mono = true};
+    Words gets{.px = 12, .weight = semiBold, .ink = look(Tone::Ink), .mono = true};
     const QString address = toQString(leg->address);
     if (!decided) {
         if (d.fits(address, asked, room)) d.text({x, base}, address, asked);
@@ -78,9 +80,16 @@ void drawProxy(Drawing& d, const CanvasScene& scene, std::uint32_t machine, cons
     const QString to = none ? CanvasText::tr("no pod") : toQString(leg->toAddress);
     constexpr double arrowRoom = 24;
     double at = x;
-    if (d.width(address, asked) + arrowRoom + d.width(to, gets) <= room) {
-        drawStruck(d, {at, base}, address, asked);
-        at += d.width(address, asked) + 5;
+    if (d.width(address, asked) + arrowRoom + d.width(to, gets) > room)
+        for (Words* words : {&asked, &gets}) { // as narrow as words may be
+            words->px = 9;
+            words->mono = false;
+        }
+    const QString struck = d.firstThatFits({address, toQString(leg->service)}, asked,
+                                           room - arrowRoom - d.width(to, gets));
+    if (!struck.isEmpty()) {
+        drawStruck(d, {at, base}, struck, asked);
+        at += d.width(struck, asked) + 5;
     }
     QPainterPath arrow(QPointF(at, row.center().y()));
     arrow.lineTo(at + 14, row.center().y());
@@ -151,9 +160,10 @@ void RequestItem::drawLabel(Drawing& d, const diagram::RequestPath& path,
     const double w = d.width(says, words) + 18, h = look.px(12) + 9;
     const double lane = canvas().layout().machineLane;
     const QRectF road = toQt(canvas().layout().highway);
+    const double end = path.dns ? path.dns->x - 3 * look.px(12) : road.right();
     // In the road, where there is most room beside its middle.
     const double x = std::clamp(path.now.x + (path.lost ? -w / 2 - 16 : w / 2 + 16),
-                                road.left() + w / 2 + 4, road.right() - w / 2 - 4);
+                                road.left() + w / 2 + 4, end - w / 2 - 4);
     const QRectF pill(x - w / 2, lane - h / 2, w, h);
     d.pill(pill, look(Tone::Panel), look(path.lost ? Tone::Failed : Tone::Border), 1.6);
     d.text({pill.center().x(), pill.center().y() + look.px(12) * 0.36}, says, words);
@@ -177,7 +187,7 @@ void RequestItem::draw(Drawing& d) {
         d.dot(toQt(path->now), 7, hue, look(Tone::Panel), 1.5);
     }
     if (path->dns) {
-        const QPointF at = toQt(*path->dns) - QPointF(17, 0);
+        const QPointF at = toQt(*path->dns) - QPointF(look.px(12) + 4, 0);
         const Words words{
             .px = 12, .weight = medium, .ink = look(Tone::Ink), .align = Qt::AlignRight};
         d.text(at + QPointF(4, look.px(12) * 0.36), CanvasText::tr("dns"), words);

@@ -124,6 +124,25 @@ void WorkerItem::drawBar(Drawing& d, const QRectF& trough, const QString& name, 
     d.stroke(needle, look(Tone::Ink), look.stroke(2));
 }
 
+void WorkerItem::drawRequests(Drawing& d, const diagram::WorkerCard& card) {
+    const cluster::MachinePicture& m = machine();
+    const double cpu = share(m.requestedCpuMilli, m.allocatableCpuMilli);
+    const double memory = share(m.requestedMemory, m.allocatableMemory);
+    if (!d.look().smallWordsFit() && d.look().podNamesFit()) {
+        const QString line = CanvasText::tr("CPU %1 % · Memory %2 %");
+        const Words words{.px = 12, .ink = d(Tone::InkSoft)};
+        if (d.fits(line.arg(100).arg(100), words, card.box.w - 20)) {
+            d.text({card.box.x + 14, card.memory.centre().y},
+                   line.arg(qRound(cpu * 100)).arg(qRound(memory * 100)), words);
+            return;
+        }
+    }
+    drawBar(d, toQt(card.cpu), CanvasText::tr("CPU"), cpu,
+            share(m.usedCpuMilli, m.allocatableCpuMilli));
+    drawBar(d, toQt(card.memory), CanvasText::tr("Memory"), memory,
+            share(m.usedMemory, m.allocatableMemory));
+}
+
 // A card among many: name, switch, lamp.
 void WorkerItem::drawNarrow(Drawing& d) {
     const Look& look = d.look();
@@ -166,16 +185,10 @@ void WorkerItem::draw(Drawing& d) {
         drawNarrow(d);
         return;
     }
-    const cluster::MachinePicture& m = machine();
     if (!card->floor.empty()) drawFloor(d, toQt(card->floor));
     drawHeader(d);
     if (!card->proxy.empty()) drawProxy(d, canvas(), index(), toQt(card->proxy));
-    drawBar(d, toQt(card->cpu), CanvasText::tr("CPU"),
-            share(m.requestedCpuMilli, m.allocatableCpuMilli),
-            share(m.usedCpuMilli, m.allocatableCpuMilli));
-    drawBar(d, toQt(card->memory), CanvasText::tr("Memory"),
-            share(m.requestedMemory, m.allocatableMemory),
-            share(m.usedMemory, m.allocatableMemory));
+    drawRequests(d, *card);
     if (card->podsUnseen > 0)
         d.text({box().right() - 12, box().bottom() - 10 - card->floor.h},
                QStringLiteral("+%1").arg(card->podsUnseen),

@@ -1,0 +1,75 @@
+// What the strip below the picture says while somebody watches.
+#include "app/session/lesson_catalog.h"
+#include "session/player_stage.h"
+#include "test_program.h"
+
+using namespace maqueta;
+
+class CaptionsTest : public tests::PlayerStage {
+    Q_OBJECT
+
+    static app::Player lessonPlayer(const QString& id) {
+        const auto lesson = app::loadLesson(id);
+        const auto performance = lessons::perform(*lesson, document::interventionFromJson);
+        app::Player player(app::lessonDocument(*lesson, *performance), {});
+        player.startLesson(*lesson, *performance);
+        return player;
+    }
+    static std::shared_ptr<const app::Moment> nextBeat(app::Player& player) {
+        player.stepForward();
+        for (int ticks = 0; ticks < 5000 && !player.moment()->rests; ++ticks) player.tick(50);
+        return player.moment();
+    }
+
+private Q_SLOTS:
+    void withoutAMajorityTheEssentialSentenceStays() {
+        const QString essential = "Nothing can be changed now.";
+        app::Player player = running();
+        QVERIFY(player.act(powerCut("control-plane-1"), player.displayed()).ok);
+        QVERIFY(player.act(powerCut("control-plane-2"), player.displayed()).ok);
+        playUntil(player, at(200));
+        QCOMPARE(player.moment()->frame.caption.bold, essential);
+        QCOMPARE(player.moment()->frame.caption.rest, "The 3 pods keep running.");
+        QVERIFY(player.act(powerCut("worker-1"), player.displayed()).ok);
+        playUntil(player, at(300));
+        QCOMPARE(player.moment()->frame.caption.bold, essential);
+        QCOMPARE(player.moment()->frame.caption.rest, "Pods that run keep running.");
+        QVERIFY(player.act(cluster::PowerOn{"control-plane-1"}, player.displayed()).ok);
+        playUntil(player, at(400));
+        QVERIFY(player.moment()->frame.caption.bold != essential);
+    }
+
+    void aFastLessonShortensOnlyToWholeSentences() {
+        app::Player player = lessonPlayer("scheduling");
+        player.setSpeed(diagram::Pacing::Story, 4);
+        int shortened = 0;
+        for (int beat = 0; beat < 10; ++beat) {
+            const views::Caption said = nextBeat(player)->frame.caption;
+            QVERIFY2((said.bold + said.rest).endsWith('.'), qPrintable(said.bold));
+            shortened += said.rest.isEmpty();
+        }
+        QVERIFY(shortened > 0);
+    }
+
+    void aRefusalIsToldAfterItsReason() {
+        using cluster::Question;
+        app::Player player = lessonPlayer("service-without-pods");
+        const auto picture = nextBeat(player)->frame.picture;
+        const cluster::RequestLeg& leg = picture->request.at(0);
+        QVERIFY(leg[Question::Where].given(picture->now));
+        QVERIFY(!leg[Question::Back].given(picture->now));
+        nextBeat(player); // the question
+        const cluster::RequestLeg later = nextBeat(player)->frame.picture->request.at(0);
+        QVERIFY(later[Question::Which].at < later[Question::Back].at);
+    }
+
+    void theRequestOfTheFirstLessonCrossesTheNetwork() {
+        app::Player player = lessonPlayer("request");
+        for (int beat = 0; beat < 3; ++beat) nextBeat(player);
+        const cluster::RequestLeg leg = nextBeat(player)->frame.picture->request.at(0);
+        QVERIFY(!leg.toNode.empty() && leg.toNode != leg.node);
+    }
+};
+
+MAQUETA_TEST(CaptionsTest)
+#include "captions_test.moc"

@@ -1,0 +1,91 @@
+// Every lesson as a class sees it at 1366x768: at each beat, at each question and in between, no
+// word is cut or covered.
+#include "app/session/lesson_catalog.h"
+#include "app/session/player.h"
+#include "test_program.h"
+#include "views/canvas/canvas_scene.h"
+#include "window/word_checks.h"
+
+#include <QDir>
+
+using namespace maqueta;
+
+class PresentedLessonsTest : public tests::WordChecks {
+    Q_OBJECT
+
+    // The window's own session rests. This player goes through a lesson without waiting for it.
+    void check(const app::Moment& moment) {
+        app::MainWindow& window = stage_.window();
+        window.findChild<views::RequestPanel*>()->setPicture(*moment.frame.picture);
+        window.findChild<views::QuestionBar*>()->setState(moment.lesson);
+        window.captionStrip()->notify({}, false);
+        window.captionStrip()->setCaption(moment.frame.caption);
+        stage_.canvas()->setFrame(moment.frame);
+        for (int depth = 0; depth < 3; ++depth)
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+        window.captionStrip()->grab();
+        checkPanels();
+        checkCanvas();
+        for (const auto* step : window.findChildren<views::QuestionStep*>())
+            if (step->isVisible() && step->width() < step->sizeHint().width())
+                complain("the answer is cut: " + step->accessibleDescription());
+        checkOneThingMoves(moment.frame);
+    }
+    void checkOneThingMoves(const views::Frame& frame) {
+        const auto& tokens =
+            static_cast<views::CanvasScene*>(stage_.canvas()->scene())->pose().tokens;
+        const auto loud = std::count_if(tokens.begin(), tokens.end(),
+                                        [](const diagram::Token& t) { return !t.quiet; });
+        if (!frame.focus.isEmpty() && loud > 1)
+            complain("several things move: " + frame.caption.bold);
+    }
+
+private Q_SLOTS:
+    void initTestCase() {
+        QApplication::setStyle("Fusion");
+        stage_.open();
+        stage_.key(Qt::Key_F11);
+        stage_.window().showNormal(); // the screen of a test has another size
+        stage_.window().resize(1366, 768);
+    }
+    void cleanupTestCase() { stage_.close(); }
+
+    void everyWordCanBeRead_data() {
+        QTest::addColumn<QString>("id");
+        QTest::addColumn<QString>("language");
+        for (const char* language : {"en", "es"})
+            for (const QFileInfo& file : QDir(":/lessons").entryInfoList())
+                QTest::addRow("%s %s", qPrintable(file.baseName()), language)
+                    << file.baseName() << QString(language);
+    }
+    void everyWordCanBeRead() {
+        QFETCH(QString, id);
+        QFETCH(QString, language);
+        wrong_.clear();
+        stage_.preferences().setLanguage(language);
+        QTest::qWait(100);
+        const auto lesson = app::loadLesson(id);
+        const auto performance = lessons::perform(*lesson, document::interventionFromJson);
+        QVERIFY(performance.ok());
+        app::Player player(app::lessonDocument(*lesson, *performance), {});
+        player.startLesson(*lesson, *performance);
+        using Of = lessons::Lesson::Subject;
+        stage_.canvas()->setSubject(lesson->subject == Of::Workloads ? diagram::Subject::Workloads
+                                    : lesson->subject == Of::Traffic
+                                        ? diagram::Subject::Traffic
+                                        : diagram::Subject::ControlPlane);
+        for (int steps = 0; steps < 40 && !player.moment()->lesson.finished; ++steps) {
+            player.stepForward();
+            for (int ticks = 1; ticks < 5000 && !player.moment()->rests; ++ticks) {
+                player.tick(50);
+                if (ticks % 20 == 0) check(*player.moment());
+            }
+            check(*player.moment());
+        }
+        QCOMPARE(std::size_t(player.moment()->frame.caption.beat), performance->beats.size());
+        QVERIFY2(wrong_.isEmpty(), qPrintable("\n  " + wrong_.join("\n  ")));
+    }
+};
+
+MAQUETA_TEST(PresentedLessonsTest)
+#include "presented_lessons_test.moc"

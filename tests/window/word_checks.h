@@ -1,0 +1,165 @@
+// For tests that look for words which are cut, covered or too small, in panels and on the canvas.
+#pragma once
+
+#include "views/style/drawing.h"
+#include "window/window_stage.h"
+
+#include <QAbstractButton>
+#include <QLabel>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QTabBar>
+
+namespace maqueta::tests {
+
+class WordChecks : public QObject {
+protected:
+    static constexpr double slack = 1.5;  // of a pixel's rounding
+    static constexpr int tabMargins = 14; // beside its text, as the sheet of styles has them
+
+    static QString where(const QWidget* widget) {
+        QStringList names;
+        for (const QWidget* w = widget; w; w = w->parentWidget())
+            names.prepend(w->objectName().isEmpty()
+                              ? QString::fromLatin1(w->metaObject()->className())
+                              : w->objectName());
+        return names.join(" > ");
+    }
+
+    // What a widget says in one line of its own; empty when it has no such text.
+    static QString lineOf(const QWidget* widget) {
+        if (const auto* label = qobject_cast<const QLabel*>(widget))
+            return label->wordWrap() || label->textFormat() == Qt::RichText ||
+                           Qt::mightBeRichText(label->text())
+                       ? QString()
+                       : label->text();
+        if (const auto* button = qobject_cast<const QAbstractButton*>(widget))
+            return button->text();
+        return {};
+    }
+
+    // What was found wrong; told all at once.
+    void complain(const QString& what) {
+        if (!wrong_.contains(what)) wrong_.append(what);
+    }
+
+    // A tab is its text, in heavier letters when it is chosen, and what the sheet of styles adds.
+    void checkTabs(const QWidget* root) {
+        for (const QTabBar* bar : root->findChildren<QTabBar*>()) {
+            if (!bar->isVisible()) continue;
+            QFont heavy = bar->font();
+            heavy.setWeight(QFont::DemiBold);
+            for (int i = 0; i < bar->count(); ++i) {
+                if (!bar->isTabVisible(i)) continue;
+                const bool chosen = i == bar->currentIndex();
+                const QFontMetrics metrics = chosen ? QFontMetrics(heavy) : bar->fontMetrics();
+                const int need = metrics.horizontalAdvance(bar->tabText(i));
+                const int room = bar->tabRect(i).width() - tabMargins;
+                if (need > room)
+                    complain(QStringLiteral("the tab \"%1\" is cut: it needs %2 of %3 px in %4")
+                                 .arg(bar->tabText(i))
+                                 .arg(need)
+                                 .arg(room)
+                                 .arg(where(bar)));
+                if (bar->tabRect(i).right() - tabMargins > bar->rect().right())
+                    complain(QStringLiteral("the tab \"%1\" leaves its bar").arg(bar->tabText(i)));
+            }
+        }
+    }
+
+    // On a screen that is too low for a form.
+    static bool canBeScrolledTo(const QWidget* widget) {
+        for (const QWidget* w = widget->parentWidget(); w; w = w->parentWidget())
+            if (const auto* area = qobject_cast<const QScrollArea*>(w))
+                return area->verticalScrollBar()->maximum() > 0;
+        return false;
+    }
+
+    void checkTexts(const QWidget* root) {
+        checkTabs(root);
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest); // of a slow computer
+        for (const QWidget* widget : root->findChildren<QWidget*>()) {
+            const QString text = lineOf(widget);
+            if (text.isEmpty() || !widget->isVisible() || widget->window() != root) continue;
+            QString plain = text;
+            const int need = widget->fontMetrics().horizontalAdvance(plain.remove('&'));
+            if (need > widget->contentsRect().width() + 1)
+                complain(QStringLiteral("\"%1\" is cut: it needs %2 of %3 px in %4")
+                             .arg(text)
+                             .arg(need)
+                             .arg(widget->contentsRect().width())
+                             .arg(where(widget)));
+            const QRect inWindow(widget->mapTo(root, QPoint()), widget->size());
+            if (!root->rect().contains(inWindow) && !canBeScrolledTo(widget))
+                complain(QStringLiteral("\"%1\" leaves the window").arg(text));
+            for (const QObject* other : widget->parentWidget()->children()) {
+                const auto* beside = qobject_cast<const QWidget*>(other);
+                if (!beside || beside == widget || !beside->isVisible() || lineOf(beside).isEmpty())
+                    continue;
+                if (beside->geometry().intersects(widget->geometry()))
+                    complain(QStringLiteral("\"%1\" lies on \"%2\"").arg(text, lineOf(beside)));
+            }
+        }
+    }
+
+    void checkPanels() {
+        checkTexts(&stage_.window());
+        const views::CaptionStrip* caption = stage_.window().captionStrip();
+        if (caption->isVisible() && !caption->shownWhole())
+            complain(QStringLiteral("the caption \"%1\" is cut").arg(caption->text()));
+    }
+
+    void checkCanvas() {
+        std::vector<views::Written> words;
+        views::CanvasView* canvas = stage_.canvas();
+        canvas->recordWords(&words);
+        const QPixmap seen = canvas->viewport()->grab();
+        canvas->recordWords(nullptr);
+        QVERIFY(words.size() > 25);                        // fewer on a small picture
+        std::erase_if(words, [](const views::Written& w) { // glyphs of pods are no words
+            return w.ink.isEmpty() || w.wanted == "?" || w.wanted == "!";
+        });
+        const double ratio = seen.devicePixelRatio();
+        const QRectF all({0, 0}, QSizeF(seen.size()));
+        for (std::size_t i = 0; i < words.size(); ++i) {
+            const views::Written& w = words[i];
+            if (w.shown != w.wanted)
+                complain(QStringLiteral("\"%1\" is cut: \"%2\"").arg(w.wanted, w.shown));
+            if (w.px < 11.5 * ratio)
+                complain(QStringLiteral("\"%1\" has %2 px").arg(w.wanted).arg(w.px / ratio));
+            if (!all.adjusted(-slack, -slack, slack, slack).contains(w.ink))
+                complain(QStringLiteral("\"%1\" leaves the canvas").arg(w.wanted));
+            for (std::size_t k = i + 1; k < words.size(); ++k) {
+                const QRectF common = w.ink & words[k].ink;
+                if (w.above == words[k].above && common.width() > slack * ratio &&
+                    common.height() > slack * ratio)
+                    complain(
+                        QStringLiteral("\"%1\" lies on \"%2\"").arg(w.wanted, words[k].wanted));
+            }
+        }
+        staysOnItsCard(words, ratio);
+    }
+
+    // What begins on a card or chip ends on it, unless it has a ground of its own above all.
+    void staysOnItsCard(const std::vector<views::Written>& words, double ratio) {
+        const views::CanvasView* canvas = stage_.canvas();
+        for (const views::Part& part : canvas->parts()) {
+            if (part.kind != views::Part::Kind::Machine && part.kind != views::Part::Kind::Process)
+                continue;
+            QRectF box = canvas->mapFromScene(canvas->boxOf(part)).boundingRect();
+            box = {box.topLeft() * ratio, box.size() * ratio};
+            for (const views::Written& w : words) {
+                const QPointF begin(w.ink.left() + 1, w.ink.center().y());
+                const bool ofAFlow = w.wanted.startsWith(QChar(0xD7)); // on its way out
+                if (!w.above && !ofAFlow && box.adjusted(4, 4, -4, -4).contains(begin) &&
+                    w.ink.right() > box.right() + slack)
+                    complain(QStringLiteral("\"%1\" leaves its card").arg(w.wanted));
+            }
+        }
+    }
+
+    WindowStage stage_;
+    QStringList wrong_;
+};
+
+} // namespace maqueta::tests

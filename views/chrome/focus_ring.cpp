@@ -1,0 +1,74 @@
+#include "views/chrome/focus_ring.h"
+
+#include "views/style/colours.h"
+
+#include <QApplication>
+#include <QEvent>
+#include <QPainter>
+
+#include <algorithm>
+#include <array>
+
+namespace maqueta::views {
+namespace {
+
+// The canvas, the timeline and the tabs show the focus on one of their parts.
+bool isStandardControl(const QWidget& widget) {
+    constexpr std::array kinds{
+        "QToolButton",      "QPushButton", "QCheckBox", "QRadioButton",      "QLineEdit",
+        "QAbstractSpinBox", "QComboBox",   "QSlider",   "QAbstractItemView", "QTextEdit",
+        "QPlainTextEdit",   "QScrollArea", "QLabel"};
+    return std::any_of(kinds.begin(), kinds.end(),
+                       [&](const char* kind) { return widget.inherits(kind); });
+}
+
+class RingOverlay final : public QWidget {
+public:
+    RingOverlay(QWidget* control, Theme theme) : QWidget(control), theme_(theme) {
+        setAttribute(Qt::WA_TransparentForMouseEvents);
+        control->installEventFilter(this);
+        resize(control->size());
+        show();
+    }
+
+protected:
+    bool eventFilter(QObject*, QEvent* event) override {
+        if (event->type() == QEvent::Resize) resize(parentWidget()->size());
+        return false;
+    }
+    void paintEvent(QPaintEvent*) override {
+        QPainter p(this);
+        p.setRenderHint(QPainter::Antialiasing);
+        p.setPen(QPen(colour(Tone::Leader, theme_), 2));
+        p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 6, 6);
+    }
+
+private:
+    Theme theme_;
+};
+
+} // namespace
+
+FocusRing::FocusRing() {
+    connect(qApp, &QApplication::focusChanged, this,
+            [this](QWidget*, QWidget* now) { follow(now); });
+}
+
+FocusRing::~FocusRing() {
+    delete ring_;
+}
+
+void FocusRing::setTheme(Theme theme) {
+    theme_ = theme;
+    follow(QApplication::focusWidget());
+}
+
+void FocusRing::follow(QWidget* control) {
+    if (ring_) { // the focus also moves while Qt walks through the children of a control
+        ring_->hide();
+        ring_->deleteLater();
+    }
+    ring_ = control && isStandardControl(*control) ? new RingOverlay(control, theme_) : nullptr;
+}
+
+} // namespace maqueta::views
