@@ -268,10 +268,10 @@ private:
         QStringList conditions{e.ready ? tr("ready") : tr("not ready")};
         if (e.terminating) conditions << tr("terminating");
         if (e.serving && !e.ready) conditions << tr("still serving");
-        QStringList lines{conditions.join(QStringLiteral(", ")), q(e.target.str()).section('/', 1),
+        QStringList facts{conditions.join(QStringLiteral(", ")), q(e.target.str()).section('/', 1),
                           q(e.node.str())};
-        lines.removeAll(QString());
-        row(q(e.address.text()), lines.join('\n'));
+        facts.removeAll(QString());
+        row(q(e.address.text()), facts.join(QStringLiteral(" · ")));
     }
     void trafficRowsOf(const cluster::PodPicture& pod) {
         if (!pod.calls.empty()) row(tr("Calls"), q(pod.calls));

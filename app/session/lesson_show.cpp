@@ -108,6 +108,9 @@ QVector<views::Part> LessonShow::focus(const Told* told, double movie) const {
     if (over_) return out;
     if (asking_)
         for (const auto& answer : performance_.beats[*asking_].question->answers) add(answer.part);
+    if (verdict_)
+        for (const auto& answer : performance_.beats[answered_].question->answers)
+            if (answer.right) add(answer.part);
     if (!out.isEmpty() || !told || told->cue <= 0) return out;
     const lessons::PerformedBeat& beat =
         performance_.beats[static_cast<std::size_t>(told->cue - 1)];

@@ -5,6 +5,18 @@
 #include <algorithm>
 
 namespace maqueta::diagram {
+namespace {
+
+// "api" of a pod "api-2" that has no owner; else the name of the pod's workload.
+std::string_view familyOf(const cluster::Beat& created) {
+    const std::string_view name = created.get(cluster::field::workload);
+    const std::size_t hyphen = name.find_last_not_of("0123456789");
+    const bool alone = created.object.ends_with("/" + std::string(name));
+    return alone && hyphen != std::string_view::npos && name[hyphen] == '-' ? name.substr(0, hyphen)
+                                                                            : name;
+}
+
+} // namespace
 
 bool Cast::brings(const cluster::Beat& beat) const {
     if (beat.kind != cluster::BeatKind::PodCreated || entries_.size() >= most) return false;
@@ -14,8 +26,11 @@ bool Cast::brings(const cluster::Beat& beat) const {
 
 void Cast::see(const cluster::Beat& beat) {
     if (!brings(beat)) return;
-    entries_.emplace(beat.get(cluster::field::workload),
-                     Entry{.place = static_cast<int>(entries_.size()), .since = beat.seq});
+    int next = 0;
+    for (const auto& [name, entry] : entries_) next = std::max(next, entry.place + 1);
+    const int place = entries_.emplace(familyOf(beat), Entry{.place = next, .since = beat.seq})
+                          .first->second.place;
+    entries_.emplace(beat.get(cluster::field::workload), Entry{.place = place, .since = beat.seq});
     newest_ = beat.seq;
 }
 

@@ -120,6 +120,12 @@ private:
         if (b.at < picture.created) return; // of an earlier pod with this name
         if (picture.look == PodLook::Assigned) out_.heard.push_back(pod);
         if (picture.machine < 0 || ms >= podFlightMs || ms < 0 || m_.stillLife) return;
+        // A kubelet that starts again hears of its pods again. They do not move.
+        const bool again = std::any_of(past_.begin(), past_.end(), [&](const Beat& other) {
+            return other.kind == BeatKind::PodHeard && other.seq < b.seq &&
+                   other.at >= picture.created && other.object == b.object;
+        });
+        if (again || picture.look == PodLook::Unknown || picture.restarts > 0) return;
         const WorkerCard* card = m_.layout.worker(static_cast<std::uint32_t>(picture.machine));
         if (!card) return;
         const auto slot = std::find_if(card->pods.begin(), card->pods.end(),
@@ -148,7 +154,9 @@ private:
     // Whether the binding is recent enough to be in the frame's beats.
     bool trayKnows(const cluster::PodPicture& pod) const {
         return std::any_of(past_.rbegin(), past_.rend(), [&](const Beat& b) {
-            return b.kind == BeatKind::PodScheduled && objectName(b) == pod.name;
+            // etcd has the binding a moment before the API server tells of it.
+            return (b.kind == BeatKind::PodScheduled || b.kind == BeatKind::NodesScored) &&
+                   objectName(b) == pod.name;
         });
     }
 

@@ -58,6 +58,20 @@ private Q_SLOTS:
         QCOMPARE(cast.placeOf("w999"), std::optional(999));
         QVERIFY(!cast.placeOf("w1000"));
     }
+
+    void numberedPodsWithoutAnOwnerShareAColour() {
+        diagram::Cast cast;
+        cluster::RecordSeq seq = 0;
+        for (const char* name : {"api-1", "db-1", "api-2", "reviews-v1"}) {
+            Beat alone = pod(name, ++seq);
+            alone.object = std::string("Pod default/") + name;
+            cast.see(alone);
+        }
+        cast.see(pod("api-3", ++seq)); // a Deployment of that name
+        QCOMPARE(cast.placeOf("api-2"), std::optional(0));
+        QCOMPARE(cast.placeOf("reviews-v1"), std::optional(2));
+        QCOMPARE(cast.placeOf("api-3"), std::optional(3));
+    }
 };
 
 MAQUETA_TEST(CastTest)

@@ -39,7 +39,7 @@ private Q_SLOTS:
         story_.run(sim::seconds(70));
         const QStringList endpoints = rowsOf("Service").filter("10.244.");
         QCOMPARE(endpoints.size(), 4);
-        QVERIFY(endpoints.first().contains(": not ready\nweb-"));
+        QVERIFY(endpoints.first().contains(": not ready · web-"));
         QVERIFY(endpoints.first().endsWith("worker-2"));
         QCOMPARE(endpoints.filter(": ready").size(), 3);
     }

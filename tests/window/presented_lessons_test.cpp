@@ -30,6 +30,10 @@ class PresentedLessonsTest : public tests::WordChecks {
             if (step->isVisible() && step->width() < step->sizeHint().width())
                 complain("the answer is cut: " + step->accessibleDescription());
         checkOneThingMoves(moment.frame);
+        for (const views::Part& part : stage_.canvas()->parts())
+            if (part.kind == views::Part::Kind::Pod &&
+                moment.frame.picture->podIndex(part.ns.toStdString(), part.name.toStdString()) < 0)
+                complain("a pod has its name from the cluster before: " + part.name);
     }
     void checkOneThingMoves(const views::Frame& frame) {
         const auto& tokens =

@@ -106,6 +106,30 @@ private Q_SLOTS:
         QTest::keyClick(letters, Qt::Key_Return);
         QVERIFY(stage_.window().palette()->armed().contains("clock"));
     }
+
+    void aCardThatIsDroppedAtTheEdgeStaysInTheWindow() {
+        const views::Part card{.kind = views::Part::Kind::Machine, .machine = "worker-2"};
+        QWidget* surface = stage_.canvas()->viewport();
+        const QRectF before = stage_.canvas()->boxOf(card);
+        const QPoint from = stage_.centreOf(card) - QPoint(0, 20);
+        const QPoint to(from.x(), surface->height() - 5);
+        QTest::mousePress(surface, Qt::LeftButton, {}, from);
+        QTest::mouseMove(surface, (from + to) / 2);
+        QTest::mouseMove(surface, to);
+        QTest::mouseRelease(surface, Qt::LeftButton, {}, to);
+        QVERIFY(stage_.canvas()->boxOf(card).y() > before.y() + 100);
+        QTRY_VERIFY(stage_.canvas()->seen().contains(stage_.canvas()->boxOf(card)));
+    }
+
+    void aVisitorsRequestIsToldAllTheWayBack() {
+        cluster::SendRequest request;
+        request.to = "service/default/web";
+        stage_.session().act(request);
+        QTRY_VERIFY_WITH_TIMEOUT(!stage_.picture().request.empty(), waitMs);
+        stage_.goTo(stage_.picture().now + sim::seconds(2));
+        QVERIFY2(stage_.now().frame.caption.bold.startsWith("web answers"),
+                 qPrintable(stage_.now().frame.caption.bold));
+    }
 };
 
 MAQUETA_TEST(SmallScreenTest)

@@ -85,6 +85,7 @@ void CanvasView::finishMove() {
         [](const auto& to, const auto& card) { return to.second == card.second.topLeft(); });
     if (back) return cancelMove();
     moving_.clear();
+    if (fitted_) fit(); // the card may have left the window
     Q_EMIT cardsMoved(narrowed(moves, wider()));
 }
 

@@ -270,8 +270,9 @@ private:
     }
     void pod(const diagram::PodSlot& slot, bool inTray) {
         const cluster::PodPicture& p = s_.picture().pods[slot.pod];
+        // Another cluster, or another branch, gives the same uids to other pods.
         const QString key = (inTray ? QStringLiteral("tray:") : QStringLiteral("pod:")) +
-                            toQString(p.uid.empty() ? p.ns + "/" + p.name : p.uid);
+                            toQString(p.ns + "/" + p.name + "/" + p.uid);
         auto* item = keep<PodItem>(key, [&] {
             return new PodItem(
                 s_, {.kind = Part::Kind::Pod, .ns = toQString(p.ns), .name = toQString(p.name)});

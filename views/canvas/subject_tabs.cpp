@@ -107,6 +107,7 @@ void SubjectTab::paintEvent(QPaintEvent*) {
     double x = margin + QFontMetricsF(bold).horizontalAdvance(text()) + 12;
     const double side = scaled(int(20 * enlarged_));
     const QRectF key(width() - margin - side, (height() - side) / 2, side, side);
+    if (x > key.left()) return; // a narrow tab has room for its name alone
     p.setPen(QPen(colour(Tone::Border, theme_), 1));
     p.setBrush(Qt::NoBrush);
     p.drawRoundedRect(key, 4, 4);

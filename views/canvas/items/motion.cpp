@@ -85,9 +85,10 @@ std::vector<RingPill> ringPills(const Drawing& d, const CanvasScene& canvas) {
         QString text = ringText(ring);
         if (const QString both = CanvasText::tr("Ready?") + ' ' + text;
             !all && ring.kind == diagram::Wait::Kind::NodeGrace &&
-            d.fits(both, ringWords(look), card.width() - aroundText))
+            d.fits(withWideDigits(both), ringWords(look), card.width() + 12 - aroundText))
             text = both;
         const double w = d.width(text, ringWords(look)) + aroundText;
+        if (!all) right->second = std::max(right->second, card.center().x() + w / 2);
         pills.push_back({&ring, QRectF(right->second - w, card.bottom() - overlap, w, h), text});
         right->second -= w + 6;
     }

@@ -178,7 +178,8 @@ void RequestItem::draw(Drawing& d) {
     const QColor hue = workloadHue(canvas().hueOf(whom), look.theme);
     const double width = look.stroke(3.2);
     if (!path->lost)
-        for (const diagram::Road& road : path->ahead) d.stroke(toQt(road, 5), hue, width, {0.3, 2});
+        for (const diagram::Road& road : path->ahead)
+            d.stroke(toQt(road, 5), hue, width, {width, 1.3 * width});
     for (const diagram::Road& road : path->gone) d.stroke(toQt(road, 5), hue, width);
     drawLabel(d, *path, *leg);
     if (path->lost) {

@@ -40,7 +40,7 @@ void WorkerItem::drawHeader(Drawing& d) {
         drawBadge(d, {right, b.y() + 23.5}, says, tone);
         right -= d.width(says, {.px = 12, .weight = semiBold, .ink = {}}) + 32;
     } else if (const auto* kubelet = kubeletOf(canvas().picture(), index());
-               !aside || !kubelet || !kubelet->running) {
+               !aside || (m.on && (!kubelet || !kubelet->running))) {
         const bool hears = kubelet && kubelet->running;
         const Words words{.px = 12, .weight = medium, .ink = look(Tone::Ink)};
         const QString kubeletName = QStringLiteral("kubelet");
