@@ -36,8 +36,8 @@ void MainWindow::showLessons() {
     const bool room = height() >= (dock_->openPage() ? roomyHeight : smallHeight);
     subjects_->setVisible(room && height() >= lowHeight && !panel);
     const bool crowded = views::panelScale() > 1 && height() < views::scaled(lowHeight);
-    lessons_->setVisible(preferences_.settings().value("lessons", true).toBool() &&
-                         !isPresenting() && room && !crowded);
+    lessons_->setVisible(preferences_.settings().value("lessons", !crowded).toBool() &&
+                         !isPresenting() && room);
 }
 
 void MainWindow::makeLessonMenu() {
