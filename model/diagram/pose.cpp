@@ -120,17 +120,17 @@ private:
         if (b.at < picture.created) return; // of an earlier pod with this name
         if (picture.look == PodLook::Assigned) out_.heard.push_back(pod);
         if (picture.machine < 0 || ms >= podFlightMs || ms < 0 || m_.stillLife) return;
+        const WorkerCard* card = m_.layout.worker(static_cast<std::uint32_t>(picture.machine));
+        if (!card) return;
+        const auto slot = std::find_if(card->pods.begin(), card->pods.end(),
+                                       [&](const PodSlot& s) { return s.pod == pod; });
+        if (slot == card->pods.end()) return;
         // A kubelet that starts again hears of its pods again. They do not move.
         const bool again = std::any_of(past_.begin(), past_.end(), [&](const Beat& other) {
             return other.kind == BeatKind::PodHeard && other.seq < b.seq &&
                    other.at >= picture.created && other.object == b.object;
         });
         if (again || picture.look == PodLook::Unknown || picture.restarts > 0) return;
-        const WorkerCard* card = m_.layout.worker(static_cast<std::uint32_t>(picture.machine));
-        if (!card) return;
-        const auto slot = std::find_if(card->pods.begin(), card->pods.end(),
-                                       [&](const PodSlot& s) { return s.pod == pod; });
-        if (slot == card->pods.end()) return;
         // Where the board has no tray, a pod comes by the road.
         Point from = m_.layout.tray.empty() ? Point{card->entry.x, m_.layout.machineLane}
                                             : placeInTray(m_.layout, 0);

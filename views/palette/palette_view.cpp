@@ -326,9 +326,7 @@ PaletteView::PaletteView(QWidget* parent)
     list_->setSpacing(1);
     connect(list_, &QListWidget::itemClicked, this, [this](QListWidgetItem* item) {
         const QString name = item->data(Qt::UserRole).toString();
-        armed_ = armed_ == name ? QString() : name;
-        if (armed_.isEmpty()) list_->clearSelection();
-        Q_EMIT armedChanged(armed_);
+        armed_ == name ? disarm() : arm(name);
     });
     connect(list_, &QListWidget::itemActivated, this, [this](QListWidgetItem* item) {
         disarm();

@@ -218,8 +218,8 @@ void RequestPanel::showSteps(const cluster::Picture& picture, const cluster::Req
     const bool fit = std::all_of(steps_.begin(), steps_.end(), [&](const QuestionStep* step) {
         return step->sizeHint().width() <= share;
     });
-    for (QuestionStep* step : steps_)
-        questions_->setStretchFactor(step, fit ? 1 : step->sizeHint().width());
+    for (std::size_t i = 0; i < steps_.size(); ++i)
+        questions_->setStretch(int(i), fit ? 1 : steps_[i]->sizeHint().width());
 }
 
 void RequestPanel::setTheme(Theme theme) {

@@ -55,7 +55,7 @@ Words ringWords(const Look& look) {
     return {.px = 12, .weight = semiBold, .ink = look(Tone::Ink)};
 }
 
-// A machine says the least that explains it, and all of it below the pointer.
+// A machine shows all its labels only while the pointer is on it.
 bool saysAll(const CanvasScene& canvas, std::uint32_t machine) {
     return canvas.marks().hovered.machine ==
            toQString(canvas.picture().machines[machine].spec.name);
@@ -75,11 +75,11 @@ std::vector<RingPill> ringPills(const Drawing& d, const CanvasScene& canvas) {
     std::set<std::pair<std::uint32_t, diagram::Wait::Kind>> said; // two Leases, one wait
     std::vector<RingPill> pills;
     for (const diagram::Ring& ring : canvas.pose().rings) {
+        const QRectF card = toQt(canvas.layout().boxOf(ring.machine));
+        if (card.width() < smallestRinged) continue;
         const bool all = saysAll(canvas, ring.machine);
         if (!all && !endsFirst(ring, canvas.pose().rings)) continue;
-        const QRectF card = toQt(canvas.layout().boxOf(ring.machine));
-        if (card.width() < smallestRinged || !said.insert({ring.machine, ring.kind}).second)
-            continue;
+        if (!said.insert({ring.machine, ring.kind}).second) continue;
         const auto right = taken.try_emplace(ring.machine, card.right() - 10).first;
         constexpr double aroundText = 38;
         QString text = ringText(ring);

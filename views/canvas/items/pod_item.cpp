@@ -94,7 +94,7 @@ bool PodItem::inFocus() const {
     const cluster::Picture& now = canvas().picture();
     if (slot_.pod >= now.pods.size()) return false;
     const cluster::PodPicture& pod = now.pods[slot_.pod];
-    if (pod.look != PodLook::Ready) return true; // its outline alone is faint enough
+    if (pod.look != PodLook::Ready) return true; // dimmed, it would have too little contrast
     const QVector<Part>& focus = canvas().frame().focus;
     return std::any_of(focus.cbegin(), focus.cend(),
                        [&](const Part& part) { return belongsTo(now, pod, part); });
@@ -188,7 +188,7 @@ void drawPod(Drawing& d, const cluster::PodPicture& pod, const PodStyle& style) 
             break;
         case PodLook::Succeeded:
             d.stroke(outer, tint(0.6), line);
-            if (signOf(pod) == PodSign::Ordinal) // it was deleted: it has no work that gets done
+            if (signOf(pod) == PodSign::Ordinal) // a StatefulSet's pod ends only when deleted
                 sign(look(Tone::Ink));
             else if (roomy)
                 d.strokeAt(style.at, tickGlyph(r * 0.4), look(Tone::Running), line);
