@@ -1,6 +1,7 @@
 #include "app/input/manifests.h"
 
 #include "app/input/child.h"
+#include "base/utf8.h"
 #include "manifest/folder.h"
 
 #include <cstdio>
@@ -41,7 +42,7 @@ Builder builderFor(FolderKind kind) {
 std::string inShort(const std::string& said) {
     constexpr std::size_t most = 600;
     std::string out;
-    for (const char c : said.substr(0, most)) {
+    for (const char c : base::validUtf8(base::utf8Prefix(said, most))) {
         const bool isSpace = static_cast<unsigned char>(c) <= ' ';
         if (!isSpace)
             out += c;

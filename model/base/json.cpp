@@ -433,6 +433,22 @@ Status checkText(std::string_view text, const std::string& file) {
     return {};
 }
 
+std::string jsonText(const Json& tree) {
+    return tree.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+JsonSize sizeOf(const Json& tree) {
+    if (tree.is_string()) return {tree.get_ref<const std::string&>().size() + 2, 0};
+    if (!tree.is_structured()) return {2, 0};
+    JsonSize size{2, 1};
+    for (auto part = tree.begin(); part != tree.end(); ++part) {
+        const JsonSize inner = sizeOf(*part);
+        size.bytes += inner.bytes + (tree.is_object() ? part.key().size() + 3 : 0);
+        size.depth = std::max(size.depth, inner.depth + 1);
+    }
+    return size;
+}
+
 Sentence tooDeep() {
     return {MAQUETA_TEXT("Refusals", "nested more than {most} levels deep"),
             {{"most", std::to_string(maxJsonDepth)}}};

@@ -37,6 +37,17 @@ Result<Json> parseJson(std::string_view text, const std::string& file, LineTable
 // Why a text cannot be read in any format: nothing in it, a binary file, not UTF-8.
 Status checkText(std::string_view text, const std::string& file);
 
+// Writes a tree on one line. Where a message quotes bytes that are not UTF-8, Json::dump() throws;
+// this writes U+FFFD.
+std::string jsonText(const Json& tree);
+
+// Measures a tree: about how long its text is, and how many lists and maps lie inside each other.
+struct JsonSize {
+    std::size_t bytes = 0;
+    int depth = 0;
+};
+JsonSize sizeOf(const Json& tree);
+
 // For messages: at most 40 characters of a text, then an ellipsis.
 std::string excerpt(std::string_view text);
 // The refusal of what is deeper than maxJsonDepth.

@@ -43,6 +43,21 @@ std::size_t invalidUtf8At(std::string_view text) {
     return std::string_view::npos;
 }
 
+std::string validUtf8(std::string_view text) {
+    std::string valid;
+    for (std::size_t bad = invalidUtf8At(text); bad != text.npos; bad = invalidUtf8At(text)) {
+        valid.append(text.substr(0, bad)).append("\xef\xbf\xbd");
+        text.remove_prefix(bad + 1);
+    }
+    return valid.append(text);
+}
+
+std::string_view utf8Prefix(std::string_view text, std::size_t bytes) {
+    if (bytes >= text.size()) return text;
+    while (bytes > 0 && (static_cast<unsigned char>(text[bytes]) & 0xc0) == 0x80) --bytes;
+    return text.substr(0, bytes);
+}
+
 void appendUtf8(std::string& out, std::uint32_t codePoint) {
     const auto add = [&out](std::uint32_t byte) { out += static_cast<char>(byte); };
     if (codePoint < 0x80) {

@@ -11,6 +11,12 @@ namespace maqueta::base {
 // Where the first byte stands that is not part of well-formed UTF-8; npos when all is well.
 std::size_t invalidUtf8At(std::string_view text);
 
+// Returns the text with U+FFFD in the place of each such byte, as Go's JSON reader does.
+std::string validUtf8(std::string_view text);
+
+// Returns at most that many bytes from the start of a text, and never half a character.
+std::string_view utf8Prefix(std::string_view text, std::size_t bytes);
+
 // Appends one code point. It must be a valid one (no surrogate, at most U+10FFFF).
 void appendUtf8(std::string& out, std::uint32_t codePoint);
 

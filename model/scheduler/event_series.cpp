@@ -1,6 +1,7 @@
 #include "scheduler/event_series.h"
 
 #include "base/hash.h"
+#include "base/utf8.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -16,7 +17,7 @@ constexpr unsigned long long powerOnSinceEpoch = 1'767'225'600'000'000'000ULL;
 std::string shortened(std::string_view message) {
     constexpr std::string_view more = " ...";
     if (message.size() <= mostBytes) return std::string(message);
-    return std::string(message.substr(0, mostBytes - more.size())).append(more);
+    return std::string(base::utf8Prefix(message, mostBytes - more.size())).append(more);
 }
 
 } // namespace

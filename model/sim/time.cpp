@@ -1,5 +1,6 @@
 #include "sim/time.h"
 
+#include <algorithm>
 #include <cstdio>
 
 namespace maqueta::sim {
@@ -68,13 +69,15 @@ std::int64_t unixSeconds(Time t) {
 }
 
 Time fromUnixSeconds(std::int64_t seconds) {
-    return {(seconds - powerOnUnix) * 1'000'000'000};
+    constexpr std::int64_t first = daysFromCivil(1900, 1, 1) * 86400;
+    constexpr std::int64_t last = daysFromCivil(2150, 12, 31) * 86400;
+    return {(std::clamp(seconds, first, last) - powerOnUnix) * 1'000'000'000};
 }
 
 std::string rfc3339(Time t) {
     std::int64_t s = unixSeconds(t);
-    const std::int64_t days = s / 86400;
-    s %= 86400;
+    const std::int64_t days = s / 86400 - (s % 86400 < 0 ? 1 : 0);
+    s -= days * 86400;
     const Civil c = civilFromDays(days);
     char buffer[64];
     std::snprintf(buffer, sizeof buffer, "%04lld-%02u-%02uT%02lld:%02lld:%02lldZ",
@@ -108,7 +111,7 @@ bool parseRfc3339(const std::string& text, Time& out) {
     const std::int64_t unix =
         daysFromCivil(year, static_cast<unsigned>(month), static_cast<unsigned>(day)) * 86400 +
         hour * 3600 + minute * 60 + second - offset;
-    out.ns = (unix - powerOnUnix) * 1'000'000'000 + fraction;
+    out = fromUnixSeconds(unix) + nanoseconds(fraction);
     return true;
 }
 

@@ -31,8 +31,10 @@ constexpr Duration microseconds(std::int64_t n) {
 constexpr Duration milliseconds(std::int64_t n) {
     return {n * 1'000'000};
 }
+// Objects may name any number of seconds. More than 68 years count as 68 years: no run gets there,
+// and a few such lengths can still be added to a moment.
 constexpr Duration seconds(std::int64_t n) {
-    return {n * 1'000'000'000};
+    return {(n > INT32_MAX ? INT32_MAX : n < INT32_MIN ? INT32_MIN : n) * 1'000'000'000};
 }
 constexpr Duration minutes(std::int64_t n) {
     return seconds(60 * n);
@@ -82,7 +84,8 @@ std::string clockText(Time t, int decimals = 3);
 // "2026-01-01T00:00:52Z": as API objects show time (RFC 3339, whole seconds); the cluster's
 // power-on is a fixed date, because no clock is read.
 std::string rfc3339(Time t);
-// Seconds since 1970, down to a whole one, and back.
+// Seconds since 1970, down to a whole one, and back. A date before 1900 or after 2150 becomes the
+// nearest one within these years.
 std::int64_t unixSeconds(Time t);
 Time fromUnixSeconds(std::int64_t seconds);
 // The inverse of rfc3339; fractions and offsets are understood. Returns false on malformed text.

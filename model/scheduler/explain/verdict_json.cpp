@@ -1,5 +1,7 @@
 #include "scheduler/explain/verdict_json.h"
 
+#include "base/utf8.h"
+
 #include <algorithm>
 #include <set>
 
@@ -39,9 +41,9 @@ Json scoresOf(const NodeVerdict& node) {
 }
 
 std::string shortly(const Json& json) {
-    const std::string text = json.dump(-1, ' ', false, Json::error_handler_t::replace);
+    const std::string text = base::jsonText(json);
     constexpr std::size_t most = 160;
-    return text.size() <= most ? text : text.substr(0, most) + "...";
+    return text.size() <= most ? text : std::string(base::utf8Prefix(text, most)) + "...";
 }
 
 void compare(const Json& found, const Json& expected, const std::string& path,

@@ -1,0 +1,38 @@
+// The last net: an exception that nobody expected becomes a value, so that the program and the
+// person's work go on. Every such exception is a bug. Expected failures are Results.
+//
+// The net holds only in a program that has set a handler. Tests set none, so an exception ends
+// them, with the stack of the place that threw it.
+#pragma once
+
+#include "base/utf8.h"
+
+#include <atomic>
+#include <exception>
+#include <optional>
+#include <string>
+
+namespace maqueta::base {
+
+// It hears of each exception that was caught, on the thread that caught it.
+using ExceptionHandler = void (*)(const char* what);
+inline std::atomic<ExceptionHandler> exceptionHandler = nullptr;
+
+// Calls `work`. Returns what its exception says, or nothing when there was none.
+template <class F>
+std::optional<std::string> recover(F&& work) {
+    const ExceptionHandler handler = exceptionHandler.load(std::memory_order_relaxed);
+    if (!handler) {
+        work();
+        return std::nullopt;
+    }
+    try {
+        work();
+    } catch (const std::exception& error) {
+        handler(error.what());
+        return validUtf8(error.what());
+    }
+    return std::nullopt;
+}
+
+} // namespace maqueta::base
