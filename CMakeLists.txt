@@ -3,6 +3,7 @@ project(maqueta VERSION 0.1.0 LANGUAGES CXX DESCRIPTION "A working scale model o
 
 option(MAQUETA_GUI "Build the window (needs Qt Widgets, Svg, Charts)" ON)
 option(MAQUETA_TESTS "Build the tests" ON)
+option(MAQUETA_FUZZER "Build the fuzzer of the parsers (needs clang)" OFF)
 option(MAQUETA_MIMALLOC "Let the programs take their memory from mimalloc" OFF)
 
 set(CMAKE_CXX_STANDARD 20)
@@ -25,6 +26,7 @@ find_package(date REQUIRED)
 find_package(Boost 1.81 REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-0.1)
+pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
 
 # Warnings are errors in code of our own; nothing else is compiled here.
 add_library(maqueta_options INTERFACE)
@@ -93,7 +95,7 @@ maqueta_layers()
 # A test is built with another number of the model: its own function takes the place of this one.
 set_source_files_properties(model/cluster/model_number.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 if(TARGET maqueta_api)
-    target_link_libraries(maqueta_api PRIVATE date::date-tz)
+    target_link_libraries(maqueta_api PRIVATE date::date-tz ${RE2_LINK_LIBRARIES})
 endif()
 if(TARGET maqueta_manifest)
     target_link_libraries(maqueta_manifest PUBLIC PkgConfig::YAML ZLIB::ZLIB)

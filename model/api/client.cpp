@@ -399,7 +399,8 @@ void Client::takeList(std::size_t index, const Response& response, Outbox& out, 
     const store::Table now = informer.table;
     startWatch(index, out);
     const std::uint32_t watch = (*informers_)[index].watch;
-    diff(before, now, prefixOf(kind), [&](const Versioned& was, const Versioned& is) {
+    const Text prefix = kind == Kind::Other ? Text(registryPrefix) : prefixOf(kind);
+    diff(before, now, prefix, [&](const Versioned& was, const Versioned& is) {
         if (watching(index, watch)) sink.onChange(kind, was, is);
     });
     if (first && watching(index, watch)) sink.onSynced(kind);

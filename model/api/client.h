@@ -81,7 +81,8 @@ struct Informer {
     Kind kind = Kind::Other;
     FieldSelector fieldSelector; // a filtered informer keeps its own table
     bool synced = false;
-    bool filtered() const { return !fieldSelector.empty(); }
+    // The one informer of Kind::Other has all custom objects, and nothing that lies between them.
+    bool filtered() const { return !fieldSelector.empty() || kind == Kind::Other; }
     std::int64_t resourceVersion = 0;
     store::Table table; // keys under prefixOf(kind); of an unfiltered informer shared with the
                         // server's picture

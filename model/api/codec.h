@@ -16,8 +16,8 @@ namespace maqueta::api {
 struct DecodeOptions {
     // What the body is when it does not say: the kind of the request's URL.
     Kind expected = Kind::Other;
-    // As the first versions of this program read objects: of kinds that are kept only the metadata
-    // is looked at, and nothing is converted.
+    // The first versions of this program took any object of a kind without a struct. When this is
+    // set such an object is not refused either: it loses the fields that have a wrong type.
     bool lenient = false;
     // Receives the paths of fields that the API does not know ("spec.bogus").
     std::vector<std::string>* unknownFields = nullptr;

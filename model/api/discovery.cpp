@@ -131,15 +131,28 @@ std::optional<CustomKind> definedBy(const Json& definition) {
     return custom;
 }
 
-std::optional<CustomKind> findCustomKind(const store::Table& table, std::string_view apiVersion,
+std::optional<CustomKind> definedBy(const Object& definition) {
+    auto custom = definition.rest ? definedBy(definition.rest->value) : std::nullopt;
+    if (custom) custom->terminating = definition.meta.terminating();
+    return custom;
+}
+
+std::optional<CustomKind> findDefinition(const store::Table& table, std::string_view apiVersion,
                                          std::string_view kind) {
+    const std::string_view group = apiVersion.substr(0, apiVersion.find('/'));
     std::optional<CustomKind> found;
     forEach(table, Kind::CustomResourceDefinition, {}, [&](const Versioned& definition) {
-        if (found || !definition->rest) return;
-        std::optional<CustomKind> custom = definedBy(definition->rest->value);
-        if (custom && custom->serves(apiVersion, kind)) found = std::move(custom);
+        if (found) return;
+        std::optional<CustomKind> custom = definedBy(*definition.object);
+        if (custom && custom->group == group && custom->kind == kind) found = std::move(custom);
     });
     return found;
+}
+
+std::optional<CustomKind> findCustomKind(const store::Table& table, std::string_view apiVersion,
+                                         std::string_view kind) {
+    std::optional<CustomKind> found = findDefinition(table, apiVersion, kind);
+    return found && found->serves(apiVersion, kind) ? found : std::nullopt;
 }
 
 const Json* findCustomVersion(const store::Table& table, std::string_view apiVersion,

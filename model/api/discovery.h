@@ -24,14 +24,19 @@ struct CustomKind {
     std::string plural;
     bool namespaced = true;
     std::vector<std::string> versions; // those that are served
+    bool terminating = false;          // the definition is being deleted
 
     bool serves(std::string_view apiVersion, std::string_view name) const;
 };
 // What the JSON of a definition says, as it was written or as it is kept; nothing when a part that
 // counts is missing.
 std::optional<CustomKind> definedBy(const base::Json& definition);
+std::optional<CustomKind> definedBy(const Object& definition);
 // By the definitions in a store or in a server's picture of it.
 std::optional<CustomKind> findCustomKind(const store::Table& table, std::string_view apiVersion,
+                                         std::string_view kind);
+// Finds it by its group alone, whether or not that version is served.
+std::optional<CustomKind> findDefinition(const store::Table& table, std::string_view apiVersion,
                                          std::string_view kind);
 
 // What a definition says about one version of its kind: an entry of `spec.versions`, or nullptr. It

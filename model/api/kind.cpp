@@ -148,7 +148,7 @@ Kind findKindByWord(std::string_view word) {
 }
 
 base::Text prefixOf(Kind kind, std::string_view ns) {
-    std::string key = "/registry/";
+    std::string key(registryPrefix);
     // Kubernetes stores nodes and leases under names of their own
     // (kubeapiserver/default_storage_factory_builder.go).
     key += kind == Kind::Node ? "minions" : info(kind).plural;
@@ -186,7 +186,7 @@ std::string guessPlural(std::string_view kind) {
 
 base::Text keyOfOther(std::string_view apiVersion, std::string_view kind, std::string_view plural,
                       std::string_view ns, std::string_view name) {
-    std::string key = "/registry/";
+    std::string key(registryPrefix);
     const std::string_view group = groupOf(apiVersion);
     if (!group.empty()) key.append(group).append("/");
     key.append(plural.empty() ? guessPlural(kind) : plural).append("/");
@@ -195,9 +195,8 @@ base::Text keyOfOther(std::string_view apiVersion, std::string_view kind, std::s
 }
 
 Kind kindOfKey(std::string_view key) {
-    constexpr std::string_view registry = "/registry/";
-    if (!key.starts_with(registry)) return Kind::Other;
-    const std::string_view folder = key.substr(registry.size());
+    if (!key.starts_with(registryPrefix)) return Kind::Other;
+    const std::string_view folder = key.substr(registryPrefix.size());
     const std::string_view plural = folder.substr(0, folder.find('/'));
     if (plural == "minions") return Kind::Node;
     for (const KindInfo& k : allKinds())

@@ -139,6 +139,8 @@ Kind findKind(std::string_view apiVersion, std::string_view kind);
 // "deployments.apps").
 Kind findKindByWord(std::string_view word);
 
+// The keys of all objects begin so.
+inline constexpr std::string_view registryPrefix = "/registry/";
 // "/registry/pods/default/web-1", as Kubernetes names keys in etcd
 // (apiserver/pkg/registry/generic/registry/store.go).
 base::Text keyOf(Kind kind, std::string_view ns, std::string_view name);

@@ -47,6 +47,8 @@ inline constexpr std::string_view generatedLetters = "bcdfghjklmnpqrstvwxz245678
 // Finalizers.
 inline constexpr std::string_view finalizerForeground = "foregroundDeletion";
 inline constexpr std::string_view finalizerOrphan = "orphan";
+inline constexpr std::string_view finalizerCustomResources =
+    "customresourcecleanup.apiextensions.k8s.io";
 inline constexpr std::string_view finalizerKubernetes = "kubernetes";
 
 } // namespace maqueta::api::names

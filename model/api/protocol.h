@@ -74,6 +74,12 @@ struct Request : base::RefCounted {
     Text apiVersion;
     Text kindName;
     Text plural;
+
+    // A list of Kind::Other that names no kind is one of all custom objects. It stands for the
+    // informers that the garbage collector starts for each definition.
+    bool listsAllCustom() const {
+        return verb == Verb::List && kind == Kind::Other && kindName.empty();
+    }
 };
 using RequestRef = base::Ref<const Request>;
 

@@ -15,16 +15,20 @@ bool mutates(Verb verb) {
 
 // Fills in what the definition of a custom resource says of it, or says that there is none.
 std::optional<Failure> discover(const store::Table& table, RequestRef& request) {
+    if (request->listsAllCustom()) return std::nullopt;
     const Text &apiVersion = request->apiVersion, &kind = request->kindName;
     if (!mayBeCustom(apiVersion, kind)) return unknownKind(apiVersion, kind);
-    const std::optional<CustomKind> custom = findCustomKind(table, apiVersion, kind);
+    std::optional<CustomKind> custom = findCustomKind(table, apiVersion, kind);
     const FieldValidation validation = request->fieldValidation;
     const bool creates = request->verb == Verb::Create;
     // An owner whose definition has gone may still be asked for.
     if (!custom && (validation == FieldValidation::Strict ||
                     (creates && validation != FieldValidation::AsBefore)))
         return unknownKind(apiVersion, kind);
+    // An object or its owner may be named in a version that is served no more.
+    if (!custom) custom = findDefinition(table, apiVersion, kind);
     if (!custom) return std::nullopt;
+    if (creates && custom->terminating) return definitionTerminating(*request);
     const bool guessed = custom->plural == guessPlural(kind);
     if (guessed && (custom->namespaced || request->ns.empty())) return std::nullopt;
     const base::Ref<Request> exact(new Request(*request));

@@ -1,6 +1,8 @@
 #include "api/service_address.h"
 
+#include "api/codec/parts.h"
 #include "api/kinds/kept.h"
+#include "api/registering/node_ports.h"
 #include "api/registering/refusals.h"
 #include "api/selector_json.h"
 
@@ -32,9 +34,7 @@ Taken takenBy(const ObjectSource* source, const Object& but) {
         if (each->meta.ns == but.meta.ns && each->meta.name == but.meta.name) return;
         const Json* spec = member(each->rest ? &each->rest->value : nullptr, "spec");
         taken.addresses.insert(textMember(spec, "clusterIP"));
-        if (const Json* ports = member(spec, "ports"); ports && ports->is_array())
-            for (const Json& port : *ports)
-                taken.nodePorts.insert(numberMember(&port, "nodePort", 0));
+        taken.nodePorts.merge(nodePortsOf(*each.object));
     });
     return taken;
 }
@@ -45,19 +45,35 @@ bool isInRange(std::string_view ip) {
     return false;
 }
 
-} // namespace
+bool isExternal(const Json& spec) {
+    return needsNodePorts(spec) ||
+           (textMember(&spec, "type") == "ClusterIP" && member(&spec, "externalIPs"));
+}
 
-std::optional<Failure> giveAddress(Object& service, const Object* before,
-                                   const ObjectSource* source, sim::Rng& rng) {
-    Json content = service.rest ? service.rest->value : Json::object();
-    Json& spec = content["spec"];
-    const Text type = textMember(&spec, "type");
-    if (type == "ExternalName") return std::nullopt;
-    const Json* old = before && before->rest ? member(&before->rest->value, "spec") : nullptr;
+// A change of type drops the fields that only the old type has, unless the update changes them too
+// (pkg/registry/core/service/strategy.go, dropTypeDependentFields).
+void dropTypeDependentFields(Json& spec, const Json& old) {
+    const auto dropUnchanged = [&](std::initializer_list<const char*> fields) {
+        for (const char* field : fields)
+            if (codec::at(spec, field) == codec::at(old, field)) spec.erase(field);
+    };
+    const Text was = textMember(&old, "type"), is = textMember(&spec, "type");
+    if (was != "ExternalName" && is == "ExternalName")
+        dropUnchanged(
+            {"clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy", "internalTrafficPolicy"});
+    if (was == "LoadBalancer" && is != "LoadBalancer")
+        dropUnchanged({"allocateLoadBalancerNodePorts", "loadBalancerClass"});
+    if (needsHealthCheckPort(old) && !needsHealthCheckPort(spec))
+        dropUnchanged({"healthCheckNodePort"});
+    if (isExternal(old) && !isExternal(spec)) dropUnchanged({"externalTrafficPolicy"});
+}
+
+std::optional<Failure> allocateAddress(const Object& service, Json& spec, const Json& old,
+                                       const Taken& taken, sim::Rng& rng) {
+    if (textMember(&spec, "type") == "ExternalName") return std::nullopt;
     Text address = textMember(&spec, "clusterIP");
-    if (address.empty()) address = textMember(old, "clusterIP");
-    const bool same = !address.empty() && address == textMember(old, "clusterIP");
-    const Taken taken = takenBy(source, service);
+    if (address.empty()) address = textMember(&old, "clusterIP");
+    const bool same = !address.empty() && address == textMember(&old, "clusterIP");
     // What is no address is validation's business.
     if (address != "None" &&
         address.view().find_first_not_of("0123456789.") != std::string_view::npos)
@@ -84,21 +100,21 @@ std::optional<Failure> giveAddress(Object& service, const Object* before,
     spec["clusterIPs"] = {address.view()};
     if (!spec.contains("ipFamilies")) spec["ipFamilies"] = {"IPv4"};
     if (!spec.contains("ipFamilyPolicy")) spec["ipFamilyPolicy"] = "SingleStack";
+    return std::nullopt;
+}
 
-    if ((type == "NodePort" || type == "LoadBalancer") && spec.contains("ports") &&
-        spec["ports"].is_array()) {
-        std::set<std::int64_t> used = taken.nodePorts;
-        for (Json& port : spec["ports"]) {
-            std::int64_t number = numberMember(&port, "nodePort", 0);
-            while (number == 0 &&
-                   used.size() < static_cast<std::size_t>(lastNodePort - firstNodePort)) {
-                const std::int64_t drawn = rng.between(firstNodePort, lastNodePort);
-                if (!used.contains(drawn)) number = drawn;
-            }
-            used.insert(number);
-            port["nodePort"] = number;
-        }
-    }
+} // namespace
+
+std::optional<Failure> giveAddress(Object& service, const Object* before,
+                                   const ObjectSource* source, sim::Rng& rng) {
+    Json content = service.rest ? service.rest->value : Json::object();
+    Json& spec = content["spec"];
+    const Json old = before && before->rest ? codec::at(before->rest->value, "spec") : Json();
+    if (before) dropTypeDependentFields(spec, old);
+    Taken taken = takenBy(source, service);
+    if (auto failure = allocateAddress(service, spec, old, taken, rng)) return failure;
+    if (auto failure = allocateNodePorts(service, spec, old, std::move(taken.nodePorts), rng))
+        return failure;
     service.rest = base::shareJson(std::move(content));
     return std::nullopt;
 }

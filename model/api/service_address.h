@@ -7,13 +7,11 @@
 
 namespace maqueta::api {
 
-// --service-cluster-ip-range and --service-node-port-range, as kubeadm sets them.
+// --service-cluster-ip-range, as kubeadm sets it.
 inline constexpr std::string_view serviceRange = "10.96.0.0/12";
-inline constexpr std::int64_t firstNodePort = 30000;
-inline constexpr std::int64_t lastNodePort = 32767;
 
 // Completes a Service that was made or changed; `before` is nullptr for a new one. An address that
-// it had stays.
+// it had stays, and what its new type has no use for goes.
 std::optional<Failure> giveAddress(Object& service, const Object* before,
                                    const ObjectSource* source, sim::Rng& rng);
 

@@ -63,20 +63,16 @@ std::string unrecognized(const Json& json, const std::string& wanted) {
            " (" + hexOf(json.dump()) + ")";
 }
 
-// A kept object stays as it came, but for its metadata. It is checked whole all the same, where the
-// API knows its fields.
+// This is the one place where a body is checked and brought into its normal form. Behind it every
+// field that the schema knows has the schema's type, or is absent.
 base::Result<Json> readTree(const Body& body, const Json& json, const DecodeOptions& options) {
     const schema::Struct* type = schemaOf(body.kind, body.apiVersion);
-    if (hasStruct(body.kind))
+    const bool lenient = options.lenient && !hasStruct(body.kind);
+    if (type && !lenient)
         return schema::read(json, *type, options.unknownFields, options.wrongField);
+    if (type) return schema::readWhatFits(json, *type);
+    // The schema of a custom object is in its definition. Only its metadata is known here.
     Json tree = json;
-    if (type && !options.lenient) {
-        auto read = schema::read(json, *type, options.unknownFields, options.wrongField);
-        if (!read) return read.error();
-        const Json& meta = codec::at(*read, "metadata");
-        tree["metadata"] = meta.is_null() ? Json::object() : meta;
-        return tree;
-    }
     const auto meta = tree.find("metadata");
     if (meta == tree.end() || meta->is_null()) {
         tree["metadata"] = Json::object();
@@ -148,6 +144,8 @@ base::Result<Body> readBody(const Json& json, const DecodeOptions& options) {
         return failed(
             cannotBeHandled(body.apiVersion, body.kindName, body.kindName, tree.error().message));
     body.tree = std::move(*tree);
+    if (!hasStruct(body.kind) && !body.tree.contains("metadata"))
+        body.tree["metadata"] = Json::object();
     if (!options.lenient || hasStruct(body.kind)) convertToStored(body);
     return body;
 }
@@ -187,7 +185,7 @@ Json encodeForApi(const Object& object, std::int64_t resourceVersion) {
     const schema::Struct* type = schema::structOf(object.kind);
     if (!type) return tree;
     if (!hasStruct(object.kind)) {
-        // It is kept as it came: what Go would not print is left out, what it would is added.
+        // Controllers and older versions write empty values that Go would not print.
         if (auto read = schema::read(tree, *type)) tree = *std::move(read);
         schema::addEmpty(tree, *type);
     }

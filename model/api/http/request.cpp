@@ -339,7 +339,8 @@ std::variant<Text, Failure> parsedContinue(std::string_view printed) {
     const std::string invalid = "invalid continue token: continue key is not valid: ";
     const std::optional<std::string> plain = base::decodeBase64(text);
     if (!plain) return badRequest(invalid + "illegal base64 data at input byte 0");
-    const Json tree = Json::parse(*plain, nullptr, false);
+    const auto read = base::parseJson(*plain, {});
+    const Json tree = read ? *read : Json();
     if (!tree.is_object())
         return badRequest(invalid + "invalid character '" + plain->substr(0, 1) +
                           "' looking for beginning of value");

@@ -1,5 +1,7 @@
 #include "api/http/url.h"
 
+#include "base/utf8.h"
+
 namespace maqueta::api::http {
 namespace {
 
@@ -35,7 +37,7 @@ std::string percentDecoded(std::string_view text, bool plusIsSpace) {
             plain += plusIsSpace && text[i] == '+' ? ' ' : text[i];
         }
     }
-    return plain;
+    return base::validUtf8(plain);
 }
 
 const std::string* Url::find(std::string_view name) const {

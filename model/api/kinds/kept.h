@@ -1,4 +1,4 @@
-// An object of a kind without behaviour here: kept, shown and exported as it came.
+// An object of a kind without a struct of its own: it is kept as JSON, in its normal form.
 #pragma once
 
 #include "api/object.h"

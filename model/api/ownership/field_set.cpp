@@ -1,5 +1,7 @@
 #include "api/ownership/field_set.h"
 
+#include <algorithm>
+
 namespace maqueta::api::ownership {
 namespace {
 
@@ -7,13 +9,13 @@ using base::Json;
 
 // "f:image" -> ".image", `k:{"name":"c"}` -> `[name="c"]`, `v:"a"` -> `[="a"]`
 std::string shownElement(const std::string& element) {
-    const std::string rest = element.substr(2);
+    const std::string rest = element.substr(std::min<std::size_t>(2, element.size()));
     if (element.starts_with("f:")) return "." + rest;
     if (element.starts_with("v:")) return "[=" + rest + "]";
-    const Json keys = Json::parse(rest, nullptr, false);
+    const auto keys = base::parseJson(rest, {});
     std::string text;
-    if (keys.is_object())
-        for (const auto& [name, value] : keys.items())
+    if (keys && keys->is_object())
+        for (const auto& [name, value] : keys->items())
             text += (text.empty() ? "" : ",") + name + "=" + value.dump();
     return "[" + text + "]";
 }

@@ -13,26 +13,36 @@ using codec::at;
 Json mergeThree(const Json& current, const Json& last, const Json& desired,
                 const schema::Struct* type);
 
+// Returns the element of `other` that stands for list[index], or nullptr. A key may stand twice, as
+// port 53 does for TCP and UDP: then the first goes with the first, and the second with the second.
+const Json* counterpart(const Json& list, std::size_t index, const Json& other,
+                        const std::string& key) {
+    std::size_t earlier = 0;
+    for (std::size_t i = 0; i < index; ++i)
+        if (patching::sameElement(list[i], list[index], key)) ++earlier;
+    if (other.is_array())
+        for (const Json& element : other)
+            if (patching::sameElement(element, list[index], key) && earlier-- == 0) return &element;
+    return nullptr;
+}
+
 Json mergeThreeLists(const Json& current, const Json& last, const Json& desired,
                      const schema::Field& field) {
     const std::string& key = field.mergeKey;
     Json merged = Json::array();
-    for (const Json& element : current) {
-        const bool dropped = patching::hasElement(last, element, key) &&
-                             !patching::hasElement(desired, element, key);
-        if (!dropped) merged.push_back(element);
+    for (std::size_t i = 0; i < desired.size(); ++i) {
+        const Json* mine = counterpart(desired, i, current, key);
+        const Json* before = counterpart(desired, i, last, key);
+        merged.push_back(
+            mine && desired[i].is_object()
+                ? mergeThree(*mine, before ? *before : Json(), desired[i], field.record)
+                : desired[i]);
     }
-    Json lastList = last;
-    for (const Json& element : desired) {
-        Json* mine = patching::findElement(merged, element, key);
-        if (!mine) {
-            merged.push_back(element);
-        } else if (element.is_object()) {
-            const Json* before =
-                lastList.is_array() ? patching::findElement(lastList, element, key) : nullptr;
-            *mine = mergeThree(*mine, before ? *before : Json(), element, field.record);
-        }
-    }
+    // What somebody else has added stays.
+    for (std::size_t i = 0; i < current.size(); ++i)
+        if (!counterpart(current, i, desired, key) && !counterpart(current, i, last, key))
+            merged.push_back(current[i]);
+    if (merged.size() == desired.size()) return merged;
     return patching::inOrder(merged, desired, current, key);
 }
 
@@ -64,8 +74,8 @@ Json lastAppliedOf(const Json& object) {
     const Json& remembered =
         at(at(at(object, "metadata"), "annotations"), std::string(lastAppliedAnnotation).c_str());
     if (!remembered.is_string()) return {};
-    Json tree = Json::parse(remembered.get_ref<const std::string&>(), nullptr, false);
-    return tree.is_object() ? tree : Json();
+    auto tree = base::parseJson(remembered.get_ref<const std::string&>(), {});
+    return tree && tree->is_object() ? *std::move(tree) : Json();
 }
 
 Json applyManifest(Kind kind, const Json& current, const Json& lastApplied, const Json& desired) {

@@ -1,6 +1,7 @@
 #include "api/patch.h"
 
 #include "api/codec/parts.h"
+#include "api/registering/limits.h"
 
 #include <charconv>
 #include <optional>
@@ -60,24 +61,36 @@ public:
         const Text op = codec::textAt(operation, "op");
         const auto path = tokensOf(at(operation, "path"));
         if (!path) return false;
-        if (op == "add") return operation.contains("value") && add(*path, operation["value"]);
         if (op == "remove") return remove(*path);
-        if (op == "replace")
-            return operation.contains("value") && replace(*path, operation["value"]);
+        if (op == "add" || op == "replace") {
+            const Json& value = at(operation, "value");
+            if (!operation.contains("value") || !fits(*path, value)) return false;
+            return op == "add" ? add(*path, value) : replace(*path, value);
+        }
         if (op == "test") return test(*path, at(operation, "value"));
         const auto from = tokensOf(at(operation, "from"));
         if (!from || (op != "move" && op != "copy")) return false;
-        const Json* source = find(*from, from->size());
+        Json* source = find(*from, from->size());
         if (!source) return false;
-        const Json value = *source;
-        if (op == "move" && !remove(*from)) return false;
-        return add(*path, value);
+        const bool mayGrow = op == "copy" || path->size() > from->size();
+        if (mayGrow && !fits(*path, *source)) return false;
+        if (op == "copy") return add(*path, *source);
+        Json value = std::move(*source);
+        return remove(*from) && add(*path, std::move(value));
     }
     Json take() { return std::move(document_); }
 
 private:
     using Tokens = std::vector<std::string>;
 
+    // Each copy can double the document in size and in depth, so every step is measured
+    // (evanphx/json-patch, AccumulatedCopySizeLimit).
+    bool fits(const Tokens& path, const Json& value) {
+        const base::JsonSize size = base::sizeOf(value);
+        added_ += size.bytes;
+        return added_ <= mostObjectBytes &&
+               path.size() + static_cast<std::size_t>(size.depth) <= base::maxJsonDepth;
+    }
     // The value under the first `depth` tokens.
     Json* find(const Tokens& tokens, std::size_t depth) {
         Json* value = &document_;
@@ -96,21 +109,21 @@ private:
         }
         return value;
     }
-    bool add(const Tokens& path, const Json& value) {
+    bool add(const Tokens& path, Json value) {
         if (path.empty()) {
-            document_ = value;
+            document_ = std::move(value);
             return true;
         }
         Json* parent = find(path, path.size() - 1);
         if (!parent) return false;
         if (parent->is_object()) {
-            (*parent)[path.back()] = value;
+            (*parent)[path.back()] = std::move(value);
             return true;
         }
         if (!parent->is_array()) return false;
         const auto index = indexIn(*parent, path.back(), true);
         if (!index) return false;
-        parent->insert(parent->begin() + static_cast<std::ptrdiff_t>(*index), value);
+        parent->insert(parent->begin() + static_cast<std::ptrdiff_t>(*index), std::move(value));
         return true;
     }
     bool remove(const Tokens& path) {
@@ -139,11 +152,21 @@ private:
     }
 
     Json document_;
+    std::size_t added_ = 0; // bytes
 };
 
 } // namespace
 
 Patched applyJsonPatch(const Json& target, const Json& operations) {
+    // apiserver/pkg/endpoints/handlers/patch.go, maxJSONPatchOperations
+    constexpr std::size_t mostOperations = 10'000;
+    if (operations.size() > mostOperations)
+        return Failure{413,
+                       "RequestEntityTooLarge",
+                       "Request entity too large: The allowed maximum operations in a JSON patch "
+                       "is 10000, got " +
+                           std::to_string(operations.size()),
+                       {}};
     JsonPatcher patcher(target);
     for (const Json& operation : operations)
         if (!patcher.apply(operation)) return rejected();

@@ -1,5 +1,6 @@
 // Server-side apply (apiserver/pkg/endpoints/handlers/patch.go, applyPatcher).
 #include "api/codec/parts.h"
+#include "api/codec/versions.h"
 #include "api/ownership/managers.h"
 #include "api/ownership/typed_tree.h"
 #include "api/registering/refusals.h"
@@ -24,8 +25,11 @@ std::string shownKind(const Json& wanted) {
 
 // What keeps the manager's wish from being read as an object of its kind.
 std::string whyUntyped(Kind kind, const Json& wanted) {
-    const schema::Struct* type = schema::structOf(kind);
-    if (!type) return {};
+    const schema::Struct* type = codec::schemaOf(kind, codec::textAt(wanted, "apiVersion"));
+    if (!type) {
+        const auto body = codec::readBody(wanted, {});
+        return body ? "" : body.error().message;
+    }
     std::vector<std::string> unknown;
     const auto read = schema::read(wanted, *type, &unknown);
     if (!read) return read.error().message;
@@ -40,7 +44,9 @@ std::string whyUntyped(Kind kind, const Json& wanted) {
 std::optional<Failure> refusedWish(const RequestContext& context, Kind kind,
                                    const Versioned& current, const Json& wanted) {
     const Json& meta = codec::at(wanted, "metadata");
-    if (codec::textAt(wanted, "kind").empty() || codec::textAt(wanted, "apiVersion").empty())
+    const Text kindName = codec::textAt(wanted, "kind");
+    const Text apiVersion = codec::textAt(wanted, "apiVersion");
+    if (kindName.empty() || apiVersion.empty() || findKind(apiVersion, kindName) != kind)
         return refuse(400, "BadRequest", "invalid object type: " + shownKind(wanted));
     if (!codec::at(meta, "managedFields").is_null())
         return refuse(400, "BadRequest", "metadata.managedFields must be nil");
@@ -67,14 +73,22 @@ std::optional<Failure> refusedWish(const RequestContext& context, Kind kind,
 Outcome prepareApply(const RequestContext& context, Kind kind, const Versioned& current,
                      const Json& wanted, Subresource sub) {
     if (auto failure = refusedWish(context, kind, current, wanted)) return *std::move(failure);
+    // Fields are merged and owned in the version that is stored.
+    codec::Body stored{kind, codec::textAt(wanted, "apiVersion").str(), {}, wanted};
+    codec::convertToStored(stored);
     const ownership::Writer writer{.manager = context.manager.str(),
-                                   .apiVersion = codec::textAt(wanted, "apiVersion").str(),
+                                   .apiVersion = stored.apiVersion,
                                    .sub = sub,
                                    .now = context.now};
-    auto made = ownership::applied(current.object.get(), wanted, writer, context.force);
+    auto made = ownership::applied(current.object.get(), stored.tree, writer, context.force);
     if (auto* failure = std::get_if<Failure>(&made)) return std::move(*failure);
     Json& tree = std::get<Json>(made);
-    if (current) return updateToPatched(context, current, tree, sub);
+    if (current) {
+        // An apply builds on what is there, unless it names a version itself.
+        if (codec::textAt(codec::at(tree, "metadata"), "resourceVersion").empty())
+            tree["metadata"]["resourceVersion"] = std::to_string(current.resourceVersion);
+        return updateToPatched(context, current, tree, sub);
+    }
     if (codec::textAt(codec::at(tree, "metadata"), "name").empty())
         tree["metadata"]["name"] = context.name.view();
     return prepareCreate(context, kind, tree);

@@ -1,36 +1,13 @@
 #include "api/registering/body.h"
 
+#include "api/defaults.h"
 #include "api/discovery.h"
+#include "api/registering/limits.h"
 #include "api/registering/refusals.h"
 #include "api/validation/custom_schema.h"
 
 namespace maqueta::api::registering {
 namespace {
-
-// apiserver/pkg/server/config.go: MaxRequestBodyBytes
-constexpr std::size_t mostBodyBytes = 3 * 1024 * 1024;
-
-// Whether the text of a tree would be longer. Counts strings and a little for all else, and stops
-// as soon as it knows.
-bool weighs(const base::Json& json, std::size_t& left) {
-    const auto take = [&left](std::size_t bytes) {
-        const bool fits = bytes <= left;
-        left -= fits ? bytes : left;
-        return fits;
-    };
-    if (json.is_string()) return take(json.get_ref<const std::string&>().size() + 2);
-    if (!take(2)) return false;
-    if (json.is_array())
-        for (const base::Json& item : json)
-            if (!weighs(item, left)) return false;
-    if (json.is_object())
-        for (const auto& [name, value] : json.items())
-            if (!take(name.size() + 3) || !weighs(value, left)) return false;
-    return true;
-}
-bool largerThan(const base::Json& json, std::size_t bytes) {
-    return !weighs(json, bytes);
-}
 
 std::string unknownField(const std::string& path) {
     return "unknown field \"" + path + "\"";
@@ -48,9 +25,7 @@ std::string strictError(const codec::Body& body, const std::vector<std::string>&
 } // namespace
 
 RequestBody readRequestBody(const RequestContext& context, Kind kind, const base::Json& json) {
-    if (largerThan(json, mostBodyBytes))
-        return refuse(413, "RequestEntityTooLarge",
-                      "Request entity too large: limit is " + std::to_string(mostBodyBytes));
+    if (auto failure = checkSize(json)) return *std::move(failure);
     std::vector<std::string> unknown;
     const bool lenient = context.fieldValidation == FieldValidation::AsBefore;
     auto body =
@@ -65,10 +40,12 @@ RequestBody readRequestBody(const RequestContext& context, Kind kind, const base
         codec::at(codec::at(context.customVersion ? *context.customVersion : nothing, "schema"),
                   "openAPIV3Schema");
     if (schema.is_object()) {
-        fitToSchema(body->tree, schema, &unknown);
+        if (!fitToSchema(body->tree, schema, &unknown)) return tooLarge();
         const FieldErrors errors = checkBySchema(body->tree, schema);
         if (!errors.empty()) return refuseInvalid(*codec::fromTree(body->kind, body->tree), errors);
     }
+    applyDefaults(body->kind, body->tree);
+    if (auto failure = checkSize(body->tree)) return *std::move(failure);
     if (unknown.empty() || lenient || context.fieldValidation == FieldValidation::Ignore)
         return std::move(*body);
     if (context.fieldValidation == FieldValidation::Strict)

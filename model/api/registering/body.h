@@ -22,7 +22,7 @@ private:
     Failure failure_;
 };
 
-// Unknown fields are warned of or refused, as the context says.
+// The tree has its defaults. Unknown fields are warned of or refused, as the context says.
 RequestBody readRequestBody(const RequestContext& context, Kind kind, const base::Json& json);
 // The namespace of the URL holds; a body that names another one is refused.
 std::optional<Failure> placeInNamespace(const RequestContext& context, Object& object);

@@ -1,7 +1,6 @@
 #include "api/registry.h"
 
 #include "api/codec/parts.h"
-#include "api/defaults.h"
 #include "api/kinds/all.h"
 #include "api/quota.h"
 #include "api/registering/body.h"
@@ -88,7 +87,6 @@ Outcome prepareCreate(const RequestContext& context, Kind kind, const base::Json
     auto body = readRequestBody(context, kind, json);
     if (!body.ok()) return body.failure();
     base::Json& tree = body.tree();
-    applyDefaults(body.kind(), tree);
     const base::Ref<Object> object = codec::fromTree(body.kind(), tree)->copy();
     if (object->kind == Kind::Other) static_cast<Kept&>(*object).plural = context.plural;
     Outcome created = create(context, object, &tree);

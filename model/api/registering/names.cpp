@@ -1,5 +1,6 @@
 #include "api/names.h"
 #include "api/registry.h"
+#include "base/utf8.h"
 
 namespace maqueta::api {
 
@@ -7,7 +8,7 @@ std::string generateName(std::string_view base, sim::Rng& rng) {
     constexpr std::size_t longest = 63;
     constexpr std::size_t random = 5;
     constexpr std::string_view letters = names::generatedLetters;
-    std::string name(base.substr(0, longest - random));
+    std::string name(base::utf8Prefix(base, longest - random));
     for (std::size_t i = 0; i < random; ++i) name += letters[rng.below(letters.size())];
     return name;
 }

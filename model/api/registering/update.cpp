@@ -5,6 +5,7 @@
 #include "api/kinds/all.h"
 #include "api/patch.h"
 #include "api/registering/body.h"
+#include "api/registering/limits.h"
 #include "api/registering/refusals.h"
 #include "api/registering/strategy.h"
 #include "api/registering/update.h"
@@ -59,12 +60,14 @@ Failure refuseUid(const Object& current, const Object& body) {
                                        body.meta.uid + ", UID in object meta: " + current.meta.uid);
 }
 
-// What validation reads, of an object as it is stored.
+// Validation reads a stored object in the form that a new body has. Older versions of this program
+// stored objects as they came, and their spelling must not count as a change.
 Json storedTree(const Versioned& object) {
-    const Json printed = encode(object);
-    if (!hasStruct(object->kind)) return printed;
-    const auto tree = schema::read(printed, *schema::structOf(object->kind));
-    return tree ? *tree : printed;
+    const schema::Struct* type = schema::structOf(object->kind);
+    if (!type) return encode(object);
+    Json tree = schema::readWhatFits(encode(object), *type);
+    if (!hasStruct(object->kind)) applyDefaults(object->kind, tree);
+    return tree;
 }
 
 Outcome settle(const RequestContext& context, const Versioned& current, base::Ref<Object> now,
@@ -101,7 +104,6 @@ void keepPriority(const Json& before, Json& tree) {
 // From a body as a tree on: a PUT, or what a patch made.
 Outcome updateFromTree(const RequestContext& context, const Versioned& current, Kind kind,
                        Json& tree, Subresource sub, bool patched) {
-    applyDefaults(kind, tree);
     const Json treeBefore = storedTree(current);
     if (kind == Kind::Pod) keepPriority(treeBefore, tree);
     base::Ref<Object> now = codec::fromTree(kind, tree)->copy();
@@ -185,10 +187,12 @@ Outcome preparePatch(const RequestContext& context, const Versioned& current, Pa
 Outcome updateToPatched(const RequestContext& context, const Versioned& current, const Json& result,
                         Subresource sub, const Json* strategic) {
     auto body = readRequestBody(context, current->kind, result);
-    if (!body.ok())
-        return context.fieldValidation == FieldValidation::Strict
-                   ? body.failure()
-                   : refusePatched(result, strategic, body.failure());
+    if (!body.ok()) {
+        const bool unreadable = body.failure().code == 400 && !checkSize(result);
+        return unreadable && context.fieldValidation != FieldValidation::Strict
+                   ? refusePatched(result, strategic, body.failure())
+                   : body.failure();
+    }
     return updateFromTree(context, current, body.kind(), body.tree(), sub, true);
 }
 

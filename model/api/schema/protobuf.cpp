@@ -4,6 +4,7 @@
 #include "api/schema/times.h"
 #include "api/schema/tree.h"
 #include "base/base64.h"
+#include "base/utf8.h"
 #include "sim/time.h"
 
 #include <cstring>
@@ -86,14 +87,14 @@ WireField fieldIn(std::string_view message, std::uint32_t number) {
 
 std::string printedTime(std::string_view message, bool micro) {
     const auto seconds = static_cast<std::int64_t>(fieldIn(message, 1).value);
-    const auto nanos = static_cast<std::int64_t>(fieldIn(message, 2).value);
+    const auto nanos = static_cast<std::int32_t>(fieldIn(message, 2).value);
     const sim::Time time = sim::fromUnixSeconds(seconds) + sim::nanoseconds(nanos);
     return micro ? rfc3339Micro(time) : sim::rfc3339(time);
 }
 
 Json intOrString(std::string_view message) {
     if (fieldIn(message, 1).value == 0) return static_cast<std::int32_t>(fieldIn(message, 2).value);
-    return std::string(fieldIn(message, 3).bytes);
+    return base::validUtf8(fieldIn(message, 3).bytes);
 }
 
 class ProtobufReader {
@@ -131,7 +132,7 @@ private:
             WireField value = fieldIn(wire.bytes, 2);
             Json element;
             if (!readValue(value, field, element)) return false;
-            tree[field.name][std::string(fieldIn(wire.bytes, 1).bytes)] = std::move(element);
+            tree[field.name][base::validUtf8(fieldIn(wire.bytes, 1).bytes)] = std::move(element);
             return true;
         }
         return readValue(wire, field, tree[field.name]);
@@ -139,7 +140,7 @@ private:
 
     bool readValue(const WireField& wire, const Field& field, Json& out) {
         switch (field.leaf) {
-        case Leaf::String: out = std::string(wire.bytes); return true;
+        case Leaf::String: out = base::validUtf8(wire.bytes); return true;
         case Leaf::Bool: out = wire.value != 0; return true;
         case Leaf::Int32: out = static_cast<std::int32_t>(wire.value); return true;
         case Leaf::Int64: out = static_cast<std::int64_t>(wire.value); return true;
@@ -150,7 +151,7 @@ private:
             return true;
         }
         case Leaf::Bytes: out = base::encodeBase64(wire.bytes); return true;
-        case Leaf::Quantity: out = std::string(fieldIn(wire.bytes, 1).bytes); return true;
+        case Leaf::Quantity: out = base::validUtf8(fieldIn(wire.bytes, 1).bytes); return true;
         // A zero time is a message without anything.
         case Leaf::Time:
         case Leaf::MicroTime:
@@ -162,15 +163,17 @@ private:
             out = Json::array();
             Wire items(wire.bytes);
             for (WireField item; items.next(item);)
-                if (item.number == 1) out.push_back(std::string(item.bytes));
+                if (item.number == 1) out.push_back(base::validUtf8(item.bytes));
             return true;
         }
         case Leaf::Struct:
             if (!out.is_object()) out = Json::object();
             return readStruct(wire.bytes, *field.record, 0, out);
-        case Leaf::Any: // JSON in a message of its own
-            out = Json::parse(fieldIn(wire.bytes, 1).bytes, nullptr, false);
-            return !out.is_discarded();
+        case Leaf::Any: { // JSON in a message of its own
+            auto inner = base::parseJson(fieldIn(wire.bytes, 1).bytes, {});
+            if (inner) out = *std::move(inner);
+            return inner.ok();
+        }
         }
         return false;
     }
@@ -190,7 +193,7 @@ std::optional<Json> readProtobuf(std::string_view bytes) {
     if (!bytes.starts_with(protobufMark)) return std::nullopt;
     const std::string_view envelope = bytes.substr(protobufMark.size());
     const std::string_view about = fieldIn(envelope, 1).bytes;
-    const std::string apiVersion(fieldIn(about, 1).bytes);
+    const std::string apiVersion = base::validUtf8(fieldIn(about, 1).bytes);
     const std::string kind(fieldIn(about, 2).bytes);
     const Struct* type = typeOf(apiVersion, kind);
     Json tree = Json::object();
@@ -198,7 +201,7 @@ std::optional<Json> readProtobuf(std::string_view bytes) {
         return std::nullopt;
     // Go writes a plain value on the wire also when it is empty, and leaves it out of JSON.
     auto read = schema::read(tree, *type);
-    if (!read) return std::nullopt;
+    if (!read || base::sizeOf(*read).depth > base::maxJsonDepth) return std::nullopt;
     tree = *std::move(read);
     tree["apiVersion"] = apiVersion;
     tree["kind"] = kind;

@@ -48,6 +48,13 @@ bool isZero(const Json& value) {
     }
 }
 
+// A pointer tells an empty value from none. An empty struct that the API requires says something,
+// too: `podSelector: {}` selects every pod.
+bool staysWhenEmpty(const Field& field, const Json& value) {
+    if (field.shape == Shape::Pointer) return !value.is_null();
+    return field.shape == Shape::Plain && field.leaf == Leaf::Struct && !field.omitEmpty;
+}
+
 // Where Go's decoder stops (encoding/base64, StdEncoding); nothing when the text is sound.
 std::optional<std::size_t> firstWrongBase64(std::string_view text) {
     const auto isSkipped = [](char c) { return c == '\n' || c == '\r'; };
@@ -78,7 +85,8 @@ std::optional<std::size_t> firstWrongBase64(std::string_view text) {
 
 class Reader {
 public:
-    explicit Reader(std::vector<std::string>* unknown) : unknown_(unknown) {}
+    explicit Reader(std::vector<std::string>* unknown, bool dropsWrong = false)
+        : unknown_(unknown), dropsWrong_(dropsWrong) {}
 
     Json readStruct(const Json& in, const Struct& type, const std::string& path,
                     const std::string& place) {
@@ -92,11 +100,15 @@ public:
             }
             if (value.is_null()) continue;
             Json read = readField(value, *field, type, path + name, place + name);
+            if (failed() && dropsWrong_) {
+                error_.reset();
+                continue;
+            }
             if (failed()) {
                 if (wrong_.empty()) wrong_ = place + name;
                 return out;
             }
-            if (field->shape == Shape::Pointer || !isZero(read)) out[name] = std::move(read);
+            if (staysWhenEmpty(*field, read) || !isZero(read)) out[name] = std::move(read);
         }
         return out;
     }
@@ -152,7 +164,8 @@ private:
             if (!value.is_string()) mismatch(value, where, goType);
             return value;
         case Leaf::Bool:
-            if (!value.is_boolean() && !value.is_null()) mismatch(value, where, goType);
+            if (value.is_null()) return false;
+            if (!value.is_boolean()) mismatch(value, where, goType);
             return value;
         case Leaf::Int32:
         case Leaf::Int64: return readNumber(value, field, goType, where);
@@ -205,9 +218,12 @@ private:
             mismatch(value, where, goType);
             return value;
         }
-        for (const Json& one : value)
-            if (!one.is_string() && !one.is_null()) mismatch(one, where, "string");
-        return value;
+        Json out = value;
+        for (Json& one : out) {
+            if (one.is_null()) one = "";
+            if (!one.is_string()) mismatch(one, where, "string");
+        }
+        return out;
     }
 
     Json readQuantity(const Json& value) {
@@ -233,7 +249,7 @@ private:
         }
         const auto& text = value.get_ref<const std::string&>();
         sim::Time time;
-        if (text.empty()) return nullptr;
+        if (text.empty() || text == "0001-01-01T00:00:00Z") return nullptr; // Go's zero time
         if (!sim::parseRfc3339(text, time)) {
             const char* layout =
                 micro ? "2006-01-02T15:04:05.000000Z07:00" : "2006-01-02T15:04:05Z07:00";
@@ -245,6 +261,7 @@ private:
     }
 
     std::vector<std::string>* unknown_;
+    bool dropsWrong_;
     std::optional<std::string> error_;
     std::string wrong_; // the innermost field that the error is about
 };
@@ -302,6 +319,10 @@ base::Result<Json> read(const Json& in, const Struct& type, std::vector<std::str
     if (!reader.failed()) return out;
     if (wrongField) *wrongField = reader.wrongField();
     return base::Error{reader.takeError(), {}, 0, 0};
+}
+
+Json readWhatFits(const Json& in, const Struct& type) {
+    return in.is_object() ? Reader(nullptr, true).readStruct(in, type, "", "") : Json::object();
 }
 
 void addEmpty(Json& tree, const Struct& type) {

@@ -19,6 +19,8 @@ namespace maqueta::api::schema {
 base::Result<base::Json> read(const base::Json& in, const Struct& type,
                               std::vector<std::string>* unknown = nullptr,
                               std::string* wrongField = nullptr);
+// Reads as read() does, and leaves out each field that read() would refuse.
+base::Json readWhatFits(const base::Json& in, const Struct& type);
 
 // Adds the fields that Go prints although they are empty ("resources": {}).
 void addEmpty(base::Json& tree, const Struct& type);

@@ -91,6 +91,25 @@ base::Ref<Object> terminatingNamespace(const Namespace& before, const DeleteOpti
     return next;
 }
 
+// A definition stays until its objects have gone
+// (apiextensions-apiserver/pkg/registry/customresourcedefinition/etcd.go).
+base::Ref<Object> terminatingDefinition(const Object& before, sim::Time now) {
+    const base::Ref<Object> next = before.copy();
+    next->meta.deletionTime = now;
+    if (!next->meta.hasFinalizer(names::finalizerCustomResources))
+        next->meta.finalizers.write().emplace_back(names::finalizerCustomResources);
+    base::Json content = before.rest ? before.rest->value : base::Json::object();
+    content["status"]["conditions"].push_back(
+        {{"type", "Terminating"},
+         {"status", "True"},
+         {"lastTransitionTime", sim::rfc3339(now)},
+         {"reason", "InstanceDeletionPending"},
+         {"message", "CustomResourceDefinition marked for deletion; CustomResource deletion will "
+                     "begin soon"}});
+    next->rest = base::shareJson(std::move(content));
+    return next;
+}
+
 } // namespace
 
 std::optional<Failure> checkPreconditions(const Object& object, std::int64_t resourceVersion,
@@ -112,6 +131,8 @@ WritePlan planDeletion(const Object& object, std::int64_t resourceVersion,
         if (!ns->meta.deletionTime) return WritePlan::put(terminatingNamespace(*ns, options, now));
         if (!ns->specFinalizers->empty()) return WritePlan::nothing();
     }
+    if (object.kind == Kind::CustomResourceDefinition && !object.meta.deletionTime)
+        return WritePlan::put(terminatingDefinition(object, now));
     const base::Ref<Object> next = object.copy();
     const Grace grace = grantGrace(*next, options, now);
     if (grace == Grace::Pending) return WritePlan::nothing();

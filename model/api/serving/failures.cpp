@@ -1,5 +1,7 @@
 #include "api/serving/failures.h"
 
+#include "base/utf8.h"
+
 #include <utility>
 
 namespace maqueta::api {
@@ -113,6 +115,19 @@ Failure badRequest(std::string_view message) {
     return {400, "BadRequest", message, {}};
 }
 
+Failure internalError(std::string_view why) {
+    return {500, "InternalError", std::string("Internal error occurred: ").append(why),
+            base::shareJson({{"causes", {{{"message", why}}}}})};
+}
+
+Failure definitionTerminating(const Request& request) {
+    base::Json details = detailsOf(request, {})->value;
+    details.erase("name");
+    return {405, "MethodNotAllowed",
+            "create not allowed while custom resource definition is terminating",
+            base::shareJson(std::move(details))};
+}
+
 Failure expired(std::string_view message) {
     return {410, "Expired", message, {}};
 }
@@ -168,6 +183,9 @@ Failure storeConnectionLost() {
 base::Ref<Response> refusal(Failure failure) {
     const base::Ref<Response> response(new Response);
     response->code = failure.code;
+    // A message may quote one byte of a character, as Go's do.
+    if (base::invalidUtf8At(failure.message) != std::string_view::npos)
+        failure.message = base::validUtf8(failure.message);
     response->failure = std::move(failure);
     return response;
 }

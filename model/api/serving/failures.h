@@ -27,6 +27,8 @@ Failure namespaceImmortal(std::string_view name);
 // Of a URL that leads nowhere.
 Failure noSuchResource();
 Failure badRequest(std::string_view message);
+Failure internalError(std::string_view why);
+Failure definitionTerminating(const Request& request);
 Failure expired(std::string_view message);
 Failure tooOldVersion(std::int64_t asked, std::int64_t oldest);
 Failure tooLargeVersion(std::int64_t asked, std::int64_t current);

@@ -8,6 +8,7 @@ Text storageKey(const Request& request, std::string_view name) {
 }
 
 Text storagePrefix(const Request& request) {
+    if (request.listsAllCustom()) return registryPrefix;
     if (request.kind == Kind::Other) return storageKey(request, {});
     return prefixOf(request.kind, info(request.kind).namespaced ? request.ns : Text());
 }

@@ -142,6 +142,7 @@ void ApiServer::collect(const Request& request, const store::Root& root, Respons
         return;
     }
     forEachKey(root.table, storagePrefix(request), [&](const Text&, const store::KeyValue& entry) {
+        if (static_cast<const Object&>(*entry.value).kind != request.kind) return;
         const Versioned found = versionedOf(entry);
         if (selects(*found.object, request.ns, request.list.labelSelector,
                     request.list.fieldSelector))

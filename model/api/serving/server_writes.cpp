@@ -6,17 +6,26 @@
 #include "api/codec.h"
 #include "api/discovery.h"
 #include "api/kinds/event.h"
+#include "api/kinds/kept.h"
 #include "api/kinds/namespace.h"
 #include "api/kinds/volumes.h"
 #include "api/ownership/managers.h"
+#include "api/registering/limits.h"
+#include "api/registering/node_ports.h"
 #include "api/selector_json.h"
 #include "api/serving/deletion.h"
 #include "api/serving/failures.h"
+#include "base/recover.h"
+
+#include <algorithm>
 
 namespace maqueta::api {
 namespace {
 
 constexpr std::uint32_t generatedNameAttempts = 8; // registry/generic/registry/store.go
+// Each write that takes a node port writes this key, too, as Kubernetes writes its bitmap of ports.
+// So of two such writes at one moment the second is planned again, and sees the first.
+constexpr std::string_view nodePortsKey = "ranges/servicenodeports";
 
 // Admission looks things up in the server's picture.
 class PictureSource final : public ObjectSource {
@@ -66,7 +75,16 @@ bool isApply(const Request& request) {
 }
 // Server-side apply makes an object that is not there.
 bool makesNew(const Operation& op) {
-    return isCreate(*op.request) || (isApply(*op.request) && !op.before);
+    const Request& request = *op.request;
+    return isCreate(request) ||
+           (isApply(request) && request.sub == Subresource::None && !op.before);
+}
+
+bool takesNodePort(const Operation& op) {
+    if (op.removing || op.after->kind != Kind::Service) return false;
+    const std::set<std::int64_t> now = nodePortsOf(*op.after);
+    const auto had = op.before ? nodePortsOf(*op.before.object) : std::set<std::int64_t>();
+    return !std::includes(had.begin(), had.end(), now.begin(), now.end());
 }
 
 // Parts of the cluster name no manager; real ones are known by their programs.
@@ -159,7 +177,9 @@ void ApiServer::takeNamespace(Operation op, const store::Response& response, Ser
 // Plans the write on op.before and carries the plan out. `verified`: op.before is what etcd has,
 // not only what the cache has; nothing is refused or left out because of an old cache.
 void ApiServer::advance(Operation op, bool verified, ServerOutbox& out) {
-    WritePlan made = plan(op, out.now());
+    WritePlan made;
+    if (const auto thrown = base::recover([&] { made = plan(op, out.now()); }))
+        made = WritePlan::refuse(internalError(*thrown));
     if (!made.warnings.empty()) op.warnings.write() = std::move(made.warnings);
     using Act = WritePlan::Act;
     if (made.act == Act::Spend && makesNew(op)) return charge(std::move(op), std::move(made), out);
@@ -212,6 +232,10 @@ void ApiServer::commit(Operation op, ServerOutbox& out) {
     auto& txn = ask->body.emplace<store::TxnRequest>();
     txn.compare.push_back({op.key, op.before.resourceVersion});
     txn.success.push_back(std::move(change));
+    if (takesNodePort(op)) {
+        txn.compare.push_back({nodePortsKey, cached(nodePortsKey).resourceVersion});
+        txn.success.push_back({store::Op::Type::Put, nodePortsKey, {}, base::makeRef<Kept>(), 0});
+    }
     txn.getOnFailure = op.key;
     op.stage = Operation::Stage::Commit;
     op.sent = {};
@@ -283,7 +307,7 @@ RequestContext ApiServer::context(const Operation& op, sim::Time now) {
 WritePlan ApiServer::plan(const Operation& op, sim::Time now) {
     const Request& request = *op.request;
     const bool create = isCreate(request);
-    if (create == static_cast<bool>(op.before) && !(isApply(request) && !op.before)) {
+    if (makesNew(op) == static_cast<bool>(op.before)) {
         const Text& name = create ? op.before->meta.name : request.name;
         return WritePlan::refuse(create ? alreadyExists(request, name) : notFound(request, name));
     }
@@ -306,9 +330,8 @@ WritePlan ApiServer::planChange(const Operation& op, sim::Time now) {
     RequestContext about = context(op, now);
     about.source = &source;
     about.warnings = &warnings;
-    // What people apply in the window is taken as it comes, as it always was.
     const Request& request = *op.request;
-    if (request.kind == Kind::Other && !request.fieldManager.empty())
+    if (request.kind == Kind::Other && request.fieldValidation != FieldValidation::AsBefore)
         about.customVersion =
             findCustomVersion(picture_.table, request.apiVersion, request.kindName);
     WritePlan made = planBody(op, about);
@@ -322,7 +345,10 @@ WritePlan ApiServer::planBody(const Operation& op, const RequestContext& about) 
         if (!outcome) return WritePlan::refuse(outcome.failure());
         if (op.before && goesWithUpdate(*op.before.object, *outcome.object()))
             return WritePlan::remove(outcome.object());
-        return WritePlan::put(noteManager(op, outcome.object(), about.now));
+        const ObjectRef object = noteManager(op, outcome.object(), about.now);
+        const bool measured = request.json && request.sub != Subresource::Binding;
+        if (auto failure = checkLimits(*object, measured)) return WritePlan::refuse(*failure);
+        return makesNew(op) ? chargeQuotas(op, object) : WritePlan::put(object);
     };
     if (request.verb == Verb::Create && request.sub == Subresource::Binding) {
         Text node = request.node;
@@ -333,12 +359,8 @@ WritePlan ApiServer::planBody(const Operation& op, const RequestContext& about) 
         }
         return planned(prepareBinding(about, op.before, node));
     }
-    const auto created = [&](const Outcome& outcome) {
-        return outcome ? chargeQuotas(op, noteManager(op, outcome.object(), about.now))
-                       : WritePlan::refuse(outcome.failure());
-    };
     if (request.body) {
-        if (request.verb == Verb::Create) return created(prepareCreate(about, request.body));
+        if (request.verb == Verb::Create) return planned(prepareCreate(about, request.body));
         return planned(prepareUpdate(about, op.before, request.body, request.sub));
     }
     if (!request.json) return WritePlan::refuse(badRequest("the request has no body"));
@@ -351,11 +373,10 @@ WritePlan ApiServer::planBody(const Operation& op, const RequestContext& about) 
             wanted.kind = Kind::Namespace;
             return WritePlan::refuse(notFound(wanted, ns));
         }
-        const Outcome outcome = prepareApply(about, request.kind, op.before, json, request.sub);
-        return op.before ? planned(outcome) : created(outcome);
+        return planned(prepareApply(about, request.kind, op.before, json, request.sub));
     }
     switch (request.verb) {
-    case Verb::Create: return created(prepareCreate(about, request.kind, json));
+    case Verb::Create: return planned(prepareCreate(about, request.kind, json));
     case Verb::Patch:
         return planned(scale
                            ? prepareScalePatch(about, op.before, request.patchType, json)

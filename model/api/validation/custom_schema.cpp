@@ -1,9 +1,13 @@
 #include "api/validation/custom_schema.h"
 
 #include "api/codec/parts.h"
+#include "api/registering/limits.h"
+
+#include <re2/re2.h>
 
 #include <algorithm>
-#include <regex>
+#include <cmath>
+#include <map>
 
 namespace maqueta::api {
 namespace {
@@ -13,9 +17,6 @@ using codec::at;
 using codec::flagAt;
 using codec::textAt;
 using Fault = FieldError::Type;
-
-// Longer texts are not matched against patterns: the library's matcher recurses with every letter.
-constexpr std::size_t longestMatched = 4096;
 
 bool keepsAll(const Json& schema) {
     return flagAt(schema, "x-kubernetes-preserve-unknown-fields");
@@ -33,11 +34,15 @@ const Json& schemaOfMember(const Json& schema, const std::string& name) {
     return any.is_object() ? any : nothing;
 }
 
+// `added` counts the bytes of defaults. A default may hold places for more defaults, so that a
+// small schema can ask for an object of any size: nothing more is done above the limit.
 void fit(Json& value, const Json& schema, const std::string& path,
-         std::vector<std::string>* unknown) {
+         std::vector<std::string>* unknown, std::size_t& added) {
+    if (added > mostObjectBytes || !schema.is_object()) return;
     if (value.is_array()) {
         for (std::size_t i = 0; i < value.size(); ++i)
-            fit(value[i], at(schema, "items"), path + "[" + std::to_string(i) + "]", unknown);
+            fit(value[i], at(schema, "items"), path + "[" + std::to_string(i) + "]", unknown,
+                added);
         return;
     }
     if (!value.is_object() || flagAt(schema, "x-kubernetes-embedded-resource")) return;
@@ -46,9 +51,10 @@ void fit(Json& value, const Json& schema, const std::string& path,
     if (properties.is_object())
         for (const auto& [name, member] : properties.items()) {
             const Json& standard = at(member, "default");
-            const bool missing =
-                !value.contains(name) || (value[name].is_null() && !flagAt(member, "nullable"));
-            if (missing && !standard.is_null()) value[name] = standard;
+            if (at(value, name.c_str()).is_null() && !flagAt(member, "nullable")) value.erase(name);
+            if (value.contains(name) || standard.is_null()) continue;
+            value[name] = standard;
+            added += name.size() + base::sizeOf(standard).bytes;
         }
     for (auto member = value.begin(); member != value.end();) {
         const Json& its = schemaOfMember(schema, member.key());
@@ -57,7 +63,7 @@ void fit(Json& value, const Json& schema, const std::string& path,
             member = value.erase(member);
             continue;
         }
-        if (!its.is_null()) fit(*member, its, inside(path, member.key()), unknown);
+        fit(*member, its, inside(path, member.key()), unknown, added);
         ++member;
     }
 }
@@ -75,8 +81,26 @@ bool isOfType(const Json& value, std::string_view type) {
     if (type.empty() || own == type || (type == "number" && own == "integer")) return true;
     // 3.0 is a whole number, too.
     return type == "integer" && own == "number" &&
-           value.get<double>() ==
-               static_cast<double>(static_cast<std::int64_t>(value.get<double>()));
+           value.get<double>() == std::trunc(value.get<double>());
+}
+
+// RE2 has the syntax of Go's regexp, and like it matches in linear time.
+std::string whyInvalid(const RE2& pattern) {
+    return "error parsing regexp: " + pattern.error();
+}
+
+void checkPatterns(validation::Checks& checks, const validation::Path& path, const Json& schema) {
+    if (!schema.is_object()) return;
+    if (const std::string text = textAt(schema, "pattern").str(); !text.empty())
+        if (const RE2 pattern(text, RE2::Quiet); !pattern.ok())
+            checks.invalidText(path.child("pattern"), text,
+                               "must be a valid regular expression, but isn't: " +
+                                   whyInvalid(pattern));
+    if (const Json& properties = at(schema, "properties"); properties.is_object())
+        for (const auto& [name, member] : properties.items())
+            checkPatterns(checks, path.child("properties").key(name), member);
+    for (const char* inner : {"items", "additionalProperties"})
+        checkPatterns(checks, path.child(inner), at(schema, inner));
 }
 
 class Checker {
@@ -137,14 +161,14 @@ private:
             invalid(path, value, "be at least " + least.dump() + " chars long");
         if (most.is_number_integer() && size > most.get<std::int64_t>())
             add(Fault::TooLong, path, {}, "may not be more than " + most.dump() + " bytes");
-        const std::string pattern = textAt(schema, "pattern").str();
-        if (pattern.empty() || value.size() > longestMatched) return;
-        try {
-            if (!std::regex_search(value, std::regex(pattern)))
-                invalid(path, value, "match '" + pattern + "'");
-        } catch (const std::regex_error&) {
-            // Written in a dialect that is not understood here: nothing is said about it.
-        }
+        const std::string text = textAt(schema, "pattern").str();
+        if (text.empty()) return;
+        const RE2& pattern = patterns_.try_emplace(text, text, RE2::Quiet).first->second;
+        if (!pattern.ok())
+            invalid(path, value,
+                    "match '" + text + ", but pattern is invalid: " + whyInvalid(pattern) + "'");
+        else if (!RE2::PartialMatch(value, pattern))
+            invalid(path, value, "match '" + text + "'");
     }
     void checkList(const Json& value, const Json& schema, const std::string& path) {
         const Json &least = at(schema, "minItems"), &most = at(schema, "maxItems");
@@ -163,6 +187,8 @@ private:
         for (const auto& [name, member] : value.items())
             check(member, schemaOfMember(schema, name), inside(path, name));
     }
+
+    std::map<std::string, RE2> patterns_; // each is compiled once for an object
 };
 
 // The parts of an object that its definition describes.
@@ -174,13 +200,15 @@ void forEachOwn(const Json& object, F&& f) {
 
 } // namespace
 
-void fitToSchema(Json& object, const Json& schema, std::vector<std::string>* unknown) {
+bool fitToSchema(Json& object, const Json& schema, std::vector<std::string>* unknown) {
     Json own = Json::object();
     forEachOwn(object, [&](const std::string& name) { own[name] = object[name]; });
-    fit(own, schema, "", unknown);
+    std::size_t added = 0;
+    fit(own, schema, "", unknown, added);
     for (const char* kept : {"apiVersion", "kind", "metadata"})
         if (object.contains(kept)) own[kept] = object[kept];
     object = std::move(own);
+    return added <= mostObjectBytes;
 }
 
 FieldErrors checkBySchema(const Json& object, const Json& schema) {
@@ -192,6 +220,21 @@ FieldErrors checkBySchema(const Json& object, const Json& schema) {
     Checker checker;
     checker.check(own, schema, "");
     return std::move(checker.errors);
+}
+
+void checkDefinitionPatterns(validation::Checks& checks, const Json& spec) {
+    const Json& versions = at(spec, "versions");
+    // Kubernetes names a schema that all versions share by its place in the older API.
+    const bool shared = std::all_of(versions.begin(), versions.end(), [&](const Json& version) {
+        return at(version, "schema") == at(versions.front(), "schema");
+    });
+    for (std::size_t i = 0; i < versions.size() && !(shared && i > 0); ++i) {
+        const validation::Path path =
+            shared ? validation::Path("spec.validation")
+                   : validation::Path("spec.versions").index(i).child("schema");
+        checkPatterns(checks, path.child("openAPIV3Schema"),
+                      at(at(versions[i], "schema"), "openAPIV3Schema"));
+    }
 }
 
 } // namespace maqueta::api

@@ -3,8 +3,7 @@
 // Rules in CEL (x-kubernetes-validations) are not evaluated.
 #pragma once
 
-#include "api/field_error.h"
-#include "base/json.h"
+#include "api/validation/checks.h"
 
 #include <string>
 #include <vector>
@@ -12,8 +11,10 @@
 namespace maqueta::api {
 
 // Both leave apiVersion, kind and metadata of the object alone. The paths of what was left out are
-// added to `unknown`.
-void fitToSchema(base::Json& object, const base::Json& schema, std::vector<std::string>* unknown);
+// added to `unknown`. Fitting returns false when the defaults make the object too large.
+bool fitToSchema(base::Json& object, const base::Json& schema, std::vector<std::string>* unknown);
 FieldErrors checkBySchema(const base::Json& object, const base::Json& schema);
+// Refuses the patterns in the spec of a definition that are no regular expressions.
+void checkDefinitionPatterns(validation::Checks& checks, const base::Json& spec);
 
 } // namespace maqueta::api

@@ -1,6 +1,6 @@
 #include "api/field_error.h"
 
-#include <algorithm>
+#include <set>
 
 namespace maqueta::api {
 namespace {
@@ -46,17 +46,15 @@ std::string FieldError::body() const {
 }
 
 Failure invalidObject(const KindInfo& kind, std::string_view name, const FieldErrors& errors) {
-    std::vector<std::string> texts;
+    std::set<std::string> texts;
+    std::string list;
     base::Json causes = base::Json::array();
     for (const FieldError& error : errors) {
-        std::string text = error.text();
-        if (std::find(texts.begin(), texts.end(), text) == texts.end())
-            texts.push_back(std::move(text));
+        if (const auto [text, isNew] = texts.insert(error.text()); isNew)
+            list.append(list.empty() ? "" : ", ").append(*text);
         causes.push_back(
             {{"reason", error.reason()}, {"message", error.body()}, {"field", error.path}});
     }
-    std::string list;
-    for (const std::string& text : texts) list.append(list.empty() ? "" : ", ").append(text);
     if (texts.size() > 1) list = "[" + list + "]";
 
     base::Json details = base::Json::object();

@@ -4,6 +4,7 @@
 #include "api/names.h"
 #include "api/schedule.h"
 #include "api/selector_json.h"
+#include "api/validation/custom_schema.h"
 #include "api/validation/kept_checks.h"
 #include "api/validation/kind_checks.h"
 #include "base/quantity.h"
@@ -351,11 +352,11 @@ void check(Checks& checks, const Kept& object, const Json* tree) {
     case Kind::PersistentVolumeClaim: return checkVolumeClaim(checks, *tree);
     case Kind::NetworkPolicy: return checkNetworkPolicy(checks, *tree);
     case Kind::Ingress: return checkIngress(checks, *tree);
+    case Kind::CustomResourceDefinition: return checkDefinitionPatterns(checks, spec);
     // With the addresses that it was given.
     case Kind::Service: return checkService(checks, object.rest ? object.rest->value : *tree);
     default: break;
     }
-    if (!spec.is_object()) return;
     switch (object.kind) {
     case Kind::ResourceQuota: return checkQuota(checks, spec);
     case Kind::StatefulSet: return checkStatefulSet(checks, spec);
@@ -370,9 +371,9 @@ void check(Checks& checks, const Kept& object, const Json* tree) {
     }
 }
 
-void checkUpdate(Checks& checks, const Kept& before, const Kept& now, const Json*,
+void checkUpdate(Checks& checks, const Kept& before, const Kept& now, const Json* treeBefore,
                  const Json* tree) {
-    const Json& old = specOfKept(before);
+    const Json& old = treeBefore ? at(*treeBefore, "spec") : specOfKept(before);
     const Json& spec = specOfKept(now);
     if (tree && now.kind == Kind::StatefulSet && old.is_object() && !keepsIdentity(old, spec))
         checks.forbidden("spec", "updates to statefulset spec for fields other than 'replicas', "
@@ -385,8 +386,7 @@ void checkUpdate(Checks& checks, const Kept& before, const Kept& now, const Json
     if (now.kind == Kind::Job && tree && checks.any()) checkWholeJob(checks, spec);
     if (tree && now.kind == Kind::DaemonSet && at(old, "selector") != at(spec, "selector"))
         checks.immutable("spec.selector", goSelector(at(spec, "selector")));
-    if (tree && before.rest && now.rest)
-        checkFixedParts(checks, now.kind, before.rest->value, now.rest->value);
+    if (treeBefore && now.rest) checkFixedParts(checks, now.kind, *treeBefore, now.rest->value);
 }
 
 } // namespace maqueta::api::validation

@@ -1,5 +1,6 @@
 // ValidateService (pkg/apis/core/validation/validation.go).
 #include "api/codec/parts.h"
+#include "api/registering/node_ports.h"
 #include "api/validation/kept_checks.h"
 
 #include <algorithm>
@@ -89,6 +90,11 @@ void checkServicePorts(Checks& checks, const Json& spec) {
             if (numberAt(ports[i], "nodePort") != 0)
                 checks.forbidden(path.index(i).child("nodePort"),
                                  "may not be used when `type` is 'ClusterIP'");
+    std::set<std::pair<Text, std::int64_t>> nodePorts;
+    for (std::size_t i = 0; i < ports.size(); ++i)
+        if (const std::int64_t number = numberAt(ports[i], "nodePort");
+            number != 0 && !nodePorts.emplace(textAt(ports[i], "protocol"), number).second)
+            checks.duplicate(path.index(i).child("nodePort"), std::to_string(number));
     std::set<std::string> seen;
     for (std::size_t i = 0; i < ports.size(); ++i) {
         std::string port = textAt(ports[i], "protocol").str();
@@ -160,6 +166,14 @@ void checkService(Checks& checks, const Json& tree) {
     if (!at(spec, "loadBalancerSourceRanges").is_null() && type != "LoadBalancer")
         checks.forbidden("spec.LoadBalancerSourceRanges",
                          "may only be used when `type` is 'LoadBalancer'");
+    if (!at(spec, "allocateLoadBalancerNodePorts").is_null() && type != "LoadBalancer")
+        checks.forbidden("spec.allocateLoadBalancerNodePorts",
+                         "may only be used when `type` is 'LoadBalancer'");
+    if (const std::int64_t health = numberAt(spec, "healthCheckNodePort");
+        health != 0 && !needsHealthCheckPort(spec))
+        checks.invalidNumber("spec.healthCheckNodePort", health,
+                             "may only be set when `type` is 'LoadBalancer' and "
+                             "`externalTrafficPolicy` is 'Local'");
     const Json& policy = at(spec, "externalTrafficPolicy");
     if (!policy.is_null() && !outside && external.empty())
         checks.invalid("spec.externalTrafficPolicy", policy.dump(),
