@@ -44,7 +44,8 @@ struct Options {
     int endpointWorkers = 5;
     int garbageCollectorWorkers = 20;
     int namespaceWorkers = 10;
-    int nodeWorkers = 8; // taints by condition: scheduler.UpdateWorkerSize
+    int definitionWorkers = 5; // apiextensions-apiserver/pkg/apiserver/apiserver.go
+    int nodeWorkers = 8;       // taints by condition: scheduler.UpdateWorkerSize
     int taintEvictionWorkers = 8;
     int podGcWorkers = 1;
     int nodeIpamWorkers = 30;

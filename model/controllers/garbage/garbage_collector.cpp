@@ -1,5 +1,6 @@
 #include "controllers/garbage/garbage_collector.h"
 
+#include "api/kinds/kept.h"
 #include "api/names.h"
 #include "controllers/loop/step.h"
 
@@ -95,6 +96,10 @@ void onThere(Step& step, const api::Object* before, const api::Object& now) {
     const Owners owners = known ? known->owners : Owners();
     GraphNode& node = graph.write(uid);
     node.kind = now.kind;
+    if (now.kind == Kind::Other) {
+        node.apiVersion = api::objectAs<api::Kept>(now).apiVersion;
+        node.kindName = api::objectAs<api::Kept>(now).kindName;
+    }
     node.ns = now.meta.ns;
     node.name = now.meta.name;
     node.isVirtual = false;
@@ -110,17 +115,12 @@ bool sameForGarbage(const api::ObjectMeta& a, const api::ObjectMeta& b) {
            (a.finalizers.shares(b.finalizers) || *a.finalizers == *b.finalizers);
 }
 
-// A request about an object that the graph knows; of a kind without a table line by its name.
-RequestDraft aboutNode(RequestDraft request, const Text& apiVersion, const Text& kindName) {
-    if (request->kind == Kind::Other) {
-        request->apiVersion = apiVersion;
-        request->kindName = kindName;
-    }
-    return request;
+RequestDraft aboutNode(RequestDraft request, const GraphNode& node) {
+    return withCustomKind(std::move(request), node.apiVersion, node.kindName);
 }
 
 RequestDraft getNode(const GraphNode& node) {
-    return aboutNode(getRequest(node.kind, node.ns, node.name), node.apiVersion, node.kindName);
+    return aboutNode(getRequest(node.kind, node.ns, node.name), node);
 }
 
 struct Classified {
@@ -137,8 +137,8 @@ Outcome classify(Sync& sync, const api::Object& object, Classified& result) {
         const Answer* owner = sync.ask([&] {
             const Kind kind = api::findKind(ref.apiVersion, ref.kind);
             const bool namespaced = kind == Kind::Other || api::info(kind).namespaced;
-            return aboutNode(getRequest(kind, namespaced ? object.meta.ns : Text(), ref.name),
-                             ref.apiVersion, ref.kind);
+            return withCustomKind(getRequest(kind, namespaced ? object.meta.ns : Text(), ref.name),
+                                  ref.apiVersion, ref.kind);
         });
         if (!owner) return Outcome::Waiting;
         if (!owner->ok() && !owner->notFound()) return Outcome::Failed;
@@ -171,7 +171,24 @@ base::Json withoutOwners(const Text& uid, const std::vector<Text>& owners) {
     return patch;
 }
 
+// Custom objects take no strategic merge patch. This one fails when the list has changed meanwhile.
+base::Json withoutOwnersByIndex(const GraphNode& node, const std::vector<Text>& owners) {
+    base::Json patch = base::Json::array();
+    for (std::size_t i = node.owners->size(); i-- > 0;) {
+        const Text& owner = (*node.owners)[i].uid;
+        if (std::find(owners.begin(), owners.end(), owner) == owners.end()) continue;
+        const std::string path = "/metadata/ownerReferences/" + std::to_string(i);
+        patch.push_back({{"op", "test"}, {"path", path + "/uid"}, {"value", owner.view()}});
+        patch.push_back({{"op", "remove"}, {"path", path}});
+    }
+    return patch;
+}
+
 RequestDraft patchNode(const Text& uid, const GraphNode& node, const std::vector<Text>& owners) {
+    if (node.kind == Kind::Other)
+        return aboutNode(patchRequest(node.kind, node.ns, node.name, api::PatchType::Json,
+                                      withoutOwnersByIndex(node, owners)),
+                         node);
     return patchRequest(node.kind, node.ns, node.name, api::PatchType::StrategicMerge,
                         withoutOwners(uid, owners));
 }
@@ -186,7 +203,7 @@ Outcome removeFinalizer(Sync& sync, const GraphNode& node, std::string_view fina
         base::Ref<api::Object> copy = live->object->copy();
         std::erase_if(copy->meta.finalizers.write(),
                       [&](const Text& name) { return name == finalizer; });
-        return updateRequest(copy, live->object.resourceVersion);
+        return aboutNode(updateRequest(copy, live->object.resourceVersion), node);
     });
     if (!answer) return Outcome::Waiting;
     return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
@@ -198,7 +215,10 @@ Outcome deleteObject(Sync& sync, const api::Object& object, const std::vector<Ow
         api::DeleteOptions options;
         options.propagation = propagation;
         options.uid = object.meta.uid;
-        return deleteRequest(object.kind, object.meta.ns, object.meta.name, std::move(options));
+        const auto& custom = api::objectAs<api::Kept>(object);
+        return withCustomKind(
+            deleteRequest(object.kind, object.meta.ns, object.meta.name, std::move(options)),
+            custom.apiVersion, custom.kindName);
     });
     if (!answer) return Outcome::Waiting;
     if (answer->ok() && !gone.empty())

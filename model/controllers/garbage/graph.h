@@ -20,7 +20,7 @@ struct GraphNode {
     Text ns;
     Text name;
     Owners owners;
-    Text apiVersion; // of a virtual node whose kind the model has no table line for
+    Text apiVersion; // with kindName it names the kind of a custom object
     Text kindName;
     api::Kind kind = api::Kind::Other;
     bool isVirtual = false;

@@ -1,5 +1,6 @@
 #include "controllers/garbage/namespace_controller.h"
 
+#include "controllers/garbage/collection.h"
 #include "controllers/loop/condition_of.h"
 #include "controllers/loop/step.h"
 
@@ -18,23 +19,18 @@ constexpr sim::Duration deletionDelay = sim::seconds(5);
 // Seconds that a finalizer is given before the namespace is looked at again.
 constexpr std::int64_t finalizerEstimate = 15;
 
-// Workloads before their pods. Kubernetes has no fixed order.
-std::vector<Kind> contentKinds() {
-    std::vector<Kind> kinds;
+// Owners come before what they own: custom objects, workloads, pods. Kubernetes has no fixed order.
+std::vector<Collection> contentOfNamespace(const Seen& seen, const Text& ns) {
+    std::vector<Collection> content;
+    seen.forEach(Kind::CustomResourceDefinition, {}, [&](const Versioned& definition) {
+        const auto custom = api::definedBy(*definition.object);
+        if (custom && custom->namespaced && api::mayBeCustom(custom->group + "/v1", custom->kind))
+            content.emplace_back(*custom, ns);
+    });
     for (const bool core : {false, true})
         for (const api::KindInfo& kind : api::allKinds())
-            if (kind.namespaced && kind.group.empty() == core) kinds.push_back(kind.kind);
-    return kinds;
-}
-
-RequestDraft about(api::Verb verb, Kind kind, const Text& ns) {
-    RequestDraft request(new api::Request);
-    request->verb = verb;
-    request->kind = kind;
-    request->ns = ns;
-    request->resourceVersion = -1;
-    request->remove.propagation = api::Propagation::Background;
-    return request;
+            if (kind.namespaced && kind.group.empty() == core) content.emplace_back(kind.kind, ns);
+    return content;
 }
 
 // What is left in the namespace.
@@ -51,10 +47,11 @@ struct Remaining {
     }
 };
 
-void count(Remaining& left, Kind kind, const Versioned& v, sim::Time deletedAt, sim::Time now) {
-    ++left.kinds[std::string(api::info(kind).plural) + "." + std::string(api::info(kind).group)];
+void count(Remaining& left, const std::string& resource, const Versioned& v, sim::Time deletedAt,
+           sim::Time now) {
+    ++left.kinds[resource];
     for (const Text& finalizer : *v->meta.finalizers) ++left.finalizers[finalizer.str()];
-    if (kind == Kind::Pod) {
+    if (v->kind == Kind::Pod) {
         const api::Pod& pod = v.as<api::Pod>();
         const std::int64_t grace = pod.spec->terminationGracePeriodSeconds.value_or(30);
         if (!pod.finished())
@@ -110,23 +107,13 @@ void setConditions(Namespace& ns, const Remaining& left, const std::string& fail
 // Deletes what there is of each kind, one after the other, and looks what is left of it
 // (deletion/namespaced_resources_deleter.go).
 Outcome empty(Sync& sync, const Namespace& ns, Remaining& left, std::string& failure) {
-    const Text& name = ns.meta.name;
-    for (const Kind kind : contentKinds()) {
-        const Answer* deleted =
-            sync.ask([&] { return about(api::Verb::DeleteCollection, kind, name); });
-        if (!deleted) return Outcome::Waiting;
-        if (!deleted->ok() && failure.empty()) failure = deleted->failure.message.str();
-        const Answer* list = sync.ask([&] { return about(api::Verb::List, kind, name); });
-        if (!list) return Outcome::Waiting;
-        if (!list->ok()) {
-            if (failure.empty()) failure = list->failure.message.str();
-            continue;
-        }
-        const auto add = [&](const Versioned& v) {
-            count(left, kind, v, ns.meta.deletionTime.value_or(sync.now()), sync.now());
-        };
-        for (const Versioned& v : list->items) add(v);
-        api::forEach(list->table, kind, name, add);
+    for (const Collection& collection : contentOfNamespace(sync.seen(), ns.meta.name)) {
+        std::vector<Versioned> objects;
+        if (deleteCollection(sync, collection, objects, failure) == Outcome::Waiting)
+            return Outcome::Waiting;
+        for (const Versioned& v : objects)
+            count(left, collection.resource, v, ns.meta.deletionTime.value_or(sync.now()),
+                  sync.now());
     }
     return Outcome::Done;
 }

@@ -5,6 +5,7 @@
 #include "controllers/batch/cron_job.h"
 #include "controllers/batch/job.h"
 #include "controllers/endpoints/endpoints.h"
+#include "controllers/garbage/crd_finalizer.h"
 #include "controllers/garbage/garbage_collector.h"
 #include "controllers/garbage/namespace_controller.h"
 #include "controllers/node/cidr_table.h"
@@ -77,6 +78,7 @@ constexpr std::array<ControllerInfo, static_cast<std::size_t>(Component::Count)>
      nextClusterAutoscalerTick, tickClusterAutoscaler},
     {Component::AttachDetach, "attachdetach-controller", nullptr, onChangeForAttachments, nullptr,
      nullptr},
+    {Component::CrdFinalizer, "crd-finalizer", nullptr, onChangeForDefinitions, nullptr, nullptr},
 }};
 
 constexpr std::array<LoopInfo, static_cast<std::size_t>(Loop::Count)> loopTable{{
@@ -133,6 +135,8 @@ constexpr std::array<LoopInfo, static_cast<std::size_t>(Loop::Count)> loopTable{
      reconcileSpareNode, 0},
     {Loop::Attaching, Component::AttachDetach, &Options::volumeWorkers, reconcileAttaching, 0},
     {Loop::Attachment, Component::AttachDetach, &Options::volumeWorkers, reconcileAttachment, 0},
+    {Loop::Definition, Component::CrdFinalizer, &Options::definitionWorkers, reconcileDefinition,
+     0},
 }};
 
 } // namespace

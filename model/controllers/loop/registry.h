@@ -44,6 +44,7 @@ enum class Component : std::uint8_t {
     Provisioner,
     ClusterAutoscaler,
     AttachDetach,
+    CrdFinalizer,
     Count
 };
 
@@ -83,6 +84,7 @@ enum class Loop : std::uint8_t {
     SpareNodes, // empty ones, that the cluster autoscaler gives back
     Attaching,
     Attachment,
+    Definition,
     Count
 };
 

@@ -59,4 +59,13 @@ RequestDraft deleteRequest(api::Kind kind, const api::Text& ns, const api::Text&
     return request;
 }
 
+RequestDraft withCustomKind(RequestDraft request, const api::Text& apiVersion,
+                            const api::Text& kindName) {
+    if (request->kind == api::Kind::Other) {
+        request->apiVersion = apiVersion;
+        request->kindName = kindName;
+    }
+    return request;
+}
+
 } // namespace maqueta::controllers

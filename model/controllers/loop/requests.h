@@ -19,5 +19,8 @@ RequestDraft patchRequest(api::Kind kind, const api::Text& ns, const api::Text& 
                           api::Subresource sub = api::Subresource::None);
 RequestDraft deleteRequest(api::Kind kind, const api::Text& ns, const api::Text& name,
                            api::DeleteOptions options = {});
+// Names the kind of a request about custom objects; other requests stay as they are.
+RequestDraft withCustomKind(RequestDraft request, const api::Text& apiVersion,
+                            const api::Text& kindName);
 
 } // namespace maqueta::controllers

@@ -35,7 +35,7 @@ struct Owned {
 
 // The kinds that the controller manager watches: what can be owned and deleted, and so all but
 // events (pkg/controller/garbagecollector/garbagecollector.go, GetDeletableResources), and but for
-// kinds that own nothing in the model.
+// kinds that own nothing in the model. Custom objects join them with the first definition.
 inline bool isWatched(api::Kind kind) {
     return kind != api::Kind::Other && kind != api::Kind::Event && kind != api::Kind::Count &&
            !api::info(kind).has(api::Trait::Uncollected);

@@ -1,5 +1,7 @@
 #include "controllers/loop/step.h"
 
+#include "base/recover.h"
+
 #include <algorithm>
 
 namespace maqueta::controllers {
@@ -64,6 +66,9 @@ void Step::onSynced(api::Kind /*kind*/) {
 }
 
 void Step::onChange(api::Kind kind, const api::Versioned& before, const api::Versioned& now) {
+    // Custom objects are watched from the first definition on.
+    if (kind == api::Kind::CustomResourceDefinition && !state_.client.informer(api::Kind::Other))
+        state_.client.inform(api::Kind::Other, {}, out_);
     state_.seenIsOld = true;
     state_.seen.onChange(kind, before, now);
     for (const ControllerInfo& controller : controllers())
@@ -156,7 +161,8 @@ void Step::run(std::uint32_t number, Task& task) {
     anything_ = true;
     const LoopInfo& loop = info(task.loop);
     Sync sync(*this, task, number);
-    const Outcome outcome = loop.reconcile(sync);
+    Outcome outcome = Outcome::Failed;
+    base::recover([&] { outcome = loop.reconcile(sync); });
     if (outcome == Outcome::Waiting) {
         state_.tasks.set(number, sim::Cow<Task>(std::move(task)));
         return;

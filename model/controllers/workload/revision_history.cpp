@@ -1,6 +1,7 @@
 #include "controllers/workload/revision_history.h"
 
 #include "api/kinds/kept.h"
+#include "api/schema/tree.h"
 #include "api/selector_json.h"
 #include "base/hash.h"
 #include "controllers/loop/requests.h"
@@ -72,8 +73,14 @@ Outcome RevisionHistory::find(const api::LabelSelector& selector) {
     });
     const std::int64_t next = all_.empty() ? 1 : numberOf(all_.back()) + 1;
     const Json data = dataFor(*owner_.object);
-    const auto equal = std::find_if(all_.rbegin(), all_.rend(),
-                                    [&](const Versioned& r) { return dataOf(r) == data; });
+    auto equal = std::find_if(all_.rbegin(), all_.rend(),
+                              [&](const Versioned& r) { return dataOf(r) == data; });
+    // Older versions of this program stored a template as it was spelled. It is the same one.
+    const api::schema::Struct& type = *api::schema::structOf(owner_->kind);
+    if (equal == all_.rend())
+        equal = std::find_if(all_.rbegin(), all_.rend(), [&](const Versioned& r) {
+            return api::schema::readWhatFits(dataOf(r), type) == data;
+        });
     if (equal == all_.rend()) return create(next, data);
     newest_ = *equal;
     if (equal == all_.rbegin()) return Outcome::Done;
