@@ -3,10 +3,12 @@
 #include "app/cli/commands.h"
 #ifdef MAQUETA_GUI
 #include "app/window_bench/window_bench.h"
+#include "base/recover.h"
 #endif
 
 #include <csignal>
 #include <cstdio>
+#include <cstdlib>
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -90,5 +92,13 @@ int perform(const std::vector<std::string>& words) {
 
 int main(int argc, char** argv) {
     std::signal(SIGXFSZ, SIG_IGN); // a file that may not grow is told of, as a full disk is
-    return finishOutput(perform(std::vector<std::string>(argv + 1, argv + argc)));
+    // Tests set this variable, so that they fail where a person would only get a message.
+    if (!std::getenv("MAQUETA_ABORT_ON_INTERNAL_ERROR"))
+        maqueta::base::exceptionHandler = [](const char* what) {
+            std::fprintf(stderr, "internal error; please report it: %s\n", what);
+        };
+    int status = workFailed;
+    maqueta::base::recover(
+        [&] { status = perform(std::vector<std::string>(argv + 1, argv + argc)); });
+    return finishOutput(status);
 }

@@ -223,7 +223,7 @@ HttpResponse jsonResponse(int status, const Json& body, bool yaml) {
     HttpResponse response;
     response.status = status;
     response.contentType = yaml ? "application/yaml" : "application/json";
-    response.body = yaml ? manifest::writeYaml(body) : body.dump() + "\n";
+    response.body = yaml ? manifest::writeYaml(body) : base::jsonText(body) + "\n";
     return response;
 }
 

@@ -2,6 +2,7 @@
 
 #include "api/schema/protobuf.h"
 #include "api/serving/failures.h"
+#include "base/utf8.h"
 #include "manifest/yaml.h"
 
 #include <set>
@@ -11,15 +12,12 @@ namespace {
 
 using base::Json;
 
-// How deep the reader follows: nobody's objects are deeper, and every walk over one may recurse.
-constexpr int deepest = base::maxJsonDepth;
-
 // apiserver/pkg/endpoints/handlers/rest.go, summarizeData
 std::string summaryOf(std::string_view data) {
     constexpr std::size_t most = 30;
     constexpr char digits[] = "0123456789abcdef";
     if (data.empty()) return "<empty>";
-    const std::string_view begin = data.substr(0, most);
+    const std::string_view begin = base::utf8Prefix(data, most);
     std::string text;
     if (data.front() == '{')
         text = begin;
@@ -31,30 +29,49 @@ std::string summaryOf(std::string_view data) {
     return data.size() > most ? text + " ..." : text;
 }
 
-// Notes the members that stand twice: JSON's own reader takes the last one and says nothing.
-class Duplicates {
+// Goes through a text before a tree is built of it. It finds what is wrong with the text, and the
+// members that stand twice: JSON's own reader takes the last one and says nothing.
+class JsonScan final : public nlohmann::json_sax<Json> {
 public:
-    bool operator()(int depth, Json::parse_event_t event, Json& value) {
-        using Event = Json::parse_event_t;
-        tooDeep = tooDeep || depth > deepest;
-        if (event == Event::array_start || event == Event::object_start) {
-            beginValue();
-            places_.push_back({event == Event::array_start, 0, {}, {}});
-        } else if (event == Event::array_end || event == Event::object_end) {
-            places_.pop_back();
-        } else if (event == Event::value) {
-            beginValue();
-        } else if (event == Event::key) {
-            Place& place = places_.back();
-            place.key = value.get<std::string>();
-            if (!place.seen.insert(place.key).second)
-                found.push_back("duplicate field \"" + path() + "\"");
+    explicit JsonScan(std::string_view text) : text_(text) {}
+
+    bool null() override { return beginValue(); }
+    bool boolean(bool) override { return beginValue(); }
+    bool number_integer(number_integer_t) override { return beginValue(); }
+    bool number_unsigned(number_unsigned_t) override { return beginValue(); }
+    bool number_float(number_float_t, const string_t&) override { return beginValue(); }
+    bool string(string_t&) override { return beginValue(); }
+    bool binary(binary_t&) override { return beginValue(); }
+    bool start_object(std::size_t) override { return open(false); }
+    bool start_array(std::size_t) override { return open(true); }
+    bool end_object() override { return close(); }
+    bool end_array() override { return close(); }
+    bool key(string_t& name) override {
+        constexpr std::size_t mostTold = 100; // sigs.k8s.io/json
+        Place& place = places_.back();
+        place.key = name;
+        if (!place.seen.insert(name).second && duplicates.size() < mostTold)
+            duplicates.push_back("duplicate field \"" + path() + "\"");
+        return true;
+    }
+    bool parse_error(std::size_t at, const std::string& token,
+                     const Json::exception& why) override {
+        constexpr int numberOverflow = 406;
+        if (why.id == numberOverflow) {
+            error = "json: cannot unmarshal number " + base::excerpt(token);
+        } else if (at == 0 || at > text_.size()) {
+            error = "unexpected end of JSON input";
+        } else {
+            error = "invalid character '";
+            // Go prints the byte as the character of that number.
+            base::appendUtf8(error, static_cast<unsigned char>(text_[at - 1]));
+            error += "' looking for beginning of value";
         }
-        return !tooDeep;
+        return false;
     }
 
-    std::vector<std::string> found;
-    bool tooDeep = false;
+    std::vector<std::string> duplicates;
+    std::string error;
 
 private:
     struct Place {
@@ -63,8 +80,19 @@ private:
         std::string key;
         std::set<std::string> seen;
     };
-    void beginValue() {
+    bool beginValue() {
         if (!places_.empty() && places_.back().list) ++places_.back().count;
+        return true;
+    }
+    bool open(bool list) {
+        beginValue();
+        places_.push_back({list, 0, {}, {}});
+        if (places_.size() > base::maxJsonDepth) error = "exceeded max depth";
+        return error.empty();
+    }
+    bool close() {
+        places_.pop_back();
+        return true;
     }
     std::string path() const {
         std::string text;
@@ -77,8 +105,27 @@ private:
         return text;
     }
 
+    std::string_view text_;
     std::vector<Place> places_;
 };
+
+// Go's reader takes U+FFFD for a byte that is not UTF-8, and for half of a surrogate pair.
+std::string asGoReads(std::string_view bytes) {
+    std::string text = base::validUtf8(bytes);
+    const auto escapes = [&](std::size_t at, std::string_view digits) {
+        return at + 6 <= text.size() && text.compare(at, 2, "\\u") == 0 &&
+               (text[at + 2] == 'd' || text[at + 2] == 'D') &&
+               digits.find(text[at + 3]) != text.npos;
+    };
+    constexpr std::string_view high = "89abAB", low = "cdefCDEF";
+    for (std::size_t at = text.find('\\'); at != text.npos; at = text.find('\\', at + 2)) {
+        if (escapes(at, high) && escapes(at + 6, low))
+            at += 6;
+        else if (escapes(at, high) || escapes(at, low))
+            text.replace(at + 2, 4, "fffd");
+    }
+    return text;
+}
 
 api::Failure unreadable(std::string_view bytes, std::string_view kind, const std::string& why) {
     return api::badRequest(
@@ -87,22 +134,10 @@ api::Failure unreadable(std::string_view bytes, std::string_view kind, const std
 }
 
 std::variant<Body, api::Failure> readJson(std::string_view bytes, std::string_view kind) {
-    Duplicates duplicates;
-    Json tree;
-    try {
-        tree = Json::parse(bytes, [&](int depth, Json::parse_event_t event, Json& value) {
-            return duplicates(depth, event, value);
-        });
-    } catch (const Json::parse_error& error) {
-        const std::size_t at = error.byte;
-        return unreadable(bytes, kind,
-                          at == 0 || at > bytes.size()
-                              ? "unexpected end of JSON input"
-                              : "invalid character '" + std::string(1, bytes[at - 1]) +
-                                    "' looking for beginning of value");
-    }
-    if (duplicates.tooDeep) return unreadable(bytes, kind, "exceeded max depth");
-    return Body{base::shareJson(std::move(tree)), std::move(duplicates.found)};
+    const std::string text = asGoReads(bytes);
+    JsonScan scan(text);
+    if (!Json::sax_parse(text, &scan)) return unreadable(bytes, kind, scan.error);
+    return Body{base::shareJson(Json::parse(text)), std::move(scan.duplicates)};
 }
 
 std::variant<Body, api::Failure> readYaml(std::string_view bytes, std::string_view kind) {

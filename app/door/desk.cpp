@@ -10,6 +10,7 @@
 #include "app/door/understand.h"
 #include "app/door/watches.h"
 #include "app/door/world_around.h"
+#include "base/recover.h"
 
 #include <chrono>
 #include <map>
@@ -87,9 +88,18 @@ public:
             writer_.respond(number, failureResponse(unavailable(
                                         "the model has gone to another moment meanwhile")));
         writes_.clear();
+        endStreams();
+        eras_.next();
+    }
+
+    void endStreams() {
         watches_.endAll();
         logs_.endAll();
-        eras_.next();
+    }
+
+    void answerOrFail(RequestNumber number, auto&& answer) {
+        if (const auto thrown = base::recover(answer))
+            writer_.respond(number, failureResponse(api::internalError(*thrown)));
     }
 
     std::size_t waiting() const { return writes_.size(); }
@@ -151,14 +161,18 @@ private:
 
     void answerWrites() {
         for (auto next = writes_.begin(); next != writes_.end();) {
-            const auto& [number, write] = *next;
+            const RequestNumber number = next->first;
+            const Write& write = next->second;
             const api::Response* answer = cluster_.history().answerTo(write.act);
             if (!answer) {
                 ++next;
                 continue;
             }
-            writer_.respond(number, answer->code == 0 ? failureResponse(unanswered(answer->failure))
-                                                      : answerTo(write.asked, *answer, shown()));
+            answerOrFail(number, [&] {
+                writer_.respond(number, answer->code == 0
+                                            ? failureResponse(unanswered(answer->failure))
+                                            : answerTo(write.asked, *answer, shown()));
+            });
             next = writes_.erase(next);
         }
     }
@@ -176,13 +190,17 @@ Desk::Desk(ServedCluster& cluster, ResponseWriter& writer)
 Desk::~Desk() = default;
 
 void Desk::ask(RequestNumber number, HttpRequest request) {
-    work_->ask(number, request);
+    // No text that is not UTF-8 gets further than this; readBody() sees to the body.
+    request.target = base::validUtf8(request.target);
+    for (auto& [name, value] : request.headers) value = base::validUtf8(value);
+    work_->answerOrFail(number, [&] { work_->ask(number, request); });
 }
 void Desk::forget(RequestNumber number) {
     work_->forget(number);
 }
 void Desk::movedOn() {
-    work_->movedOn();
+    // Clients whose watches have ended begin anew, and hear then what is wrong.
+    if (base::recover([&] { work_->movedOn(); })) work_->endStreams();
 }
 void Desk::jumped() {
     work_->jumped();

@@ -24,8 +24,7 @@ HttpResponse answerOf(const Refusal& refusal) {
         {"code", refusal.status}};
     HttpResponse out;
     out.status = refusal.status;
-    // A message may quote what the client sent.
-    out.body = status.dump(-1, ' ', false, base::Json::error_handler_t::replace) + "\n";
+    out.body = base::jsonText(status) + "\n";
     if (refusal.status == 401) out.headers.emplace_back("WWW-Authenticate", "Bearer");
     if (refusal.status == 405) {
         std::string all;

@@ -105,7 +105,9 @@ std::optional<Json> claimsOf(const std::string& token) {
     std::replace(text.begin(), text.end(), '_', '/');
     while (text.size() % 4 != 0) text += '=';
     const auto plain = base::decodeBase64(text);
-    return plain ? std::optional(Json::parse(*plain, nullptr, false)) : std::nullopt;
+    if (!plain) return std::nullopt;
+    auto claims = base::parseJson(*plain, {});
+    return claims ? std::optional(*std::move(claims)) : std::nullopt;
 }
 
 std::string dateOf(std::int64_t unixSeconds) {

@@ -162,7 +162,7 @@ HttpResponse answerTo(const Understood& asked, const api::Response& response,
     if (wait > sim::Duration{})
         http.headers.emplace_back("Retry-After", std::to_string(wait.wholeSeconds()));
     const auto warn = [&](std::string_view text) {
-        http.headers.emplace_back("Warning", "299 - " + base::Json(text).dump());
+        http.headers.emplace_back("Warning", "299 - " + base::jsonText(text));
     };
     for (const std::string& text : asked.warnings) warn(text);
     for (const base::Text& text : response.warnings) warn(text.view());

@@ -123,7 +123,7 @@ void Watches::mark(RequestNumber number, Watch& watch, std::int64_t version, boo
 }
 
 void Watches::send(RequestNumber number, std::string_view type, Json object) {
-    writer_.piece(number, Json{{"type", type}, {"object", std::move(object)}}.dump() + "\n");
+    writer_.piece(number, base::jsonText({{"type", type}, {"object", std::move(object)}}) + "\n");
 }
 
 void Watches::endAll() {

@@ -1,5 +1,6 @@
 // Interventions: each checks first, and only then changes the world.
 #include "api/name_rules.h"
+#include "base/recover.h"
 #include "cluster/outboxes.h"
 #include "cluster/parts.h"
 #include "cluster/visits.h"
@@ -275,10 +276,8 @@ bool canBeAsked(const World& w, const Intervention& act) {
     return false;
 }
 
-} // namespace
-
-base::Status World::apply(const Intervention& act, std::uint64_t number, Observer& observer) {
-    Step step(*this, observer, 0);
+Status carryOut(World& world, const Intervention& act, std::uint64_t number, Observer& observer) {
+    Step step(world, observer, 0);
     Beat b;
     b.kind = BeatKind::Acted;
     b.part = "you";
@@ -288,17 +287,28 @@ base::Status World::apply(const Intervention& act, std::uint64_t number, Observe
     // A refused act must leave no mark, not even a beat: it is tried on a copy first, which costs a
     // few counts. A request that is in order needs no trial, and there the copy would hold all
     // requests that wait.
-    if (!canBeAsked(*this, act)) {
-        World trial(*this);
+    if (!canBeAsked(world, act)) {
+        World trial(world);
         BlindObserver blind;
         Step trialStep(trial, blind, 0);
-        if (base::Status status = std::visit(Actor(trial, trialStep, number), act); !status)
+        if (Status status = std::visit(Actor(trial, trialStep, number), act); !status)
             return status;
     }
-    Step real(*this, observer, step.beat(std::move(b)));
-    const base::Status status = std::visit(Actor(*this, real, number), act);
+    Step real(world, observer, step.beat(std::move(b)));
+    const Status status = std::visit(Actor(world, real, number), act);
     if (!isRequest(act)) real.reporter().watchWrites();
     return status;
+}
+
+} // namespace
+
+base::Status World::apply(const Intervention& act, std::uint64_t number, Observer& observer) {
+    Status status;
+    const auto thrown = base::recover([&] { status = carryOut(*this, act, number, observer); });
+    if (!thrown) return status;
+    return refusal(
+        {MAQUETA_TEXT("Refusals", "an internal error stopped this; please report it: {what}"),
+         {{"what", *thrown}}});
 }
 
 } // namespace maqueta::cluster

@@ -76,6 +76,8 @@ std::optional<Refusal> DryRun::apply(const Errand& errand) {
     context.ns = ns;
     context.fieldValidation = errand.validation;
     if (custom) context.plural = custom->plural;
+    if (custom)
+        context.customVersion = api::findCustomVersion(table_, errand.apiVersion, errand.kindName);
     if (runs_) context.source = this;
     const Versioned before = custom ? Versioned{} : find(errand.kind, ns, errand.name);
     if (before) context.name = errand.name;

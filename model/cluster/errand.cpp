@@ -1,7 +1,9 @@
 #include "cluster/errand.h"
 
+#include "api/codec/parts.h"
 #include "api/discovery.h"
 #include "api/http/request.h"
+#include "api/registering/limits.h"
 #include "api/serving/failures.h"
 #include "cluster/dry_run.h"
 #include "cluster/kubectl_apply.h"
@@ -53,7 +55,8 @@ base::Result<Errand> applyErrand(std::uint64_t act, const Json& manifest, bool s
     e.kindName = kind;
     e.name = text(*meta, "name");
     const bool namespaced = e.kind == api::Kind::Other || api::info(e.kind).namespaced;
-    if (namespaced) e.ns = meta->contains("namespace") ? text(*meta, "namespace") : "default";
+    if (namespaced) e.ns = text(*meta, "namespace");
+    if (namespaced && e.ns.empty()) e.ns = "default";
     const std::string group = apiVersion.find('/') == std::string::npos
                                   ? ""
                                   : "." + apiVersion.substr(0, apiVersion.find('/'));
@@ -75,13 +78,13 @@ base::Status withinModel(const Json& object) {
     const auto replicas = spec->find("replicas");
     if (replicas == spec->end() || !replicas->is_number_integer()) return {};
     const bool fits = replicas->is_number_unsigned()
-                          ? replicas->get<std::uint64_t>() <= std::uint64_t{mostReplicas}
-                          : replicas->get<std::int64_t>() <= std::int64_t{mostReplicas};
+                          ? replicas->get<std::uint64_t>() <= std::uint64_t{api::mostReplicas}
+                          : replicas->get<std::int64_t>() <= std::int64_t{api::mostReplicas};
     if (fits) return {};
     return base::refusal(
         {MAQUETA_TEXT("Refusals",
                       "spec.replicas: {pods} pods are more than a model holds (at most {most})"),
-         {{"pods", replicas->dump()}, {"most", std::to_string(mostReplicas)}}});
+         {{"pods", replicas->dump()}, {"most", std::to_string(api::mostReplicas)}}});
 }
 
 bool comesFirst(const Errand& e) {
@@ -141,8 +144,8 @@ base::Error refusedRequest(const api::Failure& failure) {
 std::string titleOf(const api::Request& request, const api::http::Resource& resource,
                     const std::string& group) {
     std::string name = request.name.str();
-    if (name.empty() && request.json && request.json->value.is_object())
-        name = request.json->value.value("/metadata/name"_json_pointer, std::string());
+    if (name.empty() && request.json)
+        name = api::codec::textAt(api::codec::at(request.json->value, "metadata"), "name").str();
     return api::lowerCase(resource.kindName) + (group.empty() ? "" : "." + group) + "/" + name;
 }
 
@@ -154,8 +157,6 @@ base::Result<std::vector<Errand>> errandsOf(const ClientRequest& act, std::uint6
     const auto route = api::http::routeOf(url);
     const auto resource = route ? api::http::findResource(definitions, *route) : std::nullopt;
     if (!resource || act.method == "GET") return refusedRequest(api::noSuchResource());
-    if (act.body)
-        if (base::Status fits = withinModel(*act.body); !fits) return fits.error();
     const api::http::Call call{.method = act.method,
                                .contentType = act.contentType,
                                .userAgent = act.client,

@@ -51,9 +51,7 @@ Errand errandFor(std::uint64_t act, std::string_view kindWord, std::string_view 
 // Whether a custom resource was refused because the server has not heard yet of its definition,
 // which the same input brought: a moment later it will.
 bool awaitsDefinition(const Errand& errand, const api::Response& response);
-// More pods of one object than this no model holds, although Kubernetes would begin to make them.
-constexpr std::uint32_t mostReplicas = 1'000'000;
-// Whether an object is small enough to be simulated.
+// Refuses at once what the API server would refuse for its number of replicas.
 base::Status withinModel(const base::Json& object);
 // Namespaces and definitions come before what needs them, as people expect of a folder of files;
 // kubectl itself would have to be called twice.

@@ -1,5 +1,6 @@
 #include "cluster/kubectl_apply.h"
 
+#include "api/codec/parts.h"
 #include "api/patch.h"
 #include "cluster/errand.h"
 
@@ -96,7 +97,8 @@ Json withLastApplied(const Json& manifest) {
     std::string remembered = manifest.dump() + "\n";
     std::size_t bytes = std::string_view(annotation).size() + remembered.size();
     Json& notes = out["metadata"]["annotations"];
-    if (!notes.is_object()) notes = Json::object();
+    if (notes.is_null()) notes = Json::object();
+    if (!notes.is_object()) return out; // the API server refuses it
     for (const auto& [name, note] : notes.items())
         if (name != annotation && note.is_string())
             bytes += name.size() + note.get_ref<const std::string&>().size();
@@ -139,6 +141,9 @@ Json applyPatch(const Json& live, const Json& manifest) {
 
 Json patchFor(const Errand& errand, const Json& live) {
     const Json& manifest = errand.json->value;
+    // kubectl cannot note what it applied there. The API server says what is wrong with it.
+    const Json& given = api::codec::at(api::codec::at(manifest, "metadata"), "annotations");
+    if (!given.is_null() && !given.is_object()) return manifest;
     const bool plain =
         errand.kind == api::Kind::Other || errand.validation == api::FieldValidation::AsBefore;
     if (plain) return applyPatch(live, manifest);

@@ -2,6 +2,7 @@
 
 #include "api/codec.h"
 #include "api/kinds/deployment.h"
+#include "base/recover.h"
 #include "cluster/kubectl_apply.h"
 #include "cluster/kubectl_rollback.h"
 
@@ -29,7 +30,11 @@ class Person::Ear final : public api::Sink {
 public:
     Ear(Person& person, PersonOutbox& out) : person_(person), out_(out) {}
     void onReply(std::uint64_t cookie, const api::Response& response) override {
-        if (cookie == person_.awaited_) return person_.onReply(response, out_);
+        if (cookie == person_.awaited_) {
+            const auto thrown = base::recover([&] { person_.onReply(response, out_); });
+            if (thrown && person_.busy()) person_.refuse(500, "InternalError", *thrown, out_);
+            return;
+        }
         if (const std::uint32_t* found = person_.awaitedByPod_.find(cookie)) {
             const std::uint32_t pod = *found;
             person_.awaitedByPod_.erase(cookie);

@@ -15,7 +15,6 @@ using base::Json;
 
 constexpr std::string_view magic = "maqueta snapshot ";
 constexpr std::size_t checksumSize = 16; // hexadecimal digits
-constexpr std::uint64_t checksumSeed = 0x6d61717565746121ULL;
 
 // False unless it is 16 hexadecimal digits and nothing else.
 bool fromHex(std::string_view text, std::uint64_t& n) {
@@ -128,7 +127,7 @@ std::string packSnapshot(const ShelfSnapshot& snapshot) {
     std::string file = std::string(magic) + std::to_string(snapshotFormat) + "\n" +
                        headerOf(snapshot).dump() + "\n";
     file += out.take();
-    return file += hexText(base::hashBytes(file, checksumSeed)) + "\n";
+    return file += hexText(base::hashBytes(file, snapshotChecksumSeed)) + "\n";
 }
 
 base::Result<ShelfSnapshot> unpackSnapshot(std::string_view bytes, const std::string& file) {
@@ -152,7 +151,7 @@ base::Result<ShelfSnapshot> unpackSnapshot(std::string_view bytes, const std::st
     std::uint64_t checksum = 0;
     if (!fromHex(bytes.substr(checked.size(), checksumSize), checksum))
         return refuse(MAQUETA_TEXT("Refusals", "is cut off"));
-    if (checksum != base::hashBytes(checked, checksumSeed))
+    if (checksum != base::hashBytes(checked, snapshotChecksumSeed))
         return refuse(
             MAQUETA_TEXT("Refusals", "is damaged: its content does not match its checksum"));
 

@@ -17,6 +17,7 @@
 namespace maqueta::cluster {
 
 inline constexpr int snapshotFormat = 1;
+inline constexpr std::uint64_t snapshotChecksumSeed = 0x6d61717565746121ULL;
 
 // Whether a file that begins like this means to be a snapshot.
 bool looksLikeSnapshot(std::string_view beginning);

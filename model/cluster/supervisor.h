@@ -22,6 +22,9 @@ public:
     void stopProcess(network::ProcessId id, Ending ending);
     void crash(network::ProcessId id, bool staysDown);
     void startWanted(network::ProcessId id);
+    // An event ended in an exception. The process that was handling it crashes, as a Go program
+    // does that panics, so that nothing goes on from a state that is half changed.
+    void panic(const sim::Event& event);
     void loopCrash(network::ProcessId id);
     // Lasting faults act on a process as soon as it has started: a crash loop ends it again, and
     // one that was paused when the state of a run was saved is paused again.

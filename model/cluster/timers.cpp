@@ -116,6 +116,19 @@ void Supervisor::loopCrash(network::ProcessId id) {
     crash(id, false);
 }
 
+void Supervisor::panic(const sim::Event& event) {
+    const auto kind = static_cast<World::EventKind>(event.kind);
+    if (kind != World::EventKind::Deliver && kind != World::EventKind::PartTimer) return;
+    const network::ProcessId id{event.target};
+    const World::Process& p = w_.process(id);
+    if (!p.running) return;
+    Beat b = reporter().partBeat(id, BeatKind::ProcessCrashed, std::string(text(p.kind)), {},
+                                 std::string(text(p.kind)) + " crashes");
+    b.fields.emplace_back(field::process, text(p.kind));
+    beat(std::move(b));
+    crash(id, false);
+}
+
 void Supervisor::setTimer(network::ProcessId self, sim::Time at, std::uint64_t token) {
     const sim::Event event{.at = std::max(at, now()),
                            .target = self.value,

@@ -2,6 +2,7 @@
 
 #include "api/system_objects.h"
 #include "base/hash.h"
+#include "base/recover.h"
 #include "cluster/carrier.h"
 #include "cluster/etcd_operator.h"
 #include "cluster/supervisor.h"
@@ -151,7 +152,8 @@ bool World::step(sim::Time until, Observer& observer) {
     const sim::Event event = queue_.pop();
     now_ = event.at;
     ++events_;
-    Step(*this, observer, 0).handle(event);
+    Step step(*this, observer, 0);
+    if (base::recover([&] { step.handle(event); })) step.supervisor().panic(event);
     return true;
 }
 
