@@ -133,6 +133,14 @@ maqueta_tests(conformance test_base maqueta_scheduler maqueta_manifest)
 # Of what real clients meet, from the socket on.
 maqueta_tests(door test_base_cluster maqueta_door OpenSSL::SSL)
 target_sources(door_tests PRIVATE door/client.cpp)
+# These give odd input to everything that reads some. The preset fuzz adds libFuzzer: see fuzz/main.cpp.
+maqueta_tests(fuzz test_base_cluster maqueta_door)
+target_sources(fuzz_tests PRIVATE fuzz/parsers.cpp)
+if(MAQUETA_FUZZER)
+    add_executable(fuzzer fuzz/main.cpp fuzz/parsers.cpp)
+    target_include_directories(fuzzer PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
+    target_link_libraries(fuzzer PRIVATE maqueta_options maqueta_document -fsanitize=fuzzer)
+endif()
 # Of the program as people run it.
 maqueta_tests(app test_base)
 add_dependencies(app_tests maqueta)

@@ -36,6 +36,7 @@ std::string binaryDir() {
 
 int main(int argc, char** argv) {
     using maqueta::tests::Entry;
+    qputenv("MAQUETA_ABORT_ON_INTERNAL_ERROR", "1"); // for the programs that a test starts
     const std::string wanted = argc > 1 ? argv[1] : "";
     for (const Entry* entry = maqueta::tests::newest(); entry; entry = entry->next) {
         if (entry->name != wanted) continue;

@@ -9,7 +9,7 @@
 
 namespace maqueta::tests {
 
-class DeskStage final : public app::ServedCluster, public app::ResponseWriter {
+class DeskStage : public app::ServedCluster, public app::ResponseWriter {
 public:
     DeskStage() : history_(cluster::makeTopology(1, 2), {}, 7), desk_(*this, *this) {
         run(sim::seconds(30));
@@ -20,15 +20,21 @@ public:
     // Sends a request and runs the cluster until it is answered.
     app::HttpResponse ask(const std::string& method, const std::string& target,
                           const base::Json& body = {}, app::Headers headers = {}) {
-        const app::RequestNumber number = send(method, target, body, std::move(headers));
+        return answerTo(send(method, target, body, std::move(headers)));
+    }
+    app::HttpResponse answerTo(app::RequestNumber number) {
         for (int i = 0; i < 400 && !heard_.contains(number); ++i) run(sim::milliseconds(20));
         return heard_[number];
     }
     app::RequestNumber send(const std::string& method, const std::string& target,
                             const base::Json& body = {}, app::Headers headers = {}) {
+        return sendBytes(method, target, body.is_null() ? "" : body.dump(), std::move(headers));
+    }
+    app::RequestNumber sendBytes(const std::string& method, const std::string& target,
+                                 std::string body, app::Headers headers = {}) {
         headers.emplace_back("User-Agent", "kubectl/v1.32.4 (linux/amd64)");
         headers.emplace_back("Content-Type", "application/json");
-        desk_.ask(++last_, {method, target, std::move(headers), body.is_null() ? "" : body.dump()});
+        desk_.ask(++last_, {method, target, std::move(headers), std::move(body)});
         return last_;
     }
     base::Json json(const std::string& target, app::Headers headers = {}) {
