@@ -147,8 +147,13 @@ private:
         const std::string_view local = name.substr(name.find(between) + 1);
         if (++depth_ == 1) {
             isSvg_ = local == "svg";
+#if XML_MAJOR_VERSION * 100 + XML_MINOR_VERSION >= 209 // it deprecates the narrower functions
+            behindFirst_ = static_cast<std::size_t>(XML_GetCurrentByteIndex64(parser_.get())) +
+                           static_cast<std::size_t>(XML_GetCurrentByteCount64(parser_.get()));
+#else
             behindFirst_ = static_cast<std::size_t>(XML_GetCurrentByteIndex(parser_.get()) +
                                                     XML_GetCurrentByteCount(parser_.get()));
+#endif
             if (beginningOnly_ || !isSvg_) XML_StopParser(parser_.get(), XML_FALSE);
         } else if (metadata_ == 0) {
             if (local == "metadata") metadata_ = depth_;
