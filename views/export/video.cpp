@@ -38,7 +38,8 @@ struct Memory {
     QByteArray bytes;
     qint64 at = 0;
 
-    static int write(void* opaque, std::uint8_t* data, int size) {
+    template <class Byte> // FFmpeg 7 made the bytes const
+    static int write(void* opaque, Byte* data, int size) {
         Memory& m = *static_cast<Memory*>(opaque);
         if (m.bytes.size() < m.at + size) m.bytes.resize(m.at + size);
         std::memcpy(m.bytes.data() + m.at, data, std::size_t(size));
