@@ -21,10 +21,12 @@ find_package(nlohmann_json REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(EXPAT REQUIRED)
 find_package(OpenSSL 3 REQUIRED)
-find_package(date REQUIRED)
-find_package(Boost 1.81 REQUIRED)
+find_package(Boost 1.81 CONFIG REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-0.1)
+pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
+# RE2 asks for -pthread, which glibc no longer needs and with which g++ would refuse the precompiled headers.
+set_target_properties(PkgConfig::RE2 PROPERTIES INTERFACE_COMPILE_OPTIONS "")
 
 # Warnings are errors in code of our own; nothing else is compiled here.
 add_library(maqueta_options INTERFACE)
@@ -56,6 +58,33 @@ function(maqueta_precompiled target owner)
     elseif(NOT type STREQUAL "INTERFACE_LIBRARY")
         target_precompile_headers(${target} REUSE_FROM ${owner})
     endif()
+endfunction()
+
+# maqueta_embed(TARGET NAMESPACE FUNCTION FILE...) compiles text files into a target that has no Qt resources. It defines
+#     const std::map<std::string_view, std::string_view>& FUNCTION()
+# which returns their contents by their names.
+function(maqueta_embed target namespace function)
+    set(entries "")
+    foreach(file IN LISTS ARGN)
+        file(READ ${file} text)
+        cmake_path(GET file FILENAME name)
+        string(APPEND entries "{\"${name}\", R\"embedded(${text})embedded\"},\n")
+    endforeach()
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${ARGN})
+    set(source ${CMAKE_CURRENT_BINARY_DIR}/embedded/${function}.cpp)
+    file(CONFIGURE OUTPUT ${source} @ONLY CONTENT [[
+#include <map>
+#include <string_view>
+#pragma GCC diagnostic ignored "-Woverlength-strings"
+namespace @namespace@ {
+const std::map<std::string_view, std::string_view>& @function@() {
+    static const std::map<std::string_view, std::string_view> files{@entries@};
+    return files;
+}
+}
+]])
+    target_sources(${target} PRIVATE ${source})
+    set_source_files_properties(${source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endfunction()
 
 # maqueta_layers() makes one static library maqueta_<layer> of every folder that model/LAYERS names under
@@ -93,7 +122,8 @@ maqueta_layers()
 # A test is built with another number of the model: its own function takes the place of this one.
 set_source_files_properties(model/cluster/model_number.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 if(TARGET maqueta_api)
-    target_link_libraries(maqueta_api PRIVATE date::date-tz)
+    target_link_libraries(maqueta_api PRIVATE PkgConfig::RE2)
+    maqueta_embed(maqueta_api maqueta::api timeZoneFiles model/api/time_zones/zones.txt)
 endif()
 if(TARGET maqueta_manifest)
     target_link_libraries(maqueta_manifest PUBLIC PkgConfig::YAML ZLIB::ZLIB)

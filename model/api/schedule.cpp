@@ -1,13 +1,13 @@
 #include "api/schedule.h"
 
 #include "api/name_rules.h"
-
-#include <date/tz.h>
+#include "api/time_zones/time_zone.h"
 
 #include <algorithm>
 #include <array>
 #include <cctype>
 #include <charconv>
+#include <chrono>
 #include <span>
 #include <vector>
 
@@ -106,19 +106,6 @@ base::Result<sim::Duration> readGoDuration(std::string_view text) {
     }
     if (total > static_cast<double>(sim::longestRun.ns)) return invalid();
     return sim::Duration{static_cast<std::int64_t>(negative ? -total : total)};
-}
-
-// nullptr = there is none of that name.
-const date::time_zone* zoneNamed(const std::string& name) {
-    try {
-        return date::locate_zone(name.empty() ? "UTC" : name);
-    } catch (const std::runtime_error&) {
-        return nullptr;
-    }
-}
-
-date::sys_seconds toDate(sim::Time time) {
-    return date::sys_seconds(seconds(sim::unixSeconds(time)));
 }
 
 } // namespace
@@ -243,38 +230,43 @@ base::Result<Schedule> Schedule::parse(std::string_view text) {
 
 // Goes from one candidate to the next by the zone's clock, and looks anew where that clock is set.
 sim::Time Schedule::next(sim::Time after, const std::string& zone) const {
-    if (every_.ns > 0) return sim::fromUnixSeconds(sim::unixSeconds(after)) + every_;
-    const date::time_zone* tz = zoneNamed(zone);
+    // A later moment would not fit into a sim::Time.
+    const std::int64_t latest = sim::unixSeconds(sim::Time::never());
+    if (every_.ns > 0) {
+        const std::int64_t due = sim::unixSeconds(after) + every_.wholeSeconds();
+        return due > latest ? sim::Time::never() : sim::fromUnixSeconds(due);
+    }
+    const TimeZone* tz = TimeZone::named(zone);
     if (!tz) return sim::Time::never();
-    date::sys_seconds at = toDate(after) + seconds(1);
-    date::sys_info info = tz->get_info(at);
-    const auto yearOf = [&] {
-        return static_cast<int>(date::year_month_day(date::floor<date::days>(date::local_seconds(
-                                                         (at + info.offset).time_since_epoch())))
-                                    .year());
-    };
-    const int lastYear = yearOf() + yearsAhead;
+    using std::chrono::days, std::chrono::floor, std::chrono::local_seconds;
+    std::int64_t at = sim::unixSeconds(after) + 1;
+    TimeZone::Period period = tz->periodAt(at);
+    const auto clockShows = [&] { return local_seconds(seconds(at + period.offset)); };
+    const std::chrono::year lastYear =
+        std::chrono::year_month_day(floor<days>(clockShows())).year() +
+        std::chrono::years(yearsAhead);
     for (;;) {
-        if (at >= info.end) info = tz->get_info(at);
-        const date::local_seconds local((at + info.offset).time_since_epoch());
-        const auto day = date::floor<date::days>(local);
-        const date::year_month_day date(day);
-        if (static_cast<int>(date.year()) > lastYear) return sim::Time::never();
-        const auto skipTo = [&](date::local_seconds to) {
-            at = std::min(at + (to - local), info.end);
+        if (at >= period.end) period = tz->periodAt(at);
+        const local_seconds local = clockShows();
+        const auto day = floor<days>(local);
+        const std::chrono::year_month_day date(day);
+        if (date.year() > lastYear || at > latest) return sim::Time::never();
+        const auto skipTo = [&](local_seconds to) {
+            at = std::min<std::int64_t>(at + (to - local).count(), period.end);
         };
         if (!has(months_, static_cast<unsigned>(date.month()))) {
-            skipTo(date::local_days((date.year() / date.month() / 1) + date::months(1)));
+            skipTo(
+                std::chrono::local_days(date.year() / date.month() / 1 + std::chrono::months(1)));
             continue;
         }
         const bool dayOfMonth = has(daysOfMonth_, static_cast<unsigned>(date.day()));
-        const bool dayOfWeek = has(daysOfWeek_, date::weekday(day).c_encoding());
+        const bool dayOfWeek = has(daysOfWeek_, std::chrono::weekday(day).c_encoding());
         const bool both = ((daysOfMonth_ | daysOfWeek_) & star) != 0;
         if (both ? !(dayOfMonth && dayOfWeek) : !(dayOfMonth || dayOfWeek)) {
-            skipTo(day + date::days(1));
+            skipTo(day + days(1));
             continue;
         }
-        const auto minute = date::floor<minutes>(local);
+        const auto minute = floor<minutes>(local);
         const auto sinceMidnight = minute - day;
         const auto hour = static_cast<unsigned>(sinceMidnight / std::chrono::hours(1));
         if (!has(hours_, hour))
@@ -283,17 +275,17 @@ sim::Time Schedule::next(sim::Time after, const std::string& zone) const {
                  !has(minutes_, static_cast<unsigned>(sinceMidnight.count() % 60)))
             skipTo(minute + minutes(1));
         else
-            return sim::fromUnixSeconds(at.time_since_epoch().count());
+            return sim::fromUnixSeconds(at);
     }
 }
 
 bool isTimeZone(const std::string& name) {
-    return zoneNamed(name) != nullptr;
+    return TimeZone::named(name) != nullptr;
 }
 
 std::string textInZone(sim::Time time, const std::string& zone) {
-    const date::time_zone* tz = zoneNamed(zone);
-    const std::int64_t offset = tz ? tz->get_info(toDate(time)).offset.count() : 0;
+    const TimeZone* tz = TimeZone::named(zone);
+    const std::int64_t offset = tz ? tz->periodAt(sim::unixSeconds(time)).offset : 0;
     std::string text = sim::rfc3339(time + sim::seconds(offset));
     if (offset == 0) return text;
     text.pop_back();

@@ -1,5 +1,5 @@
 // When a CronJob is due: five fields or an @word, read as the real controller's parser reads them
-// (github.com/robfig/cron v3, ParseStandard). Time zones come from the system's database.
+// (github.com/robfig/cron v3, ParseStandard). Time zones come from time_zones/.
 #pragma once
 
 #include "base/result.h"
