@@ -125,6 +125,8 @@ constexpr Ban bans[] = {
     {R"(\bstd\s*::\s*(?:ranges\s*::\s*)?(?:shuffle|sample)\b|\b\w+_distribution\b)",
      "chance that differs between standard libraries"},
     {R"(#\s*include\s*<random>)", "chance that differs between standard libraries"},
+    {R"(\b(?:(?:secure_)?getenv|tzset|localtime(?:_r)?|mktime|(?:locate|current)_zone|get_tzdb)\b)",
+     "a setting of the computer"},
     {R"(\bunordered_(?:multi)?(?:map|set)\b)", "an order that depends on a hash"},
 };
 
@@ -339,6 +341,10 @@ private Q_SLOTS:
         row("model/base/bad.cpp", "gettimeofday(&tv, nullptr);", clock);
         row("model/base/bad.cpp", "clock_gettime(CLOCK_MONOTONIC, &ts);", clock);
         row("model/base/bad.cpp", "auto t = std::clock();", clock);
+
+        const char* setting = "model/ uses a setting of the computer";
+        row("model/base/bad.cpp", "auto zone = std::chrono::locate_zone(name);", setting);
+        row("model/base/bad.cpp", "auto zone = std::getenv(name);", setting);
 
         const char* source = "model/ uses a global random source";
         row("model/base/bad.cpp", "std::random_device device;", source);
