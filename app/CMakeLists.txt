@@ -1,5 +1,5 @@
 # The program. Its headless commands need no GUI module; the window and the pictures join in when MAQUETA_GUI is on.
-set(headless cli bench input)
+set(headless cli bench input desktop)
 set(gui session picture window window_bench)
 
 function(maqueta_app_part name)
@@ -25,6 +25,10 @@ maqueta_app_part(maqueta_cli ${headless})
 target_compile_definitions(maqueta_cli PUBLIC MAQUETA_VERSION="${PROJECT_VERSION}")
 target_link_libraries(maqueta_cli PUBLIC maqueta_door maqueta_document maqueta_history maqueta_manifest maqueta_cluster)
 maqueta_precompiled(maqueta_cli maqueta_base)
+file(GLOB examples CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/examples/*.yaml)
+maqueta_embed(maqueta_cli maqueta::app exampleFiles ${examples})
+maqueta_embed(maqueta_cli maqueta::app desktopFiles ${CMAKE_SOURCE_DIR}/resources/icons/org.maqueta.Maqueta.svg
+    ${CMAKE_SOURCE_DIR}/packaging/org.maqueta.Maqueta.desktop ${CMAKE_SOURCE_DIR}/packaging/org.maqueta.Maqueta.mime.xml)
 
 add_executable(maqueta main.cpp)
 maqueta_memory(maqueta)

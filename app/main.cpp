@@ -1,6 +1,7 @@
 // The one binary: a subcommand of the table, or the window.
 #include "app/cli/arguments.h"
 #include "app/cli/commands.h"
+#include "app/desktop/own_folder.h"
 #ifdef MAQUETA_GUI
 #include "app/window_bench/window_bench.h"
 #endif
@@ -26,6 +27,7 @@ constexpr const char* help =
        maqueta snapshot save|status|restore ...
                                            snapshots of etcd as files
        maqueta bench [OPTION]...           measure how fast it is on this machine
+       maqueta desktop add|remove         put it into your applications menu, or take it out
        maqueta --version | --help
 
 Each command explains itself with --help.
@@ -40,6 +42,7 @@ constexpr Command commands[] = {
     {"serve", serveCommand},
     {"explain", explainCommand},
     {"snapshot", snapshotCommand},
+    {"desktop", desktopCommand},
 #ifdef MAQUETA_GUI
     {"bench",
      [](const std::vector<std::string>& words) {
@@ -90,5 +93,6 @@ int perform(const std::vector<std::string>& words) {
 
 int main(int argc, char** argv) {
     std::signal(SIGXFSZ, SIG_IGN); // a file that may not grow is told of, as a full disk is
+    addOwnFolderToPath();
     return finishOutput(perform(std::vector<std::string>(argv + 1, argv + argc)));
 }

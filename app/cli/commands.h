@@ -11,6 +11,7 @@ int explainCommand(const std::vector<std::string>& words);
 int serveCommand(const std::vector<std::string>& words);
 int snapshotCommand(const std::vector<std::string>& words);
 int benchCommand(const std::vector<std::string>& words);
+int desktopCommand(const std::vector<std::string>& words);
 // Only where the window is built.
 int exportCommand(const std::vector<std::string>& words);
 int windowCommand(const std::vector<std::string>& words);

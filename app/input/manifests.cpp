@@ -1,5 +1,6 @@
 #include "app/input/manifests.h"
 
+#include "app/input/built_in_files.h"
 #include "app/input/child.h"
 #include "manifest/folder.h"
 
@@ -99,6 +100,24 @@ std::pair<fs::path, FolderKind> toBuild(const fs::path& path) {
             fs::exists(path, ignored) ? manifest::kindBeginningWith(path) : FolderKind::Plain};
 }
 
+constexpr std::string_view examplePrefix = "example:";
+
+// A file that really has such a name wins.
+bool namesExample(const fs::path& path) {
+    std::error_code ignored;
+    return path.string().starts_with(examplePrefix) && !fs::exists(path, ignored);
+}
+
+base::Result<Objects> readExample(const std::string& word, base::Warnings& warnings) {
+    std::string known;
+    for (const auto& [file, text] : exampleFiles()) {
+        const std::string name = std::string(examplePrefix).append(file.substr(0, file.rfind('.')));
+        if (name == word) return manifest::readManifestText(text, word, &warnings);
+        known.append(known.empty() ? "" : ", ").append(name);
+    }
+    return base::Error{.message = "no such example; there are " + known, .file = word};
+}
+
 } // namespace
 
 base::Result<Objects> readInput(const std::vector<fs::path>& paths, base::Warnings& warnings,
@@ -107,7 +126,9 @@ base::Result<Objects> readInput(const std::vector<fs::path>& paths, base::Warnin
     for (const fs::path& path : paths) {
         const auto [folder, kind] = toBuild(path);
         base::Result<Objects> objects = Objects();
-        if (kind == FolderKind::Plain) {
+        if (namesExample(path)) {
+            objects = readExample(path.string(), warnings);
+        } else if (kind == FolderKind::Plain) {
             objects = manifest::readManifests(path, &warnings);
         } else {
             const base::Result<std::string> text = build(folder, kind, stop, longest);

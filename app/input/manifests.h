@@ -17,6 +17,7 @@ constexpr std::chrono::seconds longestBuild{60};
 
 // manifest::readManifests(), and a folder with a kustomization is built by `kubectl kustomize`, one
 // with a Helm chart by `helm template`. Both are asked for when they are not installed.
+// "example:shop" names resources/examples/shop.yaml, which is compiled into the program.
 base::Result<std::vector<manifest::ManifestObject>>
 readInput(const std::vector<std::filesystem::path>& paths, base::Warnings& warnings,
           std::stop_token stop = {}, std::chrono::milliseconds longest = longestBuild);

@@ -1,17 +1,47 @@
 // Menus and tool bar of the window: one line an action.
+#include "app/desktop/menu_entry.h"
 #include "app/window/clients_box.h"
 #include "app/window/keys_sheet.h"
 #include "app/window/main_window.h"
 #include "app/window/signs_sheet.h"
 #include "views/style/as_is.h"
+#include "views/style/trace_words.h"
 
 #include <QActionGroup>
 #include <QApplication>
 #include <QDesktopServices>
 #include <QFileInfo>
 #include <QMessageBox>
+#include <QThread>
+
+#include <memory>
 
 namespace maqueta::app {
+namespace {
+
+// Adds or removes the entry as the action's tick says, without making the window wait.
+void changeMenuEntry(QAction* action, QWidget* window) {
+    action->setEnabled(false);
+    const auto done = std::make_shared<base::Status>();
+    QThread* thread = QThread::create([done, wanted = action->isChecked()] {
+        *done = wanted ? addMenuEntry() : removeMenuEntry();
+    });
+    QObject::connect(thread, &QThread::finished, thread, &QObject::deleteLater);
+    QObject::connect(qApp, &QCoreApplication::aboutToQuit, thread, [thread] { thread->wait(); });
+    QObject::connect(thread, &QThread::finished, action, [action, window, done] {
+        action->setEnabled(true);
+        action->setChecked(menuEntry() == MenuEntry::Added);
+        if (done->ok()) return;
+        auto* box = new QMessageBox(QMessageBox::Warning, action->text(),
+                                    views::errorText(done->error()), QMessageBox::Ok, window);
+        box->setTextFormat(Qt::PlainText);
+        box->setAttribute(Qt::WA_DeleteOnClose);
+        box->open();
+    });
+    thread->start();
+}
+
+} // namespace
 
 QAction* MainWindow::add(QMenu* menu, const QString& text, const QKeySequence& key,
                          std::function<void()> run) {
@@ -92,6 +122,15 @@ void MainWindow::makeFileMenu() {
     add(file, tr("Load a snapshot from a file…"), QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_O),
         [this] { acts_->askSnapshotFile(); });
     file->addSeparator();
+    if (const MenuEntry entry = menuEntry(); entry != MenuEntry::OfSystem) {
+        QAction* listed = file->addAction(tr("Show Maqueta in the applications menu"));
+        listed->setObjectName(QStringLiteral("menuEntry"));
+        listed->setCheckable(true);
+        listed->setChecked(entry == MenuEntry::Added);
+        connect(listed, &QAction::triggered, this,
+                [this, listed] { changeMenuEntry(listed, this); });
+        file->addSeparator();
+    }
     add(file, tr("Quit"), QKeySequence::Quit, [this] { close(); });
     for (QAction* action : file->actions() + fresh->actions()) addAction(action);
 }

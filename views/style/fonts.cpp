@@ -1,19 +1,35 @@
 #include "views/style/fonts.h"
 
+#include <QDir>
+#include <QFontDatabase>
+#include <QGuiApplication>
 #include <QStringList>
 
 #include <algorithm>
+#include <atomic>
 
 namespace maqueta::views {
 namespace {
 
 double chosenScale = 1;
 
+// The archive of packaging/bundle.sh carries both families; elsewhere the system has them. Qt
+// forgets added fonts together with its application, so the next one loads them again.
+void loadBundledFonts() {
+    static std::atomic<bool> loaded = false;
+    if (loaded || !qGuiApp || loaded.exchange(true)) return;
+    qAddPostRoutine([] { loaded = false; });
+    const QDir folder(QCoreApplication::applicationDirPath() + "/../share/maqueta/fonts");
+    for (const QFileInfo& file : folder.entryInfoList(QDir::Files, QDir::Name))
+        QFontDatabase::addApplicationFont(file.filePath());
+}
+
 QStringList monoFamilies() {
     return {QStringLiteral("JetBrains Mono"), QStringLiteral("monospace")};
 }
 
 QFont sized(const QStringList& families, double px, int weight, QFont::StyleHint hint) {
+    loadBundledFonts();
     QFont font(families);
     font.setStyleHint(hint);
     font.setHintingPreference(QFont::PreferNoHinting);
@@ -40,6 +56,7 @@ QFont textFont(double px, int weight) {
 }
 
 QFont monoLetters() {
+    loadBundledFonts();
     QFont font;
     font.setFamilies(monoFamilies());
     return font;

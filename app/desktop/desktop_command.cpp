@@ -1,0 +1,35 @@
+// maqueta desktop: adds the program to the person's applications menu, or takes it out.
+#include "app/cli/arguments.h"
+#include "app/cli/commands.h"
+#include "app/desktop/menu_entry.h"
+
+#include <cstdio>
+
+namespace maqueta::app {
+namespace {
+
+constexpr const char* desktopHelp = R"(Usage: maqueta desktop add
+       maqueta desktop remove
+
+add puts Maqueta into your applications menu and lets it open .maqueta files. The entry starts
+this copy of the program, so add it again after you move the program. remove takes all of that
+out. Neither needs root: they change only $XDG_DATA_HOME, which is usually ~/.local/share.
+)";
+
+} // namespace
+
+int desktopCommand(const std::vector<std::string>& words) {
+    const auto arguments = Arguments::parse(words, {{"--help", false}});
+    if (!arguments) return complainUsage("desktop", arguments.error().message);
+    if (arguments->has("--help")) return std::fputs(desktopHelp, stdout), success;
+    const bool add = words == std::vector<std::string>{"add"};
+    if (!add && words != std::vector<std::string>{"remove"})
+        return complainUsage("desktop", "say add or remove");
+    if (const base::Status done = add ? addMenuEntry() : removeMenuEntry(); !done)
+        return complain(done.error(), workFailed);
+    std::puts(add ? "Maqueta is in your applications menu and opens .maqueta files."
+                  : "Your own entry for Maqueta is out of the applications menu.");
+    return success;
+}
+
+} // namespace maqueta::app
