@@ -21,7 +21,7 @@ Runs a cluster without a window and prints what became of it.
   FILE            a document (.maqueta), or a picture that holds one; without one, the default
                   cluster from power-on
   --apply PATH    deploy the manifests of a file or folder once every node is Ready;
-                  they are all checked before anything runs
+                  they are all checked before anything runs. example:shop is built in
   --script FILE   acts to carry out, and what is expected: a JSON list, or one JSON object a
                   line, such as
                   {"at": "30s", "act": "power-off", "machine": "worker-2"}

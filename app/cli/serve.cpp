@@ -23,7 +23,8 @@ As soon as they may come, it prints the line that a shell needs:
 
   FILE               a document (.maqueta), or a picture that holds one; without one, the empty
                      default cluster, once every node is Ready
-  --apply PATH       deploy the manifests of a file or folder before anybody comes in
+  --apply PATH       deploy the manifests of a file or folder before anybody comes in;
+                     example:shop is built in
   --port N           where to listen (6443); 0 takes any port that is free
   --kubeconfig PATH  the file to write for the clients; it is there once they are answered, and
                      goes at the end. A file that something else has written is not replaced

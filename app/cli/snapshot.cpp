@@ -29,7 +29,8 @@ save     runs a cluster and saves what one etcd member holds, as etcdctl snapsho
   FILE            a document (.maqueta); without one, the default cluster from power-on
   --out SNAPSHOT  the file to write
   --machine NAME  the machine whose member is asked (that of etcd's leader)
-  --apply PATH    deploy the manifests of a file or folder once every node is Ready
+  --apply PATH    deploy the manifests of a file or folder once every node is Ready;
+                  example:shop is built in
   --script FILE   acts to carry out, as for maqueta run
   --at LENGTH     how long to run before, such as 90s or 5m (5m; with a FILE and nothing to
                   apply or carry out: its own moment)

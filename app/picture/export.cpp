@@ -22,7 +22,7 @@ Draws a cluster at a moment of its run.
   FILE            a document (.maqueta), or a picture that holds one; without one, the default
                   cluster from power-on
   --apply PATH    deploy the manifests of a file or folder once every node is Ready;
-                  they are all checked before anything runs
+                  they are all checked before anything runs. example:shop is built in
   --script FILE   acts to carry out, and what is expected, as for maqueta run
   --at LENGTH     how long to run before the picture is taken, such as 90s or 5m (5m; with a FILE
                   and nothing to apply or carry out: its own moment)
