@@ -6,7 +6,7 @@ cd "$(dirname "$0")/.."
 . packaging/setup.sh
 
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
-install_missing $build_packages dpkg-dev
+install_missing $build_packages dpkg-dev file
 configure release
 say "building (the first time takes minutes, later ones seconds)"
 cmake --build --preset release --target maqueta

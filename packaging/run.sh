@@ -35,6 +35,7 @@ if [ -n "${WAYLAND_DISPLAY-}" ] && [ -z "${DISPLAY-}" ]; then
 fi
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
 install_missing $build_packages $window_packages
+install_kubectl
 configure release
 say "building (the first time takes minutes, later ones seconds)"
 cmake --build --preset release --target maqueta
@@ -48,7 +49,7 @@ fi
 
 # The window begins with this shop on the default cluster.
 if [ $# -eq 0 ]; then
-    set -- --apply resources/examples/shop.yaml
+    set -- --apply example:shop
 fi
 summary=build/headless/summary.txt
 picture=build/headless/picture.png
