@@ -10,7 +10,7 @@ install(FILES org.maqueta.Maqueta.metainfo.xml DESTINATION ${CMAKE_INSTALL_DATAD
 install(FILES org.maqueta.Maqueta.mime.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/mime/packages
     RENAME org.maqueta.Maqueta.xml)
 install(FILES ../README.md ../CHANGELOG.md ../LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} OPTIONAL)
-# The README shows these pictures, and its commands use these files.
+# The README shows these pictures. The examples are built in, and here people can read and change them.
 install(DIRECTORY ../resources/examples ../resources/screenshots DESTINATION ${CMAKE_INSTALL_DOCDIR}/resources)
 install(FILES ../resources/icons/org.maqueta.Maqueta.svg
     DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps OPTIONAL)
@@ -24,7 +24,9 @@ set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION education)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_PACKAGE_DEPENDS
-    "fonts-inter, fonts-jetbrains-mono, breeze-icon-theme, qt6-qpa-plugins, qt6-translations-l10n")
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS qt6-wayland)
+set(CPACK_DEBIAN_PACKAGE_DEPENDS "fonts-inter, fonts-jetbrains-mono, qt6-translations-l10n")
+if(Qt6_VERSION VERSION_GREATER_EQUAL 6.7)
+    string(APPEND CPACK_DEBIAN_PACKAGE_DEPENDS ", qt6-svg-plugins")
+endif()
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "kubectl (>= 1.30) | kubernetes-client (>= 1.30), qt6-wayland")
 include(CPack)

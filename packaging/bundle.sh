@@ -1,0 +1,115 @@
+#!/bin/sh
+# sh packaging/bundle.sh [--program FILE]: makes build/maqueta-VERSION-linux-ARCH.tar.gz, one folder that runs from any
+# place without root. It builds the program first, unless FILE is one that was built on this system. Make it on
+# Debian 12: the archive needs the glibc of the system that made it.
+set -eu
+
+program=
+case "$#:${1-}" in
+0:) ;;
+2:--program) program=$(realpath -e -- "$2") ;;
+1:-h | 1:--help) echo "usage: sh packaging/bundle.sh [--program FILE]" && exit 0 ;;
+*) echo "error: usage: sh packaging/bundle.sh [--program FILE]" >&2 && exit 2 ;;
+esac
+
+cd "$(dirname "$0")/.."
+. packaging/setup.sh
+export LC_ALL=C.UTF-8
+umask 022
+
+has dpkg-query || die "the archive is made of Debian's packages: run this on Debian 12"
+# shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
+install_missing $build_packages $window_packages qt6-wayland patchelf debian-archive-keyring
+if [ -z "$program" ]; then
+    configure release
+    say "building (the first time takes minutes, later ones seconds)"
+    cmake --build --preset release --target maqueta
+    program=build/release/maqueta
+fi
+kubectl=build/kubectl
+if [ ! -x $kubectl/kubectl ]; then
+    say "fetching kubectl"
+    sh packaging/fetch_kubectl.sh $kubectl
+fi
+
+name=maqueta-$("$program" --version | cut -d ' ' -f 2)-linux-$(uname -m)
+work=build/bundle
+top=$work/$name
+doc=$top/share/doc/maqueta
+rm -rf $work
+mkdir -p "$top/bin" "$top/lib" "$doc/licenses" "$doc/resources"
+
+# take FILE FOLDER copies a file of a Debian package into the archive, and remembers it for its licence.
+take() {
+    install -D -m 644 -t "$top/$2" "$1"
+    realpath "$1" >>$work/taken
+}
+
+say "collecting the program and what it needs"
+strip -o "$top/bin/maqueta" "$program"
+install $kubectl/kubectl "$top/bin"
+install -D -m 644 -t "$top/share/man/man1" packaging/maqueta.1
+cp README.md CHANGELOG.md LICENSE "$doc"
+cp -R resources/examples resources/screenshots "$doc/resources"
+ln -s share/doc/maqueta/README.md "$top/README.md"
+
+# No plugin for OpenGL is among these, so the desktop's graphics driver never meets our older libraries.
+plugins=$(qmake6 -query QT_INSTALL_PLUGINS)
+for plugin in platforms/libqxcb platforms/libqwayland-generic platforms/libqoffscreen \
+    wayland-shell-integration/libxdg-shell wayland-decoration-client/libbradient \
+    platforminputcontexts/libcomposeplatforminputcontextplugin platforminputcontexts/libibusplatforminputcontextplugin \
+    imageformats/libqsvg iconengines/libqsvgicon; do
+    take "$plugins/$plugin.so" "plugins/${plugin%/*}"
+done
+take "$(qmake6 -query QT_INSTALL_TRANSLATIONS)/qtbase_es.qm" translations
+printf '[Paths]\nPrefix = ..\nPlugins = plugins\nTranslations = translations\n' >"$top/bin/qt.conf"
+for font in $(dpkg-query --listfiles fonts-inter fonts-jetbrains-mono |
+    grep -E '/(Inter|JetBrainsMono)-(Regular|Italic|Medium|SemiBold|Bold)\.[ot]tf$'); do
+    take "$font" share/maqueta/fonts
+done
+
+# The runtimes of C and C++, X11 itself and the font machinery must be the desktop's own. README.md lists them.
+desktop='/(ld-linux.*|lib(c|m|mvec|dl|rt|pthread|resolv|stdc\+\+|gcc_s|X11|X11-xcb|xcb|fontconfig|freetype|harfbuzz))\.so'
+ldd "$program" "$top"/plugins/*/*.so >$work/needed
+! grep 'not found' $work/needed || die "this system lacks the libraries above"
+awk '$2 == "=>" { print $3 }' $work/needed | sort -u | grep -vE "$desktop" | while read -r library; do
+    take "$library" lib
+done
+
+# An RPATH holds for everything that the program loads, and comes before LD_LIBRARY_PATH. Unlike that variable, it
+# does not reach the shell in the terminal. A library's own search path would switch it off.
+# shellcheck disable=SC2016 # the loader fills it in
+patchelf --force-rpath --set-rpath '$ORIGIN/../lib' "$top/bin/maqueta"
+for library in "$top"/lib/* "$top"/plugins/*/*; do
+    [ -z "$(patchelf --print-rpath "$library")" ] || patchelf --remove-rpath "$library"
+done
+
+say "collecting the licences"
+# dpkg knows some files under /lib, which is a link to /usr/lib.
+sed 's|^/usr/|*/|' $work/taken | xargs dpkg-query --search >$work/owners || die "that file has no known licence"
+# These two are compiled into the program from their headers.
+dpkg-query --search /usr/include/nlohmann/json.hpp /usr/include/boost/beast.hpp >>$work/owners
+sed 's/[:,].*//' $work/owners | sort -u >$work/packages
+while read -r package; do
+    cp "/usr/share/doc/$package/copyright" "$doc/licenses/$package.txt"
+done <$work/packages
+cp -R $kubectl/licenses "$doc/licenses/kubectl"
+cp -RL /usr/share/common-licenses "$doc/licenses"
+{
+    echo "The libraries, the fonts and kubectl are Debian's builds. This folder has the licence of each package; the texts"
+    echo "that they refer to are in common-licenses. Debian keeps their sources under these names and versions:"
+    echo
+    # shellcheck disable=SC2016 # dpkg-query fills it in
+    xargs dpkg-query --show --showformat='${source:Package} ${source:Version}\n' <$work/packages |
+        sort -u - $kubectl/sources.txt
+} >"$doc/licenses/README.txt"
+
+archive=build/$name.tar.gz
+say "packing"
+tar --create --gzip --file "$archive" --directory $work --owner=0 --group=0 --numeric-owner --sort=name "$name"
+glibc=$(objdump -p "$top"/bin/maqueta "$top"/bin/kubectl "$top"/lib/* "$top"/plugins/*/* |
+    sed -n 's/.* GLIBC_\(2[.0-9]*\)$/\1/p' | sort -V | tail -n 1)
+rm -rf $work
+bytes=$(wc -c <"$archive")
+[ "$bytes" -le 130000000 ] || die "$archive has $bytes bytes, and it may have 130 MB"
+say "$archive: $((bytes / 1000000)) MB; it needs glibc $glibc or later"
