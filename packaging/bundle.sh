@@ -53,10 +53,11 @@ cp README.md CHANGELOG.md LICENSE "$doc"
 cp -R resources/examples resources/screenshots "$doc/resources"
 ln -s share/doc/maqueta/README.md "$top/README.md"
 
-# No plugin for OpenGL is among these, so the desktop's graphics driver never meets our older libraries.
+# The program draws without OpenGL, but under Wayland Qt draws a title bar only when its EGL plugin works.
 plugins=$(qmake6 -query QT_INSTALL_PLUGINS)
 for plugin in platforms/libqxcb platforms/libqwayland-generic platforms/libqoffscreen \
     wayland-shell-integration/libxdg-shell wayland-decoration-client/libbradient \
+    wayland-graphics-integration-client/libqt-plugin-wayland-egl \
     platforminputcontexts/libcomposeplatforminputcontextplugin platforminputcontexts/libibusplatforminputcontextplugin \
     imageformats/libqsvg iconengines/libqsvgicon; do
     take "$plugins/$plugin.so" "plugins/${plugin%/*}"
@@ -68,8 +69,10 @@ for font in $(dpkg-query --listfiles fonts-inter fonts-jetbrains-mono |
     take "$font" share/maqueta/fonts
 done
 
-# The runtimes of C and C++, X11 itself and the font machinery must be the desktop's own. README.md lists them.
-desktop='/(ld-linux.*|lib(c|m|mvec|dl|rt|pthread|resolv|stdc\+\+|gcc_s|X11|X11-xcb|xcb|fontconfig|freetype|harfbuzz))\.so'
+# The desktop must provide the runtimes of C and C++, X11 itself, the font libraries, and those of which its graphics
+# driver may need newer versions than ours. README.md lists them.
+desktop='c|m|mvec|dl|rt|pthread|resolv|stdc\+\+|gcc_s|X11|X11-xcb|xcb|fontconfig|freetype|harfbuzz|expat|z'
+desktop="/(ld-linux.*|lib($desktop|drm|xcb-dri3|wayland-[a-z]+))\\.so"
 ldd "$program" "$top"/plugins/*/*.so >$work/needed
 ! grep 'not found' $work/needed || die "this system lacks the libraries above"
 awk '$2 == "=>" { print $3 }' $work/needed | sort -u | grep -vE "$desktop" | while read -r library; do
