@@ -1,9 +1,10 @@
 // The one binary: a subcommand of the table, or the window.
 #include "app/cli/arguments.h"
 #include "app/cli/commands.h"
+#include "app/desktop/own_folder.h"
+#include "base/recover.h"
 #ifdef MAQUETA_GUI
 #include "app/window_bench/window_bench.h"
-#include "base/recover.h"
 #endif
 
 #include <csignal>
@@ -28,6 +29,7 @@ constexpr const char* help =
        maqueta snapshot save|status|restore ...
                                            snapshots of etcd as files
        maqueta bench [OPTION]...           measure how fast it is on this machine
+       maqueta desktop add|remove         put it into your applications menu, or take it out
        maqueta --version | --help
 
 Each command explains itself with --help.
@@ -42,6 +44,7 @@ constexpr Command commands[] = {
     {"serve", serveCommand},
     {"explain", explainCommand},
     {"snapshot", snapshotCommand},
+    {"desktop", desktopCommand},
 #ifdef MAQUETA_GUI
     {"bench",
      [](const std::vector<std::string>& words) {
@@ -92,6 +95,7 @@ int perform(const std::vector<std::string>& words) {
 
 int main(int argc, char** argv) {
     std::signal(SIGXFSZ, SIG_IGN); // a file that may not grow is told of, as a full disk is
+    addOwnFolderToPath();
     // Tests set this variable, so that they fail where a person would only get a message.
     if (!std::getenv("MAQUETA_ABORT_ON_INTERNAL_ERROR"))
         maqueta::base::exceptionHandler = [](const char* what) {
