@@ -2,7 +2,7 @@
 #pragma once
 
 #include "api/object.h"
-#include "store/value.h"
+#include "store/difference.h"
 
 namespace maqueta::api {
 
@@ -28,6 +28,17 @@ void forEach(const store::Table& table, Kind kind, std::string_view ns, F&& f) {
     forEachKey(table, prefixOf(kind, ns), [&](const Text&, const store::KeyValue& entry) {
         f(Versioned{ObjectRef(static_cast<const Object*>(entry.value.get())), entry.modRevision});
     });
+}
+
+// Calls f(before, now) for each object of a kind that differs between two tables; `before` is
+// nullptr for a new object, and `now` for one that went.
+template <class F>
+void forEachChanged(const store::Table& before, const store::Table& now, Kind kind, F&& f) {
+    const Text prefix = prefixOf(kind);
+    store::forEachDifference(before, now, prefix, prefixEnd(prefix),
+                             [&](const store::Value* was, const store::Value* is) {
+                                 f(static_cast<const Object*>(was), static_cast<const Object*>(is));
+                             });
 }
 
 } // namespace maqueta::api
