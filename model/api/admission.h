@@ -10,6 +10,8 @@
 
 namespace maqueta::api {
 
+class TakenAddresses;
+
 // Looks other objects up. The API server does it in its picture of the store.
 class ObjectSource {
 public:
@@ -22,6 +24,8 @@ public:
     virtual Versioned defaultPriorityClass() const { return {}; }
     // The StorageClass of claims that name none, if there is one.
     virtual Versioned defaultStorageClass() const { return {}; }
+    // What the Services have. A source that does not keep it reads all of them.
+    virtual TakenAddresses takenAddresses() const;
 };
 
 struct AdmissionConfig {

@@ -9,6 +9,7 @@
 #include "api/client.h"
 #include "api/node_metrics.h"
 #include "api/note.h"
+#include "api/registering/taken_addresses.h"
 #include "api/registry.h"
 #include "api/serving/operation.h"
 #include "api/serving/scrape.h"
@@ -252,6 +253,7 @@ private:
     sim::PersistentMap<Text, sim::Cow<std::vector<Operation>>> quotaLines_;
     std::int64_t compactKeyRevision_ = 0; // of the last write to compact_rev_key
     std::int64_t compactTo_ = 0;
+    TakenAddresses addresses_; // of the picture, as it was when a Service was last written
 
     sim::Time nextDeadline_ = sim::Time::never();
     sim::Time armedFor_ = sim::Time::never();

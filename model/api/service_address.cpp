@@ -2,6 +2,7 @@
 
 #include "api/kinds/kept.h"
 #include "api/registering/refusals.h"
+#include "api/registering/taken_addresses.h"
 #include "api/selector_json.h"
 
 #include <set>
@@ -20,22 +21,11 @@ std::string ipText(std::uint32_t ip) {
            std::to_string(ip >> 8 & 255) + "." + std::to_string(ip & 255);
 }
 
-struct Taken {
-    std::set<Text> addresses;
-    std::set<std::int64_t> nodePorts;
-};
-
-Taken takenBy(const ObjectSource* source, const Object& but) {
-    Taken taken;
-    if (!source) return taken;
-    source->forEach(Kind::Service, {}, [&](const Versioned& each) {
-        if (each->meta.ns == but.meta.ns && each->meta.name == but.meta.name) return;
-        const Json* spec = member(each->rest ? &each->rest->value : nullptr, "spec");
-        taken.addresses.insert(textMember(spec, "clusterIP"));
-        if (const Json* ports = member(spec, "ports"); ports && ports->is_array())
-            for (const Json& port : *ports)
-                taken.nodePorts.insert(numberMember(&port, "nodePort", 0));
-    });
+TakenAddresses takenBy(const ObjectSource* source, const Object& but) {
+    if (!source) return {};
+    TakenAddresses taken = source->takenAddresses();
+    if (const Versioned own = source->find(Kind::Service, but.meta.ns, but.meta.name))
+        taken.remove(*own.object);
     return taken;
 }
 
@@ -57,7 +47,7 @@ std::optional<Failure> giveAddress(Object& service, const Object* before,
     Text address = textMember(&spec, "clusterIP");
     if (address.empty()) address = textMember(old, "clusterIP");
     const bool same = !address.empty() && address == textMember(old, "clusterIP");
-    const Taken taken = takenBy(source, service);
+    const TakenAddresses taken = takenBy(source, service);
     // What is no address is validation's business.
     if (address != "None" &&
         address.view().find_first_not_of("0123456789.") != std::string_view::npos)
@@ -73,12 +63,12 @@ std::optional<Failure> giveAddress(Object& service, const Object* before,
             return refuse("the provided IP (" + address +
                           ") is not in the valid range. The range of valid IPs is " +
                           std::string(serviceRange));
-        if (taken.addresses.contains(address)) return refuse("provided IP is already allocated");
+        if (taken.contains(address)) return refuse("provided IP is already allocated");
     }
     while (address.empty()) {
         const Text drawn =
             ipText(rangeStart + 1 + static_cast<std::uint32_t>(rng.below(rangeSize - 2)));
-        if (!taken.addresses.contains(drawn)) address = drawn;
+        if (!taken.contains(drawn)) address = drawn;
     }
     spec["clusterIP"] = address.view();
     spec["clusterIPs"] = {address.view()};
@@ -87,7 +77,7 @@ std::optional<Failure> giveAddress(Object& service, const Object* before,
 
     if ((type == "NodePort" || type == "LoadBalancer") && spec.contains("ports") &&
         spec["ports"].is_array()) {
-        std::set<std::int64_t> used = taken.nodePorts;
+        std::set<std::int64_t> used = taken.nodePorts();
         for (Json& port : spec["ports"]) {
             std::int64_t number = numberMember(&port, "nodePort", 0);
             while (number == 0 &&

@@ -21,7 +21,12 @@ constexpr std::uint32_t generatedNameAttempts = 8; // registry/generic/registry/
 // Admission looks things up in the server's picture.
 class PictureSource final : public ObjectSource {
 public:
-    explicit PictureSource(const store::Table& table) : table_(table) {}
+    PictureSource(const store::Table& table, TakenAddresses& addresses)
+        : table_(table), addresses_(addresses) {}
+    TakenAddresses takenAddresses() const override {
+        addresses_.follow(table_);
+        return addresses_;
+    }
     Versioned find(Kind kind, std::string_view ns, std::string_view name) const override {
         const store::KeyValue* found = table_.find(keyOf(kind, ns, name));
         if (!found) return {};
@@ -55,6 +60,7 @@ public:
 
 private:
     const store::Table& table_;
+    TakenAddresses& addresses_;
 };
 
 bool isCreate(const Request& request) {
@@ -301,7 +307,7 @@ WritePlan ApiServer::plan(const Operation& op, sim::Time now) {
 
 // Create, update, patch and binding: what the registry makes of the request's body.
 WritePlan ApiServer::planChange(const Operation& op, sim::Time now) {
-    const PictureSource source(picture_.table);
+    const PictureSource source(picture_.table, addresses_);
     std::vector<std::string> warnings;
     RequestContext about = context(op, now);
     about.source = &source;

@@ -1,0 +1,41 @@
+#include "api/registering/taken_addresses.h"
+
+#include "api/admission.h"
+#include "api/selector_json.h"
+#include "api/walk.h"
+
+namespace maqueta::api {
+
+TakenAddresses ObjectSource::takenAddresses() const {
+    TakenAddresses taken;
+    forEach(Kind::Service, {}, [&](const Versioned& each) { taken.add(*each.object); });
+    return taken;
+}
+
+void TakenAddresses::count(const Object& service, int change) {
+    const auto countIn = [change](auto& counts, const auto& key) {
+        if ((counts.write(key) += change) == 0) counts.erase(key);
+    };
+    const base::Json* spec = member(service.rest ? &service.rest->value : nullptr, "spec");
+    countIn(addresses_, textMember(spec, "clusterIP"));
+    if (const base::Json* ports = member(spec, "ports"); ports && ports->is_array())
+        for (const base::Json& port : *ports)
+            if (const std::int64_t number = numberMember(&port, "nodePort", 0); number != 0)
+                countIn(nodePorts_, number);
+}
+
+void TakenAddresses::follow(const store::Table& objects) {
+    forEachChanged(followed_, objects, Kind::Service, [&](const Object* before, const Object* now) {
+        if (before) remove(*before);
+        if (now) add(*now);
+    });
+    followed_ = objects;
+}
+
+std::set<std::int64_t> TakenAddresses::nodePorts() const {
+    std::set<std::int64_t> ports;
+    for (const auto& [port, services] : nodePorts_) ports.insert(ports.end(), port);
+    return ports;
+}
+
+} // namespace maqueta::api
