@@ -73,8 +73,8 @@ std::string IngressPicture::hosts() const {
 
 Signs signsOf(const traffic::Rules& rules, const store::Root& root) {
     Signs out;
-    for (const traffic::Service& service : rules.services())
-        out.services.push_back(pictureOf(service, root));
+    rules.forEachService(
+        [&](const traffic::Service& service) { out.services.push_back(pictureOf(service, root)); });
     for (const traffic::Ingress& ingress : traffic::ingressesOf(root.table, rules)) {
         IngressPicture one{.ns = ingress.ns.str(), .name = ingress.name.str(), .rules = {}};
         for (const traffic::IngressRule& rule : ingress.rules)
@@ -102,11 +102,10 @@ void paintTraffic(const Signs& signs, const traffic::Rules& rules, const Traffic
         const auto stale =
             machine.exists ? traffic.stale.find(machine.id.value) : traffic.stale.end();
         if (stale == traffic.stale.end()) continue;
-        const auto& known = stale->second.known->rules.services();
-        machine.services = static_cast<std::int32_t>(
-            std::count_if(known.begin(), known.end(), [&](const auto& each) {
-                return picture.scope.shows(each.ns, each.name);
-            }));
+        machine.services = 0;
+        stale->second.known->rules.forEachService([&](const traffic::Service& each) {
+            machine.services += picture.scope.shows(each.ns, each.name);
+        });
     }
     for (const RequestLeg& leg : traffic.request)
         if (leg.began <= picture.now) picture.request.push_back(seenAt(leg, picture.now));

@@ -158,10 +158,16 @@ std::optional<Visits::Aim> Visits::aimOf(const SetVisitors& wish, network::Machi
         const auto found = traffic::lookUp(rules, aim.first, traffic::RecordType::A);
         if (found.records.empty()) return std::nullopt;
         const network::Ip ip = network::readIp(found.records.front());
-        for (const traffic::Service& service : rules.services())
+        const traffic::Service* named = rules.at(ip);
+        if (named && named->address == ip && !named->endpoints.empty())
+            return aimAt(*named, entry, 0);
+        named = nullptr;
+        rules.forEachService([&](const traffic::Service& service) {
+            if (named || !service.headless()) return;
             for (const traffic::Endpoint& e : service.endpoints)
-                if (service.address == ip || (service.headless() && e.address == ip))
-                    return aimAt(service, entry, 0);
+                if (e.address == ip) named = &service;
+        });
+        if (named) return aimAt(*named, entry, 0);
         return Aim{ip, 80, false, nullptr};
     }
     }
@@ -316,10 +322,10 @@ void Visits::readRules() {
     if (before.get() != now.known.get()) now.names.clear();
     auto older = std::exchange(now.pods, {});
     const RunningGround ground(w_);
-    for (const traffic::Service& service : now.known->rules.services())
+    now.known->rules.forEachService([&](const traffic::Service& service) {
         for (const traffic::Endpoint& each : service.endpoints) {
             if (now.pods.size() >= mostRemembered) return;
-            if (each.target.empty()) continue;
+            if (each.target.empty() || now.pods.contains(each.address)) continue;
             const api::Pod* pod = ground.podAt(each.address, each.target);
             if (!pod) continue;
             const network::MachineId machine = w_.findMachine(pod->nodeName);
@@ -329,6 +335,7 @@ void Visits::readRules() {
             else
                 now.pods.emplace(each.address, ServingPodRef(new ServingPod(*pod, machine)));
         }
+    });
 }
 
 void Visits::writeLogs() {

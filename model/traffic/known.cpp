@@ -3,28 +3,25 @@
 #include "api/walk.h"
 
 namespace maqueta::traffic {
-namespace {
 
-std::vector<store::ValueRef> readFrom(const store::Table& objects) {
-    using api::Kind;
-    std::vector<store::ValueRef> all;
-    for (const Kind kind :
-         {Kind::Namespace, Kind::Service, Kind::EndpointSlice, Kind::NetworkPolicy, Kind::Ingress})
-        api::forEachKey(
-            objects, api::prefixOf(kind),
-            [&](const Text&, const store::KeyValue& entry) { all.push_back(entry.value); });
-    return all;
-}
-
-} // namespace
-
-Known::Known(const store::Table& objects)
-    : from(readFrom(objects)), rules(objects), policies(objects), gate(gateOf(objects)) {}
-
-// A restored store can have other objects at the same revisions, so the objects are compared.
 base::Ref<const Known> known(const store::Table& objects, const base::Ref<const Known>& before) {
-    if (before && before->from == readFrom(objects)) return before;
-    return base::Ref<const Known>(new Known(objects));
+    using api::Kind;
+    const store::Table from = before ? before->from : store::Table();
+    const auto changed = [&](Kind kind) {
+        bool any = false;
+        api::forEachChanged(from, objects, kind, [&](const auto*, const auto*) { any = true; });
+        return any;
+    };
+    Rules rules = before ? before->rules : Rules();
+    const bool services = rules.follow(from, objects);
+    const bool policies = !before || changed(Kind::Namespace) || changed(Kind::NetworkPolicy);
+    if (!services && !policies && !changed(Kind::Ingress)) return before;
+    const base::Ref<Known> now(new Known);
+    now->from = objects;
+    now->rules = std::move(rules);
+    now->policies = policies ? Policies(objects) : before->policies;
+    now->gate = gateOf(objects);
+    return now;
 }
 
 } // namespace maqueta::traffic

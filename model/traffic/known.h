@@ -1,5 +1,5 @@
-// What the API says about traffic, read together. Reading it anew costs time with each
-// EndpointSlice, and most moments change none: who reads it again and again hands in what it has.
+// What the API says about traffic, read together. Most moments change little of it: who reads it
+// again and again hands in what it has, and only what has changed is read.
 #pragma once
 
 #include "traffic/ingress.h"
@@ -9,11 +9,9 @@
 namespace maqueta::traffic {
 
 struct Known : base::RefCounted {
-    explicit Known(const store::Table& objects);
-
-    std::vector<store::ValueRef> from; // the objects that the rest was made from
+    store::Table from; // that the rest was made from
     Rules rules;
-    Policies policies;
+    Policies policies{from};
     Gate gate; // of Ingresses
 };
 

@@ -115,12 +115,12 @@ DnsAnswer lookUpReverse(const Rules& rules, std::vector<std::string> labels, Rec
     if (labels.size() != 6) return {}; // four numbers, in-addr, arpa
     const Ip ip = network::readIp(labels[3] + '.' + labels[2] + '.' + labels[1] + '.' + labels[0]);
     std::vector<std::string> names;
-    for (const Service& service : rules.services()) {
+    rules.forEachService([&](const Service& service) {
         if (service.address.valid() && service.address == ip) names.push_back(fullName(service));
         for (const Endpoint& endpoint : service.endpoints)
             if (endpoint.address == ip && endpoint.ready && !endpoint.hostname.empty())
                 names.push_back(fullName(service, endpoint.hostname));
-    }
+    });
     if (names.empty()) return {};
     if (type != RecordType::Ptr) return {Outcome::NoData, {}, {}};
     return found(std::move(names));

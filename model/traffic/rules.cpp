@@ -63,42 +63,8 @@ Service readService(const api::Object& object) {
     return service;
 }
 
-} // namespace
-
-Text protocolOf(const Json& port) {
-    const Text protocol = textMember(&port, "protocol");
-    return protocol.empty() ? Text("TCP") : protocol;
-}
-
-const ServicePort* Service::port(std::int32_t number, std::string_view protocol) const {
-    for (const ServicePort& each : ports)
-        if (each.port == number && each.protocol == protocol) return &each;
-    return nullptr;
-}
-
-Rules::Rules(const store::Table& objects) {
-    api::forEachObject(objects, Kind::Namespace, {}, [&](const api::Object& object) {
-        namespaces_.insert(object.meta.name.str());
-    });
-    api::forEachObject(objects, Kind::Service, {}, [&](const api::Object& object) {
-        services_.push_back(readService(object));
-    });
-    // The store has "shop-test/web" before "shop/web".
-    std::stable_sort(services_.begin(), services_.end(),
-                     [](const Service& a, const Service& b) { return a.ns < b.ns; });
-    api::forEachObject(objects, Kind::EndpointSlice, {}, [&](const api::Object& object) {
-        const Text* of = object.meta.labels.find(serviceLabel);
-        const Service* found = of ? find(object.meta.ns, *of) : nullptr;
-        if (found) addSlice(contentOf(object), services_[std::size_t(found - services_.data())]);
-    });
-    for (std::size_t i = 0; i < services_.size(); ++i) {
-        if (services_[i].address.valid()) byAddress_.emplace(services_[i].address, i);
-        for (const Ip ip : services_[i].balancerAddresses) byAddress_.emplace(ip, i);
-    }
-}
-
 // Two slices may name one pod, each with other ports of it.
-void Rules::addSlice(const Json& slice, Service& service) {
+void addSlice(const Json& slice, Service& service, std::map<Ip, std::uint32_t>& indexes) {
     forEachOf(member(&slice, "endpoints"), [&](const Json& json) {
         const Json* addresses = member(&json, "addresses");
         if (!addresses || !addresses->is_array() || addresses->empty()) return;
@@ -116,11 +82,9 @@ void Rules::addSlice(const Json& slice, Service& service) {
         endpoint.ready = condition(json, "ready", true);
         endpoint.serving = condition(json, "serving", true);
         endpoint.terminating = condition(json, "terminating", false);
-        auto known = std::find_if(service.endpoints.begin(), service.endpoints.end(),
-                                  [&](const Endpoint& e) { return e.address == endpoint.address; });
-        if (known == service.endpoints.end())
-            known = service.endpoints.insert(known, std::move(endpoint));
-        const auto index = static_cast<std::uint32_t>(known - service.endpoints.begin());
+        const auto next = static_cast<std::uint32_t>(service.endpoints.size());
+        const std::uint32_t index = indexes.try_emplace(endpoint.address, next).first->second;
+        if (index == next) service.endpoints.push_back(std::move(endpoint));
         forEachOf(member(&slice, "ports"), [&](const Json& port) {
             for (ServicePort& each : service.ports)
                 if (each.name == textMember(&port, "name") && each.protocol == protocolOf(port))
@@ -130,24 +94,88 @@ void Rules::addSlice(const Json& slice, Service& service) {
     });
 }
 
+} // namespace
+
+Text protocolOf(const Json& port) {
+    const Text protocol = textMember(&port, "protocol");
+    return protocol.empty() ? Text("TCP") : protocol;
+}
+
+const ServicePort* Service::port(std::int32_t number, std::string_view protocol) const {
+    for (const ServicePort& each : ports)
+        if (each.port == number && each.protocol == protocol) return &each;
+    return nullptr;
+}
+
+bool Rules::follow(const store::Table& before, const store::Table& now) {
+    using api::Object;
+    api::forEachChanged(before, now, Kind::Namespace, [&](const Object* was, const Object* is) {
+        if (was) namespaces_.erase(was->meta.name);
+        if (is) namespaces_.set(is->meta.name, true);
+    });
+    std::set<Name> changed;
+    api::forEachChanged(before, now, Kind::Service, [&](const Object* was, const Object* is) {
+        const api::ObjectMeta& meta = is ? is->meta : was->meta;
+        changed.emplace(meta.ns, meta.name);
+    });
+    api::forEachChanged(before, now, Kind::EndpointSlice, [&](const Object* was, const Object* is) {
+        for (const Object* slice : {was, is}) {
+            const Text* of = slice ? slice->meta.labels.find(serviceLabel) : nullptr;
+            if (!of) continue;
+            const std::pair key{Name{slice->meta.ns, *of}, slice->meta.name};
+            changed.insert(key.first);
+            if (slice == is && is->rest)
+                slices_.set(key, is->rest);
+            else
+                slices_.erase(key);
+        }
+    });
+    for (const Name& name : changed) readAnew(name, now);
+    return !changed.empty();
+}
+
+void Rules::readAnew(const Name& name, const store::Table& objects) {
+    if (const sim::Cow<Service>* old = services_.find(name))
+        setListed(name, sim::Cow<Service>(*old), false);
+    const store::KeyValue* entry = objects.find(api::keyOf(Kind::Service, name.first, name.second));
+    if (!entry) return;
+    Service service = readService(static_cast<const api::Object&>(*entry->value));
+    std::map<Ip, std::uint32_t> indexes;
+    for (auto slice = slices_.lowerBound(std::pair(name, Text()));
+         !slice.atEnd() && slice.key().first == name; ++slice)
+        addSlice(slice.value()->value, service, indexes);
+    setListed(name, sim::Cow<Service>(std::move(service)), true);
+}
+
+void Rules::setListed(const Name& name, const sim::Cow<Service>& service, bool listed) {
+    const auto setIn = [&](auto& map, const auto& key) {
+        if (listed)
+            map.set(key, service);
+        else
+            map.erase(key);
+    };
+    setIn(services_, name);
+    if (service->address.valid()) setIn(byAddress_, std::pair(service->address, name));
+    for (const Ip ip : service->balancerAddresses) setIn(byAddress_, std::pair(ip, name));
+    for (const ServicePort& port : service->ports)
+        if (port.nodePort != 0) setIn(byNodePort_, std::pair(port.nodePort, name));
+}
+
 const Service* Rules::find(std::string_view ns, std::string_view name) const {
-    const auto at = std::lower_bound(services_.begin(), services_.end(), std::pair(ns, name),
-                                     [](const Service& s, const auto& wanted) {
-                                         return std::pair(s.ns.view(), s.name.view()) < wanted;
-                                     });
-    return at != services_.end() && at->ns == ns && at->name == name ? &*at : nullptr;
+    const sim::Cow<Service>* found = services_.find(std::pair(ns, name));
+    return found ? &found->read() : nullptr;
 }
 
 const Service* Rules::at(Ip address) const {
-    const auto found = byAddress_.find(address);
-    return found == byAddress_.end() ? nullptr : &services_[found->second];
+    const auto first = byAddress_.lowerBound(std::pair(address, Name()));
+    return !first.atEnd() && first.key().first == address ? &*first.value() : nullptr;
 }
 
 Rules::NodePort Rules::atNodePort(std::int32_t number, std::string_view protocol) const {
-    for (const Service& service : services_)
-        for (const ServicePort& port : service.ports)
-            if (number != 0 && port.nodePort == number && port.protocol == protocol)
-                return {&service, &port};
+    for (auto it = byNodePort_.lowerBound(std::pair(number, Name()));
+         !it.atEnd() && it.key().first == number; ++it)
+        for (const ServicePort& port : it.value()->ports)
+            if (port.nodePort == number && port.protocol == protocol) return {&*it.value(), &port};
     return {};
 }
 

@@ -5,6 +5,7 @@
 #include "api/meta.h"
 #include "base/json.h"
 #include "network/ip_range.h"
+#include "sim/cow.h"
 #include "store/value.h"
 
 #include <map>
@@ -57,11 +58,20 @@ struct Service {
     const ServicePort* port(std::int32_t number, std::string_view protocol) const;
 };
 
+// Copies share their Services, and pointers to those are valid as long as the copy is not changed.
 class Rules {
 public:
-    explicit Rules(const store::Table& objects);
+    Rules() = default;
+    explicit Rules(const store::Table& objects) { follow({}, objects); }
+    // Reads anew the Services that a change from one table to the other concerns; the rules have to
+    // be those of `before`. Returns whether there was any.
+    bool follow(const store::Table& before, const store::Table& now);
 
-    const std::vector<Service>& services() const { return services_; } // by namespace and name
+    // Walks the Services by namespace and name.
+    template <class F>
+    void forEachService(F&& f) const {
+        for (const auto& [name, service] : services_) f(*service);
+    }
     const Service* find(std::string_view ns, std::string_view name) const;
     // Whose cluster IP it is, or that of its load balancer.
     const Service* at(Ip address) const;
@@ -73,11 +83,20 @@ public:
     bool hasNamespace(std::string_view name) const { return namespaces_.contains(name); }
 
 private:
-    void addSlice(const base::Json& slice, Service& service);
+    using Name = std::pair<Text, Text>; // with its namespace first
+    struct ByName {
+        using Views = std::pair<std::string_view, std::string_view>;
+        bool operator()(const Views& a, const Views& b) const { return a < b; }
+    };
+    void readAnew(const Name& name, const store::Table& objects);
+    void setListed(const Name& name, const sim::Cow<Service>& service, bool listed);
 
-    std::vector<Service> services_;
-    std::map<Ip, std::size_t> byAddress_;
-    std::set<std::string, std::less<>> namespaces_;
+    sim::PersistentMap<Name, sim::Cow<Service>, ByName> services_;
+    sim::PersistentMap<std::pair<Name, Text>, base::JsonRef> slices_; // by Service and own name
+    // Where two Services have the same address or port, the first by name gets the traffic.
+    sim::PersistentMap<std::pair<Ip, Name>, sim::Cow<Service>> byAddress_;
+    sim::PersistentMap<std::pair<std::int32_t, Name>, sim::Cow<Service>> byNodePort_;
+    sim::PersistentMap<Text, bool> namespaces_;
 };
 
 // "protocol" of a port, as the API's defaults have it.
