@@ -135,6 +135,13 @@ bool Volume::reachableFrom(const Node& node) const {
     });
 }
 
+std::optional<ClaimReference> claimOfVolume(const Object& volume) {
+    const Json* claim = member(member(contentOf(volume), "spec"), "claimRef");
+    if (!claim) return std::nullopt;
+    return ClaimReference{textMember(claim, "namespace"), textMember(claim, "name"),
+                          textMember(claim, "uid")};
+}
+
 Volume readVolume(const Object& object) {
     const Json* spec = member(contentOf(object), "spec");
     Volume volume;
@@ -146,9 +153,7 @@ Volume readVolume(const Object& object) {
     volume.capacity = amountIn(member(spec, "capacity"));
     volume.volumeMode = modeOf(spec);
     volume.reclaimPolicy = textMember(spec, "persistentVolumeReclaimPolicy");
-    if (const Json* claim = member(spec, "claimRef"))
-        volume.claim = ClaimReference{textMember(claim, "namespace"), textMember(claim, "name"),
-                                      textMember(claim, "uid")};
+    volume.claim = claimOfVolume(object);
     if (const Json* required = member(member(spec, "nodeAffinity"), "required"))
         volume.nodes = readNodeSelectorTerms(required);
     volume.phase = textMember(member(contentOf(object), "status"), "phase");

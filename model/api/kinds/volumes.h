@@ -57,6 +57,8 @@ bool mountsClaim(const Pod& pod, std::string_view claim);
 struct ClaimReference {
     Text ns, name, uid;
 };
+// The claim that a volume is bound to or kept for.
+std::optional<ClaimReference> claimOfVolume(const Object& volume);
 struct Volume {
     Text name, uid;
     Text className;

@@ -10,11 +10,13 @@ bool isOwnedBy(const api::Object& claim, const api::Pod& pod) {
     return owner && owner->uid == pod.meta.uid;
 }
 
-std::vector<api::Volume> volumesOfClass(const Listers& listers, const Text& name) {
+// The volumes of its class, but for those that are kept for another claim.
+std::vector<api::Volume> volumesFor(const Listers& listers, const api::VolumeClaim& claim) {
     std::vector<api::Volume> volumes;
     listers.forEach(api::Kind::PersistentVolume, {}, [&](const api::Object& object) {
+        if (const auto its = api::claimOfVolume(object); its && its->name != claim.name) return;
         api::Volume volume = api::readVolume(object);
-        if (volume.className == name) volumes.push_back(std::move(volume));
+        if (volume.className == claim.className) volumes.push_back(std::move(volume));
     });
     return volumes;
 }
@@ -78,7 +80,7 @@ Status PodVolumes::readClaim(const Attempt& attempt, const PodVolume& volume) {
         unboundImmediate_ = true;
         return {};
     }
-    waiting.volumes = volumesOfClass(listers, claim.className);
+    waiting.volumes = volumesFor(listers, claim);
     waiting.claim = std::move(claim);
     waiting_.push_back(std::move(waiting));
     return {};
