@@ -1,6 +1,7 @@
 #include "controllers/autoscaling/node_groups.h"
 
 #include "api/selector_json.h"
+#include "sim/bounded_seconds.h"
 
 #include <algorithm>
 #include <charconv>
@@ -28,9 +29,10 @@ std::optional<sim::Duration> readDuration(std::string_view text) {
         const char unit = text.front();
         text.remove_prefix(1);
         if (unit != 's' && unit != 'm' && unit != 'h') return std::nullopt;
-        sum = sum + sim::seconds(std::int64_t{number} * (unit == 's'   ? 1
-                                                         : unit == 'm' ? 60
-                                                                       : 3600));
+        sum =
+            sim::boundedSeconds(sum.wholeSeconds() + std::int64_t{number} * (unit == 's'   ? 1
+                                                                             : unit == 'm' ? 60
+                                                                                           : 3600));
     }
     return sum;
 }

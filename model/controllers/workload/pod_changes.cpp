@@ -51,7 +51,7 @@ public:
             if (!owner) return;
             add(owner);
             // A pod becomes available without an event: look again then.
-            const std::int32_t least = owners_.minReadySeconds(*owner.object);
+            const std::int64_t least = owners_.minReadySeconds(*owner.object);
             if (!before.ready() && now.ready() && least > 0)
                 step_.addAfter(owners_.loop, keyOf(*owner.object), sim::seconds(least + 1));
             return;
