@@ -94,7 +94,8 @@ Outcome Rollout::scaleProportionally() {
         const double size = static_cast<double>(rs.replicas) *
                             static_cast<double>(d_->replicas + maxSurge()) /
                             static_cast<double>(before);
-        const auto fraction = static_cast<std::int32_t>(std::lround(size)) - rs.replicas;
+        const auto fraction =
+            static_cast<std::int32_t>(std::lround(std::min<double>(size, INT32_MAX))) - rs.replicas;
         return toAdd > 0 ? std::min(fraction, toAdd - added) : std::max(fraction, toAdd - added);
     };
     std::vector<std::int32_t> sizes;
@@ -105,7 +106,7 @@ Outcome Rollout::scaleProportionally() {
         added += part;
     }
     for (std::size_t i = 0; i < active.size(); ++i) {
-        if (i == 0 && toAdd != 0) sizes[0] = std::max(0, sizes[0] + toAdd - added);
+        if (i == 0 && toAdd != 0) sizes[0] = std::max(0, sizes[0] + (toAdd - added));
         if (const Outcome o = scaleTo(*active[i], sizes[i]); o != Outcome::Done) return o;
     }
     return Outcome::Done;
