@@ -74,6 +74,37 @@ int cpuOfWeb(const Story& story) {
 class VisitorsStory : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    // Deleting a Node does not make Kubernetes look at any Service. Its pods count as Ready until
+    // the pod garbage collector comes, or until the Service is looked at for another reason.
+    void podsOfADeletedNodeLoseTheirVisitors_data() {
+        QTest::addColumn<bool>("scaled");
+        QTest::newRow("when they are collected") << false;
+        QTest::newRow("when another pod changes") << true;
+    }
+    void podsOfADeletedNodeLoseTheirVisitors() {
+        QFETCH(bool, scaled);
+        Story story;
+        story.boot();
+        std::vector<Json> web = webWithService(4);
+        web[0]["spec"]["template"]["spec"]["topologySpreadConstraints"][0]["whenUnsatisfiable"] =
+            "ScheduleAnyway";
+        open(story, web);
+        const auto lostIn = [&](sim::Duration length) {
+            const std::int64_t before = failed(visitors(story));
+            story.run(length);
+            return failed(visitors(story)) - before;
+        };
+        story.act(cluster::PowerOff{"worker-2"});
+        story.act(cluster::DeleteObject{"Node", {}, "worker-2", {}});
+        story.run(sim::seconds(15));
+        QVERIFY(lostIn(sim::seconds(5)) > 0);
+        web[0]["spec"]["replicas"] = 5;
+        if (scaled) story.act(cluster::ApplyObjects{.objects = {web[0]}, .title = "more"});
+        story.run(sim::seconds(scaled ? 10 : 70));
+        QCOMPARE(lostIn(sim::seconds(5)), std::int64_t{0});
+        QCOMPARE(story.beatAt(cluster::BeatKind::PodDeleted) > 0, !scaled);
+    }
+
     void allAreAnswered() {
         Story story;
         story.boot();

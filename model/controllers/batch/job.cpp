@@ -69,6 +69,14 @@ RequestDraft letGo(const api::Object& pod) {
           {{"$deleteFromPrimitiveList/finalizers", {std::string(trackingFinalizer)}}}}});
 }
 
+bool isCountedSuccess(const api::Pod& pod) {
+    if (pod.status.phase != api::PodPhase::Succeeded || pod.meta.hasFinalizer(trackingFinalizer))
+        return false;
+    const api::OwnerReference* owner = pod.meta.controller();
+    const Text* uid = pod.meta.labels.find("batch.kubernetes.io/controller-uid");
+    return owner && owner->kind == "Job" && uid && *uid == owner->uid;
+}
+
 void onChangeForJobs(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     if (kind == Kind::Pod) onTrackedPod(step, before, now);
     if (kind == Kind::Job && !now) onJobGone(step, before);

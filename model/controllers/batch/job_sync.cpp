@@ -10,6 +10,7 @@
 #include "controllers/workload/kept_workload.h"
 #include "controllers/workload/pod_control.h"
 #include "controllers/workload/pods.h"
+#include "sim/bounded_seconds.h"
 
 #include <algorithm>
 
@@ -111,7 +112,7 @@ private:
     }
 
     void lookAtPods() {
-        done_ = readIndexes(status_.completedIndexes, completions_.value_or(0));
+        done_ = Indexes(status_.completedIndexes, completions_.value_or(0));
         succeeded_ =
             status_.succeeded + static_cast<std::int64_t>(status_.uncountedSucceeded.size());
         failed_ = status_.failed + static_cast<std::int64_t>(status_.uncountedFailed.size());
@@ -134,7 +135,7 @@ private:
             if (hasFailed(pod) && !status_.uncountedFailed.contains(uid))
                 failed_ += judgeFailure(policy_, pod).counts;
         }
-        if (indexed_) succeeded_ = static_cast<std::int64_t>(done_.size());
+        if (indexed_) succeeded_ = done_.size();
         left_ = static_cast<std::int64_t>(active_.size());
     }
 
@@ -183,7 +184,7 @@ private:
         if (!limit || suspended_ || !status_.startTime.is_string() ||
             !sim::parseRfc3339(status_.startTime.get_ref<const std::string&>(), started))
             return false;
-        const sim::Time due = started + sim::seconds(limit->get<std::int64_t>());
+        const sim::Time due = started + sim::boundedSeconds(limit->get<std::int64_t>());
         if (due <= sync_.now()) return true;
         if (sync_.live()) sync_.step().addAfter(Loop::Job, sync_.key(), due - sync_.now());
         return false;
@@ -194,14 +195,14 @@ private:
         if (!rules || !rules->is_array()) return;
         for (std::size_t i = 0; i < rules->size(); ++i) {
             const Json& rule = (*rules)[i];
-            Indexes counted = done_;
+            std::int64_t counted = done_.size();
             std::int64_t wanted = numberMember(&rule, "succeededCount", -1);
-            if (const Json* text = member(&rule, "succeededIndexes")) {
-                const Indexes named = readIndexes(text->get<std::string>(), *completions_);
-                std::erase_if(counted, [&](std::int32_t index) { return !named.contains(index); });
-                if (wanted < 0) wanted = static_cast<std::int64_t>(named.size());
+            if (member(&rule, "succeededIndexes")) {
+                const Indexes named(textMember(&rule, "succeededIndexes"), *completions_);
+                counted = done_.countShared(named);
+                if (wanted < 0) wanted = named.size();
             }
-            if (static_cast<std::int64_t>(counted.size()) < wanted) continue;
+            if (counted < wanted) continue;
             end_ = End{true, "SuccessPolicy", "Matched rules at index " + std::to_string(i)};
             return;
         }
@@ -264,9 +265,7 @@ private:
             Indexes taken = done_;
             for (const Pod* pod : active_)
                 if (const auto index = indexOf(*pod, *completions_)) taken.insert(*index);
-            for (std::int32_t i = 0; i < *completions_ && static_cast<int>(places.size()) < count;
-                 ++i)
-                if (!taken.contains(i)) places.push_back(i);
+            places = taken.firstMissing(static_cast<std::size_t>(count), *completions_);
             count = static_cast<int>(places.size());
         }
         if (sync_.live()) sync_.step().expectations().expectCreations(awaited_, count, sync_.now());
@@ -348,8 +347,8 @@ private:
         countUntracked(tracked);
         for (const Pod* pod : ended) note(*pod);
         if (indexed_) {
-            status_.completedIndexes = text(done_);
-            status_.succeeded = static_cast<std::int64_t>(done_.size());
+            status_.completedIndexes = done_.text();
+            status_.succeeded = done_.size();
         }
         if (end_)
             status_.setCondition(end_->success ? "SuccessCriteriaMet" : "FailureTarget", true,

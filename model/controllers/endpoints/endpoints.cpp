@@ -32,16 +32,19 @@ bool mattersToServices(const Versioned& before, const Versioned& now) {
 
 void addServices(Step& step, Loop loop, const Versioned& before, const Versioned& now) {
     if (!mattersToServices(before, now)) return;
-    const api::Object& pod = now ? *now.object : *before.object;
-    step.seen().forEach(Kind::Service, pod.meta.ns, [&](const Versioned& service) {
-        const auto labels = serviceSelector(*service.object);
-        if (!labels) return;
-        api::LabelSelector selector;
-        selector.matchLabels = *labels;
-        if ((before && selector.matches(before->meta.labels)) ||
-            (now && selector.matches(now->meta.labels)))
-            step.add(loop, {service->meta.ns, service->meta.name});
-    });
+    const Text& ns = (now ? now : before)->meta.ns;
+    std::set<Text> services;
+    const auto findFor = [&](const api::StringMap& labels) {
+        for (const auto& [label, value] : labels)
+            for (const Versioned& service :
+                 step.seen().referringTo(Kind::Service, Seen::labelKey(ns, label, value)))
+                if (const auto selector = serviceSelector(*service.object);
+                    selector && api::LabelSelector{*selector, {}}.matches(labels))
+                    services.insert(service->meta.name);
+    };
+    if (now) findFor(now->meta.labels);
+    if (before && !(now && before->meta.labels == now->meta.labels)) findFor(before->meta.labels);
+    for (const Text& name : services) step.add(loop, {ns, name});
 }
 
 void onChangeForServices(Step& step, Loop loop, Kind kind, const Versioned& before,
@@ -54,57 +57,75 @@ void onChangeForServices(Step& step, Loop loop, Kind kind, const Versioned& befo
 }
 
 struct Addresses {
-    std::map<std::string, Json> ready, notReady;
+    std::map<Text, const Pod*> ready, notReady; // by IP
     friend bool operator==(const Addresses&, const Addresses&) = default;
 };
 
-// A subset has the addresses that share all of their ports (RepackSubsets).
-Json subsetsOf(const Sync& sync, const api::Object& service) {
-    const bool all = publishesNotReady(service);
-    std::map<std::string, std::pair<Json, Addresses>> byPort;
-    for (const Pod* pod : podsBehind(sync.seen(), service)) {
-        if (pod->meta.terminating() && !all) continue;
-        Json address{{"ip", pod->status.podIp.view()},
-                     {"nodeName", pod->nodeName.view()},
-                     {"targetRef", targetOf(*pod)}};
+Json addressList(const api::Object& service, const std::map<Text, const Pod*>& pods) {
+    Json::array_t list;
+    list.reserve(pods.size());
+    for (const auto& [ip, pod] : pods) {
+        Json::object_t address;
         if (const Text host = hostnameIn(service, *pod); !host.empty())
-            address["hostname"] = host.view();
-        for (Json port : portsOf(service, *pod)) {
+            address.emplace("hostname", host.view());
+        address.emplace("ip", ip.view());
+        address.emplace("nodeName", pod->nodeName.view());
+        address.emplace("targetRef", targetOf(*pod));
+        list.emplace_back(std::move(address));
+    }
+    return list;
+}
+
+// A subset has the addresses that share all of their ports (RepackSubsets).
+Json endpointsContent(const Seen& seen, const api::Object& service) {
+    const bool all = publishesNotReady(service);
+    std::vector<const Pod*> pods = podsBehind(seen, service);
+    std::erase_if(pods, [&](const Pod* pod) { return pod->meta.terminating() && !all; });
+    std::map<std::string, std::pair<Json, Addresses>> byPort;
+    for (const auto& [text, group] : podsByPorts(service, pods))
+        for (Json port : group.ports) {
             if (api::textMember(&port, "name").empty()) port.erase("name");
             auto& [json, addresses] = byPort[port.dump()];
             json = port;
-            auto& list = all || pod->ready() ? addresses.ready : addresses.notReady;
-            list[pod->status.podIp.str()] = address;
+            for (const Pod* pod : group.pods)
+                (all || pod->ready() ? addresses.ready : addresses.notReady)[pod->status.podIp] =
+                    pod;
         }
-    }
-    Json subsets = Json::array();
+    Json content = Json::object();
     std::vector<const Addresses*> groups;
     for (const auto& each : byPort) {
-        const auto& value = each.second;
+        const Addresses& addresses = each.second.second;
         const auto same = std::find_if(groups.begin(), groups.end(),
-                                       [&](const Addresses* a) { return *a == value.second; });
-        if (same != groups.end()) {
-            subsets[static_cast<std::size_t>(same - groups.begin())]["ports"].push_back(
-                value.first);
-            continue;
-        }
-        groups.push_back(&value.second);
-        Json subset{{"ports", {value.first}}};
-        for (const auto& [ip, address] : value.second.ready) subset["addresses"].push_back(address);
-        for (const auto& [ip, address] : value.second.notReady)
-            subset["notReadyAddresses"].push_back(address);
-        subsets.push_back(std::move(subset));
+                                       [&](const Addresses* a) { return *a == addresses; });
+        Json& subset = content["subsets"][static_cast<std::size_t>(same - groups.begin())];
+        subset["ports"].push_back(each.second.first);
+        if (same != groups.end()) continue;
+        groups.push_back(&addresses);
+        if (!addresses.ready.empty()) subset["addresses"] = addressList(service, addresses.ready);
+        if (!addresses.notReady.empty())
+            subset["notReadyAddresses"] = addressList(service, addresses.notReady);
     }
-    return subsets;
+    return content;
 }
 
-// Creates the object, or changes the one that is there.
-Outcome put(Sync& sync, const Versioned& there, const base::Ref<api::Kept>& wanted) {
-    if (there)
-        return writeKept(sync, there, api::Subresource::None,
-                         [&](api::ObjectMeta&, Json& content) { content = wanted->rest->value; })
-            .outcome;
-    const Answer* answer = sync.ask([&] { return createRequest(wanted); });
+// Creates the Endpoints of a Service, or changes those that are there.
+Outcome putEndpoints(Sync& sync, const api::Object& service, const Versioned& there) {
+    // The content has an address for each pod, so it is not built again when the answer has come.
+    Json content;
+    if (sync.live()) {
+        content = endpointsContent(sync.seen(), service);
+        if (there && content == contentOf(*there.object)) return Outcome::Done;
+    }
+    const Answer* answer = sync.ask([&] {
+        const base::Ref<api::Object> wanted =
+            there ? there->copy() : base::Ref<api::Object>(new api::Kept(Kind::Endpoints));
+        wanted->rest = base::shareJson(std::move(content));
+        if (there) return updateRequest(wanted, there.resourceVersion);
+        wanted->meta.ns = service.meta.ns;
+        wanted->meta.name = service.meta.name;
+        wanted->meta.labels = service.meta.labels;
+        return createRequest(wanted);
+    });
     if (!answer) return Outcome::Waiting;
     return answer->ok() || answer->namespaceTerminating() ? Outcome::Done : Outcome::Failed;
 }
@@ -144,14 +165,7 @@ Outcome reconcileEndpoints(Sync& sync) {
         return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
     }
     if (!serviceSelector(*service.object)) return Outcome::Done;
-    const base::Ref<api::Kept> wanted(new api::Kept(Kind::Endpoints));
-    wanted->meta.ns = key.ns;
-    wanted->meta.name = key.name;
-    wanted->meta.labels = service->meta.labels;
-    Json subsets = subsetsOf(sync, *service.object);
-    wanted->rest =
-        base::shareJson(subsets.empty() ? Json::object() : Json{{"subsets", std::move(subsets)}});
-    return put(sync, there, wanted);
+    return putEndpoints(sync, *service.object, there);
 }
 
 Outcome reconcileMirroring(Sync& sync) {

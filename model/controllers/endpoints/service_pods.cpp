@@ -51,20 +51,32 @@ std::vector<const Pod*> podsBehind(const Seen& seen, const api::Object& service)
     return pods;
 }
 
-Json portsOf(const api::Object& service, const Pod& pod) {
-    Json ports = Json::array();
-    const Json* list = member(&specOf(service), "ports");
-    if (!list || !list->is_array()) return ports;
-    for (const Json& port : *list) {
-        const std::int64_t number = findPort(pod, port);
-        if (number == 0) continue;
-        Json one{{"name", textMember(&port, "name").view()},
-                 {"port", number},
-                 {"protocol", textMember(&port, "protocol").view()}};
-        if (const Json* app = member(&port, "appProtocol")) one["appProtocol"] = *app;
-        ports.push_back(std::move(one));
+PodsByPorts podsByPorts(const api::Object& service, const std::vector<const Pod*>& pods) {
+    static const Json none = Json::array();
+    const Json* given = member(&specOf(service), "ports");
+    const Json& list = given && given->is_array() ? *given : none;
+    std::map<std::vector<std::int64_t>, std::vector<const Pod*>> byNumbers;
+    std::vector<std::int64_t> numbers(list.size());
+    for (const Pod* pod : pods) {
+        for (std::size_t i = 0; i < list.size(); ++i) numbers[i] = findPort(*pod, list[i]);
+        byNumbers[numbers].push_back(pod);
     }
-    return ports;
+    PodsByPorts groups;
+    for (auto& [its, members] : byNumbers) {
+        Json ports = Json::array();
+        for (std::size_t i = 0; i < list.size(); ++i) {
+            if (its[i] == 0) continue;
+            Json one{{"name", textMember(&list[i], "name").view()},
+                     {"port", its[i]},
+                     {"protocol", textMember(&list[i], "protocol").view()}};
+            if (const Json* app = member(&list[i], "appProtocol")) one["appProtocol"] = *app;
+            ports.push_back(std::move(one));
+        }
+        PodsWithPorts& group = groups[ports.dump()];
+        group.ports = std::move(ports);
+        group.pods.insert(group.pods.end(), members.begin(), members.end());
+    }
+    return groups;
 }
 
 Text hostnameIn(const api::Object& service, const Pod& pod) {
@@ -78,11 +90,14 @@ bool publishesNotReady(const api::Object& service) {
     return flag && flag->is_boolean() && flag->get<bool>();
 }
 
+// A list in braces would build each pair as an array first, and every endpoint has a target.
 Json targetOf(const Pod& pod) {
-    return {{"kind", "Pod"},
-            {"namespace", pod.meta.ns.view()},
-            {"name", pod.meta.name.view()},
-            {"uid", pod.meta.uid.view()}};
+    Json::object_t target;
+    target.emplace("kind", "Pod");
+    target.emplace("name", pod.meta.name.view());
+    target.emplace("namespace", pod.meta.ns.view());
+    target.emplace("uid", pod.meta.uid.view());
+    return target;
 }
 
 } // namespace maqueta::controllers

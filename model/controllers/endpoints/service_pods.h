@@ -4,6 +4,7 @@
 #include "api/kinds/pod.h"
 #include "controllers/loop/sync.h"
 
+#include <map>
 #include <vector>
 
 namespace maqueta::controllers {
@@ -13,9 +14,14 @@ std::optional<api::StringMap> serviceSelector(const api::Object& service);
 bool isBehind(const api::StringMap& selector, const api::Pod& pod);
 // Pods that match, have an address and have not ended.
 std::vector<const api::Pod*> podsBehind(const Seen& seen, const api::Object& service);
-// The Service's ports as this pod has them: [{"name", "port", "protocol", "appProtocol"}]. A port
-// whose name the pod does not have is left out.
-base::Json portsOf(const api::Object& service, const api::Pod& pod);
+// Pods are grouped by the Service's ports as they have them: a port that is given by name may have
+// another number in each pod, or none. The key is the text of the ports.
+struct PodsWithPorts {
+    base::Json ports;
+    std::vector<const api::Pod*> pods;
+};
+using PodsByPorts = std::map<std::string, PodsWithPorts>;
+PodsByPorts podsByPorts(const api::Object& service, const std::vector<const api::Pod*>& pods);
 // The name by which DNS knows the pod; empty when it has none in this Service.
 api::Text hostnameIn(const api::Object& service, const api::Pod& pod);
 bool publishesNotReady(const api::Object& service);

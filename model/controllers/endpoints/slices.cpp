@@ -20,58 +20,97 @@ using api::Kind;
 using api::Versioned;
 using base::Json;
 
-constexpr std::string_view serviceLabel = "kubernetes.io/service-name";
 constexpr std::string_view keeperLabel = "endpointslice.kubernetes.io/managed-by";
 constexpr std::string_view headlessLabel = "service.kubernetes.io/headless";
 constexpr std::size_t mostEndpoints = 100; // --max-endpoints-per-slice
 
-Json contentFor(const SliceContent& slice) {
-    return {{"addressType", "IPv4"}, {"ports", slice.ports}, {"endpoints", slice.endpoints}};
+// What one slice is to hold. It points into what is wanted: most slices stay as they are, and then
+// nothing is copied.
+struct SlicePlan {
+    Json ports = Json::array();
+    std::vector<const Json*> endpoints;
+};
+
+Json contentFor(const SlicePlan& slice) {
+    Json content{{"addressType", "IPv4"}, {"ports", slice.ports}};
+    Json& endpoints = content["endpoints"] = Json::array();
+    for (const Json* endpoint : slice.endpoints) endpoints.push_back(*endpoint);
+    return content;
 }
 
-Json partOfSlice(const Versioned& slice, const char* name) {
+const Json& partOfSlice(const Versioned& slice, const char* name) {
+    static const Json none = Json::array();
     const Json* part = api::member(&contentOf(*slice.object), name);
-    return part && part->is_array() ? *part : Json::array();
+    return part && part->is_array() ? *part : none;
 }
 
-// Whom an endpoint stands for, whatever became of it.
-std::string identityOf(const Json& endpoint) {
-    const Json* target = api::member(&endpoint, "targetRef");
-    return target ? target->dump() : endpoint.value("addresses", Json()).dump();
+bool holdsAlready(const Versioned& slice, const SlicePlan& plan) {
+    const Json& endpoints = partOfSlice(slice, "endpoints");
+    return partOfSlice(slice, "ports") == plan.ports &&
+           std::equal(endpoints.begin(), endpoints.end(), plan.endpoints.begin(),
+                      plan.endpoints.end(), [](const Json& a, const Json* b) { return a == *b; });
+}
+
+// Whom an endpoint stands for, whatever became of it: the uid of its target, else its address.
+std::string_view identityOf(const Json& endpoint) {
+    const Json* text = api::member(api::member(&endpoint, "targetRef"), "uid");
+    if (!text)
+        if (const Json* list = api::member(&endpoint, "addresses"); list && !list->empty())
+            text = &list->front();
+    return text && text->is_string() ? std::string_view(text->get_ref<const std::string&>())
+                                     : std::string_view();
 }
 
 // The endpoints of one set of ports over slices: where they were, else where there is room.
-std::vector<SliceContent> distribute(const SliceContent& wanted,
-                                     const std::vector<const Versioned*>& there) {
-    std::map<std::string, const Json*> left;
-    for (const Json& endpoint : wanted.endpoints) left[identityOf(endpoint)] = &endpoint;
-    std::vector<SliceContent> slices;
+std::vector<SlicePlan> distribute(const SliceContent& wanted,
+                                  const std::vector<const Versioned*>& there) {
+    std::multimap<std::string_view, std::size_t> left;
+    for (std::size_t i = 0; i < wanted.endpoints.size(); ++i)
+        left.emplace(identityOf(wanted.endpoints[i]), i);
+    std::vector<bool> placed(wanted.endpoints.size());
+    std::vector<SlicePlan> slices;
     for (const Versioned* slice : there) {
-        SliceContent& kept = slices.emplace_back();
+        SlicePlan& kept = slices.emplace_back();
         kept.ports = wanted.ports;
         for (const Json& endpoint : partOfSlice(*slice, "endpoints")) {
-            const auto found = left.find(identityOf(endpoint));
-            if (found == left.end()) continue;
-            kept.endpoints.push_back(*found->second);
+            const std::string_view identity = identityOf(endpoint);
+            const auto found = left.lower_bound(identity);
+            if (found == left.end() || found->first != identity) continue;
+            kept.endpoints.push_back(&wanted.endpoints[found->second]);
+            placed[found->second] = true;
             left.erase(found);
         }
     }
-    for (const Json& endpoint : wanted.endpoints) {
-        if (!left.contains(identityOf(endpoint))) continue;
-        auto room = std::find_if(slices.begin(), slices.end(), [](const SliceContent& s) {
-            return s.endpoints.size() < mostEndpoints;
-        });
-        if (room == slices.end()) {
-            slices.push_back({wanted.ports, {}});
-            room = std::prev(slices.end());
-        }
-        room->endpoints.push_back(endpoint);
+    std::size_t room = 0;
+    for (std::size_t i = 0; i < wanted.endpoints.size(); ++i) {
+        if (placed[i]) continue;
+        while (room < slices.size() && slices[room].endpoints.size() >= mostEndpoints) ++room;
+        if (room == slices.size()) slices.emplace_back().ports = wanted.ports;
+        slices[room].endpoints.push_back(&wanted.endpoints[i]);
     }
     return slices;
 }
 
+Json endpointOf(const api::Object& service, const api::Pod& pod, bool alwaysReady,
+                const Text& zone) {
+    const bool serving = pod.ready(), terminating = pod.meta.terminating();
+    Json::object_t conditions;
+    conditions.emplace("ready", alwaysReady || (serving && !terminating));
+    conditions.emplace("serving", serving);
+    conditions.emplace("terminating", terminating);
+    Json::object_t endpoint;
+    endpoint["addresses"].emplace_back(pod.status.podIp.view());
+    endpoint.emplace("conditions", std::move(conditions));
+    if (const Text host = hostnameIn(service, pod); !host.empty())
+        endpoint.emplace("hostname", host.view());
+    endpoint.emplace("nodeName", pod.nodeName.view());
+    endpoint.emplace("targetRef", targetOf(pod));
+    if (!zone.empty()) endpoint.emplace("zone", zone.view());
+    return endpoint;
+}
+
 base::Ref<api::Kept> newSlice(const api::Object& owner, std::string_view keeper,
-                              const SliceContent& content) {
+                              const SlicePlan& content) {
     base::Ref<api::Kept> slice(new api::Kept(Kind::EndpointSlice));
     slice->meta.ns = owner.meta.ns;
     slice->meta.generateName = owner.meta.name + "-";
@@ -89,26 +128,24 @@ base::Ref<api::Kept> newSlice(const api::Object& owner, std::string_view keeper,
 
 std::vector<Versioned> slicesOf(const Seen& seen, const Key& service, std::string_view keeper) {
     std::vector<Versioned> slices;
-    seen.forEach(Kind::EndpointSlice, service.ns, [&](const Versioned& slice) {
-        const Text* name = slice->meta.labels.find(serviceLabel);
+    for (const Versioned& slice : seen.referringTo(Kind::EndpointSlice, service)) {
         const Text* by = slice->meta.labels.find(keeperLabel);
-        if (name && *name == service.name && by && *by == keeper && !slice->meta.terminating())
-            slices.push_back(slice);
-    });
+        if (by && *by == keeper && !slice->meta.terminating()) slices.push_back(slice);
+    }
     return slices;
 }
 
 Outcome writeSlices(Sync& sync, const api::Object& owner, std::string_view keeper,
                     std::vector<Versioned> there, std::vector<SliceContent> wanted) {
-    std::vector<std::pair<const Versioned*, SliceContent>> kept;
-    std::vector<SliceContent> fresh;
+    std::vector<std::pair<const Versioned*, SlicePlan>> kept;
+    std::vector<SlicePlan> fresh;
     std::vector<const Versioned*> unused;
     for (const Versioned& slice : there) unused.push_back(&slice);
     for (const SliceContent& group : wanted) {
         std::vector<const Versioned*> same;
         for (const Versioned* slice : unused)
             if (partOfSlice(*slice, "ports") == group.ports) same.push_back(slice);
-        std::vector<SliceContent> slices = distribute(group, same);
+        std::vector<SlicePlan> slices = distribute(group, same);
         for (std::size_t i = 0; i < slices.size(); ++i) {
             if (i >= same.size()) {
                 fresh.push_back(std::move(slices[i]));
@@ -128,13 +165,17 @@ Outcome writeSlices(Sync& sync, const api::Object& owner, std::string_view keepe
     }
     for (const auto& each : kept) {
         const Versioned* slice = each.first;
-        const SliceContent& content = each.second;
-        const Written written =
-            writeKept(sync, *slice, api::Subresource::None,
-                      [&](api::ObjectMeta&, Json& json) { json = contentFor(content); });
-        if (written.outcome != Outcome::Done) return written.outcome;
+        const SlicePlan& content = each.second;
+        if (holdsAlready(*slice, content)) continue;
+        const Answer* answer = sync.ask([&] {
+            const base::Ref<api::Object> changed = (*slice)->copy();
+            changed->rest = base::shareJson(contentFor(content));
+            return updateRequest(changed, slice->resourceVersion);
+        });
+        if (!answer) return Outcome::Waiting;
+        if (!answer->ok()) return Outcome::Failed;
     }
-    for (const SliceContent& content : fresh) {
+    for (const SlicePlan& content : fresh) {
         const Answer* answer =
             sync.ask([&] { return createRequest(newSlice(owner, keeper, content)); });
         if (!answer) return Outcome::Waiting;
@@ -154,26 +195,13 @@ std::vector<SliceContent> wantedSlices(const api::Object& service,
                                        const std::vector<const api::Pod*>& pods,
                                        const std::function<Text(const Text& node)>& zoneOf) {
     const bool all = publishesNotReady(service);
-    std::map<std::string, SliceContent> byPorts;
-    for (const api::Pod* pod : pods) {
-        const bool serving = pod->ready(), terminating = pod->meta.terminating();
-        Json endpoint{{"addresses", {pod->status.podIp.view()}},
-                      {"conditions",
-                       {{"ready", all || (serving && !terminating)},
-                        {"serving", serving},
-                        {"terminating", terminating}}},
-                      {"targetRef", targetOf(*pod)},
-                      {"nodeName", pod->nodeName.view()}};
-        if (const Text zone = zoneOf(pod->nodeName); !zone.empty()) endpoint["zone"] = zone.view();
-        if (const Text host = hostnameIn(service, *pod); !host.empty())
-            endpoint["hostname"] = host.view();
-        const Json ports = portsOf(service, *pod);
-        SliceContent& group = byPorts[ports.dump()];
-        group.ports = ports;
-        group.endpoints.push_back(std::move(endpoint));
-    }
     std::vector<SliceContent> wanted;
-    for (auto& [ports, group] : byPorts) wanted.push_back(std::move(group));
+    for (const auto& [text, group] : podsByPorts(service, pods)) {
+        SliceContent& content = wanted.emplace_back();
+        content.ports = group.ports;
+        for (const api::Pod* pod : group.pods)
+            content.endpoints.push_back(endpointOf(service, *pod, all, zoneOf(pod->nodeName)));
+    }
     return wanted;
 }
 
@@ -181,14 +209,25 @@ Outcome reconcileSlices(Sync& sync) {
     const Key& key = sync.key();
     const Versioned service = sync.seen().find(Kind::Service, key.ns, key.name);
     if (!service || !serviceSelector(*service.object)) return Outcome::Done;
+    std::map<Text, const api::Node*> nodes;
+    std::vector<const api::Pod*> pods = podsBehind(sync.seen(), *service.object);
+    for (const api::Pod* pod : pods)
+        if (!nodes.contains(pod->nodeName))
+            nodes[pod->nodeName] = sync.seen().get<api::Node>({}, pod->nodeName);
     const auto zoneOf = [&](const Text& name) {
-        const auto* node = sync.seen().get<api::Node>({}, name);
+        const api::Node* node = nodes[name];
         const Text* zone = node ? node->meta.labels.find(api::names::labelZone) : nullptr;
         return zone ? *zone : Text();
     };
-    return writeSlices(
-        sync, *service.object, keptByController, slicesOf(sync.seen(), key, keptByController),
-        wantedSlices(*service.object, podsBehind(sync.seen(), *service.object), zoneOf));
+    // A pod whose Node is gone gets no traffic, and the Service is looked at again in case the Node
+    // is only late (reconcileByAddressType).
+    const bool skipped =
+        !publishesNotReady(*service.object) &&
+        std::erase_if(pods, [&](const api::Pod* pod) { return !nodes[pod->nodeName]; }) > 0;
+    const Outcome outcome = writeSlices(sync, *service.object, keptByController,
+                                        slicesOf(sync.seen(), key, keptByController),
+                                        wantedSlices(*service.object, pods, zoneOf));
+    return outcome == Outcome::Done && skipped ? Outcome::Failed : outcome;
 }
 
 } // namespace maqueta::controllers

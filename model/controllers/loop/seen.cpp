@@ -1,19 +1,31 @@
 #include "controllers/loop/seen.h"
 
+#include "api/kinds/volumes.h"
 #include "base/hash.h"
+#include "controllers/batch/job_failures.h"
+#include "controllers/batch/tracked_pods.h"
+#include "controllers/endpoints/service_pods.h"
+#include "controllers/endpoints/slices.h"
 #include "controllers/workload/pods.h"
+#include "controllers/workload/stateful_identity.h"
 
 namespace maqueta::controllers {
 
 using api::Kind;
 using api::Versioned;
 
-Owned::Owned(const Versioned& v) : object(v), labels(v->meta.labels) {
-    if (const api::OwnerReference* owner = v->meta.controller()) controller = owner->uid;
-    if (const auto* pod = api::objectCast<api::Pod>(v.object)) {
-        claimable = isActive(*pod);
-        ready = pod->ready();
-    }
+Owned::Owned(const Versioned& v)
+    : object(v), labels(v->meta.labels), terminating(v->meta.terminating()) {
+    const api::OwnerReference* owner = v->meta.controller();
+    if (owner) controller = owner->uid;
+    const auto* pod = api::objectCast<api::Pod>(v.object);
+    if (!pod) return;
+    claimable = isActive(*pod);
+    ready = pod->ready();
+    phase = pod->status.phase;
+    if (owner && owner->kind == "ReplicaSet") return;
+    ordinal = ordinalIn(pod->meta.name).value_or(-1);
+    if (const Text* hash = labels.find(api::names::labelRevisionHash)) revision = *hash;
 }
 
 Seen::Seen() {
@@ -28,6 +40,29 @@ bool isClaimed(Kind kind) {
            kind == Kind::Job;
 }
 
+// See Seen::referringTo().
+std::vector<Key> targetsOf(Kind kind, const Versioned& object) {
+    if (!object) return {};
+    const Text& ns = object->meta.ns;
+    std::vector<Key> targets;
+    if (kind == Kind::Pod) {
+        for (const Text& claim : api::claimsOf(object.as<api::Pod>()))
+            targets.push_back({ns, claim});
+    } else if (kind == Kind::PersistentVolume) {
+        const auto claim = api::claimOfVolume(*object.object);
+        targets.push_back(claim ? Key{claim->ns, claim->name} : Key{});
+    } else if (kind == Kind::EndpointSlice) {
+        if (const Text* service = object->meta.labels.find(serviceLabel))
+            targets.push_back({ns, *service});
+    } else if (kind == Kind::Service) {
+        if (const auto selector = serviceSelector(*object.object); selector && !selector->empty()) {
+            const auto& [label, value] = *selector->begin();
+            targets.push_back(Seen::labelKey(ns, label, value));
+        }
+    }
+    return targets;
+}
+
 } // namespace
 
 std::uint64_t Seen::hashOf(std::string_view uid) {
@@ -40,16 +75,51 @@ Versioned Seen::find(Kind kind, std::string_view ns, std::string_view name) cons
     return {api::ObjectRef(static_cast<const api::Object*>(kv->value.get())), kv->modRevision};
 }
 
+Key Seen::labelKey(const Text& ns, const Text& label, const Text& value) {
+    return {ns, label + "=" + value};
+}
+
+std::vector<Versioned> Seen::referringTo(Kind kind, const Key& target) const {
+    std::vector<Versioned> objects;
+    for (auto it = references_.lowerBound(Reference{kind, target, {}});
+         !it.atEnd() && it.key().kind == kind && it.key().target == target; ++it)
+        if (Versioned object = find(kind, it.key().from.ns, it.key().from.name))
+            objects.push_back(std::move(object));
+    return objects;
+}
+
+void Seen::noteReferences(Kind kind, const Versioned& before, const Versioned& now) {
+    if (kind == Kind::Pod && before && now &&
+        before.as<api::Pod>().spec.shares(now.as<api::Pod>().spec))
+        return;
+    const std::vector<Key> was = targetsOf(kind, before), is = targetsOf(kind, now);
+    if (was == is) return;
+    const api::ObjectMeta& meta = now ? now->meta : before->meta;
+    for (const Key& target : was) references_.erase(Reference{kind, target, {meta.ns, meta.name}});
+    for (const Key& target : is) references_.set({kind, target, {meta.ns, meta.name}}, {});
+}
+
+Seen::Controlled Seen::controlledKey(const api::Object& object) {
+    const api::OwnerReference* owner = object.meta.controller();
+    Controlled key{
+        owner ? hashOf(owner->uid) : 0, object.kind, object.meta.ns, false, 0, object.meta.name};
+    const auto* pod = api::objectCast<api::Pod>(&object);
+    if (!pod || !owner) return key;
+    if (owner->kind == "StatefulSet") key.order = ordinalIn(key.name).value_or(-1);
+    key.counted = isCountedSuccess(*pod);
+    if (key.counted) key.order = -finishedAt(*pod).ns;
+    return key;
+}
+
 void Seen::onChange(Kind kind, const Versioned& before, const Versioned& now) {
     changed_.set(static_cast<std::size_t>(kind));
+    noteReferences(kind, before, now);
     if (!isClaimed(kind)) return;
-    const auto controlledKey = [&](const api::Object& object) {
-        const api::OwnerReference* owner = object.meta.controller();
-        return Controlled{owner ? hashOf(owner->uid) : 0, kind, {object.meta.ns, object.meta.name}};
-    };
-    if (before && (!now || controlledKey(*before.object) != controlledKey(*now.object)))
-        controlled_.erase(controlledKey(*before.object));
-    if (now) controlled_.set(controlledKey(*now.object), Owned(now));
+    const Controlled key = controlledKey(now ? *now.object : *before.object);
+    if (before)
+        if (const Controlled old = controlledKey(*before.object); !now || old != key)
+            controlled_.erase(old);
+    if (now) controlled_.set(key, Owned(now));
 
     if (kind != Kind::Pod) return;
     const auto nodeOf = [](const Versioned& v) { return v ? v.as<api::Pod>().nodeName : Text(); };

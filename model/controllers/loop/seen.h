@@ -8,6 +8,7 @@
 #include "api/kinds/lease.h"
 #include "api/kinds/namespace.h"
 #include "api/kinds/node.h"
+#include "api/kinds/pod.h"
 #include "api/kinds/replica_set.h"
 #include "api/names.h"
 #include "controllers/garbage/graph.h"
@@ -28,6 +29,15 @@ struct Owned {
     api::StringMap labels;
     bool claimable = true; // of a pod: it is active
     bool ready = false;    // of a pod
+    bool terminating = false;
+    api::PodPhase phase = api::PodPhase::Pending;
+    // A pod of a StatefulSet has these two.
+    std::int64_t ordinal = -1;
+    Text revision;
+    // These only save time. Each is the digest of a test that the object has passed: the selector
+    // of its controller, and the identity that a StatefulSet gives. Copies of a world share them.
+    mutable std::uint64_t selectedBy = 0;
+    mutable std::uint64_t identifiedBy = 0;
 
     Owned() = default;
     explicit Owned(const api::Versioned& v);
@@ -55,17 +65,37 @@ public:
     void forEach(api::Kind kind, std::string_view ns, F&& f) const {
         api::forEach(tableOf(kind), kind, ns, f);
     }
-    // Walks the pods, ReplicaSets, revisions or Jobs whose controller has that uid; the empty uid
-    // means those of the namespace that have none.
+    // The same for those whose name begins like that.
     template <class F>
-    void forEachControlledBy(const Text& uid, api::Kind kind, const Text& ns, F&& f) const {
-        const std::uint64_t owner = hashOf(uid);
-        for (auto it = controlled_.lowerBound(Controlled{owner, kind, {ns, {}}});
-             !it.atEnd() && it.key().owner == owner && it.key().kind == kind &&
-             it.key().key.ns == ns;
-             ++it)
-            if (it.value().controller == uid) f(it.value());
+    void forEachWithPrefix(api::Kind kind, const Text& ns, const Text& prefix, F&& f) const {
+        api::forEachKey(tableOf(kind), api::keyOf(kind, ns, prefix),
+                        [&](const Text&, const store::KeyValue& entry) {
+                            f(static_cast<const api::Object&>(*entry.value));
+                        });
     }
+    // Walks the pods, ReplicaSets, revisions or Jobs whose controller has that uid; the empty uid
+    // means those of the namespace that have none. They come by name, but the pods of a StatefulSet
+    // come by ordinal. The pods that a Job has counted as succeeded come last, the newest first,
+    // and no more than `mostCounted` of them.
+    template <class F>
+    void forEachControlledBy(const Text& uid, api::Kind kind, const Text& ns, F&& f,
+                             std::size_t mostCounted = SIZE_MAX) const {
+        const std::uint64_t owner = hashOf(uid);
+        for (auto it = controlled_.lowerBound(Controlled{owner, kind, ns, false, INT64_MIN, {}});
+             !it.atEnd() && it.key().owner == owner && it.key().kind == kind && it.key().ns == ns;
+             ++it) {
+            if (it.value().controller != uid) continue;
+            if (it.key().counted && mostCounted-- == 0) return;
+            f(it.value());
+        }
+    }
+    // The objects of a kind that refer to something, in order of name:
+    // - pods, by each claim that they mount;
+    // - volumes, by their claim, or by the empty key while they have none;
+    // - EndpointSlices, by their Service;
+    // - Services, by labelKey() of the first label of their selector.
+    std::vector<api::Versioned> referringTo(api::Kind kind, const Key& target) const;
+    static Key labelKey(const Text& ns, const Text& label, const Text& value);
     // Walks the pods of a node in order of namespace and name.
     template <class F>
     void forEachPodOn(std::string_view node, F&& f) const {
@@ -116,8 +146,17 @@ private:
     struct Controlled {
         std::uint64_t owner = 0; // of the controller's uid
         api::Kind kind = api::Kind::Other;
-        Key key;
+        Text ns;
+        bool counted = false;
+        std::int64_t order = 0;
+        Text name;
         friend auto operator<=>(const Controlled&, const Controlled&) = default;
+    };
+    struct Reference {
+        api::Kind kind = api::Kind::Other;
+        Key target;
+        Key from;
+        friend auto operator<=>(const Reference&, const Reference&) = default;
     };
     struct OnNode {
         Text node;
@@ -125,6 +164,8 @@ private:
         friend auto operator<=>(const OnNode&, const OnNode&) = default;
     };
     static std::uint64_t hashOf(std::string_view uid);
+    static Controlled controlledKey(const api::Object& object);
+    void noteReferences(api::Kind kind, const api::Versioned& before, const api::Versioned& now);
     const store::Table& tableOf(api::Kind kind) const {
         assert(isWatched(kind));
         return tables_[static_cast<std::size_t>(kind)];
@@ -135,6 +176,7 @@ private:
     std::bitset<kinds> changed_;             // since the last refresh
     sim::PersistentMap<Controlled, Owned> controlled_;
     sim::PersistentMap<OnNode, api::Versioned> onNode_;
+    sim::PersistentMap<Reference, Nothing> references_;
     Expectations expectations_;
     Graph graph_;
 };

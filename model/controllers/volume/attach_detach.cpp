@@ -163,10 +163,9 @@ Outcome reconcileAttaching(Sync& sync) {
         if (sync.live()) sync.step().add(Loop::Attachment, {{}, each->meta.name});
     });
     std::vector<const api::Pod*> pods;
-    seen.forEach(Kind::Pod, key.ns, [&](const Versioned& each) {
+    for (const Versioned& each : seen.referringTo(Kind::Pod, key))
         if (const auto& pod = each.as<api::Pod>(); holdsClaim(pod, key.ns, key.name))
             pods.push_back(&pod);
-    });
     const std::vector<Text> modes = api::readVolume(*volume.object).accessModes;
     const bool shared = std::any_of(modes.begin(), modes.end(),
                                     [](const Text& mode) { return mode.view().ends_with("Many"); });

@@ -82,14 +82,10 @@ Outcome bind(Sync& sync, const Versioned& volumeObject, const Versioned& claimOb
 
 // The name of a pod that uses the claim and has no node yet; empty = none does.
 Text waitingPod(const Seen& seen, const VolumeClaim& claim) {
-    Text name;
-    seen.forEach(Kind::Pod, claim.ns, [&](const Versioned& object) {
-        const auto& pod = object.as<api::Pod>();
-        if (name.empty() && pod.nodeName.empty() && !pod.finished() &&
-            api::mountsClaim(pod, claim.name))
-            name = pod.meta.name;
-    });
-    return name;
+    for (const Versioned& object : seen.referringTo(Kind::Pod, {claim.ns, claim.name}))
+        if (const auto& pod = object.as<api::Pod>(); pod.nodeName.empty() && !pod.finished())
+            return pod.meta.name;
+    return {};
 }
 
 // Says for what a claim without a volume waits.
@@ -127,12 +123,14 @@ struct Known {
     std::vector<Versioned> objects;
     std::vector<Volume> volumes;
 };
-Known volumesOf(const Seen& seen) {
+// The volumes that a claim can get: those that are kept for it, and the free ones.
+Known volumesFor(const Seen& seen, const VolumeClaim& claim) {
     Known known;
-    seen.forEach(Kind::PersistentVolume, {}, [&](const Versioned& object) {
-        known.objects.push_back(object);
-        known.volumes.push_back(api::readVolume(*object.object));
-    });
+    for (const Key& keptFor : {Key{claim.ns, claim.name}, Key{}})
+        for (const Versioned& object : seen.referringTo(Kind::PersistentVolume, keptFor)) {
+            known.objects.push_back(object);
+            known.volumes.push_back(api::readVolume(*object.object));
+        }
     return known;
 }
 
@@ -156,7 +154,7 @@ std::optional<Outcome> giveDefaultClass(Sync& sync, const Versioned& object,
 Outcome findVolume(Sync& sync, const Versioned& object, const VolumeClaim& claim) {
     const auto its = classOf(sync.seen(), claim);
     const bool delayed = its && its->waitsForConsumer();
-    const Known known = volumesOf(sync.seen());
+    const Known known = volumesFor(sync.seen(), claim);
     const auto found = api::findMatchingVolume(claim, known.volumes, nullptr, {}, delayed);
     if (found) return bind(sync, known.objects[*found], object);
     if (const auto given = giveDefaultClass(sync, object, claim)) return *given;
@@ -233,16 +231,59 @@ Outcome unbind(Sync& sync, const Versioned& object) {
     return setPhase(sync, written.object, "Available").outcome;
 }
 
+// Marks a claim or a volume for the next resync, and the other one that it names.
+void markForResync(VolumeResync& resync, const api::Object& object) {
+    if (object.kind == Kind::PersistentVolume) {
+        resync.volumes.set({{}, object.meta.name}, {});
+        if (const auto claim = api::claimOfVolume(object))
+            resync.claims.set({claim->ns, claim->name}, {});
+        return;
+    }
+    resync.claims.set({object.meta.ns, object.meta.name}, {});
+    if (const Text volume = api::readClaim(object).volumeName; !volume.empty())
+        resync.volumes.set({{}, volume}, {});
+}
+
+// Whether this claim or volume and the other one that it names are bound to each other.
+bool isBoundPair(const Seen& seen, const Versioned& object) {
+    Versioned volumeObject = object, claimObject = object;
+    if (object->kind != Kind::PersistentVolume)
+        volumeObject =
+            seen.find(Kind::PersistentVolume, {}, api::readClaim(*object.object).volumeName);
+    else if (const auto named = api::claimOfVolume(*object.object))
+        claimObject = seen.find(Kind::PersistentVolumeClaim, named->ns, named->name);
+    else
+        return false;
+    if (!volumeObject || !claimObject) return false;
+    const Volume volume = api::readVolume(*volumeObject.object);
+    const VolumeClaim claim = api::readClaim(*claimObject.object);
+    return volume.phase == "Bound" && claim.phase == "Bound" && claim.volumeName == volume.name &&
+           volume.belongsTo(claim);
+}
+
+// Queues what is marked. What is bound now is looked at for the last time.
+void resyncMarked(Step& step, Kind kind, Loop loop, sim::PersistentMap<Key, Nothing>& marked) {
+    const sim::PersistentMap<Key, Nothing> all = marked;
+    for (const auto& [key, nothing] : all) {
+        const Versioned object = step.seen().find(kind, key.ns, key.name);
+        if (object) step.add(loop, key);
+        if (!object || isBoundPair(step.seen(), object)) marked.erase(key);
+    }
+}
+
 } // namespace
 
 void onChangeForVolumes(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     if (kind != Kind::PersistentVolume && kind != Kind::PersistentVolumeClaim) return;
     VolumeResync& resync = step.state().volumes;
     if (resync.next == sim::Time::never()) resync.next = step.now() + resyncPeriod;
+    resync.objects += (now ? 1 : 0) - (before ? 1 : 0);
+    if (before) markForResync(resync, *before.object);
+    if (now) markForResync(resync, *now.object);
     const api::Object& object = now ? *now.object : *before.object;
     if (kind == Kind::PersistentVolume) {
         step.add(Loop::Volumes, {{}, object.meta.name});
-        const auto claim = api::readVolume(object).claim;
+        const auto claim = api::claimOfVolume(object);
         if (!now && claim) step.add(Loop::Claims, {claim->ns, claim->name});
         return;
     }
@@ -257,16 +298,10 @@ sim::Time nextVolumeTick(const State& state) {
 }
 
 void tickVolumes(Step& step) {
-    bool any = false;
-    step.seen().forEach(Kind::PersistentVolume, {}, [&](const Versioned& object) {
-        any = true;
-        step.add(Loop::Volumes, {{}, object->meta.name});
-    });
-    step.seen().forEach(Kind::PersistentVolumeClaim, {}, [&](const Versioned& object) {
-        any = true;
-        step.add(Loop::Claims, {object->meta.ns, object->meta.name});
-    });
-    step.state().volumes.next = any ? step.now() + resyncPeriod : sim::Time::never();
+    VolumeResync& resync = step.state().volumes;
+    resyncMarked(step, Kind::PersistentVolume, Loop::Volumes, resync.volumes);
+    resyncMarked(step, Kind::PersistentVolumeClaim, Loop::Claims, resync.claims);
+    resync.next = resync.objects > 0 ? step.now() + resyncPeriod : sim::Time::never();
 }
 
 Outcome reconcileClaim(Sync& sync) {

@@ -10,9 +10,13 @@
 
 namespace maqueta::controllers {
 
-// When everything is looked at again, whatever was heard; never while there is nothing.
+// What is looked at again from time to time, whatever was heard. Kubernetes looks at everything;
+// a claim and a volume that are bound to each other are left out here until one of them changes.
 struct VolumeResync {
-    sim::Time next = sim::Time::never();
+    sim::Time next = sim::Time::never(); // never while there is no claim and no volume
+    std::int64_t objects = 0;
+    sim::PersistentMap<Key, Nothing> volumes;
+    sim::PersistentMap<Key, Nothing> claims;
 };
 
 void onChangeForVolumes(Step& step, api::Kind kind, const api::Versioned& before,

@@ -14,13 +14,11 @@ using api::Versioned;
 
 // Kubelets do not start a pod whose claim is being deleted: one without a node does not use it.
 bool isUsed(const Seen& seen, const api::Object& claim) {
-    bool used = false;
-    seen.forEach(Kind::Pod, claim.meta.ns, [&](const Versioned& object) {
+    const auto pods = seen.referringTo(Kind::Pod, {claim.meta.ns, claim.meta.name});
+    return std::any_of(pods.begin(), pods.end(), [](const Versioned& object) {
         const auto& pod = object.as<api::Pod>();
-        used = used ||
-               (!pod.nodeName.empty() && !pod.finished() && api::mountsClaim(pod, claim.meta.name));
+        return !pod.nodeName.empty() && !pod.finished();
     });
-    return used;
 }
 
 Outcome letGo(Sync& sync, const Versioned& object, std::string_view finalizer) {

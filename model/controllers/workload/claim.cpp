@@ -1,5 +1,6 @@
 #include "controllers/workload/claim.h"
 
+#include "base/hash.h"
 #include "controllers/loop/requests.h"
 
 #include <algorithm>
@@ -43,17 +44,25 @@ RequestDraft patch(const api::Object& object, base::Json json) {
 Outcome claim(Sync& sync, const api::Object& owner, const api::LabelSelector& selector,
               api::Kind kind, Claimed& claimed, const ClaimRules& rules) {
     OncePerMap selected([&](const api::StringMap& labels) { return selector.matches(labels); });
+    const std::uint64_t test = base::hashBytes(
+        selector.text(), base::hashBytes(owner.meta.name, static_cast<std::uint64_t>(owner.kind)));
     const auto belongs = [&](const Owned& object) {
-        return selected(object.labels) && (!rules.fits || rules.fits(owner, *object.object.object));
+        if (object.selectedBy == test) return true;
+        if (!selected(object.labels) || (rules.fits && !rules.fits(owner, *object.object.object)))
+            return false;
+        object.selectedBy = test;
+        return true;
     };
     std::vector<api::Versioned> released, adopted;
-    sync.seen().forEachControlledBy(owner.meta.uid, kind, owner.meta.ns, [&](const Owned& owned) {
+    const auto sort = [&](const Owned& owned) {
         if (!owned.claimable && !rules.finishedToo) return;
         if (belongs(owned))
             claimed.all_.push_back(&owned);
         else if (!owner.meta.terminating())
             released.push_back(owned.object);
-    });
+    };
+    // A Job needs only the newest of the pods that it has counted: its back-off ends there.
+    sync.seen().forEachControlledBy(owner.meta.uid, kind, owner.meta.ns, sort, 1);
     if (owner.meta.terminating()) return Outcome::Done;
     sync.seen().forEachControlledBy({}, kind, owner.meta.ns, [&](const Owned& orphan) {
         if (orphan.claimable && belongs(orphan) && !orphan.object->meta.terminating())

@@ -10,8 +10,9 @@
 
 namespace maqueta::controllers {
 
-// What belongs to an owner, in order of name: seen there already, or adopted just now. Points into
-// the reconcile's picture.
+// What belongs to an owner: seen there already, or adopted just now. It is in the order of
+// Seen::forEachControlledBy(), and by name when the owner has adopted or released something. Points
+// into the reconcile's picture.
 struct ClaimRules;
 class Claimed {
 public:

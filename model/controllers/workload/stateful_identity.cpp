@@ -25,17 +25,17 @@ Text templateName(const Json& claim) {
     return api::textMember(api::member(&claim, "metadata"), "name");
 }
 
-Text claimName(const api::Object& set, const Json& claim, std::int32_t ordinal) {
+Text claimName(const api::Object& set, const Json& claim, std::int64_t ordinal) {
     return templateName(claim) + "-" + podName(set, ordinal);
 }
 
-Json volumeOf(const api::Object& set, const Json& claim, std::int32_t ordinal) {
+Json volumeOf(const api::Object& set, const Json& claim, std::int64_t ordinal) {
     return {{"name", templateName(claim).view()},
             {"persistentVolumeClaim", {{"claimName", claimName(set, claim, ordinal).view()}}}};
 }
 
 // Volumes of the template that a claim's name hides are left out.
-Json volumesOf(const api::Object& set, const Json& before, std::int32_t ordinal) {
+Json volumesOf(const api::Object& set, const Json& before, std::int64_t ordinal) {
     Json volumes = Json::array();
     for (const Json& claim : claimTemplates(set)) volumes.push_back(volumeOf(set, claim, ordinal));
     if (!before.is_array()) return volumes;
@@ -51,24 +51,27 @@ Json volumesOf(const api::Object& set, const Json& before, std::int32_t ordinal)
 
 } // namespace
 
-std::optional<std::int32_t> ordinalOf(const api::Object& set, const api::Object& pod) {
-    const std::string_view name = pod.meta.name.view();
+std::optional<std::int64_t> ordinalIn(std::string_view name) {
     const std::size_t dash = name.rfind('-');
-    if (dash == std::string_view::npos || name.substr(0, dash) != set.meta.name.view())
-        return std::nullopt;
+    if (dash == std::string_view::npos) return std::nullopt;
     const std::string_view digits = name.substr(dash + 1);
-    std::int32_t ordinal = 0;
+    std::uint32_t ordinal = 0; // ordinals.start and replicas together pass what int32 holds
     const auto [end, error] =
         std::from_chars(digits.data(), digits.data() + digits.size(), ordinal);
-    const bool number = error == std::errc() && end == digits.data() + digits.size();
-    return number && ordinal >= 0 ? std::optional(ordinal) : std::nullopt;
+    if (error != std::errc() || end != digits.data() + digits.size()) return std::nullopt;
+    return ordinal;
 }
 
-Text podName(const api::Object& set, std::int32_t ordinal) {
+bool isNamedAfter(const api::Object& set, const api::Object& pod) {
+    const std::string_view name = pod.meta.name.view();
+    return ordinalIn(name) && name.substr(0, name.rfind('-')) == set.meta.name.view();
+}
+
+Text podName(const api::Object& set, std::int64_t ordinal) {
     return set.meta.name + "-" + std::to_string(ordinal);
 }
 
-void giveIdentity(const api::Object& set, api::Pod& pod, std::int32_t ordinal) {
+void giveIdentity(const api::Object& set, api::Pod& pod, std::int64_t ordinal) {
     pod.meta.name = podName(set, ordinal);
     pod.meta.labels.set(podNameLabel, pod.meta.name);
     pod.meta.labels.set(podIndexLabel, std::to_string(ordinal));
@@ -80,7 +83,7 @@ void giveIdentity(const api::Object& set, api::Pod& pod, std::int32_t ordinal) {
     pod.spec = sim::Cow<api::PodSpec>(std::move(spec));
 }
 
-bool hasIdentity(const api::Object& set, const api::Pod& pod, std::int32_t ordinal) {
+bool hasIdentity(const api::Object& set, const api::Pod& pod, std::int64_t ordinal) {
     const Text* name = pod.meta.labels.find(podNameLabel);
     const Text* index = pod.meta.labels.find(podIndexLabel);
     if (!name || *name != podName(set, ordinal) || !index || *index != std::to_string(ordinal))
@@ -95,7 +98,7 @@ bool hasIdentity(const api::Object& set, const api::Pod& pod, std::int32_t ordin
 }
 
 base::Ref<api::Pod> statefulPod(const api::Object& set, const api::PodTemplate& podTemplate,
-                                std::int32_t ordinal, std::string_view revision) {
+                                std::int64_t ordinal, std::string_view revision) {
     base::Ref<api::Pod> pod = podFromTemplate(podTemplate, set);
     api::PodSpec spec = *pod->spec;
     Json rest = spec.rest ? spec.rest->value : Json::object();
@@ -109,24 +112,27 @@ base::Ref<api::Pod> statefulPod(const api::Object& set, const api::PodTemplate& 
     return pod;
 }
 
-std::vector<base::Ref<api::Object>> claimsOf(const api::Object& set, std::int32_t ordinal) {
-    std::vector<base::Ref<api::Object>> claims;
-    for (const Json& claimTemplate : claimTemplates(set)) {
-        Json json = claimTemplate;
-        json["apiVersion"] = "v1";
-        json["kind"] = "PersistentVolumeClaim";
-        json.erase("status");
-        const auto decoded = api::decode(json);
-        if (!decoded) continue; // the API server checked it
-        base::Ref<api::Object> claim = (*decoded)->copy();
-        claim->meta.ns = set.meta.ns;
-        claim->meta.name = claimName(set, claimTemplate, ordinal);
-        if (const auto selector = selectorOf(set))
-            for (const auto& [name, value] : selector->matchLabels)
-                claim->meta.labels.set(name, value);
-        claims.push_back(std::move(claim));
-    }
-    return claims;
+std::vector<Text> claimPrefixes(const api::Object& set) {
+    std::vector<Text> prefixes;
+    for (const Json& claim : claimTemplates(set))
+        prefixes.emplace_back(
+            templateName(claim).str().append("-").append(set.meta.name.view()).append("-"));
+    return prefixes;
+}
+
+base::Ref<api::Object> claimFromTemplate(const api::Object& set, std::size_t nth) {
+    Json json = claimTemplates(set)[nth];
+    if (!json.is_object()) return nullptr;
+    json["apiVersion"] = "v1";
+    json["kind"] = "PersistentVolumeClaim";
+    json.erase("status");
+    const auto decoded = api::decode(json);
+    if (!decoded) return nullptr;
+    base::Ref<api::Object> claim = (*decoded)->copy();
+    claim->meta.ns = set.meta.ns;
+    if (const auto selector = selectorOf(set))
+        for (const auto& [name, value] : selector->matchLabels) claim->meta.labels.set(name, value);
+    return claim;
 }
 
 } // namespace maqueta::controllers

@@ -13,18 +13,22 @@ namespace maqueta::controllers {
 inline constexpr std::string_view podNameLabel = "statefulset.kubernetes.io/pod-name";
 inline constexpr std::string_view podIndexLabel = "apps.kubernetes.io/pod-index";
 
-// 2 of "db-2", when the set is "db".
-std::optional<std::int32_t> ordinalOf(const api::Object& set, const api::Object& pod);
-api::Text podName(const api::Object& set, std::int32_t ordinal);
+// 2 of "db-2".
+std::optional<std::int64_t> ordinalIn(std::string_view name);
+// Whether its name is that of the set with an ordinal.
+bool isNamedAfter(const api::Object& set, const api::Object& pod);
+api::Text podName(const api::Object& set, std::int64_t ordinal);
 
 // The pod of that place, from this revision's template.
 base::Ref<api::Pod> statefulPod(const api::Object& set, const api::PodTemplate& podTemplate,
-                                std::int32_t ordinal, std::string_view revision);
+                                std::int64_t ordinal, std::string_view revision);
 // Name, labels and claims are as the set gives them.
-bool hasIdentity(const api::Object& set, const api::Pod& pod, std::int32_t ordinal);
-void giveIdentity(const api::Object& set, api::Pod& pod, std::int32_t ordinal);
+bool hasIdentity(const api::Object& set, const api::Pod& pod, std::int64_t ordinal);
+void giveIdentity(const api::Object& set, api::Pod& pod, std::int64_t ordinal);
 
-// The claims of that place, to be created when they are missing.
-std::vector<base::Ref<api::Object>> claimsOf(const api::Object& set, std::int32_t ordinal);
+// "data-db-" for each claim template: with an ordinal that is the name of a claim.
+std::vector<api::Text> claimPrefixes(const api::Object& set);
+// A claim from the nth template, still without its name; nullptr when the template is no claim.
+base::Ref<api::Object> claimFromTemplate(const api::Object& set, std::size_t nth);
 
 } // namespace maqueta::controllers

@@ -1,7 +1,7 @@
 #include "controllers/workload/stateful_set.h"
 
-#include "api/names.h"
 #include "api/selector_json.h"
+#include "base/hash.h"
 #include "controllers/loop/requests.h"
 #include "controllers/loop/step.h"
 #include "controllers/workload/claim.h"
@@ -28,21 +28,28 @@ using base::Json;
 
 constexpr PodOwners statefulSets{Kind::StatefulSet, Loop::StatefulSet, selects, minReadySecondsOf};
 
-bool isHealthy(const Pod& pod) {
-    return pod.status.phase == PodPhase::Running && pod.ready() && !pod.meta.terminating();
+// stateful_set_control.go, MaxBatchSize
+constexpr std::size_t largestBatch = 500;
+
+bool isReady(const Owned& pod) {
+    return pod.phase == PodPhase::Running && pod.ready;
 }
 
-bool isReady(const Pod& pod) {
-    return pod.status.phase == PodPhase::Running && pod.ready();
+bool isHealthy(const Owned& pod) {
+    return isReady(pod) && !pod.terminating;
 }
 
-Text revisionOfPod(const Pod& pod) {
-    const Text* revision = pod.meta.labels.find(api::names::labelRevisionHash);
-    return revision ? *revision : Text();
-}
+// A pod of the set, and what was seen of its claims.
+struct Replica {
+    const Owned* pod = nullptr;
+    std::int64_t ordinal = 0;
+    std::size_t claims = 0;   // that exist
+    bool wrongOwners = false; // one of them has other owners than the retention policy says
+};
 
 // One reconcile (stateful_set_control.go, updateStatefulSet). Steps return whether the reconcile
-// may go on to the next pod.
+// may go on to the next pod. It takes time and memory for the pods that exist, however many
+// replicas are asked for, and reads no pod that needs nothing.
 class StatefulSync {
 public:
     StatefulSync(Sync& sync, const Versioned& object)
@@ -51,21 +58,23 @@ public:
         , set_(*object.object)
         , spec_(specOf(set_))
         , history_(sync, object, "controller.kubernetes.io/hash") {
-        replicas_ = static_cast<std::int32_t>(numberMember(&spec_, "replicas", 1));
-        start_ = static_cast<std::int32_t>(numberMember(member(&spec_, "ordinals"), "start", 0));
+        replicas_ = numberMember(&spec_, "replicas", 1);
+        start_ = numberMember(member(&spec_, "ordinals"), "start", 0);
         minReady_ = minReadySecondsOf(set_);
         ordered_ = textMember(&spec_, "podManagementPolicy") != "Parallel";
         const Json* retention = member(&spec_, "persistentVolumeClaimRetentionPolicy");
-        deleteWithSet_ = textMember(retention, "whenDeleted") == "Delete";
+        if (textMember(retention, "whenDeleted") == "Delete")
+            setAsOwner_ = controllerReference(set_);
         deleteWhenScaled_ = textMember(retention, "whenScaled") == "Delete";
+        claimPrefixes_ = claimPrefixes(set_);
+        identity_ = base::hashBytes(set_.meta.name);
+        for (const Text& prefix : claimPrefixes_) identity_ = base::hashBytes(prefix, identity_);
     }
 
     Outcome run() {
         const auto selector = selectorOf(set_);
         if (!selector || selector->empty()) return Outcome::Done;
-        ClaimRules rules{.finishedToo = true, .fits = [](const auto& set, const auto& pod) {
-                             return ordinalOf(set, pod).has_value();
-                         }};
+        const ClaimRules rules{.finishedToo = true, .fits = isNamedAfter};
         if (const Outcome o = claim(sync_, set_, *selector, Kind::Pod, claimed_, rules);
             o != Outcome::Done)
             return o;
@@ -84,97 +93,152 @@ public:
     }
 
 private:
-    enum class Next : std::uint8_t { Go, Stop, Waiting, Failed };
+    // Where several pods are handled together, the greatest of their values counts.
+    enum class Next : std::uint8_t { Go, Stop, Failed, Waiting };
     static Outcome outcomeOf(Next next) {
         if (next == Next::Waiting) return Outcome::Waiting;
         return next == Next::Failed ? Outcome::Failed : Outcome::Done;
     }
 
-    bool available(const Pod& pod) const {
-        return isReady(pod) && isAvailable(pod, minReady_, sync_.now());
+    bool available(const Owned& pod) const {
+        return isReady(pod) &&
+               (minReady_ == 0 || isAvailable(pod.object.as<Pod>(), minReady_, sync_.now()));
     }
     const Text& newest() const { return history_.newest()->meta.name; }
+    bool isCondemned(const Replica& replica) const {
+        return replica.ordinal < start_ || replica.ordinal >= start_ + replicas_;
+    }
 
     void sortPods() {
-        places_.assign(static_cast<std::size_t>(std::max(replicas_, 0)), {});
-        for (const Owned* owned : claimed_.all()) {
-            const std::int32_t ordinal = *ordinalOf(set_, *owned->object.object);
-            const std::int32_t place = ordinal - start_;
-            if (place >= 0 && place < replicas_)
-                places_[static_cast<std::size_t>(place)] = owned->object;
+        std::vector<Replica> all;
+        all.reserve(claimed_.all().size());
+        for (const Owned* pod : claimed_.all()) all.push_back({pod, pod->ordinal});
+        if (!std::ranges::is_sorted(all, {}, &Replica::ordinal))
+            std::ranges::stable_sort(all, {}, &Replica::ordinal);
+        lookAtClaims(all);
+        wanted_.reserve(all.size());
+        for (const Replica& replica : all) {
+            if (isCondemned(replica))
+                condemned_.push_back(replica);
+            else if (!wanted_.empty() && wanted_.back().ordinal == replica.ordinal)
+                wanted_.back() = replica; // "db-01" and "db-1"
             else
-                condemned_.push_back(owned->object);
+                wanted_.push_back(replica);
         }
-        std::sort(condemned_.begin(), condemned_.end(), [&](const auto& a, const auto& b) {
-            return *ordinalOf(set_, *a.object) > *ordinalOf(set_, *b.object);
-        });
-        for (const Versioned& pod : places_)
-            if (firstUnhealthy_.empty() && pod && !isHealthy(pod.as<Pod>()))
-                firstUnhealthy_ = pod->meta.name;
-        for (auto pod = condemned_.rbegin(); pod != condemned_.rend(); ++pod)
-            if (firstUnhealthy_.empty() && !isHealthy(pod->as<Pod>()))
-                firstUnhealthy_ = (*pod)->meta.name;
+        for (const auto* list : {&wanted_, &condemned_})
+            for (const Replica& replica : *list)
+                if (!firstUnhealthy_ && !isHealthy(*replica.pod)) firstUnhealthy_ = replica.pod;
+        std::ranges::reverse(condemned_);
     }
 
-    Outcome work() {
-        for (std::int32_t i = 0; i < replicas_; ++i) {
-            const Next next = tend(i);
-            if (next == Next::Waiting || next == Next::Failed) return outcomeOf(next);
-            if (next == Next::Stop && ordered_) return Outcome::Done;
-        }
-        for (const Versioned& pod : condemned_)
-            if (const Outcome o = keepClaims(*ordinalOf(set_, *pod.object), &pod.as<Pod>());
-                o != Outcome::Done)
-                return o;
-        for (const Versioned& pod : condemned_) {
-            const Next next = dismiss(pod.as<Pod>());
-            if (next == Next::Waiting || next == Next::Failed) return outcomeOf(next);
-            if (next == Next::Stop && ordered_) return Outcome::Done;
-        }
-        return rollOut();
+    void lookAtClaims(std::vector<Replica>& all) const {
+        for (const Text& prefix : claimPrefixes_)
+            sync_.seen().forEachWithPrefix(
+                Kind::PersistentVolumeClaim, set_.meta.ns, prefix, [&](const api::Object& claim) {
+                    const std::string_view name = claim.meta.name.view();
+                    const std::string_view rest = name.substr(prefix.size());
+                    const auto ordinal = ordinalIn(name);
+                    if (!ordinal || rest != std::to_string(*ordinal)) return;
+                    auto its = std::ranges::lower_bound(all, *ordinal, {}, &Replica::ordinal);
+                    for (; its != all.end() && its->ordinal == *ordinal; ++its) {
+                        ++its->claims;
+                        if (!hasRightOwners(claim, *its)) its->wrongOwners = true;
+                    }
+                });
     }
 
-    // Gives a place its pod, and sees to it that the pod is what it should be (processReplica).
-    Next tend(std::int32_t place) {
-        const Versioned& there = places_[static_cast<std::size_t>(place)];
-        const std::int32_t ordinal = start_ + place;
-        if (!there) {
-            const Next made = create(ordinal);
-            return made == Next::Go && ordered_ ? Next::Stop : made;
+    // Handles `count` pods one by one, or in batches that double when the set is Parallel
+    // (runForAll). Only an ordered set stops at a pod.
+    template <class F>
+    Next inBatches(std::size_t count, F&& handle) {
+        std::size_t size = 1;
+        for (std::size_t done = 0; done < count;) {
+            const std::size_t batch = std::min(size, count - done);
+            const Next next = handle(done, batch);
+            if (next > Next::Stop || (next == Next::Stop && ordered_)) return next;
+            done += batch;
+            if (!ordered_) size = std::min(2 * size, largestBatch);
         }
-        const Pod& pod = there.as<Pod>();
-        // Whatever its exit code says: it may have been the node's end.
-        if (pod.finished()) {
-            if (pod.meta.terminating()) return Next::Stop;
-            const Next gone = remove(pod);
-            return gone == Next::Go ? Next::Stop : gone;
-        }
-        if (pod.status.phase == PodPhase::Pending)
-            if (const Outcome o = createClaims(ordinal); o != Outcome::Done)
-                return o == Outcome::Waiting ? Next::Waiting : Next::Failed;
-        if (ordered_ && (pod.meta.terminating() || !available(pod))) return Next::Stop;
-        return correct(there, ordinal);
-    }
-
-    Next create(std::int32_t ordinal) {
-        if (const Outcome o = createClaims(ordinal); o != Outcome::Done)
-            return o == Outcome::Waiting ? Next::Waiting : Next::Failed;
-        const Versioned& revision = isOfCurrent(ordinal) ? current_ : history_.newest();
-        const Answer* answer = sync_.ask([&] {
-            return createRequest(statefulPod(set_, *templateOfRevision(*revision.object), ordinal,
-                                             revision->meta.name));
-        });
-        if (!answer) return Next::Waiting;
-        if (answer->exists()) return Next::Failed; // an old picture: look again
-        const Text name = podName(set_, ordinal);
-        tell("create", name, *answer);
-        if (!answer->ok()) return Next::Failed;
-        sync_.note(PodCreated{set_.meta.ns, name, set_.kind, set_.meta.name, sync_.component()});
         return Next::Go;
     }
 
+    Outcome work() {
+        Next next = inBatches(static_cast<std::size_t>(std::max<std::int64_t>(replicas_, 0)),
+                              [&](std::size_t first, std::size_t count) {
+                                  return tend(start_ + static_cast<std::int64_t>(first),
+                                              static_cast<std::int64_t>(count));
+                              });
+        for (const Replica& replica : condemned_)
+            if (next == Next::Go) next = keepClaims(replica);
+        if (next == Next::Go)
+            next = inBatches(condemned_.size(), [&](std::size_t first, std::size_t count) {
+                return dismiss(std::span(condemned_).subspan(first, count));
+            });
+        return next == Next::Go ? rollOut() : outcomeOf(next);
+    }
+
+    // Gives these ordinals their pods, and sees to it that the pods are what they should be
+    // (processReplica).
+    Next tend(std::int64_t first, std::int64_t count) {
+        std::vector<std::int64_t> withoutPod, withoutClaims;
+        std::vector<const Owned*> finished;
+        std::vector<const Replica*> wrong;
+        Next next = Next::Go;
+        for (std::int64_t ordinal = first; ordinal < first + count; ++ordinal) {
+            if (tended_ == wanted_.size() || wanted_[tended_].ordinal != ordinal) {
+                withoutPod.push_back(ordinal);
+                withoutClaims.push_back(ordinal);
+                next = Next::Stop;
+                continue;
+            }
+            const Replica& replica = wanted_[tended_++];
+            const Owned& pod = *replica.pod;
+            // Whatever its exit code says: it may have been the node's end.
+            const bool ended = pod.phase == PodPhase::Succeeded || pod.phase == PodPhase::Failed;
+            if (ended && !pod.terminating) finished.push_back(&pod);
+            if (pod.phase == PodPhase::Pending && replica.claims < claimPrefixes_.size())
+                withoutClaims.push_back(ordinal);
+            if (ended || (ordered_ && (pod.terminating || !available(pod))))
+                next = Next::Stop;
+            else if (replica.wrongOwners || !isIdentified(pod))
+                wrong.push_back(&replica);
+        }
+        const auto goOnWith = [&](auto&& step) {
+            if (next != Next::Waiting) next = std::max(next, step());
+        };
+        if (!finished.empty()) goOnWith([&] { return remove(finished); });
+        if (!withoutClaims.empty()) goOnWith([&] { return createClaims(withoutClaims); });
+        std::erase_if(withoutPod, [&](std::int64_t ordinal) {
+            return !std::ranges::binary_search(withoutClaims, ordinal);
+        });
+        if (!withoutPod.empty()) goOnWith([&] { return create(withoutPod); });
+        for (const Replica* replica : wrong) goOnWith([&] { return correct(*replica); });
+        return next;
+    }
+
+    Next create(const std::vector<std::int64_t>& ordinals) {
+        const auto answers = sync_.askAll(ordinals.size(), [&](std::size_t i) {
+            const Versioned& revision = isOfCurrent(ordinals[i]) ? current_ : history_.newest();
+            return createRequest(statefulPod(set_, *templateOfRevision(*revision.object),
+                                             ordinals[i], revision->meta.name));
+        });
+        if (!answers) return Next::Waiting;
+        Next next = Next::Go;
+        for (std::size_t i = 0; i < ordinals.size(); ++i) {
+            const Answer& answer = (*answers)[i];
+            if (!answer.ok()) next = Next::Failed;
+            if (!sync_.live() || answer.exists()) continue; // an old picture: look again
+            const Text name = podName(set_, ordinals[i]);
+            tell("create", name, answer);
+            if (answer.ok())
+                sync_.note(
+                    PodCreated{set_.meta.ns, name, set_.kind, set_.meta.name, sync_.component()});
+        }
+        return next;
+    }
+
     // While templates change, the places that were not reached yet get pods of the old one.
-    bool isOfCurrent(std::int32_t ordinal) const {
+    bool isOfCurrent(std::int64_t ordinal) const {
         const Json* strategy = member(&spec_, "updateStrategy");
         if (const Json* rolling = member(strategy, "rollingUpdate"))
             return ordinal < start_ + numberMember(rolling, "partition", 0);
@@ -182,19 +246,28 @@ private:
                ordinal < start_ + numberMember(&statusOf(set_), "currentReplicas", 0);
     }
 
-    Next remove(const Pod& pod) {
-        const Answer* answer =
-            sync_.ask([&] { return deleteRequest(Kind::Pod, pod.meta.ns, pod.meta.name); });
-        if (!answer) return Next::Waiting;
-        tell("delete", pod.meta.name, *answer);
-        if (!answer->ok()) return Next::Failed;
-        sync_.note(PodDeleted{set_.meta.ns, pod.meta.name, sync_.component(),
-                              "StatefulSet " + set_.meta.name});
-        return Next::Go;
+    Next remove(const std::vector<const Owned*>& pods) {
+        const auto answers = sync_.askAll(pods.size(), [&](std::size_t i) {
+            return deleteRequest(Kind::Pod, set_.meta.ns, pods[i]->object->meta.name);
+        });
+        if (!answers) return Next::Waiting;
+        Next next = Next::Stop;
+        for (std::size_t i = 0; i < pods.size(); ++i) {
+            const Answer& answer = (*answers)[i];
+            if (!answer.ok()) next = Next::Failed;
+            if (!sync_.live()) continue;
+            const Text& name = pods[i]->object->meta.name;
+            tell("delete", name, answer);
+            if (answer.ok())
+                sync_.note(PodDeleted{set_.meta.ns, name, sync_.component(),
+                                      "StatefulSet " + set_.meta.name});
+        }
+        return next;
     }
 
     // recordPodEvent: "create Pod db-0 in StatefulSet db successful".
     void tell(const std::string& verb, const Text& pod, const Answer& answer) {
+        if (!sync_.live()) return;
         std::string reason = verb;
         reason[0] = static_cast<char>(reason[0] - 'a' + 'A');
         const std::string what = verb + " Pod " + pod + " in StatefulSet " + set_.meta.name.str();
@@ -205,36 +278,65 @@ private:
                         what + " failed error: " + answer.failure.message);
     }
 
-    Outcome createClaims(std::int32_t ordinal) {
-        for (const base::Ref<api::Object>& claim : claimsOf(set_, ordinal)) {
-            const Text name = claim->meta.name;
-            if (sync_.seen().find(Kind::PersistentVolumeClaim, set_.meta.ns, name)) continue;
-            if (deleteWithSet_) claim->meta.owners.write().push_back(controllerReference(set_));
-            const Answer* answer = sync_.ask([&] { return createRequest(claim); });
-            if (!answer) return Outcome::Waiting;
-            if (answer->exists()) continue;
-            const std::string what = "create Claim " + name + " Pod " + podName(set_, ordinal) +
-                                     " in StatefulSet " + set_.meta.name;
-            if (answer->ok()) {
-                sync_.event(set_, "Normal", "SuccessfulCreate", what + " success");
-                continue;
-            }
-            sync_.event(set_, "Warning", "FailedCreate",
-                        what + " failed error: " + answer->failure.message);
-            return Outcome::Failed;
-        }
-        return Outcome::Done;
+    Text claimName(std::size_t nth, std::int64_t ordinal) const {
+        return claimPrefixes_[nth].str() + std::to_string(ordinal);
+    }
+    Versioned findClaim(std::size_t nth, std::int64_t ordinal) const {
+        return sync_.seen().find(Kind::PersistentVolumeClaim, set_.meta.ns,
+                                 claimName(nth, ordinal));
     }
 
-    Next correct(const Versioned& there, std::int32_t ordinal) {
-        const bool kept = claimsAreKept(ordinal, nullptr);
-        const bool same = hasIdentity(set_, there.as<Pod>(), ordinal);
-        if (kept && same) return Next::Go;
-        if (const Outcome o = keepClaims(ordinal, nullptr); o != Outcome::Done)
-            return o == Outcome::Waiting ? Next::Waiting : Next::Failed;
+    // Creates the claims that are missing. An ordinal whose claim is refused leaves the list.
+    Next createClaims(std::vector<std::int64_t>& ordinals) {
+        Next next = Next::Go;
+        for (std::size_t nth = 0; nth < claimPrefixes_.size(); ++nth) {
+            std::vector<std::int64_t> missing;
+            for (const std::int64_t ordinal : ordinals)
+                if (!findClaim(nth, ordinal)) missing.push_back(ordinal);
+            const auto pattern = missing.empty() ? nullptr : claimFromTemplate(set_, nth);
+            if (!pattern) continue;
+            if (setAsOwner_) pattern->meta.owners.write().push_back(*setAsOwner_);
+            const auto answers = sync_.askAll(missing.size(), [&](std::size_t i) {
+                const base::Ref<api::Object> claim = pattern->copy();
+                claim->meta.name = claimName(nth, missing[i]);
+                return createRequest(claim);
+            });
+            if (!answers) return Next::Waiting;
+            for (std::size_t i = 0; i < missing.size(); ++i) {
+                const Answer& answer = (*answers)[i];
+                if (answer.exists()) continue;
+                tellOfClaim(nth, missing[i], answer);
+                if (answer.ok()) continue;
+                std::erase(ordinals, missing[i]);
+                next = Next::Failed;
+            }
+        }
+        return next;
+    }
+
+    void tellOfClaim(std::size_t nth, std::int64_t ordinal, const Answer& answer) {
+        if (!sync_.live()) return;
+        const std::string what = "create Claim " + claimName(nth, ordinal) + " Pod " +
+                                 podName(set_, ordinal) + " in StatefulSet " + set_.meta.name;
+        if (answer.ok())
+            sync_.event(set_, "Normal", "SuccessfulCreate", what + " success");
+        else
+            sync_.event(set_, "Warning", "FailedCreate",
+                        what + " failed error: " + answer.failure.message);
+    }
+
+    bool isIdentified(const Owned& pod) const {
+        if (pod.identifiedBy != identity_ && hasIdentity(set_, pod.object.as<Pod>(), pod.ordinal))
+            pod.identifiedBy = identity_;
+        return pod.identifiedBy == identity_;
+    }
+
+    Next correct(const Replica& replica) {
+        if (const Next next = keepClaims(replica); next != Next::Go) return next;
+        const Versioned& there = replica.pod->object;
         const Answer* answer = sync_.ask([&] {
             base::Ref<Pod> pod = api::mutableCopy(there.as<Pod>());
-            giveIdentity(set_, *pod, ordinal);
+            giveIdentity(set_, *pod, replica.ordinal);
             return updateRequest(pod, there.resourceVersion);
         });
         if (!answer) return Next::Waiting;
@@ -242,91 +344,78 @@ private:
         return answer->ok() ? Next::Go : Next::Failed;
     }
 
-    // Who takes the claims of a place along when it is deleted: the set, the pod that has to go, or
-    // nobody (persistentVolumeClaimRetentionPolicy).
-    std::vector<api::OwnerReference> ownersOfClaim(const Pod* condemned) const {
-        if (condemned && deleteWhenScaled_) return {controllerReference(*condemned)};
-        if (deleteWithSet_) return {controllerReference(set_)};
-        return {};
-    }
+    // The pod that has to go takes its claims along, or the set does when it is deleted, or nobody
+    // (persistentVolumeClaimRetentionPolicy). Owners of other kinds stay.
     std::vector<api::OwnerReference> ownersWanted(const api::Object& claim,
-                                                  const Pod* condemned) const {
-        std::vector<api::OwnerReference> owners = ownersOfClaim(condemned);
+                                                  const Replica& replica) const {
+        std::vector<api::OwnerReference> owners;
+        if (deleteWhenScaled_ && isCondemned(replica))
+            owners.push_back(controllerReference(*replica.pod->object.object));
+        else if (setAsOwner_)
+            owners.push_back(*setAsOwner_);
         for (const api::OwnerReference& owner : *claim.meta.owners)
             if (owner.kind != "StatefulSet" && owner.kind != "Pod") owners.push_back(owner);
         return owners;
     }
-    bool claimsAreKept(std::int32_t ordinal, const Pod* condemned) const {
-        for (const base::Ref<api::Object>& wanted : claimsOf(set_, ordinal)) {
-            const Versioned claim =
-                sync_.seen().find(Kind::PersistentVolumeClaim, set_.meta.ns, wanted->meta.name);
-            if (claim && *claim->meta.owners != ownersWanted(*claim.object, condemned))
-                return false;
-        }
-        return true;
+    bool hasRightOwners(const api::Object& claim, const Replica& replica) const {
+        return *claim.meta.owners == ownersWanted(claim, replica);
     }
-    Outcome keepClaims(std::int32_t ordinal, const Pod* condemned) {
-        for (const base::Ref<api::Object>& wanted : claimsOf(set_, ordinal)) {
-            const Versioned claim =
-                sync_.seen().find(Kind::PersistentVolumeClaim, set_.meta.ns, wanted->meta.name);
-            if (!claim) continue;
-            const auto owners = ownersWanted(*claim.object, condemned);
-            if (*claim->meta.owners == owners) continue;
+    Next keepClaims(const Replica& replica) {
+        for (std::size_t nth = 0; replica.wrongOwners && nth < claimPrefixes_.size(); ++nth) {
+            const Versioned claim = findClaim(nth, replica.ordinal);
+            if (!claim || hasRightOwners(*claim.object, replica)) continue;
             const Answer* answer = sync_.ask([&] {
                 base::Ref<api::Object> copy = claim->copy();
-                copy->meta.owners = sim::Cow<std::vector<api::OwnerReference>>(owners);
+                copy->meta.owners.write() = ownersWanted(*claim.object, replica);
                 return updateRequest(copy, claim.resourceVersion);
             });
-            if (!answer) return Outcome::Waiting;
-            if (!answer->ok()) return Outcome::Failed;
+            if (!answer) return Next::Waiting;
+            if (!answer->ok()) return Next::Failed;
         }
-        return Outcome::Done;
+        return Next::Go;
     }
 
-    // A pod above the number that is wanted goes (processCondemned).
-    Next dismiss(const Pod& pod) {
-        if (pod.meta.terminating()) return Next::Stop;
-        if (ordered_ && !available(pod) && pod.meta.name != firstUnhealthy_) return Next::Stop;
-        const Next gone = remove(pod);
-        return gone == Next::Go ? Next::Stop : gone;
+    // Pods above the number that is wanted go (processCondemned).
+    Next dismiss(std::span<const Replica> replicas) {
+        std::vector<const Owned*> pods;
+        for (const Replica& replica : replicas) {
+            const Owned& pod = *replica.pod;
+            if (!pod.terminating && (!ordered_ || available(pod) || &pod == firstUnhealthy_))
+                pods.push_back(&pod);
+        }
+        return remove(pods);
     }
 
     // Replaces the last pod that is of another template, once all behind it are healthy.
     Outcome rollOut() {
         const Json* strategy = member(&spec_, "updateStrategy");
         if (textMember(strategy, "type") == "OnDelete") return Outcome::Done;
-        const auto least = static_cast<std::int32_t>(
-            numberMember(member(strategy, "rollingUpdate"), "partition", 0));
-        for (std::int32_t place = replicas_ - 1; place >= least; --place) {
-            const Versioned& there = places_[static_cast<std::size_t>(place)];
-            if (!there) return Outcome::Done;
-            const Pod& pod = there.as<Pod>();
-            if (revisionOfPod(pod) != newest() && !pod.meta.terminating()) {
-                deleted_ = pod.meta.name;
-                return outcomeOf(remove(pod));
+        const std::int64_t least = numberMember(member(strategy, "rollingUpdate"), "partition", 0);
+        auto replica = wanted_.rbegin();
+        for (std::int64_t place = replicas_ - 1; place >= least; --place, ++replica) {
+            if (replica == wanted_.rend() || replica->ordinal != start_ + place) break;
+            const Owned& pod = *replica->pod;
+            if (pod.revision != newest() && !pod.terminating) {
+                deleted_ = &pod;
+                return outcomeOf(remove({&pod}));
             }
-            if (!isHealthy(pod)) return Outcome::Done;
+            if (!isHealthy(pod)) break;
         }
         return Outcome::Done;
     }
 
     Outcome writeStatus() {
         std::int64_t all = 0, ready = 0, availables = 0, current = 0, updated = 0;
-        const auto count = [&](const std::vector<Versioned>& pods) {
-            for (const Versioned& each : pods) {
-                if (!each) continue;
-                const Pod& pod = each.as<Pod>();
+        for (const auto* list : {&wanted_, &condemned_})
+            for (const Replica& replica : *list) {
+                const Owned& pod = *replica.pod;
                 ++all;
                 ready += isReady(pod);
                 availables += available(pod);
-                if (pod.meta.terminating()) continue;
-                const Text revision = revisionOfPod(pod);
-                current += revision == current_->meta.name && pod.meta.name != deleted_;
-                updated += revision == newest();
+                if (pod.terminating) continue;
+                current += pod.revision == current_->meta.name && &pod != deleted_;
+                updated += pod.revision == newest();
             }
-        };
-        count(places_);
-        count(condemned_);
         Text currentRevision = current_->meta.name;
         const bool rolling = textMember(member(&spec_, "updateStrategy"), "type") != "OnDelete";
         if (rolling && updated == replicas_ && ready == replicas_ && all == replicas_) {
@@ -352,13 +441,14 @@ private:
     }
 
     Outcome forgetRevisions() {
+        const std::int64_t limit = numberMember(&spec_, "revisionHistoryLimit", 10);
+        if (std::ssize(history_.all()) <= limit) return Outcome::Done;
         std::set<Text> used{current_->meta.name, newest()};
-        for (const Owned* pod : claimed_.all()) used.insert(revisionOfPod(pod->object.as<Pod>()));
+        for (const Owned* pod : claimed_.all()) used.insert(pod->revision);
         const auto isUsed = [&](const Versioned& r) { return used.contains(r->meta.name); };
         const auto old = std::count_if(history_.all().begin(), history_.all().end(),
                                        [&](const Versioned& r) { return !isUsed(r); });
-        return history_.deleteOldest(old - numberMember(&spec_, "revisionHistoryLimit", 10),
-                                     isUsed);
+        return history_.deleteOldest(old - limit, isUsed);
     }
 
     Sync& sync_;
@@ -367,17 +457,20 @@ private:
     const Json& spec_;
     RevisionHistory history_;
     Versioned current_;
-    std::int32_t replicas_ = 1;
-    std::int32_t start_ = 0;
+    std::int64_t replicas_ = 1;
+    std::int64_t start_ = 0;
     std::int32_t minReady_ = 0;
     bool ordered_ = true;
-    bool deleteWithSet_ = false;
+    std::optional<api::OwnerReference> setAsOwner_; // when its claims go with it
     bool deleteWhenScaled_ = false;
+    std::vector<Text> claimPrefixes_;
+    std::uint64_t identity_ = 0; // the digest of all that hasIdentity() reads from the set
     Claimed claimed_;
-    std::vector<Versioned> places_; // by ordinal; empty where there is no pod
-    std::vector<Versioned> condemned_;
-    Text firstUnhealthy_;
-    Text deleted_; // by this reconcile, for its template
+    std::vector<Replica> wanted_;    // by ordinal
+    std::size_t tended_ = 0;         // of those
+    std::vector<Replica> condemned_; // the highest ordinal first
+    const Owned* firstUnhealthy_ = nullptr;
+    const Owned* deleted_ = nullptr; // by this reconcile, for its template
 };
 
 } // namespace
