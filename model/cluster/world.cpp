@@ -48,6 +48,12 @@ World& World::operator=(const World&) = default;
 World& World::operator=(World&&) noexcept = default;
 World::~World() = default;
 
+World World::toKeep() const {
+    World copy(*this);
+    copy.memo_ = {};
+    return copy;
+}
+
 World::World(const Topology& topology, Configuration configuration, std::uint64_t seed)
     : seed_(seed)
     , etcdRole_(etcdRoleIn(topology))

@@ -59,6 +59,8 @@ public:
     World& operator=(const World&);
     World& operator=(World&&) noexcept;
     ~World();
+    // A copy that is kept for long. It runs on the same, and holds nothing that only saves time.
+    World toKeep() const;
 
     // Does it now. Refused with the reason when it makes no sense (no such machine, already off,
     // ...): then nothing changed. `number` is the act's place in the journal; records that follow

@@ -1,5 +1,7 @@
 #include "history/history.h"
 
+#include "history/log_bytes.h"
+
 #include <algorithm>
 #include <cstdlib>
 
@@ -13,6 +15,9 @@ constexpr std::size_t bytesPerCopy = 96 * 1024;
 constexpr std::size_t bytesPerProcess = 1024;
 constexpr std::size_t bytesPerRevision = 384;
 constexpr std::size_t bytesPerKey = 3072;
+// A large cluster fills the budget with log entries in minutes. Those of this last stretch are not
+// counted, so that it stays in reach.
+constexpr sim::Duration recentPast = sim::minutes(15);
 constexpr std::size_t beatsBetweenLooks = 4096;
 // Whoever asked looks at an answer in the step in which it comes.
 constexpr std::size_t mostAnswers = 1024;
@@ -29,14 +34,13 @@ std::size_t bytesOf(const cluster::Beat& beat) {
     return bytes;
 }
 
-// The oldest revision that etcd still has the changes of.
-std::int64_t oldestRevision(const cluster::World& world) {
+// Any member of etcd that runs; nullptr when none does.
+const store::Member* anyMember(const cluster::World& world) {
     for (std::uint32_t i = 0; i < world.processCount(); ++i) {
         const cluster::World::Process& p = world.process(network::ProcessId{i});
-        if (p.kind == cluster::ProcessKind::Etcd && p.running)
-            return world.member(p).store().firstChange();
+        if (p.kind == cluster::ProcessKind::Etcd && p.running) return &world.member(p);
     }
-    return 0;
+    return nullptr;
 }
 
 std::size_t bytesOf(const std::vector<cluster::Beat>& beats) {
@@ -129,33 +133,56 @@ History::History(cluster::Topology topology, cluster::Configuration configuratio
 }
 
 void History::takeCheckpoint() {
-    checkpoints_.push_back({done_, oldestRevision(world_), world_});
+    const Extent extent = extentOf(world_);
+    double entryBytes = 0;
+    if (!checkpoints_.empty()) {
+        const Checkpoint& last = checkpoints_.back();
+        const auto known = static_cast<store::Index>(last.extent.lastEntry);
+        const store::Member* member = anyMember(world_);
+        entryBytes =
+            member ? meanEntryBytes(member->raft().log(), known, last.entryBytes) : last.entryBytes;
+    }
+    checkpoints_.push_back(
+        {done_, extent, entryBytes, std::make_shared<const cluster::World>(world_.toKeep())});
     thinOut();
 }
 
-std::size_t History::ownBytes(const Checkpoint& checkpoint) {
-    const cluster::World& world = checkpoint.world;
-    return bytesPerCopy + world.pending() * sizeof(sim::Event) +
-           world.processCount() * bytesPerProcess;
+History::Extent History::extentOf(const cluster::World& world) {
+    const store::Root root = world.storeRoot();
+    Extent extent{.at = world.now(),
+                  .ownBytes = bytesPerCopy + world.pending() * sizeof(sim::Event) +
+                              world.processCount() * bytesPerProcess,
+                  .keys = static_cast<std::int64_t>(root.table.size()),
+                  .revision = root.revision};
+    if (const store::Member* member = anyMember(world)) {
+        extent.oldestRevision = member->store().firstChange();
+        extent.firstEntry = static_cast<std::int64_t>(member->raft().log().firstIndex());
+        extent.lastEntry = static_cast<std::int64_t>(member->lastIndex());
+    }
+    return extent;
 }
 
-// Of what is past: no more than each checkpoint's store had, so that power-on holds nothing.
+// What each checkpoint holds and the next one has dropped. That is never more than it had, so
+// power-on holds nothing.
 std::size_t History::pastBytes() const {
-    std::int64_t revisions = 0;
-    std::int64_t keys = 0;
-    const auto add = [&](const Checkpoint& c, const store::Root& root, std::int64_t oldest) {
-        const std::int64_t held = c.root().revision - c.oldestRevision;
-        revisions +=
-            std::clamp<std::int64_t>(oldest - c.oldestRevision, 0, std::max<std::int64_t>(held, 0));
-        const auto before = static_cast<std::int64_t>(c.root().table.size());
-        const auto after = static_cast<std::int64_t>(root.table.size());
-        keys += std::min(std::abs(after - before), before);
+    const auto dropped = [](std::int64_t first, std::int64_t last, std::int64_t nextFirst) {
+        return static_cast<std::size_t>(
+            std::max<std::int64_t>(std::min(last, nextFirst) - first, 0));
     };
-    for (std::size_t i = 0; i + 1 < checkpoints_.size(); ++i)
-        add(checkpoints_[i], checkpoints_[i + 1].root(), checkpoints_[i + 1].oldestRevision);
-    add(checkpoints_.back(), world_.storeRoot(), oldestRevision(world_));
-    return static_cast<std::size_t>(revisions) * bytesPerRevision +
-           static_cast<std::size_t>(keys) * bytesPerKey;
+    const Extent present = extentOf(world_);
+    const sim::Time recent = checkpoints_.back().at() - recentPast;
+    std::size_t bytes = 0;
+    for (std::size_t i = 0; i < checkpoints_.size(); ++i) {
+        const Extent& its = checkpoints_[i].extent;
+        const Extent& next = i + 1 < checkpoints_.size() ? checkpoints_[i + 1].extent : present;
+        const std::int64_t keys = std::min(std::abs(next.keys - its.keys), its.keys);
+        bytes += dropped(its.oldestRevision, its.revision, next.oldestRevision) * bytesPerRevision +
+                 static_cast<std::size_t>(keys) * bytesPerKey;
+        if (its.at < recent)
+            bytes += dropped(its.firstEntry, its.lastEntry, next.firstEntry) *
+                     static_cast<std::size_t>(checkpoints_[i].entryBytes);
+    }
+    return bytes;
 }
 
 void History::countBeats() {
@@ -163,10 +190,17 @@ void History::countBeats() {
     for (const auto& [branch, trail] : trails_) beatBytes_ += bytesOf(trail.beats);
 }
 
+// The Raft log of the newest checkpoint takes what the past leaves of its half: it is most of what
+// a long run of a small cluster holds, and no thinning frees it.
 std::size_t History::memoryUsed() const {
-    std::size_t bytes = beatBytes_ + transits_.size() * sizeof(cluster::Transit) + pastBytes();
-    for (const Checkpoint& c : checkpoints_) bytes += ownBytes(c);
-    for (const auto& [branch, trail] : trails_) bytes += ownBytes(trail.newest);
+    const Checkpoint& newest = checkpoints_.back();
+    const std::int64_t entries = newest.extent.lastEntry + 1 - newest.extent.firstEntry;
+    const auto log = static_cast<std::size_t>(static_cast<double>(entries) * newest.entryBytes);
+    const std::size_t past = pastBytes();
+    std::size_t bytes = beatBytes_ + transits_.size() * sizeof(cluster::Transit) +
+                        std::max(past, std::min(past + log, options_.memoryBudget / 2));
+    for (const Checkpoint& c : checkpoints_) bytes += c.extent.ownBytes;
+    for (const auto& [branch, trail] : trails_) bytes += trail.newest.extent.ownBytes;
     return bytes;
 }
 
@@ -185,9 +219,9 @@ void History::forgetOldBeats() {
     }
 }
 
-// The first and the newest checkpoint stay. Old revisions that only checkpoints hold may take half
-// of the budget: beyond that the oldest one goes, because no other lets go of them. Else the one
-// goes that leaves the smallest gap for its age.
+// The first and the newest checkpoint stay. Old revisions and log entries that only checkpoints
+// hold may take half of the budget: beyond that the oldest one goes, because no other lets go of
+// them. Else the one goes that leaves the smallest gap for its age.
 void History::thinOut() {
     while (checkpoints_.size() > 2 && memoryUsed() > options_.memoryBudget) {
         const bool old = pastBytes() > options_.memoryBudget / 2;
@@ -197,13 +231,12 @@ void History::thinOut() {
 }
 
 std::size_t History::leastMissed() const {
-    const sim::Time newest = checkpoints_.back().world.now();
+    const sim::Time newest = checkpoints_.back().at();
     std::size_t victim = 1;
     double least = 0;
     for (std::size_t i = 1; i + 1 < checkpoints_.size(); ++i) {
-        const double gap =
-            (checkpoints_[i + 1].world.now() - checkpoints_[i - 1].world.now()).seconds();
-        const double age = (newest - checkpoints_[i].world.now()).seconds() + 1;
+        const double gap = (checkpoints_[i + 1].at() - checkpoints_[i - 1].at()).seconds();
+        const double age = (newest - checkpoints_[i].at()).seconds() + 1;
         if (i == 1 || gap / age < least) {
             least = gap / age;
             victim = i;
@@ -234,7 +267,7 @@ void History::advance(sim::Time until, const std::atomic<bool>* stop) {
         const Act* act = journal_.pathAct(done_);
         const bool actDue = act && act->at <= until;
         const sim::Time nextStop = actDue ? act->at : until;
-        const sim::Time checkpointAt = checkpoints_.back().world.now() + options_.checkpointEvery;
+        const sim::Time checkpointAt = checkpoints_.back().at() + options_.checkpointEvery;
         const sim::Time leg = std::min(nextStop, std::max(checkpointAt, world_.now()));
         while (step(leg, recorder))
             if (stop && (++handled & 63) == 0 && stop->load(std::memory_order_relaxed)) {
@@ -242,7 +275,7 @@ void History::advance(sim::Time until, const std::atomic<bool>* stop) {
                 return;
             }
         world_.runUntil(leg, recorder);
-        if (leg >= checkpointAt && leg > checkpoints_.back().world.now()) takeCheckpoint();
+        if (leg >= checkpointAt && leg > checkpoints_.back().at()) takeCheckpoint();
         if (leg < nextStop) continue;
         if (!actDue) break;
         if (act->ofOtherModel) fit(*act, world_);
@@ -290,15 +323,15 @@ void History::backToEvent() {
 cluster::World History::worldAt(sim::Time at) const {
     const auto after =
         std::upper_bound(checkpoints_.begin(), checkpoints_.end(), at,
-                         [](sim::Time t, const Checkpoint& c) { return t < c.world.now(); });
+                         [](sim::Time t, const Checkpoint& c) { return t < c.at(); });
     const Checkpoint& from = *(after == checkpoints_.begin() ? after : std::prev(after));
-    cluster::World world = from.world;
+    cluster::World world = *from.world;
     runOn(world, journal_.path(), from.acts, at);
     return world;
 }
 
 void History::goTo(const Checkpoint& checkpoint) {
-    world_ = checkpoint.world;
+    world_ = *checkpoint.world;
     done_ = checkpoint.acts;
     transits_.clear();
 }
@@ -306,20 +339,20 @@ void History::goTo(const Checkpoint& checkpoint) {
 const History::Checkpoint& History::checkpointFor(sim::Time at) const {
     const auto after =
         std::upper_bound(checkpoints_.begin(), checkpoints_.end(), at - options_.trail,
-                         [](sim::Time t, const Checkpoint& c) { return t < c.world.now(); });
+                         [](sim::Time t, const Checkpoint& c) { return t < c.at(); });
     return *(after == checkpoints_.begin() ? after : std::prev(after));
 }
 
 void History::seek(sim::Time to, const std::atomic<bool>* stop) {
     // Backwards from the nearest checkpoint; forwards through known land one may be nearer, too.
     const Checkpoint& from = checkpointFor(to);
-    if (to < world_.now() || from.world.now() > world_.now()) goTo(from);
+    if (to < world_.now() || from.at() > world_.now()) goTo(from);
     advance(to, stop);
 }
 
 void History::dropAfter(sim::Time at, std::uint64_t beatSeq) {
     std::erase_if(checkpoints_, [&](const Checkpoint& c) {
-        return c.world.now() > at || (c.world.now() == at && c.acts > done_);
+        return c.at() > at || (c.at() == at && c.acts > done_);
     });
     for (; !beats_.empty() && beats_.back().seq >= beatSeq; beats_.pop_back())
         beatBytes_ -= bytesOf(beats_.back());
@@ -390,9 +423,8 @@ void History::switchTo(std::uint32_t branch, sim::Time to) {
     const auto shared = static_cast<std::size_t>(std::count_if(
         path.begin(), path.end(), [&](const Act* a) { return !parting || a->at < *parting; }));
     if (parting)
-        std::erase_if(checkpoints_, [&](const Checkpoint& c) {
-            return c.world.now() > *parting || c.acts > shared;
-        });
+        std::erase_if(checkpoints_,
+                      [&](const Checkpoint& c) { return c.at() > *parting || c.acts > shared; });
     goTo(checkpoints_.back());
     if (const auto kept = trails_.find(branch); kept != trails_.end()) {
         beats_ = std::move(kept->second.beats);
@@ -459,7 +491,7 @@ Milestone History::milestone(std::uint32_t branch) const {
         return other.milestone(branch);
     }
     const Checkpoint& newest = trail->second.newest;
-    cluster::World world = newest.world;
+    cluster::World world = *newest.world;
     out.acts = runOn(world, path, newest.acts, trail->second.end);
     out.state = world.save();
     tell(trail->second.beats, trail->second.end);

@@ -15,6 +15,7 @@
 #include <atomic>
 #include <cassert>
 #include <map>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -86,7 +87,7 @@ public:
     void adopt(Journal journal);
     // The earliest moment that the cursor can go to: power-on, or where the run of the branch
     // begins.
-    sim::Time begin() const { return checkpoints_.front().world.now(); }
+    sim::Time begin() const { return checkpoints_.front().at(); }
     // A branch where it was left, or the current one at the cursor. A branch that nobody has looked
     // at since the document was opened is run first.
     Milestone milestone(std::uint32_t branch) const;
@@ -126,11 +127,22 @@ public:
 private:
     class Recorder;
     class Held;
+    // What the estimate of memory needs to know of a world. It is read once for each checkpoint.
+    struct Extent {
+        sim::Time at;
+        std::size_t ownBytes = 0;
+        std::int64_t keys = 0;
+        std::int64_t oldestRevision = 0; // that etcd has not compacted away
+        std::int64_t revision = 0;
+        std::int64_t firstEntry = 0; // of the Raft log
+        std::int64_t lastEntry = 0;
+    };
     struct Checkpoint {
-        std::size_t acts;            // of the path, done before it
-        std::int64_t oldestRevision; // that etcd has not compacted away
-        cluster::World world;
-        store::Root root() const { return world.storeRoot(); }
+        std::size_t acts; // of the path, done before it
+        Extent extent;
+        double entryBytes; // the mean of all log entries so far
+        std::shared_ptr<const cluster::World> world;
+        sim::Time at() const { return extent.at; }
     };
     // What a branch that nobody looks at keeps.
     struct Trail {
@@ -143,7 +155,7 @@ private:
     void beginAnew();
     bool step(sim::Time until, Recorder& recorder);
     void takeCheckpoint();
-    static std::size_t ownBytes(const Checkpoint& checkpoint);
+    static Extent extentOf(const cluster::World& world);
     std::size_t pastBytes() const;
     void thinOut();
     std::size_t leastMissed() const;

@@ -40,6 +40,26 @@ private Q_SLOTS:
         }
     }
 
+    // Large objects fill the Raft log, and every checkpoint holds the log of its moment.
+    void whatTheLogHoldsCountsAgainstTheBudget() {
+        const auto memoryAfter = [](std::size_t letters) {
+            history::History history(cluster::makeTopology(1, 1), {}, 7);
+            for (char letter = 'a'; letter <= 'j'; ++letter) {
+                history.advance(history.now() + sim::seconds(20));
+                const base::Json settings = {{"apiVersion", "v1"},
+                                             {"kind", "ConfigMap"},
+                                             {"metadata", {{"name", "settings"}}},
+                                             {"data", {{"text", std::string(letters, letter)}}}};
+                if (!history.act(cluster::ApplyObjects{.objects = {settings}, .title = "settings"}))
+                    return std::size_t{0};
+            }
+            history.advance(history.now() + sim::seconds(40));
+            return history.memoryUsed();
+        };
+        const std::size_t more = memoryAfter(100'000) - memoryAfter(1);
+        QVERIFY2(more > 800'000 && more < 1'300'000, std::to_string(more).c_str());
+    }
+
     void aSmallerBudgetForgetsAtOnceAndNothingButMemory() {
         history::History history = tenMinutes(std::size_t{1} << 30);
         const std::string before = fingerprintAt(history, sim::seconds(300));
