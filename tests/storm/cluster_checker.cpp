@@ -3,6 +3,7 @@
 #include "api/kinds/node.h"
 #include "api/kinds/pod.h"
 #include "api/names.h"
+#include "api/walk.h"
 
 #include <map>
 
@@ -208,6 +209,18 @@ std::int64_t waitsForRoom(const cluster::World& world, std::string_view app, std
     return waiting;
 }
 
+// Kubernetes goes on sending requests to the pods of a machine that was taken away: until the grace
+// period of its Node is over or, when the Node was deleted, until the pod garbage collector comes.
+std::string readyWithoutMachine(const cluster::World& world) {
+    std::string why;
+    api::forEachObject(world.storeRoot().table, api::Kind::Pod, {}, [&](const api::Object& object) {
+        const auto& pod = api::objectAs<api::Pod>(&object);
+        if (pod.ready() && !pod.meta.terminating() && !world.findMachine(pod.nodeName).valid())
+            why = pod.meta.name + " counts as Ready, and its machine is gone";
+    });
+    return why;
+}
+
 } // namespace
 
 std::string ClusterChecker::unrest(const cluster::World& world) {
@@ -227,6 +240,7 @@ std::string ClusterChecker::unrest(const cluster::World& world) {
     if (picture.schedulerHolder.empty() || picture.controllerManagerHolder.empty())
         return "a Lease has no holder";
     if (std::string why = storesAtUnrest(world); !why.empty()) return why;
+    if (std::string why = readyWithoutMachine(world); !why.empty()) return why;
     for (const auto& pod : picture.pods) {
         if (pod.onlyRunning) return pod.name + " runs without an object";
         // Of a machine that was taken away, nobody can say that its pods have ended.
