@@ -43,6 +43,20 @@ takes minutes to fill.
   snapshot_save_full, snapshot_restore_full
                                       the store to and from a checksummed file
 
+How many times the processor time `maqueta run` takes for ten times the work; the
+aim is 12 or less. `--only grow` names all of these:
+
+  grow_empty, grow_cron               144 minutes and 24 hours: at rest; with a
+                                      CronJob each minute
+  grow_set, grow_parallel_set         a StatefulSet with claims: 40 and 400 pods in
+                                      order; 100 and 1,000 in parallel
+  grow_job                            a Job of 300 and of 3,000 pods
+  grow_services                       200 and 2,000 Services, with visitors
+  grow_visitors                       20 visitors a second for 1 and 10 hours
+  grow_writes                         200 and 2,000 writes of a client, saved
+  grow_config_maps, grow_policies     1,000 and 10,000 ConfigMaps; 100 and 1,000
+                                      NetworkPolicies
+
 With a window, at 1920x1080 and drawn by the processor:
 
   frame_class_p95, frame_large_p95    a frame of ten nodes, and of 240 workers with
@@ -186,6 +200,14 @@ std::optional<Figure> inSeconds(std::optional<double> seconds) {
     return seconds ? std::optional(Figure{*seconds, "s"}) : std::nullopt;
 }
 
+void printFigure(std::string_view name, const Figure& figure) {
+    std::printf("%-24s %14.4g %s", name.data(), figure.value, figure.unit.data());
+    for (const auto& [detail, value] : figure.details)
+        std::printf("  %s %.4g", detail.data(), value);
+    std::printf("\n");
+    std::fflush(stdout);
+}
+
 constexpr auto benches = std::to_array<Bench>({
     {"kernel_1k", [](Lab&) { return std::optional(kernel(1'000)); }},
     {"kernel_100k", [](Lab&) { return std::optional(kernel(100'000)); }},
@@ -272,8 +294,11 @@ int benchCommand(const std::vector<std::string>& words, std::span<const Bench> o
         return complainUsage("bench", "--format is text or json, not \"" + format + "\"");
     // The window first: it is not to share the processor's caches with the large cluster.
     std::vector<Bench> all(ofTheWindow.begin(), ofTheWindow.end());
+    all.insert(all.end(), growthBenches().begin(), growthBenches().end());
     all.insert(all.end(), benches.begin(), benches.end());
-    const std::vector<std::string> only = arguments->values("--only");
+    std::vector<std::string> only = arguments->values("--only");
+    if (std::erase(only, "grow") > 0)
+        for (const Bench& bench : growthBenches()) only.emplace_back(bench.name);
     for (const std::string& name : only)
         if (std::none_of(all.begin(), all.end(), [&](const Bench& b) { return b.name == name; }))
             return complainUsage("bench", "there is no figure called " + name);
@@ -283,16 +308,18 @@ int benchCommand(const std::vector<std::string>& words, std::span<const Bench> o
         if (!only.empty() && std::find(only.begin(), only.end(), bench.name) == only.end())
             continue;
         const std::optional<Figure> figure = bench.measure(lab);
-        if (!figure)
+        if (!figure) {
+            if (lab.error.empty()) lab.error = lab.full.error();
+            if (lab.error.empty()) lab.error = "the window did not get that far";
             return complain(
-                {.message = std::string(bench.name) + " cannot be measured: " +
-                            (lab.full.error().empty() ? "the window did not get that far"
-                                                      : lab.full.error())},
+                {.message =
+                     std::string(bench.name).append(" cannot be measured: ").append(lab.error)},
                 workFailed);
-        if (format == "text")
-            std::printf("%-24s %14.4g %s\n", bench.name.data(), figure->value, figure->unit.data());
-        std::fflush(stdout);
-        result[std::string(bench.name)] = {{"value", figure->value}, {"unit", figure->unit}};
+        }
+        if (format == "text") printFigure(bench.name, *figure);
+        Json& row = result[std::string(bench.name)];
+        row = {{"value", figure->value}, {"unit", figure->unit}};
+        for (const auto& [name, value] : figure->details) row[std::string(name)] = value;
     }
     if (format == "json") std::printf("%s\n", result.dump(2).c_str());
     return success;

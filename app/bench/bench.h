@@ -10,6 +10,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace maqueta::app {
@@ -17,6 +18,8 @@ namespace maqueta::app {
 struct Figure {
     double value = 0;
     std::string_view unit;
+    // What the value was made of, by the names that these have in JSON.
+    std::vector<std::pair<std::string_view, double>> details = {};
 };
 
 // The large cluster that several figures need, made once: 5,000 nodes, then 150,000 pods, in a
@@ -49,11 +52,12 @@ private:
 
 struct Lab {
     FullCluster full;
+    std::string error; // why a figure that does not use the full cluster is missing
 };
 
 struct Bench {
     std::string_view name;
-    std::optional<Figure> (*measure)(Lab& lab); // nullopt: see FullCluster::error()
+    std::optional<Figure> (*measure)(Lab& lab); // nullopt: see the errors of the Lab
 };
 
 // Seconds that f takes; `times` > 1: the median of so many runs.
@@ -70,6 +74,9 @@ std::optional<Figure> speedupServices(Lab& lab);
 
 // Acts, one after another (script.cpp).
 std::optional<Figure> script10k(Lab& lab);
+
+// How much longer `maqueta run` takes for ten times the work (growth.cpp).
+std::span<const Bench> growthBenches();
 
 // A pod explained from a dump (explaining.cpp).
 std::optional<Figure> explain500(Lab& lab);

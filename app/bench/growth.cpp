@@ -1,0 +1,260 @@
+// How much longer `maqueta run` takes for ten times the work. Each run is a process of its own, so
+// that it has its own processor time and memory, as it has for somebody who types the command.
+#include "app/bench/bench.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <fcntl.h>
+#include <filesystem>
+#include <fstream>
+#include <spawn.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+namespace maqueta::app {
+namespace {
+
+using base::Json;
+
+constexpr double growthAim = 12;
+constexpr std::size_t growthRuns = 3;
+constexpr std::int64_t revisionsAtRest = 1100; // a few less than an empty cluster has after 600 s
+
+// One run, and how its summary shows that the work was done.
+struct Work {
+    std::vector<Json> objects = {};
+    std::vector<Json> acts = {};
+    int seconds = 600;
+    bool saved = false;
+    std::string shownAt;    // a JSON pointer into the summary
+    std::int64_t least = 0; // the number there is at least this
+};
+
+Json objectWithSpec(const char* apiVersion, const char* kind, const std::string& name, Json spec) {
+    return {{"apiVersion", apiVersion},
+            {"kind", kind},
+            {"metadata", {{"name", name}}},
+            {"spec", std::move(spec)}};
+}
+
+Json webPods(const char* restartPolicy) {
+    const Json container = {{"name", "web"},
+                            {"image", "nginx:1.27"},
+                            {"ports", Json::array({{{"containerPort", 80}}})}};
+    return {{"metadata", {{"labels", {{"app", "web"}}}}},
+            {"spec", {{"restartPolicy", restartPolicy}, {"containers", Json::array({container})}}}};
+}
+
+Json webReplicas(int replicas) {
+    return {{"replicas", replicas},
+            {"selector", {{"matchLabels", {{"app", "web"}}}}},
+            {"template", webPods("Always")}};
+}
+
+Json numberedConfigMap(int number) {
+    return {{"apiVersion", "v1"},
+            {"kind", "ConfigMap"},
+            {"metadata", {{"name", "settings-" + std::to_string(number)}}},
+            {"data", {{"colour", "blue"}}}};
+}
+
+Work statefulSetWork(int replicas, const char* policy) {
+    Json spec = webReplicas(replicas);
+    spec["serviceName"] = "web";
+    spec["podManagementPolicy"] = policy;
+    spec["volumeClaimTemplates"] = Json::parse(R"([{"metadata": {"name": "data"}, "spec": {
+        "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}])");
+    // The four workers have room for 436 pods. The others wait.
+    return {.objects = {objectWithSpec("apps/v1", "StatefulSet", "web", spec)},
+            .seconds = 4000,
+            .shownAt = "/workloads/0/ready",
+            .least = std::min(replicas, 400)};
+}
+
+// Three pods behind so many Services, and 20 visitors a second from the first minute on.
+Work visitorsWork(int services, int seconds) {
+    Work work{.objects = {objectWithSpec("apps/v1", "Deployment", "web", webReplicas(3))},
+              .acts = {{{"at", "60s"},
+                        {"act", "visitors"},
+                        {"to", "service/default/web-0"},
+                        {"perSecond", 20}}},
+              .seconds = seconds,
+              .shownAt = "/visitors/0/answered",
+              .least = std::int64_t{18} * (seconds - 60)};
+    const Json spec = {{"selector", {{"app", "web"}}}, {"ports", Json::array({{{"port", 80}}})}};
+    for (int i = 0; i < services; ++i)
+        work.objects.push_back(objectWithSpec("v1", "Service", "web-" + std::to_string(i), spec));
+    return work;
+}
+
+// Each of these gives the small case for 1, and the large one for 10.
+
+Work emptyWork(int times) {
+    return {
+        .seconds = 8640 * times, .shownAt = "/etcd/revision", .least = std::int64_t{8640} * times};
+}
+
+Work cronWork(int times) {
+    const Json job = {{"spec", {{"template", webPods("Never")}}}};
+    return {.objects = {objectWithSpec("batch/v1", "CronJob", "web",
+                                       {{"schedule", "* * * * *"}, {"jobTemplate", job}})},
+            .seconds = 8640 * times,
+            .shownAt = "/pods/Succeeded",
+            .least = 3};
+}
+
+Work setWork(int times) {
+    return statefulSetWork(40 * times, "OrderedReady");
+}
+
+Work parallelSetWork(int times) {
+    return statefulSetWork(100 * times, "Parallel");
+}
+
+Work jobWork(int times) {
+    const int pods = 300 * times;
+    const Json spec = {{"completions", pods}, {"parallelism", 50}, {"template", webPods("Never")}};
+    return {.objects = {objectWithSpec("batch/v1", "Job", "web", spec)},
+            .seconds = 2760,
+            .shownAt = "/workloads/0/succeeded",
+            .least = pods};
+}
+
+Work servicesWork(int times) {
+    return visitorsWork(200 * times, 600);
+}
+
+Work hoursOfVisitorsWork(int times) {
+    return visitorsWork(1, 3600 * times);
+}
+
+Work writesWork(int times) {
+    const int writes = 200 * times;
+    Work work{.saved = true, .shownAt = "/etcd/revision", .least = revisionsAtRest + writes};
+    for (int i = 0; i < writes; ++i)
+        work.acts.push_back({{"at", std::to_string(30'000 + 100 * i) + "ms"},
+                             {"act", "client-request"},
+                             {"method", "POST"},
+                             {"path", "/api/v1/namespaces/default/configmaps?fieldManager=kubectl"},
+                             {"body", numberedConfigMap(i)}});
+    return work;
+}
+
+Work configMapsWork(int times) {
+    Work work{.shownAt = "/etcd/revision", .least = revisionsAtRest + std::int64_t{1000} * times};
+    for (int i = 0; i < 1000 * times; ++i) work.objects.push_back(numberedConfigMap(i));
+    return work;
+}
+
+Work policiesWork(int times) {
+    Work work = visitorsWork(1, 600);
+    Json spec = {{"podSelector", {{"matchLabels", {{"app", "web"}}}}}};
+    // Only the last policy lets the visitors in, so each visit is judged by all of them.
+    for (int i = 0; i < 100 * times; ++i) {
+        spec["ingress"][0]["ports"][0]["port"] = i + 1 < 100 * times ? 1000 + i : 80;
+        work.objects.push_back(objectWithSpec("networking.k8s.io/v1", "NetworkPolicy",
+                                              "rule-" + std::to_string(10'000 + i), spec));
+    }
+    return work;
+}
+
+struct Cost {
+    double seconds = 0; // of the processor, for the program and in the kernel
+    double mebibytes = 0;
+};
+
+// Runs this program with its output in that file; nullopt when it fails.
+std::optional<Cost> runProgram(std::vector<std::string> words, const std::string& output) {
+    std::vector<char*> arguments;
+    for (std::string& word : words) arguments.push_back(word.data());
+    arguments.push_back(nullptr);
+    posix_spawn_file_actions_t files;
+    posix_spawn_file_actions_init(&files);
+    posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, output.c_str(),
+                                     O_WRONLY | O_CREAT | O_TRUNC, 0600);
+    pid_t child = 0;
+    const int error =
+        posix_spawn(&child, "/proc/self/exe", &files, nullptr, arguments.data(), environ);
+    posix_spawn_file_actions_destroy(&files);
+    int status = 0;
+    rusage used{};
+    if (error != 0 || wait4(child, &status, 0, &used) != child || status != 0) return {};
+    const auto seconds = [](const timeval& time) {
+        return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
+    };
+    return Cost{seconds(used.ru_utime) + seconds(used.ru_stime),
+                static_cast<double>(used.ru_maxrss) / 1024};
+}
+
+// The run with the median time; nullopt when one fails, or does not do the work.
+std::optional<Cost> costOf(const Work& work, const std::string& folder) {
+    std::vector<std::string> words{"maqueta", "run",   "--format",
+                                   "json",    "--for", std::to_string(work.seconds) + "s"};
+    const auto give = [&](const char* option, const std::string& path, const char* between,
+                          const std::vector<Json>& values) {
+        if (values.empty()) return;
+        std::ofstream file(path);
+        for (const Json& value : values) file << between << value.dump() << '\n';
+        words.insert(words.end(), {option, path});
+    };
+    give("--apply", folder + "/objects.yaml", "---\n", work.objects);
+    give("--script", folder + "/acts.jsonl", "", work.acts);
+    if (work.saved) words.insert(words.end(), {"--out", folder + "/run.maqueta"});
+    const std::string output = folder + "/summary.json";
+    std::array<Cost, growthRuns> costs;
+    for (Cost& cost : costs) {
+        const std::optional<Cost> measured = runProgram(words, output);
+        const Json summary = Json::parse(std::ifstream(output), nullptr, false);
+        const Json::json_pointer shown(work.shownAt);
+        if (!measured || !summary.contains(shown) || summary[shown] < work.least) return {};
+        cost = *measured;
+    }
+    std::ranges::sort(costs, {}, &Cost::seconds);
+    return costs[growthRuns / 2];
+}
+
+template <Work (*workOf)(int times)>
+std::optional<Figure> growth(Lab& lab) {
+    std::error_code none;
+    std::string folder = std::filesystem::temp_directory_path(none) / "maqueta-bench-XXXXXX";
+    if (!mkdtemp(folder.data())) {
+        lab.error = "no temporary folder can be made";
+        return {};
+    }
+    const std::optional<Cost> small = costOf(workOf(1), folder);
+    const std::optional<Cost> large = small ? costOf(workOf(10), folder) : std::nullopt;
+    std::filesystem::remove_all(folder, none);
+    if (!large) {
+        lab.error = "a run failed, or did not do all of its work";
+        return {};
+    }
+    return Figure{large->seconds / small->seconds,
+                  "x",
+                  {{"aim", growthAim},
+                   {"small_seconds", small->seconds},
+                   {"large_seconds", large->seconds},
+                   {"large_mib", large->mebibytes}}};
+}
+
+constexpr auto growthRows = std::to_array<Bench>({
+    {"grow_empty", growth<emptyWork>},
+    {"grow_cron", growth<cronWork>},
+    {"grow_set", growth<setWork>},
+    {"grow_parallel_set", growth<parallelSetWork>},
+    {"grow_job", growth<jobWork>},
+    {"grow_services", growth<servicesWork>},
+    {"grow_visitors", growth<hoursOfVisitorsWork>},
+    {"grow_writes", growth<writesWork>},
+    {"grow_config_maps", growth<configMapsWork>},
+    {"grow_policies", growth<policiesWork>},
+});
+
+} // namespace
+
+std::span<const Bench> growthBenches() {
+    return growthRows;
+}
+
+} // namespace maqueta::app
