@@ -4,9 +4,9 @@
 #include "api/kinds/kept.h"
 #include "api/registering/node_ports.h"
 #include "api/registering/refusals.h"
+#include "api/registering/taken_addresses.h"
 #include "api/selector_json.h"
 
-#include <set>
 #include <string>
 
 namespace maqueta::api {
@@ -22,20 +22,11 @@ std::string ipText(std::uint32_t ip) {
            std::to_string(ip >> 8 & 255) + "." + std::to_string(ip & 255);
 }
 
-struct Taken {
-    std::set<Text> addresses;
-    std::set<std::int64_t> nodePorts;
-};
-
-Taken takenBy(const ObjectSource* source, const Object& but) {
-    Taken taken;
-    if (!source) return taken;
-    source->forEach(Kind::Service, {}, [&](const Versioned& each) {
-        if (each->meta.ns == but.meta.ns && each->meta.name == but.meta.name) return;
-        const Json* spec = member(each->rest ? &each->rest->value : nullptr, "spec");
-        taken.addresses.insert(textMember(spec, "clusterIP"));
-        taken.nodePorts.merge(nodePortsOf(*each.object));
-    });
+TakenAddresses takenBy(const ObjectSource* source, const Object& but) {
+    if (!source) return {};
+    TakenAddresses taken = source->takenAddresses();
+    if (const Versioned own = source->find(Kind::Service, but.meta.ns, but.meta.name))
+        taken.remove(*own.object);
     return taken;
 }
 
@@ -69,7 +60,7 @@ void dropTypeDependentFields(Json& spec, const Json& old) {
 }
 
 std::optional<Failure> allocateAddress(const Object& service, Json& spec, const Json& old,
-                                       const Taken& taken, sim::Rng& rng) {
+                                       const TakenAddresses& taken, sim::Rng& rng) {
     if (textMember(&spec, "type") == "ExternalName") return std::nullopt;
     Text address = textMember(&spec, "clusterIP");
     if (address.empty()) address = textMember(&old, "clusterIP");
@@ -89,12 +80,12 @@ std::optional<Failure> allocateAddress(const Object& service, Json& spec, const 
             return refuse("the provided IP (" + address +
                           ") is not in the valid range. The range of valid IPs is " +
                           std::string(serviceRange));
-        if (taken.addresses.contains(address)) return refuse("provided IP is already allocated");
+        if (taken.contains(address)) return refuse("provided IP is already allocated");
     }
     while (address.empty()) {
         const Text drawn =
             ipText(rangeStart + 1 + static_cast<std::uint32_t>(rng.below(rangeSize - 2)));
-        if (!taken.addresses.contains(drawn)) address = drawn;
+        if (!taken.contains(drawn)) address = drawn;
     }
     spec["clusterIP"] = address.view();
     spec["clusterIPs"] = {address.view()};
@@ -111,9 +102,9 @@ std::optional<Failure> giveAddress(Object& service, const Object* before,
     Json& spec = content["spec"];
     const Json old = before && before->rest ? codec::at(before->rest->value, "spec") : Json();
     if (before) dropTypeDependentFields(spec, old);
-    Taken taken = takenBy(source, service);
+    const TakenAddresses taken = takenBy(source, service);
     if (auto failure = allocateAddress(service, spec, old, taken, rng)) return failure;
-    if (auto failure = allocateNodePorts(service, spec, old, std::move(taken.nodePorts), rng))
+    if (auto failure = allocateNodePorts(service, spec, old, taken.nodePorts(), rng))
         return failure;
     service.rest = base::shareJson(std::move(content));
     return std::nullopt;
