@@ -3,6 +3,7 @@
 #include "cluster/beat_text.h"
 #include "cluster/verdict.h"
 #include "history/history.h"
+#include "views/canvas/words.h"
 
 #include <QCoreApplication>
 
@@ -176,28 +177,81 @@ views::Reasons inWords(const Verdict& verdict, const std::string& node) {
     return reasons;
 }
 
+using Beats = std::vector<cluster::Beat>;
+using BeatBack = Beats::const_reverse_iterator;
+
+// The newest beat of that kind about a pod. Beats about an earlier pod of its name do not count.
+BeatBack newestAbout(BeatBack from, const BeatBack& end, const std::string& pod,
+                     cluster::BeatKind kind) {
+    for (bool created = false; from != end; ++from) {
+        if (from->object != pod) continue;
+        if (from->kind == kind) return from;
+        if (created && from->kind == cluster::BeatKind::PodEnded) break;
+        created = created || from->kind == cluster::BeatKind::PodCreated;
+    }
+    return end;
+}
+
+// A decision that another version made cannot be run again. Its beats have the totals.
+views::Reasons asRecorded(const BeatBack& decided, const BeatBack& end) {
+    namespace field = cluster::field;
+    const QString chosen = views::toQString(decided->get(field::node));
+    views::Reasons reasons;
+    reasons.heading = ReasonsText::tr("Why %1").arg(chosen);
+    reasons.sentence = ReasonsText::tr("Another version of Maqueta made this decision. The "
+                                       "document has its totals, but not their parts.");
+    for (auto beat = std::next(decided);
+         beat != end && beat->at == decided->at && beat->object == decided->object; ++beat) {
+        for (const cluster::NodePoints& one : beat->get(field::scores))
+            reasons.ranked.push_back({views::toQString(one.node), one.points, {}});
+        for (const std::string_view node : beat->get(field::ruledOut))
+            reasons.ruledOut.push_back({views::toQString(node),
+                                        views::toQString(beat->get(field::plugin)),
+                                        views::toQString(beat->get(field::reason))});
+    }
+    std::stable_partition(reasons.ranked.begin(), reasons.ranked.end(),
+                          [&](const views::RankedNode& each) { return each.node == chosen; });
+    reasons.ranked.resize(std::min(reasons.ranked.size(), mostRanked));
+    reasons.ruledOut.resize(std::min(reasons.ruledOut.size(), mostRuledOut));
+    return reasons;
+}
+
+// The store does not show what a decision saw: the scheduler also counts pods whose bindings are
+// still on their way. So the scheduler of that moment is asked. The store serves only where
+// somebody else bound the pod.
+views::Reasons whyItWasBound(const history::History& history, const BeatBack& bound,
+                             const std::string& ns, const std::string& name) {
+    const BeatBack end = history.beats().crend();
+    const BeatBack decided = newestAbout(bound, end, bound->object, cluster::BeatKind::PodDecided);
+    if (decided != end && decided->at <= history.begin()) return asRecorded(decided, end);
+    const auto before = [&](const cluster::Beat& beat) {
+        return history.worldAt(sim::Time{beat.at.ns - 1});
+    };
+    const auto verdict = decided == end
+                             ? cluster::explainPod(before(*bound), ns, name)
+                             : cluster::explainDecision(before(*decided), *decided, ns, name);
+    return verdict ? inWords(*verdict, std::string(bound->get(cluster::field::node)))
+                   : views::Reasons{};
+}
+
 } // namespace
 
 views::Reasons ReasonsDesk::reasonsFor(const history::History& history, const std::string& ns,
                                        const std::string& name) {
-    // Just before the binding was written, those decided earlier were bound and this one was not:
-    // what its decision saw.
-    const std::string object = "Pod " + ns + "/" + name;
-    const auto& beats = history.beats();
-    auto beat = std::upper_bound(beats.begin(), beats.end(), history.now(),
-                                 [](sim::Time t, const cluster::Beat& b) { return t < b.at; });
-    while (beat != beats.begin()) {
-        --beat;
-        if (beat->object != object || beat->kind != cluster::BeatKind::PodScheduled) continue;
+    const std::string object = cluster::objectText("Pod", ns, name);
+    const Beats& beats = history.beats();
+    const auto reached =
+        std::upper_bound(beats.begin(), beats.end(), history.now(),
+                         [](sim::Time t, const cluster::Beat& b) { return t < b.at; });
+    const BeatBack bound =
+        newestAbout(BeatBack(reached), beats.crend(), object, cluster::BeatKind::PodScheduled);
+    if (bound != beats.crend()) {
         const std::uint32_t branch = history.journal().current();
-        if (seq_ == beat->seq && object_ == object && branch_ == branch) return last_;
-        const cluster::World then = history.worldAt(sim::Time{beat->at.ns - 1});
-        const auto verdict = cluster::explainPod(then, ns, name);
-        last_ = verdict ? inWords(*verdict, std::string(beat->get(cluster::field::node)))
-                        : views::Reasons{};
+        if (seq_ == bound->seq && object_ == object && branch_ == branch) return last_;
+        last_ = whyItWasBound(history, bound, ns, name);
         last_.room = madeRoom(history, ns, name);
         object_ = object;
-        seq_ = beat->seq;
+        seq_ = bound->seq;
         branch_ = branch;
         return last_;
     }

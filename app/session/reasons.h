@@ -1,5 +1,5 @@
 // Why a pod is where it is, or why it waits, in words for the inspector: the scheduler's own
-// plugins asked about the cluster as it was when the pod was bound, or as it is while it waits.
+// plugins asked about the cluster as the decision saw it, or as it is while the pod waits.
 #pragma once
 
 #include "views/inspector/facts.h"

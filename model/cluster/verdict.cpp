@@ -138,6 +138,22 @@ std::optional<Verdict> explainPod(const World& world, std::string_view ns, std::
     return plain(cluster.decide(*unbound(pod), scoringOf(world)), pod);
 }
 
+std::optional<Verdict> explainDecision(World world, const Beat& decided, std::string_view ns,
+                                       std::string_view name) {
+    if (world.now() >= decided.at) return std::nullopt;
+    // Several pods may be decided at one moment, so the world goes on event by event.
+    BlindObserver blind;
+    for (World next = world; next.step(decided.at, blind) && next.nextSeq() <= decided.seq;)
+        world = next;
+    const World::Process& process = world.process(decided.process);
+    if (process.kind != ProcessKind::Scheduler || !process.running) return std::nullopt;
+    const scheduler::Scheduler& scheduler = world.schedulerOf(process);
+    const api::Versioned found = scheduler.client().informer(api::Kind::Pod)->get(ns, name);
+    if (!found) return std::nullopt;
+    const auto& pod = found.as<api::Pod>();
+    return plain(scheduler.explain(pod, world.localTime(process.machine)), pod);
+}
+
 base::Result<Verdict> explainManifest(const World& world, const base::Json& json) {
     scheduler::ClusterInput cluster = readStore(world.storeRoot());
     measure(world, cluster);

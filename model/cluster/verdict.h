@@ -2,8 +2,8 @@
 // cluster as it stands in a world. Plain values that share nothing with the world.
 //
 // Computed when somebody asks, by the very plugins that decide, and never traced: asking changes
-// nothing. A pod that has a node is judged as if it were to be scheduled now, so a world at the
-// moment of the decision gives the decision itself.
+// nothing. A pod that has a node is judged as if it were to be scheduled now; explainDecision()
+// gives the decision that put it there.
 #pragma once
 
 #include "base/json.h"
@@ -18,6 +18,7 @@
 namespace maqueta::cluster {
 
 class World;
+struct Beat;
 
 // What one plugin adds to a node's score.
 struct ScorePart {
@@ -74,6 +75,10 @@ struct Verdict {
 
 // Absent when there is no such pod.
 std::optional<Verdict> explainPod(const World& world, std::string_view ns, std::string_view name);
+// The decision that a PodDecided beat tells, as the scheduler made it. `world` is of the same run,
+// at an earlier moment; absent when it does not lead to that beat.
+std::optional<Verdict> explainDecision(World world, const Beat& decided, std::string_view ns,
+                                       std::string_view name);
 // Of a pod that is not there yet: where would it go? The error is the API server's.
 base::Result<Verdict> explainManifest(const World& world, const base::Json& pod);
 

@@ -1,5 +1,6 @@
 // The scheduling cycle: takes the next pod, decides, assumes that the decision holds, and has it
 // written (pkg/scheduler/schedule_one.go).
+#include "scheduler/framework/explain.h"
 #include "scheduler/scheduler.h"
 
 #include <algorithm>
@@ -99,8 +100,7 @@ void Scheduler::decide(QueuedPod queued, Outbox& out) {
     const PodFactsRef facts = cache_.facts(pod);
     const Listers others = listers();
     track(cache_, others, pod, *facts);
-    std::vector<NominatedPod> nominated;
-    for (const auto& [key, each] : nominated_) nominated.push_back(each);
+    const std::vector<NominatedPod> nominated = nominatedPods();
     const NominatedPod* own = nominated_.find(keyOf(pod));
 
     const auto scoring = static_cast<Scoring>(options_.scoring);
@@ -108,6 +108,27 @@ void Scheduler::decide(QueuedPod queued, Outbox& out) {
     const Choice choice = choose(framework, turn_, own ? own->node : Text(), rng_);
     if (!choice.node) return fail(std::move(queued), framework, choice.found, out);
     bind(std::move(queued), *choice.node, summary(choice.found, choice.totals), out);
+}
+
+std::vector<NominatedPod> Scheduler::nominatedPods() const {
+    std::vector<NominatedPod> nominated;
+    for (const auto& [key, each] : nominated_) nominated.push_back(each);
+    return nominated;
+}
+
+Explanation Scheduler::explain(const api::Pod& pod, sim::Time now) const {
+    const Listers others = listers();
+    const std::vector<NominatedPod> nominated = nominatedPods();
+    const std::size_t wanted =
+        feasibleNodesToFind(cache_.nodeCount(), turn_.percentageOfNodesToScore);
+    return scheduler::decide({cache_,
+                              others,
+                              nominated,
+                              now,
+                              static_cast<Scoring>(options_.scoring),
+                              &measured_,
+                              {turn_.start, wanted, {}}},
+                             pod);
 }
 
 void Scheduler::bind(QueuedPod queued, const NodeInfo& node, DecisionRef decision, Outbox& out) {

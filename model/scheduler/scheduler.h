@@ -26,6 +26,8 @@
 
 namespace maqueta::scheduler {
 
+struct Explanation;
+
 // One line of the queue, for pictures.
 struct WaitingPod {
     PodRef pod;
@@ -68,6 +70,9 @@ public:
     // The nodes' measured load that a decision now would rank by; nullptr when the scheduler would
     // ask for it first.
     const Measurements* measurements(sim::Time now) const;
+    // What it would make of that pod in its next cycle. It goes by its own cache, which has pods
+    // whose bindings are not written yet, and by the nodes that it would look at.
+    Explanation explain(const api::Pod& pod, sim::Time now) const;
 
 private:
     class Ear;
@@ -115,6 +120,7 @@ private:
     // cycle.cpp: one pod at a time
     void cycle(Outbox& out);
     void decide(QueuedPod pod, Outbox& out);
+    std::vector<NominatedPod> nominatedPods() const;
     void bind(QueuedPod pod, const NodeInfo& node, DecisionRef decision, Outbox& out);
     void fail(QueuedPod pod, const Framework& framework, const Search& found, Outbox& out);
     Text makeRoom(const api::Pod& pod, const Preemption& preemption, Outbox& out);

@@ -1,4 +1,5 @@
-// Why? of a pod for which others make room: who they are, on which node, while it waits and after.
+// Why? of a pod: its points are those of the decision, and its chain begins at the beginning. Where
+// others make room: who they are, on which node, while it waits and after.
 #include "app/session/reasons.h"
 
 #include "stories/story.h"
@@ -46,6 +47,84 @@ class ReasonsTest : public QObject {
     }
 
 private Q_SLOTS:
+    // Pods that come together are decided before the bindings of the others are written. In a
+    // large cluster the scheduler looks at a part of the nodes.
+    void theTableHasThePointsOfTheDecision_data() {
+        QTest::addColumn<int>("workers");
+        QTest::newRow("small") << 4;
+        QTest::newRow("large") << 130;
+    }
+    void theTableHasThePointsOfTheDecision() {
+        QFETCH(int, workers);
+        Story story(cluster::makeTopology(3, workers));
+        story.boot();
+        story.deploy("heavy", 7, "700m", "300Mi");
+        story.deploy("light", 9, "10m", "900Mi");
+        QVERIFY(story.runUntilAvailable("light", 9));
+        int compared = 0;
+        for (const cluster::Beat& beat : story.beats()) {
+            if (beat.kind != cluster::BeatKind::PodDecided) continue;
+            const views::Reasons reasons = app::ReasonsDesk().reasonsFor(
+                story.history(), "default", beat.object.substr(beat.object.find('/') + 1));
+            QVERIFY(!reasons.ranked.empty());
+            QCOMPARE(reasons.ranked[0].node.toStdString(), beat.get(cluster::field::node));
+            QCOMPARE(reasons.ranked[0].total, beat.get(cluster::field::points).value_or(-1));
+            for (const views::RankedNode& other : reasons.ranked)
+                QVERIFY(other.total <= reasons.ranked[0].total);
+            ++compared;
+        }
+        QCOMPARE(compared, 16);
+    }
+
+    void aDecisionOfAnotherVersionKeepsItsTotals() {
+        document::Document made;
+        made.topology = cluster::makeTopology(1, 3);
+        app::Player player(made, {});
+        player.prepare({Story::deployment("web", 4, "300m", "1Gi")}, "web", {sim::seconds(40).ns});
+        base::Json saved = base::Json::parse(document::toText(player.documentToKeep()));
+        saved["model"] = saved["model"].get<int>() - 1;
+        const auto older = document::fromJson(saved, "older.maqueta");
+        QVERIFY(older);
+        const app::Player opened(*older, {});
+        QVERIFY(opened.history().begin() > sim::Time{});
+        const std::string name = player.history().world().picture().pods[3].name;
+        const views::Reasons run = app::ReasonsDesk().reasonsFor(player.history(), "default", name);
+        const views::Reasons read =
+            app::ReasonsDesk().reasonsFor(opened.history(), "default", name);
+        QCOMPARE(read.ranked.size(), std::size_t{3});
+        QCOMPARE(read.ranked[0].node, run.ranked[0].node);
+        for (std::size_t i = 0; i < 3; ++i) QCOMPARE(read.ranked[i].total, run.ranked[i].total);
+    }
+
+    void aPodIsCreatedBeforeItIsDecidedWhoeverTellsFirst() {
+        using enum cluster::BeatKind;
+        std::vector<cluster::Beat> beats;
+        const auto tell = [&](cluster::BeatKind kind, const char* object,
+                              std::array<cluster::RecordSeq, 2> because) {
+            cluster::Beat& beat = beats.emplace_back();
+            beat.seq = beats.size();
+            beat.at = sim::Time{std::ssize(beats)};
+            beat.kind = kind;
+            beat.object = object;
+            beat.because = because;
+        };
+        tell(ReplicasChanged, "ReplicaSet default/web", {});
+        tell(NodesScored, "Pod default/web-1", {});
+        tell(PodDecided, "Pod default/web-1", {2, 0});
+        tell(PodCreated, "Pod default/web-1", {3, 1});
+        tell(PodScheduled, "Pod default/web-1", {4, 0});
+        const auto chainTo = [&](cluster::RecordSeq last) {
+            std::vector<cluster::RecordSeq> links;
+            sim::Time before;
+            for (const cluster::Cause& cause : cluster::causesOf(beats, last))
+                if (!cause.also && std::exchange(before, cause.beat.at) <= cause.beat.at)
+                    links.push_back(cause.beat.seq);
+            return links;
+        };
+        QCOMPARE(chainTo(5), (std::vector<cluster::RecordSeq>{1, 4, 2, 3, 5}));
+        QCOMPARE(chainTo(4), (std::vector<cluster::RecordSeq>{1, 4}));
+    }
+
     void whoWasToldToGoIsNamedWhileItWaitsAndAfter() {
         Story story;
         fill(story);
@@ -105,4 +184,6 @@ private Q_SLOTS:
 };
 
 MAQUETA_TEST(ReasonsTest)
+#include "app/session/player.h"
+#include "cluster/beat_fields.h"
 #include "reasons_test.moc"

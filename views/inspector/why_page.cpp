@@ -18,6 +18,16 @@
 namespace maqueta::views {
 namespace {
 
+// A plugin has the same colour for every pod, whichever others have a say.
+int hueOfPlugin(const QString& plugin) {
+    static const QStringList plugins = {"NodeResourcesFit",  "NodeResourcesBalancedAllocation",
+                                        "PodTopologySpread", "ImageLocality",
+                                        "InterPodAffinity",  "NodeAffinity",
+                                        "TaintToleration"};
+    const qsizetype at = plugins.indexOf(plugin);
+    return hueOfColumn(int(at < 0 ? plugins.size() : at));
+}
+
 QString square(int hue, Theme theme) {
     return QStringLiteral("<span style=\"color:%1\">■</span>&nbsp;")
         .arg(workloadHue(hue, theme).name());
@@ -42,7 +52,7 @@ ScoreBar::ScoreBar(const RankedNode& node, const QStringList& columns, qint64 mo
     : QWidget(parent), most_(std::max<qint64>(most, 1)), chosen_(chosen), theme_(theme) {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setMinimumHeight(16);
-    for (const QString& column : columns) points_.push_back(node.in(column).points);
+    for (const QString& column : columns) parts_.push_back(node.in(column));
     setToolTip(shownAsIs(node.words()));
     setAccessibleName(tr("%1: %2 points").arg(node.node).arg(node.total));
     setAccessibleDescription(node.words());
@@ -53,11 +63,11 @@ void ScoreBar::paintEvent(QPaintEvent*) {
     p.setRenderHint(QPainter::Antialiasing);
     p.setPen(Qt::NoPen);
     double x = 0;
-    for (std::size_t i = 0; i < points_.size(); ++i) {
+    for (const PluginPoints& part : parts_) {
         const double w =
-            static_cast<double>(points_[i]) / static_cast<double>(most_) * (width() - 2);
+            static_cast<double>(part.points) / static_cast<double>(most_) * (width() - 2);
         if (w <= 0) continue;
-        QColor fill = workloadHue(hueOfColumn(static_cast<int>(i)), theme_);
+        QColor fill = workloadHue(hueOfPlugin(part.plugin), theme_);
         if (!chosen_) fill.setAlphaF(0.62F);
         p.setBrush(fill);
         p.drawRoundedRect(QRectF(x, 1, std::max(1.5, w - 1.5), height() - 2), 2, 2);
@@ -101,14 +111,18 @@ void WhyPage::show(const Facts& facts) {
 
 void WhyPage::addHeading(const QString& text) {
     if (rows_->count() > 0) rows_->addSpacing(12);
-    auto* label = new QLabel(text, inner_);
+    auto* label = new QLabel(shownAsIs(text), inner_);
     label->setObjectName(QStringLiteral("heading"));
     label->setWordWrap(true);
     rows_->addWidget(label);
 }
 
-QLabel* WhyPage::addText(const QString& text, const char* look) {
-    auto* label = new QLabel(text, inner_);
+void WhyPage::addText(const QString& text, const char* look) {
+    addHtml(shownAsIs(text), look);
+}
+
+QLabel* WhyPage::addHtml(const QString& html, const char* look) {
+    auto* label = new QLabel(html, inner_);
     label->setObjectName(QLatin1String(look));
     label->setWordWrap(true);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -135,7 +149,7 @@ void WhyPage::addReasons(const Reasons& reasons) {
     }
     for (const auto& [why, nodes] : groups) {
         const QString meaning = meaningOf(why);
-        addText(QStringLiteral("<b>%1</b> %2")
+        addHtml(QStringLiteral("<b>%1</b> %2")
                     .arg(nodes.join(QStringLiteral(", ")),
                          (meaning.isEmpty() ? why : meaning).toHtmlEscaped()),
                 "plain")
@@ -153,6 +167,8 @@ void WhyPage::addScores(const Reasons& reasons) {
         for (const QString& column : reasons.columns) sum += node.in(column).points;
         most = std::max(most, sum);
     }
+    // Totals that were recorded without their parts leave nothing to compare.
+    const bool compares = reasons.ranked.size() > 1 && !reasons.ranked.front().plugins.empty();
     int row = 0;
     for (const RankedNode& node : reasons.ranked) {
         const auto look = QLatin1String(row == 0 ? "heading" : "plain");
@@ -181,7 +197,7 @@ void WhyPage::addScores(const Reasons& reasons) {
         grid->addWidget(new ScoreBar(node, reasons.columns, most, row == 0, theme_, inner_), row,
                         1);
         grid->addWidget(total, row, 2);
-        if (reasons.ranked.size() > 1) {
+        if (compares) {
             auto* box = new QCheckBox(inner_);
             box->setChecked(pinned_.contains(node.node));
             box->setToolTip(tr("Compare this node with another"));
@@ -195,19 +211,19 @@ void WhyPage::addScores(const Reasons& reasons) {
     }
     grid->setColumnStretch(1, 1);
     rows_->addSpacing(6);
-    if (reasons.ranked.size() > 1) { // above the boxes
+    if (compares) { // above the boxes
         auto* compare = new QLabel(tr("compare"), inner_);
         compare->setObjectName(QStringLiteral("soft"));
         rows_->addWidget(compare, 0, Qt::AlignRight);
     }
     rows_->addLayout(grid);
     QString legend;
-    for (int i = 0; i < reasons.columns.size(); ++i)
-        legend +=
-            square(hueOfColumn(i), theme_) + reasons.columns[i].toHtmlEscaped() + "&nbsp;&nbsp; ";
+    for (const QString& column : reasons.columns)
+        legend += square(hueOfPlugin(reasons.ranked.front().in(column).plugin), theme_) +
+                  column.toHtmlEscaped() + "&nbsp;&nbsp; ";
     if (!legend.isEmpty()) {
         rows_->addSpacing(4);
-        addText(legend, "soft");
+        addHtml(legend, "soft");
     }
     addComparison(reasons);
 }
@@ -222,9 +238,9 @@ QWidget* WhyPage::detailsOf(const RankedNode& node) {
     int row = 0;
     const auto add = [&](const QStringList& cells, const QString& tip) {
         for (int column = 0; column < cells.size(); ++column) {
-            auto* label = new QLabel(cells[column], details);
+            auto* label = new QLabel(shownAsIs(cells[column]), details);
             label->setObjectName(QStringLiteral("soft"));
-            label->setToolTip(tip);
+            label->setToolTip(shownAsIs(tip));
             label->setWordWrap(column == 0);
             if (column > 0) label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
             grid->addWidget(label, row, column);
@@ -267,9 +283,9 @@ void WhyPage::addComparison(const Reasons& reasons) {
                                  (lead > 0 ? QStringLiteral("+") : QString()) +
                                      QString::number(lead)};
         for (int column = 0; column < 4; ++column) {
-            auto* label = new QLabel(cells[column], inner_);
+            auto* label = new QLabel(shownAsIs(cells[column]), inner_);
             label->setObjectName(QLatin1String(look));
-            label->setToolTip(words);
+            label->setToolTip(shownAsIs(words));
             if (column > 0) label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
             grid->addWidget(label, row, column);
         }
@@ -297,7 +313,7 @@ void WhyPage::addRoom(const std::vector<RoomOnNode>& room) {
             text += QStringLiteral("<br>") +
                     tr("%1 of them against a PodDisruptionBudget").arg(each.budgetViolations);
         if (each.best) text += QStringLiteral("<br>") + tr("The Scheduler would take this node.");
-        addText(text, "plain");
+        addHtml(text, "plain");
     }
 }
 

@@ -27,7 +27,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    std::vector<qint64> points_;
+    std::vector<PluginPoints> parts_;
     qint64 most_;
     bool chosen_;
     Theme theme_;
@@ -53,7 +53,8 @@ private:
     void pin(const QString& node, bool pinned);
     void addChain(const std::vector<cluster::Cause>& because);
     void addHeading(const QString& text);
-    QLabel* addText(const QString& text, const char* look);
+    void addText(const QString& text, const char* look);
+    QLabel* addHtml(const QString& html, const char* look);
 
     Theme theme_ = Theme::Light;
     Facts facts_;

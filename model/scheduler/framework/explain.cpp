@@ -8,7 +8,7 @@ Explanation decide(const ClusterView& view, const api::Pod& pod) {
     const PodFactsRef facts = readPodFacts(pod);
     Framework framework({view.cache, view.listers, pod, *facts, view.scoring, view.measured},
                         view.nominated);
-    const Search found = search(framework);
+    const Search found = search(framework, view.options);
     Explanation verdict;
     verdict.feasible = found.feasible.size();
     verdict.preFilterRejected = found.preFilterRejected;
@@ -36,7 +36,7 @@ Explanation decide(const ClusterView& view, const api::Pod& pod) {
         verdict.nodes.push_back({rejection.node->node->meta.name, rejection.status, {}, 0, false});
     }
     for (const std::uint32_t slot : view.cache.order())
-        if (!named[slot])
+        if (!named[slot] && !found.absent.ok())
             verdict.nodes.push_back(
                 {view.cache.node(slot).node->meta.name, found.absent, {}, 0, false});
     std::sort(verdict.nodes.begin(), verdict.nodes.end(),

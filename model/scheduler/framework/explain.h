@@ -15,6 +15,7 @@ struct ClusterView {
     sim::Time now = {};
     Scoring scoring = Scoring::LeastAllocated;
     const Measurements* measured = nullptr;
+    SearchOptions options = {}; // nodes that the search does not reach are left out
 };
 
 struct PluginVerdict {
