@@ -1,4 +1,5 @@
 #include "views/style/fonts.h"
+#include "views/style/font_features.h"
 
 #include <QStringList>
 
@@ -21,6 +22,7 @@ QFont sized(const QStringList& families, double px, int weight, QFont::StyleHint
     font.setStyleStrategy(QFont::NoSubpixelAntialias);
     font.setPixelSize(std::max(1, qRound(px)));
     font.setWeight(static_cast<QFont::Weight>(weight));
+    dropContextualAlternates();
     return font;
 }
 
