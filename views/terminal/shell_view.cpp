@@ -4,6 +4,7 @@
 
 #include <QApplication>
 #include <QClipboard>
+#include <QInputMethod>
 #include <QMenu>
 #include <QPainter>
 #include <QScrollBar>
@@ -38,6 +39,7 @@ ShellView::ShellView(QWidget* parent)
     setFocusPolicy(Qt::StrongFocus);
     viewport()->setCursor(Qt::IBeamCursor);
     setAttribute(Qt::WA_InputMethodEnabled);
+    setInputMethodHints(Qt::ImhNoAutoUppercase | Qt::ImhNoPredictiveText);
     connect(verticalScrollBar(), &QScrollBar::valueChanged, viewport(),
             qOverload<>(&QWidget::update));
     applyStyle();
@@ -100,6 +102,7 @@ void ShellView::take(const QByteArray& bytes) {
     screen_.take(bytes);
     selection_.reset(); // its rows have moved
     follow(atEnd);
+    if (hasFocus()) QGuiApplication::inputMethod()->update(Qt::ImCursorRectangle);
 }
 
 QString ShellView::text() const {
@@ -215,6 +218,19 @@ void ShellView::keyPressEvent(QKeyEvent* event) {
     follow(true);
 }
 
+// Dead keys, the Compose key and input methods bring their letters this way, and not as keys.
+void ShellView::inputMethodEvent(QInputMethodEvent* event) {
+    preedit_ = event->preeditString();
+    if (!event->commitString().isEmpty()) screen_.type(event->commitString());
+    follow(true);
+    event->accept();
+}
+
+QVariant ShellView::inputMethodQuery(Qt::InputMethodQuery query) const {
+    if (query == Qt::ImCursorRectangle) return cursorBox().translated(viewport()->pos());
+    return QAbstractScrollArea::inputMethodQuery(query);
+}
+
 void ShellView::wheelEvent(QWheelEvent* event) {
     const double turned = event->angleDelta().y() / 120.0;
     const int rows = int(std::lround(turned * rowsOfWheel));
@@ -237,6 +253,15 @@ void ShellView::paintEvent(QPaintEvent*) {
     for (int i = 0; i < screen_.rows(); ++i)
         drawRow(painter, first + i, shellMargin / 2.0 + i * cell_.height());
     if (screen_.showsCursor()) drawCursor(painter);
+    if (preedit_.isEmpty()) return;
+    QFont underlined = font();
+    underlined.setUnderline(true);
+    QRectF box = cursorBox();
+    box.setWidth(QFontMetricsF(underlined).horizontalAdvance(preedit_));
+    painter.fillRect(box, palette().color(QPalette::Base));
+    painter.setFont(underlined);
+    painter.setPen(palette().color(QPalette::Text));
+    painter.drawText(QPointF(box.left(), box.top() + ascent_), preedit_);
 }
 
 void ShellView::drawRow(QPainter& painter, int row, double y) const {
@@ -274,12 +299,17 @@ void ShellView::drawRow(QPainter& painter, int row, double y) const {
     }
 }
 
-void ShellView::drawCursor(QPainter& painter) const {
+QRectF ShellView::cursorBox() const {
     const QPoint at = screen_.cursor();
     const int row = at.y() + screen_.above() - verticalScrollBar()->value();
-    if (row >= screen_.rows()) return;
-    const QRectF box(shellMargin + at.x() * cell_.width(), shellMargin / 2.0 + row * cell_.height(),
-                     cell_.width(), cell_.height());
+    return {QPointF(shellMargin + at.x() * cell_.width(), shellMargin / 2.0 + row * cell_.height()),
+            cell_};
+}
+
+void ShellView::drawCursor(QPainter& painter) const {
+    const QPoint at = screen_.cursor();
+    if (at.y() + screen_.above() - verticalScrollBar()->value() >= screen_.rows()) return;
+    const QRectF box = cursorBox();
     const QColor ink = palette().color(QPalette::Text);
     if (!hasFocus()) {
         painter.setPen(ink);

@@ -22,6 +22,7 @@ public:
     QString selectedText() const;
     void copy() const;
     void paste();
+    QVariant inputMethodQuery(Qt::InputMethodQuery query) const override;
 
 Q_SIGNALS:
     void answered(const QByteArray& bytes);
@@ -33,6 +34,7 @@ protected:
     void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
+    void inputMethodEvent(QInputMethodEvent* event) override;
     void wheelEvent(QWheelEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
@@ -52,12 +54,14 @@ private:
     void follow(bool toEnd);
     QPoint placeAt(QPointF position) const;
     void drawRow(QPainter& painter, int row, double y) const;
+    QRectF cursorBox() const; // in the viewport
     void drawCursor(QPainter& painter) const;
 
     VtScreen screen_;
     QSizeF cell_;
     double ascent_ = 0;
     std::optional<Selection> selection_;
+    QString preedit_; // what an input method is still composing; the program has not got it
 };
 
 } // namespace maqueta::views

@@ -170,10 +170,15 @@ void TerminalPage::keyPressEvent(QKeyEvent* event) {
     if (staysBehindPrompt(*event)) QPlainTextEdit::keyPressEvent(event);
 }
 
+// Composed letters go where typed ones go.
+void TerminalPage::inputMethodEvent(QInputMethodEvent* event) {
+    if (waiting_) return type(event->commitString());
+    if (textCursor().selectionStart() < typedAt().position()) moveCursor(QTextCursor::End);
+    QPlainTextEdit::inputMethodEvent(event);
+}
+
 void TerminalPage::insertFromMimeData(const QMimeData* source) {
-    QTextCursor end(document());
-    end.movePosition(QTextCursor::End);
-    if (textCursor().selectionStart() < typedAt().position()) setTextCursor(end);
+    if (textCursor().selectionStart() < typedAt().position()) moveCursor(QTextCursor::End);
     type(source->text());
 }
 

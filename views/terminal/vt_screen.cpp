@@ -149,6 +149,10 @@ bool VtScreen::press(const QKeyEvent& event) {
     return true;
 }
 
+void VtScreen::type(const QString& text) {
+    answer_(text.toUtf8());
+}
+
 void VtScreen::paste(const QString& text) {
     vterm_keyboard_start_paste(term_);
     QString lines = text;

@@ -40,6 +40,7 @@ public:
     void resize(int rows, int columns);
     // False when the terminal has no use for the key.
     bool press(const QKeyEvent& event);
+    void type(const QString& text); // as keys would, and not as a paste
     void paste(const QString& text);
     // The sixteen colours that programs name are chosen so that they can be read on it.
     void setGround(const QColor& ground) { ground_ = ground; }
