@@ -415,6 +415,9 @@ std::string plainText(std::string_view text) {
                 out += ' ';
             } else if (byte < 0x20 || byte == 0x7f) {
                 out += replacement;
+            } else if (byte == 0xC2 && static_cast<unsigned char>(three[1]) < 0xA0) {
+                out += replacement; // U+0080 to U+009F are control characters, too
+                i += 1;
             } else if (three == "\xEF\xBF\xBE" || three == "\xEF\xBF\xBF") {
                 out += replacement; // U+FFFE, U+FFFF: no characters
                 i += 2;

@@ -56,6 +56,34 @@ private Q_SLOTS:
         frame_.caption = {.bold = "Four workers, one shop.", .rest = "All of it runs."};
     }
 
+    void whatIsNoLetterReachesNoFile() {
+        const std::string odd = "a\x07z\x1b\x7f\xc2\x85\xef\xbf\xbe\xe9";
+        auto picture = std::make_shared<cluster::Picture>(*frame_.picture);
+        for (cluster::DeploymentPicture& deployment : picture->deployments) {
+            deployment.image = odd + ":" + odd;
+            deployment.name = odd;
+        }
+        for (cluster::MachinePicture& machine : picture->machines) machine.spec.zone = odd;
+        views::ExportSource source;
+        source.frame = frame_;
+        source.frame.picture = picture;
+        source.frame.caption.bold = QString::fromStdString(odd) + QChar(0) + QChar(0xd800);
+        const QRegularExpression noLetter(R"([\x00-\x08\x0b-\x1f\x7f-\x9f\x{fffe}\x{ffff}])");
+        PictureOptions options;
+        options.subject = diagram::Subject::Workloads;
+        const QByteArray svg = views::renderSvg(source.frame, options);
+        QVERIFY(!textsOf(svg).isEmpty());
+        for (const QByteArray& file :
+             {svg, views::writeText(source, options, PictureFormat::DrawIo),
+              views::writeText(source, options, PictureFormat::Mermaid),
+              views::writeText(source, options, PictureFormat::Dot)}) {
+            const QString text = QString::fromUtf8(file);
+            QCOMPARE(text.toUtf8(), file);
+            QVERIFY(text.contains(QStringLiteral("a\ufffdz")));
+            QVERIFY(!text.contains(noLetter));
+        }
+    }
+
     // What lies above what is the same as in the window: crowns on chips, tokens on cards.
     void itIsStackedAsTheWindowIs() {
         const QSize size(1300, 620);

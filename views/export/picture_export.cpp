@@ -265,6 +265,8 @@ QImage renderImage(const Frame& frame, const PictureOptions& options, const Prog
 QByteArray withFallbackFonts(QByteArray svg) {
     svg.replace(R"(font-family="Inter")", R"(font-family="Inter, sans-serif")");
     svg.replace(R"(font-family="JetBrains Mono")", R"(font-family="JetBrains Mono, monospace")");
+    // A browser would draw the name "app4x7" as "app4×7", too (style/font_features.h).
+    svg.replace("<svg ", R"(<svg style="font-variant-ligatures:no-contextual" )");
     return svg;
 }
 
@@ -364,7 +366,7 @@ QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFo
         kinds << QStringLiteral("%1 %2").arg(count).arg(QString::fromStdString(kind));
     QStringList lines;
     if (!kinds.isEmpty())
-        lines << ExportText::tr("Left out, because it is not simulated: %1")
+        lines << ExportText::tr("Left out, because it is simulated in part or not at all: %1")
                      .arg(kinds.join(QStringLiteral(", ")));
     const diagram::Layout layout = diagram::layoutOf(*frame.picture, layoutFor(frame, options));
     std::size_t plates = 0;

@@ -1,5 +1,7 @@
 #include "views/style/drawing.h"
 
+#include "diagram/outline.h"
+
 #include <QFontMetricsF>
 #include <QPaintEngine>
 
@@ -43,13 +45,15 @@ Lettering letteringOf(const Look& look, const QString& text, const Words& words)
     if (look.stock)
         if (const Lettering* kept = look.stock->lettering(key)) return *kept;
     const QFontMetricsF metrics(font);
-    Lettering made{.shown = text,
-                   .width = metrics.horizontalAdvance(text),
+    // A control character has no glyph, and an SVG that holds one is no XML.
+    const QString plain = QString::fromStdString(diagram::plainText(text.toStdString()));
+    Lettering made{.shown = plain,
+                   .width = metrics.horizontalAdvance(plain),
                    .ascent = metrics.ascent(),
                    .font = font,
                    .shaped = {}};
     if (words.widest > 0 && made.width > words.widest) {
-        made.shown = metrics.elidedText(text, Qt::ElideRight, words.widest);
+        made.shown = metrics.elidedText(plain, Qt::ElideRight, words.widest);
         made.width = metrics.horizontalAdvance(made.shown);
     }
     if (!look.stock) return made;
