@@ -13,6 +13,8 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <array>
+#include <cmath>
 
 namespace maqueta::app {
 namespace {
@@ -33,11 +35,18 @@ QString clock(sim::Time at) {
 QString number(double value, int decimals) {
     return views::shownLocale().toString(value, 'f', decimals);
 }
-QString gib(std::int64_t bytes) {
-    return number(static_cast<double>(bytes) / (1LL << 30), 1) + " GiB";
+// In the unit that people write: 256Mi is "256 MiB", 1536Mi is "1.5 GiB".
+QString memory(std::int64_t bytes) {
+    constexpr std::array units = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
+    auto value = static_cast<double>(bytes);
+    std::size_t unit = 0;
+    for (; value >= 1024; value /= 1024) ++unit;
+    const std::int64_t hundredths = std::llround(value * 100);
+    const int decimals = hundredths % 100 == 0 ? 0 : hundredths % 10 == 0 ? 1 : 2;
+    return number(value, decimals) + ' ' + units[unit];
 }
 QString cores(std::int64_t milli) {
-    return number(static_cast<double>(milli) / 1000.0, 2);
+    return number(static_cast<double>(milli) / 1000.0, milli % 10 == 0 ? 2 : 3);
 }
 
 class Inspector {
@@ -97,7 +106,8 @@ private:
         out_.yaml = q(manifest::writeYaml(json));
         const api::StoredObjects others(root.table);
         for (const api::Remark& remark : api::remarksOn(json, &others))
-            out_.lacks.push_back({q(remark.field), views::sentenceText(remark.says)});
+            (api::namesMissingObject(remark.says) ? out_.missing : out_.lacks)
+                .push_back({q(remark.field), views::sentenceText(remark.says)});
     }
 
     void machine() {
@@ -123,8 +133,8 @@ private:
                 tr("%1 of %2").arg(cores(m->requestedCpuMilli), cores(m->allocatableCpuMilli)));
             row(tr("CPU used"), cores(m->usedCpuMilli));
             row(tr("Memory requested"),
-                tr("%1 of %2").arg(gib(m->requestedMemory), gib(m->allocatableMemory)));
-            row(tr("Memory used"), gib(m->usedMemory));
+                tr("%1 of %2").arg(memory(m->requestedMemory), memory(m->allocatableMemory)));
+            row(tr("Memory used"), memory(m->usedMemory));
             for (const std::string& taint : m->taints) row(tr("Taint"), q(taint));
         }
         if (const base::Sentence why = picture_.why(*m); !why.empty())
@@ -185,7 +195,7 @@ private:
             if (!p.ip.empty()) row(tr("Address"), q(p.ip));
             row(tr("Restarts"), QString::number(p.restarts));
             row(tr("CPU requested"), cores(p.cpuMilli));
-            row(tr("Memory requested"), gib(p.memory));
+            row(tr("Memory requested"), memory(p.memory));
             row(tr("Created"), clock(p.created));
             trafficRowsOf(p);
         }
@@ -310,7 +320,7 @@ private:
             row(tr("From"), q(s.machine));
             if (!s.file.empty()) row(tr("Loaded from"), q(s.file));
             row(tr("Keys"), QString::number(s.keys));
-            row(tr("Size"), number(static_cast<double>(s.bytes) / 1024.0, 0) + " KiB");
+            row(tr("Size"), memory(s.bytes));
         }
     }
 

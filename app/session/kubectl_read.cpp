@@ -214,17 +214,20 @@ QString whyOf(const cluster::Picture& picture, const api::Object& object) {
     return pod ? QString::fromStdString(picture.why(*pod).text()) : QString();
 }
 
-// What the model leaves out of it; nothing when that is nothing.
+// What it needs and the cluster lacks, and what the model leaves out of it.
 QString remarksOn(const Json& object, const store::Root& root) {
     const api::StoredObjects others(root.table);
-    std::vector<QStringList> rows;
+    std::vector<QStringList> missing, leftOut;
     for (const api::Remark& remark : api::remarksOn(object, &others))
-        rows.push_back({"  " + (remark.field.empty() ? cell(object["kind"])
+        (api::namesMissingObject(remark.says) ? missing : leftOut)
+            .push_back({"  " + (remark.field.empty() ? cell(object["kind"])
                                                      : QString::fromStdString(remark.field)),
                         views::sentenceText(remark.says)});
-    if (rows.empty()) return {};
-    return QStringLiteral("\n%1:\n").arg(QCoreApplication::translate("Kubectl", "Not simulated")) +
-           table(rows);
+    const auto section = [](const QString& heading, const std::vector<QStringList>& rows) {
+        return rows.empty() ? QString() : QString('\n' + heading + ":\n" + table(rows));
+    };
+    return section(QCoreApplication::translate("Kubectl", "Missing"), missing) +
+           section(QCoreApplication::translate("Kubectl", "Not simulated"), leftOut);
 }
 
 QString description(const store::Root& root, const Found& found, const cluster::Picture& picture) {

@@ -221,19 +221,25 @@ QString ImportReview::page() const {
         heading(QStringLiteral("●"), views::Tone::Running, tr("Runs"));
         kinds(false);
     }
-    bool begun = false;
-    for (const manifest::ToldRemark& remark : review_->remarks()) {
-        if (remark.places.front().field.empty()) continue; // told with its kind
-        if (!begun) heading(QStringLiteral("○"), views::Tone::InkSoft, tr("Runs without"));
-        begun = true;
-        QStringList where;
-        for (const manifest::ToldRemark::Place& place : remark.places) {
-            const QString name = nameIn(place.title) + QStringLiteral(" ") +
-                                 asWords(place.field).section(QLatin1Char('.'), -1);
-            if (!where.contains(name)) where << name;
+    const auto remarks = [&](bool missing, const QString& sign, views::Tone tone,
+                             const QString& title) {
+        bool begun = false;
+        for (const manifest::ToldRemark& remark : review_->remarks()) {
+            if (remark.places.front().field.empty()) continue; // told with its kind
+            if (api::namesMissingObject(remark.says) != missing) continue;
+            if (!begun) heading(sign, tone, title);
+            begun = true;
+            QStringList where;
+            for (const manifest::ToldRemark::Place& place : remark.places) {
+                const QString name = nameIn(place.title) + QStringLiteral(" ") +
+                                     asWords(place.field).section(QLatin1Char('.'), -1);
+                if (!where.contains(name)) where << name;
+            }
+            line(shortList(where).toHtmlEscaped(), views::sentenceText(remark.says));
         }
-        line(shortList(where).toHtmlEscaped(), views::sentenceText(remark.says));
-    }
+    };
+    remarks(true, QStringLiteral("!"), views::Tone::Pending, tr("Missing"));
+    remarks(false, QStringLiteral("○"), views::Tone::InkSoft, tr("Runs without"));
     if (any(true)) {
         heading(QStringLiteral("○"), views::Tone::InkSoft,
                 tr("Only kept: nothing in this model acts on it"));

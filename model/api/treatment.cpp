@@ -12,7 +12,8 @@ using base::Json;
 
 constexpr char oneController[] =
     MAQUETA_TEXT("Treatment", "one controller serves all Ingresses, whatever their class");
-constexpr char allAllowed[] = MAQUETA_TEXT("Treatment", "every request is allowed");
+constexpr char onlyImpersonated[] =
+    MAQUETA_TEXT("Treatment", "roles judge only clients that ask as somebody else (kubectl --as)");
 constexpr char noWebhook[] = MAQUETA_TEXT("Treatment", "no webhook is called");
 constexpr char endlessStorage[] =
     MAQUETA_TEXT("Treatment", "storage drivers never run out of room");
@@ -52,12 +53,12 @@ constexpr KindTreatment kindTable[] = {
     {Kind::NetworkPolicy, Treatment::Decides},
     {Kind::Ingress, Treatment::Decides},
     {Kind::IngressClass, Treatment::Stored, oneController},
-    {Kind::Role, Treatment::Stored, allAllowed},
-    {Kind::RoleBinding, Treatment::Stored, allAllowed},
-    {Kind::ClusterRole, Treatment::Stored, allAllowed},
-    {Kind::ClusterRoleBinding, Treatment::Stored, allAllowed},
-    {Kind::CustomResourceDefinition, Treatment::Stored,
-     MAQUETA_TEXT("Treatment", "objects of its kind are not checked against it")},
+    {Kind::Role, Treatment::Decides, onlyImpersonated},
+    {Kind::RoleBinding, Treatment::Decides, onlyImpersonated},
+    {Kind::ClusterRole, Treatment::Decides, onlyImpersonated},
+    {Kind::ClusterRoleBinding, Treatment::Decides, onlyImpersonated},
+    {Kind::CustomResourceDefinition, Treatment::Decides,
+     MAQUETA_TEXT("Treatment", "its rules in CEL are not checked")},
     {Kind::ValidatingWebhookConfiguration, Treatment::Stored, noWebhook},
     {Kind::MutatingWebhookConfiguration, Treatment::Stored, noWebhook},
     {Kind::APIService, Treatment::Stored,
@@ -245,6 +246,10 @@ base::Sentence remarkOnKind(Kind kind) {
 
 std::span<const FieldTreatment> ignoredFields() {
     return fieldTable;
+}
+
+bool namesMissingObject(const base::Sentence& remark) {
+    return remark.pattern == std::data(noVolume) || remark.pattern == std::data(noVariable);
 }
 
 std::vector<Remark> remarksOn(const Json& object, const OtherObjects* others) {

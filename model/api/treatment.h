@@ -50,11 +50,15 @@ struct FieldTreatment {
 };
 std::span<const FieldTreatment> ignoredFields();
 
-// Something that a person should know about an object: what the model leaves out.
+// Something that a person should know about an object: what the model leaves out, or what the
+// object needs and the cluster lacks.
 struct Remark {
     std::string field; // "spec.template.spec.containers[0].lifecycle.preStop"; empty = the object
     base::Sentence says;
 };
+// Whether a remark says that an object is not there. The model simulates what follows from that, so
+// such a remark does not stand among those on what it leaves out.
+bool namesMissingObject(const base::Sentence& remark);
 
 // Which other objects there are.
 class OtherObjects {

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <numbers>
 #include <optional>
 
@@ -316,8 +317,11 @@ private:
         Waits waits(m_.picture.patience);
         for (const Beat& b : past_) waits.see(b);
         const sim::Time now = m_.film.simulatedAt(m_.movie);
+        std::map<Wait::Kind, bool> ends; // asked once: a large cluster has many waits
         for (const Wait& w : waits.all()) {
             if (!w.runs(now) || w.until() <= now) continue;
+            if (!ends.contains(w.kind)) ends[w.kind] = canEnd(w.kind, m_.picture);
+            if (!ends[w.kind]) continue;
             std::int32_t machine = machineIndex(w.subject);
             if (w.kind == Wait::Kind::LeaderLease)
                 machine = machineIndex(w.subject == "kube-scheduler"

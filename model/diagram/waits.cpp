@@ -15,7 +15,40 @@ bool endsPods(const cluster::Beat& beat) {
     });
 }
 
+bool isCutOff(const cluster::Picture& picture, std::uint32_t one, std::uint32_t other) {
+    const auto has = [](const std::vector<std::uint32_t>& side, std::uint32_t machine) {
+        return std::find(side.begin(), side.end(), machine) != side.end();
+    };
+    return std::any_of(picture.faults.begin(), picture.faults.end(), [&](const auto& fault) {
+        return fault.isCut() && ((has(fault.machines, one) && has(fault.others, other)) ||
+                                 (has(fault.machines, other) && has(fault.others, one)));
+    });
+}
+
 } // namespace
+
+// An election is no obstacle: a majority has a leader again within seconds.
+bool canEnd(Wait::Kind kind, const cluster::Picture& picture) {
+    using cluster::ProcessKind;
+    if (std::any_of(picture.faults.begin(), picture.faults.end(),
+                    [](const auto& fault) { return fault.kind == cluster::FaultKind::FullStore; }))
+        return false;
+    std::vector<std::uint32_t> voters; // their machines
+    bool server = false;
+    bool manager = kind == Wait::Kind::LeaderLease;
+    for (const cluster::ProcessPicture& p : picture.processes) {
+        if (!p.running || p.paused || !picture.machines[p.machine].plugged) continue;
+        if (p.membership == cluster::Membership::Voter) voters.push_back(p.machine);
+        server = server || p.kind == ProcessKind::ApiServer;
+        manager = manager || p.kind == ProcessKind::ControllerManager;
+    }
+    return server && manager && std::any_of(voters.begin(), voters.end(), [&](std::uint32_t one) {
+               const auto reached = std::count_if(voters.begin(), voters.end(), [&](auto other) {
+                   return !isCutOff(picture, one, other);
+               });
+               return static_cast<std::size_t>(reached) >= picture.etcdQuorum;
+           });
+}
 
 void Waits::open(Wait::Kind kind, std::string_view subject, sim::Time from, sim::Duration length) {
     for (const Wait& w : all_)

@@ -4,7 +4,7 @@
 // How long they are is the cluster's to say: by its configuration (Patience), or in the beat.
 #pragma once
 
-#include "cluster/patience.h"
+#include "cluster/picture.h"
 #include "cluster/trace.h"
 
 #include <optional>
@@ -26,6 +26,10 @@ struct Wait {
     sim::Time until() const { return from + length; }
     bool runs(sim::Time at) const { return at >= from && at < ended; }
 };
+
+// Whether anybody could do now what ends a wait of that kind. Every end is a write, and all but
+// that of a Lease are the controller manager's. A wait that cannot end gets no countdown.
+bool canEnd(Wait::Kind kind, const cluster::Picture& picture);
 
 // A renewal of a kubelet's Lease is missing when the one before is older than that: every 10 s, and
 // up to 4 % later (component-helpers/apimachinery/lease/controller.go).

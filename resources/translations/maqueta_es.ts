@@ -2594,16 +2594,16 @@
         <translation>%1 se escribe sin su documento, que no se podría volver a abrir: %2</translation>
     </message>
     <message>
-        <source>Left out, because it is not simulated: %1</source>
-        <translation>Omitido, porque no se simula: %1</translation>
-    </message>
-    <message>
         <source>Workloads and Services that have no room: %1</source>
         <translation>Cargas y Services que no caben: %1</translation>
     </message>
     <message>
         <source>Calls between Services that have no room: %1. draw.io, Mermaid and DOT show them.</source>
         <translation>Llamadas entre Services que no caben: %1. draw.io, Mermaid y DOT las muestran.</translation>
+    </message>
+    <message>
+        <source>Left out, because it is simulated in part or not at all: %1</source>
+        <translation>Omitido, porque se simula solo en parte o no se simula: %1</translation>
     </message>
 </context>
 <context>
@@ -3767,6 +3767,10 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
         <source>of all programs it has curl, wget and nslookup: exec deploy/web -- curl http://db:5432</source>
         <translation>de todos los programas tiene curl, wget y nslookup: exec deploy/web -- curl http://db:5432</translation>
     </message>
+    <message>
+        <source>Missing</source>
+        <translation>Falta</translation>
+    </message>
 </context>
 <context>
     <name>LessonText</name>
@@ -4597,6 +4601,10 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
     <message>
         <source>It asks for the scheduler %1, and none here is called so: nobody looks for a node.</source>
         <translation>Pide el planificador %1 y aquí ninguno se llama así: nadie busca un nodo.</translation>
+    </message>
+    <message>
+        <source>Another version of Maqueta made this decision. The document has its totals, but not their parts.</source>
+        <translation>Esta decisión la tomó otra versión de Maqueta. El documento tiene sus totales, pero no sus partes.</translation>
     </message>
 </context>
 <context>
@@ -5796,10 +5804,6 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
 <context>
     <name>Treatment</name>
     <message>
-        <source>every request is allowed</source>
-        <translation>se permiten todas las peticiones</translation>
-    </message>
-    <message>
         <source>no webhook is called</source>
         <translation>no se llama a ningún webhook</translation>
     </message>
@@ -5814,10 +5818,6 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
     <message>
         <source>no operator runs</source>
         <translation>no corre ningún operador</translation>
-    </message>
-    <message>
-        <source>objects of its kind are not checked against it</source>
-        <translation>los objetos de su clase no se comprueban con ella</translation>
     </message>
     <message>
         <source>no request is passed on to its server</source>
@@ -5898,6 +5898,14 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
     <message>
         <source>unless there is a CSIDriver for it, no provisioner of this name runs: a claim of this class waits until you apply a PersistentVolume that fits it</source>
         <translation>salvo que tenga un CSIDriver, no corre ningún provisioner con ese nombre: un claim de esta clase espera hasta que apliques un PersistentVolume que le sirva</translation>
+    </message>
+    <message>
+        <source>roles judge only clients that ask as somebody else (kubectl --as)</source>
+        <translation>los roles solo juzgan a los clientes que piden en nombre de otro (kubectl --as)</translation>
+    </message>
+    <message>
+        <source>its rules in CEL are not checked</source>
+        <translation>sus reglas en CEL no se comprueban</translation>
     </message>
 </context>
 <context>
@@ -6896,6 +6904,10 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
     <message>
         <source>Only kept: nothing in this model acts on it</source>
         <translation>Solo guardado: nada en este modelo actúa sobre ello</translation>
+    </message>
+    <message>
+        <source>Missing</source>
+        <translation>Falta</translation>
     </message>
 </context>
 <context>
@@ -8014,6 +8026,14 @@ GPL-3.0-or-later</translation>
         <source>%1. A click heals it.</source>
         <translation>%1. Un clic lo repara.</translation>
     </message>
+    <message>
+        <source>A click cuts the power of %1.</source>
+        <translation>Un clic corta la corriente de %1.</translation>
+    </message>
+    <message>
+        <source>A click switches %1 on.</source>
+        <translation>Un clic enciende %1.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::CaptionStrip</name>
@@ -8203,6 +8223,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Not simulated</source>
         <translation>No se simula</translation>
+    </message>
+    <message>
+        <source>Missing</source>
+        <translation>Falta</translation>
     </message>
 </context>
 <context>

@@ -46,16 +46,24 @@ private Q_SLOTS:
     void initTestCase() { story_.boot(); }
 
     void theAnswerSaysThatNothingWillCome() {
-        QCOMPARE(apply("apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\n"
-                       "metadata: {name: reader}"),
-                 QStringList({"role.rbac.authorization.k8s.io/reader created; stored, nothing acts "
+        QCOMPARE(apply("apiVersion: node.k8s.io/v1\nkind: RuntimeClass\n"
+                       "metadata: {name: safe}\nhandler: runsc"),
+                 QStringList({"runtimeclass.node.k8s.io/safe created; stored, nothing acts "
                               "on it in this model"}));
         const auto* rule = diagram::captionRule(lastAnswer());
         QVERIFY(rule);
         QCOMPARE(diagram::fillCaption(rule->rest, lastAnswer(), {}),
-                 std::string("every request is allowed."));
-        QVERIFY(said("describe role reader").contains("every request is allowed"));
+                 std::string("all containers have the same runtime."));
+        QVERIFY(said("describe runtimeclass safe").contains("the same runtime"));
         QVERIFY(!story_.picture().keptKinds.empty());
+    }
+
+    void aRoleSaysWhomItJudges() {
+        QCOMPARE(apply("apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\n"
+                       "metadata: {name: reader}"),
+                 QStringList({"role.rbac.authorization.k8s.io/reader created"}));
+        const QString described = said("describe role reader");
+        QVERIFY(described.contains("--as") && !described.contains("nothing acts on it"));
     }
 
     void aDeploymentIsAcceptedAsBefore() {
@@ -82,11 +90,14 @@ private Q_SLOTS:
         pod.ns = "default";
         pod.name = "one";
         const auto facts = app::inspect(story_.history(), desk, pod);
-        QCOMPARE(facts.lacks.size(), std::size_t{1});
-        QCOMPARE(facts.lacks[0].field, QString("spec.containers[0].envFrom[0].secretRef.name"));
+        QCOMPARE(facts.missing.size(), std::size_t{1});
+        QCOMPARE(facts.missing[0].field, QString("spec.containers[0].envFrom[0].secretRef.name"));
+        QVERIFY(facts.lacks.empty());
+        QVERIFY(said("describe pod one").contains("Missing:"));
+        QVERIFY(!said("describe pod one").contains("Not simulated"));
         // The Secret comes, and the mark goes.
         apply("apiVersion: v1\nkind: Secret\nmetadata: {name: nowhere}");
-        QVERIFY(app::inspect(story_.history(), desk, pod).lacks.empty());
+        QVERIFY(app::inspect(story_.history(), desk, pod).missing.empty());
     }
 };
 

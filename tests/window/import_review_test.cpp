@@ -15,8 +15,8 @@ namespace {
 
 constexpr const char* clean = "apiVersion: v1\nkind: Pod\nmetadata: {name: plain}\n"
                               "spec: {containers: [{name: c, image: \"plain:1\"}]}\n";
-constexpr const char* stored = "apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\n"
-                               "metadata: {name: reader}\n";
+constexpr const char* stored = "apiVersion: node.k8s.io/v1\nkind: RuntimeClass\n"
+                               "metadata: {name: reader}\nhandler: runsc\n";
 constexpr const char* wrong = "apiVersion: v1\nkind: Pod\nmetadata: {name: wrong}\n"
                               "spec:\n  containers: []\n";
 
@@ -68,7 +68,7 @@ private Q_SLOTS:
     void whatIsOnlyKeptIsToldFirst() {
         dropFile(write("reader.yaml", stored));
         QTRY_VERIFY_WITH_TIMEOUT(isOpen(), waitMs);
-        QVERIFY2(text().contains("Role reader") && text().contains("every request is allowed"),
+        QVERIFY2(text().contains("RuntimeClass reader") && text().contains("the same runtime"),
                  qPrintable(text()));
         QVERIFY(!applied().join(' ').contains("reader.yaml"));
         QTest::keyClick(box(), Qt::Key_Return);

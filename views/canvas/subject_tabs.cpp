@@ -3,6 +3,7 @@
 #include "diagram/plates.h"
 #include "views/canvas/items/plate_signs.h"
 #include "views/canvas/words.h"
+#include "views/style/as_is.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
@@ -46,7 +47,17 @@ Line workloadsLine(const cluster::Picture& now) {
         const int has = w.kind == "Job" ? w.succeeded : w.ready;
         if (w.kind != "CronJob" && has < w.wanted) return lacks(w.name, has, w.wanted);
     }
-    const std::size_t all = diagram::platesOf(now).size();
+    // Pods that none of these keeps have plates, too.
+    const std::vector<diagram::WorkloadPlate> plates = diagram::platesOf(now);
+    const std::size_t all = plates.size();
+    for (std::size_t i = now.deployments.size() + now.workloads.size(); i < all; ++i) {
+        const std::vector<std::uint32_t>& pods = plates[i].pods;
+        const auto well = std::count_if(pods.begin(), pods.end(), [&](std::uint32_t pod) {
+            const cluster::PodLook look = now.pods[pod].look;
+            return look == cluster::PodLook::Ready || look == cluster::PodLook::Succeeded;
+        });
+        if (well < std::ssize(pods)) return lacks(plates[i].name, int(well), int(pods.size()));
+    }
     return {all == 0 ? CanvasText::tr("none") : CanvasText::tr("%1 ready").arg(all)};
 }
 
@@ -77,7 +88,7 @@ void SubjectTab::setState(const QString& name, const QString& says, bool news) {
     says_ = says;
     news_ = news;
     setAccessibleDescription(says);
-    setToolTip(QStringLiteral("%1 (%2)").arg(name).arg(key_));
+    setToolTip(shownAsIs(QStringLiteral("%1 (%2)").arg(name).arg(key_)));
     update();
 }
 

@@ -1,6 +1,7 @@
 #include "views/events/event_list.h"
 
 #include "views/events/cause_chain.h"
+#include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/tables.h"
 #include "views/style/trace_words.h"
@@ -120,9 +121,10 @@ QVariant EventModel::data(const QModelIndex& index, int role) const {
     if (!b) return {};
     if (role == Qt::DisplayRole || role == Qt::ToolTipRole) {
         const Row& row = rows_[static_cast<std::size_t>(index.row())];
-        const QString text = cell(row.beat, index.column());
-        return row.times > 1 && index.column() == 3 ? tr("%1 (%2 times)").arg(text).arg(row.times)
-                                                    : text;
+        QString text = cell(row.beat, index.column());
+        if (row.times > 1 && index.column() == 3)
+            text = tr("%1 (%2 times)").arg(text, QString::number(row.times));
+        return role == Qt::ToolTipRole ? shownAsIs(text) : text;
     }
     if (role == Qt::FontRole && index.column() == 0) return monoLetters();
     return {};
@@ -176,6 +178,8 @@ EventList::EventList(QWidget* parent)
     connect(table_, &QTableView::activated, this, choose);
     connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             &EventList::showChain);
+    // A reset drops the current row without a signal.
+    connect(model_, &QAbstractItemModel::modelReset, this, &EventList::showChain);
 }
 
 void EventList::fitRows() {

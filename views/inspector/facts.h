@@ -69,7 +69,7 @@ struct Reasons {
     friend bool operator==(const Reasons&, const Reasons&) = default;
 };
 
-// What the model leaves out of an object (api/treatment.h).
+// A remark on an object (api/treatment.h).
 struct Lack {
     QString field; // as YAML has it; empty = the object as a whole
     QString says;
@@ -82,6 +82,7 @@ struct Facts {
     QString subtitle;
     QString about = {};                            // what it is, of parts whose rows do not say it
     std::vector<std::pair<QString, QString>> rows; // Overview: name, value
+    std::vector<Lack> missing; // objects that it needs, and the cluster does not have
     std::vector<Lack> lacks;
     Reasons reasons;
     std::vector<cluster::Cause> because; // from the act that began it to the newest
@@ -89,8 +90,9 @@ struct Facts {
     QString yaml;                        // empty = there is no such object
     friend bool sameFacts(const Facts& a, const Facts& b) {
         return a.part == b.part && a.title == b.title && a.subtitle == b.subtitle &&
-               a.about == b.about && a.rows == b.rows && a.lacks == b.lacks &&
-               a.reasons == b.reasons && a.yaml == b.yaml && a.events.size() == b.events.size() &&
+               a.about == b.about && a.rows == b.rows && a.missing == b.missing &&
+               a.lacks == b.lacks && a.reasons == b.reasons && a.yaml == b.yaml &&
+               a.events.size() == b.events.size() &&
                (a.events.empty() || a.events.front().seq == b.events.front().seq);
     }
 };

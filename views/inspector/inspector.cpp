@@ -207,17 +207,22 @@ void Inspector::showFacts(const Facts& facts) {
         html += QStringLiteral("</tr>");
     }
     html += QStringLiteral("</table>");
-    if (!facts.lacks.empty())
-        html += QStringLiteral("<p style=\"margin:14px 4px 2px 4px; color:%1\">○&nbsp; %2</p>")
-                    .arg(soft, tr("Not simulated").toHtmlEscaped());
-    for (const Lack& lack : facts.lacks) {
-        html += QStringLiteral("<p style=\"margin:2px 4px 4px 20px\">%1")
-                    .arg(lack.says.toHtmlEscaped());
-        if (!lack.field.isEmpty())
-            html += QStringLiteral("<br><span style=\"color:%1\">%2</span>")
-                        .arg(soft, lack.field.toHtmlEscaped());
-        html += QStringLiteral("</p>");
-    }
+    const auto remarks = [&](const QString& sign, const QString& heading,
+                             const std::vector<Lack>& all) {
+        if (all.empty()) return;
+        html += QStringLiteral("<p style=\"margin:14px 4px 2px 4px; color:%1\">%2&nbsp; %3</p>")
+                    .arg(soft, sign, heading.toHtmlEscaped());
+        for (const Lack& lack : all) {
+            html += QStringLiteral("<p style=\"margin:2px 4px 4px 20px\">%1")
+                        .arg(lack.says.toHtmlEscaped());
+            if (!lack.field.isEmpty())
+                html += QStringLiteral("<br><span style=\"color:%1\">%2</span>")
+                            .arg(soft, lack.field.toHtmlEscaped());
+            html += QStringLiteral("</p>");
+        }
+    };
+    remarks(QStringLiteral("!"), tr("Missing"), facts.missing);
+    remarks(QStringLiteral("○"), tr("Not simulated"), facts.lacks);
     setHtml(overview_, html);
     why_->show(facts);
     if (yaml_->toPlainText() != facts.yaml) {
