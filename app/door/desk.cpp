@@ -6,6 +6,7 @@
 #include "app/door/dates.h"
 #include "app/door/eras.h"
 #include "app/door/exec.h"
+#include "app/door/leases.h"
 #include "app/door/logs.h"
 #include "app/door/understand.h"
 #include "app/door/watches.h"
@@ -143,10 +144,43 @@ private:
             shiftDates(body, asked.resource.kind, sim::Duration{} - shown().ahead);
             act.body = std::make_shared<const base::Json>(std::move(body));
         }
+        if (answeredLease(number, asked, act)) return;
         const std::uint64_t actNumber = cluster_.history().journal().nextNumber();
         if (const base::Status status = cluster_.act(std::move(act)); !status)
             return writer_.respond(number, failureResponse(unavailable(status.error().message)));
         writes_.insert_or_assign(number, Write{actNumber, std::move(asked)});
+    }
+
+    // A client renews its Lease by its own clock. Unless the cluster's runs too, that must neither
+    // move time nor start a branch: the write is tried as a dry run, and the client keeps leading.
+    // False when the write is to be an act like any other.
+    bool answeredLease(RequestNumber number, Understood& asked, const cluster::ClientRequest& act) {
+        using Time = ServedCluster::Time;
+        const LeaseWrite write = leaseWriteOf(act);
+        if (write == LeaseWrite::None) return false;
+        const std::int64_t now = cluster_.clientsNow();
+        if (write == LeaseWrite::Claim && leases_.heldByAnother(act, now)) {
+            writer_.respond(number,
+                            failureResponse(api::conflict(*asked.request, asked.route.name,
+                                                          "another client holds the Lease")));
+            return true;
+        }
+        const Time time = cluster_.time();
+        if (time == Time::Runs || (time == Time::Stands && write == LeaseWrite::Claim)) {
+            leases_.forget(act);
+            return false;
+        }
+        const WorldAround around(world());
+        std::string why;
+        asked.request->dryRun = true;
+        asked.request->json = base::shareJson(*act.body);
+        const api::ResponseRef answer = askNow(*around.server(why), around, asked.request);
+        if (answer->ok()) leases_.hold(act, now);
+        if (!act.session.empty()) // a person reads it, while a controller would fill its log
+            asked.warnings.emplace_back("this renewal is not stored: the model's clock stands, or "
+                                        "it is in the past");
+        writer_.respond(number, answerTo(asked, *answer, shown()));
+        return true;
     }
 
     void answerWrites() {
@@ -168,6 +202,7 @@ private:
     Watches watches_;
     Logs logs_;
     Eras eras_;
+    UnstoredLeases leases_;
     std::map<RequestNumber, Write> writes_;
 };
 

@@ -24,6 +24,13 @@ public:
     // What the clients' clocks show, in seconds since 1970: the shown moment is their now. The
     // system's clock, unless a test says otherwise.
     virtual std::int64_t clientsNow() const;
+    // How time passes at the shown moment. It decides which writes of a Lease are stored.
+    enum class Time : std::uint8_t {
+        Runs,
+        Stands, // it is paused, or as good as paused while something is told
+        Known   // what comes next is known already, and an act would replace it
+    };
+    virtual Time time() const { return Time::Runs; }
 };
 
 class Desk {

@@ -1,5 +1,6 @@
 #include "app/session/edit_list.h"
 
+#include "app/door/leases.h"
 #include "history/milestone.h"
 #include "views/style/trace_words.h"
 
@@ -28,7 +29,8 @@ EditList::EditList(const history::Journal& journal) {
             path.size() - std::min(path.size(), branch.acts.size() - branch.undone);
         // Nobody can run to before the moment where a run begins.
         const std::size_t first = std::max(own, branch.begin ? branch.begin->acts : 0);
-        for (std::size_t k = first; k < path.size(); ++k) numbers.push_back(path[k]->number);
+        for (std::size_t k = first; k < path.size(); ++k)
+            if (!renewsLease(path[k]->what)) numbers.push_back(path[k]->number);
     }
     std::sort(numbers.begin(), numbers.end());
     for (const std::uint64_t number : numbers) addAct(number, journal);

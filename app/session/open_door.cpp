@@ -74,6 +74,11 @@ void OpenDoor::pace(Player& player) {
     player.setAwaited(waits && (story_ == Clock::duration{} || !player.playing()));
 }
 
+ServedCluster::Time OpenDoor::time() const {
+    if (player_->knowsWhatComes()) return Time::Known;
+    return player_->timePasses() ? Time::Runs : Time::Stands;
+}
+
 base::Status OpenDoor::act(cluster::Intervention what) {
     return player_->actForClient(std::move(what));
 }

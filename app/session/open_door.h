@@ -32,6 +32,7 @@ public:
 
     const history::History& history() const override { return player_->history(); }
     base::Status act(cluster::Intervention what) override;
+    Time time() const override;
 
 private:
     // How far the clients know the cluster.

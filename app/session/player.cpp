@@ -138,6 +138,25 @@ void Player::goByTheClock(double wallMs) {
     camera_.show(movie_);
 }
 
+bool Player::knowsWhatComes() const {
+    return run_ || (lesson_ && !lesson_->over()) || movie_ < shown() ||
+           history_.journal().forksAt(history_.now());
+}
+
+bool Player::timePasses() const {
+    constexpr double soonMs = 500;
+    constexpr sim::Duration oneWrite = sim::milliseconds(50);
+    if (!playing_) return false;
+    const bool story = pacing_ == diagram::Pacing::Story;
+    const diagram::Director::Told* said = told();
+    // A film that is made anew does not wait for the end of a sentence.
+    if (story && said && said->rule &&
+        movie_ < said->movie +
+                     diagram::MovieMap::readingMs(diagram::captionLength(*said->rule, said->beat)))
+        return false;
+    return film().simulatedAt(movie_ + soonMs * (story ? rate_ : 1)) - history_.now() >= oneWrite;
+}
+
 void Player::play() {
     cancelRun();
     skipQuestion();

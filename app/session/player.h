@@ -72,6 +72,11 @@ public:
     // A request of a real client, at the displayed moment. A picture that stands still does not go
     // on to tell of it.
     base::Status actForClient(cluster::Intervention what);
+    // Whether an act would replace something: what was shown or done after the displayed moment,
+    // the rest of a lesson, or a run to a goal.
+    bool knowsWhatComes() const;
+    // Whether the film plays, and is not lingering over a message or a sentence.
+    bool timePasses() const;
     // While a client waits for the cluster's answer, time passes as on its own clock, whatever the
     // pace of the film is, and also while the film stands still.
     void setAwaited(bool awaited) { awaited_ = awaited; }
@@ -97,6 +102,8 @@ public:
     // them.
     void setMemoryBudget(std::size_t bytes);
     void setScope(const cluster::PictureScope& scope) { pictures_.setScope(scope); }
+    // Pictures do without the request that is followed, until time goes back to before it.
+    void closeRequest();
     std::size_t memoryUsed() const;
 
     // Without milestones: enough for this program, which runs the cluster again.
@@ -133,6 +140,7 @@ private:
 
     // What was done (player_acts.cpp).
     base::Status perform(cluster::Intervention what, const Displayed& seen, Reply& told);
+    base::Status renewLease(cluster::Intervention what);
     void place(const std::string& machine, std::optional<std::pair<double, double>> where);
     Reply undoAct(std::uint64_t number);
     Reply redoAct(std::uint64_t number);
@@ -162,6 +170,7 @@ private:
     bool touched_ = false;
     bool explored_ = false; // somebody moved through the time of the first cluster, so its beats
                             // get sentences, too
+    sim::Time closedRequest_ = sim::Time::never(); // when it began
     bool changed_ = false;
     std::uint64_t changes_ = 0;
     std::optional<LessonShow> lesson_;

@@ -3,6 +3,7 @@
 // picture at the same place of the timeline.
 #include "app/session/player.h"
 
+#include "app/door/leases.h"
 #include "views/style/trace_words.h"
 
 #include <QCoreApplication>
@@ -23,14 +24,28 @@ std::string Player::nameOf(std::uint32_t branch) const {
 }
 
 Reply Player::act(cluster::Intervention what, const Displayed& seen) {
+    // A renewal that came since the frame that the person saw does not put them into the past.
+    const history::Journal& journal = history_.journal();
+    const bool overtaken = !knowsWhatComes() && journal.forksAt(seen.at) &&
+                           renewsLease(journal.pathAct(journal.pathLength() - 1)->what);
     Reply told;
-    if (const base::Status status = perform(std::move(what), seen, told); !status)
+    if (const base::Status status = perform(std::move(what), overtaken ? displayed() : seen, told);
+        !status)
         return {.ok = false, .text = views::errorText(status.error()).toStdString()};
     runOneBeatWhenPaused();
     return told;
 }
 
+// A renewal is in the journal, so that the run can be replayed. But nobody did it: it is no edit,
+// and changes the document no more than playing on does.
+base::Status Player::renewLease(cluster::Intervention what) {
+    base::Status status = history_.act(std::move(what));
+    if (status) reshoot(movie_);
+    return status;
+}
+
 base::Status Player::actForClient(cluster::Intervention what) {
+    if (renewsLease(what) && !knowsWhatComes()) return renewLease(std::move(what));
     Reply told;
     base::Status status = perform(std::move(what), displayed(), told);
     if (!told.text.empty()) news_ = std::move(told);
@@ -42,6 +57,7 @@ base::Status Player::perform(cluster::Intervention what, const Displayed& seen, 
     cancelRun();
     if (seen.at != history_.now()) history_.seek(seen.at);
     endLesson();
+    if (std::holds_alternative<cluster::SendRequest>(what)) closedRequest_ = sim::Time::never();
     const std::uint32_t branch = history_.journal().current();
     std::optional<Camera::Reel> old;
     if (history_.journal().forksAt(seen.at)) old = camera_.reel();
@@ -127,8 +143,10 @@ Reply Player::undoAct(std::uint64_t number) {
     const sim::Time at = journal.act(number)->at;
     if (branch != journal.current()) showBranch(branch, at);
     pause();
-    const auto taken = history_.undo();
-    assert(taken && taken->number == number);
+    // Renewals of Leases that came after it go with it.
+    auto taken = history_.undo();
+    while (taken && taken->number != number) taken = history_.undo();
+    assert(taken);
     reshoot(film().movieAt(history_.now()));
     const history::Branch& own = journal.branches()[branch];
     if (branch != 0 && own.undone == own.acts.size()) showBranch(own.parent, at);
@@ -166,6 +184,9 @@ Reply Player::redoAct(std::uint64_t number) {
     const double movie = film().movieAt(at);
     const auto again = history_.redo();
     assert(again && again->number == number);
+    // The renewals that went with it come back with it, and lie ahead.
+    while (journal.nextRedo() && renewsLease(journal.nextRedo()->what)) history_.redo();
+    if (history_.now() != at) history_.seek(at);
     reshoot(movie);
     runOneBeatWhenPaused();
     return {.text = QCoreApplication::translate("Player", "Again at %1: %2.")

@@ -80,9 +80,17 @@ std::vector<BranchInfo> Player::branchList() const {
     return out;
 }
 
+void Player::closeRequest() {
+    const cluster::Picture picture = pictures_.make(history_.world());
+    if (!picture.request.empty()) closedRequest_ = picture.request.front().began;
+}
+
 std::shared_ptr<const Moment> Player::moment() {
     auto out = std::make_shared<Moment>();
-    auto picture = std::make_shared<const cluster::Picture>(pictures_.make(history_.world()));
+    auto picture = std::make_shared<cluster::Picture>(pictures_.make(history_.world()));
+    if (picture->now < closedRequest_) closedRequest_ = sim::Time::never();
+    if (!picture->request.empty() && picture->request.front().began == closedRequest_)
+        picture->request.clear();
     const bool rests = !playing_ && !pauseAt_ && !run_;
     const sim::Time trail = trailBegin();
     const auto& transits = history_.transits();

@@ -223,6 +223,12 @@ void Session::skipQuestion() {
     });
 }
 
+void Session::closeRequest() {
+    post([this] {
+        if (player_) player_->closeRequest(), dirty_ = true;
+    });
+}
+
 void Session::act(cluster::Intervention what) {
     post([this, what = std::move(what), at = displayed()]() mutable {
         if (player_) answer(player_->act(std::move(what), at.value_or(player_->displayed())));

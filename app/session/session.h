@@ -54,6 +54,7 @@ public:
     // The answer to the question that the film holds at; or it is passed over.
     void answerQuestion(int number);
     void skipQuestion();
+    void closeRequest(); // the one that is followed leaves the picture
     void open(const QString& path);
     // Work that another run kept is taken over: the file becomes this run's copy, and there is no
     // document yet that it belongs to. What was open before is put aside as `before`, if that is

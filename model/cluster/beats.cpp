@@ -104,10 +104,30 @@ bool isOfSystem(const Beat& b) {
     return api::isSystemObject(object.substr(kind + 1, slash - kind - 1), object.substr(slash + 1));
 }
 
+// Real controllers renew Leases and write Events as the cluster's own parts do, and nobody is told
+// of theirs. kubectl is a person, so only its changes of a Lease go untold: a loop may make them.
+bool isBookkeeping(api::Kind kind, std::string_view client, bool changes) {
+    return client == "kubectl" ? kind == api::Kind::Lease && changes
+                               : kind == api::Kind::Lease || kind == api::Kind::Event;
+}
+bool isBookkeeping(const Beat& b) {
+    const std::string* client = b.kind == BeatKind::Acted ? b.field("client") : nullptr;
+    const std::string* object = client ? b.field("object") : nullptr;
+    return object && isBookkeeping(api::findKindByWord(object->substr(0, object->find(' '))),
+                                   *client, b.get(field::sentence) == "{client}: change {object}");
+}
+// A refusal is told. A conflict is not: the client reads the object again, and goes on.
+bool isBookkeeping(const ErrandEnd& end) {
+    const std::string_view title = end.title.view(); // "lease.coordination.k8s.io/name"
+    return end.answer && (end.ok || end.code == 409) &&
+           isBookkeeping(api::findKindByWord(title.substr(0, title.find_first_of("./"))),
+                         end.client.view(), end.verb == "configured");
+}
+
 } // namespace
 
 RecordSeq Step::beat(Beat b) {
-    if (isOfSystem(b)) return cause_;
+    if (isOfSystem(b) || isBookkeeping(b)) return cause_;
     b.seq = w_.queue_.takeSeq();
     b.at = now();
     b.cause = cause_;
@@ -241,6 +261,7 @@ void Reporter::rejoined(network::ProcessId self, std::uint64_t leaderId, std::ui
 
 void Reporter::note(network::ProcessId self, const ErrandEnd& end) {
     if (end.answer) observer().onAnswer(end.act, end.answer);
+    if (isBookkeeping(end)) return;
     const std::string who = end.client.empty() ? "kubectl" : end.client.str();
     Beat b = partBeat(self, BeatKind::RequestAnswered, who, end.title.str(), {});
     const std::string said = end.message.empty() ? end.reason.str() : end.message.str();

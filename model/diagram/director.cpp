@@ -70,6 +70,7 @@ const CaptionRule* Director::worthTelling(const cluster::Beat& beat) {
     if (beat.kind == cluster::BeatKind::Acted) {
         lastTold_.clear();
         number_ = 0;
+        stories_.push_back(beat.seq);
     }
     const CaptionRule* rule = captionRule(beat);
     if (!rule) return nullptr;
@@ -124,13 +125,22 @@ void Director::quietUntil(sim::Time until, double shown) {
 void Director::cutAfter(double movie) {
     film_.cutAfter(movie);
     while (!told_.empty() && told_.back().movie > movie) told_.pop_back();
-    if (const cluster::RecordSeq last = film_.beatAt(movie); cast_->reachesBeyond(last)) {
+    const cluster::RecordSeq last = film_.beatAt(movie);
+    if (cast_->reachesBeyond(last)) {
         auto cast = std::make_shared<Cast>(*cast_);
         cast->forgetBeyond(last);
         cast_ = std::move(cast);
     }
     transits_.clear();
+    // The story that runs there goes on: it repeats no sentence, and skips no number.
+    while (!stories_.empty() && stories_.back() > last) stories_.pop_back();
     lastTold_.clear();
+    number_ = 0;
+    for (const Told& told : told_) {
+        if (!told.rule || (!stories_.empty() && told.beat.seq < stories_.back())) continue;
+        lastTold_[told.rule] = told.beat.at;
+        number_ = told.number;
+    }
 }
 
 const Director::Told* Director::captionAt(double movie) const {

@@ -74,6 +74,7 @@ private:
     std::deque<Told> told_;
     std::map<const CaptionRule*, sim::Time> lastTold_; // looked up, never walked through
     int number_ = 0;
+    std::vector<cluster::RecordSeq> stories_; // the beats that began one
     std::vector<Cue> script_;
     cluster::RecordSeq scriptEnd_ = 0; // records from here on are told by the rules
 };

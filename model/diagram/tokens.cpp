@@ -97,6 +97,10 @@ public:
                 continue;
             }
             if (ends(router_, *t).first == UINT32_MAX) continue;
+            // A client that hangs up after its answer is not "nobody here".
+            if (t->kind == TransitKind::Reset && t->from.process() == t->origin.process() &&
+                router_.process(t->from.process())->kind == cluster::ProcessKind::Client)
+                continue;
             // Where the control plane is not drawn its messages have no road.
             if (router_.route(t->from.process(), t->to.process()).road.points.empty()) continue;
             const double tail = t->loss == network::Loss::None ? 0 : burstMs;
