@@ -1,6 +1,7 @@
 // What is asked before a machine is taken away.
 #include "app/window/acts.h"
 #include "app/window/popover.h"
+#include "views/style/as_is.h"
 #include "views/style/trace_words.h"
 
 #include <QCheckBox>
@@ -29,7 +30,7 @@ void Acts::askRemoval(const QString& machine, QPoint at) {
                                : tr("First its etcd member leaves, and the others must agree. Then "
                                     "the machine goes, with its disk."));
         const auto said = cluster::warningBefore(*now, cluster::RemoveMachine{name, forced});
-        warning->setText(said ? views::sentenceText(*said) : QString());
+        warning->setText(said ? views::shownAsIs(views::sentenceText(*said)) : QString());
         warning->setVisible(said.has_value());
         form->fitForm();
     };

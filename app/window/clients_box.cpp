@@ -1,5 +1,6 @@
 #include "app/window/clients_box.h"
 
+#include "views/style/as_is.h"
 #include "views/style/fonts.h"
 
 #include <QClipboard>
@@ -99,7 +100,7 @@ void ClientsBox::turn(State state, const QString& why) {
     terminal_->setEnabled(state == State::Open && !terminalProgram().isEmpty());
     stop_->setEnabled(state != State::Opening);
     retranslate();
-    if (!why.isEmpty()) note_->setText(why);
+    if (!why.isEmpty()) note_->setText(views::shownAsIs(why));
 }
 
 void ClientsBox::retranslate() {

@@ -192,6 +192,7 @@ void MainWindow::connectViews() {
     connect(question_, &views::QuestionBar::roomTaken, caption_, &views::CaptionStrip::keepFree);
     connectDock();
     connect(request_, &views::RequestPanel::momentWanted, &session_, &Session::seek);
+    connect(request_, &views::RequestPanel::closeWanted, &session_, &Session::closeRequest);
     connect(inspector_, &views::Inspector::beatWanted, this, &MainWindow::jumpTo);
     connect(inspector_, &views::Inspector::shown, this, [this](bool shown) {
         if (isPresenting() && shown) dock_->close(); // there is room for one
@@ -392,8 +393,12 @@ void MainWindow::changeEvent(QEvent* event) {
 void MainWindow::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Escape) {
         if (present_->isChecked()) return present_->trigger();
+        if (canvas_->selection().isEmpty()) session_.closeRequest();
         canvas_->select({});
     }
+    // On the canvas it counts when it is released, because holding it pans.
+    if (event->key() == Qt::Key_Space && !event->isAutoRepeat() && !canvas_->hasFocus())
+        return session_.togglePlay();
     QMainWindow::keyPressEvent(event);
 }
 
@@ -413,6 +418,11 @@ bool MainWindow::pressEnter(QObject* watched, const QKeyEvent& pressed) {
 // Space and the arrows belong to time wherever the focus is, except where somebody types or works
 // through a list.
 bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
+    // Qt would give the focus of a panel that closes to the next button, and Space would press it.
+    if (event->type() == QEvent::Hide && !event->spontaneous() && isVisible() &&
+        (watched == dock_ || watched == inspector_ || watched == request_) &&
+        static_cast<QWidget*>(watched)->isAncestorOf(focusWidget()))
+        canvas_->setFocus();
     const bool key = event->type() == QEvent::KeyPress || event->type() == QEvent::KeyRelease;
     if (!key || !isActiveWindow() || QApplication::activePopupWidget())
         return QMainWindow::eventFilter(watched, event);

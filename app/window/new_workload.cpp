@@ -4,6 +4,7 @@
 
 #include "api/schedule.h"
 #include "scheduler/framework/registry.h"
+#include "views/style/as_is.h"
 
 #include <QComboBox>
 #include <QLineEdit>
@@ -171,7 +172,7 @@ void Acts::askWorkload(NewWorkload kind, QPoint at, const QString& node) {
     if (scheduler)
         form->form()->addRow(tr("Scheduler"), scheduler);
     else
-        form->form()->addRow(tr("nodeName"), new QLabel(node, form));
+        form->form()->addRow(tr("nodeName"), new QLabel(views::shownAsIs(node), form));
     form->onDone([=, this]() -> QString {
         if (!isName(name->text()))
             return tr("A name has lower-case letters, digits and hyphens, 63 at most.");

@@ -22,6 +22,7 @@ PreferencesDialog::PreferencesDialog(Preferences& preferences, QWidget* parent)
     , budget_(new QSpinBox(memory_))
     , used_(new QLabel(memory_))
     , autosave_(new QLabel(this)) {
+    autosave_->setTextFormat(Qt::PlainText); // it names a folder
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(460);
     auto* layout = new QVBoxLayout(this);

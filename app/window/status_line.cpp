@@ -69,9 +69,9 @@ void StatusLine::setMoment(const Moment& moment, bool hasFile) {
             : QString());
     // To be read by a pointer that rests there.
     if (moment.rests || figures_.workers->underMouse())
-        figures_.workers->setToolTip(views::nodesAndWhy(now));
+        figures_.workers->setToolTip(views::shownAsIs(views::nodesAndWhy(now)));
     if (moment.rests || figures_.pods->underMouse())
-        figures_.pods->setToolTip(views::podsAndWhy(now));
+        figures_.pods->setToolTip(views::shownAsIs(views::podsAndWhy(now)));
     const QString branch = views::menuAsIs(QString::fromStdString(moment.branch));
     branch_->setText((moment.branchId == 0 ? tr("branch %1").arg(branch) : branch) + " · " +
                      (moment.changed ? tr("not saved")

@@ -99,7 +99,7 @@ void TimeActs::fillBranch(QMenu& menu, std::uint32_t id) {
     menu.addAction(tr("Show it"), this, [this, id] { session_.switchTo(id); });
     menu.addAction(tr("Compare side by side"), this, [this, id] { Q_EMIT compareWanted(id); });
     menu.addAction(tr("Rename…"), this, [this, id] { askName(id); });
-    const QString why = QString::fromStdString(branch.whyKept);
+    const QString why = views::menuAsIs(QString::fromStdString(branch.whyKept));
     QAction* remove =
         menu.addAction(why.isEmpty() ? tr("Delete…") : tr("Delete") + QStringLiteral("  –  ") + why,
                        this, [this, id] { askRemoval(id); });

@@ -1,6 +1,7 @@
 #include "app/window/who_talks_box.h"
 
 #include "views/canvas/words.h"
+#include "views/style/as_is.h"
 
 #include <QDialogButtonBox>
 #include <QHeaderView>
@@ -77,7 +78,7 @@ void WhoTalksBox::setRules(const cluster::WhoTalks& rules) {
                 bold.setWeight(QFont::DemiBold);
                 cell->setFont(bold);
             }
-            cell->setToolTip(reasonOf(std::size_t(from), std::size_t(to)));
+            cell->setToolTip(views::shownAsIs(reasonOf(std::size_t(from), std::size_t(to))));
             table_->setItem(from, to, cell);
         }
     if (count > 1) table_->setCurrentCell(1, count > 2 ? 2 : 0);
@@ -110,7 +111,7 @@ void WhoTalksBox::tell() {
     if (rules_.unseen > 0)
         text +=
             QStringLiteral(" ") + tr("%1 more workloads are not in the table.").arg(rules_.unseen);
-    says_->setText(text);
+    says_->setText(views::shownAsIs(text));
 }
 
 } // namespace maqueta::app

@@ -44,6 +44,18 @@ class AsIsTest : public QObject {
             if (shown.contains(foreign) && !shown.contains(QLatin1String("AsIs(")))
                 out << match.captured() + shown;
         }
+        // A tooltip is one sentence of ours, or it says how it is shown: whatever is put together
+        // may hold a name one day.
+        static const QRegularExpression tips(QStringLiteral(R"((?:setToolTip|::showText)\()"));
+        static const QRegularExpression ours(QStringLiteral(
+            R"(^(?:\w+,\s*)?(?:\w+ \? )?(?:tr\((?:\s*\x22[^\x22]*\x22)+\)(?: : )?)+(?:,\s*this)?$)"));
+        for (auto call = tips.globalMatch(source); call.hasNext();) {
+            const auto match = call.next();
+            const QString shown = argumentsAt(source, match.capturedEnd());
+            if (!shown.contains(ours) && !shown.contains(QLatin1String("AsIs(")))
+                out << match.captured() + shown;
+        }
+        out.removeDuplicates();
         return out;
     }
 
@@ -59,6 +71,7 @@ private Q_SLOTS:
     void itStaysText() {
         QFETCH(QString, text);
         QCOMPARE(seen(views::shownAsIs(text)), text);
+        QCOMPARE(seen(views::paragraphAsIs(text)), text);
         QString menu = views::menuAsIs(text);
         menu.replace(QLatin1String("&&"), QLatin1String("\x01"));
         QVERIFY(!menu.contains('&'));
@@ -69,6 +82,8 @@ private Q_SLOTS:
         QCOMPARE(careless("x->setToolTip(tr(\"%1\").arg(QString::fromStdString(m.name)));").size(),
                  1);
         QCOMPARE(careless("menu.addAction(QFileInfo(p).fileName(), [p] { open(p); });").size(), 1);
+        QCOMPARE(careless("setToolTip(state.says);").size(), 1);
+        QCOMPARE(careless("QToolTip::showText(at, tr(\"%1 forks\").arg(name), this);").size(), 1);
         QVERIFY(careless("x->setToolTip(shownAsIs(QString::fromStdString(m.name)));").isEmpty());
         QVERIFY(
             careless("menu.addAction(tr(\"Open\"), [p] { QFileInfo(p).fileName(); });").isEmpty());

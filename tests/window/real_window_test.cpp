@@ -1,6 +1,7 @@
 // The window on a real X display, worked with a real pointer and real keys: a worker is dragged
 // from the palette to the canvas, the leader of etcd loses its power by a click on its switch,
 // undo takes that back, the timeline is scrubbed. What happened is read from the saved document.
+// The pointer also rests on parts, Space follows a drop, and a Spanish keyboard types accents.
 //
 // Needs Xvfb and xdotool; without them it is skipped, and says so.
 #include "app/window/main_window.h"
@@ -13,6 +14,8 @@
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTextDocumentFragment>
+#include <QToolTip>
 
 #include <atomic>
 #include <memory>
@@ -92,6 +95,24 @@ private:
         return acts;
     }
 
+    QPoint centreOf(const views::Part& part) const {
+        return global(window_->canvas()->boxOf(part).center());
+    }
+    views::Part firstPodOf(const std::string& workload) const {
+        for (const cluster::PodPicture& pod : picture().pods)
+            if (pod.workload == workload)
+                return {.kind = views::Part::Kind::Pod,
+                        .ns = QString::fromStdString(pod.ns),
+                        .name = QString::fromStdString(pod.name)};
+        return {};
+    }
+    static QString tipShown() {
+        return QToolTip::isVisible()
+                   ? QTextDocumentFragment::fromHtml(QToolTip::text()).toPlainText()
+                   : QString();
+    }
+    bool playing() const { return window_->session().latest()->playing; }
+
 private Q_SLOTS:
     void initTestCase() {
         if (!displayRuns) return;
@@ -111,6 +132,25 @@ private Q_SLOTS:
         if (!displayRuns) QSKIP("Xvfb or xdotool is missing: the real window was not tried");
     }
     void cleanupTestCase() { window_.reset(); }
+
+    void aPointerThatRestsIsToldWhatIsThere() {
+        using Kind = views::Part::Kind;
+        const views::Part etcd{.kind = Kind::Process,
+                               .machine = "control-plane-2",
+                               .process = cluster::ProcessKind::Etcd};
+        for (const views::Part& part : {firstPodOf("web"), etcd}) {
+            const QString says = views::explained(part, picture());
+            QVERIFY(!says.isEmpty());
+            pointTo(centreOf(part));
+            QTRY_COMPARE_WITH_TIMEOUT(tipShown(), says, 10'000);
+        }
+        const QRectF card =
+            window_->canvas()->boxOf({.kind = Kind::Machine, .machine = "worker-1"});
+        pointTo(global({card.x() + 22, card.y() + 24}));
+        QTRY_COMPARE_WITH_TIMEOUT(tipShown(), "A click cuts the power of worker-1.", 10'000);
+        pointTo(window_->canvas()->viewport()->mapToGlobal(QPoint(20, 300)));
+        QTRY_VERIFY(!QToolTip::isVisible());
+    }
 
     void aWorkerIsDraggedFromThePaletteToTheCanvas() {
         const QRect item = window_->palette()->rectOf("worker");
@@ -212,6 +252,76 @@ private Q_SLOTS:
         QVERIFY(document);
         QCOMPARE(document->cursor, picture().now);
     }
+
+    void spacePausesAfterADropAndItsForm() {
+        window_->session().openDefault();
+        QTRY_VERIFY_WITH_TIMEOUT(playing() && !picture().machine("worker-5"), longestMs);
+        QTest::qWait(settleMs);
+        drag(window_->palette()->viewport()->mapToGlobal(
+                 window_->palette()->rectOf("deployment").center()),
+             window_->canvas()->viewport()->mapToGlobal(QPoint(40, 300)));
+        QTRY_VERIFY_WITH_TIMEOUT(QApplication::activePopupWidget(), longestMs);
+        xdotool({"key", "Return"});
+        QTRY_COMPARE_WITH_TIMEOUT(window_->session().latest()->edits.size(), 1U, longestMs);
+        QVERIFY(playing());
+        xdotool({"key", "space"});
+        QTRY_VERIFY_WITH_TIMEOUT(!playing(), 10'000);
+    }
+
+    void spacePlaysAfterAPanelIsClosed() {
+        auto* dock = window_->findChild<app::DockPages*>();
+        const QToolButton* opener = dock->openers().constLast(); // of the terminal
+        click(opener->mapToGlobal(opener->rect().center()));
+        QTRY_VERIFY(dock->isAncestorOf(QApplication::focusWidget()));
+        click(opener->mapToGlobal(opener->rect().center()));
+        QTRY_VERIFY(dock->isHidden());
+        for (const bool plays : {!playing(), playing()}) {
+            xdotool({"key", "space"});
+            QTRY_COMPARE_WITH_TIMEOUT(playing(), plays, 10'000);
+        }
+    }
+
+    void aFollowedRequestGoesWithItsPanel() {
+        auto* panel = window_->findChild<views::RequestPanel*>();
+        const auto drawn = [&] {
+            return !window_->canvas()->currentFrame().picture->request.empty();
+        };
+        for (const bool byKey : {false, true}) {
+            window_->session().act(
+                cluster::SendRequest{.pod = {}, .workload = "web", .to = "http://api"});
+            QTRY_VERIFY_WITH_TIMEOUT(panel->isVisible() && drawn(), longestMs);
+            QTest::qWait(settleMs);
+            if (byKey)
+                xdotool({"key", "Escape"});
+            else
+                for (const QToolButton* button : panel->findChildren<QToolButton*>())
+                    if (button->accessibleName() == "Close") {
+                        click(button->mapToGlobal(button->rect().center()));
+                        break;
+                    }
+            QTRY_VERIFY_WITH_TIMEOUT(!panel->isVisible() && !drawn(), 10'000);
+            const sim::Time later = picture().now + sim::seconds(20);
+            window_->session().seek(later);
+            QTRY_VERIFY_WITH_TIMEOUT(picture().now >= later, longestMs);
+            QVERIFY(picture().request.empty());
+        }
+    }
+
+    void deadKeysTypeInTheTerminal() {
+        if (QProcess::execute("setxkbmap", {"es"}) != 0)
+            QSKIP("setxkbmap is missing: dead keys were not tried");
+        views::ShellView shell;
+        QByteArray typed;
+        connect(&shell, &views::ShellView::answered, this,
+                [&](const QByteArray& bytes) { typed += bytes; });
+        shell.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&shell));
+        xdotool({"windowfocus", QString::number(shell.winId())});
+        QTRY_VERIFY(shell.hasFocus());
+        xdotool({"key", "--delay", "50", "m", "dead_acute", "a", "s", "dead_circumflex", "space",
+                 "dead_grave", "space", "dead_diaeresis", "u", "ntilde"});
+        QTRY_COMPARE(QString::fromUtf8(typed), QString("más^`üñ"));
+    }
 };
 
 static int runOnADisplay(int argc, char** argv) {
@@ -241,3 +351,5 @@ static int runOnADisplay(int argc, char** argv) {
 
 MAQUETA_TEST_MAIN(runOnADisplay)
 #include "real_window_test.moc"
+#include "views/glossary/glossary.h"
+#include "views/terminal/shell_view.h"

@@ -154,9 +154,9 @@ bool CanvasView::dropAt(QPoint at) {
         endDrag();
     }
     if (!accepted) return false;
+    setFocus(); // Space pauses from now on, also after a form that the drop opens
     if (item == DragItem(Tool::Partition)) {
         cut_ = std::make_unique<CutEditor>(*scene_, where.x(), QStringList{});
-        setFocus();
         scene_->update();
     } else {
         Q_EMIT dropped(item, target, where, pinned);

@@ -3,7 +3,6 @@
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/cut_editor.h"
 #include "views/glossary/glossary.h"
-#include "views/style/as_is.h"
 #include "views/style/trace_words.h"
 
 #include <QApplication>
@@ -115,7 +114,13 @@ void CanvasView::pan(QPoint by) {
     seenChanged();
 }
 
-QString CanvasView::faultTip(const Part& part) const {
+QString CanvasView::tipAt(QPoint viewportPoint) const {
+    if (scene_->empty() || cut_ || !isNothing(armed_)) return {};
+    if (const cluster::MachinePicture* machine = machineOf(switchAt(viewportPoint)))
+        return (machine->on ? tr("A click cuts the power of %1.") : tr("A click switches %1 on."))
+            .arg(QString::fromStdString(machine->spec.name));
+    const Part part = partAt(viewportPoint);
+    if (part.kind != Part::Kind::Fault) return explained(part, scene_->picture());
     const auto& faults = scene_->picture().faults;
     if (part.fault >= faults.size()) return {};
     return tr("%1. A click heals it.").arg(sentenceText(faults[part.fault].says));
@@ -132,8 +137,7 @@ void CanvasView::hover(QPoint viewportPoint) {
     if (part == hovered_) return;
     hovered_ = part;
     scene_->editMarks().hovered = part;
-    viewport()->setToolTip(shownAsIs(
-        part.kind == Part::Kind::Fault ? faultTip(part) : explained(part, scene_->picture())));
+    QToolTip::hideText(); // it was about the part before
     scene_->update();
     Q_EMIT partHovered(part);
 }

@@ -7,11 +7,13 @@
 #include "views/canvas/minimap.h"
 #include "views/canvas/overlay.h"
 #include "views/canvas/words.h"
+#include "views/style/as_is.h"
 
 #include <QAccessible>
 #include <QEvent>
 #include <QKeyEvent>
 #include <QPaintEvent>
+#include <QToolTip>
 
 #include <cmath>
 
@@ -301,6 +303,12 @@ bool CanvasView::event(QEvent* event) {
 }
 
 bool CanvasView::viewportEvent(QEvent* event) {
+    // QGraphicsView would ask the scene's items, and never the viewport.
+    if (event->type() == QEvent::ToolTip) {
+        const auto* help = static_cast<QHelpEvent*>(event);
+        QToolTip::showText(help->globalPos(), paragraphAsIs(tipAt(help->pos())), viewport());
+        return true;
+    }
     if (event->type() == QEvent::Leave && hovered_) {
         hovered_ = {};
         scene_->editMarks().hovered = {};

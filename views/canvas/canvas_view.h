@@ -169,7 +169,7 @@ private:
     void finishCut(bool apply);
     void pressInCut(QPoint at);
     bool cutKey(QKeyEvent* event);
-    QString faultTip(const Part& part) const;
+    QString tipAt(QPoint viewportPoint) const;
     void seenChanged(); // another part of the picture is in view
     Part dropPartAt(QPoint viewportPoint) const;
     void beginDrop(const maqueta::views::DragItem& item);

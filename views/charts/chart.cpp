@@ -1,5 +1,6 @@
 #include "views/charts/chart.h"
 
+#include "views/style/as_is.h"
 #include "views/style/fonts.h"
 
 #include <QGraphicsLayout>
@@ -185,8 +186,8 @@ void Chart::mouseMoveEvent(QMouseEvent* event) {
         if (!data_.seconds.empty()) Q_EMIT momentChosen(secondsAt(event->position()));
         return;
     }
-    QToolTip::showText(event->globalPosition().toPoint(), readAt(secondsAt(event->position())),
-                       this);
+    QToolTip::showText(event->globalPosition().toPoint(),
+                       shownAsIs(readAt(secondsAt(event->position()))), this);
 }
 
 // Where it is low, the names of its lines stand beside them.

@@ -1,5 +1,6 @@
 #include "views/chrome/chrome.h"
 
+#include "views/style/as_is.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 
@@ -179,7 +180,7 @@ QPalette chromePalette(Theme theme) {
 // The style sheet's separators have no words.
 void addHeading(QMenu& menu, const QString& text) {
     if (!menu.isEmpty()) menu.addSeparator();
-    auto* words = new QLabel(text, &menu);
+    auto* words = new QLabel(shownAsIs(text), &menu);
     words->setObjectName(QStringLiteral("menuHeading"));
     auto* line = new QWidgetAction(&menu);
     line->setDefaultWidget(words);

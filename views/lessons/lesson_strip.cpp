@@ -1,5 +1,6 @@
 #include "views/lessons/lesson_strip.h"
 
+#include "views/style/as_is.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 
@@ -21,7 +22,7 @@ LessonButton::LessonButton(const LessonCard& card, QWidget* parent)
     setFocusPolicy(Qt::TabFocus);
     setAccessibleName(card.title);
     setAccessibleDescription(card.subtitle);
-    setToolTip(card.title + QStringLiteral(": ") + card.subtitle);
+    setToolTip(shownAsIs(card.title + QStringLiteral(": ") + card.subtitle));
 }
 
 void LessonButton::setTheme(Theme theme) {

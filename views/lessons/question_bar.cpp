@@ -1,6 +1,7 @@
 #include "views/lessons/question_bar.h"
 
 #include "views/chrome/caption_strip.h"
+#include "views/style/as_is.h"
 #include "views/style/fonts.h"
 
 #include <QEvent>
@@ -11,6 +12,7 @@ namespace maqueta::views {
 
 QuestionBar::QuestionBar(QWidget* parent)
     : QWidget(parent), row_(new QHBoxLayout(this)), text_(new QLabel(this)) {
+    text_->setTextFormat(Qt::PlainText);
     setObjectName(QStringLiteral("questionBar"));
     setAttribute(Qt::WA_StyledBackground);
     row_->setContentsMargins(22, 0, 14, 0);
@@ -92,7 +94,7 @@ void QuestionBar::settle() {
 QToolButton* QuestionBar::button(const QString& text) {
     auto* made = new QToolButton(this);
     made->setObjectName(QStringLiteral("answer"));
-    made->setText(text);
+    made->setText(menuAsIs(text));
     made->setFocusPolicy(Qt::TabFocus);
     row_->insertWidget(row_->count() - 1, made);
     made->show(); // at once: it counts when the bar is measured

@@ -2,6 +2,7 @@
 
 #include "views/canvas/drag_item.h"
 #include "views/palette/fly_back.h"
+#include "views/style/as_is.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 #include "views/style/glyphs.h"
@@ -318,6 +319,7 @@ PaletteView::PaletteView(QWidget* parent)
     layout->addWidget(list_);
     layout->addWidget(fold_, 0, Qt::AlignRight);
     list_->setObjectName(QStringLiteral("palette"));
+    list_->setFocusPolicy(Qt::TabFocus); // a click leaves the focus on the canvas
     list_->setDragEnabled(true);
     list_->setDropIndicatorShown(false);
     list_->setFrameShape(QFrame::NoFrame);
@@ -409,7 +411,8 @@ void PaletteView::fill() {
         item->setData(Qt::AccessibleTextRole, local(entry.name));
         item->setSizeHint({0, open_ ? scaled(32) : 44});
         if (open_) item->setText(local(entry.name));
-        item->setToolTip(open_ ? local(entry.tip) : local(entry.name) + "\n" + local(entry.tip));
+        item->setToolTip(
+            shownAsIs(open_ ? local(entry.tip) : local(entry.name) + "\n" + local(entry.tip)));
     }
 }
 

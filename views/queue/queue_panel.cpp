@@ -1,5 +1,6 @@
 #include "views/queue/queue_panel.h"
 
+#include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/tables.h"
 
@@ -91,8 +92,8 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
     const QueuedPicture& pod = queue_.pods[static_cast<std::size_t>(index.row())];
     if (role == Qt::DisplayRole) return cell(pod, index.column());
     if (role == Qt::ToolTipRole)
-        return pod.message.empty() ? cell(pod, index.column())
-                                   : QString::fromStdString(pod.message);
+        return shownAsIs(pod.message.empty() ? cell(pod, index.column())
+                                             : QString::fromStdString(pod.message));
     if (role == Qt::FontRole && index.column() == Since) return monoLetters();
     return {};
 }

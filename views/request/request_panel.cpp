@@ -2,6 +2,7 @@
 
 #include "diagram/request_path.h"
 #include "views/canvas/words.h"
+#include "views/style/as_is.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
@@ -43,9 +44,9 @@ QuestionStep::QuestionStep(int number, QWidget* parent) : QAbstractButton(parent
 void QuestionStep::setState(const State& state) {
     if (state == state_) return;
     state_ = state;
-    setText(state.question);
+    setText(menuAsIs(state.question));
     setAccessibleDescription(state.says);
-    setToolTip(state.says);
+    setToolTip(shownAsIs(state.says));
     setEnabled(state.answered);
     update();
 }
@@ -136,10 +137,7 @@ RequestPanel::RequestPanel(QWidget* parent)
     }
     rows->addLayout(head);
     rows->addLayout(questions_);
-    connect(close_, &QToolButton::clicked, this, [this] {
-        closed_ = began_;
-        hide();
-    });
+    connect(close_, &QToolButton::clicked, this, &RequestPanel::closeWanted);
     retranslate();
     settle();
     hide();
@@ -147,10 +145,7 @@ RequestPanel::RequestPanel(QWidget* parent)
 
 void RequestPanel::setPicture(const cluster::Picture& picture) {
     const auto now = diagram::legNow(picture);
-    if (now) began_ = picture.request.front().began;
-    const bool wanted = now && began_ != closed_;
-    if (!now) closed_ = sim::Time::never();
-    if (wanted) {
+    if (now) {
         const cluster::RequestLeg& leg = picture.request[*now];
         showLegs(picture, *now);
         showSteps(picture, leg);
@@ -158,7 +153,7 @@ void RequestPanel::setPicture(const cluster::Picture& picture) {
         const sim::Time until = back.given(picture.now) ? back.at : picture.now;
         time_->setText(durationText(until - leg.began, back.given(picture.now)));
     }
-    setVisible(wanted);
+    setVisible(now.has_value());
 }
 
 // "Visitor → web", "web → api"; each leads to the moment at which it began to be answered.
@@ -180,7 +175,7 @@ void RequestPanel::showLegs(const cluster::Picture& picture, std::size_t now) {
         const QString from = leg.pod.empty() ? tr("Visitor") : toQString(leg.workload);
         const std::string& to = leg.service.empty() ? leg.asks : leg.service;
         auto* tab = tabs_[qsizetype(i)];
-        tab->setText(QStringLiteral("%1 → %2").arg(from, toQString(to)));
+        tab->setText(menuAsIs(QStringLiteral("%1 → %2").arg(from, toQString(to))));
         tab->setChecked(i == now);
         sim::Time at = leg.began;
         for (const cluster::RequestAnswer& answer : leg.answers)

@@ -49,13 +49,14 @@ class RequestPanel final : public QWidget {
 
 public:
     explicit RequestPanel(QWidget* parent = nullptr);
-    // Hides itself while there is nothing to follow, and once a person has closed it.
+    // Hides itself while there is nothing to follow.
     void setPicture(const cluster::Picture& picture);
     void setTheme(Theme theme);
     void setPresenting(bool presenting);
 
 Q_SIGNALS:
     void momentWanted(sim::Time at);
+    void closeWanted();
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -74,8 +75,6 @@ private:
     std::array<QuestionStep*, cluster::questionCount> steps_;
     QVector<QToolButton*> tabs_;
     std::array<sim::Time, cluster::questionCount> answered_; // when
-    sim::Time began_;
-    sim::Time closed_ = sim::Time::never(); // the beginning of a request that nobody wants to see
     Theme theme_ = Theme::Light;
     bool presenting_ = false;
 };

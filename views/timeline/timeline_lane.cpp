@@ -1,5 +1,6 @@
 #include "views/timeline/timeline_lane.h"
 
+#include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -293,14 +294,14 @@ bool TimelineLane::event(QEvent* event) {
     const auto* help = static_cast<QHelpEvent*>(event);
     const QPoint at = inUnits(help->pos());
     if (const ForkMark* fork = forkAt(at)) {
-        QToolTip::showText(help->globalPos(), tr("%1 goes another way from here").arg(fork->name),
-                           this);
+        QToolTip::showText(help->globalPos(),
+                           shownAsIs(tr("%1 goes another way from here").arg(fork->name)), this);
     } else if (const Mark* mark = markAt(at)) {
         const cluster::Beat& beat = (*state_.beats)[mark->beat];
         QToolTip::showText(help->globalPos(),
-                           QStringLiteral("%1  %2: %3")
-                               .arg(QString::fromStdString(sim::clockText(beat.at, 3)),
-                                    beatPart(beat), beatSentence(beat)),
+                           shownAsIs(QStringLiteral("%1  %2: %3")
+                                         .arg(QString::fromStdString(sim::clockText(beat.at, 3)),
+                                              beatPart(beat), beatSentence(beat))),
                            this);
     } else {
         QToolTip::hideText();

@@ -1,6 +1,7 @@
 #include "views/timeline/transport.h"
 
 #include "views/chrome/chrome.h"
+#include "views/style/as_is.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
@@ -174,7 +175,8 @@ void Transport::setState(bool playing, diagram::Pacing pacing, double rate) {
 void Transport::retranslate() {
     const auto say = [](TransportButton* button, const QString& name, const QString& keys) {
         button->setAccessibleName(name);
-        button->setToolTip(keys.isEmpty() ? name : QStringLiteral("%1 (%2)").arg(name, keys));
+        button->setToolTip(
+            shownAsIs(keys.isEmpty() ? name : QStringLiteral("%1 (%2)").arg(name, keys)));
     };
     say(begin_, tr("To the beginning"), tr("Home"));
     say(back_, tr("One beat back"), tr("Left"));
