@@ -1,5 +1,6 @@
 #include "app/session/kubectl.h"
 
+#include "api/codec/parts.h"
 #include "app/session/kubectl_words.h"
 #include "base/hash.h"
 #include "manifest/review.h"
@@ -89,8 +90,9 @@ KubectlAnswer remove(const KubectlWords& words, const cluster::World& world) {
                                         "not specify resource arguments as well"));
         for (const manifest::ManifestObject& object : objectsOfFiles(words, why)) {
             const base::Json& meta = object.json["metadata"];
+            const base::Text ns = api::codec::textAt(meta, "namespace");
             answer.acts.push_back(cluster::DeleteObject{.kind = object.json.value("kind", ""),
-                                                        .ns = meta.value("namespace", words.ns()),
+                                                        .ns = ns.empty() ? words.ns() : ns.str(),
                                                         .name = meta.value("name", ""),
                                                         .graceSeconds = grace});
         }

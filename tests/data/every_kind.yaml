@@ -133,7 +133,7 @@ items:
 - {apiVersion: storage.k8s.io/v1, kind: CSIStorageCapacity, metadata: {name: sample}, storageClassName: sample}
 - apiVersion: storage.k8s.io/v1
   kind: VolumeAttachment
-  metadata: {name: sample}
+  metadata: {name: sample, finalizers: [toys.example/stay]} # no pod needs it
   spec: {attacher: sample, nodeName: worker-1, source: {persistentVolumeName: sample}}
 - {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: sample}, value: 5}
 - {apiVersion: v1, kind: ResourceQuota, metadata: {name: sample}, spec: {hard: {pods: 2000}}}

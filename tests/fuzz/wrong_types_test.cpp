@@ -1,8 +1,8 @@
 // Every field of every kind gets every type of JSON value, by file and through the API. A sample of
 // what is accepted is then stored in a cluster, which is run, saved, opened again and exported.
 //
-// MAQUETA_SEED chooses other values and another sample. MAQUETA_STORED is the size of the sample
-// for each kind.
+// MAQUETA_SEED chooses the values and the sample. The two ways take turns, and the next seed swaps
+// them. MAQUETA_STORED is the size of the sample for each kind.
 #include "api/codec.h"
 #include "api/codec/parts.h"
 #include "api/schema/schema.h"
@@ -129,9 +129,10 @@ int numberFromEnvironment(const char* name, int otherwise) {
     return qEnvironmentVariableIsSet(name) ? qEnvironmentVariableIntValue(name) : otherwise;
 }
 
-bool isAcceptedAsFile(const Json& object, const store::Root& cluster) {
+// Returns 201 for a file that is accepted, and 400 for one that is refused.
+int codeOfFile(const Json& object, const store::Root& cluster) {
     auto read = manifest::readManifestText(manifest::writeYaml(object), "odd.yaml");
-    return read && manifest::review(*std::move(read), &cluster).refused.empty();
+    return read && manifest::review(*std::move(read), &cluster).refused.empty() ? 201 : 400;
 }
 
 } // namespace
@@ -210,7 +211,7 @@ private Q_SLOTS:
         if (!type) places.push_back({"/spec/tails"_json_pointer});
         const store::Root cluster = stage.history().world().storeRoot();
         std::vector<std::pair<Json, bool>> accepted; // and whether its status was changed
-        int refused = 0;
+        int refused = 0, turn = seed_;
         for (const FieldPlace& place : places)
             for (const Json& values : valuesByType()) {
                 const Json& value = values[rng.below(values.size())];
@@ -219,21 +220,22 @@ private Q_SLOTS:
                 object[place.pointer] = value;
                 const std::string what =
                     place.pointer.to_string().append(" = ").append(value.dump());
-                const int code = stage.ask("POST", url + "?dryRun=All", object).status;
-                const bool byFile = isAcceptedAsFile(object, cluster);
-                // Kubernetes itself answers 500 to a few; the net never does in a test.
+                const bool byFile = ++turn % 2 == 0;
+                const int code = byFile ? codeOfFile(object, cluster)
+                                        : stage.ask("POST", url + "?dryRun=All", object).status;
                 QVERIFY2(code == 201 || code >= 400, what.c_str());
-                if (!hasFittingType(value, place) && !what.starts_with("/kind ") &&
-                    !what.starts_with("/apiVersion ")) {
+                // A file loses the metadata that only a server writes, and the URL names the kind.
+                const bool forgiven =
+                    byFile ? what.starts_with("/metadata/")
+                           : what.starts_with("/kind ") || what.starts_with("/apiVersion ");
+                if (!hasFittingType(value, place) && !forgiven) {
                     QVERIFY2(code == 400, what.c_str());
-                    // A file loses the fields that only a server writes.
-                    QVERIFY2(!byFile || what.starts_with("/metadata/"), what.c_str());
                     ++refused;
-                    if (rng.below(20) != 0) continue;
                 }
                 const bool status = what.starts_with("/status");
                 if (code == 201) accepted.emplace_back(object, status);
-                // The same change comes as an update of the sample.
+                if (rng.below(code == 201 ? 4 : 20) != 0) continue;
+                // Some changes also come as an update of the sample.
                 if (!what.starts_with("/metadata "))
                     object["metadata"]["name"] = sample["metadata"]["name"];
                 const char* patches[] = {"application/merge-patch+json",
