@@ -100,6 +100,17 @@ private Q_SLOTS:
         QCOMPARE(names(story, Kind::Pod).size(), std::size_t{6});
     }
 
+    void aJobWithMorePodsThanRoomLosesNone() {
+        Story story(cluster::makeTopology(1, 1));
+        story.boot();
+        Json json = job({{"completions", 200}, {"parallelism", 200}, {"backoffLimit", 0}});
+        json["spec"]["template"]["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "100m";
+        apply(story, json);
+        QVERIFY(comesTo(story, Kind::Job, "/status/succeeded", 200));
+        QVERIFY(story.beatAt(cluster::BeatKind::PodUnschedulable) > 0);
+        QVERIFY(story.beatAt(cluster::BeatKind::PodRejected) < 0);
+    }
+
     void aSetOfAMillionStartsWithItsFirstPods_data() {
         QTest::addColumn<QString>("policy");
         QTest::newRow("in order") << "OrderedReady";

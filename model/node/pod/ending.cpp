@@ -132,7 +132,13 @@ void Kubelet::report(std::uint32_t number, PodState& p, Work& s) {
 void Kubelet::refreshStatus(std::uint32_t number, PodState& p, Work& s) {
     if (!p.pod || p.gone) return;
     const bool ending = p.stage == PodStage::Terminating || p.stage == PodStage::Terminated;
-    api::PodStatus status = makePodStatus(p, s.runtime.find(p.uid), hostIp_, s.now, ending);
+    const PodRecord* record = s.runtime.find(p.uid);
+    api::PodStatus status = makePodStatus(p, record, hostIp_, s.now, ending);
+    // The scheduler gives the room away as soon as it hears that the pod has ended. The next pod
+    // must not be rejected because the sandbox of this one is still being stopped.
+    const bool over =
+        status.phase == api::PodPhase::Succeeded || status.phase == api::PodPhase::Failed;
+    if (over && !(record && record->anyRunning(s.now))) count(p, false);
     const bool ready = api::isTrue(status.conditions, "Ready");
     if (ready && !p.wasReady && !p.object().ready())
         s.out.record(PodReady{{p.object().meta.ns, p.object().meta.name, p.uid}});
