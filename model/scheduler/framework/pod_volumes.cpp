@@ -29,6 +29,7 @@ std::string quoted(const Text& name) {
 
 Status PodVolumes::read(const Attempt& attempt) {
     *this = {};
+    listers_ = &attempt.listers;
     bool any = false;
     for (const PodVolume& volume : attempt.facts.volumes) {
         if (volume.source) continue;
@@ -80,7 +81,6 @@ Status PodVolumes::readClaim(const Attempt& attempt, const PodVolume& volume) {
         unboundImmediate_ = true;
         return {};
     }
-    waiting.volumes = volumesFor(listers, claim);
     waiting.claim = std::move(claim);
     waiting_.push_back(std::move(waiting));
     return {};
@@ -123,12 +123,13 @@ bool PodVolumes::find(const api::Node& node, std::vector<const Waiting*>& toProv
     std::vector<Text> taken;
     for (const Waiting& each : waiting_) {
         if (!each.claim.selectedNode.empty()) continue;
-        const auto found = api::findMatchingVolume(each.claim, each.volumes, &node, taken, true);
+        if (!each.volumes) each.volumes = volumesFor(*listers_, each.claim);
+        const auto found = api::findMatchingVolume(each.claim, *each.volumes, &node, taken, true);
         if (!found) {
             toProvision.push_back(&each);
             continue;
         }
-        taken.push_back(each.volumes[*found].name);
+        taken.push_back((*each.volumes)[*found].name);
         choice.bindings.push_back({each.claim.name, taken.back()});
     }
     return true;

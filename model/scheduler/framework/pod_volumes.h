@@ -31,12 +31,14 @@ private:
     struct Waiting {
         api::VolumeClaim claim;
         std::optional<api::StorageClass> storageClass;
-        std::vector<api::Volume> volumes; // of its class, by name
+        // Those that it could get, by name. They are read when the first node comes that far.
+        mutable std::optional<std::vector<api::Volume>> volumes;
     };
     Status readClaim(const Attempt& attempt, const PodVolume& volume);
     bool find(const api::Node& node, std::vector<const Waiting*>& toProvision,
               VolumeChoice& choice) const;
 
+    const Listers* listers_ = nullptr;              // of the attempt
     std::vector<std::optional<api::Volume>> bound_; // by claim; empty = the volume is not there
     std::vector<Waiting> waiting_;                  // the smallest first
     bool unboundImmediate_ = false;
