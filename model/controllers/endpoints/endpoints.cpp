@@ -20,8 +20,12 @@ using api::Pod;
 using api::Versioned;
 using base::Json;
 
-// Only what an endpoint shows of its pod.
+// Only what an endpoint shows of its pod. A pod without an address has no endpoint.
 bool mattersToServices(const Versioned& before, const Versioned& now) {
+    const auto hasAddress = [](const Versioned& pod) {
+        return pod && !pod.as<Pod>().status.podIp.empty();
+    };
+    if (!hasAddress(before) && !hasAddress(now)) return false;
     if (!before || !now) return true;
     const Pod& a = before.as<Pod>();
     const Pod& b = now.as<Pod>();

@@ -5,6 +5,7 @@
 #include "controllers/loop/kept.h"
 #include "controllers/loop/requests.h"
 #include "controllers/loop/step.h"
+#include "controllers/workload/claim.h"
 
 #include <algorithm>
 #include <map>
@@ -24,8 +25,9 @@ constexpr sim::Duration deletionTimeout = sim::minutes(2);
 
 std::vector<Versioned> podsOf(const Seen& seen, const Budget& budget) {
     std::vector<Versioned> pods;
+    OncePerMap covered([&](const api::StringMap& labels) { return budget.covers(labels); });
     seen.forEach(Kind::Pod, budget.meta.ns, [&](const Versioned& pod) {
-        if (budget.covers(pod->meta.labels)) pods.push_back(pod);
+        if (covered(pod->meta.labels)) pods.push_back(pod);
     });
     return pods;
 }
@@ -62,9 +64,12 @@ struct Wanted {
 // What the owners of the pods want together.
 Wanted expectedScale(const Seen& seen, const std::vector<Versioned>& pods) {
     std::map<Text, std::int64_t> scales;
+    const api::OwnerReference* last = nullptr;
     for (const Versioned& pod : pods) {
         const api::OwnerReference* owner = pod->meta.controller();
         if (!owner) continue; // it belongs to nobody, and counts for nothing
+        if (last && *last == *owner) continue;
+        last = owner;
         const auto scale = scaleOf(seen, *owner, pod->meta.ns);
         if (!scale) return {0, 0, "found no controllers for pod \"" + pod->meta.name + "\""};
         scales[scale->uid] = scale->replicas;
@@ -96,7 +101,7 @@ Wanted wantedOf(const Seen& seen, const Budget& budget, const std::vector<Versio
 std::map<Text, sim::Time> disrupted(Sync& sync, const Budget& budget,
                                     const std::vector<Versioned>& pods) {
     std::map<Text, sim::Time> still;
-    if (!budget.status) return still;
+    if (!budget.status || budget.status->disruptedPods.empty()) return still;
     for (const Versioned& pod : pods) {
         const auto since = budget.status->disruptedPods.find(pod->meta.name);
         if (since == budget.status->disruptedPods.end() || pod->meta.terminating()) continue;

@@ -1,6 +1,7 @@
 #include "controllers/volume/persistent_volume.h"
 
 #include "api/kinds/volumes.h"
+#include "api/selector_json.h"
 #include "controllers/loop/kept.h"
 #include "controllers/loop/step.h"
 
@@ -246,6 +247,8 @@ void markForResync(VolumeResync& resync, const api::Object& object) {
 
 // Whether this claim or volume and the other one that it names are bound to each other.
 bool isBoundPair(const Seen& seen, const Versioned& object) {
+    if (api::textMember(api::member(&contentOf(*object.object), "status"), "phase") != "Bound")
+        return false;
     Versioned volumeObject = object, claimObject = object;
     if (object->kind != Kind::PersistentVolume)
         volumeObject =
