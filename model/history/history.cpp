@@ -190,15 +190,14 @@ void History::countBeats() {
     for (const auto& [branch, trail] : trails_) beatBytes_ += bytesOf(trail.beats);
 }
 
-// The Raft log of the newest checkpoint takes what the past leaves of its half: it is most of what
-// a long run of a small cluster holds, and no thinning frees it.
+// The Raft log of the newest checkpoint is most of what a long run of a small cluster holds. No
+// thinning frees it, so it counts only as far as a quarter of the budget is left for checkpoints.
 std::size_t History::memoryUsed() const {
     const Checkpoint& newest = checkpoints_.back();
     const std::int64_t entries = newest.extent.lastEntry + 1 - newest.extent.firstEntry;
     const auto log = static_cast<std::size_t>(static_cast<double>(entries) * newest.entryBytes);
-    const std::size_t past = pastBytes();
-    std::size_t bytes = beatBytes_ + transits_.size() * sizeof(cluster::Transit) +
-                        std::max(past, std::min(past + log, options_.memoryBudget / 2));
+    std::size_t bytes = beatBytes_ + transits_.size() * sizeof(cluster::Transit) + pastBytes();
+    bytes = std::max(bytes, std::min(bytes + log, options_.memoryBudget / 4 * 3));
     for (const Checkpoint& c : checkpoints_) bytes += c.extent.ownBytes;
     for (const auto& [branch, trail] : trails_) bytes += trail.newest.extent.ownBytes;
     return bytes;
