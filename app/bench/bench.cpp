@@ -48,8 +48,8 @@ aim is 12 or less. `--only grow` names all of these:
 
   grow_empty, grow_cron               144 minutes and 24 hours: at rest; with a
                                       CronJob each minute
-  grow_set, grow_parallel_set         a StatefulSet with claims: 40 and 400 pods in
-                                      order; 100 and 1,000 in parallel
+  grow_set, grow_parallel_set         a StatefulSet: 40 and 400 pods in order, with
+                                      claims; 100 and 1,000 in parallel
   grow_job                            a Job of 300 and of 3,000 pods
   grow_services                       200 and 2,000 Services, with visitors
   grow_visitors                       20 visitors a second for 1 and 10 hours

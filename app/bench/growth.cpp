@@ -60,19 +60,6 @@ Json numberedConfigMap(int number) {
             {"data", {{"colour", "blue"}}}};
 }
 
-Work statefulSetWork(int replicas, const char* policy) {
-    Json spec = webReplicas(replicas);
-    spec["serviceName"] = "web";
-    spec["podManagementPolicy"] = policy;
-    spec["volumeClaimTemplates"] = Json::parse(R"([{"metadata": {"name": "data"}, "spec": {
-        "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}])");
-    // The four workers have room for 436 pods. The others wait.
-    return {.objects = {objectWithSpec("apps/v1", "StatefulSet", "web", spec)},
-            .seconds = 4000,
-            .shownAt = "/workloads/0/ready",
-            .least = std::min(replicas, 400)};
-}
-
 // Three pods behind so many Services, and 20 visitors a second from the first minute on.
 Work visitorsWork(int services, int seconds) {
     Work work{.objects = {objectWithSpec("apps/v1", "Deployment", "web", webReplicas(3))},
@@ -106,11 +93,25 @@ Work cronWork(int times) {
 }
 
 Work setWork(int times) {
-    return statefulSetWork(40 * times, "OrderedReady");
+    const int pods = 40 * times;
+    Json spec = webReplicas(pods);
+    spec["serviceName"] = "web";
+    spec["volumeClaimTemplates"] = Json::parse(R"([{"metadata": {"name": "data"}, "spec": {
+        "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}])");
+    return {.objects = {objectWithSpec("apps/v1", "StatefulSet", "web", spec)},
+            .seconds = 4000,
+            .shownAt = "/workloads/0/ready",
+            .least = pods};
 }
 
 Work parallelSetWork(int times) {
-    return statefulSetWork(100 * times, "Parallel");
+    Json spec = webReplicas(100 * times);
+    spec["serviceName"] = "web";
+    spec["podManagementPolicy"] = "Parallel";
+    // The four workers have room for 436 pods. The others wait.
+    return {.objects = {objectWithSpec("apps/v1", "StatefulSet", "web", spec)},
+            .shownAt = "/workloads/0/ready",
+            .least = std::min(100 * times, 400)};
 }
 
 Work jobWork(int times) {
