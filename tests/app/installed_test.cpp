@@ -85,14 +85,15 @@ private Q_SLOTS:
     }
 
     void theMenuEntryStartsThisCopyAndGoesAgain() {
-        const QString program = unpackInto(R"(a "b" $c\d)");
+        const QString program = unpackInto("a \"b\" $c\\d");
         QVERIFY(QDir(folder_.path()).mkpath("tools"));
         writeScript("tools/update-mime-database", "echo \"$1\" >>renewed\n");
         const QString tools = folder_.filePath("tools");
         const QByteArray top = QDir(folder_.path()).canonicalPath().toUtf8();
 
         QCOMPARE(errorsOf(program, {"desktop", "add"}, tools), QByteArray());
-        const QByteArray exec = "\nExec=\"" + top + R"(/a \\"b\\" \\$c\\\\d/maqueta" %f)" + '\n';
+        const QByteArray exec =
+            "\nExec=\"" + top + "/a \\\\\"b\\\\\" \\\\$c\\\\\\\\d/maqueta\" %f\n";
         QVERIFY2(read(launcher_).contains(exec), read(launcher_).constData());
         QVERIFY(read("data/mime/packages/org.maqueta.Maqueta.xml").contains("*.maqueta"));
         QVERIFY(read("data/icons/hicolor/scalable/apps/org.maqueta.Maqueta.svg").contains("<svg"));
