@@ -55,7 +55,7 @@ summary=build/headless/summary.txt
 picture=build/headless/picture.png
 say "there is no display: running two minutes of the cluster headless"
 mkdir -p build/headless
-export QT_QPA_PLATFORM=offscreen
+export QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8
 "$maqueta" run "$@" --for 2m >"$summary"
 "$maqueta" export "$@" --at 2m --to "$picture"
 cat "$summary"
