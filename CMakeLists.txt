@@ -28,9 +28,12 @@ pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
 # RE2 asks for -pthread, which glibc no longer needs and with which g++ would refuse the precompiled headers.
 set_target_properties(PkgConfig::RE2 PROPERTIES INTERFACE_COMPILE_OPTIONS "")
 
-# Warnings are errors in code of our own; nothing else is compiled here.
+# A newer compiler finds new things to warn of, and that must not stop a user's build. So only the presets for
+# developers and continuous integration make warnings errors.
 add_library(maqueta_options INTERFACE)
-target_compile_options(maqueta_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Werror)
+target_compile_options(maqueta_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion)
+# A fused multiply-add rounds differently, and a document must give the same run on every processor.
+target_compile_options(maqueta_options INTERFACE -ffp-contract=off)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
     # At -O3, g++ 12 sees overlapping or endless copies in "text" + std::string (GCC bug 105651), and takes the last
     # of two inlined base::Ref to be used after the first one freed it, not seeing that the count says otherwise.
