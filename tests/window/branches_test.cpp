@@ -47,10 +47,14 @@ private:
     // The beat that runs after an act, or a step, is over.
     void rests() {
         double movie = -1;
-        QTRY_VERIFY_WITH_TIMEOUT(
-            (QTest::qWait(60),
-             std::exchange(movie, stage_.now().frame.movieMs) == stage_.now().frame.movieMs),
-            tests::waitMs);
+        int still = 0; // on a busy computer one look may fall between two frames
+        const auto hasStopped = [&] {
+            QTest::qWait(60);
+            const double now = stage_.now().frame.movieMs;
+            still = std::exchange(movie, now) == now ? still + 1 : 0;
+            return still >= 4;
+        };
+        QVERIFY(QTest::qWaitFor(hasStopped, tests::waitMs));
     }
     // The button in the status bar that names the branch.
     QToolButton* opener() const {
@@ -61,7 +65,7 @@ private:
     static bool click(QMenu* menu, const QString& entry) {
         for (QAction* action : menu->actions())
             if (action->text().startsWith(entry) && action->isEnabled()) {
-                QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(action).center());
+                tests::clickEntry(menu, action);
                 return true;
             }
         return false;
@@ -73,8 +77,7 @@ private:
             auto* menu = qobject_cast<QMenu*>(box);
             for (QAction* action : menu->actions())
                 if (action->menu() && action->text().startsWith(branch)) {
-                    QTest::mouseClick(menu, Qt::LeftButton, {},
-                                      menu->actionGeometry(action).center());
+                    tests::clickEntry(menu, action);
                     QTRY_VERIFY(action->menu()->isVisible());
                     done = click(action->menu(), entry);
                 }

@@ -34,8 +34,7 @@ private:
             auto* menu = qobject_cast<QMenu*>(box);
             for (QAction* action : menu->actions())
                 if (action->text().startsWith(entry) && action->isEnabled()) {
-                    QTest::mouseClick(menu, Qt::LeftButton, {},
-                                      menu->actionGeometry(action).center());
+                    tests::clickEntry(menu, action);
                     clicked = true;
                     return;
                 }

@@ -6,6 +6,7 @@
 
 #include <QApplication>
 #include <QDragEnterEvent>
+#include <QMenu>
 #include <QMimeData>
 #include <QTemporaryDir>
 #include <QTest>
@@ -18,6 +19,15 @@
 namespace maqueta::tests {
 
 constexpr int waitMs = 30'000;
+
+// Moves the pointer onto an entry and clicks it. Qt 6.8 closes a menu when it is clicked before the
+// pointer has moved.
+inline void clickEntry(QMenu* menu, QAction* entry) {
+    const QPoint centre = menu->actionGeometry(entry).center();
+    for (int left = 8; left >= 0; --left)
+        QTest::mouseMove(menu->windowHandle(), centre - QPoint(left, 0));
+    QTest::mouseClick(menu, Qt::LeftButton, {}, centre);
+}
 
 class WindowStage {
 public:
