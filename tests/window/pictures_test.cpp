@@ -13,6 +13,7 @@
 #include <QDir>
 #include <QFontInfo>
 #include <QPainter>
+#include <QRawFont>
 
 #include <algorithm>
 #include <cmath>
@@ -27,6 +28,14 @@ constexpr double mayDiffer = 0.006; // of all pixels: edges of letters on other 
 constexpr int tileSize = 24;
 constexpr double mayDifferInTile = 0.2;
 constexpr int goldenWidth = 640;
+constexpr double mayDifferWithOtherInter = 0.02;
+
+// The pictures were made with Debian 12's Inter. Later versions set every letter a little
+// differently, which adds up over the whole picture.
+bool hasInterOfThePictures() {
+    const QByteArray revision = QRawFont::fromFont(views::textFont(13)).fontTable("head").mid(4, 4);
+    return revision.toHex() == "000304dd";
+}
 
 QString goldenPath(const QString& name) {
     return tests::sourcePath("tests/window/golden/%1.png").arg(name);
@@ -101,6 +110,8 @@ private Q_SLOTS:
             QFontInfo(views::monoFont(13)).family() != QLatin1String("JetBrains Mono"))
             QSKIP("the pictures were made with Inter and JetBrains Mono");
         QApplication::setStyle("Fusion");
+        // The inspector opens this long after a selection, which must not happen in a slow run.
+        QApplication::setDoubleClickInterval(3'600'000);
         QApplication::setFont(views::textFont(13));
         stage_.open({.motion = app::MotionChoice::Full});
         // Beyond everything that may have been shown before the pause.
@@ -156,8 +167,9 @@ private Q_SLOTS:
         }
         const QImage golden = QImage(goldenPath(name)).convertToFormat(QImage::Format_RGB32);
         QVERIFY2(!golden.isNull(), "there is none yet: UPDATE_GOLDEN=1 makes it");
-        const auto fits = [](const Difference& d) {
-            return d.whole <= mayDiffer && d.tile <= mayDifferInTile;
+        const double most = hasInterOfThePictures() ? mayDiffer : mayDifferWithOtherInter;
+        const auto fits = [most](const Difference& d) {
+            return d.whole <= most && d.tile <= mayDifferInTile;
         };
         Difference difference = apart(seen, golden);
         // A busy computer may not have painted it yet.
