@@ -7,11 +7,17 @@ if(MAQUETA_GUI)
     find_package(Qt6 REQUIRED COMPONENTS Widgets)
 endif()
 
+# The QTRY_ macros of Qt 6.8 narrow a number, and the compiler blames the test. This has to follow maqueta_options.
+add_library(test_options INTERFACE)
+if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8)
+    target_compile_options(test_options INTERFACE -Wno-conversion)
+endif()
+
 # What every test program has: main(), and headers that are read once for all of them.
 function(maqueta_test_base name headers)
     add_library(${name} OBJECT test_program.cpp)
     target_include_directories(${name} PUBLIC ${CMAKE_CURRENT_SOURCE_DIR} ${CMAKE_SOURCE_DIR} PRIVATE ${CMAKE_SOURCE_DIR}/model)
-    target_link_libraries(${name} PUBLIC maqueta_options Qt6::Core Qt6::Test ${ARGN})
+    target_link_libraries(${name} PUBLIC maqueta_options test_options Qt6::Core Qt6::Test ${ARGN})
     target_compile_definitions(${name} PUBLIC QT_NO_KEYWORDS)
     target_compile_options(${name} PUBLIC $<$<CONFIG:Release>:-O1>) # the work is done in the libraries
     # g++ takes a test that is compiled together with others for a header.
