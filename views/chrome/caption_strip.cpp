@@ -23,6 +23,15 @@ struct Sentence {
     int lines = 1;
 };
 
+// Measures a text as drawSentence() draws it. In one piece it may be narrower, because some fonts
+// kern a letter with a space.
+double widthOfWords(const QString& text, const QFont& font) {
+    const QFontMetricsF metrics(font);
+    double width = double(text.count(' ')) * metrics.horizontalAdvance(' ');
+    for (const QString& word : text.split(' ')) width += metrics.horizontalAdvance(word);
+    return width;
+}
+
 // Word by word; what has no place on the last line is cut there. True when nothing was.
 bool drawSentence(QPainter& p, const Sentence& sentence) {
     const QFont fonts[] = {panelFont(sentence.px, semiBold), panelFont(sentence.px)};
@@ -147,8 +156,8 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
     const QString bold = notice_.isEmpty() ? caption_.bold : notice_;
     const QString rest = notice_.isEmpty() ? caption_.rest : QString();
     const auto widthAt = [&](double size) {
-        return QFontMetricsF(panelFont(size, semiBold)).horizontalAdvance(bold + ' ') +
-               QFontMetricsF(panelFont(size)).horizontalAdvance(rest);
+        return widthOfWords(bold + ' ', panelFont(size, semiBold)) +
+               widthOfWords(rest, panelFont(size));
     };
     // A little smaller, then in two lines, before anything is cut.
     const double onOneLine = px * 0.8;
