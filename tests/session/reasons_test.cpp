@@ -2,6 +2,8 @@
 // others make room: who they are, on which node, while it waits and after.
 #include "app/session/reasons.h"
 
+#include "app/session/player.h"
+#include "cluster/beat_fields.h"
 #include "stories/story.h"
 #include "test_program.h"
 
@@ -184,6 +186,4 @@ private Q_SLOTS:
 };
 
 MAQUETA_TEST(ReasonsTest)
-#include "app/session/player.h"
-#include "cluster/beat_fields.h"
 #include "reasons_test.moc"

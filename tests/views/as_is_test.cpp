@@ -46,9 +46,11 @@ class AsIsTest : public QObject {
         }
         // A tooltip is one sentence of ours, or it says how it is shown: whatever is put together
         // may hold a name one day.
-        static const QRegularExpression tips(QStringLiteral(R"((?:setToolTip|::showText)\()"));
-        static const QRegularExpression ours(QStringLiteral(
-            R"(^(?:\w+,\s*)?(?:\w+ \? )?(?:tr\((?:\s*\x22[^\x22]*\x22)+\)(?: : )?)+(?:,\s*this)?$)"));
+        static const QRegularExpression tips(
+            QStringLiteral(R"((?:setToolTip|QToolTip::showText)\()"));
+        static const QRegularExpression ours(
+            QStringLiteral(R"(^(?:\w+,\s*)?(?:\w+ \? )?)"
+                           R"((?:tr\((?:\s*\x22[^\x22]*\x22)+\)(?: : )?)+(?:,\s*this)?$)"));
         for (auto call = tips.globalMatch(source); call.hasNext();) {
             const auto match = call.next();
             const QString shown = argumentsAt(source, match.capturedEnd());

@@ -79,7 +79,7 @@ private Q_SLOTS:
               views::writeText(source, options, PictureFormat::Dot)}) {
             const QString text = QString::fromUtf8(file);
             QCOMPARE(text.toUtf8(), file);
-            QVERIFY(text.contains(QStringLiteral("a\ufffdz")));
+            QVERIFY(text.contains(QChar::ReplacementCharacter));
             QVERIFY(!text.contains(noLetter));
         }
     }

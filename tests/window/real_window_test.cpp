@@ -7,7 +7,9 @@
 #include "app/window/main_window.h"
 #include "document/document.h"
 #include "test_program.h"
+#include "views/glossary/glossary.h"
 #include "views/style/fonts.h"
+#include "views/terminal/shell_view.h"
 
 #include <QApplication>
 #include <QProcess>
@@ -351,5 +353,3 @@ static int runOnADisplay(int argc, char** argv) {
 
 MAQUETA_TEST_MAIN(runOnADisplay)
 #include "real_window_test.moc"
-#include "views/glossary/glossary.h"
-#include "views/terminal/shell_view.h"
