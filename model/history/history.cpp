@@ -328,6 +328,7 @@ void History::dropAfter(sim::Time at, std::uint64_t beatSeq) {
 }
 
 base::Status History::act(cluster::Intervention what) {
+    advance(now()); // a replay does an act after every event of its moment
     const std::uint64_t firstSeq = world_.nextSeq();
     Held held;
     if (base::Status status = world_.apply(what, journal_.nextNumber(), held); !status)
