@@ -2,6 +2,7 @@
 
 #include "api/admission.h"
 #include "api/codec.h"
+#include "api/codec/parts.h"
 #include "api/names.h"
 #include "api/patch.h"
 
@@ -38,10 +39,8 @@ constexpr const char* marksOfLife[] = {"uid",
 
 // The spec that the person who applied it had asked for; nullopt where nobody knows that.
 std::optional<Json> askedSpec(const Json& object) {
-    const Json& meta = object["metadata"];
-    const auto notes = meta.find("annotations");
-    if (notes == meta.end() || !notes->contains(lastAppliedNote)) return std::nullopt;
-    const Json& text = (*notes)[lastAppliedNote];
+    const Json& notes = api::codec::at(api::codec::at(object, "metadata"), "annotations");
+    const Json& text = api::codec::at(notes, lastAppliedNote);
     if (!text.is_string()) return std::nullopt;
     const auto said = base::parseJson(text.get<std::string>(), lastAppliedNote);
     if (!said || !said->is_object() || !said->contains("spec") || !(*said)["spec"].is_object())
@@ -116,11 +115,11 @@ void forgetProtection(Json& meta) {
 // The API server gives a Job its selector, and refuses one that it did not make.
 void forgetJobsSelector(Json& job) {
     Json& spec = job["spec"];
-    if (spec.value("manualSelector", false)) return;
+    if (api::codec::at(spec, "manualSelector") == true) return;
     spec.erase("selector");
     const auto clean = [](Json& owner) {
         const auto meta = owner.find("metadata");
-        if (meta == owner.end() || !meta->contains("labels")) return;
+        if (meta == owner.end() || !api::codec::at(*meta, "labels").is_object()) return;
         for (const char* label : jobsLabels) (*meta)["labels"].erase(label);
         eraseIfEmpty(*meta, "labels");
         eraseIfEmpty(owner, "metadata");
@@ -131,7 +130,7 @@ void forgetJobsSelector(Json& job) {
 
 // Without the addresses and ports that the API server chose; None is a wish.
 void forgetAddresses(Json& spec, const std::optional<Json>& asked) {
-    if (spec.value("clusterIP", "") != "None" && !(asked && asked->contains("clusterIP")))
+    if (api::codec::at(spec, "clusterIP") != "None" && !(asked && asked->contains("clusterIP")))
         for (const char* field : {"clusterIP", "clusterIPs"}) spec.erase(field);
     if (!asked || !spec.contains("ports")) return;
     const std::string wishes = asked->value("ports", Json::array()).dump();
@@ -154,11 +153,12 @@ Json asManifest(const api::Object& object) {
         if (object.kind == Kind::PersistentVolume && spec.contains("claimRef") &&
             spec["claimRef"].is_object())
             for (const char* mark : {"uid", "resourceVersion"}) spec["claimRef"].erase(mark);
-        if (spec.contains("template") && spec["template"].contains("metadata"))
+        if (api::codec::at(api::codec::at(spec, "template"), "metadata").is_object())
             spec["template"]["metadata"].erase("creationTimestamp");
     }
     out.erase("status");
     Json& meta = out["metadata"];
+    if (!meta.is_object()) return out;
     for (const char* mark : marksOfLife) meta.erase(mark);
     forgetNotes(meta);
     forgetProtection(meta);

@@ -1,10 +1,14 @@
 #include "manifest/cluster_objects.h"
 
 #include "api/codec.h"
+#include "api/codec/parts.h"
 #include "api/patch.h"
 #include "api/system_objects.h"
 #include "api/walk.h"
+#include "base/base64.h"
 #include "manifest/as_manifest.h"
+#include "manifest/secret_placeholder.h"
+#include "manifest/write_yaml.h"
 
 #include <algorithm>
 #include <array>
@@ -73,10 +77,11 @@ bool isAskedFor(const api::Object& object) {
 // Where a StatefulSet makes its claims, and what they are called up to the pod's number.
 void addClaimNames(const api::Object& set, std::set<std::string>& names) {
     const Json json = api::encode(set, 0);
-    const auto claims = json["spec"].find("volumeClaimTemplates");
-    if (claims == json["spec"].end()) return;
-    for (const Json& claim : *claims)
-        names.insert(set.meta.ns.str() + '/' + claim["metadata"].value("name", "") + '-' +
+    const Json& claims = api::codec::at(api::codec::at(json, "spec"), "volumeClaimTemplates");
+    if (!claims.is_array()) return;
+    for (const Json& claim : claims)
+        names.insert(set.meta.ns.str() + '/' +
+                     api::codec::textAt(api::codec::at(claim, "metadata"), "name").str() + '-' +
                      set.meta.name.str() + '-');
 }
 
@@ -84,6 +89,15 @@ bool isMadeBySet(const api::Object& claim, const std::set<std::string>& names) {
     const std::string name = claim.meta.ns.str() + '/' + claim.meta.name.str();
     const std::size_t number = name.find_last_not_of("0123456789") + 1;
     return number < name.size() && names.contains(name.substr(0, number));
+}
+
+// Applied to a real cluster, it would replace a value with the placeholder.
+bool hasPlaceholder(const Json& json) {
+    static const std::string encoded = base::encodeBase64(secretPlaceholder);
+    if (json.is_structured()) return std::any_of(json.begin(), json.end(), hasPlaceholder);
+    if (!json.is_string()) return false;
+    const auto& text = json.get_ref<const std::string&>();
+    return text == secretPlaceholder || text == encoded;
 }
 
 } // namespace
@@ -107,10 +121,31 @@ std::vector<Json> objectsToApply(const store::Root& root) {
     for (const api::Object* object : found) {
         out.push_back(asManifest(*object));
         // Where it is applied, the provisioner makes another volume.
-        if (object->kind == Kind::PersistentVolumeClaim && out.back().contains("spec") &&
-            provisioned.contains(out.back()["spec"].value("volumeName", "")))
+        const Json& spec = api::codec::at(out.back(), "spec");
+        if (object->kind == Kind::PersistentVolumeClaim &&
+            provisioned.contains(api::codec::textAt(spec, "volumeName").str()))
             out.back()["spec"].erase("volumeName");
     }
+    return out;
+}
+
+ClusterYaml yamlToApply(const store::Root& root) {
+    ClusterYaml out;
+    std::vector<Json> objects;
+    for (Json& object : objectsToApply(root)) {
+        if (!hasPlaceholder(object)) {
+            objects.push_back(std::move(object));
+            continue;
+        }
+        const Json& meta = api::codec::at(object, "metadata");
+        std::string name = api::codec::textAt(object, "kind").str();
+        name.append(" ").append(api::codec::textAt(meta, "namespace").view());
+        name.append("/").append(api::codec::textAt(meta, "name").view());
+        out.text.append("# Left out, because a picture did not hold its values: ").append(name);
+        out.text += '\n';
+        out.leftOut.push_back(std::move(name));
+    }
+    out.text += writeYaml(objects);
     return out;
 }
 

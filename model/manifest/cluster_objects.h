@@ -10,11 +10,19 @@
 #include "base/json.h"
 #include "store/value.h"
 
+#include <string>
 #include <vector>
 
 namespace maqueta::manifest {
 
 // In an order in which they can be applied: what others need comes first; then by key.
 std::vector<base::Json> objectsToApply(const store::Root& root);
+
+struct ClusterYaml {
+    std::string text;
+    // "Secret shop/db": objects with a placeholder for a value. The text names them in comments.
+    std::vector<std::string> leftOut;
+};
+ClusterYaml yamlToApply(const store::Root& root);
 
 } // namespace maqueta::manifest

@@ -2,6 +2,7 @@
 
 #include "base/encoding.h"
 #include "manifest/folder.h"
+#include "manifest/pasted_text.h"
 #include "manifest/read_file.h"
 #include "manifest/yaml.h"
 
@@ -159,10 +160,7 @@ bool hasTooMany(std::string_view text) {
     return false;
 }
 
-// All objects of a text, in their order.
-Result<Objects> readObjects(std::string bytes, const std::string& file, Warnings& warnings) {
-    const auto text = std::make_shared<const std::string>(base::toUtf8(std::move(bytes)));
-    if (hasTooMany(*text)) return tooMany(file);
+Result<Objects> objectsIn(const SharedText& text, const std::string& file, Warnings& warnings) {
     Result<Documents> documents = parseText(text, file, warnings);
     if (!documents) return documents.error();
     Objects out;
@@ -177,6 +175,20 @@ Result<Objects> readObjects(std::string bytes, const std::string& file, Warnings
         if (!added) return added.error();
     }
     return out;
+}
+
+// All objects of a text, in their order.
+Result<Objects> readObjects(std::string bytes, const std::string& file, Warnings& warnings) {
+    const auto text = std::make_shared<const std::string>(base::toUtf8(std::move(bytes)));
+    if (hasTooMany(*text)) return tooMany(file);
+    Result<Objects> objects = objectsIn(text, file, warnings);
+    if (objects) return objects;
+    return causeInPastedText(*text, objects.error(), [&](std::string mended) -> Status {
+        Warnings unheard;
+        const auto again =
+            objectsIn(std::make_shared<const std::string>(std::move(mended)), file, unheard);
+        return again ? Status() : again.error();
+    });
 }
 
 Status readOneFile(const fs::path& path, Objects& out, Warnings& warnings) {

@@ -1,6 +1,7 @@
 #include "manifest/yaml.h"
 
 #include "base/encoding.h"
+#include "manifest/pasted_text.h"
 #include "manifest/yaml_builder.h"
 #include "manifest/yaml_words.h"
 
@@ -122,6 +123,18 @@ Error YamlParser::error() const {
                          place.line, place.column);
 }
 
+// "app:", a no-break space and "web" are one text to YAML. That is allowed, and seldom meant.
+void warnOfNoBreakSpace(const yaml_event_t& event, const std::string& file,
+                        base::Warnings& warnings) {
+    if (event.type != YAML_SCALAR_EVENT || event.data.scalar.style != YAML_PLAIN_SCALAR_STYLE)
+        return;
+    const std::string_view text = viewOf(event.data.scalar.value);
+    const std::size_t at = text.find(noBreakSpace);
+    if (at == text.npos || (at > 0 && (text[at - 1] != ':' || text.find(' ') < at))) return;
+    const TextPlace place = placeOf(event.start_mark);
+    base::warn(warnings, noBreakSpaceAt(file, {place.line, place.column + static_cast<int>(at)}));
+}
+
 // Hands one event to the builder; false when it refuses.
 bool hand(yaml_event_t& event, YamlBuilder& builder) {
     const TextPlace place = placeOf(event.start_mark);
@@ -164,6 +177,7 @@ base::Result<std::vector<YamlDocument>> parseYaml(std::string_view text, const s
     for (bool more = true; more;) {
         YamlEvent event;
         if (!parser.next(event)) return parser.error();
+        if (warnings) warnOfNoBreakSpace(*event.get(), file, *warnings);
         if (!hand(*event.get(), builder)) {
             const Error& error = builder.error();
             return base::refusal(withHint(error.sentence, hintFor(lineOf(text, error.line))),
