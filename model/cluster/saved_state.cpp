@@ -34,7 +34,8 @@ SavedState World::save() const {
                    .visitors = {},
                    .etcdClusterIds = *etcdClusterIds_,
                    .store = newestStore(),
-                   .shelf = {}};
+                   .shelf = {},
+                   .fingerprint = fingerprint_.text()};
     for (const VisitorGroup& group : traffic_->groups)
         if (group.wish.perSecond > 0) out.visitors.push_back(group.wish);
     for (std::uint32_t i = 0; i < machines_.size(); ++i) {

@@ -36,6 +36,7 @@ struct SavedState {
     std::vector<std::uint64_t> etcdClusterIds; // the last is the one in use
     store::Snapshot store;
     std::vector<ShelfSnapshot> shelf;
+    std::string fingerprint = {}; // of the run that led here; empty = unknown
 };
 
 } // namespace maqueta::cluster

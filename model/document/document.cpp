@@ -2,12 +2,13 @@
 
 #include "api/name_rules.h"
 #include "base/fields.h"
+#include "base/saved_json.h"
 #include "cluster/model_number.h"
 #include "cluster/snapshot_bytes.h"
 #include "document/files.h"
 #include "document/milestone_text.h"
 #include "document/picture_file.h"
-#include "history/history.h"
+#include "document/saved_states.h"
 #include "manifest/read_file.h"
 
 #include <cmath>
@@ -21,9 +22,6 @@ using base::Fields;
 using base::Json;
 using base::refusal;
 using base::within;
-
-const char* const damagedMilestone =
-    MAQUETA_TEXT("Refusals", "the saved state of a branch is damaged");
 
 Json actToJson(const history::Act& act) {
     Json json = toJson(act.what);
@@ -46,38 +44,6 @@ Json branchToJson(const history::Branch& branch) {
         json["ended"] = *branch.ended;
     }
     return json;
-}
-
-// A milestone of another model as the beginning of a run, with all that was told before it. Null
-// when it is damaged.
-std::shared_ptr<const history::Milestone> beginningAt(const std::string& packed,
-                                                      const history::Branch& branch) {
-    auto milestone = milestoneIn(packed);
-    if (!milestone) return nullptr;
-    if (branch.begin)
-        milestone->told.insert(milestone->told.begin(), branch.begin->told.begin(),
-                               branch.begin->told.end());
-    return std::make_shared<const history::Milestone>(*std::move(milestone));
-}
-
-// For a document of another model: the run of a branch begins at its milestone. A branch without
-// one is run from power-on, act by act.
-bool goOnFrom(history::Branch& branch) {
-    for (history::Act& act : branch.acts) act.ofOtherModel = true;
-    if (!branch.left) return true;
-    branch.begin = beginningAt(*std::exchange(branch.left, nullptr), branch);
-    return branch.begin != nullptr;
-}
-
-// When the cursor stood in the past, this model does the later acts again from there, and they may
-// lead elsewhere. So the end that the person had seen becomes a branch of its own.
-std::optional<history::Branch> itsEnd(const history::Branch& branch, std::uint32_t index) {
-    history::Branch out{
-        .name = branch.name + " (end)", .parent = index, .forkedAt = branch.endedAt, .acts = {}};
-    out.begin = beginningAt(*branch.ended, branch);
-    if (!out.begin) return std::nullopt;
-    out.inherited = out.begin->acts;
-    return out;
 }
 
 // Reads one branch; `error` gets the first thing that is wrong.
@@ -132,7 +98,7 @@ history::Branch branchFromJson(const Json& json, std::size_t index, std::optiona
             if (begin)
                 b.begin = std::make_shared<const history::Milestone>(*std::move(begin));
             else
-                f.fail({damagedMilestone});
+                f.fail(damagedSavedState().sentence);
         }
         f.nothingElse();
     }
@@ -177,22 +143,11 @@ std::optional<Error> readJournal(const Json* json, bool ofThisModel, history::Jo
     if (f.error()) return f.error();
     std::vector<history::Branch> branches;
     std::set<std::uint64_t> numbers;
-    std::vector<history::Branch> ends;
     std::uint64_t next = 1;
     for (std::size_t i = 0; i < list->size(); ++i) {
         std::optional<Error> error;
         branches.push_back(branchFromJson((*list)[i], i, error));
         if (error) return error;
-        if (!ofThisModel) {
-            history::Branch& branch = branches.back();
-            if (branch.ended) {
-                auto end = itsEnd(branch, static_cast<std::uint32_t>(i));
-                if (!end) return refusal({damagedMilestone});
-                ends.push_back(*std::move(end));
-                branch.ended = nullptr;
-            }
-            if (!goOnFrom(branch)) return refusal({damagedMilestone});
-        }
         for (const history::Act& act : branches.back().acts) {
             if (!numbers.insert(act.number).second)
                 return refusal({MAQUETA_TEXT("Refusals",
@@ -205,11 +160,14 @@ std::optional<Error> readJournal(const Json* json, bool ofThisModel, history::Jo
         f.number("current", 0, 0, static_cast<std::int64_t>(branches.size()) - 1));
     f.nothingElse();
     if (f.error()) return f.error();
-    std::move(ends.begin(), ends.end(), std::back_inserter(branches));
     journal = history::Journal::restored(std::move(branches), current, next);
     for (std::uint32_t i = 0; i < journal.branches().size(); ++i)
         if (const auto& begin = journal.branches()[i].begin)
-            if (begin->acts > journal.path(i).size()) return refusal({damagedMilestone});
+            if (begin->acts > journal.path(i).size()) return damagedSavedState();
+    if (ofThisModel) return {};
+    auto saved = fromSavedStates(journal, history::BeginReason::OtherModel);
+    if (!saved) return saved.error();
+    journal = *std::move(saved);
     return {};
 }
 
@@ -223,24 +181,6 @@ bool looksLikeDocument(const std::string& text) {
 }
 
 } // namespace
-
-Document kept(Document document, history::History& run) {
-    const std::uint32_t current = run.journal().current();
-    const auto branches = static_cast<std::uint32_t>(run.journal().branches().size());
-    for (std::uint32_t i = 0; i < branches; ++i)
-        if (i != current && !run.journal().branches()[i].left)
-            run.keepMilestone(i, std::make_shared<const std::string>(textOf(run.milestone(i))));
-    const bool knowsEnd = run.journal().branches()[current].ended &&
-                          run.journal().branches()[current].endedAt >= run.lastMoment();
-    if (run.lastMoment() > run.now() && !knowsEnd)
-        run.keepEnd(run.lastMoment(),
-                    std::make_shared<const std::string>(textOf(run.endMilestone())));
-    document.journal = run.journal();
-    document.journal.keepMilestone(
-        current, std::make_shared<const std::string>(textOf(run.milestone(current))));
-    document.cursor = run.now();
-    return document;
-}
 
 Json toJson(const Document& d) {
     Json machines = Json::array();
@@ -261,7 +201,7 @@ Json toJson(const Document& d) {
 }
 
 std::string toText(const Document& document) {
-    return toJson(document).dump(-1, ' ', true);
+    return toJson(document).dump(-1, ' ', true, Json::error_handler_t::replace);
 }
 
 base::Result<Document> fromJson(const Json& json, const std::string& file) {
@@ -346,7 +286,11 @@ base::Result<Document> load(const std::string& path) {
         error.file = path;
         return error;
     }
-    auto json = base::parseJson(*inside, path);
+    return fromText(*inside, path);
+}
+
+base::Result<Document> fromText(std::string_view text, const std::string& path) {
+    auto json = base::parseSavedJson(text, path);
     if (!json) return json.error();
     if (json->is_object() && json->contains("apiVersion") && json->contains("items"))
         return refusal(
@@ -364,11 +308,24 @@ bool isDocumentFile(const std::string& path) {
 }
 
 std::string fileText(const Document& document) {
-    return toJson(document).dump(1) + "\n";
+    return toJson(document).dump(1, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+base::Result<std::string> checkedFileText(const Document& document, const std::string& path) {
+    std::string text = fileText(document);
+    const auto again = fromText(text, {});
+    if (again) return text;
+    const Error& why = again.error();
+    return refusal({MAQUETA_TEXT("Refusals", "it is not saved, because it would not open: {why}"),
+                    {},
+                    {{"why", why.sentence.empty() ? base::verbatim(why.message) : why.sentence}}},
+                   path);
 }
 
 base::Status save(const Document& document, const std::string& path) {
-    return replaceFile(path, fileText(document));
+    const auto text = checkedFileText(document, path);
+    if (!text) return text.error();
+    return replaceFile(path, *text);
 }
 
 } // namespace maqueta::document

@@ -14,6 +14,7 @@
 #include "history/journal.h"
 
 #include <map>
+#include <optional>
 #include <string>
 
 namespace maqueta::history {
@@ -47,18 +48,23 @@ struct Document {
 // The document as it is saved for good: at the run's cursor, with a milestone of each branch. A
 // branch that has none yet is run for it.
 Document kept(Document document, history::History& run);
+// What the person should know when kept() had to leave a milestone out.
+std::optional<base::Error> warningOfSave(const Document& document, const std::string& path);
 
 base::Json toJson(const Document& document);
 // As one line of ASCII.
 std::string toText(const Document& document);
 base::Result<Document> fromJson(const base::Json& json, const std::string& file);
+base::Result<Document> fromText(std::string_view text, const std::string& path);
 
 // Of a .maqueta file, or of a picture that holds a document (picture_file.h).
 base::Result<Document> load(const std::string& path);
 // Whether a file holds a document, whatever it is called: its content decides.
 bool isDocumentFile(const std::string& path);
-// What a .maqueta file holds.
+// What a .maqueta file holds. Bytes that are not UTF-8 become U+FFFD.
 std::string fileText(const Document& document);
+// The same, after it was read back: a file that would not open must never replace one that does.
+base::Result<std::string> checkedFileText(const Document& document, const std::string& path);
 base::Status save(const Document& document, const std::string& path);
 
 // One intervention as it stands in documents and scripts: {"act": "power-off", "machine":

@@ -307,6 +307,7 @@ SavedState stateIn(const Json& json, std::string_view stores) {
     if (json.contains("loads"))
         for (const Json& load : json.at("loads"))
             state.loads.push_back(actIn<cluster::SetUsage>(load));
+    state.fingerprint = json.value("fingerprint", "");
     checkMachines(state);
     for (const Json& id : json.at("etcdClusterIds")) {
         expect(id.is_number_unsigned() || id.is_number_integer());
@@ -327,6 +328,38 @@ SavedState stateIn(const Json& json, std::string_view stores) {
     state.store = std::move(state.shelf.front().content);
     state.shelf.erase(state.shelf.begin());
     return state;
+}
+
+// In the order of BeginReason.
+constexpr std::array<std::string_view, 3> reasonNames{"model", "fingerprint", "secrets"};
+
+history::BeginReason reasonNamed(const std::string& name) {
+    const auto* found = std::find(reasonNames.begin(), reasonNames.end(), name);
+    return found == reasonNames.end()
+               ? history::BeginReason::OtherModel
+               : static_cast<history::BeginReason>(found - reasonNames.begin());
+}
+
+// A milestone is one line of JSON, and then the stores. Those are not held to their packed size:
+// a ConfigMap may repeat one letter a million times.
+template <class Read>
+auto readMilestone(const std::string& text, Read read)
+    -> std::optional<decltype(read(Json(), std::string_view()))> {
+    try {
+        const auto bytes = base::decodeBase64(text);
+        const auto whole = bytes ? unpacked(*bytes, mostUnpacked) : std::nullopt;
+        const std::size_t line = whole ? whole->find('\n') : std::string::npos;
+        if (line == std::string::npos || line > mostJsonIn(bytes->size())) return std::nullopt;
+        const auto json = base::parseJson(std::string_view(*whole).substr(0, line), {});
+        if (!json) return std::nullopt;
+        return read(*json, std::string_view(*whole).substr(line + 1));
+    } catch (const Json::exception&) { // something is missing, or of another type
+        return std::nullopt;
+    } catch (const Damaged&) {
+        return std::nullopt;
+    } catch (const std::bad_alloc&) {
+        return std::nullopt;
+    }
 }
 
 } // namespace
@@ -357,38 +390,41 @@ std::string textOf(const history::Milestone& milestone) {
     Json loads = Json::array();
     for (const cluster::SetUsage& load : state.loads)
         loads.push_back(toJson(cluster::Intervention(load)));
-    const Json json = {{"atNs", state.at.ns},
-                       {"nextSeq", state.nextSeq},
-                       {"acts", milestone.acts},
-                       {"machines", std::move(machines)},
-                       {"faults", std::move(faults)},
-                       {"cuts", std::move(cuts)},
-                       {"loads", std::move(loads)},
-                       {"visitors", std::move(visitors)},
-                       {"etcdClusterIds", state.etcdClusterIds},
-                       {"stores", std::move(stores)},
-                       {"told", beatsToJson(milestone.told)}};
-    return base::encodeBase64(packed(json.dump(-1, ' ', true) + "\n" + bytes));
+    Json json = {{"atNs", state.at.ns},
+                 {"nextSeq", state.nextSeq},
+                 {"acts", milestone.acts},
+                 {"machines", std::move(machines)},
+                 {"faults", std::move(faults)},
+                 {"cuts", std::move(cuts)},
+                 {"loads", std::move(loads)},
+                 {"visitors", std::move(visitors)},
+                 {"etcdClusterIds", state.etcdClusterIds},
+                 {"stores", std::move(stores)},
+                 {"told", beatsToJson(milestone.told)}};
+    if (!state.fingerprint.empty()) json["fingerprint"] = state.fingerprint;
+    if (milestone.reason != history::BeginReason::OtherModel)
+        json["reason"] = reasonNames.at(static_cast<std::size_t>(milestone.reason));
+    const std::string line = json.dump(-1, ' ', true, Json::error_handler_t::replace);
+    return base::encodeBase64(packed(line + "\n" + bytes));
 }
 
 std::optional<history::Milestone> milestoneIn(const std::string& text) {
-    const auto bytes = base::decodeBase64(text);
-    const auto whole = bytes ? unpacked(*bytes) : std::nullopt;
-    const std::size_t line = whole ? whole->find('\n') : std::string::npos;
-    if (line == std::string::npos) return std::nullopt;
-    const auto json = base::parseJson(std::string_view(*whole).substr(0, line), {});
-    if (!json) return std::nullopt;
-    try {
+    return readMilestone(text, [](const Json& json, std::string_view stores) {
         history::Milestone out;
-        out.acts = numberIn<std::size_t>(json->at("acts"), 0, INT32_MAX);
-        out.state = stateIn(*json, std::string_view(*whole).substr(line + 1));
-        out.told = beatsIn(json->at("told"), out.state);
+        out.acts = numberIn<std::size_t>(json.at("acts"), 0, INT32_MAX);
+        out.state = stateIn(json, stores);
+        out.told = beatsIn(json.at("told"), out.state);
+        out.reason = reasonNamed(json.value("reason", ""));
         return out;
-    } catch (const Json::exception&) { // something is missing, or of another type
-        return std::nullopt;
-    } catch (const Damaged&) {
-        return std::nullopt;
-    }
+    });
+}
+
+std::optional<MilestoneStamp> stampIn(const std::string& text) {
+    return readMilestone(text, [](const Json& json, std::string_view) {
+        return MilestoneStamp{
+            sim::Time{numberIn<std::int64_t>(json.at("atNs"), 0, sim::longestRun.ns)},
+            json.at("fingerprint").get<std::string>()};
+    });
 }
 
 } // namespace maqueta::document

@@ -15,7 +15,6 @@ namespace {
 // thousands of like manifests 124.
 constexpr std::size_t alwaysUnpacked = std::size_t{4} << 20;
 constexpr std::size_t mostForEach = 128; // packed byte
-constexpr std::size_t mostUnpacked = std::size_t{512} << 20;
 
 struct EndInflate {
     void operator()(z_stream* stream) const { inflateEnd(stream); }
@@ -34,14 +33,17 @@ std::string packed(std::string_view text) {
     return out;
 }
 
-std::optional<std::string> unpacked(std::string_view bytes) {
+std::size_t mostJsonIn(std::size_t packedBytes) {
+    return std::min(mostUnpacked, alwaysUnpacked + mostForEach * packedBytes);
+}
+
+std::optional<std::string> unpacked(std::string_view bytes, std::size_t most) {
     z_stream stream{};
     if (inflateInit(&stream) != Z_OK) return std::nullopt;
     const std::unique_ptr<z_stream, EndInflate> ending(&stream);
     std::string in(bytes); // zlib wants it writable
     stream.next_in = reinterpret_cast<Bytef*>(in.data());
     stream.avail_in = static_cast<uInt>(in.size());
-    const std::size_t most = std::min(mostUnpacked, alwaysUnpacked + mostForEach * bytes.size());
     std::string out;
     std::array<char, 65536> chunk;
     for (;;) {

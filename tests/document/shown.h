@@ -2,11 +2,13 @@
 // has it.
 #pragma once
 
-#include "document/document.h"
-#include "history/history.h"
+#include "document/replay.h"
+#include "manifest/cluster_objects.h"
 #include "test_program.h"
 
 #include <QFile>
+
+#include <set>
 
 namespace maqueta::tests {
 
@@ -21,11 +23,9 @@ inline base::Json expectedOf(const std::string& name) {
 }
 
 inline history::History opened(const document::Document& document,
-                               cluster::Configuration configuration = {}) {
-    history::History history(document.topology, std::move(configuration), document.seed);
-    history.adopt(document.journal);
-    history.advance(document.cursor);
-    return history;
+                               const cluster::Configuration& configuration = {}) {
+    document::Document copy = document;
+    return document::replay(copy, configuration)->history;
 }
 
 inline base::Json shown(const history::History& history) {
@@ -46,6 +46,30 @@ inline base::Json shown(const history::History& history) {
     out["members"] = members;
     for (const history::Branch& branch : history.journal().branches())
         out["branches"].push_back({branch.name, branch.acts.size() - branch.undone});
+    return out;
+}
+
+// The same with workloads, visitors and objects, as far as `expected` has them.
+inline base::Json shownLike(const base::Json& expected, const history::History& history) {
+    base::Json all = shown(history);
+    all["visitors"] = base::Json::array();
+    const cluster::Picture picture = history.world().picture();
+    for (const auto& w : picture.workloads) {
+        const std::string name = w.kind + "/" + w.ns + "/" + w.name;
+        if (!expected["workloads"].contains(name)) continue;
+        all["workloads"][name] =
+            w.kind == "CronJob" ? base::Json(w.schedule)
+                                : base::Json{w.wanted, w.kind == "Job" ? w.succeeded : w.ready};
+    }
+    for (const auto& visitors : picture.visitors) all["visitors"].push_back(visitors.name);
+    std::set<std::string> objects;
+    for (const base::Json& object : manifest::objectsToApply(history.world().storeRoot()))
+        objects.insert(object["kind"].get<std::string>() + "/" +
+                       object["metadata"].value("namespace", "") + "/" +
+                       object["metadata"].value("name", ""));
+    all["objects"] = objects;
+    base::Json out;
+    for (const auto& [name, value] : expected.items()) out[name] = all[name];
     return out;
 }
 

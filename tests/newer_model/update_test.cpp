@@ -1,6 +1,7 @@
 // After an update that changed the model: a document that the program has saved is opened by a
 // build with a higher number, whose clusters behave otherwise.
 #include "document/shown.h"
+#include "document/snapshot_file.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -33,6 +34,62 @@ private Q_SLOTS:
             history.advance(document->cursor + after);
             QCOMPARE(tests::shown(history).dump(1), tests::expectedOf("class").dump(1));
         }
+    }
+
+    void documentsOfFormat2OpenWhole_data() {
+        QTest::addColumn<QString>("name");
+        for (const char* name : {"workloads", "dead-node", "kubectl", "branches"})
+            QTest::newRow(name) << name;
+    }
+    void documentsOfFormat2OpenWhole() {
+        QFETCH(QString, name);
+        const auto document = document::load(tests::documentPath(name.toStdString() + ".maqueta"));
+        QVERIFY2(document.ok(), document ? "" : document.error().text().c_str());
+        QVERIFY(document->journal.begin());
+        const base::Json expected = tests::expectedOf(name.toStdString());
+        history::History history = tests::opened(*document);
+        // It is saved again and opened again before it goes on.
+        auto again = document::fromText(document::toText(document::kept(*document, history)), "");
+        QVERIFY(again.ok());
+        auto replayed = document::replay(*again, {});
+        QVERIFY(!replayed->diverged);
+        // Processes start anew, and that must not disturb what runs.
+        for (const sim::Duration after : {sim::seconds(1), sim::seconds(20), sim::seconds(45)})
+            for (history::History* run : {&history, &replayed->history}) {
+                run->advance(document->cursor + after);
+                QCOMPARE(tests::shownLike(expected, *run).dump(), expected.dump());
+            }
+        QVERIFY(history.refusedActs().empty());
+    }
+
+    void aSnapshotOfFormat1IsRestored() {
+        const auto bytes = document::readSnapshotFile(tests::documentPath("library.snapshot"));
+        QVERIFY(bytes.ok());
+        history::History history(cluster::defaultTopology(), {}, 1);
+        history.advance(sim::Time{} + sim::minutes(1));
+        QVERIFY(history
+                    .act(cluster::LoadSnapshot{.file = "library.snapshot",
+                                               .content = std::make_shared<std::string>(*bytes),
+                                               .anyCluster = true})
+                    .ok());
+        QVERIFY(history.act(cluster::RestoreSnapshot{.snapshot = 1}).ok());
+        history.advance(history.now() + sim::seconds(130));
+        base::Json expected = tests::expectedOf("library");
+        expected.erase("status");
+        QCOMPARE(tests::shownLike(expected, history).dump(), expected.dump());
+    }
+
+    // An older version saved this and could not open it. One object was applied with 197 levels,
+    // and patches took another to 452.
+    void deepObjectsAreStillThere() {
+        const auto document = document::load(tests::documentPath("deep.maqueta"));
+        QVERIFY2(document.ok(), document ? "" : document.error().text().c_str());
+        history::History history = tests::opened(*document);
+        history.advance(history.now() + sim::seconds(30));
+        const std::string yaml = manifest::yamlToApply(history.world().storeRoot()).text;
+        QVERIFY(yaml.find("name: applied") != std::string::npos);
+        QVERIFY(yaml.find(std::string(2 * 451, ' ') + "a: end") != std::string::npos);
+        QVERIFY(!document::warningOfSave(document::kept(*document, history), {}));
     }
 };
 

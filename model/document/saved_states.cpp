@@ -1,0 +1,116 @@
+#include "document/saved_states.h"
+
+#include "document/milestone_text.h"
+#include "history/history.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace maqueta::document {
+namespace {
+
+using history::BeginReason;
+
+// A milestone as the beginning of a run, with all that was told before it. Null when it is damaged.
+std::shared_ptr<const history::Milestone>
+beginningAt(const std::string& packed, const history::Branch& branch, BeginReason reason) {
+    auto milestone = milestoneIn(packed);
+    if (!milestone) return nullptr;
+    milestone->reason = reason;
+    if (branch.begin) {
+        milestone->told.insert(milestone->told.begin(), branch.begin->told.begin(),
+                               branch.begin->told.end());
+        // The placeholders are still there, so the person still needs to hear of them.
+        if (branch.begin->reason == BeginReason::WithoutSecrets)
+            milestone->reason = BeginReason::WithoutSecrets;
+    }
+    return std::make_shared<const history::Milestone>(*std::move(milestone));
+}
+
+// When the cursor stood in the past, this model does the later acts again from there, and they may
+// lead elsewhere. So the end that the person had seen becomes a branch of its own.
+std::optional<history::Branch> itsEnd(const history::Branch& branch, std::uint32_t index,
+                                      BeginReason reason) {
+    history::Branch out{
+        .name = branch.name + " (end)", .parent = index, .forkedAt = branch.endedAt, .acts = {}};
+    out.begin = beginningAt(*branch.ended, branch, reason);
+    if (!out.begin) return std::nullopt;
+    out.inherited = out.begin->acts;
+    return out;
+}
+
+// Null when the text would not be read again. Such a milestone must stay out of the document:
+// another model would refuse all of it, while it can still replay a branch that has none.
+std::shared_ptr<const std::string> readableTextOf(const history::Milestone& milestone) {
+    try {
+        std::string text = document::textOf(milestone);
+        if (milestoneIn(text)) return std::make_shared<const std::string>(std::move(text));
+    } catch (const base::Json::exception&) { // a stored object has a text that is not UTF-8
+        return nullptr;
+    }
+    return nullptr;
+}
+
+} // namespace
+
+base::Error damagedSavedState() {
+    return base::refusal({MAQUETA_TEXT("Refusals", "the saved state of a branch is damaged")});
+}
+
+base::Result<history::Journal> fromSavedStates(const history::Journal& journal,
+                                               BeginReason reason) {
+    std::vector<history::Branch> branches = journal.branches();
+    std::vector<history::Branch> ends;
+    for (std::uint32_t i = 0; i < branches.size(); ++i) {
+        history::Branch& branch = branches[i];
+        if (branch.ended) {
+            auto end = itsEnd(branch, i, reason);
+            if (!end) return damagedSavedState();
+            ends.push_back(*std::move(end));
+            branch.ended = nullptr;
+        }
+        for (history::Act& act : branch.acts) act.ofOtherModel = true;
+        if (!branch.left) continue;
+        branch.begin = beginningAt(*std::exchange(branch.left, nullptr), branch, reason);
+        if (!branch.begin) return damagedSavedState();
+    }
+    std::move(ends.begin(), ends.end(), std::back_inserter(branches));
+    auto out =
+        history::Journal::restored(std::move(branches), journal.current(), journal.nextNumber());
+    for (std::uint32_t i = 0; i < out.branches().size(); ++i)
+        if (const auto& begin = out.branches()[i].begin)
+            if (begin->acts > out.path(i).size()) return damagedSavedState();
+    return out;
+}
+
+Document kept(Document document, history::History& run) {
+    // A run that was interrupted may stand between two events of one moment. A replay never does.
+    run.advance(run.now());
+    const std::uint32_t current = run.journal().current();
+    const auto branches = static_cast<std::uint32_t>(run.journal().branches().size());
+    for (std::uint32_t i = 0; i < branches; ++i)
+        if (i != current && !run.journal().branches()[i].left)
+            run.keepMilestone(i, readableTextOf(run.milestone(i)));
+    const bool knowsEnd = run.journal().branches()[current].ended &&
+                          run.journal().branches()[current].endedAt >= run.lastMoment();
+    if (run.lastMoment() > run.now() && !knowsEnd)
+        run.keepEnd(run.lastMoment(), readableTextOf(run.endMilestone()));
+    document.journal = run.journal();
+    document.journal.keepMilestone(current, readableTextOf(run.milestone(current)));
+    document.cursor = run.now();
+    return document;
+}
+
+std::optional<base::Error> warningOfSave(const Document& document, const std::string& path) {
+    const auto& branches = document.journal.branches();
+    if (std::all_of(branches.begin(), branches.end(),
+                    [](const history::Branch& branch) { return branch.left != nullptr; }))
+        return std::nullopt;
+    return base::refusal(
+        {MAQUETA_TEXT("Refusals", "it is saved without the state of its cluster, which could not "
+                                  "be read again: a later version will repeat its acts, and may "
+                                  "come to another cluster")},
+        path);
+}
+
+} // namespace maqueta::document

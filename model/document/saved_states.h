@@ -1,0 +1,16 @@
+// The milestones of a document: how they get into it, and how its runs come to begin at them.
+#pragma once
+
+#include "document/document.h"
+#include "history/milestone.h"
+
+namespace maqueta::document {
+
+// The journal of a run that cannot be replayed: each branch begins at its milestone. A branch
+// without one is run from power-on, act by act. Refused when a milestone is damaged.
+base::Result<history::Journal> fromSavedStates(const history::Journal& journal,
+                                               history::BeginReason reason);
+
+base::Error damagedSavedState();
+
+} // namespace maqueta::document

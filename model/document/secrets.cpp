@@ -1,0 +1,317 @@
+#include "document/secrets.h"
+
+#include "api/http/route.h"
+#include "api/patch.h"
+#include "base/base64.h"
+#include "base/saved_json.h"
+#include "cluster/snapshot_bytes.h"
+#include "document/saved_states.h"
+#include "manifest/secret_placeholder.h"
+
+#include <algorithm>
+#include <set>
+
+namespace maqueta::document {
+namespace {
+
+using base::Json;
+
+// A shorter value stands in other texts by chance, too.
+constexpr std::size_t shortestQuotedValue = 6;
+
+std::string_view stringAt(const Json& object, const char* key) {
+    const auto found = object.find(key);
+    if (found == object.end() || !found->is_string()) return {};
+    return found->get_ref<const std::string&>();
+}
+
+// A manifest that the API server refused stands in the journal, too, so the spelling may be wrong.
+bool isOfKind(const Json& object, std::string_view lowerKind) {
+    const std::string_view version = stringAt(object, "apiVersion");
+    const std::size_t slash = version.find('/');
+    const bool otherGroup = slash != std::string_view::npos && version.find('.') < slash;
+    return !otherGroup && api::lowerCase(std::string(stringAt(object, "kind"))) == lowerKind;
+}
+
+// With HELM_DRIVER=configmap a release, with the Secrets of its chart, stands in a ConfigMap.
+bool isHelmRelease(std::string_view name) {
+    return name.starts_with("sh.helm.release.");
+}
+
+std::string_view nameInMetadata(const Json& object) {
+    const auto meta = object.find("metadata");
+    return meta == object.end() ? std::string_view() : stringAt(*meta, "name");
+}
+
+// How an object holds values that must go.
+enum class Holder { None, Secret, HelmConfigMap };
+
+Holder holderOf(api::Kind kind, std::string_view name) {
+    if (kind == api::Kind::Secret) return Holder::Secret;
+    return kind == api::Kind::ConfigMap && isHelmRelease(name) ? Holder::HelmConfigMap
+                                                               : Holder::None;
+}
+
+Holder holderOf(const Json& object) {
+    if (isOfKind(object, "secret")) return Holder::Secret;
+    return isOfKind(object, "configmap") ? holderOf(api::Kind::ConfigMap, nameInMetadata(object))
+                                         : Holder::None;
+}
+
+// Every other member of a Secret counts as a value, so that a misspelt `stringData` hides nothing.
+bool describesSecret(std::string_view member) {
+    return member == "apiVersion" || member == "kind" || member == "type" ||
+           member == "immutable" || member == "metadata";
+}
+
+// Replaces values, and remembers them: what comes later may quote one.
+class SecretRemover {
+public:
+    // How many values were met. A placeholder counts, too.
+    std::size_t found() const { return found_; }
+
+    void inAct(cluster::Intervention& act) {
+        if (auto* apply = std::get_if<cluster::ApplyObjects>(&act))
+            for (Json& object : apply->objects) inTree(object);
+        if (auto* request = std::get_if<cluster::ClientRequest>(&act)) inRequest(*request);
+        if (auto* load = std::get_if<cluster::LoadSnapshot>(&act)) inSnapshotFile(*load);
+    }
+
+    void inMilestone(history::Milestone& milestone) {
+        inStore(milestone.state.store);
+        for (cluster::ShelfSnapshot& snapshot : milestone.state.shelf) inStore(snapshot.content);
+        for (cluster::Beat& beat : milestone.told) inBeat(beat);
+        // It depends on the values, so it would tell whether a guess is right.
+        milestone.state.fingerprint.clear();
+    }
+
+private:
+    // Null and the directives of a strategic merge patch stay: they remove keys.
+    void values(Json& json, bool base64) {
+        if (json.is_structured()) {
+            for (auto it = json.begin(); it != json.end(); ++it)
+                if (!json.is_object() || (it.key() != "$patch" && it.key() != "$retainKeys"))
+                    values(*it, base64);
+            return;
+        }
+        if (json.is_null() || json == "") return;
+        ++found_;
+        const std::string value = json.is_string() ? json.get<std::string>() : json.dump();
+        known_.insert(value);
+        known_.insert(base64 ? base::decodeBase64(value).value_or(value)
+                             : base::encodeBase64(value));
+        json = base64 ? base::encodeBase64(manifest::secretPlaceholder)
+                      : std::string(manifest::secretPlaceholder);
+    }
+
+    bool quotesValue(std::string_view text) const {
+        return std::any_of(known_.begin(), known_.end(), [&](const std::string& value) {
+            return value.size() < shortestQuotedValue ? !text.empty() && text == value
+                                                      : text.find(value) != std::string_view::npos;
+        });
+    }
+
+    // Lists, custom resources and templates hold whole Secrets at any depth.
+    void inTree(Json& json) {
+        if (!json.is_structured()) return;
+        if (json.is_object()) {
+            if (const Holder holder = holderOf(json); holder != Holder::None)
+                return inHolder(json, holder);
+            if (isOfKind(json, "secretlist") && json.contains("items") && json["items"].is_array())
+                for (Json& item : json["items"]) inHolder(item, Holder::Secret);
+            if (const auto notes = json.find("annotations"); notes != json.end())
+                inAnnotations(*notes, Holder::None);
+        }
+        for (Json& part : json) inTree(part);
+    }
+
+    // The whole object, or a merge patch for it.
+    void inHolder(Json& json, Holder holder) {
+        if (!json.is_object()) return values(json, false);
+        for (auto it = json.begin(); it != json.end(); ++it)
+            if (!describesSecret(it.key()) && !it.key().starts_with('$'))
+                values(*it, holder == Holder::Secret && it.key() == "data");
+        if (const auto meta = json.find("metadata"); meta != json.end()) inMetadata(*meta, holder);
+    }
+
+    void inMetadata(Json& meta, Holder holder) {
+        if (!meta.is_object()) return;
+        // A Secret whose `data` is indented too far has it here.
+        for (const char* misplaced : {"data", "stringData"})
+            if (meta.contains(misplaced)) values(meta[misplaced], false);
+        if (meta.contains("annotations")) inAnnotations(meta["annotations"], holder);
+    }
+
+    void inAnnotations(Json& notes, Holder holder) {
+        if (!notes.is_object()) return;
+        for (auto it = notes.begin(); it != notes.end(); ++it)
+            if (it->is_string()) inAnnotation(it.key(), it->get_ref<std::string&>(), holder);
+    }
+
+    // kubectl and other tools keep a copy of the manifest in an annotation.
+    void inAnnotation(std::string_view name, std::string& text, Holder holder) {
+        const bool lastApplied = holder != Holder::None && name == api::lastAppliedAnnotation;
+        const bool mayHoldOne = holder != Holder::None || text.find("Secret") != std::string::npos;
+        if (!mayHoldOne) return;
+        auto copy = base::parseSavedJson(text, {});
+        if (copy && copy->is_object()) {
+            const std::size_t before = found_;
+            const bool ofHolder =
+                holder != Holder::None &&
+                (lastApplied || copy->contains("data") || copy->contains("stringData"));
+            ofHolder ? inHolder(*copy, holder) : inTree(*copy);
+            if (found_ > before) text = copy->dump() + (text.ends_with('\n') ? "\n" : "");
+            if (lastApplied) return;
+        }
+        if (holder == Holder::None || !(lastApplied || quotesValue(text))) return;
+        ++found_;
+        text = manifest::secretPlaceholder;
+    }
+
+    // RFC 6902.
+    void inJsonPatch(Json& operations, Holder holder) {
+        constexpr std::string_view oneAnnotation = "/metadata/annotations/";
+        for (Json& operation : operations) {
+            if (!operation.is_object()) {
+                values(operation, false);
+                continue;
+            }
+            if (!operation.contains("value")) continue;
+            Json& value = operation["value"];
+            const std::string path(stringAt(operation, "path"));
+            const std::string member =
+                path.starts_with('/') ? path.substr(1, path.find('/', 1) - 1) : path;
+            if (path.empty()) {
+                inHolder(value, holder);
+            } else if (!describesSecret(member)) {
+                values(value, holder == Holder::Secret && member == "data");
+            } else if (path == "/metadata") {
+                inMetadata(value, holder);
+            } else if (path == "/metadata/annotations") {
+                inAnnotations(value, holder);
+            } else if (path.starts_with(oneAnnotation) && value.is_string()) {
+                const bool lastApplied = path.ends_with("~1last-applied-configuration");
+                inAnnotation(lastApplied ? api::lastAppliedAnnotation : std::string_view(),
+                             value.get_ref<std::string&>(), holder);
+            }
+        }
+    }
+
+    // The path says what a body is about: a patch names no kind. The door has turned protobuf and
+    // YAML into JSON before.
+    void inRequest(cluster::ClientRequest& request) {
+        if (!request.body || request.method == "DELETE") return;
+        Json body = *request.body;
+        const auto route = api::http::routeOf(api::http::parseUrl(request.path));
+        const Holder holder =
+            route && route->group.empty()
+                ? holderOf(api::findKindByWord(route->plural),
+                           route->name.empty() ? nameInMetadata(body) : route->name)
+                : Holder::None;
+        const std::size_t before = found_;
+        if (holder == Holder::None)
+            inTree(body);
+        else if (body.is_array())
+            inJsonPatch(body, holder);
+        else
+            inHolder(body, holder);
+        if (found_ > before) request.body = std::make_shared<const Json>(std::move(body));
+    }
+
+    void inSnapshotFile(cluster::LoadSnapshot& load) {
+        auto snapshot = cluster::unpackSnapshot(*load.content, {});
+        const std::size_t before = found_;
+        if (snapshot)
+            inStore(snapshot->content);
+        else if (load.content->find("/registry/secrets/") != std::string::npos)
+            ++found_; // it is damaged, so nobody can say where the values stand
+        if (found_ > before)
+            load.content = std::make_shared<const std::string>(
+                snapshot ? cluster::packSnapshot(*snapshot) : std::string());
+    }
+
+    // Null when the object has no value.
+    api::ObjectRef replacementOf(const api::Object& object) {
+        const Holder holder = holderOf(object.kind, object.meta.name.view());
+        base::Ref<api::Object> copy;
+        const auto edited = [&]() -> api::Object& { return *(copy ? copy : copy = object.copy()); };
+        if (object.rest) {
+            Json rest = object.rest->value;
+            const std::size_t before = found_;
+            holder == Holder::None ? inTree(rest) : inHolder(rest, holder);
+            if (found_ > before) edited().rest = base::shareJson(std::move(rest));
+        }
+        for (const auto& [name, value] : object.meta.annotations) {
+            std::string text = value.str();
+            inAnnotation(name.view(), text, holder);
+            if (text != value.view()) edited().meta.annotations.set(name, text);
+        }
+        return copy;
+    }
+
+    void inStore(store::Snapshot& content) {
+        const store::Table before = content.root.table;
+        for (auto it = before.begin(); !it.atEnd(); ++it) {
+            store::KeyValue entry = it.value();
+            const auto other = replacementOf(static_cast<const api::Object&>(*entry.value));
+            if (!other) continue;
+            entry.value = other;
+            content.root.table.set(it.key(), std::move(entry));
+        }
+        const store::Mvcc whole(content.root, content.leases);
+        content.hash = whole.digest();
+        content.bytes = whole.bytes();
+    }
+
+    // The API server quotes what it refuses, in ways that no search for a value would find.
+    void inBeat(cluster::Beat& beat) const {
+        if (beat.kind != cluster::BeatKind::RequestAnswered || beat.get(cluster::field::ok)) return;
+        const std::string message(beat.get(cluster::field::message));
+        const std::int64_t code = beat.get(cluster::field::code).value_or(0);
+        const bool quotesBody = code == 400 || code == 422 || code == 500;
+        if (message.empty() ||
+            !((quotesBody && beat.object.starts_with("secret")) || quotesValue(message)))
+            return;
+        const auto hide = [&](std::string& text) {
+            if (const std::size_t at = text.find(message); at != std::string::npos)
+                text.replace(at, message.size(), manifest::secretPlaceholder);
+        };
+        hide(beat.text);
+        for (cluster::BeatField& field : beat.fields) hide(field.text);
+    }
+
+    std::size_t found_ = 0;
+    std::set<std::string> known_; // as they were written, and in or out of base64
+};
+
+} // namespace
+
+std::optional<Document> withoutSecretValues(const Document& document) {
+    constexpr auto reason = history::BeginReason::WithoutSecrets;
+    SecretRemover remover;
+    std::vector<history::Branch> branches = document.journal.branches();
+    for (history::Branch& branch : branches)
+        for (history::Act& act : branch.acts) remover.inAct(act.what);
+    // The cluster makes no Secret itself: every value has come by an act.
+    if (remover.found() == 0) return std::nullopt;
+
+    const auto journalOf = [&](std::vector<history::Branch> all) {
+        return history::Journal::restored(std::move(all), document.journal.current(),
+                                          document.journal.nextNumber());
+    };
+    if (const auto saved = fromSavedStates(journalOf(branches), reason))
+        branches = saved->branches();
+    for (history::Branch& branch : branches) {
+        branch.left = branch.ended = nullptr; // those that are damaged
+        if (!branch.begin) continue;
+        history::Milestone begin = *branch.begin;
+        begin.reason = reason;
+        remover.inMilestone(begin);
+        branch.begin = std::make_shared<const history::Milestone>(std::move(begin));
+    }
+    Document out = document;
+    out.journal = journalOf(std::move(branches));
+    return out;
+}
+
+} // namespace maqueta::document
