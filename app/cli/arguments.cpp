@@ -1,5 +1,7 @@
 #include "app/cli/arguments.h"
 
+#include "app/cli/output.h"
+
 #include <algorithm>
 #include <cerrno>
 #include <charconv>
@@ -137,14 +139,14 @@ base::Result<std::uint64_t> parseCount(std::string_view text) {
 }
 
 int complain(const base::Error& error, ExitStatus status) {
-    std::fprintf(stderr, "maqueta: %s\n", error.text().c_str());
+    print(stderr, "maqueta: %s\n", error.text().c_str());
     return status;
 }
 
 int complainUsage(std::string_view command, std::string_view message) {
     const std::string call = command.empty() ? "maqueta" : "maqueta " + std::string(command);
-    std::fprintf(stderr, "maqueta: %.*s\nTry: %s --help\n", static_cast<int>(message.size()),
-                 message.data(), call.c_str());
+    print(stderr, "maqueta: %.*s\nTry: %s --help\n", static_cast<int>(message.size()),
+          message.data(), call.c_str());
     return wrongUsage;
 }
 

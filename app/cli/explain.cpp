@@ -2,6 +2,7 @@
 #include "app/cli/explain.h"
 #include "app/cli/arguments.h"
 #include "app/cli/commands.h"
+#include "app/cli/output.h"
 #include "manifest/read_file.h"
 #include "scheduler/explain/case.h"
 #include "scheduler/explain/verdict_json.h"
@@ -49,15 +50,15 @@ std::string textOf(const Json& json, const char* name, const char* otherwise) {
 }
 
 void printVerdict(const std::string& id, const Json& verdict) {
-    std::printf("%s\n", Json({{"id", id}, {"expected", verdict}}).dump().c_str());
+    printJson({{"id", id}, {"expected", verdict}}, -1);
 }
 
 void printDifferences(const std::string& id, const std::vector<std::string>& wrong) {
     constexpr std::size_t most = 20;
-    std::printf("%s\n", id.c_str());
+    print(stdout, "%s\n", id.c_str());
     for (std::size_t i = 0; i < wrong.size() && i < most; ++i)
-        std::printf("  %s\n", wrong[i].c_str());
-    if (wrong.size() > most) std::printf("  and %zu more\n", wrong.size() - most);
+        print(stdout, "  %s\n", wrong[i].c_str());
+    if (wrong.size() > most) print(stdout, "  and %zu more\n", wrong.size() - most);
 }
 
 // One line of a file of cases; whether it went well.
@@ -69,7 +70,7 @@ bool runCase(const Json& one, bool check, Families& families) {
     Count& count = families[textOf(one, "family", "without a family")];
     if (!verdict) {
         ++count.differ;
-        std::fprintf(stderr, "maqueta: %s: %s\n", id.c_str(), verdict.error().text().c_str());
+        print(stderr, "maqueta: %s: %s\n", id.c_str(), verdict.error().text().c_str());
         return false;
     }
     if (!check) {
@@ -116,12 +117,12 @@ int runCases(const std::vector<std::string>& files, bool check) {
     if (!check) return well ? success : workFailed;
     int agree = 0, all = 0;
     for (const auto& [family, count] : families) {
-        std::printf("%-20s %4d of %4d agree\n", family.c_str(), count.agree,
-                    count.agree + count.differ);
+        print(stdout, "%-20s %4d of %4d agree\n", family.c_str(), count.agree,
+              count.agree + count.differ);
         agree += count.agree;
         all += count.agree + count.differ;
     }
-    std::printf("%-20s %4d of %4d agree\n", "all", agree, all);
+    print(stdout, "%-20s %4d of %4d agree\n", "all", agree, all);
     return well ? success : workFailed;
 }
 

@@ -1,6 +1,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/explain.h"
 #include "app/cli/explain_text.h"
+#include "app/cli/output.h"
 #include "app/input/manifests.h"
 #include "manifest/manifest.h"
 #include "scheduler/explain/cluster_input.h"
@@ -87,15 +88,15 @@ Json nodeJson(const NodeVerdict& node) {
     return json;
 }
 
-void printJson(const Explanation& verdict, const api::Pod& pod,
-               const std::vector<std::string>& remarks) {
+void printAnswerAsJson(const Explanation& verdict, const api::Pod& pod,
+                       const std::vector<std::string>& remarks) {
     Json nodes = Json::array();
     for (const NodeVerdict& node : ranked(verdict)) nodes.push_back(nodeJson(node));
     const Json json{{"pod", pod.meta.ns + "/" + pod.meta.name},
                     {"verdict", scheduler::toJson(verdict)},
                     {"nodes", std::move(nodes)},
                     {"remarks", remarks}};
-    std::printf("%s\n", json.dump(2).c_str());
+    printJson(json);
 }
 
 } // namespace
@@ -119,9 +120,9 @@ int explainPod(const PodQuestion& question) {
     const auto answer = answerAbout(question);
     if (!answer) return complain(answer.error(), workFailed);
     if (question.json)
-        printJson(answer->verdict, *answer->pod, answer->remarks);
+        printAnswerAsJson(answer->verdict, *answer->pod, answer->remarks);
     else
-        std::fputs(verdictText(answer->verdict, *answer->pod, answer->remarks).c_str(), stdout);
+        print(stdout, "%s", verdictText(answer->verdict, *answer->pod, answer->remarks).c_str());
     return success;
 }
 

@@ -1,9 +1,12 @@
 #include "app/cli/headless.h"
 
 #include "app/cli/arguments.h"
+#include "app/cli/output.h"
+#include "app/cli/progress_line.h"
 #include "app/input/manifests.h"
 #include "cluster/defaults.h"
 #include "document/picture_file.h"
+#include "document/replay.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -17,6 +20,7 @@ using base::Json;
 
 // The longest that a cluster is given to come up before manifests are applied all the same.
 constexpr sim::Duration longestBoot = sim::seconds(60);
+constexpr std::size_t mostToldLines = 10;
 
 bool everyNodeReady(const cluster::World& world) {
     const cluster::Picture picture = world.picture();
@@ -25,6 +29,26 @@ bool everyNodeReady(const cluster::World& world) {
             m.spec.role == cluster::Role::ControlPlane || m.spec.role == cluster::Role::Worker;
         return !node || !m.on || m.ready;
     });
+}
+
+// The line of the script that an act came from; 0 when it came from elsewhere.
+int lineOfAct(const history::Act* act, const Script& script, sim::Time since) {
+    if (!act) return 0;
+    for (const ScriptEntry& entry : script.entries) {
+        const auto* what = std::get_if<cluster::Intervention>(&entry.what);
+        if (what && since + entry.after == act->at && *what == act->what) return entry.line;
+    }
+    return 0;
+}
+
+// " (acts.jsonl:3, acts.jsonl:7)"
+std::string placesIn(const Script& script, const std::vector<int>& lines) {
+    std::string out;
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        out += i == 0 ? " (" : ", ";
+        out += i < mostToldLines ? script.file + ":" + std::to_string(lines[i]) : "and more";
+    }
+    return out.empty() ? out : out + ")";
 }
 
 } // namespace
@@ -38,7 +62,16 @@ base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input) {
         if (!document) return document.error();
         plan.document = *std::move(document);
     }
-    if (input.seed) plan.document.seed = *input.seed;
+    plan.file = input.file;
+    if (input.seed && *input.seed != plan.document.seed) {
+        plan.document.seed = *input.seed;
+        // Another run is asked for, so the milestones of the saved one say nothing about it.
+        history::Journal& journal = plan.document.journal;
+        for (std::uint32_t i = 0; i < journal.branches().size(); ++i) {
+            journal.keepMilestone(i, nullptr);
+            journal.keepEnd(i, {}, nullptr);
+        }
+    }
     auto configuration = cluster::configured(plan.document.settings.values);
     if (!configuration) {
         Error error = configuration.error();
@@ -60,13 +93,14 @@ base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input) {
                                            : manifest::Definitions::OthersMayExist);
         plan.review.warnings = std::move(warnings);
         if (!plan.review.refused.empty()) {
+            printWarnings(plan.review.warnings); // one of them may be the cause
             // All are told, so that they can be mended at once; the caller tells the last.
             std::vector<Error>& refused = plan.review.refused;
             for (std::size_t i = 0; i + 1 < refused.size(); ++i) complain(refused[i], workFailed);
             return refused.back();
         }
         plan.objects = plan.review.objects();
-        plan.title = paths.size() == 1 ? paths.front().filename().string()
+        plan.title = paths.size() == 1 ? textOfArgument(paths.front().filename().string())
                                        : std::to_string(plan.objects.size()) + " objects";
     }
     if (!input.script.empty()) {
@@ -77,11 +111,37 @@ base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input) {
     return plan;
 }
 
-history::History beginHistory(const HeadlessPlan& plan) {
-    history::History history(plan.document.topology, plan.configuration, plan.document.seed);
-    history.adopt(plan.document.journal);
-    history.advance(plan.document.cursor);
-    return history;
+base::Result<history::History> beginHistory(HeadlessPlan& plan,
+                                            const std::function<bool()>& cancelled) {
+    std::optional<document::Replayed> replayed;
+    {
+        ProgressLine line("opening " + plan.file);
+        replayed = document::replay(plan.document, plan.configuration,
+                                    [&](sim::Duration done, sim::Duration all) {
+                                        return line(done, all) && !(cancelled && cancelled());
+                                    });
+    }
+    if (!replayed)
+        return Error{.message = "opening it was cancelled, and nothing was written",
+                     .file = plan.file};
+    const history::Milestone* begin = replayed->history.journal().begin();
+    if (replayed->diverged)
+        complain({.message = "its replay ends at another fingerprint than the saved one, so the "
+                             "cluster goes on from its saved state",
+                  .file = plan.file},
+                 success);
+    if (begin && begin->reason == history::BeginReason::WithoutSecrets)
+        complain({.message = "the values of its Secrets were left out of the picture, so it cannot "
+                             "be replayed: the cluster goes on from its saved state",
+                  .file = plan.file},
+                 success);
+    return std::move(replayed->history);
+}
+
+base::Status saveAndWarn(const document::Document& document, const std::string& path) {
+    if (base::Status saved = document::save(document, path); !saved) return saved;
+    if (const auto warning = document::warningOfSave(document, path)) complain(*warning, success);
+    return {};
 }
 
 base::Status canBecomeDocument(const std::string& path) {
@@ -107,17 +167,17 @@ void tellReview(manifest::Review& review, const cluster::World& world) {
     printWarnings(review.warnings);
     review.remarkFor(world.storeRoot());
     for (const manifest::ToldRemark& remark : review.remarks())
-        std::fprintf(stderr, "%s\n", remark.text().c_str());
+        print(stderr, "%s\n", remark.text().c_str());
 }
 
 void tellOtherCourse(const history::History& history) {
     for (const auto& [number, why] : history.refusedActs()) complain(why, success);
     const std::size_t replaced = history.replacedPods();
     if (replaced > 0)
-        std::fprintf(stderr,
-                     "maqueta: acts of the document name %zu %s this run does not have: another "
-                     "pod of the same workload took the place\n",
-                     replaced, replaced == 1 ? "pod that" : "pods that");
+        print(stderr,
+              "maqueta: acts of the document name %zu %s this run does not have: another "
+              "pod of the same workload took the place\n",
+              replaced, replaced == 1 ? "pod that" : "pods that");
 }
 
 base::Status checkAnswers(const history::History& history, const HeadlessPlan& plan,
@@ -134,6 +194,7 @@ base::Status checkAnswers(const history::History& history, const HeadlessPlan& p
     }
     std::size_t failed = 0;
     std::string first;
+    std::vector<int> lines; // of the script, whose acts failed
     for (const cluster::Beat& b : history.beats()) {
         if (b.kind != cluster::BeatKind::RequestAnswered || b.at < since) continue;
         const auto act = static_cast<std::uint64_t>(b.get(cluster::field::act).value_or(0));
@@ -144,13 +205,17 @@ base::Status checkAnswers(const history::History& history, const HeadlessPlan& p
         const bool missed = !b.get(cluster::field::ok) && act == ownAct && ownAct != 0;
         if (!refused && !missed) continue;
         const std::string message(b.get(cluster::field::message));
-        if (failed++ == 0) first = b.object + ": " + (message.empty() ? b.text : message);
+        if (failed++ == 0) first = oneLine(b.object + ": " + (message.empty() ? b.text : message));
+        if (lines.size() > mostToldLines) continue;
+        const int line = lineOfAct(history.journal().act(act), plan.script, since);
+        if (line > 0 && std::find(lines.begin(), lines.end(), line) == lines.end())
+            lines.push_back(line);
     }
     if (failed > 0)
         return Error{.message =
                          std::to_string(failed) +
                          (failed == 1 ? " request failed: " : " requests failed, the first: ") +
-                         first};
+                         first + placesIn(plan.script, lines)};
     std::size_t left = 0;
     for (const auto& [act, count] : open) left += count;
     if (left > 0)

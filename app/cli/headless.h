@@ -7,6 +7,7 @@
 #include "manifest/review.h"
 
 #include <filesystem>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -22,6 +23,7 @@ struct HeadlessInput {
 
 // Everything that was asked for, read and checked. Nothing has run yet.
 struct HeadlessPlan {
+    std::string file; // of the document; empty = none
     document::Document document;
     cluster::Configuration configuration;
     std::vector<base::Json> objects; // to apply once every node is Ready
@@ -31,8 +33,12 @@ struct HeadlessPlan {
 };
 base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input);
 
-// A history at the document's cursor.
-history::History beginHistory(const HeadlessPlan& plan);
+// A history at the document's cursor. Says on standard error how far a long replay is, and why the
+// cluster goes on from its saved state, if it does. Fails only when `cancelled` said so.
+base::Result<history::History> beginHistory(HeadlessPlan& plan,
+                                            const std::function<bool()>& cancelled = {});
+// Saves what document::kept() made, and says on standard error if it lacks something.
+base::Status saveAndWarn(const document::Document& document, const std::string& path);
 // Whether a file of that name can become a document; asked before a run that may take long.
 base::Status canBecomeDocument(const std::string& path);
 // Runs until every machine that is on has a Ready node, for 60 s at the latest.

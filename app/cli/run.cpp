@@ -3,6 +3,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/headless.h"
 #include "app/cli/help_acts.h"
+#include "app/cli/output.h"
 #include "app/cli/summary.h"
 
 #include <chrono>
@@ -79,7 +80,7 @@ int runCommand(const std::vector<std::string>& words) {
     if (base::Status fits = plan->script.fitsInto(*length, "--for"); !fits)
         return complain(fits.error(), workFailed);
     const auto began = std::chrono::steady_clock::now();
-    history::History history = beginHistory(*plan);
+    history::History history = beginHistory(*plan).value();
     tellReview(plan->review, history.world());
     const sim::Time from = history.now();
     const auto checks = runPlan(history, *plan, *length);
@@ -90,7 +91,7 @@ int runCommand(const std::vector<std::string>& words) {
                                                   .wallSeconds = wall.count(),
                                                   .checks = *checks});
     if (format == "json")
-        std::printf("%s\n", result.dump(2).c_str());
+        printJson(result);
     else
         printSummary(result);
     std::fflush(stdout); // before what failed, where both go to one place
@@ -99,8 +100,7 @@ int runCommand(const std::vector<std::string>& words) {
     if (base::Status answers = checkAnswers(history, *plan, from); !answers)
         status = complain(answers.error(), workFailed);
     if (out) {
-        if (base::Status saved = document::save(document::kept(plan->document, history), *out);
-            !saved)
+        if (base::Status saved = saveAndWarn(document::kept(plan->document, history), *out); !saved)
             status = complain(saved.error(), workFailed);
     }
     return status;

@@ -30,7 +30,12 @@ As soon as they may come, it prints the line that a shell needs:
   --speed N          seconds that pass in the cluster in each second, 0.01 to 1000 (1)
   --out FILE         save the cluster at the end, as a document (.maqueta)
 
-Ctrl+C ends it.
+Ctrl+C ends it; so do SIGTERM and closing the terminal (SIGHUP). When --out cannot be written then,
+the document is saved elsewhere, and a line says where.
+
+With --out, a recovery copy is written to ~/.config/maqueta/ (or $XDG_CONFIG_HOME/maqueta/) every
+5 s. After a crash the window offers it at its next start, and the next serve with the same --out
+names it: give it as FILE to go on.
 
 Exit status: 0 success, 1 the work failed, 2 wrong usage.
 )";
@@ -92,7 +97,11 @@ int serveCommand(const std::vector<std::string>& words) {
         return complain(error, workFailed);
     }
     std::unique_ptr<Listener> listener = *std::move(opened);
-    ServedHistory served(*plan);
+    auto history = beginHistory(*plan, [&signals] { return signals.came(); });
+    if (!history) return complain(history.error(), workFailed);
+    ServedHistory served(*std::move(history));
+    const auto file =
+        out ? std::make_unique<ServedFile>(*out, plan->file, plan->document) : nullptr;
     served.prepare(*plan);
     if (!signals.came()) {
         Desk desk(served, *listener);
@@ -103,13 +112,10 @@ int serveCommand(const std::vector<std::string>& words) {
         if (!kubeconfig) return complain(kubeconfig.error(), workFailed);
         std::printf("%s\n", kubeconfig->exportLine().c_str());
         if (std::fflush(stdout) != 0) return workFailed; // finishOutput() says why
-        served.run(desk, inbox, bell, signals, *speed);
+        served.run(desk, inbox, bell, signals, *speed, file.get());
     }
     listener.reset();
-    if (out)
-        if (base::Status saved = document::save(served.toKeep(*plan), *out); !saved)
-            return complain(saved.error(), workFailed);
-    return success;
+    return file ? served.saveTo(*file) : success;
 }
 
 } // namespace maqueta::app

@@ -43,11 +43,16 @@ EndSignals::EndSignals(Bell& bell) {
     bellOfSignals = &bell;
     std::signal(SIGINT, onEndSignal);
     std::signal(SIGTERM, onEndSignal);
+    // Under nohup the cluster is meant to outlive its terminal.
+    if (std::signal(SIGHUP, onEndSignal) == SIG_IGN) std::signal(SIGHUP, SIG_IGN);
+    // Whoever reads the output may have gone with the terminal, and the work is still to be saved.
+    std::signal(SIGPIPE, SIG_IGN);
 }
 
 EndSignals::~EndSignals() {
     std::signal(SIGINT, SIG_DFL);
     std::signal(SIGTERM, SIG_DFL);
+    if (std::signal(SIGHUP, SIG_DFL) == SIG_IGN) std::signal(SIGHUP, SIG_IGN);
     bellOfSignals = nullptr;
 }
 
@@ -75,7 +80,7 @@ void ServedHistory::prepare(HeadlessPlan& plan) {
 }
 
 void ServedHistory::run(Desk& desk, Inbox& inbox, Bell& bell, const EndSignals& signals,
-                        double speed) {
+                        double speed, ServedFile* file) {
     constexpr sim::Time last = sim::Time{} + sim::longestRun;
     const auto length = [speed](double seconds) {
         return sim::nanoseconds(static_cast<std::int64_t>(seconds * speed * 1e9));
@@ -91,6 +96,7 @@ void ServedHistory::run(Desk& desk, Inbox& inbox, Bell& bell, const EndSignals& 
         history_.advance(due, &bell.rung());
         desk.movedOn();
         inbox.deliverTo(desk);
+        if (file) file->keepCopy(history_);
         bell.wait(desk.waiting() > 0 ? tickOfAnswers : tick);
     }
 }

@@ -2,13 +2,15 @@
 #pragma once
 
 #include "app/cli/headless.h"
+#include "app/cli/served_file.h"
 #include "app/door/bell.h"
 #include "app/door/desk.h"
 #include "app/door/inbox.h"
 
 namespace maqueta::app {
 
-// While it exists, SIGINT and SIGTERM ring that bell instead of ending the program. One at a time.
+// While it exists, SIGINT, SIGTERM and SIGHUP ring that bell instead of ending the program. One at
+// a time.
 class EndSignals {
 public:
     explicit EndSignals(Bell& bell);
@@ -21,22 +23,21 @@ public:
 
 class ServedHistory final : public ServedCluster {
 public:
-    // At the document's moment.
-    explicit ServedHistory(const HeadlessPlan& plan) : history_(beginHistory(plan)) {}
+    explicit ServedHistory(history::History history) : history_(std::move(history)) {}
 
     const history::History& history() const override { return history_; }
     base::Status act(cluster::Intervention what) override { return history_.act(std::move(what)); }
 
-    // The plan's document, come to where the cluster is now: to be saved.
-    document::Document toKeep(const HeadlessPlan& plan) {
-        return document::kept(plan.document, history_);
-    }
+    // Returns the exit status.
+    int saveTo(ServedFile& file) { return file.save(history_); }
 
     // Runs until every node is Ready and the plan's manifests are applied. What was refused of them
     // is told on standard error.
     void prepare(HeadlessPlan& plan);
     // Lets the clock go and the desk answer until a signal comes. Sleeps whenever nothing is to do.
-    void run(Desk& desk, Inbox& inbox, Bell& bell, const EndSignals& signals, double speed);
+    // `file` keeps its recovery copy meanwhile; null = there is none.
+    void run(Desk& desk, Inbox& inbox, Bell& bell, const EndSignals& signals, double speed,
+             ServedFile* file);
 
 private:
     history::History history_;

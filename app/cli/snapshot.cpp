@@ -3,6 +3,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/commands.h"
 #include "app/cli/headless.h"
+#include "app/cli/output.h"
 #include "cluster/snapshot_bytes.h"
 #include "document/picture_file.h"
 #include "document/snapshot_file.h"
@@ -58,12 +59,12 @@ int wrongWay(std::string_view message) {
     return complainUsage("snapshot", message);
 }
 
-void print(const Json& facts) {
+void printFacts(const Json& facts) {
     std::size_t widest = 0;
     for (const auto& [name, value] : facts.items()) widest = std::max(widest, name.size());
     for (const auto& [name, value] : facts.items())
-        std::printf("%-*s  %s\n", static_cast<int>(widest), name.c_str(),
-                    (value.is_string() ? value.get<std::string>() : value.dump()).c_str());
+        print(stdout, "%-*s  %s\n", static_cast<int>(widest), name.c_str(),
+              (value.is_string() ? value.get<std::string>() : value.dump()).c_str());
 }
 
 int saveToFile(const std::vector<std::string>& words) {
@@ -90,7 +91,7 @@ int saveToFile(const std::vector<std::string>& words) {
     if (!plan) return complain(plan.error(), workFailed);
     if (base::Status fits = plan->script.fitsInto(*length, "--at"); !fits)
         return complain(fits.error(), workFailed);
-    history::History history = beginHistory(*plan);
+    history::History history = beginHistory(*plan).value();
     tellReview(plan->review, history.world());
     const bool ownMoment =
         !input.file.empty() && input.manifests.empty() && input.script.empty() && !at;
@@ -107,9 +108,9 @@ int saveToFile(const std::vector<std::string>& words) {
     const cluster::ShelfSnapshot& snapshot = shelf[shelf.size() - 1];
     if (base::Status status = document::saveSnapshot(snapshot, *out); !status)
         return complain(status.error(), workFailed);
-    std::printf("Snapshot saved at %s: revision %lld, %zu keys, from %s\n", out->c_str(),
-                static_cast<long long>(snapshot.content.revision), snapshot.content.keys,
-                snapshot.machine.c_str());
+    print(stdout, "Snapshot saved at %s: revision %lld, %zu keys, from %s\n", out->c_str(),
+          static_cast<long long>(snapshot.content.revision), snapshot.content.keys,
+          snapshot.machine.c_str());
     return complainOfChecks(checks, plan->script.file);
 }
 
@@ -133,9 +134,9 @@ int showStatus(const std::vector<std::string>& words) {
                         {"taken", sim::clockText(snapshot->taken, 3)},
                         {"format", cluster::snapshotFormat}};
     if (format == "json")
-        std::printf("%s\n", facts.dump(2).c_str());
+        printJson(facts);
     else
-        print(facts);
+        printFacts(facts);
     return success;
 }
 
@@ -165,11 +166,11 @@ int restoreIntoDocument(const std::vector<std::string>& words) {
                         workFailed);
     auto bytes = document::readSnapshotFile(files[1]);
     if (!bytes) return complain(bytes.error(), workFailed);
-    history::History history = beginHistory(*plan);
-    const cluster::LoadSnapshot load{.file = std::filesystem::path(files[1]).filename().string(),
-                                     .content =
-                                         std::make_shared<const std::string>(*std::move(bytes)),
-                                     .anyCluster = arguments->has("--any-cluster")};
+    history::History history = beginHistory(*plan).value();
+    const cluster::LoadSnapshot load{
+        .file = textOfArgument(std::filesystem::path(files[1]).filename().string()),
+        .content = std::make_shared<const std::string>(*std::move(bytes)),
+        .anyCluster = arguments->has("--any-cluster")};
     if (base::Status status = history.act(load); !status) {
         base::Error error = status.error();
         error.file = files[1];
@@ -193,7 +194,7 @@ int restoreIntoDocument(const std::vector<std::string>& words) {
                          .file = files[0]},
                         workFailed);
     tellOtherCourse(history);
-    if (base::Status status = document::save(document::kept(plan->document, history), out); !status)
+    if (base::Status status = saveAndWarn(document::kept(plan->document, history), out); !status)
         return complain(status.error(), workFailed);
     for (const cluster::Beat& b : history.beats()) {
         if (b.kind != cluster::BeatKind::RestoreDone ||
@@ -202,11 +203,12 @@ int restoreIntoDocument(const std::vector<std::string>& words) {
         const auto count = [&](cluster::BeatKey<std::int64_t> key) {
             return static_cast<long long>(b.get(key).value_or(0));
         };
-        std::printf("%s restored into %s: %lld objects are back, %lld are lost, %lld pods lost "
-                    "their record, %lld leases are out of date, %lld watches start again\n",
-                    files[1].c_str(), out.c_str(), count(cluster::field::returning),
-                    count(cluster::field::lost), count(cluster::field::orphaned),
-                    count(cluster::field::endedLeases), count(cluster::field::watches));
+        print(stdout,
+              "%s restored into %s: %lld objects are back, %lld are lost, %lld pods lost "
+              "their record, %lld leases are out of date, %lld watches start again\n",
+              files[1].c_str(), out.c_str(), count(cluster::field::returning),
+              count(cluster::field::lost), count(cluster::field::orphaned),
+              count(cluster::field::endedLeases), count(cluster::field::watches));
     }
     return success;
 }

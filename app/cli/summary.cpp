@@ -2,6 +2,7 @@
 
 #include "api/system_objects.h"
 #include "api/treatment.h"
+#include "app/cli/output.h"
 #include "manifest/cluster_objects.h"
 
 #include <algorithm>
@@ -218,59 +219,67 @@ std::string stateOf(const Json& workload) {
     return out;
 }
 
+// A line break in a name must not begin a line of the summary.
+void keepWithinLines(Json& json) {
+    if (json.is_string()) json = oneLine(json.get_ref<const std::string&>());
+    if (json.is_structured())
+        for (Json& part : json) keepWithinLines(part);
+}
+
 } // namespace
 
-void printSummary(const Json& s) {
-    std::printf("Simulated %.1f s in %.2f s: %llu events, fingerprint %s\n",
-                s["simulated_seconds"].get<double>(), s["wall_seconds"].get<double>(),
-                static_cast<unsigned long long>(s["events"].get<std::uint64_t>()),
-                s["fingerprint"].get<std::string>().c_str());
-    std::printf("\nNodes\n");
+void printSummary(const Json& summary) {
+    Json shown = summary;
+    keepWithinLines(shown);
+    const Json& s = shown;
+    print(stdout, "Simulated %.1f s in %.2f s: %llu events, fingerprint %s\n",
+          s["simulated_seconds"].get<double>(), s["wall_seconds"].get<double>(),
+          static_cast<unsigned long long>(s["events"].get<std::uint64_t>()),
+          s["fingerprint"].get<std::string>().c_str());
+    print(stdout, "\nNodes\n");
     for (const Json& n : s["nodes"])
-        std::printf("  %-24s %-14s %s%s\n", n["name"].get<std::string>().c_str(),
-                    n["role"].get<std::string>().c_str(), n["status"].get<std::string>().c_str(),
-                    inBrackets(n.value("reason", "")).c_str());
+        print(stdout, "  %-24s %-14s %s%s\n", n["name"].get<std::string>().c_str(),
+              n["role"].get<std::string>().c_str(), n["status"].get<std::string>().c_str(),
+              inBrackets(n.value("reason", "")).c_str());
     const Json& etcd = s["etcd"];
-    std::printf("\netcd leader %s, term %llu, %zu members (%zu must agree), revision %lld\n",
-                orNobody(etcd["leader"]).c_str(),
-                static_cast<unsigned long long>(etcd["term"].get<std::uint64_t>()),
-                etcd["members"].get<std::size_t>(), etcd["quorum"].get<std::size_t>(),
-                static_cast<long long>(etcd["revision"].get<std::int64_t>()));
-    std::printf("kube-scheduler: %s; kube-controller-manager: %s\n",
-                orNobody(s["working"]["kube-scheduler"]).c_str(),
-                orNobody(s["working"]["kube-controller-manager"]).c_str());
-    if (!s["deployments"].empty()) std::printf("\nDeployments (ready, available of wanted)\n");
+    print(stdout, "\netcd leader %s, term %llu, %zu members (%zu must agree), revision %lld\n",
+          orNobody(etcd["leader"]).c_str(),
+          static_cast<unsigned long long>(etcd["term"].get<std::uint64_t>()),
+          etcd["members"].get<std::size_t>(), etcd["quorum"].get<std::size_t>(),
+          static_cast<long long>(etcd["revision"].get<std::int64_t>()));
+    print(stdout, "kube-scheduler: %s; kube-controller-manager: %s\n",
+          orNobody(s["working"]["kube-scheduler"]).c_str(),
+          orNobody(s["working"]["kube-controller-manager"]).c_str());
+    if (!s["deployments"].empty()) print(stdout, "\nDeployments (ready, available of wanted)\n");
     for (const Json& d : s["deployments"])
-        std::printf(
-            "  %-40s %d, %d of %d\n",
-            (d["namespace"].get<std::string>() + "/" + d["name"].get<std::string>()).c_str(),
-            d["ready"].get<int>(), d["available"].get<int>(), d["replicas"].get<int>());
-    if (!s["workloads"].empty()) std::printf("\nOther workloads\n");
+        print(stdout, "  %-40s %d, %d of %d\n",
+              (d["namespace"].get<std::string>() + "/" + d["name"].get<std::string>()).c_str(),
+              d["ready"].get<int>(), d["available"].get<int>(), d["replicas"].get<int>());
+    if (!s["workloads"].empty()) print(stdout, "\nOther workloads\n");
     for (const Json& w : s["workloads"])
-        std::printf(
-            "  %-12s %-27s %s\n", w["kind"].get<std::string>().c_str(),
-            (w["namespace"].get<std::string>() + "/" + w["name"].get<std::string>()).c_str(),
-            stateOf(w).c_str());
+        print(stdout, "  %-12s %-27s %s\n", w["kind"].get<std::string>().c_str(),
+              (w["namespace"].get<std::string>() + "/" + w["name"].get<std::string>()).c_str(),
+              stateOf(w).c_str());
     for (const Json& v : s["visitors"])
-        std::printf("\nVisitors %s: %lld sent, %lld answered, %lld not in time, %lld refused\n",
-                    v["name"].get<std::string>().c_str(), v["sent"].get<long long>(),
-                    v["answered"].get<long long>(), v["timed_out"].get<long long>(),
-                    v["refused"].get<long long>());
+        print(stdout, "\nVisitors %s: %lld sent, %lld answered, %lld not in time, %lld refused\n",
+              v["name"].get<std::string>().c_str(), v["sent"].get<long long>(),
+              v["answered"].get<long long>(), v["timed_out"].get<long long>(),
+              v["refused"].get<long long>());
     std::string pods;
     for (const auto& [phase, count] : s["pods"].items())
         pods += (pods.empty() ? "" : ", ") + std::to_string(count.get<int>()) + " " + phase;
-    std::printf("\nPods: %s\n", pods.empty() ? "none" : pods.c_str());
+    print(stdout, "\nPods: %s\n", pods.empty() ? "none" : pods.c_str());
     for (const Json& p : s["pending"])
-        std::printf("  %s is Pending: %s\n", p["pod"].get<std::string>().c_str(),
-                    p["reason"].get<std::string>().c_str());
+        print(stdout, "  %s is Pending: %s\n", p["pod"].get<std::string>().c_str(),
+              p["reason"].get<std::string>().c_str());
     for (const Json& r : s["refused"])
-        std::printf("  refused: %s: %s\n", r["request"].get<std::string>().c_str(),
-                    r["message"].get<std::string>().c_str());
+        print(stdout, "  refused: %s: %s\n", r["request"].get<std::string>().c_str(),
+              r["message"].get<std::string>().c_str());
     for (const Json& d : s["undrained"])
-        std::printf("  %s\n", d["message"].get<std::string>().c_str());
+        print(stdout, "  %s\n", d["message"].get<std::string>().c_str());
     for (const auto& [kind, count] : s["kept_kinds"].items())
-        std::printf("  %d of kind %s: %s\n", count.get<int>(), kind.c_str(),
-                    api::remarkOnKind(api::findKindByWord(kind)).text().c_str());
+        print(stdout, "  %d of kind %s: %s\n", count.get<int>(), kind.c_str(),
+              api::remarkOnKind(api::findKindByWord(kind)).text().c_str());
 }
 
 } // namespace maqueta::app

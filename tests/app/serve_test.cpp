@@ -1,6 +1,7 @@
 // `maqueta serve`, and real clients: kubectl, helm and the library for JavaScript.
 #include "app/program.h"
 
+#include <QDir>
 #include <QRegularExpression>
 #include <QStandardPaths>
 
@@ -70,11 +71,24 @@ class ServeTest : public maqueta::tests::ProgramTest {
                 QString::fromUtf8(process.readAllStandardError())};
     }
 
+    QStringList copies() const {
+        const QDir folder(folder_.filePath("config/maqueta"));
+        QStringList out;
+        for (const QString& name : folder.entryList({"*.maqueta"})) out << folder.filePath(name);
+        return out;
+    }
+
 private Q_SLOTS:
+    void initTestCase() {
+        qputenv("XDG_CONFIG_HOME", folder_.filePath("config").toUtf8());
+        std::signal(SIGHUP, SIG_DFL); // the tests may run under nohup
+    }
+
     void itEndsAsItWasAsked_data() {
         QTest::addColumn<int>("signal");
         QTest::newRow("SIGINT") << SIGINT;
         QTest::newRow("SIGTERM") << SIGTERM;
+        QTest::newRow("SIGHUP") << SIGHUP;
     }
     void itEndsAsItWasAsked() {
         QFETCH(int, signal);
@@ -86,9 +100,48 @@ private Q_SLOTS:
         QCOMPARE(ending.status, 0);
         QCOMPARE(ending.out, QString());
         QVERIFY(!QFile::exists(kubeconfig));
+        QCOMPARE(copies(), QStringList());
         const Ending again = start({"run", "end.maqueta", "--for", "1s", "--format", "json"});
         QCOMPARE(again.status, 0);
         QVERIFY(QFile::remove(folder_.filePath("end.maqueta")));
+    }
+
+    void workOutlivesAKill() {
+        if (kubectl_.isEmpty()) QSKIP("there is no kubectl");
+        const QStringList words{"--kubeconfig", "kubeconfig", "--out", "killed.maqueta"};
+        Serving killed(folder_.path(), words);
+        QVERIFY(killed.line().startsWith("export"));
+        QCOMPARE(type("create configmap precious").status, 0);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            !copies().isEmpty() &&
+                read(QDir(folder_.path()).relativeFilePath(copies().first())).contains("precious"),
+            60'000);
+        QCOMPARE(killed.end(SIGKILL).status, -2);
+        const QString copy = copies().first();
+
+        Serving next(folder_.path(), words);
+        QVERIFY(next.line().startsWith("export"));
+        QVERIFY(next.end(SIGTERM).errors.contains(copy));
+
+        Serving recovered(folder_.path(), words + QStringList{copy});
+        QVERIFY(recovered.line().startsWith("export"));
+        QCOMPARE(type("get configmap precious").status, 0);
+        QCOMPARE(recovered.end(SIGTERM).status, 0);
+        QVERIFY(read("killed.maqueta").contains("precious"));
+        QCOMPARE(copies(), QStringList());
+    }
+
+    void whatCannotBeSavedGoesElsewhere() {
+        QVERIFY(QDir(folder_.path()).mkdir("stick"));
+        Serving serving(folder_.path(), {"--kubeconfig", "kubeconfig", "--out", "stick/a.maqueta"});
+        QVERIFY(serving.line().startsWith("export"));
+        QVERIFY(QDir(folder_.path()).rmdir("stick"));
+        const Ending ending = serving.end(SIGTERM);
+        QCOMPARE(ending.status, 1);
+        QCOMPARE(copies().size(), 1);
+        QVERIFY2(ending.errors.contains("saved in " + copies().first()), qPrintable(ending.errors));
+        QCOMPARE(start({"run", copies().first(), "--for", "1s"}).status, 0);
+        QVERIFY(QFile::remove(copies().first()));
     }
 
     void theRuntimeFolderHoldsTheKubeconfig() {

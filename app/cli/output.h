@@ -1,0 +1,24 @@
+// Everything that the command line prints goes through here. Names, images and messages come from
+// people's files, and a terminal would obey an escape sequence in them.
+#pragma once
+
+#include "base/json.h"
+
+#include <cstdio>
+#include <string>
+#include <string_view>
+
+namespace maqueta::app {
+
+// As fprintf, but control characters other than line break and tab are shown as signs.
+[[gnu::format(printf, 2, 3)]] void print(std::FILE* to, const char* format, ...);
+// On standard output, with a line break. An indent of -1 makes one line.
+void printJson(const base::Json& json, int indent = 2);
+
+// For a text that must stay within its line: line breaks and tabs become signs, too.
+std::string oneLine(std::string_view text);
+
+// The name of a file or an argument as a text for an act: bytes that are not UTF-8 become U+FFFD.
+std::string textOfArgument(std::string_view bytes);
+
+} // namespace maqueta::app

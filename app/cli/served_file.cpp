@@ -1,0 +1,88 @@
+#include "app/cli/served_file.h"
+
+#include "app/cli/arguments.h"
+#include "app/cli/headless.h"
+#include "document/files.h"
+
+#include <algorithm>
+#include <filesystem>
+
+namespace maqueta::app {
+namespace {
+
+// Clients wait while a copy is written, so a very long journal is copied less often.
+constexpr int servingPerCopying = 10;
+
+void tellOfFile(const std::string& message) {
+    complain({.message = message}, success);
+}
+
+} // namespace
+
+ServedFile::ServedFile(std::string path, const std::string& opened, document::Document document)
+    : path_(std::move(path)), document_(std::move(document)), copy_(recoveryFolder()) {
+    std::error_code none;
+    const std::string whole = std::filesystem::absolute(path_, none).lexically_normal().string();
+    copy_.setDocument(whole);
+    for (const std::shared_ptr<CopyLock>& left : abandonedCopies(recoveryFolder())) {
+        if (std::filesystem::equivalent(left->copy(), opened, none))
+            recovered_ = left;
+        else if (left->document() == whole)
+            complain({.message = "an earlier run left work for it that was not saved. To go on "
+                                 "from there, give this as FILE: " +
+                                 left->copy(),
+                      .file = path_},
+                     success);
+    }
+    if (recovered_ && std::filesystem::equivalent(recovered_->copy(), path_, none))
+        recovered_ = nullptr; // it is the document now, and must stay
+}
+
+void ServedFile::keepCopy(const history::History& history) {
+    using Steady = std::chrono::steady_clock;
+    const Steady::time_point began = Steady::now();
+    if (began < due_) return;
+    document_.journal = history.journal();
+    document_.cursor = history.now();
+    const base::Status written = writeRecoveryCopy(copy_.path(), document_);
+    if (!written && !copyFails_) tellOfFile("no recovery copy is kept: " + written.error().text());
+    copyFails_ = !written;
+    due_ = began + std::max<Steady::duration>(recoveryCopyEvery,
+                                              (Steady::now() - began) * servingPerCopying);
+}
+
+int ServedFile::save(history::History& history) {
+    const document::Document document = document::kept(document_, history);
+    const base::Status saved = saveAndWarn(document, path_);
+    if (!saved) {
+        complain(saved.error(), workFailed);
+        saveElsewhere(document);
+        return workFailed;
+    }
+    if (recovered_) {
+        std::error_code none;
+        std::filesystem::remove(recovered_->copy(), none);
+        recovered_->remove();
+    }
+    return success;
+}
+
+// The place of the copy comes first, because the window and the next run look there. The others
+// are often on another disk.
+void ServedFile::saveElsewhere(const document::Document& document) {
+    std::error_code none;
+    const std::string text = document::fileText(document);
+    for (const std::string& place :
+         {copy_.path(), newCopyPath(std::filesystem::temp_directory_path(none).string()),
+          newCopyPath("/var/tmp"), newCopyPath("/dev/shm")}) {
+        if (!document::replaceFile(place, text, {.secret = true})) continue;
+        if (place == copy_.path()) copy_.keep();
+        return tellOfFile("the work is saved in " + place + " instead");
+    }
+    copy_.keep();
+    tellOfFile(std::filesystem::exists(copy_.path(), none)
+                   ? "no other place takes it either; the last recovery copy is " + copy_.path()
+                   : "no other place takes it either");
+}
+
+} // namespace maqueta::app
