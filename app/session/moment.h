@@ -3,6 +3,7 @@
 #pragma once
 
 #include "history/journal.h"
+#include "history/milestone.h"
 #include "history/series.h"
 #include "views/canvas/frame.h"
 #include "views/lessons/lesson_state.h"
@@ -66,6 +67,7 @@ struct Moment {
     // moment can be read, not run.
     std::optional<sim::Time> runBegins;
     bool recorded = false; // the displayed moment lies before it
+    history::BeginReason beginReason{};
     bool playing = false;
     bool rests = false; // it does not play, nor does a step of it run
     diagram::Pacing pacing = diagram::Pacing::Story;

@@ -31,7 +31,8 @@ history::History begun(document::Document& document, cluster::Configuration conf
 
 } // namespace
 
-Player::Player(document::Document document, cluster::Configuration configuration)
+Player::Player(document::Document document, cluster::Configuration configuration,
+               std::optional<history::History> replayed, const document::Progress& progress)
     : document_(std::move(document))
     , history_(begun(document_, std::move(configuration)))
     , camera_(history_)
@@ -41,9 +42,11 @@ Player::Player(document::Document document, cluster::Configuration configuration
         layout.positions[machine] = {at.first, at.second};
     layout_ = std::make_shared<const diagram::LayoutOptions>(std::move(layout));
     const sim::Time cursor = document_.cursor;
+    if (replayed) history_ = *std::move(replayed);
     history_.advance(cursor);
     touched_ = !history_.journal().path().empty();
-    camera_.runTo(history_, cursor);
+    const auto shoot = [this](sim::Time to) { camera_.runTo(history_, to); };
+    if (!document::runInSteps(camera_.reached(), cursor, shoot, progress)) return;
     movie_ = film().movieAt(history_.now());
     camera_.show(movie_);
 }

@@ -13,7 +13,7 @@
 #include "app/session/moment.h"
 #include "app/session/shared_lists.h"
 #include "cluster/picture_maker.h"
-#include "document/document.h"
+#include "document/replay.h"
 
 #include <atomic>
 #include <map>
@@ -23,7 +23,10 @@ namespace maqueta::app {
 
 class Player {
 public:
-    Player(document::Document document, cluster::Configuration configuration);
+    // `replayed` is the document's history at its cursor, if the caller has it. A player whose
+    // `progress` cancelled is of no use.
+    Player(document::Document document, cluster::Configuration configuration,
+           std::optional<history::History> replayed = {}, const document::Progress& progress = {});
 
     // Runs the cluster to that time without showing anything on the way.
     void runTo(sim::Time to);

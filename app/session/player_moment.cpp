@@ -113,6 +113,7 @@ std::shared_ptr<const Moment> Player::moment() {
     out->rate = rate_;
     if (history_.journal().begin()) {
         out->runBegins = history_.begin();
+        out->beginReason = history_.journal().begin()->reason;
         out->recorded = movie_ < movieOfBegin();
     }
     if (lesson_) out->lesson = lesson_->state(told());

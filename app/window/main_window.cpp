@@ -251,10 +251,7 @@ void MainWindow::showWhereRecorded(const Moment& moment) {
     if (!moment.runBegins) return;
     const bool entered = !std::exchange(wasRecorded_, moment.recorded) && moment.recorded;
     if (std::exchange(saidRecorded_, true) && !entered) return;
-    caption_->notify(tr("Another version of Maqueta ran this: it can be read up to %1, and the "
-                        "cluster goes on from there.")
-                         .arg(QString::fromStdString(sim::clockText(*moment.runBegins, 0))),
-                     false);
+    caption_->notify(DocumentFiles::whyRunBeginsLater(moment), false);
 }
 
 views::Part MainWindow::selected() const {

@@ -223,9 +223,7 @@ base::Status opensAgain(const std::string& picture, const std::string& path) {
         return base::refusal({MAQUETA_TEXT("Refusals", "the picture would be too large")}, path);
     const auto text = document::documentInPicture(picture);
     if (!text) return text.error();
-    const auto json = base::parseJson(*text, path);
-    if (!json) return json.error();
-    const auto document = document::fromJson(*json, path);
+    const auto document = document::fromText(*text, path);
     return document ? base::Status() : document.error();
 }
 
@@ -342,9 +340,11 @@ ExportOutcome exportPicture(const ExportSource& source, const PictureOptions& op
     QString remark;
     if (infoOf(format).opens && options.document && !source.document.empty()) {
         const std::string_view bare(bytes.constData(), std::size_t(bytes.size()));
-        const std::string whole = format == PictureFormat::Png
-                                      ? document::embedInPng(bare, source.document)
-                                      : document::embedInSvg(bare, source.document);
+        const std::string& inside = options.secrets || source.withoutSecrets.empty()
+                                        ? source.document
+                                        : source.withoutSecrets;
+        const std::string whole = format == PictureFormat::Png ? document::embedInPng(bare, inside)
+                                                               : document::embedInSvg(bare, inside);
         if (const base::Status opens = opensAgain(whole, path.toStdString()); opens)
             bytes = QByteArray::fromStdString(whole);
         else

@@ -28,6 +28,7 @@ struct PictureOptions {
     bool caption = true;    // the strip below, when the frame has a caption
     bool keepStrip = false; // also when it has none: in a film it does not come and go
     bool document = true;   // inside the picture, where there is room for one
+    bool secrets = false;   // that document has the values of Secrets
 };
 
 } // namespace maqueta::views
