@@ -1,10 +1,12 @@
 // maqueta export: a picture of the cluster at a moment, without a window.
 #include "app/cli/commands.h"
 #include "app/cli/headless.h"
+#include "app/cli/output.h"
+#include "app/cli/progress_line.h"
 #include "app/picture/export_options.h"
+#include "app/picture/picture_document.h"
 #include "app/session/player.h"
 #include "manifest/cluster_objects.h"
-#include "manifest/write_yaml.h"
 #include "views/export/picture_export.h"
 
 #include <QApplication>
@@ -55,6 +57,8 @@ How it is drawn, where it is (--subject and --only: the text formats, too, but .
 An .svg and a .png hold the document, so that they can be opened again:
 
   --no-document   without it
+  --with-secrets  with the values of Secrets. Without them, the picture has their names and keys,
+                  and opens from its saved state
 
 Needs no display. Exit status: 0 success, 1 the work failed, 2 wrong usage.
 )";
@@ -62,7 +66,7 @@ Needs no display. Exit status: 0 success, 1 the work failed, 2 wrong usage.
 // Qt says where it puts the files of a session when nobody told it; a picture needs none.
 void withoutSessionNoise(QtMsgType type, const QMessageLogContext& context, const QString& text) {
     if (text.contains(QLatin1String("XDG_RUNTIME_DIR"))) return;
-    std::fprintf(stderr, "%s\n", qPrintable(qFormatLogMessage(type, context, text)));
+    print(stderr, "%s\n", qPrintable(qFormatLogMessage(type, context, text)));
 }
 
 } // namespace
@@ -87,7 +91,7 @@ int exportCommand(const std::vector<std::string>& words) {
     if (!plan) return complain(plan.error(), workFailed);
     if (base::Status fits = plan->script.fitsInto(*length, "--at"); !fits)
         return complain(fits.error(), workFailed);
-    history::History history = beginHistory(*plan);
+    history::History history = beginHistory(*plan).value();
     tellReview(plan->review, history.world());
     const sim::Time from = history.now();
     const bool ownMoment = !file.empty() && input.manifests.empty() && input.script.empty() && !at;
@@ -107,14 +111,20 @@ int exportCommand(const std::vector<std::string>& words) {
     document::Document document = plan->document;
     document.journal = history.journal();
     document.cursor = history.now();
-    Player player(std::move(document), plan->configuration);
+    std::optional<ProgressLine> filming(std::in_place, "preparing the picture");
+    Player player(std::move(document), plan->configuration, std::move(history), std::ref(*filming));
+    filming.reset();
     views::ExportSource source{.frame = player.moment()->frame};
     source.frame.invitation = {};
-    if (views::infoOf(wish->format).nature == views::Nature::Objects)
-        source.objects =
-            manifest::writeYaml(manifest::objectsToApply(player.history().world().storeRoot()));
+    if (views::infoOf(wish->format).nature == views::Nature::Objects) {
+        manifest::ClusterYaml yaml = manifest::yamlToApply(player.history().world().storeRoot());
+        source.objects = std::move(yaml.text);
+        for (const std::string& name : yaml.leftOut)
+            print(stderr, "Left out, because a picture did not hold its values: %s\n",
+                  name.c_str());
+    }
     if (wish->options.document && views::infoOf(wish->format).opens)
-        source.document = document::toText(player.documentToKeep());
+        putDocument(source, player.documentToKeep());
     tellOtherCourse(player.history());
     auto only = partsCalled(wish->only, *source.frame.picture);
     if (!only) return complain(only.error(), workFailed);
@@ -132,12 +142,17 @@ int exportCommand(const std::vector<std::string>& words) {
         return complain(base::Error{.message = outcome.why.toStdString()}, workFailed);
     if (const QString left = views::leftOutText(source.frame, wish->options, wish->format);
         !left.isEmpty())
-        std::fprintf(stderr, "%s\n", qPrintable(left));
+        print(stderr, "%s\n", qPrintable(left));
+    if (!source.withoutSecrets.empty() && outcome.why.isEmpty())
+        print(stderr, wish->options.secrets
+                          ? "The picture holds the values of Secrets.\n"
+                          : "The picture holds the names and keys of Secrets, and not their "
+                            "values; --with-secrets keeps them.\n");
     if (!outcome.why.isEmpty())
         complain(base::Error{.message = outcome.why.toStdString()}, success);
     const int status = complainOfChecks(checks, plan->script.file);
     if (input.script.empty()) return status;
-    if (base::Status answers = checkAnswers(history, *plan, from); !answers)
+    if (base::Status answers = checkAnswers(player.history(), *plan, from); !answers)
         return complain(answers.error(), workFailed);
     return status;
 }

@@ -50,7 +50,8 @@ const char* uselessFor(const views::FormatInfo& info, const Arguments& arguments
     if (!film)
         if (const char* name = given({"--film", "--fps"})) return name;
     if (film && arguments.has("--transparent")) return "--transparent";
-    if (!info.opens && arguments.has("--no-document")) return "--no-document";
+    if (!info.opens)
+        if (const char* name = given({"--no-document", "--with-secrets"})) return name;
     if (info.nature == views::Nature::Drawn || film) return nullptr;
     if (const char* name = given({"--theme", "--size", "--scale", "--view", "--transparent",
                                   "--no-legend", "--no-caption"}))
@@ -75,6 +76,7 @@ base::Result<Arguments> exportArguments(const std::vector<std::string>& words) {
                                     {"--no-legend", false},
                                     {"--no-caption", false},
                                     {"--no-document", false},
+                                    {"--with-secrets", false},
                                     {"--film"},
                                     {"--fps"},
                                     {"--help", false}});
@@ -110,6 +112,7 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
     options.legend = !arguments.has("--no-legend");
     options.caption = !arguments.has("--no-caption");
     options.document = !arguments.has("--no-document");
+    options.secrets = arguments.has("--with-secrets");
     wish.only = arguments.values("--only");
     if (const auto text = arguments.value("--view")) {
         if (!wish.only.empty())

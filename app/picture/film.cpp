@@ -1,6 +1,6 @@
 #include "app/picture/film.h"
 
-#include "app/session/player.h"
+#include "app/session/open_player.h"
 #include "cluster/defaults.h"
 #include "views/export/film_writer.h"
 #include "views/style/texts.h"
@@ -24,7 +24,9 @@ base::Result<std::unique_ptr<Player>>
 filmPlayer(document::Document document, const FilmOptions& film, const std::atomic<bool>* stop) {
     auto configuration = cluster::configured(document.settings.values);
     if (!configuration) return configuration.error();
-    auto player = std::make_unique<Player>(std::move(document), *std::move(configuration));
+    const auto wanted = [stop](sim::Duration, sim::Duration) { return !stop || !*stop; };
+    auto player = openPlayer(std::move(document), *configuration, wanted);
+    if (!player) return player;
     const auto [begin, at] = player->displayed();
     const double end = begin + film.seconds * 1000;
     const sim::Time farthest = at + longestSearch;

@@ -54,7 +54,10 @@ public:
     // The answer to the question that the film holds at; or it is passed over.
     void answerQuestion(int number);
     void skipQuestion();
+    // A long run is told by opening() until opened(), openFailed() or openCancelled() comes.
     void open(const QString& path);
+    // What was open before stays.
+    void cancelOpening() { openingCancelled_ = true; }
     // Work that another run kept is taken over: the file becomes this run's copy, and there is no
     // document yet that it belongs to. What was open before is put aside as `before`, if that is
     // not empty; when it cannot be, it stays open.
@@ -126,6 +129,8 @@ Q_SIGNALS:
     void changed();                                   // latest() is another one
     void opened(const QString& path, bool recovered); // "" = no file
     void openFailed(const QString& path, const QString& why);
+    void opening(const QString& path, double part, const QString& length); // part: 0 to 1
+    void openCancelled();
     void saved(const QString& path);
     void saveFailed(const QString& path, const QString& why);
     void changedOnDisk(const QString& path); // by somebody else, since it was read or written here
@@ -155,7 +160,7 @@ private:
     const cluster::World& terminalWorld() const;
     void carryOut(const QString& line, const std::optional<Player::Displayed>& at);
     void take(std::unique_ptr<Player> player);
-    std::unique_ptr<Player> read(const QString& path); // null: openFailed() tells why
+    std::unique_ptr<Player> read(const QString& path); // null: a signal tells why
     base::Status writeCopy();
     void dropCopy();
     void tellRefusedActs();
@@ -169,6 +174,7 @@ private:
     std::optional<double> scrub_;          // under mutex_
     std::shared_ptr<const Moment> latest_; // under mutex_
     std::atomic<bool> newerWish_ = false;
+    std::atomic<bool> openingCancelled_ = false;
     std::atomic<bool> announced_ = false;
     bool quit_ = false; // under mutex_
 

@@ -1,16 +1,25 @@
 // Documents as files: opened, saved, and copied for the case that the program ends unexpectedly.
+#include "app/cli/recovery_copy.h"
+#include "app/session/open_player.h"
 #include "app/session/session.h"
 #include "cluster/defaults.h"
 #include "document/files.h"
 #include "document/picture_file.h"
 #include "views/style/trace_words.h"
 
+#include <QDeadlineTimer>
 #include <QFile>
 
 #include <cstdio>
 #include <iterator>
 
 namespace maqueta::app {
+namespace {
+
+constexpr std::chrono::milliseconds openingUntold{700}; // most documents are open by then
+constexpr std::chrono::milliseconds openingToldEvery{100};
+
+} // namespace
 
 std::unique_ptr<Player> Session::read(const QString& path) {
     auto document = document::load(path.toStdString());
@@ -23,7 +32,20 @@ std::unique_ptr<Player> Session::read(const QString& path) {
         Q_EMIT openFailed(path, views::errorText(configuration.error()));
         return nullptr;
     }
-    return std::make_unique<Player>(*std::move(document), *std::move(configuration));
+    openingCancelled_ = false;
+    QDeadlineTimer quiet(openingUntold);
+    const QString length = QString::fromStdString(sim::clockText(document->cursor, 0));
+    auto player = openPlayer(*std::move(document), *configuration,
+                             [&](sim::Duration done, sim::Duration all) {
+                                 if (quiet.hasExpired()) {
+                                     Q_EMIT opening(path, done.seconds() / all.seconds(), length);
+                                     quiet.setRemainingTime(openingToldEvery);
+                                 }
+                                 const std::lock_guard lock(mutex_);
+                                 return !quit_ && !openingCancelled_;
+                             });
+    if (!player) Q_EMIT openCancelled();
+    return player;
 }
 
 void Session::open(const QString& path) {
@@ -68,8 +90,14 @@ void Session::openKept(const QString& path, const QString& before) {
 void Session::save(const QString& path, const Saving& how) {
     post([this, path, how] {
         if (!player_) return;
-        const std::string text = document::fileText(player_->documentToKeep());
         const std::string file = path.toStdString();
+        const document::Document document = player_->documentToKeep();
+        const auto checked = document::checkedFileText(document, file);
+        if (!checked) {
+            Q_EMIT saveFailed(path, views::errorText(checked.error()));
+            return;
+        }
+        const std::string& text = *checked;
         if (!how.overOthers && file_.changed(path, text)) {
             Q_EMIT changedOnDisk(path);
             return;
@@ -91,6 +119,8 @@ void Session::save(const QString& path, const Saving& how) {
         player_->saved();
         dirty_ = true;
         Q_EMIT saved(path);
+        if (const auto warning = document::warningOfSave(document, file))
+            Q_EMIT refused(views::errorText(*warning));
     });
 }
 
@@ -126,12 +156,10 @@ void Session::autosave() {
     });
 }
 
-// It need not outlive a power cut: waiting for the disk would hold up what plays.
 base::Status Session::writeCopy() {
     if (copy_.isEmpty()) return {};
     const std::uint64_t changes = player_->changes();
-    const base::Status status = document::replaceFile(
-        copy_.toStdString(), document::fileText(player_->document()), {.sync = false});
+    const base::Status status = writeRecoveryCopy(copy_.toStdString(), player_->document());
     if (status) autosaved_ = changes;
     return status;
 }

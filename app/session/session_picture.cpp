@@ -1,7 +1,7 @@
 // What leaves the window as a picture or as text: gathered where the world is.
+#include "app/picture/picture_document.h"
 #include "app/session/session.h"
 #include "manifest/cluster_objects.h"
-#include "manifest/write_yaml.h"
 
 namespace maqueta::app {
 
@@ -12,8 +12,8 @@ void Session::askPicture() {
         source->frame = player_->moment()->frame;
         source->frame.invitation = {};
         const store::Root root = player_->history().world().storeRoot();
-        source->objects = manifest::writeYaml(manifest::objectsToApply(root));
-        source->document = document::toText(player_->documentToKeep());
+        source->objects = manifest::yamlToApply(root).text;
+        putDocument(*source, player_->documentToKeep());
         Q_EMIT pictureReady(source);
     });
 }

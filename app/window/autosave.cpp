@@ -1,38 +1,18 @@
 #include "app/window/autosave.h"
 
-#include "document/document.h"
 #include "views/style/trace_words.h"
 
-#include <QDir>
+#include <QFile>
 #include <QFileInfo>
-#include <QUuid>
 
 #include <algorithm>
-#include <cstring>
-#include <sys/file.h>
-#include <sys/stat.h>
 
 namespace maqueta::app {
 namespace {
 
-constexpr const char* lockEnding = ".lock";
-
-// Null while the run that made the copy lives, or when another window offers it.
-std::shared_ptr<QFile> lockOf(const QString& copy) {
-    for (;;) {
-        auto file = std::make_shared<QFile>(copy + QLatin1String(lockEnding));
-        struct stat info {};
-        if (!file->open(QIODevice::ReadWrite) || ::flock(file->handle(), LOCK_EX | LOCK_NB) != 0 ||
-            ::fstat(file->handle(), &info) != 0)
-            return nullptr;
-        if (info.st_nlink > 0) return file;
-        // Another window removed it between the two: its lock would be seen by nobody.
-    }
-}
-
 // The act with the highest number, on whatever branch it stands.
-QString lastAct(const QString& copy) {
-    const auto document = document::load(copy.toStdString());
+QString lastAct(const std::string& copy) {
+    const auto document = document::load(copy);
     if (!document) return views::errorText(document.error());
     const history::Act* last = nullptr;
     for (const history::Branch& branch : document->journal.branches())
@@ -41,14 +21,12 @@ QString lastAct(const QString& copy) {
     return last ? views::actText(last->what) : QString();
 }
 
-KeptWork workIn(const QString& copy, std::shared_ptr<QFile> lock) {
+KeptWork workIn(std::shared_ptr<CopyLock> lock) {
+    const QString copy = QString::fromStdString(lock->copy());
     KeptWork work{.copy = copy,
-                  .document = {},
+                  .document = QString::fromStdString(lock->document()),
                   .time = QFileInfo(copy).lastModified(),
-                  .last = lastAct(copy)};
-    lock->seek(0);
-    const QString document = QString::fromUtf8(lock->readLine()).trimmed();
-    if (document.startsWith('/')) work.document = document; // older versions wrote other things
+                  .last = lastAct(lock->copy())};
     const QFileInfo saved(work.document);
     work.savedLater = saved.isFile() && saved.lastModified() > work.time;
     work.lock = std::move(lock);
@@ -57,55 +35,25 @@ KeptWork workIn(const QString& copy, std::shared_ptr<QFile> lock) {
 
 } // namespace
 
-Autosave::Autosave(const QString& folder) : folder_(folder) {
-    QDir().mkpath(folder);
-    path_ = nameAside();
-    lock_ = lockOf(path_);
-    find();
-}
-
-Autosave::~Autosave() {
-    QFile::remove(path_);
-    if (lock_) lock_->remove();
+Autosave::Autosave(const QString& folder) : folder_(folder.toStdString()), own_(folder_) {
+    for (std::shared_ptr<CopyLock>& lock : abandonedCopies(folder_))
+        kept_.push_back(workIn(std::move(lock)));
 }
 
 void Autosave::setDocument(const QString& path) {
     document_ = path;
-    if (!lock_) return;
-    lock_->resize(0);
-    lock_->seek(0);
-    lock_->write(path.toUtf8() + '\n');
-    lock_->flush();
+    own_.setDocument(path.toStdString());
 }
 
 QString Autosave::nameAside() const {
-    return QStringLiteral("%1/autosave-%2.maqueta")
-        .arg(folder_, QUuid::createUuid().toString(QUuid::WithoutBraces));
-}
-
-void Autosave::find() {
-    const QDir dir(folder_);
-    const auto found = [&](const char* pattern) {
-        return dir.entryList({QLatin1String(pattern)}, QDir::Files, QDir::Time);
-    };
-    for (const QString& name : found("autosave-*.maqueta"))
-        if (const QString copy = dir.filePath(name); copy != path_)
-            if (auto lock = lockOf(copy)) kept_.push_back(workIn(copy, std::move(lock)));
-    // Runs that ended with everything saved, and copies that another window threw away meanwhile.
-    std::erase_if(kept_, [](const KeptWork& work) { return !QFile::exists(work.copy); });
-    for (const QString& name : found("autosave-*.maqueta.lock")) {
-        const QString copy = dir.filePath(name.chopped(qsizetype(std::strlen(lockEnding))));
-        if (!QFile::exists(copy) && copy != path_)
-            if (const auto lock = lockOf(copy)) lock->remove();
-    }
+    return QString::fromStdString(newCopyPath(folder_));
 }
 
 void Autosave::keptAside(const QString& copy) {
-    auto lock = lockOf(copy);
+    auto lock = CopyLock::take(copy.toStdString());
     if (!lock) return;
-    lock->write(document_.toUtf8() + '\n');
-    lock->flush();
-    kept_.insert(kept_.begin(), workIn(copy, std::move(lock)));
+    lock->setDocument(document_.toStdString());
+    kept_.insert(kept_.begin(), workIn(std::move(lock)));
 }
 
 void Autosave::throwAway(const QString& copy) {

@@ -1,12 +1,10 @@
-// Copies of work that is not saved, beside the settings and never over the original; and, at the
-// next start, the copies of runs that ended without taking theirs away.
-//
-// A copy belongs to a run: its name is drawn by chance, and a lock that the system drops with the
-// process says that the run still lives. Process numbers come again, in containers at once.
+// The window's recovery copy (app/cli/recovery_copy.h); and, at its start, the copies that other
+// runs left behind, of the window or of `maqueta serve`.
 #pragma once
 
+#include "app/cli/recovery_copy.h"
+
 #include <QDateTime>
-#include <QFile>
 #include <QString>
 
 #include <memory>
@@ -21,16 +19,15 @@ struct KeptWork {
     QDateTime time;          // when the copy was written
     QString last;            // what was done last, in words; empty = nothing
     bool savedLater = false; // the document was written after the copy
-    std::shared_ptr<QFile> lock = {}; // no other window offers it meanwhile
+    std::shared_ptr<CopyLock> lock = {}; // no other window offers it meanwhile
 };
 
 class Autosave {
 public:
     explicit Autosave(const QString& folder);
-    ~Autosave(); // an orderly end: the copy goes, and what other runs left stays
 
     // Of this run.
-    QString path() const { return path_; }
+    QString path() const { return QString::fromStdString(own_.path()); }
     // The path of what is open, for whoever finds the copy; empty = it has none yet. Of work that
     // was brought back it is the path that it had.
     void setDocument(const QString& path);
@@ -46,12 +43,9 @@ public:
     void takenOver(const QString& copy);
 
 private:
-    void find();
-
-    QString folder_;
-    QString path_;
+    std::string folder_;
+    RecoveryCopy own_;
     QString document_;
-    std::shared_ptr<QFile> lock_;
     std::vector<KeptWork> kept_;
 };
 

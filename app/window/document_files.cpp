@@ -5,13 +5,15 @@
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QLabel>
 #include <QMessageBox>
+#include <QProgressBar>
 #include <QPushButton>
 
 namespace maqueta::app {
 namespace {
 
-constexpr int autosaveMs = 5'000; // so that a crash takes less than ten seconds of work
+constexpr int openingSteps = 1000; // of the bar
 constexpr const char* ownEnding = ".maqueta";
 
 QString documentFilter() {
@@ -56,7 +58,15 @@ DocumentFiles::DocumentFiles(Session& session, Preferences& preferences, Recover
     , autosave_(preferences.folder()) {}
 
 void DocumentFiles::begin() {
+    connect(&session_, &Session::opening, this, &DocumentFiles::showOpening);
+    connect(&session_, &Session::openCancelled, this, [this] {
+        endOpening();
+        onceBroughtBack_ = nullptr;
+        Q_EMIT told(tr("Nothing was opened."));
+        if (!session_.latest()) session_.openDefault();
+    });
     connect(&session_, &Session::opened, this, [this](const QString& path, bool recovered) {
+        endOpening();
         path_ = path;
         if (!path.isEmpty()) preferences_.addRecentFile(path);
         if (!recovered)
@@ -68,6 +78,7 @@ void DocumentFiles::begin() {
         Q_EMIT pathChanged();
     });
     connect(&session_, &Session::openFailed, this, [this](const QString&, const QString& why) {
+        endOpening();
         onceBroughtBack_ = nullptr;
         Q_EMIT refused(why);
         if (!session_.latest()) session_.openDefault();
@@ -89,13 +100,61 @@ void DocumentFiles::begin() {
     connect(&session_, &Session::readOnly, this, &DocumentFiles::askAboutReadOnly);
     session_.keepCopyAt(autosave_.path());
     connect(&autosaveTimer_, &QTimer::timeout, this, [this] { session_.autosave(); });
-    autosaveTimer_.start(autosaveMs);
+    autosaveTimer_.start(recoveryCopyEvery);
     connect(bar_, &RecoveryBar::restoreWanted, this, &DocumentFiles::bringBack);
     connect(bar_, &RecoveryBar::forgetWanted, this, [this](const QString& copy) {
         autosave_.throwAway(copy);
         showKeptWork();
     });
     showKeptWork();
+}
+
+void DocumentFiles::showOpening(const QString& path, double part, const QString& length) {
+    if (!opening_) {
+        opening_ = new QProgressDialog(window_);
+        opening_->setObjectName(QStringLiteral("opening"));
+        opening_->setWindowTitle(tr("Open"));
+        auto* label = new QLabel(
+            tr("Opening %1: its run of %2 is replayed.").arg(QFileInfo(path).fileName(), length),
+            opening_);
+        label->setTextFormat(Qt::PlainText);
+        opening_->setLabel(label);
+        opening_->setCancelButtonText(tr("Cancel"));
+        opening_->setRange(0, openingSteps);
+        // What is asked of the session meanwhile would be done to the cluster that comes.
+        opening_->setWindowModality(Qt::WindowModal);
+        connect(opening_, &QProgressDialog::canceled, &session_, &Session::cancelOpening);
+        connect(opening_, &QDialog::rejected, &session_, &Session::cancelOpening);
+        opening_->show();
+    }
+    // The box's own setValue() would handle events, and so the signal that ends the box.
+    opening_->findChild<QProgressBar*>()->setValue(int(part * openingSteps));
+}
+
+void DocumentFiles::endOpening() {
+    if (!opening_) return;
+    opening_->disconnect(&session_);
+    opening_->hide();
+    std::exchange(opening_, nullptr)->deleteLater();
+}
+
+QString DocumentFiles::whyRunBeginsLater(const Moment& moment) {
+    const QString at =
+        QString::fromStdString(sim::clockText(moment.runBegins.value_or(sim::Time{}), 0));
+    switch (moment.beginReason) {
+    case history::BeginReason::OtherFingerprint:
+        return tr("The replay did not lead to what was saved: the run can be read up to %1, and "
+                  "the cluster goes on from its saved state.")
+            .arg(at);
+    case history::BeginReason::WithoutSecrets:
+        return tr("The picture did not hold the values of Secrets: the run can be read up to %1, "
+                  "and the cluster goes on from its saved state.")
+            .arg(at);
+    case history::BeginReason::OtherModel: break;
+    }
+    return tr("Another version of Maqueta ran this: it can be read up to %1, and the "
+              "cluster goes on from there.")
+        .arg(at);
 }
 
 // Somebody else saved to the file meanwhile: another window, another program.

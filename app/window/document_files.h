@@ -7,6 +7,7 @@
 #include "app/window/preferences.h"
 #include "app/window/recovery_bar.h"
 
+#include <QProgressDialog>
 #include <QTimer>
 
 #include <functional>
@@ -37,6 +38,9 @@ public:
     // Calls `then` when the document may be left: now, after it was saved, or never.
     void leave(const std::function<void()>& then);
 
+    // For a moment whose run begins at a saved state.
+    static QString whyRunBeginsLater(const Moment& moment);
+
 Q_SIGNALS:
     void opened();      // another cluster is shown
     void pathChanged(); // also when the list of recent files has changed
@@ -46,6 +50,8 @@ Q_SIGNALS:
     void recoveryOver(); // the bar has gone, and may have had the focus
 
 private:
+    void showOpening(const QString& path, double part, const QString& length);
+    void endOpening();
     void showKeptWork();
     void bringBack(const QString& copy);
     void askAboutOthers(const QString& path);
@@ -57,6 +63,7 @@ private:
     QWidget* window_;
     Autosave autosave_;
     QTimer autosaveTimer_;
+    QProgressDialog* opening_ = nullptr; // while a long run is replayed
     QString path_;
     bool changed_ = false;
     bool broughtBack_ = false; // what is open was kept by another run, and is not saved since

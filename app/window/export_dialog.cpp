@@ -42,6 +42,7 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     , legend_(new QCheckBox(tr("Legend"), this))
     , caption_(new QCheckBox(tr("Caption below"), this))
     , document_(new QCheckBox(tr("Opens again: the cluster is inside"), this))
+    , secrets_(new QCheckBox(tr("With the values of Secrets"), this))
     , size_(new QLabel(this))
     , leftOut_(new QLabel(this))
     , previews_(new QStackedWidget(this))
@@ -68,7 +69,7 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
         connect(field, &QComboBox::currentIndexChanged, this, &ExportDialog::changed);
     length_->setRange(1, int(FilmOptions::longest));
     length_->setSuffix(tr(" s of film"));
-    for (QCheckBox* box : {transparent_, legend_, caption_, document_}) {
+    for (QCheckBox* box : {transparent_, legend_, caption_, document_, secrets_}) {
         form_->addRow(QString(), box);
         connect(box, &QCheckBox::toggled, this, &ExportDialog::changed);
     }
@@ -186,6 +187,7 @@ views::PictureOptions ExportDialog::options() const {
     options.legend = legend_->isChecked();
     options.caption = caption_->isChecked();
     options.document = document_->isChecked();
+    options.secrets = views::infoOf(format()).opens && secrets_->isChecked();
     return options;
 }
 
@@ -230,6 +232,8 @@ void ExportDialog::changed() {
     form_->setRowVisible(legend_, drawn && what() != What::Selected);
     form_->setRowVisible(caption_, drawn);
     form_->setRowVisible(document_, info.opens);
+    form_->setRowVisible(secrets_, info.opens);
+    secrets_->setEnabled(document_->isChecked());
     leftOut_->setText(views::leftOutText(scene_.source->frame, options(), format()));
     leftOut_->setVisible(!leftOut_->text().isEmpty());
     later_.start();

@@ -74,6 +74,7 @@ private:
     QCheckBox* legend_;
     QCheckBox* caption_;
     QCheckBox* document_;
+    QCheckBox* secrets_; // it is not remembered: each picture needs a decision of its own
     QLabel* size_;
     QLabel* leftOut_; // of the picture
     QStackedWidget* previews_;

@@ -87,9 +87,7 @@ views::ExportOutcome filmOf(const views::ExportSource& source, const views::Pict
     const auto search = std::make_shared<FilmSearch>();
     QThreadPool::globalInstance()->start(
         [search, film, text = source.document, file = path.toStdString()] {
-            const auto json = base::parseJson(text, file);
-            auto document = json ? document::fromJson(*json, file)
-                                 : base::Result<document::Document>(json.error());
+            auto document = document::fromText(text, file);
             auto player = document ? filmPlayer(*std::move(document), film, &search->stop)
                                    : base::Result<std::unique_ptr<Player>>(document.error());
             if (player)
@@ -173,10 +171,13 @@ void PictureSaver::write(const views::ExportSource& source, const ExportDialog& 
     using Kind = views::ExportOutcome::Kind;
     switch (outcome.kind) {
     case Kind::Done:
-        if (outcome.why.isEmpty())
-            Q_EMIT told(tr("Written to %1").arg(path));
-        else
+        if (!outcome.why.isEmpty())
             Q_EMIT refused(outcome.why);
+        else if (typed->opens && options.document && !options.secrets &&
+                 !source.withoutSecrets.empty())
+            Q_EMIT told(tr("Written to %1, without the values of Secrets").arg(path));
+        else
+            Q_EMIT told(tr("Written to %1").arg(path));
         break;
     case Kind::Cancelled: Q_EMIT told(tr("Nothing was written.")); break;
     case Kind::Failed: Q_EMIT refused(outcome.why); break;

@@ -1,5 +1,6 @@
 // File > Export, as a person goes through it: the box, its preview, the file; and the clipboard.
 #include "app/window/export_dialog.h"
+#include "document/picture_file.h"
 #include "test_program.h"
 #include "window/window_stage.h"
 
@@ -175,6 +176,27 @@ private Q_SLOTS:
         const QMimeData* copied = QApplication::clipboard()->mimeData();
         QVERIFY(copied->hasImage());
         QVERIFY(copied->data("image/svg+xml").contains("worker-4"));
+        QVERIFY(!document::documentInPicture(copied->data("image/svg+xml").toStdString()));
+    }
+
+    void valuesOfSecretsLeaveOnlyWhenAskedFor() {
+        stage_.session().act(cluster::ApplyObjects{
+            .objects = {base::Json::parse(R"({"apiVersion": "v1", "kind": "Secret",
+                "metadata": {"name": "till"}, "stringData": {"pin": "open-sesame"}})")},
+            .title = "till"});
+        for (const bool asked : {false, true, false}) {
+            openBox();
+            field("Format")->setCurrentIndex(field("Format")->findText("Vector picture (SVG)"));
+            QVERIFY(!mark("With the values of Secrets")->isChecked());
+            mark("With the values of Secrets")->setChecked(asked);
+            const QString path = stage_.folder() + "/till.svg";
+            exportTo(path);
+            const auto inside = document::documentInPicture(read(path).toStdString());
+            QVERIFY(inside.ok() && inside->find("\"pin\"") != std::string::npos);
+            QCOMPARE(inside->find("open-sesame") != std::string::npos, asked);
+            QVERIFY(QFile::remove(path));
+            QTRY_VERIFY_WITH_TIMEOUT(!box(), waitMs);
+        }
     }
 };
 

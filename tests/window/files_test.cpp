@@ -1,7 +1,7 @@
 // Documents in the window: a file that somebody else wrote to is asked about, with the mouse or by
 // keys; work of several runs that ended unexpectedly is looked at without losing any; names are
 // shown as they are.
-#include "app/window/recovery_bar.h"
+#include "app/window/document_files.h"
 #include "document/document.h"
 #include "test_program.h"
 #include "window/window_stage.h"
@@ -153,6 +153,44 @@ private Q_SLOTS:
         QVERIFY(bar()->isVisible());
         QCOMPARE(choice()->currentData().toString(), copy);
         press("Throw it away");
+    }
+
+    void openingALongRunIsCancelled() {
+        stage_.open();
+        const std::string before = stage_.now().fingerprint;
+        document::Document d;
+        d.topology = cluster::makeTopology(1, 1);
+        d.cursor = sim::Time{} + sim::minutes(3 * 365 * 24 * 60);
+        QVERIFY(document::save(d, file("years.maqueta").toStdString()).ok());
+        const auto box = [&] { return stage_.window().findChild<QProgressDialog*>("opening"); };
+        for (const bool byKey : {false, true}) {
+            stage_.session().open(file("years.maqueta"));
+            QTRY_VERIFY_WITH_TIMEOUT(box() && box()->isVisible(), tests::waitMs);
+            QVERIFY(box()->labelText().contains("years.maqueta"));
+            if (byKey)
+                QTest::keyClick(box(), Qt::Key_Escape);
+            else
+                QTest::mouseClick(box()->findChild<QPushButton*>(), Qt::LeftButton);
+            QTRY_VERIFY_WITH_TIMEOUT(!box(), tests::waitMs);
+            QCOMPARE(stage_.now().fingerprint, before);
+        }
+        // Closing the window does not wait for the three years either.
+        stage_.session().open(file("years.maqueta"));
+        QTRY_VERIFY_WITH_TIMEOUT(box(), tests::waitMs);
+    }
+
+    void aReplayThatEndsElsewhereIsTold() {
+        stage_.open();
+        const QString path = file("edited.maqueta");
+        save(path);
+        const sim::Time saved = stage_.picture().now;
+        auto document = document::load(path.toStdString());
+        ++document->seed;
+        QVERIFY(document::save(*document, path.toStdString()).ok());
+        stage_.session().open(path);
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.now().runBegins, tests::waitMs);
+        QCOMPARE(*stage_.now().runBegins, saved);
+        QVERIFY(app::DocumentFiles::whyRunBeginsLater(stage_.now()).contains("did not lead"));
     }
 
     void namesAreShownAsTheyAre() {

@@ -1,0 +1,12 @@
+// The document that goes into a picture, for the command line and the window alike.
+#pragma once
+
+#include "document/document.h"
+#include "views/export/picture_export.h"
+
+namespace maqueta::app {
+
+// Gives the source the text of what document::kept() made, with the values of Secrets and without.
+void putDocument(views::ExportSource& source, const document::Document& kept);
+
+} // namespace maqueta::app
