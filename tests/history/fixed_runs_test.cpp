@@ -1,12 +1,17 @@
 // Runs that do not change: a change of the code that means to keep the model's behaviour keeps
 // every fingerprint in tests/data/fixed_runs.json. One that means to change it raises the number in
 // model/cluster/model_number.cpp, so that saved documents know, and writes the fingerprints anew:
-// UPDATE_GOLDEN=1 build/dev/tests/history_tests fixed_runs.
+// UPDATE_GOLDEN=1 build/dev/tests/history_tests fixed_runs. A new run, and a lesson whose file was
+// edited, get their fingerprint that way without a new number.
 #include "cluster/model_number.h"
+#include "cluster/snapshot_bytes.h"
 #include "document/document.h"
 #include "history/history.h"
+#include "lessons/performance.h"
+#include "manifest/manifest.h"
 #include "test_program.h"
 
+#include <QDir>
 #include <QFile>
 #include <QTest>
 
@@ -17,11 +22,28 @@ class FixedRunsTest : public QObject {
     Q_OBJECT
 
     static QString path() { return tests::sourcePath("tests/data/fixed_runs.json"); }
-    static Json all() {
-        QFile file(path());
-        if (!file.open(QIODevice::ReadOnly)) qFatal("%s cannot be read", qPrintable(path()));
-        return Json::parse(file.readAll().toStdString());
+    static std::string contentOf(const QString& path) {
+        QFile file(path);
+        if (!file.open(QIODevice::ReadOnly)) qFatal("%s cannot be read", qPrintable(path));
+        return file.readAll().toStdString();
     }
+    static Json all() { return Json::parse(contentOf(path())); }
+
+    // An apply may name a file of tests/data/fixed_runs in the place of its objects.
+    static base::Result<cluster::Intervention> actOf(Json act) {
+        act.erase("at");
+        if (act.contains("manifest")) {
+            const auto objects = manifest::readManifests(
+                std::filesystem::path(tests::sourceDir() + "/tests/data/fixed_runs/" +
+                                      act["manifest"].get<std::string>()));
+            if (!objects) return objects.error();
+            for (const auto& object : *objects) act["objects"].push_back(object.json);
+            act.erase("manifest");
+        }
+        return document::interventionFromJson(act);
+    }
+
+    // The fingerprint, or what went wrong.
     static std::string fingerprintOf(const Json& run) {
         history::History history(
             cluster::makeTopology(run["controlPlanes"], run["workers"], run.value("etcd", 0)), {},
@@ -29,19 +51,53 @@ class FixedRunsTest : public QObject {
         const auto at = [](const Json& seconds) {
             return sim::Time{} + sim::seconds(seconds.get<std::int64_t>());
         };
-        for (Json act : run["acts"]) {
+        for (const Json& act : run["acts"]) {
             history.advance(at(act["at"]));
-            act.erase("at");
-            const auto what = document::interventionFromJson(act);
+            const auto what = actOf(act);
             if (!what) return what.error().text();
             if (const base::Status status = history.act(*what); !status)
                 return status.error().text();
         }
         history.advance(at(run["seconds"]));
-        return history.world().fingerprint().text();
+        // A run whose objects are refused would guard nothing.
+        for (const cluster::Beat& beat : history.beats())
+            if (beat.kind == cluster::BeatKind::RequestAnswered &&
+                beat.get(cluster::field::code).value_or(0) / 100 == 4)
+                return beat.object + " is " + beat.text;
+        // What visitors meet is counted beside the trace.
+        sim::Fingerprint fingerprint = history.world().fingerprint();
+        for (const cluster::VisitorsPicture& visitors : history.world().picture().visitors) {
+            if (visitors.answered == 0) return "nobody answers the visitors " + visitors.name;
+            for (const auto count :
+                 {visitors.sent, visitors.answered, visitors.timedOut, visitors.refused})
+                fingerprint.add(static_cast<std::uint64_t>(count));
+        }
+        return fingerprint.text();
     }
 
-    bool updating_ = false; // since the number was seen to be higher
+    // `entry` is a part of `known`. `isNew`: what was run is not what the entry was made of.
+    void compare(Json& known, Json& entry, const std::string& fingerprint, bool isNew) {
+        QVERIFY2(fingerprint.size() == 32 && fingerprint.find(' ') == std::string::npos,
+                 fingerprint.c_str());
+        const int model = cluster::modelNumber();
+        const bool same = entry["fingerprint"] == fingerprint;
+        if (qEnvironmentVariableIsSet("UPDATE_GOLDEN")) {
+            raised_ = raised_ || model > known["model"].get<int>();
+            QVERIFY2(same || isNew || raised_,
+                     "the model behaves otherwise: raise its number first");
+            known["model"] = model;
+            entry["fingerprint"] = fingerprint;
+            QFile file(path());
+            QVERIFY(file.open(QIODevice::WriteOnly));
+            QVERIFY(file.write(QByteArray::fromStdString(known.dump(1) + "\n")) > 0);
+            return;
+        }
+        QVERIFY2(same, isNew ? "it is new or was edited: see the top of this file"
+                             : "the model behaves otherwise: see the top of this file");
+        QCOMPARE(model, known["model"].get<int>());
+    }
+
+    bool raised_ = false; // the number was seen to be higher than the file's
 
 private Q_SLOTS:
     void eachEndsAsItAlwaysDid_data() {
@@ -50,29 +106,35 @@ private Q_SLOTS:
         const Json runs = all()["runs"];
         for (const Json& run : runs)
             QTest::newRow(run["what"].get<std::string>().c_str()) << index++;
-        QVERIFY(index > 5);
+        QVERIFY(index >= 12);
     }
     void eachEndsAsItAlwaysDid() {
         QFETCH(int, index);
         Json known = all();
         Json& run = known["runs"][static_cast<std::size_t>(index)];
-        const std::string fingerprint = fingerprintOf(run);
-        QVERIFY2(fingerprint.size() == 32, fingerprint.c_str());
-        const int model = cluster::modelNumber();
-        const bool same = fingerprint == run["fingerprint"].get<std::string>();
-        if (qEnvironmentVariableIsSet("UPDATE_GOLDEN")) {
-            QVERIFY2(same || updating_ || model > known["model"].get<int>(),
-                     "the model behaves otherwise: raise its number first");
-            updating_ = true;
-            known["model"] = model;
-            run["fingerprint"] = fingerprint;
-            QFile file(path());
-            QVERIFY(file.open(QIODevice::WriteOnly));
-            QVERIFY(file.write(QByteArray::fromStdString(known.dump(1) + "\n")) > 0);
-            return;
-        }
-        QVERIFY2(same, "the model behaves otherwise: see the top of this file");
-        QCOMPARE(model, known["model"].get<int>());
+        compare(known, run, fingerprintOf(run), run.value("fingerprint", "").empty());
+    }
+
+    void eachLessonEndsAsItAlwaysDid_data() {
+        QTest::addColumn<QString>("file");
+        const QFileInfoList files =
+            QDir(tests::sourcePath("resources/lessons")).entryInfoList({"*.json"});
+        for (const QFileInfo& file : files)
+            QTest::newRow(qPrintable(file.baseName())) << file.filePath();
+        QVERIFY(files.size() >= 19);
+    }
+    void eachLessonEndsAsItAlwaysDid() {
+        QFETCH(QString, file);
+        const std::string text = contentOf(file);
+        const auto lesson = lessons::readLesson(text, file.toStdString());
+        QVERIFY2(lesson.ok(), lesson ? "" : lesson.error().text().c_str());
+        const auto performance = lessons::perform(*lesson, document::interventionFromJson);
+        QVERIFY2(performance.ok(), performance ? "" : performance.error().text().c_str());
+        Json known = all();
+        Json& entry = known["lessons"][QTest::currentDataTag()];
+        const std::string hash = cluster::hexText(base::hashBytes(text));
+        const bool edited = std::exchange(entry["file"], hash) != hash;
+        compare(known, entry, performance->fingerprint, edited);
     }
 };
 
