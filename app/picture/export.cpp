@@ -119,9 +119,9 @@ int exportCommand(const std::vector<std::string>& words) {
     if (views::infoOf(wish->format).nature == views::Nature::Objects) {
         manifest::ClusterYaml yaml = manifest::yamlToApply(player.history().world().storeRoot());
         source.objects = std::move(yaml.text);
-        for (const std::string& name : yaml.leftOut)
+        for (const std::string& object : yaml.leftOut)
             print(stderr, "Left out, because a picture did not hold its values: %s\n",
-                  name.c_str());
+                  object.c_str());
     }
     if (wish->options.document && views::infoOf(wish->format).opens)
         putDocument(source, player.documentToKeep());

@@ -20,10 +20,12 @@ struct SavedPoint {
 
 // Milestones of older versions have no fingerprint. One that is damaged is of no use here, and must
 // not keep a document from opening that can be replayed.
-std::optional<SavedPoint> pointOf(std::uint32_t branch,
+std::optional<SavedPoint> pointOf(const history::Journal& journal, std::uint32_t branch,
                                   const std::shared_ptr<const std::string>& packed) {
     const auto stamp = packed ? stampIn(*packed) : std::nullopt;
-    if (!stamp) return std::nullopt;
+    const auto& begin = journal.branches()[branch].begin;
+    // A branch that has not moved since its run began has nothing to replay.
+    if (!stamp || (begin && stamp->at <= begin->state.at)) return std::nullopt;
     return SavedPoint{branch, stamp->at, stamp->fingerprint};
 }
 
@@ -34,8 +36,8 @@ public:
         const history::Journal& journal = document.journal;
         for (std::uint32_t i = 0; i < journal.branches().size(); ++i) {
             const history::Branch& branch = journal.branches()[i];
-            if (auto end = pointOf(i, branch.ended)) others_.push_back(*std::move(end));
-            auto left = pointOf(i, branch.left);
+            if (auto end = pointOf(journal, i, branch.ended)) others_.push_back(*std::move(end));
+            auto left = pointOf(journal, i, branch.left);
             if (left && i == journal.current() && left->at <= cursor_)
                 own_ = std::move(left);
             else if (left)

@@ -87,6 +87,7 @@ private Q_SLOTS:
         QVERIFY(podsOf(history) == podsOf(story.history()));
         QCOMPARE(history.journal().begin() != nullptr, replayed->diverged);
 
+        history.advance(history.now() + sim::seconds(20));
         document::Document again = readBack(document::toJson(document::kept(document, history)));
         QVERIFY(!document::replay(again, {})->diverged);
         history.switchTo(0, story.world().now() + sim::minutes(1));
@@ -106,6 +107,25 @@ private Q_SLOTS:
         }
         story.history().advance(story.world().now() + sim::seconds(1), &stop);
         document::Document document = readBack(document::toJson(saved(story)));
+        QVERIFY(!document::replay(document, {})->diverged);
+    }
+
+    void aBranchThatEndsWithAnActIsReplayedExactly() {
+        Story story(cluster::makeTopology(1, 2));
+        story.boot();
+        const sim::Time fork = story.world().now();
+        for (const cluster::Intervention& act : std::vector<cluster::Intervention>{
+                 cluster::PowerOff{"control-plane-1"}, cluster::PullCable{"worker-1"},
+                 cluster::CrashProcess{.machine = "control-plane-1"}, cluster::Cordon{"worker-1"},
+                 createConfigMap("a", Json::object())}) {
+            story.history().seek(fork);
+            story.act(cluster::Cordon{"worker-2"});
+            story.run(sim::seconds(1));
+            story.act(act);
+        }
+        story.history().seek(fork);
+        document::Document document = readBack(document::toJson(saved(story)));
+        QCOMPARE(document.journal.branches().size(), 5U);
         QVERIFY(!document::replay(document, {})->diverged);
     }
 

@@ -37,8 +37,9 @@ private Q_SLOTS:
                                       << "3:10" + space;
         QTest::newRow("indentation") << top + "metadata:\n~~name: a\n"
                                      << "4:1" + space;
-        QTest::newRow("JSON") << "{\"kind\":~\"Pod\"}"
-                              << "1:9" + space;
+        QTest::newRow("JSON")
+            << "{\"apiVersion\": \"v1\", \"kind\": \"Pod\",\n\"metadata\":~{\"name\": \"a\"}}"
+            << "2:12" + space;
         QTest::newRow("another cause") << top + "data:\n  a: |\n    ```\n    Note:~b\n"
                                        << "1:1: manifest without metadata";
     }
