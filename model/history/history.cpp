@@ -66,7 +66,7 @@ std::size_t runOn(cluster::World& world, const std::vector<const Act*>& path, st
         // What is refused was told when the cursor came there.
         static_cast<void>(world.apply(path[done]->what, path[done]->number, blind));
     }
-    if (world.now() < at) world.runUntil(at, blind);
+    if (world.now() <= at) world.runUntil(at, blind);
     return done;
 }
 
