@@ -70,7 +70,7 @@ std::size_t runOn(cluster::World& world, const std::vector<const Act*>& path, st
         // What is refused was told when the cursor came there.
         static_cast<void>(world.apply(path[done]->what, path[done]->number, blind));
     }
-    if (world.now() < at) world.runUntil(at, blind);
+    if (world.now() <= at) world.runUntil(at, blind);
     return done;
 }
 
@@ -360,6 +360,7 @@ void History::dropAfter(sim::Time at, std::uint64_t beatSeq) {
 }
 
 base::Status History::act(cluster::Intervention what) {
+    advance(now()); // a replay does an act after every event of its moment
     const std::uint64_t firstSeq = world_.nextSeq();
     Held held;
     if (base::Status status = world_.apply(what, journal_.nextNumber(), held); !status)
