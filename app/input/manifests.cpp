@@ -1,5 +1,6 @@
 #include "app/input/manifests.h"
 
+#include "app/cli/output.h"
 #include "app/input/built_in_files.h"
 #include "app/input/child.h"
 #include "base/utf8.h"
@@ -151,7 +152,7 @@ base::Result<Objects> readInput(const std::vector<fs::path>& paths, base::Warnin
 void printWarnings(const base::Warnings& warnings) {
     for (base::Error warning : warnings) {
         warning.message = "warning: " + warning.message;
-        std::fprintf(stderr, "%s\n", warning.text().c_str());
+        print(stderr, "%s\n", warning.text().c_str());
     }
 }
 

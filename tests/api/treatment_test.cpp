@@ -78,14 +78,14 @@ private Q_SLOTS:
         }
     }
 
-    void aRoleIsStored() {
+    void aRoleSaysWhomItJudges() {
         const auto remarks = remarksOn({{"apiVersion", "rbac.authorization.k8s.io/v1"},
                                         {"kind", "Role"},
                                         {"metadata", {{"name", "reader"}}}});
         QCOMPARE(remarks.size(), std::size_t{1});
         QVERIFY(remarks[0].field.empty());
         QCOMPARE(remarks[0].says.text(),
-                 std::string("stored; nothing acts on it in this model: every request is allowed"));
+                 std::string("roles judge only clients that ask as somebody else (kubectl --as)"));
     }
 
     void whatIsSimulatedWholeHasNoRemark() {

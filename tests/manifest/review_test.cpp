@@ -29,9 +29,10 @@ apiVersion: v1
 kind: Secret
 metadata: {name: till-key}
 ---
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata: {name: reader}
+apiVersion: node.k8s.io/v1
+kind: RuntimeClass
+metadata: {name: safe}
+handler: runsc
 )";
 
 std::vector<manifest::ManifestObject> read(const char* text) {
@@ -90,7 +91,7 @@ private Q_SLOTS:
         QVERIFY2(lines[0].startsWith("shop.yaml:12: deployment.apps/till: "
                                      "spec.template.spec.containers[0].lifecycle.preStop: "),
                  qPrintable(lines[0]));
-        QVERIFY2(lines[1].startsWith("shop.yaml:19: role.rbac.authorization.k8s.io/reader: "
+        QVERIFY2(lines[1].startsWith("shop.yaml:19: runtimeclass.node.k8s.io/safe: "
                                      "stored; "),
                  qPrintable(lines[1]));
     }

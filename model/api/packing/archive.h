@@ -4,6 +4,7 @@
 
 #include "api/fields.h"
 #include "base/hash.h"
+#include "base/saved_json.h"
 
 #include <cstdint>
 #include <string>
@@ -269,7 +270,7 @@ private:
     }
     void read(base::JsonRef& tree) {
         box(tree, [this](base::JsonRef& fresh) {
-            auto parsed = base::parseJson(characters(), {});
+            auto parsed = base::parseSavedJson(characters(), {});
             if (!parsed) return fail();
             fresh = base::shareJson(std::move(*parsed));
         });
