@@ -198,3 +198,8 @@ add_test(NAME storm/planted COMMAND storm_planted)
 set_tests_properties(storm/planted PROPERTIES LABELS storm TIMEOUT 900)
 add_test(NAME storm/short COMMAND storm --seeds 1..60 --for 5m)
 set_tests_properties(storm/short PROPERTIES LABELS storm TIMEOUT 900)
+# These two remove a machine while visitors ask its pods.
+foreach(seed 7770011 6600236)
+    add_test(NAME storm/${seed} COMMAND storm --seeds ${seed}..${seed} --for 10m)
+    set_tests_properties(storm/${seed} PROPERTIES LABELS storm)
+endforeach()

@@ -4,6 +4,7 @@
 #include "app/cli/output.h"
 #include "app/cli/progress_line.h"
 #include "app/input/manifests.h"
+#include "base/utf8.h"
 #include "cluster/defaults.h"
 #include "document/picture_file.h"
 #include "document/replay.h"
@@ -100,7 +101,7 @@ base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input) {
             return refused.back();
         }
         plan.objects = plan.review.objects();
-        plan.title = paths.size() == 1 ? textOfArgument(paths.front().filename().string())
+        plan.title = paths.size() == 1 ? base::validUtf8(paths.front().filename().string())
                                        : std::to_string(plan.objects.size()) + " objects";
     }
     if (!input.script.empty()) {

@@ -1,5 +1,7 @@
 #include "app/cli/output.h"
 
+#include "base/utf8.h"
+
 #include <cstdarg>
 
 namespace maqueta::app {
@@ -10,7 +12,7 @@ using base::Json;
 // C0 gets Unicode's control pictures. DEL and C1 are spelled as in JSON, whose writer lets them
 // through: so a printed tree still reads as the same one.
 std::string withSigns(std::string_view bytes, std::string_view kept) {
-    const std::string text = textOfArgument(bytes);
+    const std::string text = base::validUtf8(bytes);
     std::string out;
     for (std::size_t i = 0; i < text.size(); ++i) {
         const auto byte = static_cast<unsigned char>(text[i]);
@@ -53,11 +55,6 @@ void printJson(const Json& json, int indent) {
 
 std::string oneLine(std::string_view text) {
     return withSigns(text, {});
-}
-
-std::string textOfArgument(std::string_view bytes) {
-    return Json::parse(Json(bytes).dump(-1, ' ', false, Json::error_handler_t::replace))
-        .get<std::string>();
 }
 
 } // namespace maqueta::app

@@ -18,7 +18,4 @@ void printJson(const base::Json& json, int indent = 2);
 // For a text that must stay within its line: line breaks and tabs become signs, too.
 std::string oneLine(std::string_view text);
 
-// The name of a file or an argument as a text for an act: bytes that are not UTF-8 become U+FFFD.
-std::string textOfArgument(std::string_view bytes);
-
 } // namespace maqueta::app

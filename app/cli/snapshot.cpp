@@ -4,6 +4,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/headless.h"
 #include "app/cli/output.h"
+#include "base/utf8.h"
 #include "cluster/snapshot_bytes.h"
 #include "document/picture_file.h"
 #include "document/snapshot_file.h"
@@ -169,7 +170,7 @@ int restoreIntoDocument(const std::vector<std::string>& words) {
     if (!bytes) return complain(bytes.error(), workFailed);
     history::History history = beginHistory(*plan).value();
     const cluster::LoadSnapshot load{
-        .file = textOfArgument(std::filesystem::path(files[1]).filename().string()),
+        .file = base::validUtf8(std::filesystem::path(files[1]).filename().string()),
         .content = std::make_shared<const std::string>(*std::move(bytes)),
         .anyCluster = arguments->has("--any-cluster")};
     if (base::Status status = history.act(load); !status) {

@@ -2,6 +2,7 @@
 
 #include "app/session/lesson_catalog.h"
 #include "app/session/open_door.h"
+#include "base/recover.h"
 #include "cluster/defaults.h"
 #include "cluster/verdict.h"
 #include "manifest/manifest.h"
@@ -84,13 +85,14 @@ void Session::run() {
             scrub.swap(scrub_);
             newerWish_ = false;
         }
-        for (const Command& command : commands) command();
+        for (const Command& command : commands) guarded(command);
         if (!player_) continue;
-        if (door_) door_->attend(*player_);
-        if (scrub) {
+        guarded([&] {
+            if (door_) door_->attend(*player_);
+            if (!scrub) return;
             player_->pause();
             if (player_->scrub(*scrub, &newerWish_)) dirty_ = true;
-        }
+        });
         const auto now = Clock::now();
         if (now < nextFrame) {
             if (!commands.empty() || scrub) continue;
@@ -98,13 +100,26 @@ void Session::run() {
         const double ms = std::chrono::duration<double, std::milli>(now - last).count();
         last = now;
         nextFrame = std::max(nextFrame + frameTime, now + frameTime / 4);
-        if (player_->tick(std::min(ms, longestTickMs))) dirty_ = true;
-        if (const auto news = player_->takeNews()) answer(*news);
-        if (player_->history().refusedActs().size() > toldRefused_) tellRefusedActs();
-        if (player_->history().replacedPods() > toldReplaced_) tellReplacedPods();
-        if (dirty_) publish();
-        if (++sinceInspection_ >= framesBetweenInspections) inspectAgain();
+        guarded([&] { tick(std::min(ms, longestTickMs)); });
     }
+}
+
+void Session::guarded(const Command& command) {
+    const auto thrown = base::recover(command);
+    if (!thrown) return;
+    // The next frame must not do the same again.
+    if (player_) player_->pause();
+    inspected_ = {};
+    Q_EMIT refused(views::errorText(base::internalError(*thrown)));
+}
+
+void Session::tick(double ms) {
+    if (player_->tick(ms)) dirty_ = true;
+    if (const auto news = player_->takeNews()) answer(*news);
+    if (player_->history().refusedActs().size() > toldRefused_) tellRefusedActs();
+    if (player_->history().replacedPods() > toldReplaced_) tellReplacedPods();
+    if (dirty_) publish();
+    if (++sinceInspection_ >= framesBetweenInspections) inspectAgain();
 }
 
 void Session::publish() {

@@ -155,6 +155,9 @@ private:
     using Command = std::function<void()>;
     void post(Command command);
     void run();
+    // After an exception the film pauses and the person is told. The cluster stays.
+    void guarded(const Command& command);
+    void tick(double ms);
     void answer(const Reply& answer);
     void publish();
     void inspectAgain();

@@ -1,6 +1,7 @@
 // Files are reviewed where the cluster is that they are for.
 #include "app/input/manifests.h"
 #include "app/session/session.h"
+#include "base/recover.h"
 
 namespace maqueta::app {
 
@@ -11,7 +12,10 @@ void Session::review(const QStringList& files) {
         std::vector<std::filesystem::path> paths;
         for (const QString& file : files) paths.emplace_back(file.toStdString());
         base::Warnings warnings;
-        auto manifests = readInput(paths, warnings, stop);
+        base::Result<std::vector<manifest::ManifestObject>> manifests = base::Error{};
+        if (const auto thrown =
+                base::recover([&] { manifests = readInput(paths, warnings, stop); }))
+            manifests = base::internalError(*thrown);
         if (stop.stop_requested()) return;
         post([this, files, warnings = std::move(warnings), manifests = std::move(manifests)] {
             if (!player_) return;

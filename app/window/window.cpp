@@ -3,10 +3,14 @@
 #include "app/cli/arguments.h"
 #include "app/cli/commands.h"
 #include "app/window/main_window.h"
+#include "base/recover.h"
+#include "views/chrome/caption_strip.h"
 #include "views/style/fonts.h"
+#include "views/style/trace_words.h"
 
 #include <QApplication>
 #include <QIcon>
+#include <QPointer>
 #include <QStyleFactory>
 
 namespace maqueta::app {
@@ -17,6 +21,21 @@ bool hasDisplay() {
     return qEnvironmentVariableIsSet("DISPLAY") || qEnvironmentVariableIsSet("WAYLAND_DISPLAY") ||
            qEnvironmentVariableIsSet("QT_QPA_PLATFORM");
 }
+
+// An exception must not pass through Qt's event loop: it would end the program.
+class GuardedApplication final : public QApplication {
+public:
+    using QApplication::QApplication;
+    bool notify(QObject* receiver, QEvent* event) override {
+        bool handled = false;
+        const auto thrown = base::recover([&] { handled = QApplication::notify(receiver, event); });
+        // The message is painted, so a painter that throws could ask for it for ever.
+        if (thrown && captions && event->type() != QEvent::Paint)
+            captions->notify(views::errorText(base::internalError(*thrown)), true);
+        return handled;
+    }
+    QPointer<views::CaptionStrip> captions;
+};
 
 } // namespace
 
@@ -39,11 +58,12 @@ int windowCommand(const std::vector<std::string>& words) {
     int argc = 1;
     char name[] = "maqueta";
     char* argv[] = {name, nullptr};
-    QApplication application(argc, argv);
+    GuardedApplication application(argc, argv);
     dress(application);
     Preferences preferences;
     preferences.applyLanguage();
     MainWindow window(preferences, words.empty() ? QString() : QString::fromStdString(words[0]));
+    application.captions = window.captionStrip();
     window.show();
     return QApplication::exec();
 }

@@ -29,6 +29,12 @@ Error refusal(Sentence why, std::string file, int line, int column) {
     return error;
 }
 
+Error internalError(const std::string& what) {
+    return refusal(
+        {MAQUETA_TEXT("Refusals", "an internal error stopped this; please report it: {what}"),
+         {{"what", what}}});
+}
+
 Error fileRefusal(Sentence doing, int number, std::string file) {
     return refusal({MAQUETA_TEXT("Refusals", "{what}: {why}"),
                     {},

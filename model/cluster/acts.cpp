@@ -305,10 +305,7 @@ Status carryOut(World& world, const Intervention& act, std::uint64_t number, Obs
 base::Status World::apply(const Intervention& act, std::uint64_t number, Observer& observer) {
     Status status;
     const auto thrown = base::recover([&] { status = carryOut(*this, act, number, observer); });
-    if (!thrown) return status;
-    return refusal(
-        {MAQUETA_TEXT("Refusals", "an internal error stopped this; please report it: {what}"),
-         {{"what", *thrown}}});
+    return thrown ? base::internalError(*thrown) : status;
 }
 
 } // namespace maqueta::cluster

@@ -4,7 +4,6 @@
 #include "api/kinds/pod.h"
 #include "api/names.h"
 #include "api/serving/failures.h"
-#include "sim/bounded_seconds.h"
 
 #include <algorithm>
 
@@ -58,7 +57,7 @@ Grace grantGrace(Object& object, const DeleteOptions& options, sim::Time now) {
     ObjectMeta& meta = object.meta;
     if (!meta.deletionTime) {
         const std::int64_t period = gracePeriod(static_cast<const Pod&>(object), options);
-        meta.deletionTime = now + sim::boundedSeconds(period);
+        meta.deletionTime = now + sim::seconds(period);
         meta.deletionGraceSeconds = period;
         if (meta.generation > 0) ++meta.generation;
         return Grace::Given;
@@ -70,8 +69,7 @@ Grace grantGrace(Object& object, const DeleteOptions& options, sim::Time now) {
     if (!options.graceSeconds || *options.graceSeconds >= before) return Grace::Pending;
     // It may only become shorter.
     const std::int64_t period = *options.graceSeconds < 0 ? 1 : *options.graceSeconds;
-    meta.deletionTime =
-        *meta.deletionTime - sim::boundedSeconds(before) + sim::boundedSeconds(period);
+    meta.deletionTime = *meta.deletionTime - sim::seconds(before) + sim::seconds(period);
     meta.deletionGraceSeconds = period;
     return Grace::Given;
 }

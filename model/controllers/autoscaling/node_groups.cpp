@@ -1,7 +1,6 @@
 #include "controllers/autoscaling/node_groups.h"
 
 #include "api/selector_json.h"
-#include "sim/bounded_seconds.h"
 
 #include <algorithm>
 #include <charconv>
@@ -29,10 +28,9 @@ std::optional<sim::Duration> readDuration(std::string_view text) {
         const char unit = text.front();
         text.remove_prefix(1);
         if (unit != 's' && unit != 'm' && unit != 'h') return std::nullopt;
-        sum =
-            sim::boundedSeconds(sum.wholeSeconds() + std::int64_t{number} * (unit == 's'   ? 1
-                                                                             : unit == 'm' ? 60
-                                                                                           : 3600));
+        sum = sim::seconds(sum.wholeSeconds() + std::int64_t{number} * (unit == 's'   ? 1
+                                                                        : unit == 'm' ? 60
+                                                                                      : 3600));
     }
     return sum;
 }

@@ -3,7 +3,6 @@
 #include "api/name_rules.h"
 #include "api/schedule.h"
 #include "api/selector_json.h"
-#include "sim/bounded_seconds.h"
 
 #include <algorithm>
 
@@ -133,7 +132,7 @@ private:
             event("Warning", "TooManyMissedTimes",
                   "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or "
                   "check clock skew");
-        if (deadline >= 0 && due + sim::boundedSeconds(deadline) < in_.now)
+        if (deadline >= 0 && due + sim::seconds(deadline) < in_.now)
             return event("Warning", "MissSchedule",
                          "Missed scheduled time to start a job: " + sim::rfc3339(due));
         const std::string name = cronJobName(in_.name, due);
@@ -159,7 +158,7 @@ private:
     Missed missedTimes(const Schedule& schedule, std::int64_t deadline) const {
         Missed missed;
         sim::Time from = after_.lastSchedule.value_or(in_.created);
-        if (deadline >= 0) from = std::max(from, in_.now - sim::boundedSeconds(deadline));
+        if (deadline >= 0) from = std::max(from, in_.now - sim::seconds(deadline));
         const sim::Time first = schedule.next(from, zone_);
         missed.never = first == sim::Time::never();
         if (missed.never || in_.now < first) return missed;

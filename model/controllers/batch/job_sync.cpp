@@ -10,7 +10,6 @@
 #include "controllers/workload/kept_workload.h"
 #include "controllers/workload/pod_control.h"
 #include "controllers/workload/pods.h"
-#include "sim/bounded_seconds.h"
 
 #include <algorithm>
 
@@ -184,7 +183,7 @@ private:
         if (!limit || suspended_ || !status_.startTime.is_string() ||
             !sim::parseRfc3339(status_.startTime.get_ref<const std::string&>(), started))
             return false;
-        const sim::Time due = started + sim::boundedSeconds(limit->get<std::int64_t>());
+        const sim::Time due = started + sim::seconds(limit->get<std::int64_t>());
         if (due <= sync_.now()) return true;
         if (sync_.live()) sync_.step().addAfter(Loop::Job, sync_.key(), due - sync_.now());
         return false;

@@ -5,7 +5,6 @@
 #include "node/pod/hooks.h"
 #include "node/pod/status.h"
 #include "node/tokens.h"
-#include "sim/bounded_seconds.h"
 
 #include <algorithm>
 
@@ -56,7 +55,7 @@ sim::Duration Kubelet::graceOf(const PodState& p) const {
         const std::optional<std::int64_t> wanted =
             pod.meta.deletionGraceSeconds ? std::optional(*pod.meta.deletionGraceSeconds)
                                           : pod.spec->terminationGracePeriodSeconds;
-        grace = wanted ? sim::boundedSeconds(*wanted) : options_->defaultGrace;
+        grace = wanted ? sim::seconds(*wanted) : options_->defaultGrace;
     }
     return std::max(grace, options_->leastGrace);
 }

@@ -1,7 +1,6 @@
 #include "node/pod/probes.h"
 
 #include "api/selector_json.h"
-#include "sim/bounded_seconds.h"
 
 #include <algorithm>
 
@@ -16,9 +15,9 @@ class Probing {
 public:
     Probing(const base::JsonRef& probe, sim::Time processStart, sim::Time ticks)
         : probe_(probe)
-        , allowed_(processStart + sim::boundedSeconds(number("initialDelaySeconds", 0)))
+        , allowed_(processStart + sim::seconds(number("initialDelaySeconds", 0)))
         , ticks_(ticks)
-        , period_(sim::boundedSeconds(std::max<std::int64_t>(number("periodSeconds", 10), 1))) {}
+        , period_(sim::seconds(std::max<std::int64_t>(number("periodSeconds", 10), 1))) {}
 
     // When it has succeeded often enough, for a program that answers from `up` on.
     sim::Time success(sim::Time from, sim::Time up) const {
@@ -38,7 +37,7 @@ private:
     sim::Duration more(const char* threshold, std::int64_t otherwise) const {
         const std::int64_t times =
             std::clamp<std::int64_t>(number(threshold, otherwise), 1, INT32_MAX);
-        return sim::boundedSeconds(period_.wholeSeconds() * (times - 1));
+        return sim::seconds(period_.wholeSeconds() * (times - 1));
     }
     sim::Time tick(sim::Time from, sim::Time earliest) const {
         if (earliest == from) return earliest;

@@ -11,7 +11,6 @@
 #include "node/pod/probes.h"
 #include "node/pod/status.h"
 #include "node/tokens.h"
-#include "sim/bounded_seconds.h"
 
 #include <algorithm>
 
@@ -162,7 +161,7 @@ sim::Time Kubelet::nextPass(const PodState& p, const PodRecord* record) const {
     if (const auto deadline = p.object().spec->activeDeadlineSeconds)
         if (const auto* reported = api::objectCast<api::Pod>(p.reported);
             reported && reported->status.startTime)
-            next = std::min(next, *reported->status.startTime + sim::boundedSeconds(*deadline));
+            next = std::min(next, *reported->status.startTime + sim::seconds(*deadline));
     return next;
 }
 
@@ -185,8 +184,7 @@ void Kubelet::beginPass(std::uint32_t number, PodState& p, Work& s) {
     const api::PodStatus& status = api::objectCast<api::Pod>(p.reported)->status;
     p.finished = status.phase == api::PodPhase::Succeeded || status.phase == api::PodPhase::Failed;
     if (spec.activeDeadlineSeconds && status.startTime &&
-        *status.startTime + sim::boundedSeconds(*spec.activeDeadlineSeconds) <= s.now &&
-        !p.finished) {
+        *status.startTime + sim::seconds(*spec.activeDeadlineSeconds) <= s.now && !p.finished) {
         constexpr std::string_view why =
             "Pod was active on the node longer than the specified deadline";
         podEvent(p, nullptr, "Normal", "DeadlineExceeded", why, s);
