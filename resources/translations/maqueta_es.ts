@@ -5753,6 +5753,34 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
         <source>cannot listen on port {port}</source>
         <translation>no se puede escuchar en el puerto {port}</translation>
     </message>
+    <message>
+        <source>there is no home folder: HOME is not set</source>
+        <translation>no hay carpeta personal: HOME no está definida</translation>
+    </message>
+    <message>
+        <source>cannot remove</source>
+        <translation>no se puede eliminar</translation>
+    </message>
+    <message>
+        <source>an internal error stopped this; please report it: {what}</source>
+        <translation>un error interno lo ha impedido; por favor, comunícalo: {what}</translation>
+    </message>
+    <message>
+        <source>it is not saved, because it would not open: {why}</source>
+        <translation>no se guarda, porque no se podría abrir: {why}</translation>
+    </message>
+    <message>
+        <source>it is saved without the state of its cluster, which could not be read again: a later version will repeat its acts, and may come to another cluster</source>
+        <translation>se ha guardado sin el estado de su clúster, que no se pudo volver a leer: una versión posterior repetirá sus acciones y puede llegar a otro clúster</translation>
+    </message>
+    <message>
+        <source>a no-break space (U+00A0) stands here, which does not count as a space: type a plain one</source>
+        <translation>aquí hay un espacio de no separación (U+00A0), que no cuenta como espacio: escribe uno normal</translation>
+    </message>
+    <message>
+        <source>this line is the fence of a Markdown code block: keep only what stands between the fences</source>
+        <translation>esta línea delimita un bloque de código de Markdown: deja solo lo que hay entre los delimitadores</translation>
+    </message>
 </context>
 <context>
     <name>TimelineText</name>
@@ -6709,6 +6737,30 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
         <source>Save what was changed?</source>
         <translation>¿Guardar los cambios?</translation>
     </message>
+    <message>
+        <source>Nothing was opened.</source>
+        <translation>No se ha abierto nada.</translation>
+    </message>
+    <message>
+        <source>Opening %1: its run of %2 is replayed.</source>
+        <translation>Abriendo %1: se repite su ejecución de %2.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>The replay did not lead to what was saved: the run can be read up to %1, and the cluster goes on from its saved state.</source>
+        <translation>La repetición no llevó a lo que se guardó: la ejecución se puede leer hasta %1, y el clúster sigue desde su estado guardado.</translation>
+    </message>
+    <message>
+        <source>The picture did not hold the values of Secrets: the run can be read up to %1, and the cluster goes on from its saved state.</source>
+        <translation>La imagen no contenía los valores de los Secrets: la ejecución se puede leer hasta %1, y el clúster sigue desde su estado guardado.</translation>
+    </message>
+    <message>
+        <source>Another version of Maqueta ran this: it can be read up to %1, and the cluster goes on from there.</source>
+        <translation>Otra versión de Maqueta ejecutó esto: se puede leer hasta %1, y el clúster sigue desde ahí.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::ExportDialog</name>
@@ -6803,6 +6855,10 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
     <message>
         <source> s of film</source>
         <translation> s de película</translation>
+    </message>
+    <message>
+        <source>With the values of Secrets</source>
+        <translation>Con los valores de los Secrets</translation>
     </message>
 </context>
 <context>
@@ -7560,10 +7616,6 @@ GPL-3.0-or-later</translation>
         <translation>%1 se llama así mientras viva este clúster.</translation>
     </message>
     <message>
-        <source>Another version of Maqueta ran this: it can be read up to %1, and the cluster goes on from there.</source>
-        <translation>Otra versión de Maqueta ejecutó esto: se puede leer hasta %1, y el clúster sigue desde ahí.</translation>
-    </message>
-    <message>
         <source>Control plane</source>
         <translation>Control plane</translation>
     </message>
@@ -7611,6 +7663,10 @@ GPL-3.0-or-later</translation>
         <source>in the palette</source>
         <translation>en la paleta</translation>
     </message>
+    <message>
+        <source>Show Maqueta in the applications menu</source>
+        <translation>Mostrar Maqueta en el menú de aplicaciones</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::PictureSaver</name>
@@ -7645,6 +7701,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>The picture is on the clipboard</source>
         <translation>La imagen está en el portapapeles</translation>
+    </message>
+    <message>
+        <source>Written to %1, without the values of Secrets</source>
+        <translation>Escrito en %1, sin los valores de los Secrets</translation>
     </message>
 </context>
 <context>
