@@ -61,11 +61,9 @@ bool fuzzProtobuf(std::string_view bytes) {
 
 bool fuzzDocument(std::string_view bytes) {
     const auto inPicture = document::documentInPicture(bytes);
-    const auto json = base::parseJson(inPicture ? *inPicture : bytes, "f");
-    if (!json) return false;
-    const auto read = document::fromJson(*json, "f");
+    const auto read = document::fromText(inPicture ? *inPicture : bytes, "f");
     if (!read) return false;
-    require(document::fromJson(document::toJson(*read), "f").ok(), "a saved document opens");
+    require(document::fromText(document::toText(*read), "f").ok(), "a saved document opens");
     return true;
 }
 
