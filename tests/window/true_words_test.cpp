@@ -90,7 +90,7 @@ private Q_SLOTS:
         QVERIFY(countsDown());
         actAndRun(cluster::PowerOff{"control-plane-2"}, 1);
         QVERIFY(!countsDown());
-        actAndRun(cluster::PowerOn{"control-plane-2"}, 35);
+        actAndRun(cluster::PowerOn{"control-plane-2"}, 25);
         QVERIFY(countsDown());
     }
 
