@@ -23,10 +23,7 @@ Result<Json> parseSavedJson(std::string_view text, const std::string& file) {
     // parseJson() goes first, because it says where a text is wrong and why.
     Result<Json> usual = parseJson(text, file);
     if (usual || usual.error().message != tooDeep().text()) return usual;
-    if (!nestsWithin(text, maxSavedJsonDepth))
-        return refusal({MAQUETA_TEXT("Refusals", "nested more than {most} levels deep"),
-                        {{"most", std::to_string(maxSavedJsonDepth)}}},
-                       file);
+    if (!nestsWithin(text, maxSavedJsonDepth)) return usual;
     Json deep = Json::parse(text, nullptr, false);
     if (deep.is_discarded()) return usual;
     return deep;
