@@ -1,5 +1,6 @@
 #include "app/session/session.h"
 
+#include "app/input/built_in_files.h"
 #include "app/session/lesson_catalog.h"
 #include "app/session/open_door.h"
 #include "base/recover.h"
@@ -7,8 +8,6 @@
 #include "cluster/verdict.h"
 #include "manifest/manifest.h"
 #include "views/style/trace_words.h"
-
-#include <QFile>
 
 #include <chrono>
 
@@ -23,9 +22,7 @@ constexpr int framesBetweenInspections = 12;
 constexpr sim::Time calmMoment{sim::seconds(60).ns};
 
 std::vector<base::Json> exampleShop() {
-    QFile file(QStringLiteral(":/examples/shop.yaml"));
-    if (!file.open(QIODevice::ReadOnly)) return {};
-    auto objects = manifest::readManifestText(file.readAll().toStdString(), "shop.yaml");
+    auto objects = manifest::readManifestText(exampleFiles().at("shop.yaml"), "shop.yaml");
     std::vector<base::Json> out;
     if (objects)
         for (manifest::ManifestObject& object : *objects) out.push_back(std::move(object.json));

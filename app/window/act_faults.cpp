@@ -2,11 +2,10 @@
 #include "app/window/acts.h"
 #include "app/window/fault_words.h"
 
+#include "app/input/built_in_files.h"
 #include "manifest/manifest.h"
 #include "views/chrome/chrome.h"
 #include "views/style/trace_words.h"
-
-#include <QFile>
 
 namespace maqueta::app {
 
@@ -103,9 +102,9 @@ void Acts::cutNetwork(const QStringList& sideA, const QStringList& sideB, bool o
 }
 
 void Acts::applyExample(const QString& name) {
-    QFile file(QStringLiteral(":/examples/%1.yaml").arg(name));
-    if (!file.open(QIODevice::ReadOnly)) return;
-    auto objects = manifest::readManifestText(file.readAll().toStdString(), name.toStdString());
+    const auto example = exampleFiles().find(name.toStdString() + ".yaml");
+    if (example == exampleFiles().end()) return;
+    auto objects = manifest::readManifestText(example->second, name.toStdString());
     if (!objects) {
         Q_EMIT refused(views::errorText(objects.error()));
         return;
