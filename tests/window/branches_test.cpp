@@ -47,10 +47,14 @@ private:
     // The beat that runs after an act, or a step, is over.
     void rests() {
         double movie = -1;
-        QTRY_VERIFY_WITH_TIMEOUT(
-            (QTest::qWait(60),
-             std::exchange(movie, stage_.now().frame.movieMs) == stage_.now().frame.movieMs),
-            tests::waitMs);
+        // On a busy computer a film that runs may stand for a moment, too.
+        const auto stands = [&] {
+            QTest::qWait(60);
+            const auto moment = stage_.session().latest();
+            return std::exchange(movie, moment->frame.movieMs) == moment->frame.movieMs &&
+                   moment->rests;
+        };
+        QVERIFY(QTest::qWaitFor(stands, tests::waitMs));
     }
     // The button in the status bar that names the branch.
     QToolButton* opener() const {

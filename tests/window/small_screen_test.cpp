@@ -73,7 +73,7 @@ private Q_SLOTS:
         stage_.session().act(cluster::PowerOff{"worker-4"});
         QTRY_VERIFY_WITH_TIMEOUT(!stage_.picture().machine("worker-4")->on, waitMs);
         stage_.goTo(stage_.picture().now + sim::seconds(25));
-        QCOMPARE(count("Ready\\? NotReady in 0:.."), 1);
+        QTRY_COMPARE(count("Ready\\? NotReady in 0:.."), 1); // when the canvas has that moment
         QCOMPARE(count("Ready\\?( .. s)?|. heartbeats are missing"), 0);
         QTest::mouseMove(
             stage_.canvas()->viewport(),
