@@ -47,14 +47,14 @@ private:
     // The beat that runs after an act, or a step, is over.
     void rests() {
         double movie = -1;
-        int still = 0; // on a busy computer one look may fall between two frames
-        const auto hasStopped = [&] {
+        // On a busy computer a film that runs may stand for a moment, too.
+        const auto stands = [&] {
             QTest::qWait(60);
-            const double now = stage_.now().frame.movieMs;
-            still = std::exchange(movie, now) == now ? still + 1 : 0;
-            return still >= 4;
+            const auto moment = stage_.session().latest();
+            return std::exchange(movie, moment->frame.movieMs) == moment->frame.movieMs &&
+                   moment->rests;
         };
-        QVERIFY(QTest::qWaitFor(hasStopped, tests::waitMs));
+        QVERIFY(QTest::qWaitFor(stands, tests::waitMs));
     }
     // The button in the status bar that names the branch.
     QToolButton* opener() const {
