@@ -278,22 +278,26 @@ private Q_SLOTS:
         Serving serving(folder_.path(), {"--kubeconfig", "kubeconfig", "--speed", "20"});
         QVERIFY(serving.line().endsWith("/kubeconfig"));
         const QString chart = sourcePath("tests/data/chart");
-        // What the Deployment and the ConfigMap say afterwards, or helm's complaint.
+        // What the Deployment, ConfigMap and custom object say afterwards, or helm's complaint.
         const auto after = [&](QStringList words) {
             const Ending ending = call(helm, words << "--wait");
             if (ending.status != 0) return "failed: " + ending.errors;
             return type("get deployment shop -o jsonpath={..image}").out + " " +
-                   type("get configmap shop -o jsonpath={.data.version}").out;
+                   type("get configmap shop -o jsonpath={.data.version}").out + " " +
+                   type("get offer shop -o jsonpath={.spec.version}").out;
         };
         const auto objects = [&] {
-            return type("get deploy,svc,cm,secret,sa,ingress -o name").out.count("/shop\n");
+            return type("get deploy,svc,cm,secret,sa,ingress,pdb,offer -o name")
+                .out.count("/shop\n");
         };
-        QCOMPARE(after({"install", "shop", chart}), "shop:v1 v1");
-        QCOMPARE(objects(), 6);
-        QCOMPARE(after({"upgrade", "shop", chart, "--set", "version=v2"}), "shop:v2 v2");
-        QCOMPARE(after({"rollback", "shop", "1"}), "shop:v1 v1");
+        QCOMPARE(after({"install", "shop", chart}), "shop:v1 v1 v1");
+        QCOMPARE(objects(), 8);
+        QCOMPARE(after({"upgrade", "shop", chart, "--set", "version=v2"}), "shop:v2 v2 v2");
+        QCOMPARE(after({"rollback", "shop", "1"}), "shop:v1 v1 v1");
         QCOMPARE(call(helm, {"uninstall", "shop"}).status, 0);
         QCOMPARE(objects(), 0);
+        // The definition of crds/ has stayed, and is applied again.
+        QCOMPARE(after({"install", "shop", chart}), "shop:v1 v1 v1");
     }
 
     void aLibrarysInformerHearsOfEveryPatch() {

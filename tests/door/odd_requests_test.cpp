@@ -390,6 +390,31 @@ private Q_SLOTS:
         QVERIFY(says(answer, "Internal error occurred: a bug"));
         client.create(appsInDefault + "deployments", workload("Deployment"));
     }
+
+    void anExceptionRefusesAnActOrCrashesOneProcess() {
+        struct Thrower final : cluster::Observer {
+            void onBeat(const cluster::Beat& beat) override {
+                if (beat.kind == cluster::BeatKind::Acted) throw std::runtime_error("a bug");
+                crashes += beat.kind == cluster::BeatKind::ProcessCrashed;
+            }
+            bool wantsMessages() const override { return true; }
+            void onArrived(const cluster::Envelope&) override {
+                if (std::exchange(first, false)) throw std::runtime_error("a bug");
+            }
+            bool first = true;
+            int crashes = 0;
+        } thrower;
+        base::exceptionHandler = [](const char*) {};
+        const auto withoutNet = qScopeGuard([] { base::exceptionHandler = nullptr; });
+        cluster::World world = OddClient().history().world();
+        const base::Status status = world.apply(cluster::PowerOff{"worker-1"}, 1, thrower);
+        QVERIFY(!status.ok() && status.error().message.ends_with("a bug"));
+        QVERIFY(world.machine(world.findMachine("worker-1")).on);
+        world.runUntil(world.now() + sim::minutes(1), thrower);
+        QCOMPARE(thrower.crashes, 1);
+        const cluster::Picture picture = world.picture();
+        for (const cluster::ProcessPicture& process : picture.processes) QVERIFY(process.running);
+    }
 };
 
 MAQUETA_TEST(OddRequestsTest)
