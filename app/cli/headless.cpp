@@ -132,8 +132,9 @@ base::Result<history::History> beginHistory(HeadlessPlan& plan,
                   .file = plan.file},
                  success);
     if (begin && begin->reason == history::BeginReason::WithoutSecrets)
-        complain({.message = "the values of its Secrets were left out of the picture, so it cannot "
-                             "be replayed: the cluster goes on from its saved state",
+        complain({.message =
+                      "the values of its Secrets were left out of the picture that it comes from, "
+                      "and so were the releases of Helm: the cluster goes on from its saved state",
                   .file = plan.file},
                  success);
     return std::move(replayed->history);

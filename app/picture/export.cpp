@@ -143,9 +143,14 @@ int exportCommand(const std::vector<std::string>& words) {
     if (const QString left = views::leftOutText(source.frame, wish->options, wish->format);
         !left.isEmpty())
         print(stderr, "%s\n", qPrintable(left));
+    // A picture that was made of a picture cannot hold what that one had left out.
+    const history::Milestone* begin = player.history().journal().begin();
+    const bool lacksValues = begin && begin->reason == history::BeginReason::WithoutSecrets;
     if (!source.withoutSecrets.empty() && outcome.why.isEmpty())
         print(stderr, wish->options.secrets
-                          ? "The picture holds the values of Secrets.\n"
+                          ? lacksValues ? "The picture holds the values of Secrets, but for those "
+                                          "that were left out before.\n"
+                                        : "The picture holds the values of Secrets.\n"
                           : "The picture holds the names and keys of Secrets, and not their "
                             "values; --with-secrets keeps them.\n");
     if (!outcome.why.isEmpty())

@@ -82,7 +82,11 @@ std::vector<BranchInfo> Player::branchList() const {
 
 void Player::closeRequest() {
     const cluster::Picture picture = pictures_.make(history_.world());
-    if (!picture.request.empty()) closedRequest_ = picture.request.front().began;
+    if (picture.request.empty()) return;
+    closedRequest_ = picture.request.front().began;
+    // Its steps take milliseconds, and the film would stop at each to tell what nobody sees.
+    const sim::Time told = closedRequest_ + sim::seconds(1);
+    if (playing_ && !inLesson() && history_.now() < told) seek(told);
 }
 
 std::shared_ptr<const Moment> Player::moment() {

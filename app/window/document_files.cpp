@@ -114,10 +114,9 @@ void DocumentFiles::showOpening(const QString& path, double part, const QString&
         opening_ = new QProgressDialog(window_);
         opening_->setObjectName(QStringLiteral("opening"));
         opening_->setWindowTitle(tr("Open"));
-        auto* label = new QLabel(
-            tr("Opening %1: its run of %2 is replayed.").arg(QFileInfo(path).fileName(), length),
-            opening_);
-        label->setTextFormat(Qt::PlainText);
+        auto* label = new QLabel(views::shownAsIs(tr("Opening %1: its run of %2 is replayed.")
+                                                      .arg(QFileInfo(path).fileName(), length)),
+                                 opening_);
         opening_->setLabel(label);
         opening_->setCancelButtonText(tr("Cancel"));
         opening_->setRange(0, openingSteps);

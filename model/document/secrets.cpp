@@ -274,7 +274,7 @@ private:
             return;
         const auto hide = [&](std::string& text) {
             if (const std::size_t at = text.find(message); at != std::string::npos)
-                text.replace(at, message.size(), manifest::secretPlaceholder);
+                text.replace(at, message.size(), "the reason is left out: it may quote a value");
         };
         hide(beat.text);
         for (cluster::BeatField& field : beat.fields) hide(field.text);

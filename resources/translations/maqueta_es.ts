@@ -2708,8 +2708,8 @@
         <translation>Pod</translation>
     </message>
     <message>
-        <source>One or more containers that share an address and run on one node. It never moves: when it is lost, its owner makes another one.</source>
-        <translation>Uno o más contenedores que comparten dirección y corren en un nodo. Nunca se muda: si se pierde, su dueño crea otro.</translation>
+        <source>One or more containers that share an address and run on one node. It never moves: when it is lost, only an owner such as a Deployment makes another one.</source>
+        <translation>Uno o más contenedores que comparten dirección y corren en un nodo. Nunca se muda: si se pierde, solo un dueño, como un Deployment, crea otro.</translation>
     </message>
     <message>
         <source>Deployment</source>

@@ -19,7 +19,9 @@ constexpr const char* someTime = "2026-01-01T00:00:10Z";
 
 Json roundTrip(const Json& json) {
     const auto object = decode(json);
-    return object ? encode(**object, 0) : Json(object.error().message);
+    if (!object) return object.error().message;
+    // An object without a struct is kept without the empty fields that an answer has.
+    return hasStruct((*object)->kind) ? encode(**object, 0) : encodeForApi(**object, 0);
 }
 
 std::string complaint(const char* json) {

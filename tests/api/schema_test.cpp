@@ -108,13 +108,14 @@ private Q_SLOTS:
                                        "Secret.data of type []uint8");
     }
 
-    void whatIsKeptStaysAsItCame() {
+    void whatIsKeptLosesItsEmptyValues() {
         const Json service = Json::parse(R"({"apiVersion": "v1", "kind": "Service",
             "metadata": {"name": "a"}, "spec": {"ports": [], "selector": {}, "clusterIP": "",
-            "sessionAffinity": null}})");
+            "sessionAffinity": null, "allocateLoadBalancerNodePorts": false}})");
         const auto object = decode(service);
         QVERIFY(object.ok());
-        QVERIFY(encode(**object, 0)["spec"] == service["spec"]);
+        // This one is a pointer in Go, so false is not the same as none.
+        QCOMPARE(encode(**object, 0)["spec"].dump(), R"({"allocateLoadBalancerNodePorts":false})");
     }
 
     void servedVersionsBecomeTheStoredOne() {

@@ -45,10 +45,10 @@ private Q_SLOTS:
             "2026-10-25T02:30:00+01:00");
         row("summer after 2038", "0 9 1 7 *", "CET", "2090-01-01T00:00:00Z",
             "2090-07-01T09:00:00+02:00");
-        row("southern summer", "0 0 1 1 *", "Australia/Lord_Howe", "2200-06-01T00:00:00Z",
-            "2201-01-01T00:00:00+11:00");
-        row("southern winter", "0 0 1 7 *", "Australia/Lord_Howe", "2200-06-01T00:00:00Z",
-            "2200-07-01T00:00:00+10:30");
+        row("southern summer", "0 0 1 1 *", "Australia/Lord_Howe", "2140-06-01T00:00:00Z",
+            "2141-01-01T00:00:00+11:00");
+        row("southern winter", "0 0 1 7 *", "Australia/Lord_Howe", "2140-06-01T00:00:00Z",
+            "2140-07-01T00:00:00+10:30");
         row("a switch on the evening before", "0 * * * *", "America/Nuuk", "2040-03-25T00:30:00Z",
             "2040-03-25T00:00:00-01:00");
         row("a rule of the past", "0 9 * * *", "America/Mexico_City", "2021-07-01T00:00:00Z",

@@ -244,7 +244,10 @@ private Q_SLOTS:
             {"/apis/autoscaling/v1/namespaces/default/horizontalpodautoscalers/h", fromYaml(R"(
                  apiVersion: autoscaling/v1
                  kind: HorizontalPodAutoscaler
-                 spec: {maxReplicas: 2, targetCPUUtilizationPercentage: 30, scaleTargetRef: {kind: Deployment, name: d}})")}};
+                 spec:
+                   maxReplicas: 2
+                   targetCPUUtilizationPercentage: 30
+                   scaleTargetRef: {kind: Deployment, name: d})")}};
         for (auto [url, object] : objects) {
             url += "?fieldManager=helm&fieldValidation=Strict";
             QCOMPARE(client.patch(url, applyPatch, object).status, 201);
@@ -261,6 +264,24 @@ private Q_SLOTS:
         QCOMPARE(client.patch(kitesUrl + "/blue/status?fieldManager=wind", applyPatch, kite("blue"))
                      .status,
                  404);
+    }
+
+    void anApplyThatChangesNothingWritesNothing() {
+        OddClient client;
+        // The port gets a default inside a list that is replaced whole.
+        const Json policy = fromYaml(R"(
+            apiVersion: networking.k8s.io/v1
+            kind: NetworkPolicy
+            spec: {podSelector: {}, ingress: [{ports: [{port: 80}]}]})");
+        const auto apply = [&] {
+            client.run(sim::seconds(2));
+            const auto answer = client.patch(
+                "/apis/networking.k8s.io/v1/namespaces/default/networkpolicies/p?fieldManager=a",
+                applyPatch, policy);
+            return Json::parse(answer.body)["metadata"]["resourceVersion"].get<std::string>();
+        };
+        const std::string first = apply();
+        QCOMPARE(apply(), first);
     }
 
     void aPortForTcpAndUdpIsAppliedAgain() {

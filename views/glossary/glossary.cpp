@@ -96,9 +96,10 @@ constexpr Entry entries[] = {
          "Glossary", "Every message between two machines takes this road. Machines have addresses "
                      "of their own; pods have others, in a network that lies over it.")},
     {Word::Pod, QT_TRANSLATE_NOOP("Glossary", "Pod"),
-     QT_TRANSLATE_NOOP("Glossary",
-                       "One or more containers that share an address and run on one node. It never "
-                       "moves: when it is lost, its owner makes another one.")},
+     QT_TRANSLATE_NOOP(
+         "Glossary",
+         "One or more containers that share an address and run on one node. It never "
+         "moves: when it is lost, only an owner such as a Deployment makes another one.")},
     {Word::Deployment, QT_TRANSLATE_NOOP("Glossary", "Deployment"),
      QT_TRANSLATE_NOOP(
          "Glossary",

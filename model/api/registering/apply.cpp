@@ -68,6 +68,12 @@ std::optional<Failure> refusedWish(const RequestContext& context, Kind kind,
     return failure;
 }
 
+Json withoutManagersTimes(const Object& object) {
+    Json tree = encode(object, 0);
+    for (Json& entry : tree["metadata"]["managedFields"]) entry.erase("time");
+    return tree;
+}
+
 } // namespace
 
 Outcome prepareApply(const RequestContext& context, Kind kind, const Versioned& current,
@@ -87,7 +93,12 @@ Outcome prepareApply(const RequestContext& context, Kind kind, const Versioned& 
         // An apply builds on what is there, unless it names a version itself.
         if (codec::textAt(codec::at(tree, "metadata"), "resourceVersion").empty())
             tree["metadata"]["resourceVersion"] = std::to_string(current.resourceVersion);
-        return updateToPatched(context, current, tree, sub);
+        Outcome updated = updateToPatched(context, current, tree, sub);
+        // Defaults may bring back what the apply took away. Then only its time is new, and that is
+        // not written (managedfields, IgnoreManagedFieldsTimestampsTransformer).
+        const bool same = updated && withoutManagersTimes(*updated.object()) ==
+                                         withoutManagersTimes(*current.object);
+        return same ? Outcome(current.object) : updated;
     }
     if (codec::textAt(codec::at(tree, "metadata"), "name").empty())
         tree["metadata"]["name"] = context.name.view();

@@ -40,7 +40,9 @@ RequestBody readRequestBody(const RequestContext& context, Kind kind, const base
         codec::at(codec::at(context.customVersion ? *context.customVersion : nothing, "schema"),
                   "openAPIV3Schema");
     if (schema.is_object()) {
-        if (!fitToSchema(body->tree, schema, &unknown)) return tooLarge();
+        // Files and scripts keep the fields that a definition does not declare, as they always did.
+        const bool ofRealClient = !context.manager.empty();
+        if (!fitToSchema(body->tree, schema, ofRealClient ? &unknown : nullptr)) return tooLarge();
         const FieldErrors errors = checkBySchema(body->tree, schema);
         if (!errors.empty()) return refuseInvalid(*codec::fromTree(body->kind, body->tree), errors);
     }

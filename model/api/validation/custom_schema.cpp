@@ -58,8 +58,8 @@ void fit(Json& value, const Json& schema, const std::string& path,
         }
     for (auto member = value.begin(); member != value.end();) {
         const Json& its = schemaOfMember(schema, member.key());
-        if (its.is_null() && !anyName) {
-            if (unknown) unknown->push_back(inside(path, member.key()));
+        if (its.is_null() && !anyName && unknown) {
+            unknown->push_back(inside(path, member.key()));
             member = value.erase(member);
             continue;
         }

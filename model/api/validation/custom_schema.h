@@ -11,7 +11,8 @@
 namespace maqueta::api {
 
 // Both leave apiVersion, kind and metadata of the object alone. The paths of what was left out are
-// added to `unknown`. Fitting returns false when the defaults make the object too large.
+// added to `unknown`; without it nothing is left out. Fitting returns false when the defaults make
+// the object too large.
 bool fitToSchema(base::Json& object, const base::Json& schema, std::vector<std::string>* unknown);
 FieldErrors checkBySchema(const base::Json& object, const base::Json& schema);
 // Refuses the patterns in the spec of a definition that are no regular expressions.
