@@ -94,7 +94,8 @@ private:
                     values(*it, base64);
             return;
         }
-        if (json.is_null() || json == "") return;
+        if (json.is_null() || (json.is_string() && json.get_ref<const std::string&>().empty()))
+            return;
         ++found_;
         const std::string value = json.is_string() ? json.get<std::string>() : json.dump();
         known_.insert(value);

@@ -145,25 +145,29 @@ private Q_SLOTS:
 
     void bytesThatAreNotUtf8AreAnswered() {
         OddClient client;
-        const std::string maps = inDefault + "configmaps";
-        QCOMPARE(client.ask("GET", maps + "/ni%F1o").status, 404);
-        QCOMPARE(client.ask("DELETE", maps + "/ni\xf1o").status, 404);
-        QCOMPARE(client.ask("GET", maps + "?labelSelector=a%3D%F1").status, 400);
-        QCOMPARE(client.ask("GET", maps + "?continue=8Q").status, 400);
-        QCOMPARE(client.ask("GET", maps, {}, {{"Impersonate-User", "ni\xf1o"}}).status, 403);
-        QCOMPARE(client.ask("POST", maps, fromYaml("metadata: {name: a}"), {{"User-Agent", "\xf1"}})
-                     .status,
-                 201);
-        const auto latin = client.postBytes(maps, "{\"metadata\": {\"name\": \"b\"}, \"data\": "
-                                                  "{\"k\": \"\xf1 \\ud83d \\ud83d\\ude00\"}}");
+        const std::string configMaps = inDefault + "configmaps";
+        QCOMPARE(client.ask("GET", configMaps + "/ni%F1o").status, 404);
+        QCOMPARE(client.ask("DELETE", configMaps + "/ni\xf1o").status, 404);
+        QCOMPARE(client.ask("GET", configMaps + "?labelSelector=a%3D%F1").status, 400);
+        QCOMPARE(client.ask("GET", configMaps + "?continue=8Q").status, 400);
+        QCOMPARE(client.ask("GET", configMaps, {}, {{"Impersonate-User", "ni\xf1o"}}).status, 403);
+        QCOMPARE(
+            client
+                .ask("POST", configMaps, fromYaml("metadata: {name: a}"), {{"User-Agent", "\xf1"}})
+                .status,
+            201);
+        const auto latin =
+            client.postBytes(configMaps, "{\"metadata\": {\"name\": \"b\"}, \"data\": "
+                                         "{\"k\": \"\xf1 \\ud83d \\ud83d\\ude00\"}}");
         QCOMPARE(Json::parse(latin.body)["data"]["k"].get<std::string>(),
                  "\uFFFD \uFFFD \U0001F600");
-        QCOMPARE(client.postBytes(maps, "{\"metadata\": «a»}").status, 400);
-        QCOMPARE(client.postBytes(maps, R"({"metadata": {"generation": -3e400}})").status, 400);
-        QCOMPARE(client.postBytes(maps, R"({"metadata": {"name": 7}})").status, 400);
+        QCOMPARE(client.postBytes(configMaps, "{\"metadata\": «a»}").status, 400);
+        QCOMPARE(client.postBytes(configMaps, R"({"metadata": {"generation": -3e400}})").status,
+                 400);
+        QCOMPARE(client.postBytes(configMaps, R"({"metadata": {"name": 7}})").status, 400);
         // The name is cut in the middle of a letter.
         const Json cut = {{"metadata", {{"generateName", std::string(57, 'a') + "ñ-"}}}};
-        QCOMPARE(client.ask("POST", maps, cut).status, 422);
+        QCOMPARE(client.ask("POST", configMaps, cut).status, 422);
         QVERIFY(client.saves());
     }
 

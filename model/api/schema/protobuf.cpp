@@ -171,8 +171,9 @@ private:
             return readStruct(wire.bytes, *field.record, 0, out);
         case Leaf::Any: { // JSON in a message of its own
             auto inner = base::parseJson(fieldIn(wire.bytes, 1).bytes, {});
-            if (inner) out = *std::move(inner);
-            return inner.ok();
+            if (!inner) return false;
+            out = *std::move(inner);
+            return true;
         }
         }
         return false;
