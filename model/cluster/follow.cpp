@@ -141,7 +141,7 @@ void Visits::tellDoor(const Visit& visit, const traffic::Service* service) {
                    : service->address.valid()          ? service->address.text()
                                                        : "";
     plan(visit, Question::Where, true,
-         {MAQUETA_TEXT("Interventions", "its name says {address}"), {{"how", "outside"}}},
+         {MAQUETA_TEXT("Interventions", "its name says {address}"), {{"how", "outside"}, {"address", leg->toAddress}}},
          now() + apart);
 }
 
@@ -208,7 +208,7 @@ void Visits::tellWhich(const Visit& visit, const traffic::Route& way, const traf
     if (!chosen->pod)
         return plan(visit, Question::Which, true,
                     {MAQUETA_TEXT("Interventions", "none: {address} is outside of the cluster"),
-                     {{"how", "outside"}}},
+                     {{"how", "outside"}, {"address", leg->toAddress}}},
                     at);
     const api::Pod& pod = *chosen->pod;
     leg->toNs = pod.meta.ns.str();
