@@ -203,3 +203,8 @@ foreach(seed 7770011 6600236)
     add_test(NAME storm/${seed} COMMAND storm --seeds ${seed}..${seed} --for 10m)
     set_tests_properties(storm/${seed} PROPERTIES LABELS storm)
 endforeach()
+# The first ends while a Lease names a process that has gone. In the second a leader commits and stops in one event.
+foreach(seed 9260228 9260394)
+    add_test(NAME storm/${seed} COMMAND storm --seeds ${seed}..${seed})
+    set_tests_properties(storm/${seed} PROPERTIES LABELS storm)
+endforeach()

@@ -237,8 +237,12 @@ std::string ClusterChecker::unrest(const cluster::World& world) {
             m.spec.role == cluster::Role::ControlPlane || m.spec.role == cluster::Role::Worker;
         if (node && m.exists && !m.ready) return m.spec.name + " is not Ready: " + m.readyReason;
     }
-    if (picture.schedulerHolder.empty() || picture.controllerManagerHolder.empty())
-        return "a Lease has no holder";
+    // A Lease may still name a process that has ended: then nobody works until it runs out.
+    for (const auto kind :
+         {cluster::ProcessKind::Scheduler, cluster::ProcessKind::ControllerManager})
+        if (std::none_of(picture.processes.begin(), picture.processes.end(),
+                         [&](const auto& p) { return p.kind == kind && p.leads && p.believes; }))
+            return "no " + std::string(text(kind)) + " leads";
     if (std::string why = storesAtUnrest(world); !why.empty()) return why;
     if (std::string why = readyWithoutMachine(world); !why.empty()) return why;
     for (const auto& pod : picture.pods) {

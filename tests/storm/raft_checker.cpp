@@ -25,6 +25,12 @@ void RaftChecker::after(const cluster::World& world) {
     for (const network::ProcessId id : members_) {
         const cluster::World::Process& p = world.process(id);
         if (p.running) check(world, p);
+        // A leader may commit an entry, tell of it, and stop at a full disk, all in one event.
+        const store::Member& m = world.member(p);
+        if (p.running || !m.panicked() || !m.leads() || m.clusterId() != clusterId_) continue;
+        if (const auto seen = seen_.find(m.id());
+            seen != seen_.end() && seen->second.leads == m.term())
+            checkCommitted(world, m, seen->second);
     }
 }
 
