@@ -141,8 +141,7 @@ void Visits::tellDoor(const Visit& visit, const traffic::Service* service) {
                    : service->address.valid()          ? service->address.text()
                                                        : "";
     plan(visit, Question::Where, true,
-         {MAQUETA_TEXT("Interventions", "its name says {address}"),
-          {{"how", "outside"}, {"address", leg->toAddress}}},
+         {MAQUETA_TEXT("Interventions", "its name says {address}"), {{"how", "outside"}}},
          now() + apart);
 }
 

@@ -105,6 +105,9 @@ private Q_SLOTS:
         const auto picture = story.picture();
         QCOMPARE(picture.request.size(), std::size_t{2});
         QVERIFY(picture.request[0].pod.empty());
+        QVERIFY(!picture.request[0].address.empty());
+        QCOMPARE(says(picture.request[0], Question::Where),
+                 "its name says " + picture.request[0].address);
         QCOMPARE(picture.request[0].toPod, picture.request[1].pod);
         QCOMPARE(picture.request[1].service, std::string("db"));
         // The visitor has the answer only after web has its own.
