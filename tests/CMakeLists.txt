@@ -204,7 +204,9 @@ foreach(seed 7770011 6600236)
     set_tests_properties(storm/${seed} PROPERTIES LABELS storm)
 endforeach()
 # The first ends while a Lease names a process that has gone. In the second a leader commits and stops in one event.
-foreach(seed 9260228 9260394)
+# In the third an EndpointSlice names pods that have gone, until a broken watch is back; then an
+# autoscaler ends a pod while a request is on its way there.
+foreach(seed 9260228 9260394 9261476)
     add_test(NAME storm/${seed} COMMAND storm --seeds ${seed}..${seed})
     set_tests_properties(storm/${seed} PROPERTIES LABELS storm)
 endforeach()

@@ -4,6 +4,7 @@
 #include "api/kinds/pod.h"
 #include "api/names.h"
 #include "api/walk.h"
+#include "traffic/rules.h"
 
 #include <map>
 
@@ -221,6 +222,21 @@ std::string readyWithoutMachine(const cluster::World& world) {
     return why;
 }
 
+// While the watch of a controller is broken, it cannot write its EndpointSlices.
+std::string endpointWithoutPod(const cluster::World& world) {
+    const maqueta::store::Table& table = world.storeRoot().table;
+    std::string why;
+    maqueta::traffic::Rules(table).forEachService([&](const maqueta::traffic::Service& service) {
+        for (const maqueta::traffic::Endpoint& endpoint : service.endpoints) {
+            const std::string target = endpoint.target.str();
+            const std::string pod = target.substr(target.find('/') + 1);
+            if (!pod.empty() && !table.find(api::keyOf(api::Kind::Pod, service.ns, pod)))
+                why = "Service " + service.name.str() + " still names " + pod;
+        }
+    });
+    return why;
+}
+
 } // namespace
 
 std::string ClusterChecker::unrest(const cluster::World& world) {
@@ -245,6 +261,7 @@ std::string ClusterChecker::unrest(const cluster::World& world) {
             return "no " + std::string(text(kind)) + " leads";
     if (std::string why = storesAtUnrest(world); !why.empty()) return why;
     if (std::string why = readyWithoutMachine(world); !why.empty()) return why;
+    if (std::string why = endpointWithoutPod(world); !why.empty()) return why;
     for (const auto& pod : picture.pods) {
         if (pod.onlyRunning) return pod.name + " runs without an object";
         // Of a machine that was taken away, nobody can say that its pods have ended.

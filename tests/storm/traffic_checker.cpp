@@ -10,6 +10,7 @@ namespace storm {
 namespace api = maqueta::api;
 namespace cluster = maqueta::cluster;
 using maqueta::base::Json;
+using maqueta::traffic::Rules;
 
 namespace {
 
@@ -44,22 +45,32 @@ bool mayAsk(const std::vector<Wall>& walls, const std::string& from, const std::
            });
 }
 
+bool isEndpoint(const Rules& rules, const std::string& service, const std::string& address) {
+    const maqueta::traffic::Service* found = rules.find("default", service);
+    return found != nullptr && std::ranges::any_of(found->endpoints, [&](const auto& endpoint) {
+               return endpoint.ready && endpoint.address.text() == address;
+           });
+}
+
 } // namespace
 
 std::vector<Probe> probesOf(const cluster::World& world) {
     const cluster::Picture picture = world.picture();
     const std::vector<Wall> walls = wallsOf(world.storeRoot());
+    const Rules rules(world.storeRoot().table);
     std::vector<Probe> probes;
     for (const cluster::ServicePicture& service : picture.services) {
         if (service.ready == 0) continue;
         probes.push_back({{.pod = {}, .workload = {}, .to = "service/default/" + service.name},
                           service.name,
-                          mayAsk(walls, {}, service.name)});
+                          mayAsk(walls, {}, service.name),
+                          rules});
         for (const cluster::DeploymentPicture& d : picture.deployments)
             if (d.available > 0 && d.name != service.name) // one may always ask itself
                 probes.push_back({{.pod = {}, .workload = d.name, .to = service.address + ":80"},
                                   service.name,
-                                  mayAsk(walls, d.name, service.name)});
+                                  mayAsk(walls, d.name, service.name),
+                                  rules});
     }
     return probes;
 }
@@ -83,7 +94,12 @@ void judge(const cluster::World& world, const Probe& probe, Court& court) {
     if (answered && !probe.allowed && !ofNode)
         court.report(promise::forbidden,
                      who + " may not ask " + probe.service + ", and did" + said);
-    if (!answered && probe.allowed)
+    // Autoscalers may still end pods. A node hears of that a second later, and until then it loses
+    // the requests that it sends there, as in a real cluster.
+    const bool justEnded =
+        isEndpoint(probe.rules, probe.service, leg.toAddress) &&
+        !isEndpoint(Rules(world.storeRoot().table), probe.service, leg.toAddress);
+    if (!answered && probe.allowed && !justEnded)
         court.report(promise::services, who + " asked " + probe.service + " in vain" + said);
 }
 

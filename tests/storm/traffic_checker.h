@@ -5,6 +5,7 @@
 
 #include "cluster/world.h"
 #include "storm/court.h"
+#include "traffic/rules.h"
 
 #include <string>
 #include <vector>
@@ -15,6 +16,7 @@ struct Probe {
     maqueta::cluster::SendRequest request;
     std::string service;
     bool allowed = true;
+    maqueta::traffic::Rules rules; // when the asking began
 };
 
 // From outside, and from one pod of each Deployment, to each Service with ready pods.
