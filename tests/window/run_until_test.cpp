@@ -104,7 +104,7 @@ private Q_SLOTS:
         arrived();
         QCOMPARE(stage_.picture().now, from);
         QVERIFY(stage_.now().edits.empty());
-        QVERIFY(!strip()->isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(!strip()->isVisible(), tests::waitMs);
     }
 
     void aLeaderIsElected() {
