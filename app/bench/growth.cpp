@@ -162,7 +162,7 @@ Work policiesWork(int times) {
 }
 
 struct Cost {
-    double seconds = 0; // of the processor, for the program and in the kernel
+    double seconds = 0; // It counts processor time, in the program and in the kernel.
     double mebibytes = 0;
 };
 

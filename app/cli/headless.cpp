@@ -196,7 +196,7 @@ base::Status checkAnswers(const history::History& history, const HeadlessPlan& p
     }
     std::size_t failed = 0;
     std::string first;
-    std::vector<int> lines; // of the script, whose acts failed
+    std::vector<int> lines; // The acts on these lines of the script failed.
     for (const cluster::Beat& b : history.beats()) {
         if (b.kind != cluster::BeatKind::RequestAnswered || b.at < since) continue;
         const auto act = static_cast<std::uint64_t>(b.get(cluster::field::act).value_or(0));

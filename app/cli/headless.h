@@ -23,7 +23,7 @@ struct HeadlessInput {
 
 // Everything that was asked for, read and checked. Nothing has run yet.
 struct HeadlessPlan {
-    std::string file; // of the document; empty = none
+    std::string file; // The document was read from here. It is empty without one.
     document::Document document;
     cluster::Configuration configuration;
     std::vector<base::Json> objects; // to apply once every node is Ready

@@ -8,7 +8,7 @@
 namespace maqueta::app {
 namespace {
 
-constexpr std::int64_t usualLeaseSeconds = 15; // of client-go's leader election
+constexpr std::int64_t usualLeaseSeconds = 15; // client-go's leader election uses it.
 constexpr std::int64_t longestLeaseSeconds = 3600;
 
 const base::Json* leaseSpecOf(const cluster::ClientRequest& write) {

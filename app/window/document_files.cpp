@@ -13,7 +13,7 @@
 namespace maqueta::app {
 namespace {
 
-constexpr int openingSteps = 1000; // of the bar
+constexpr int openingSteps = 1000; // The progress bar has this many.
 constexpr const char* ownEnding = ".maqueta";
 
 QString documentFilter() {

@@ -253,7 +253,7 @@ private:
     sim::PersistentMap<Text, sim::Cow<std::vector<Operation>>> quotaLines_;
     std::int64_t compactKeyRevision_ = 0; // of the last write to compact_rev_key
     std::int64_t compactTo_ = 0;
-    TakenAddresses addresses_; // of the picture, as it was when a Service was last written
+    TakenAddresses addresses_; // It catches up with the picture when a Service is written.
 
     sim::Time nextDeadline_ = sim::Time::never();
     sim::Time armedFor_ = sim::Time::never();

@@ -36,7 +36,7 @@ struct SavedState {
     std::vector<std::uint64_t> etcdClusterIds; // the last is the one in use
     store::Snapshot store;
     std::vector<ShelfSnapshot> shelf;
-    std::string fingerprint = {}; // of the run that led here; empty = unknown
+    std::string fingerprint = {}; // The run that led here had it. Empty means unknown.
 };
 
 } // namespace maqueta::cluster

@@ -134,11 +134,11 @@ private:
         std::int64_t keys = 0;
         std::int64_t oldestRevision = 0; // that etcd has not compacted away
         std::int64_t revision = 0;
-        std::int64_t firstEntry = 0; // of the Raft log
+        std::int64_t firstEntry = 0; // The Raft log begins at this index.
         std::int64_t lastEntry = 0;
     };
     struct Checkpoint {
-        std::size_t acts; // of the path, done before it
+        std::size_t acts; // This many acts of the path were done before it.
         Extent extent;
         double entryBytes; // the mean of all log entries so far
         std::shared_ptr<const cluster::World> world;

@@ -272,7 +272,7 @@ private Q_SLOTS:
 
     void spacePlaysAfterAPanelIsClosed() {
         auto* dock = window_->findChild<app::DockPages*>();
-        const QToolButton* opener = dock->openers().constLast(); // of the terminal
+        const QToolButton* opener = dock->openers().constLast(); // It opens the terminal.
         click(opener->mapToGlobal(opener->rect().center()));
         QTRY_VERIFY(dock->isAncestorOf(QApplication::focusWidget()));
         click(opener->mapToGlobal(opener->rect().center()));

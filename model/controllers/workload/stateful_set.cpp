@@ -467,7 +467,7 @@ private:
     std::uint64_t identity_ = 0; // the digest of all that hasIdentity() reads from the set
     Claimed claimed_;
     std::vector<Replica> wanted_;    // by ordinal
-    std::size_t tended_ = 0;         // of those
+    std::size_t tended_ = 0;         // This many of them are looked after.
     std::vector<Replica> condemned_; // the highest ordinal first
     const Owned* firstUnhealthy_ = nullptr;
     const Owned* deleted_ = nullptr; // by this reconcile, for its template

@@ -38,7 +38,7 @@ private:
     bool find(const api::Node& node, std::vector<const Waiting*>& toProvision,
               VolumeChoice& choice) const;
 
-    const Listers* listers_ = nullptr;              // of the attempt
+    const Listers* listers_ = nullptr;              // The attempt owns them.
     std::vector<std::optional<api::Volume>> bound_; // by claim; empty = the volume is not there
     std::vector<Waiting> waiting_;                  // the smallest first
     bool unboundImmediate_ = false;
