@@ -1,53 +1,13 @@
 #include "history/history.h"
 
-#include "history/log_bytes.h"
-
 #include <algorithm>
-#include <cstdlib>
 
 namespace maqueta::history {
 namespace {
 
-// What a checkpoint alone holds, once the world has moved on: state of its own, of every process,
-// the older revisions that etcd has compacted away since, and what belongs to keys that came or
-// went since. Bytes, after measurements of clusters of 3 to 5,000 nodes, idle and filling.
-constexpr std::size_t bytesPerCopy = 96 * 1024;
-constexpr std::size_t bytesPerProcess = 1024;
-constexpr std::size_t bytesPerRevision = 384;
-constexpr std::size_t bytesPerKey = 3072;
-// A large cluster fills the budget with log entries in minutes. Those of this last stretch are not
-// counted, so that it stays in reach.
-constexpr sim::Duration recentPast = sim::minutes(15);
 constexpr std::size_t beatsBetweenLooks = 4096;
 // Whoever asked looks at an answer in the step in which it comes.
 constexpr std::size_t mostAnswers = 1024;
-
-std::size_t bytesOf(const std::string& text) {
-    return text.size() < 16 ? 0 : text.size() + 17; // short ones need no memory of their own
-}
-
-std::size_t bytesOf(const cluster::Beat& beat) {
-    std::size_t bytes = sizeof beat + bytesOf(beat.part) + bytesOf(beat.object) +
-                        bytesOf(beat.text) + beat.fields.size() * sizeof beat.fields.front();
-    for (const cluster::BeatField& one : beat.fields)
-        bytes += bytesOf(one.name) + bytesOf(one.text);
-    return bytes;
-}
-
-// Any member of etcd that runs; nullptr when none does.
-const store::Member* anyMember(const cluster::World& world) {
-    for (std::uint32_t i = 0; i < world.processCount(); ++i) {
-        const cluster::World::Process& p = world.process(network::ProcessId{i});
-        if (p.kind == cluster::ProcessKind::Etcd && p.running) return &world.member(p);
-    }
-    return nullptr;
-}
-
-std::size_t bytesOf(const std::vector<cluster::Beat>& beats) {
-    std::size_t bytes = 0;
-    for (const cluster::Beat& beat : beats) bytes += bytesOf(beat);
-    return bytes;
-}
 
 base::Sentence reasonIn(const base::Error& error) {
     return error.sentence.empty() ? base::verbatim(error.message) : error.sentence;
@@ -85,7 +45,7 @@ public:
         ++made;
         if (!h_.beats_.empty() && beat.seq <= h_.beats_.back().seq) return;
         h_.beats_.push_back(beat);
-        h_.beatBytes_ += bytesOf(beat);
+        h_.beatBytes_ += bytesOfBeat(beat);
         if (h_.beats_.size() % beatsBetweenLooks == 0) h_.forgetOldBeats();
     }
     bool wantsTransits() const override { return true; }
@@ -130,118 +90,6 @@ History::History(cluster::Topology topology, cluster::Configuration configuratio
     , options_(options)
     , world_(topology_, configuration_, seed) {
     takeCheckpoint();
-}
-
-void History::takeCheckpoint() {
-    const Extent extent = extentOf(world_);
-    double entryBytes = 0;
-    if (!checkpoints_.empty()) {
-        const Checkpoint& last = checkpoints_.back();
-        const auto known = static_cast<store::Index>(last.extent.lastEntry);
-        const store::Member* member = anyMember(world_);
-        entryBytes =
-            member ? meanEntryBytes(member->raft().log(), known, last.entryBytes) : last.entryBytes;
-    }
-    checkpoints_.push_back(
-        {done_, extent, entryBytes, std::make_shared<const cluster::World>(world_.toKeep())});
-    thinOut();
-}
-
-History::Extent History::extentOf(const cluster::World& world) {
-    const store::Root root = world.storeRoot();
-    Extent extent{.at = world.now(),
-                  .ownBytes = bytesPerCopy + world.pending() * sizeof(sim::Event) +
-                              world.processCount() * bytesPerProcess,
-                  .keys = static_cast<std::int64_t>(root.table.size()),
-                  .revision = root.revision};
-    if (const store::Member* member = anyMember(world)) {
-        extent.oldestRevision = member->store().firstChange();
-        extent.firstEntry = static_cast<std::int64_t>(member->raft().log().firstIndex());
-        extent.lastEntry = static_cast<std::int64_t>(member->lastIndex());
-    }
-    return extent;
-}
-
-// What each checkpoint holds and the next one has dropped. That is never more than it had, so
-// power-on holds nothing.
-std::size_t History::pastBytes() const {
-    const auto dropped = [](std::int64_t first, std::int64_t last, std::int64_t nextFirst) {
-        return static_cast<std::size_t>(
-            std::max<std::int64_t>(std::min(last, nextFirst) - first, 0));
-    };
-    const Extent present = extentOf(world_);
-    const sim::Time recent = checkpoints_.back().at() - recentPast;
-    std::size_t bytes = 0;
-    for (std::size_t i = 0; i < checkpoints_.size(); ++i) {
-        const Extent& its = checkpoints_[i].extent;
-        const Extent& next = i + 1 < checkpoints_.size() ? checkpoints_[i + 1].extent : present;
-        const std::int64_t keys = std::min(std::abs(next.keys - its.keys), its.keys);
-        bytes += dropped(its.oldestRevision, its.revision, next.oldestRevision) * bytesPerRevision +
-                 static_cast<std::size_t>(keys) * bytesPerKey;
-        if (its.at < recent)
-            bytes += dropped(its.firstEntry, its.lastEntry, next.firstEntry) *
-                     static_cast<std::size_t>(checkpoints_[i].entryBytes);
-    }
-    return bytes;
-}
-
-void History::countBeats() {
-    beatBytes_ = bytesOf(beats_);
-    for (const auto& [branch, trail] : trails_) beatBytes_ += bytesOf(trail.beats);
-}
-
-// The Raft log of the newest checkpoint is most of what a long run of a small cluster holds. No
-// thinning frees it, so it counts only as far as a quarter of the budget is left for checkpoints.
-std::size_t History::memoryUsed() const {
-    const Checkpoint& newest = checkpoints_.back();
-    const std::int64_t entries = newest.extent.lastEntry + 1 - newest.extent.firstEntry;
-    const auto log = static_cast<std::size_t>(static_cast<double>(entries) * newest.entryBytes);
-    std::size_t bytes = beatBytes_ + transits_.size() * sizeof(cluster::Transit) + pastBytes();
-    bytes = std::max(bytes, std::min(bytes + log, options_.memoryBudget / 4 * 3));
-    for (const Checkpoint& c : checkpoints_) bytes += c.extent.ownBytes;
-    for (const auto& [branch, trail] : trails_) bytes += trail.newest.extent.ownBytes;
-    return bytes;
-}
-
-void History::setMemoryBudget(std::size_t bytes) {
-    options_.memoryBudget = bytes;
-    forgetOldBeats();
-    thinOut();
-}
-
-// Beats get a third of the budget: the oldest of the current branch go, a tenth at a time.
-void History::forgetOldBeats() {
-    while (!beats_.empty() && beatBytes_ > options_.memoryBudget / 3) {
-        const std::size_t tenth = beats_.size() / 10 + 1;
-        beats_.erase(beats_.begin(), beats_.begin() + static_cast<std::ptrdiff_t>(tenth));
-        countBeats();
-    }
-}
-
-// The first and the newest checkpoint stay. Old revisions and log entries that only checkpoints
-// hold may take half of the budget: beyond that the oldest one goes, because no other lets go of
-// them. Else the one goes that leaves the smallest gap for its age.
-void History::thinOut() {
-    while (checkpoints_.size() > 2 && memoryUsed() > options_.memoryBudget) {
-        const bool old = pastBytes() > options_.memoryBudget / 2;
-        const std::size_t victim = old ? 1 : leastMissed();
-        checkpoints_.erase(checkpoints_.begin() + static_cast<std::ptrdiff_t>(victim));
-    }
-}
-
-std::size_t History::leastMissed() const {
-    const sim::Time newest = checkpoints_.back().at();
-    std::size_t victim = 1;
-    double least = 0;
-    for (std::size_t i = 1; i + 1 < checkpoints_.size(); ++i) {
-        const double gap = (checkpoints_[i + 1].at() - checkpoints_[i - 1].at()).seconds();
-        const double age = (newest - checkpoints_[i].at()).seconds() + 1;
-        if (i == 1 || gap / age < least) {
-            least = gap / age;
-            victim = i;
-        }
-    }
-    return victim;
 }
 
 const api::Response* History::answerTo(std::uint64_t act) const {
@@ -354,7 +202,7 @@ void History::dropAfter(sim::Time at, std::uint64_t beatSeq) {
         return c.at() > at || (c.at() == at && c.acts > done_);
     });
     for (; !beats_.empty() && beats_.back().seq >= beatSeq; beats_.pop_back())
-        beatBytes_ -= bytesOf(beats_.back());
+        beatBytes_ -= bytesOfBeat(beats_.back());
     series_.forgetAfter(at, beatSeq, transits_);
     end_ = at;
 }

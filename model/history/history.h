@@ -154,13 +154,16 @@ private:
     Trail leaveTrail() const { return {beats_, series_, end_, checkpoints_.back()}; }
     void beginAnew();
     bool step(sim::Time until, Recorder& recorder);
+    // history_memory.cpp defines these.
     void takeCheckpoint();
     static Extent extentOf(const cluster::World& world);
     std::size_t pastBytes() const;
     void thinOut();
     std::size_t leastMissed() const;
+    static std::size_t bytesOfBeat(const cluster::Beat& beat);
     void countBeats();
     void forgetOldBeats();
+
     void goTo(const Checkpoint& checkpoint);
     // The newest checkpoint from which the trail of that moment is run through.
     const Checkpoint& checkpointFor(sim::Time at) const;
