@@ -1,5 +1,5 @@
 # The program. Its headless commands need no GUI module; the window and the pictures join in when MAQUETA_GUI is on.
-set(headless cli bench input desktop)
+set(headless cli explain bench input desktop)
 set(gui session picture window window_bench)
 
 function(maqueta_app_part name)

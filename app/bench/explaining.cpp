@@ -2,7 +2,7 @@
 // it is read and one pod decided.
 #include "app/bench/bench.h"
 
-#include "app/cli/explain.h"
+#include "app/explain/explain.h"
 #include "base/json.h"
 
 #include <algorithm>

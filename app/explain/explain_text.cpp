@@ -1,4 +1,4 @@
-#include "app/cli/explain_text.h"
+#include "app/explain/explain_text.h"
 
 #include <algorithm>
 

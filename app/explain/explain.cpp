@@ -1,5 +1,5 @@
 // maqueta explain: what the scheduler decides about a pod, node by node and plugin by plugin.
-#include "app/cli/explain.h"
+#include "app/explain/explain.h"
 #include "app/cli/arguments.h"
 #include "app/cli/commands.h"
 #include "app/cli/output.h"
