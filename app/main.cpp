@@ -29,7 +29,7 @@ constexpr const char* help =
        maqueta snapshot save|status|restore ...
                                            snapshots of etcd as files
        maqueta bench [OPTION]...           measure how fast it is on this machine
-       maqueta desktop add|remove         put it into your applications menu, or take it out
+       maqueta desktop add|remove          put it into your applications menu, or take it out
        maqueta --version | --help
 
 Each command explains itself with --help.

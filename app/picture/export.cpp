@@ -69,6 +69,17 @@ void withoutSessionNoise(QtMsgType type, const QMessageLogContext& context, cons
     print(stderr, "%s\n", qPrintable(qFormatLogMessage(type, context, text)));
 }
 
+const char* secretsNotice(bool withValues, const history::Journal& journal) {
+    if (!withValues)
+        return "The picture holds the names and keys of Secrets, and not their values; "
+               "--with-secrets keeps them.";
+    // A picture that was made of a picture cannot hold what that one had left out.
+    const history::Milestone* begin = journal.begin();
+    if (begin && begin->reason == history::BeginReason::WithoutSecrets)
+        return "The picture holds the values of Secrets, but for those that were left out before.";
+    return "The picture holds the values of Secrets.";
+}
+
 } // namespace
 
 int exportCommand(const std::vector<std::string>& words) {
@@ -143,16 +154,8 @@ int exportCommand(const std::vector<std::string>& words) {
     if (const QString left = views::leftOutText(source.frame, wish->options, wish->format);
         !left.isEmpty())
         print(stderr, "%s\n", qPrintable(left));
-    // A picture that was made of a picture cannot hold what that one had left out.
-    const history::Milestone* begin = player.history().journal().begin();
-    const bool lacksValues = begin && begin->reason == history::BeginReason::WithoutSecrets;
     if (!source.withoutSecrets.empty() && outcome.why.isEmpty())
-        print(stderr, wish->options.secrets
-                          ? lacksValues ? "The picture holds the values of Secrets, but for those "
-                                          "that were left out before.\n"
-                                        : "The picture holds the values of Secrets.\n"
-                          : "The picture holds the names and keys of Secrets, and not their "
-                            "values; --with-secrets keeps them.\n");
+        print(stderr, "%s\n", secretsNotice(wish->options.secrets, player.history().journal()));
     if (!outcome.why.isEmpty())
         complain(base::Error{.message = outcome.why.toStdString()}, success);
     const int status = complainOfChecks(checks, plan->script.file);
