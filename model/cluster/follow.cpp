@@ -205,6 +205,15 @@ void Visits::tellWhich(const Visit& visit, const traffic::Route& way, const traf
         return plan(visit, Question::Which, false, {pattern}, at);
     }
     leg->toAddress = chosen->address.text();
+    const auto namesPod = [&](const traffic::Endpoint& endpoint) {
+        return endpoint.address == chosen->address && !endpoint.target.empty();
+    };
+    if (!chosen->pod && way.service && std::ranges::any_of(way.service->endpoints, namesPod))
+        return plan(visit, Question::Which, true,
+                    {MAQUETA_TEXT("Interventions", "the one at {address}, which has gone"),
+                     {{"address", leg->toAddress},
+                      {"count", numberText(static_cast<std::int64_t>(way.among))}}},
+                    at);
     if (!chosen->pod)
         return plan(visit, Question::Which, true,
                     {MAQUETA_TEXT("Interventions", "none: {address} is outside of the cluster"),

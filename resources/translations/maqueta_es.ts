@@ -3553,6 +3553,10 @@
         <translation>ninguno: allí no escucha nadie</translation>
     </message>
     <message>
+        <source>the one at {address}, which has gone</source>
+        <translation>el de {address}, que ya no existe</translation>
+    </message>
+    <message>
         <source>none: {address} is outside of the cluster</source>
         <translation>ninguno: {address} está fuera del clúster</translation>
     </message>

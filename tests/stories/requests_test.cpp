@@ -210,6 +210,29 @@ private Q_SLOTS:
                  std::string("no pod of the cluster's DNS answers"));
     }
 
+    // Without a controller manager nobody takes a deleted pod out of its Service.
+    void aServiceStillNamesPodsThatHaveGone() {
+        Story story;
+        openShop(story);
+        for (const char* machine : {"control-plane-1", "control-plane-2", "control-plane-3"})
+            story.act(cluster::CrashProcess{.machine = machine,
+                                            .process = cluster::ProcessKind::ControllerManager,
+                                            .staysDown = true});
+        const auto before = story.picture();
+        for (const cluster::PodPicture& pod : before.pods)
+            if (pod.workload == "db")
+                story.act(
+                    cluster::DeleteObject{.kind = "Pod", .name = pod.name, .graceSeconds = 0});
+        story.run(sim::seconds(10));
+        ask(story, "web", "db:5432");
+        story.run(sim::seconds(6));
+        const auto picture = story.picture();
+        const cluster::RequestLeg& leg = picture.request.front();
+        QCOMPARE(says(leg, Question::Which), "the one at " + leg.toAddress + ", which has gone");
+        QVERIFY(leg.toAddress.starts_with("10.244."));
+        QVERIFY(!leg[Question::Back].good);
+    }
+
     void nobodyIsBehindTheService() {
         Story story;
         openShop(story);
