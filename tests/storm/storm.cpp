@@ -154,15 +154,27 @@ private:
         runUntil(world_.now() + sim::seconds(5));
         for (const Probe& probe : probesOf(world_)) {
             if (over()) return;
-            const auto before = world_.traffic()->followed;
-            act({probe.request, {}});
-            if (world_.traffic()->followed == before) continue; // nobody is there to ask
-            const sim::Time latest = world_.now() + sim::seconds(7);
-            while (!isOver(world_) && world_.now() < latest && !over())
-                runUntil(world_.now() + sim::milliseconds(200));
+            if (!send(probe)) continue;
+            // An autoscaler may end a pod at any time, and nodes hear of it a second later. A
+            // request is lost then, as in a real cluster, but the next one has to be answered.
+            if (probe.allowed && wentToEndedPod(world_, probe)) {
+                runUntil(world_.now() + sim::seconds(2));
+                if (!send(probe)) continue;
+            }
             court_.setNow(world_.now());
             judge(world_, probe, court_);
         }
+    }
+
+    // Sends the request and waits for its end. Returns false when nobody is there to ask.
+    bool send(const Probe& probe) {
+        const auto before = world_.traffic()->followed;
+        act({probe.request, {}});
+        if (world_.traffic()->followed == before) return false;
+        const sim::Time latest = world_.now() + sim::seconds(7);
+        while (!isOver(world_) && world_.now() < latest && !over())
+            runUntil(world_.now() + sim::milliseconds(200));
+        return true;
     }
 
     Outcome finish() {

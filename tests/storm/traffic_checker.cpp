@@ -81,6 +81,15 @@ bool isOver(const cluster::World& world) {
            picture.request.front()[cluster::Question::Back].given(picture.now);
 }
 
+bool wentToEndedPod(const cluster::World& world, const Probe& probe) {
+    const cluster::Picture picture = world.picture();
+    if (picture.request.empty()) return false;
+    const cluster::RequestLeg& leg = picture.request.front();
+    return !leg[cluster::Question::Back].good &&
+           isEndpoint(probe.rules, probe.service, leg.toAddress) &&
+           !isEndpoint(Rules(world.storeRoot().table), probe.service, leg.toAddress);
+}
+
 void judge(const cluster::World& world, const Probe& probe, Court& court) {
     const cluster::Picture picture = world.picture();
     if (picture.request.empty()) return;
@@ -94,12 +103,7 @@ void judge(const cluster::World& world, const Probe& probe, Court& court) {
     if (answered && !probe.allowed && !ofNode)
         court.report(promise::forbidden,
                      who + " may not ask " + probe.service + ", and did" + said);
-    // Autoscalers may still end pods. A node hears of that a second later, and until then it loses
-    // the requests that it sends there, as in a real cluster.
-    const bool justEnded =
-        isEndpoint(probe.rules, probe.service, leg.toAddress) &&
-        !isEndpoint(Rules(world.storeRoot().table), probe.service, leg.toAddress);
-    if (!answered && probe.allowed && !justEnded)
+    if (!answered && probe.allowed)
         court.report(promise::services, who + " asked " + probe.service + " in vain" + said);
 }
 
