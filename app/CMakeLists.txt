@@ -1,11 +1,11 @@
 # The program. Its headless commands need no GUI module; the window and the pictures join in when MAQUETA_GUI is on.
-set(headless cli explain bench input desktop)
-set(gui session picture window window_bench)
+set(headless console cli explain bench input desktop)
+set(gui playback kubectl session picture window window_bench)
 
 function(maqueta_app_part name)
     set(sources)
     foreach(folder IN LISTS ARGN)
-        file(GLOB found CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.h)
+        file(GLOB_RECURSE found CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.h)
         list(APPEND sources ${found})
     endforeach()
     add_library(${name} STATIC ${sources})
@@ -14,16 +14,16 @@ function(maqueta_app_part name)
 endfunction()
 
 # What answers real clients. Tests and `conformance` use it without the program.
-maqueta_app_part(maqueta_door door)
-target_link_libraries(maqueta_door PUBLIC maqueta_history maqueta_manifest maqueta_cluster maqueta_document
+maqueta_app_part(maqueta_server server)
+target_link_libraries(maqueta_server PUBLIC maqueta_history maqueta_manifest maqueta_cluster maqueta_document
     PRIVATE Boost::headers OpenSSL::SSL)
-maqueta_precompiled(maqueta_door maqueta_base)
+maqueta_precompiled(maqueta_server maqueta_base)
 # Boost.Beast takes long to compile: only a change of this file pays for it.
-set_source_files_properties(door/listener.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(server/transport/listener.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 maqueta_app_part(maqueta_cli ${headless})
 target_compile_definitions(maqueta_cli PUBLIC MAQUETA_VERSION="${PROJECT_VERSION}")
-target_link_libraries(maqueta_cli PUBLIC maqueta_door maqueta_document maqueta_history maqueta_manifest maqueta_cluster)
+target_link_libraries(maqueta_cli PUBLIC maqueta_server maqueta_document maqueta_history maqueta_manifest maqueta_cluster)
 maqueta_precompiled(maqueta_cli maqueta_base)
 file(GLOB examples CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/examples/*.yaml)
 maqueta_embed(maqueta_cli maqueta::app exampleFiles ${examples})

@@ -1,6 +1,6 @@
 // The one binary: a subcommand of the table, or the window.
-#include "app/cli/arguments.h"
-#include "app/cli/commands.h"
+#include "app/console/arguments.h"
+#include "app/console/commands.h"
 #include "app/desktop/own_folder.h"
 #include "base/recover.h"
 #ifdef MAQUETA_GUI

@@ -1,8 +1,8 @@
 // maqueta bench: measures and prints the figures.
 #include "app/bench/bench.h"
 
-#include "app/cli/arguments.h"
-#include "app/cli/commands.h"
+#include "app/console/arguments.h"
+#include "app/console/commands.h"
 #include "document/snapshot_file.h"
 
 #include <algorithm>

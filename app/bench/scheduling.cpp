@@ -2,8 +2,8 @@
 // nodes looked at as by default. Every decision is assumed at once, so that the next one sees it.
 #include "app/bench/bench.h"
 
-#include "api/codec.h"
-#include "api/registry.h"
+#include "api/codec/codec.h"
+#include "api/registry/registry.h"
 #include "scheduler/framework/decide.h"
 
 namespace maqueta::app {

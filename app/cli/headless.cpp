@@ -1,8 +1,8 @@
 #include "app/cli/headless.h"
 
-#include "app/cli/arguments.h"
-#include "app/cli/output.h"
-#include "app/cli/progress_line.h"
+#include "app/console/arguments.h"
+#include "app/console/output.h"
+#include "app/console/progress_line.h"
 #include "app/input/manifests.h"
 #include "base/utf8.h"
 #include "cluster/defaults.h"

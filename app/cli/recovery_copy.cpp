@@ -1,6 +1,6 @@
 #include "app/cli/recovery_copy.h"
 
-#include "cluster/snapshot_bytes.h"
+#include "cluster/etcd/snapshot_bytes.h"
 #include "document/files.h"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 // maqueta run: simulate without a window and print a summary.
-#include "app/cli/arguments.h"
-#include "app/cli/commands.h"
+#include "app/console/arguments.h"
+#include "app/console/commands.h"
 #include "app/cli/headless.h"
 #include "app/cli/help_acts.h"
-#include "app/cli/output.h"
+#include "app/console/output.h"
 #include "app/cli/summary.h"
 
 #include <chrono>

@@ -1,9 +1,9 @@
 // What a script says: acts, and what is expected of the cluster, each at its time.
 #pragma once
 
-#include "app/cli/arguments.h"
-#include "cluster/expectation.h"
-#include "cluster/intervention.h"
+#include "app/console/arguments.h"
+#include "cluster/query/expectation.h"
+#include "cluster/acts/intervention.h"
 
 #include <string>
 #include <variant>

@@ -1,10 +1,10 @@
 // maqueta serve: a cluster without a window, for kubectl and every other client.
-#include "app/cli/arguments.h"
-#include "app/cli/commands.h"
+#include "app/console/arguments.h"
+#include "app/console/commands.h"
 #include "app/cli/headless.h"
 #include "app/cli/served.h"
-#include "app/door/kubeconfig.h"
-#include "app/door/listener.h"
+#include "app/server/transport/kubeconfig.h"
+#include "app/server/transport/listener.h"
 
 #include <charconv>
 #include <cstdio>

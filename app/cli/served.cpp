@@ -1,6 +1,6 @@
 #include "app/cli/served.h"
 
-#include "app/cli/arguments.h"
+#include "app/console/arguments.h"
 
 #include <algorithm>
 #include <csignal>

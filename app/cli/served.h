@@ -3,9 +3,9 @@
 
 #include "app/cli/headless.h"
 #include "app/cli/served_file.h"
-#include "app/door/bell.h"
-#include "app/door/desk.h"
-#include "app/door/inbox.h"
+#include "app/server/transport/wakeup.h"
+#include "app/server/handler/api_handler.h"
+#include "app/server/transport/request_queue.h"
 
 namespace maqueta::app {
 

@@ -1,6 +1,6 @@
 #include "app/cli/served_file.h"
 
-#include "app/cli/arguments.h"
+#include "app/console/arguments.h"
 #include "app/cli/headless.h"
 #include "document/files.h"
 

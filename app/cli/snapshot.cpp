@@ -1,11 +1,11 @@
 // maqueta snapshot: snapshots of the store as files, without a window; the words are those of
 // etcdctl and etcdutl.
-#include "app/cli/arguments.h"
-#include "app/cli/commands.h"
+#include "app/console/arguments.h"
+#include "app/console/commands.h"
 #include "app/cli/headless.h"
-#include "app/cli/output.h"
+#include "app/console/output.h"
 #include "base/utf8.h"
-#include "cluster/snapshot_bytes.h"
+#include "cluster/etcd/snapshot_bytes.h"
 #include "document/picture_file.h"
 #include "document/snapshot_file.h"
 

@@ -2,7 +2,7 @@
 
 #include "api/system_objects.h"
 #include "api/treatment.h"
-#include "app/cli/output.h"
+#include "app/console/output.h"
 #include "manifest/cluster_objects.h"
 
 #include <algorithm>

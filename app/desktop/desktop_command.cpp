@@ -1,6 +1,6 @@
 // maqueta desktop: adds the program to the person's applications menu, or takes it out.
-#include "app/cli/arguments.h"
-#include "app/cli/commands.h"
+#include "app/console/arguments.h"
+#include "app/console/commands.h"
 #include "app/desktop/menu_entry.h"
 
 #include <cstdio>

@@ -1,8 +1,8 @@
 // maqueta explain: what the scheduler decides about a pod, node by node and plugin by plugin.
 #include "app/explain/explain.h"
-#include "app/cli/arguments.h"
-#include "app/cli/commands.h"
-#include "app/cli/output.h"
+#include "app/console/arguments.h"
+#include "app/console/commands.h"
+#include "app/console/output.h"
 #include "manifest/read_file.h"
 #include "scheduler/explain/case.h"
 #include "scheduler/explain/verdict_json.h"

@@ -1,5 +1,5 @@
-#include "app/cli/arguments.h"
-#include "app/cli/output.h"
+#include "app/console/arguments.h"
+#include "app/console/output.h"
 #include "app/explain/explain.h"
 #include "app/explain/explain_text.h"
 #include "app/input/manifests.h"

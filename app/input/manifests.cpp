@@ -1,6 +1,6 @@
 #include "app/input/manifests.h"
 
-#include "app/cli/output.h"
+#include "app/console/output.h"
 #include "app/input/built_in_files.h"
 #include "app/input/child.h"
 #include "base/utf8.h"

@@ -1,11 +1,11 @@
 // maqueta export: a picture of the cluster at a moment, without a window.
-#include "app/cli/commands.h"
+#include "app/console/commands.h"
 #include "app/cli/headless.h"
-#include "app/cli/output.h"
-#include "app/cli/progress_line.h"
+#include "app/console/output.h"
+#include "app/console/progress_line.h"
 #include "app/picture/export_options.h"
 #include "app/picture/picture_document.h"
-#include "app/session/player.h"
+#include "app/playback/player.h"
 #include "manifest/cluster_objects.h"
 #include "views/export/picture_export.h"
 

@@ -1,9 +1,9 @@
 // What `maqueta export` was asked for, from its command line.
 #pragma once
 
-#include "app/cli/arguments.h"
+#include "app/console/arguments.h"
 #include "app/picture/film.h"
-#include "cluster/picture.h"
+#include "cluster/picture/picture.h"
 #include "views/export/picture_format.h"
 #include "views/export/picture_options.h"
 

@@ -1,6 +1,6 @@
 #include "app/picture/film.h"
 
-#include "app/session/open_player.h"
+#include "app/playback/open_player.h"
 #include "cluster/defaults.h"
 #include "views/export/film_writer.h"
 #include "views/style/texts.h"

@@ -1,6 +1,6 @@
 #include "app/session/inspection.h"
 
-#include "api/codec.h"
+#include "api/codec/codec.h"
 #include "api/treatment.h"
 #include "history/history.h"
 #include "manifest/write_yaml.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/session/reasons.h"
-#include "cluster/trace.h"
+#include "cluster/trace/trace.h"
 #include "views/canvas/part.h"
 #include "views/inspector/facts.h"
 

@@ -1,7 +1,7 @@
 #include "app/session/reasons.h"
 
-#include "cluster/beat_text.h"
-#include "cluster/verdict.h"
+#include "cluster/trace/beat_text.h"
+#include "cluster/query/verdict.h"
 #include "history/history.h"
 #include "views/canvas/words.h"
 

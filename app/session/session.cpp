@@ -2,10 +2,10 @@
 
 #include "app/input/built_in_files.h"
 #include "app/session/lesson_catalog.h"
-#include "app/session/open_door.h"
+#include "app/session/embedded_server.h"
 #include "base/recover.h"
 #include "cluster/defaults.h"
-#include "cluster/verdict.h"
+#include "cluster/query/verdict.h"
 #include "manifest/manifest.h"
 #include "views/style/trace_words.h"
 

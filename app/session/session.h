@@ -6,12 +6,12 @@
 #pragma once
 
 #include "app/session/inspection.h"
-#include "app/session/moment.h"
-#include "app/session/player.h"
+#include "app/playback/moment.h"
+#include "app/playback/player.h"
 #include "app/session/seen_file.h"
-#include "cluster/who_talks.h"
+#include "cluster/query/who_talks.h"
 #include "manifest/review.h"
-#include "views/canvas/drop.h"
+#include "views/canvas/drag/drop.h"
 #include "views/export/picture_export.h"
 
 #include <QObject>
@@ -66,7 +66,7 @@ public:
     // Answered by saved(), saveFailed(), or a question, when nothing was written yet:
     // changedOnDisk() or readOnly(). What the person wants all the same comes with the next try.
     void save(const QString& path, const Saving& how = {});
-    // Where this run keeps its copy of what is not saved (app/window/autosave.h); empty = nowhere.
+    // Where this run keeps its copy of what is not saved (app/window/files/autosave.h); empty = nowhere.
     void keepCopyAt(const QString& path);
     // Writes the copy, silently, when something changed since the last one.
     void autosave();

@@ -1,6 +1,6 @@
 // Documents as files: opened, saved, and copied for the case that the program ends unexpectedly.
 #include "app/cli/recovery_copy.h"
-#include "app/session/open_player.h"
+#include "app/playback/open_player.h"
 #include "app/session/session.h"
 #include "cluster/defaults.h"
 #include "document/files.h"

@@ -1,6 +1,6 @@
 // Snapshots of the store: what a restore would cost, and files of them.
 #include "app/session/session.h"
-#include "cluster/snapshot_bytes.h"
+#include "cluster/etcd/snapshot_bytes.h"
 #include "document/snapshot_file.h"
 #include "views/style/trace_words.h"
 

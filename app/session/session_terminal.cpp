@@ -1,7 +1,7 @@
 // The terminal's part of the session. Acts go the way of all acts, and their answers are found at
 // once by running a copy of the cluster on: the film comes to them later. Questions that follow are
 // answered from that copy, so that they know of what was answered before.
-#include "app/session/kubectl.h"
+#include "app/kubectl/kubectl.h"
 #include "app/session/session.h"
 
 namespace maqueta::app {

@@ -1,7 +1,7 @@
 // The window as a command: what runs when no subcommand is named.
 #include "app/window/window.h"
-#include "app/cli/arguments.h"
-#include "app/cli/commands.h"
+#include "app/console/arguments.h"
+#include "app/console/commands.h"
 #include "app/window/main_window.h"
 #include "base/recover.h"
 #include "views/chrome/caption_strip.h"

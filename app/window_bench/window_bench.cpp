@@ -1,6 +1,6 @@
 #include "app/window_bench/window_bench.h"
 
-#include "app/session/player.h"
+#include "app/playback/player.h"
 #include "app/window/main_window.h"
 #include "app/window/window.h"
 #include "cluster/defaults.h"

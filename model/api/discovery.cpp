@@ -1,6 +1,6 @@
 #include "api/discovery.h"
 
-#include "api/client.h"
+#include "api/client/client.h"
 #include "api/codec/parts.h"
 
 #include <algorithm>

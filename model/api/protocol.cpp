@@ -1,6 +1,6 @@
 #include "api/protocol.h"
 
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 
 namespace maqueta::api {
 namespace {

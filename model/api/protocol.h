@@ -6,7 +6,7 @@
 #pragma once
 
 #include "api/object.h"
-#include "api/selector.h"
+#include "api/selectors/selector.h"
 #include "sim/time.h"
 
 #include <cstdint>

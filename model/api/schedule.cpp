@@ -1,6 +1,6 @@
 #include "api/schedule.h"
 
-#include "api/name_rules.h"
+#include "api/validation/name_rules.h"
 #include "api/time_zones/time_zone.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "cluster/options.h"
 
-#include "cluster/patience.h"
+#include "cluster/picture/timeouts.h"
 
 namespace maqueta::cluster {
 

@@ -2,9 +2,9 @@
 // table in defaults.h names those that a document may set, each with its source. Plain data.
 #pragma once
 
-#include "api/server.h"
-#include "cluster/load_balancer.h"
-#include "cluster/person.h"
+#include "api/serving/server.h"
+#include "cluster/transport/load_balancer.h"
+#include "cluster/kubectl/person.h"
 #include "controllers/options.h"
 #include "network/fabric.h"
 #include "node/options.h"

@@ -2,9 +2,9 @@
 // finds the part and its outbox by process.
 #pragma once
 
-#include "cluster/carrier.h"
-#include "cluster/reporter.h"
-#include "cluster/supervisor.h"
+#include "cluster/transport/carrier.h"
+#include "cluster/trace/reporter.h"
+#include "cluster/machines/supervisor.h"
 
 namespace maqueta::cluster {
 

@@ -6,7 +6,7 @@
 // pictures need not see its inside.
 #pragma once
 
-#include "cluster/beat_text.h"
+#include "cluster/trace/beat_text.h"
 #include "cluster/world.h"
 
 #include <optional>

@@ -1,7 +1,7 @@
 // What the controller manager can do to the world in one step.
 #pragma once
 
-#include "api/client.h"
+#include "api/client/client.h"
 #include "controllers/note.h"
 
 namespace maqueta::controllers {

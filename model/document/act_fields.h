@@ -4,7 +4,7 @@
 
 #include "base/base64.h"
 #include "base/fields.h"
-#include "cluster/intervention.h"
+#include "cluster/acts/intervention.h"
 #include "document/document.h"
 
 #include <array>

@@ -1,7 +1,7 @@
 // A .maqueta file: everything that a run is a function of, and where the person was looking.
 //
 // JSON: topology, configuration, seed, journal tree, cursor, layout; and for models that behave
-// otherwise a milestone of each branch (history/milestone.h). Reading checks everything before
+// otherwise a milestone of each branch (history/save_point.h). Reading checks everything before
 // anything is used: a document opens whole or not at all, and the error tells where and why.
 // Writing is atomic: a new file is completed and synced beside the old one, which it then replaces.
 #pragma once

@@ -1,6 +1,6 @@
 #include "document/replay.h"
 
-#include "document/milestone_text.h"
+#include "document/save_point_text.h"
 #include "document/saved_states.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "document/saved_states.h"
 
-#include "document/milestone_text.h"
+#include "document/save_point_text.h"
 #include "history/history.h"
 
 #include <algorithm>

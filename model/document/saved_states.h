@@ -2,7 +2,7 @@
 #pragma once
 
 #include "document/document.h"
-#include "history/milestone.h"
+#include "history/save_point.h"
 
 namespace maqueta::document {
 

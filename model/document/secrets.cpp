@@ -1,10 +1,10 @@
 #include "document/secrets.h"
 
 #include "api/http/route.h"
-#include "api/patch.h"
+#include "api/patching/patch.h"
 #include "base/base64.h"
 #include "base/saved_json.h"
-#include "cluster/snapshot_bytes.h"
+#include "cluster/etcd/snapshot_bytes.h"
 #include "document/saved_states.h"
 #include "manifest/secret_placeholder.h"
 

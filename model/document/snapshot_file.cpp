@@ -1,6 +1,6 @@
 #include "document/snapshot_file.h"
 
-#include "cluster/snapshot_bytes.h"
+#include "cluster/etcd/snapshot_bytes.h"
 #include "document/files.h"
 
 namespace maqueta::document {

@@ -8,8 +8,8 @@
 
 #include "cluster/world.h"
 #include "history/journal.h"
-#include "history/milestone.h"
-#include "history/other_model.h"
+#include "history/save_point.h"
+#include "history/pod_name_map.h"
 #include "history/series.h"
 
 #include <atomic>

@@ -1,6 +1,6 @@
 #include "history/journal.h"
 
-#include "history/milestone.h"
+#include "history/save_point.h"
 
 #include <algorithm>
 #include <utility>

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "base/result.h"
-#include "cluster/intervention.h"
+#include "cluster/acts/intervention.h"
 #include "sim/time.h"
 
 #include <memory>

@@ -6,7 +6,7 @@
 // Owned by the history, one for each branch.
 #pragma once
 
-#include "cluster/trace.h"
+#include "cluster/trace/trace.h"
 #include "cluster/world.h"
 
 #include <array>

@@ -7,7 +7,7 @@
 
 #include "base/json.h"
 #include "cluster/topology.h"
-#include "cluster/trace.h"
+#include "cluster/trace/trace.h"
 
 #include <optional>
 #include <string>

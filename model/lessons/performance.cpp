@@ -1,6 +1,6 @@
 #include "lessons/performance.h"
 
-#include "cluster/beat_fields.h"
+#include "cluster/trace/beat_object.h"
 #include "cluster/world.h"
 #include "lessons/values.h"
 

@@ -1,7 +1,7 @@
 #include "lessons/values.h"
 
 #include "base/sentence.h"
-#include "cluster/beat_fields.h"
+#include "cluster/trace/beat_object.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // What the {fields} of a lesson's sentences stand for: the trace's own values, and figures of the
 // picture at that moment.
 //
-//   {node}            a field of the beat itself (cluster/beat_fields.h)
+//   {node}            a field of the beat itself (cluster/trace/beat_object.h)
 //   {created.object}  of the beat that the script calls "created"
 //   {since.cut}       seconds since that beat; {minutes.cut} minutes, rounded
 //   {stage.leader}    machines of the stage: leader, scheduler, controllerManager; term
@@ -10,8 +10,8 @@
 //   {pods.web:v1}     pods of that image that are not ending
 #pragma once
 
-#include "cluster/picture.h"
-#include "cluster/trace.h"
+#include "cluster/picture/picture.h"
+#include "cluster/trace/trace.h"
 #include "lessons/lesson.h"
 
 namespace maqueta::lessons {

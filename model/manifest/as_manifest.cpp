@@ -1,10 +1,10 @@
 #include "manifest/as_manifest.h"
 
-#include "api/admission.h"
-#include "api/codec.h"
+#include "api/admission/admission.h"
+#include "api/codec/codec.h"
 #include "api/codec/parts.h"
 #include "api/names.h"
-#include "api/patch.h"
+#include "api/patching/patch.h"
 
 #include <algorithm>
 #include <optional>
@@ -48,7 +48,7 @@ std::optional<Json> askedSpec(const Json& object) {
     return (*said)["spec"];
 }
 
-// Without what the Scheduler and admission (api/admission.h) wrote into a pod's spec and nobody
+// Without what the Scheduler and admission (api/admission/admission.h) wrote into a pod's spec and nobody
 // had asked for. Where nobody knows what was asked for, what looks like theirs is.
 void forgetAdmission(Json& spec, const std::optional<Json>& asked) {
     const auto wanted = [&](const char* field) { return asked && asked->contains(field); };

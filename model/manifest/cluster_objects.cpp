@@ -1,8 +1,8 @@
 #include "manifest/cluster_objects.h"
 
-#include "api/codec.h"
+#include "api/codec/codec.h"
 #include "api/codec/parts.h"
-#include "api/patch.h"
+#include "api/patching/patch.h"
 #include "api/system_objects.h"
 #include "api/walk.h"
 #include "base/base64.h"

@@ -1,6 +1,6 @@
 #include "manifest/review.h"
 
-#include "cluster/dry_run.h"
+#include "cluster/kubectl/dry_run.h"
 
 #include <algorithm>
 #include <map>

@@ -3,7 +3,7 @@
 // in five minutes). Owned by the kubelet.
 #pragma once
 
-#include "api/client.h"
+#include "api/client/client.h"
 #include "api/kinds/event.h"
 #include "node/options.h"
 #include "sim/cow.h"

@@ -8,7 +8,7 @@
 // timer and one call per Lease renewal. (pkg/kubelet of Kubernetes 1.32.)
 #pragma once
 
-#include "api/node_metrics.h"
+#include "api/metrics/node_metrics.h"
 #include "node/event_recorder.h"
 #include "node/lease.h"
 #include "node/node_object.h"

@@ -6,7 +6,7 @@
 // that starts a renewal also finds out that the one before was never answered.
 #pragma once
 
-#include "api/client.h"
+#include "api/client/client.h"
 #include "api/kinds/lease.h"
 #include "node/options.h"
 #include "sim/rng.h"

@@ -1,7 +1,7 @@
 // What a kubelet can do to the world in one step.
 #pragma once
 
-#include "api/client.h"
+#include "api/client/client.h"
 #include "node/note.h"
 
 namespace maqueta::node {

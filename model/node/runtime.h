@@ -7,7 +7,7 @@
 #pragma once
 
 #include "api/meta.h"
-#include "api/pod_metrics.h"
+#include "api/metrics/pod_metrics.h"
 #include "network/address.h"
 #include "sim/cow.h"
 #include "sim/time.h"

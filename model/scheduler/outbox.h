@@ -1,7 +1,7 @@
 // What the scheduler can do to the world in one step.
 #pragma once
 
-#include "api/client.h"
+#include "api/client/client.h"
 #include "scheduler/note.h"
 
 namespace maqueta::scheduler {

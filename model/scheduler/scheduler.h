@@ -10,7 +10,7 @@
 // everything, and the same inputs give the same outputs.
 #pragma once
 
-#include "api/leader_election.h"
+#include "api/client/leader_election.h"
 #include "scheduler/event_series.h"
 #include "scheduler/framework/decide.h"
 #include "scheduler/framework/measurements.h"

@@ -1,7 +1,7 @@
 #include "traffic/ingress.h"
 
 #include "api/kinds/deployment.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "api/walk.h"
 
 #include <tuple>

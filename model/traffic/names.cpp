@@ -1,6 +1,6 @@
 #include "traffic/names.h"
 
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 
 #include <algorithm>
 #include <charconv>

@@ -1,6 +1,6 @@
 #include "traffic/rules.h"
 
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "api/walk.h"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 // The client of the API: rate limit, deadlines, and informers that never lose a change.
-#include "api/client.h"
+#include "api/client/client.h"
 #include "api/kinds/kept.h"
 #include "test_program.h"
 

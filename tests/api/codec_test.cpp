@@ -1,6 +1,6 @@
 // Objects through JSON and back: nothing is lost, and what comes out is what a real API server
 // prints.
-#include "api/codec.h"
+#include "api/codec/codec.h"
 #include "api/kinds/kept.h"
 #include "api/kinds/lease.h"
 #include "api/kinds/pod.h"

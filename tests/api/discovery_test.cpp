@@ -1,9 +1,9 @@
 // Which kinds and versions are served: the built-in ones, and those that definitions bring.
 #include "api/discovery.h"
 
-#include "api/codec.h"
+#include "api/codec/codec.h"
 #include "api/kinds/kept.h"
-#include "api/pack.h"
+#include "api/packing/pack.h"
 #include "test_program.h"
 
 #include <QTest>

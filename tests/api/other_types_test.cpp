@@ -1,10 +1,10 @@
 // Whatever somebody brings, an object is never read as a type that it is not.
-#include "api/codec.h"
+#include "api/codec/codec.h"
 #include "api/discovery.h"
 #include "api/kinds/deployment.h"
 #include "api/kinds/kept.h"
 #include "api/kinds/node.h"
-#include "api/registry.h"
+#include "api/registry/registry.h"
 
 #include "test_program.h"
 

@@ -2,7 +2,7 @@
 #include "api/kinds/deployment.h"
 #include "api/kinds/kept.h"
 #include "api/kinds/node.h"
-#include "api/print.h"
+#include "api/printing/print.h"
 #include "test_program.h"
 
 #include <QTest>

@@ -1,10 +1,10 @@
 // What becomes of the body of a write: names, uids, generations, what is kept and what is ignored.
-#include "api/codec.h"
+#include "api/codec/codec.h"
 #include "api/kinds/deployment.h"
 #include "api/kinds/lease.h"
 #include "api/kinds/namespace.h"
 #include "api/kinds/node.h"
-#include "api/registry.h"
+#include "api/registry/registry.h"
 #include "test_program.h"
 
 #include <QTest>

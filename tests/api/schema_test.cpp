@@ -1,8 +1,8 @@
 // The table of Go's structs (api/schema/types.h): complete, and what strict decoding says by it.
 #include "api/schema/schema.h"
 
-#include "api/codec.h"
-#include "api/patch.h"
+#include "api/codec/codec.h"
+#include "api/patching/patch.h"
 #include "api/schema/tree.h"
 
 #include "test_program.h"

@@ -1,6 +1,6 @@
 // Label and field selectors: what they match, how they print, and Kubernetes' words where they are
 // wrong.
-#include "api/selector.h"
+#include "api/selectors/selector.h"
 #include "test_program.h"
 
 #include <QTest>

@@ -1,5 +1,5 @@
 // The chain of causes, as it is read off the beats.
-#include "cluster/causes.h"
+#include "cluster/trace/causes.h"
 #include "test_program.h"
 
 #include <QTest>

@@ -1,5 +1,5 @@
 // What a picture of a cluster answers by itself.
-#include "cluster/picture.h"
+#include "cluster/picture/picture.h"
 #include "test_program.h"
 
 #include <QTest>

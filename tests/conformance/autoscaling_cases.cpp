@@ -1,7 +1,7 @@
 #include "conformance/autoscaling_cases.h"
 
-#include "api/defaults.h"
-#include "api/registry.h"
+#include "api/defaulting/defaults.h"
+#include "api/registry/registry.h"
 #include "api/schedule.h"
 #include "controllers/autoscaling/horizontal.h"
 #include "controllers/batch/cron_look.h"

@@ -1,6 +1,6 @@
 #include "conformance/canonical_kept.h"
 
-#include "api/codec.h"
+#include "api/codec/codec.h"
 #include "api/kinds/volumes.h"
 
 #include <set>

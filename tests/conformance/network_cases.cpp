@@ -1,7 +1,7 @@
 #include "conformance/network_cases.h"
 
-#include "api/codec.h"
-#include "api/defaults.h"
+#include "api/codec/codec.h"
+#include "api/defaulting/defaults.h"
 #include "api/kinds/kept.h"
 #include "api/kinds/node.h"
 #include "api/walk.h"

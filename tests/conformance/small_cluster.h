@@ -7,7 +7,7 @@
 
 #include "api/kinds/event.h"
 #include "api/names.h"
-#include "api/server.h"
+#include "api/serving/server.h"
 #include "controllers/controller_manager.h"
 #include "store/member.h"
 

@@ -1,6 +1,6 @@
 // Evictions and budgets: who pays, what happens when two ask at once, and when a pod that was paid
 // for does not go.
-#include "api/codec.h"
+#include "api/codec/codec.h"
 #include "conformance/scripted_kubelet.h"
 #include "conformance/small_cluster.h"
 #include "test_program.h"

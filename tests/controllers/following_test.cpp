@@ -1,6 +1,6 @@
 // What follows the store from change to change says the same as what reads all of it anew.
 #include "api/kinds/kept.h"
-#include "api/registering/taken_addresses.h"
+#include "api/registry/taken_addresses.h"
 #include "api/walk.h"
 #include "sim/rng.h"
 #include "test_program.h"

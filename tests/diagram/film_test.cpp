@@ -1,6 +1,6 @@
 // The movie clock: beats pace it, routine does not; waits are rings, not jumps; what was shown
 // stays as it was.
-#include "diagram/film.h"
+#include "diagram/motion/film.h"
 #include "test_program.h"
 
 #include <QTest>

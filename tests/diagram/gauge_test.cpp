@@ -1,6 +1,6 @@
 // What a Deployment's pods come to: a rolling update between its floor and its ceiling, and what
 // runs in truth beside what the cluster counts.
-#include "diagram/gauge.h"
+#include "diagram/motion/gauge.h"
 #include "test_program.h"
 
 #include <QTest>

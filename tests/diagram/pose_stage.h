@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cluster/options.h"
-#include "diagram/pose.h"
+#include "diagram/motion/pose.h"
 
 #include <map>
 #include <string>

@@ -1,7 +1,7 @@
 // The text formats of a diagram: well-formed whatever names hold, each thing of the picture in them
 // once, and the same bytes every time. draw.io is read back with an XML reader; DOT is given to
 // Graphviz where that is installed.
-#include "diagram/write_text.h"
+#include "diagram/export/write_text.h"
 #include "test_program.h"
 
 #include <QElapsedTimer>

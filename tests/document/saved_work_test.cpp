@@ -2,7 +2,7 @@
 // behaves otherwise.
 #include "base/base64.h"
 #include "cluster/model_number.h"
-#include "document/milestone_text.h"
+#include "document/save_point_text.h"
 #include "document/packed.h"
 #include "document/shown.h"
 #include "document/snapshot_file.h"

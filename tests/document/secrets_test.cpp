@@ -1,6 +1,6 @@
 // A document for a picture has no value of a Secret, wherever the value had got to.
 #include "base/base64.h"
-#include "cluster/snapshot_bytes.h"
+#include "cluster/etcd/snapshot_bytes.h"
 #include "document/packed.h"
 #include "document/secrets.h"
 #include "document/shown.h"

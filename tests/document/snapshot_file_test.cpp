@@ -2,8 +2,8 @@
 // that is anything else is refused with the reason.
 #include "document/snapshot_file.h"
 
-#include "api/pack.h"
-#include "cluster/snapshot_bytes.h"
+#include "api/packing/pack.h"
+#include "cluster/etcd/snapshot_bytes.h"
 #include "sim/rng.h"
 #include "stories/story.h"
 #include "test_program.h"

@@ -3,12 +3,12 @@
 //
 // MAQUETA_SEED chooses the values and the sample. The two ways take turns, and the next seed swaps
 // them. MAQUETA_STORED is the size of the sample for each kind.
-#include "api/codec.h"
+#include "api/codec/codec.h"
 #include "api/codec/parts.h"
 #include "api/schema/schema.h"
-#include "diagram/write_text.h"
+#include "diagram/export/write_text.h"
 #include "document/document.h"
-#include "door/desk_stage.h"
+#include "server/handler_stage.h"
 #include "manifest/cluster_objects.h"
 #include "manifest/review.h"
 #include "manifest/write_yaml.h"

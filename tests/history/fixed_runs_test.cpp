@@ -4,7 +4,7 @@
 // UPDATE_GOLDEN=1 build/dev/tests/history_tests fixed_runs. A new run, and a lesson whose file was
 // edited, get their fingerprint that way without a new number.
 #include "cluster/model_number.h"
-#include "cluster/snapshot_bytes.h"
+#include "cluster/etcd/snapshot_bytes.h"
 #include "document/document.h"
 #include "history/history.h"
 #include "lessons/performance.h"

@@ -1,7 +1,7 @@
 // What a file would bring, told before anything is applied.
 #include "manifest/review.h"
 
-#include "api/registry.h"
+#include "api/registry/registry.h"
 #include "test_program.h"
 
 #include <QTest>

@@ -1,8 +1,8 @@
 // The fast scheduler against the plain one: random clusters that change all the time.
 //
 //     MAQUETA_COMPARISONS=100000 scheduler_oracle_test      the long run; 2,000 otherwise
-#include "api/codec.h"
-#include "api/registry.h"
+#include "api/codec/codec.h"
+#include "api/registry/registry.h"
 #include "scheduler/framework/decide.h"
 #include "scheduler/framework/registry.h"
 #include "scheduler/plain_objects.h"

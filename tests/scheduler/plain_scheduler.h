@@ -6,7 +6,7 @@
 // default), terms over other pods of any namespaces.
 #pragma once
 
-#include "api/matching.h"
+#include "api/selectors/matching.h"
 #include "scheduler/framework/pod_facts.h"
 #include "scheduler/plain_volumes.h"
 

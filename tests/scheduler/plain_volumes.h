@@ -2,7 +2,7 @@
 // their first consumer, volumes of one zone, disks with one writer.
 #pragma once
 
-#include "api/matching.h"
+#include "api/selectors/matching.h"
 #include "scheduler/framework/pod_facts.h"
 
 #include <algorithm>

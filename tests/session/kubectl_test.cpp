@@ -1,6 +1,6 @@
 // The prompt: what is read is what the API says, in kubectl's own tables and words; what is asked
 // for is an act like any other; what the model lacks it says.
-#include "app/session/kubectl.h"
+#include "app/kubectl/kubectl.h"
 
 #include "stories/story.h"
 #include "test_program.h"

@@ -1,6 +1,6 @@
 // Lessons in the player: the film tells the script's beats and nothing else, holds at its
 // questions, and is the person's own from the first act on.
-#include "app/session/player.h"
+#include "app/playback/player.h"
 #include "test_program.h"
 
 #include <QDir>

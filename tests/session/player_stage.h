@@ -1,7 +1,7 @@
 // A cluster in a player, for what people do to time: without a window, a thread or a wall clock.
 #pragma once
 
-#include "app/session/player.h"
+#include "app/playback/player.h"
 
 #include "stories/story.h"
 

@@ -2,8 +2,8 @@
 // others make room: who they are, on which node, while it waits and after.
 #include "app/session/reasons.h"
 
-#include "app/session/player.h"
-#include "cluster/beat_fields.h"
+#include "app/playback/player.h"
+#include "cluster/trace/beat_object.h"
 #include "stories/story.h"
 #include "test_program.h"
 

@@ -1,8 +1,8 @@
 // Whoever applies something that the model only keeps is told so: at the prompt, in events and
 // captions, by describe and by the inspector.
 #include "app/session/inspection.h"
-#include "app/session/kubectl.h"
-#include "diagram/captions.h"
+#include "app/kubectl/kubectl.h"
+#include "diagram/text/captions.h"
 #include "stories/story.h"
 #include "test_program.h"
 

@@ -1,5 +1,5 @@
 // What people have in their files, applied as kubectl 1.32 applies it.
-#include "api/codec.h"
+#include "api/codec/codec.h"
 #include "document/document.h"
 #include "manifest/review.h"
 #include "stories/story.h"

@@ -1,6 +1,6 @@
 // A node is drained: cordoned, all its pods evicted at once and waited for, while everything else
 // that is asked for goes on.
-#include "cluster/drains.h"
+#include "cluster/kubectl/drains.h"
 #include "stories/scenario.h"
 #include "test_program.h"
 

@@ -1,7 +1,7 @@
 // What was deployed, as manifests: applied to an empty cluster they ask for the same again.
 #include "stories/story.h"
 
-#include "api/codec.h"
+#include "api/codec/codec.h"
 #include "manifest/cluster_objects.h"
 #include "manifest/manifest.h"
 #include "manifest/write_yaml.h"

@@ -1,5 +1,5 @@
 // A worker loses power, and comes back.
-#include "diagram/captions.h"
+#include "diagram/text/captions.h"
 #include "stories/story.h"
 #include "test_program.h"
 

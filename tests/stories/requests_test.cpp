@@ -1,6 +1,6 @@
 // One request, followed from question to question: where is it, which pod gets it, is that allowed,
 // what comes back. And what the cluster's DNS, a policy and a drain mean for those who ask.
-#include "cluster/followed.h"
+#include "cluster/load/followed.h"
 #include "stories/story.h"
 #include "test_program.h"
 

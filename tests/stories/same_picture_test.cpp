@@ -1,6 +1,6 @@
 // A picture that shares what did not change with the last one is the picture that one would make
 // anew: through faults, restores, undone acts and jumps in time.
-#include "cluster/picture_maker.h"
+#include "cluster/picture/picture_maker.h"
 #include "stories/plain_pods.h"
 #include "stories/story.h"
 #include "test_program.h"

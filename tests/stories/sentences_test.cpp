@@ -1,6 +1,6 @@
 // The templates that other languages are put into say in English what the trace says.
-#include "cluster/beat_fields.h"
-#include "diagram/sentences.h"
+#include "cluster/trace/beat_object.h"
+#include "diagram/text/sentences.h"
 
 #include "stories/story.h"
 #include "test_program.h"

@@ -1,5 +1,5 @@
 // A snapshot is restored: the store is exactly as it was, and the cluster follows it.
-#include "cluster/message.h"
+#include "cluster/transport/message.h"
 #include "stories/story.h"
 #include "test_program.h"
 

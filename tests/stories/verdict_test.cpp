@@ -1,5 +1,5 @@
 // "Why is my pod there?": asked of a running cluster.
-#include "cluster/verdict.h"
+#include "cluster/query/verdict.h"
 #include "stories/story.h"
 #include "test_program.h"
 

@@ -1,6 +1,6 @@
 #include "storm/history_checker.h"
 
-#include "cluster/message.h"
+#include "cluster/transport/message.h"
 
 #include <algorithm>
 

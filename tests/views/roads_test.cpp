@@ -1,6 +1,6 @@
 // Roads and words: whatever travels covers no word. A road passes beside words, or under what they
 // stand on.
-#include "diagram/route.h"
+#include "diagram/layout/route.h"
 #include "test_program.h"
 #include "tests/views/stage.h"
 #include "views/canvas/canvas_scene.h"

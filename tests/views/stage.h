@@ -1,7 +1,7 @@
 // A real cluster to look at: runs a story, makes its film, and gives the frame of any moment of it.
 #pragma once
 
-#include "diagram/director.h"
+#include "diagram/motion/director.h"
 #include "tests/stories/story.h"
 #include "views/canvas/frame.h"
 

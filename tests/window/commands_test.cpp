@@ -1,6 +1,6 @@
 // Commands of the window, by their keys: find any action, copy the picture, present, prefer.
-#include "app/window/find_action.h"
-#include "app/window/preferences_dialog.h"
+#include "app/window/dialogs/find_action.h"
+#include "app/window/preferences/preferences_dialog.h"
 #include "test_program.h"
 #include "window/window_stage.h"
 

@@ -1,5 +1,5 @@
 // File > Export, as a person goes through it: the box, its preview, the file; and the clipboard.
-#include "app/window/export_dialog.h"
+#include "app/window/dialogs/export_dialog.h"
 #include "document/picture_file.h"
 #include "test_program.h"
 #include "window/window_stage.h"

@@ -1,7 +1,7 @@
 // Documents in the window: a file that somebody else wrote to is asked about, with the mouse or by
 // keys; work of several runs that ended unexpectedly is looked at without losing any; names are
 // shown as they are.
-#include "app/window/document_files.h"
+#include "app/window/files/document_files.h"
 #include "document/document.h"
 #include "test_program.h"
 #include "window/window_stage.h"

@@ -1,6 +1,6 @@
 // A file that is dropped on the window: a clean one is applied at once, any other is reviewed
 // first.
-#include "app/window/import_review.h"
+#include "app/window/dialogs/import_review.h"
 #include "test_program.h"
 #include "window/window_stage.h"
 

@@ -1,6 +1,6 @@
 // The whole window without a mouse: every key of the shortcut sheet does what the sheet says.
-#include "app/window/find_action.h"
-#include "app/window/popover.h"
+#include "app/window/dialogs/find_action.h"
+#include "app/window/dialogs/popover.h"
 #include "test_program.h"
 #include "views/lessons/lesson_strip.h"
 #include "views/palette/palette_view.h"

@@ -3,9 +3,9 @@
 //
 // ctest runs it twice: at 100 %, and as window/labels_200 with twice as many pixels.
 #include "app/session/lesson_catalog.h"
-#include "app/window/acts.h"
-#include "app/window/popover.h"
-#include "app/window/preferences_dialog.h"
+#include "app/window/actions/acts.h"
+#include "app/window/dialogs/popover.h"
+#include "app/window/preferences/preferences_dialog.h"
 #include "test_program.h"
 #include "views/chrome/chrome.h"
 #include "views/lessons/lesson_words.h"

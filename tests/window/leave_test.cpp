@@ -1,6 +1,6 @@
 // Work that is not saved yet: leaving it asks, and saving goes on with what was wanted; what a
 // program that ended unexpectedly had kept is brought back or thrown away with a click.
-#include "app/window/recovery_bar.h"
+#include "app/window/files/recovery_bar.h"
 #include "document/document.h"
 #include "test_program.h"
 #include "window/window_stage.h"

@@ -1,5 +1,5 @@
 // The small form: whole where the screen has room for it, and scrolled, never squeezed, where not.
-#include "app/window/popover.h"
+#include "app/window/dialogs/popover.h"
 #include "test_program.h"
 #include "views/chrome/chrome.h"
 

@@ -3,7 +3,7 @@
 // left. Waiting is no act: nothing is added to the journal, and no branch is started.
 #include "window/window_stage.h"
 
-#include "app/window/popover.h"
+#include "app/window/dialogs/popover.h"
 #include "test_program.h"
 #include "views/timeline/run_strip.h"
 

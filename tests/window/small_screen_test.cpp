@@ -1,6 +1,6 @@
 // A laptop at 1366x768: the picture keeps its names beside a panel and with larger text, and
 // the keyboard's place can be seen.
-#include "app/window/find_action.h"
+#include "app/window/dialogs/find_action.h"
 #include "test_program.h"
 #include "window/word_checks.h"
 

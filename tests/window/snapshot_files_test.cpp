@@ -1,7 +1,7 @@
 // Snapshots as files in the window: saved by key and menu, loaded by key, menu and drop; what is
 // wrong with a file is said, and one of another cluster is taken only when a person insists.
-#include "app/window/popover.h"
-#include "cluster/snapshot_bytes.h"
+#include "app/window/dialogs/popover.h"
+#include "cluster/etcd/snapshot_bytes.h"
 #include "document/snapshot_file.h"
 #include "test_program.h"
 #include "window/window_stage.h"

@@ -1,6 +1,6 @@
 // What the window says is true, also about clusters in trouble; and what people wrote stays text.
 #include "test_program.h"
-#include "views/canvas/subject_tabs.h"
+#include "views/canvas/controls/subject_tabs.h"
 #include "views/events/cause_chain.h"
 #include "views/inspector/why_page.h"
 #include "views/style/drawing.h"

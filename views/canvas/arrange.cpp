@@ -1,6 +1,6 @@
 #include "views/canvas/arrange.h"
 
-#include "diagram/areas.h"
+#include "diagram/layout/areas.h"
 
 #include <algorithm>
 #include <cmath>

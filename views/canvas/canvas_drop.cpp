@@ -1,8 +1,8 @@
 // Drags that end on the canvas, and the one that begins there.
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
-#include "views/canvas/cut_editor.h"
-#include "views/canvas/drop.h"
+#include "views/canvas/controls/cut_editor.h"
+#include "views/canvas/drag/drop.h"
 #include "views/palette/fly_back.h"
 #include "views/style/glyphs.h"
 

@@ -1,7 +1,7 @@
 // What the mouse means on the canvas.
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
-#include "views/canvas/cut_editor.h"
+#include "views/canvas/controls/cut_editor.h"
 #include "views/glossary/glossary.h"
 #include "views/style/trace_words.h"
 

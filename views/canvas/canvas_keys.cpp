@@ -1,7 +1,7 @@
 // What keys mean on the canvas.
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
-#include "views/canvas/cut_editor.h"
+#include "views/canvas/controls/cut_editor.h"
 
 #include <QKeyEvent>
 

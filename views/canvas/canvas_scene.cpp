@@ -1,7 +1,7 @@
 #include "views/canvas/canvas_scene.h"
 
-#include "diagram/card_words.h"
-#include "diagram/plates.h"
+#include "diagram/layout/card_words.h"
+#include "diagram/layout/plates.h"
 #include "views/canvas/scene_sync.h"
 
 #include <QPainter>

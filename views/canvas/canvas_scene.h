@@ -2,12 +2,12 @@
 // moves. Owned by a view, or by an export for the length of one drawing.
 #pragma once
 
-#include "diagram/gauge.h"
-#include "diagram/layout.h"
-#include "diagram/pose.h"
-#include "diagram/request_path.h"
+#include "diagram/motion/gauge.h"
+#include "diagram/layout/layout.h"
+#include "diagram/motion/pose.h"
+#include "diagram/motion/request_path.h"
 #include "views/canvas/arrange.h"
-#include "views/canvas/drop.h"
+#include "views/canvas/drag/drop.h"
 #include "views/canvas/frame.h"
 #include "views/canvas/items/part_item.h"
 #include "views/canvas/progress.h"

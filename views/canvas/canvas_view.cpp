@@ -2,9 +2,9 @@
 
 #include "views/canvas/canvas_access.h"
 #include "views/canvas/canvas_scene.h"
-#include "views/canvas/cut_editor.h"
+#include "views/canvas/controls/cut_editor.h"
 #include "views/canvas/differences.h"
-#include "views/canvas/minimap.h"
+#include "views/canvas/controls/minimap.h"
 #include "views/canvas/overlay.h"
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"

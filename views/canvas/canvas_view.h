@@ -9,7 +9,7 @@
 #pragma once
 
 #include "views/canvas/arrange.h"
-#include "views/canvas/drop.h"
+#include "views/canvas/drag/drop.h"
 #include "views/canvas/frame.h"
 #include "views/canvas/part.h"
 #include "views/style/stock.h"

@@ -1,8 +1,8 @@
 #include "views/canvas/overlay.h"
 
-#include "views/canvas/cut_editor.h"
+#include "views/canvas/controls/cut_editor.h"
 #include "views/canvas/items/fault_item.h"
-#include "views/canvas/items/pod_item.h"
+#include "views/canvas/items/workloads/pod_item.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"

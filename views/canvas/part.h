@@ -1,7 +1,7 @@
 // What a person can point at on the canvas: an id by name, as scripts and documents say it.
 #pragma once
 
-#include "cluster/intervention.h"
+#include "cluster/acts/intervention.h"
 
 #include <QMetaType>
 #include <QString>

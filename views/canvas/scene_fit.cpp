@@ -1,5 +1,5 @@
 // How the scene fits into a window or a page: its scale, the width of its cards, and its legend.
-#include "diagram/card_words.h"
+#include "diagram/layout/card_words.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/legend_item.h"
 

@@ -1,7 +1,7 @@
 // How the scene's items follow its layout.
 #pragma once
 
-#include "diagram/route.h"
+#include "diagram/layout/route.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/fault_item.h"
 #include "views/canvas/items/fleet_item.h"
@@ -11,11 +11,11 @@
 #include "views/canvas/items/legend_item.h"
 #include "views/canvas/items/machines.h"
 #include "views/canvas/items/motion.h"
-#include "views/canvas/items/plate_item.h"
-#include "views/canvas/items/pod_item.h"
+#include "views/canvas/items/workloads/plate_item.h"
+#include "views/canvas/items/workloads/pod_item.h"
 #include "views/canvas/items/request_item.h"
 #include "views/canvas/items/shelf_item.h"
-#include "views/canvas/items/sign_item.h"
+#include "views/canvas/items/workloads/sign_item.h"
 #include "views/canvas/words.h"
 
 #include <algorithm>

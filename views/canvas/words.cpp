@@ -1,7 +1,7 @@
 #include "views/canvas/words.h"
 
-#include "api/client.h"
-#include "diagram/word_width.h"
+#include "api/client/client.h"
+#include "diagram/layout/word_width.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 

@@ -2,7 +2,7 @@
 // moves the time cursor.
 #pragma once
 
-#include "cluster/causes.h"
+#include "cluster/trace/causes.h"
 #include "views/style/theme.h"
 
 #include <QWidget>

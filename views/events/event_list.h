@@ -2,7 +2,7 @@
 // Beside it what led to the marked beat.
 #pragma once
 
-#include "cluster/trace.h"
+#include "cluster/trace/trace.h"
 #include "views/style/theme.h"
 
 #include <QAbstractTableModel>

@@ -1,7 +1,7 @@
 #include "views/export/picture_export.h"
 
-#include "diagram/outline.h"
-#include "diagram/write_text.h"
+#include "diagram/export/outline.h"
+#include "diagram/export/write_text.h"
 #include "document/document.h"
 #include "document/files.h"
 #include "document/picture_file.h"

@@ -1,7 +1,7 @@
 // How a picture is to be drawn: one struct for the command line, the window and the clipboard.
 #pragma once
 
-#include "diagram/layout.h"
+#include "diagram/layout/layout.h"
 #include "views/canvas/part.h"
 #include "views/style/theme.h"
 

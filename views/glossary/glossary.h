@@ -2,7 +2,7 @@
 // rests, in the inspector, and in the glossary.
 #pragma once
 
-#include "cluster/picture.h"
+#include "cluster/picture/picture.h"
 #include "views/canvas/part.h"
 
 #include <QString>

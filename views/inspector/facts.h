@@ -1,7 +1,7 @@
 // What is known about one part, as the inspector shows it. Plain data.
 #pragma once
 
-#include "cluster/causes.h"
+#include "cluster/trace/causes.h"
 #include "views/canvas/part.h"
 
 #include <QMetaType>

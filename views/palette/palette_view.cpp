@@ -1,6 +1,6 @@
 #include "views/palette/palette_view.h"
 
-#include "views/canvas/drag_item.h"
+#include "views/canvas/drag/drag_item.h"
 #include "views/palette/fly_back.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"

@@ -1,6 +1,6 @@
 #include "views/request/request_panel.h"
 
-#include "diagram/request_path.h"
+#include "diagram/motion/request_path.h"
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"

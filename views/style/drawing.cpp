@@ -1,6 +1,6 @@
 #include "views/style/drawing.h"
 
-#include "diagram/outline.h"
+#include "diagram/export/outline.h"
 
 #include <QFontMetricsF>
 #include <QPaintEngine>

@@ -5,8 +5,8 @@
 // asked of the painter, so that an export draws as a window does.
 #pragma once
 
-#include "diagram/card_words.h"
-#include "diagram/word_width.h"
+#include "diagram/layout/card_words.h"
+#include "diagram/layout/word_width.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 #include "views/style/stock.h"

@@ -1,7 +1,7 @@
 #include "views/style/trace_words.h"
 
-#include "cluster/beat_fields.h"
-#include "diagram/sentences.h"
+#include "cluster/trace/beat_object.h"
+#include "diagram/text/sentences.h"
 #include "views/style/texts.h"
 
 #include <QCoreApplication>

@@ -4,7 +4,7 @@
 // No two labels overlap, none says the same as another, and moments stand at least 90 px apart.
 #pragma once
 
-#include "diagram/film.h"
+#include "diagram/motion/film.h"
 
 #include <QString>
 

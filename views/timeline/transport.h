@@ -2,7 +2,7 @@
 // "Run until…". Each is a button of its own, so that keys and assistive tools reach it.
 #pragma once
 
-#include "diagram/film.h"
+#include "diagram/motion/film.h"
 #include "views/style/theme.h"
 
 #include <QAbstractButton>

@@ -1,4 +1,4 @@
-#include "api/codec.h"
+#include "api/codec/codec.h"
 
 #include "api/codec/typed.h"
 #include "api/codec/versions.h"

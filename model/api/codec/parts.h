@@ -1,8 +1,8 @@
 // Fields of a tree that schema::read() has checked, and the way from a body to an object.
 #pragma once
 
-#include "api/codec.h"
-#include "api/selector.h"
+#include "api/codec/codec.h"
+#include "api/selectors/selector.h"
 
 #include <optional>
 

@@ -1,4 +1,4 @@
-#include "api/defaults.h"
+#include "api/defaulting/defaults.h"
 
 #include "api/codec/parts.h"
 #include "api/defaulting/pod_spec.h"

@@ -1,7 +1,7 @@
 #include "api/http/request.h"
 
 #include "api/codec/parts.h"
-#include "api/field_error.h"
+#include "api/validation/field_error.h"
 #include "api/serving/failures.h"
 #include "base/base64.h"
 

@@ -1,7 +1,7 @@
 #include "api/http/route.h"
 
 #include "api/codec/parts.h"
-#include "api/node_metrics.h"
+#include "api/metrics/node_metrics.h"
 #include "api/walk.h"
 
 #include <algorithm>

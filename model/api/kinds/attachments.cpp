@@ -1,7 +1,7 @@
 #include "api/kinds/attachments.h"
 
 #include "api/kinds/volumes.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "base/hash.h"
 
 #include <cinttypes>

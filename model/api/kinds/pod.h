@@ -4,7 +4,7 @@
 
 #include "api/condition.h"
 #include "api/object.h"
-#include "api/selector.h"
+#include "api/selectors/selector.h"
 
 #include <optional>
 #include <vector>

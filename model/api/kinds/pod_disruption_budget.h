@@ -3,7 +3,7 @@
 
 #include "api/kinds/deployment.h"
 #include "api/object.h"
-#include "api/selector.h"
+#include "api/selectors/selector.h"
 
 #include <map>
 #include <optional>

@@ -9,7 +9,7 @@
 #include "api/kinds/node.h"
 #include "api/kinds/pod.h"
 #include "api/object.h"
-#include "api/selector.h"
+#include "api/selectors/selector.h"
 #include "base/quantity.h"
 
 #include <optional>

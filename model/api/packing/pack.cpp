@@ -1,4 +1,4 @@
-#include "api/pack.h"
+#include "api/packing/pack.h"
 
 #include "api/codec/typed.h"
 #include "api/packing/archive.h"

@@ -1,7 +1,7 @@
-#include "api/patch.h"
+#include "api/patching/patch.h"
 
 #include "api/codec/parts.h"
-#include "api/registering/limits.h"
+#include "api/registry/limits.h"
 
 #include <charconv>
 #include <optional>

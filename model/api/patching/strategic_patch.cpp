@@ -1,4 +1,4 @@
-#include "api/patch.h"
+#include "api/patching/patch.h"
 
 #include "api/codec/parts.h"
 #include "api/patching/lists.h"

@@ -1,6 +1,6 @@
 #include "api/printing/kept_row.h"
 
-#include "api/codec.h"
+#include "api/codec/codec.h"
 #include "api/printing/kept_source.h"
 
 namespace maqueta::api::printing {

@@ -1,7 +1,7 @@
 // The rows of kinds that are kept as JSON.
 #pragma once
 
-#include "api/print.h"
+#include "api/printing/print.h"
 
 namespace maqueta::api::printing {
 

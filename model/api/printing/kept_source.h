@@ -2,7 +2,7 @@
 #pragma once
 
 #include "api/codec/parts.h"
-#include "api/print.h"
+#include "api/printing/print.h"
 #include "api/printing/kept_texts.h"
 
 namespace maqueta::api::printing {

@@ -1,4 +1,4 @@
-#include "api/print.h"
+#include "api/printing/print.h"
 
 #include "api/codec/parts.h"
 #include "api/kinds/deployment.h"

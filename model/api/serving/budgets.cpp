@@ -1,7 +1,7 @@
 #include "api/serving/budgets.h"
 
 #include "api/kinds/pod_disruption_budget.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "api/walk.h"
 
 #include <algorithm>

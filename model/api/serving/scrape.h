@@ -1,7 +1,7 @@
 // What an API server has asked the kubelets about the use of their nodes, and what it heard.
 #pragma once
 
-#include "api/node_metrics.h"
+#include "api/metrics/node_metrics.h"
 #include "api/serving/operation.h"
 #include "sim/persistent_map.h"
 

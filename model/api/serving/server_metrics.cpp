@@ -1,7 +1,7 @@
 // Requests for the use of nodes and pods (metrics.k8s.io): the kubelets are asked, and those that
 // answer in time are told.
 #include "api/kinds/node.h"
-#include "api/server.h"
+#include "api/serving/server.h"
 #include "api/serving/failures.h"
 
 #include <algorithm>

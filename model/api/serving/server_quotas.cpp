@@ -2,9 +2,9 @@
 // at one moment only one finds it as it was (apiserver/pkg/admission/plugin/resourcequota).
 //
 // Creations of one namespace pay one after the other, so that they do not try again and again.
-#include "api/quota.h"
-#include "api/registering/refusals.h"
-#include "api/server.h"
+#include "api/admission/quota.h"
+#include "api/registry/refusals.h"
+#include "api/serving/server.h"
 #include "api/walk.h"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 // Get and list: from the picture, or up to date through etcd.
-#include "api/server.h"
+#include "api/serving/server.h"
 
 #include "api/serving/failures.h"
 #include "api/serving/fields.h"

@@ -1,6 +1,6 @@
 // The API server as a client of its etcd member: requests, answers, and the watch that moves the
 // picture forward.
-#include "api/server.h"
+#include "api/serving/server.h"
 
 #include "api/kinds/pod.h"
 #include "api/serving/failures.h"

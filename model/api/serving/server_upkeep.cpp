@@ -1,6 +1,6 @@
 // What an API server does besides answering: it deletes collections one by one, lets events expire,
 // compacts the store, and sees to the objects that every cluster has.
-#include "api/server.h"
+#include "api/serving/server.h"
 
 #include "api/kinds/kept.h"
 #include "api/kinds/volumes.h"

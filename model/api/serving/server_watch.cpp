@@ -1,5 +1,5 @@
 // Watches of clients: from a version of the past or the present on, as the picture moves.
-#include "api/server.h"
+#include "api/serving/server.h"
 
 #include "api/serving/failures.h"
 #include "api/serving/fields.h"

@@ -1,18 +1,18 @@
 // Writes: read the current state from the cache, compute the new one, store it if nobody was
 // faster, else begin again from what stands there now (apiserver/pkg/storage/etcd3/store.go,
 // GuaranteedUpdate).
-#include "api/server.h"
+#include "api/serving/server.h"
 
-#include "api/codec.h"
+#include "api/codec/codec.h"
 #include "api/discovery.h"
 #include "api/kinds/event.h"
 #include "api/kinds/kept.h"
 #include "api/kinds/namespace.h"
 #include "api/kinds/volumes.h"
-#include "api/ownership/managers.h"
-#include "api/registering/limits.h"
-#include "api/registering/node_ports.h"
-#include "api/selector_json.h"
+#include "api/managed_fields/managers.h"
+#include "api/registry/limits.h"
+#include "api/registry/node_ports.h"
+#include "api/selectors/selector_json.h"
 #include "api/serving/deletion.h"
 #include "api/serving/failures.h"
 #include "base/recover.h"

@@ -1,7 +1,7 @@
 #include "api/validation/custom_schema.h"
 
 #include "api/codec/parts.h"
-#include "api/registering/limits.h"
+#include "api/registry/limits.h"
 
 #include <re2/re2.h>
 

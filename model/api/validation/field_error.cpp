@@ -1,4 +1,4 @@
-#include "api/field_error.h"
+#include "api/validation/field_error.h"
 
 #include <set>
 

@@ -3,7 +3,7 @@
 #include "api/codec/parts.h"
 #include "api/names.h"
 #include "api/schedule.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "api/validation/custom_schema.h"
 #include "api/validation/kept_checks.h"
 #include "api/validation/kind_checks.h"

@@ -1,6 +1,6 @@
 // ValidateService (pkg/apis/core/validation/validation.go).
 #include "api/codec/parts.h"
-#include "api/registering/node_ports.h"
+#include "api/registry/node_ports.h"
 #include "api/validation/kept_checks.h"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "api/validation.h"
+#include "api/validation/validation.h"
 
 #include "api/codec/parts.h"
 #include "api/validation/kind_checks.h"

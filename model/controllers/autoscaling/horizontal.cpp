@@ -1,6 +1,6 @@
 #include "controllers/autoscaling/horizontal.h"
 
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "controllers/loop/step.h"
 #include "controllers/workload/kept_workload.h"
 

@@ -1,8 +1,8 @@
 #include "controllers/autoscaling/node_room.h"
 
 #include "api/kinds/volumes.h"
-#include "api/matching.h"
-#include "api/selector_json.h"
+#include "api/selectors/matching.h"
+#include "api/selectors/selector_json.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "controllers/autoscaling/replica_count.h"
 
 #include "api/names.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 
 #include <algorithm>
 #include <cmath>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "api/kinds/pod.h"
-#include "api/pod_metrics.h"
+#include "api/metrics/pod_metrics.h"
 #include "base/json.h"
 
 #include <string>

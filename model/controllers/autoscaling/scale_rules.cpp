@@ -1,6 +1,6 @@
 #include "controllers/autoscaling/scale_rules.h"
 
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,7 +1,7 @@
 #include "controllers/batch/cron_job.h"
 
 #include "api/schedule.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "controllers/batch/cron_look.h"
 #include "controllers/batch/job_status.h"
 #include "controllers/loop/step.h"

@@ -1,8 +1,8 @@
 #include "controllers/batch/cron_look.h"
 
-#include "api/name_rules.h"
+#include "api/validation/name_rules.h"
 #include "api/schedule.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "controllers/batch/job.h"
 
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "controllers/batch/job_status.h"
 #include "controllers/batch/tracked_pods.h"
 #include "controllers/loop/step.h"

@@ -1,6 +1,6 @@
 #include "controllers/batch/job_failures.h"
 
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "controllers/workload/pods.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "controllers/batch/job_status.h"
 
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "controllers/workload/kept_workload.h"
 
 namespace maqueta::controllers {

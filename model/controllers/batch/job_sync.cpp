@@ -1,5 +1,5 @@
 // One reconcile of one Job (pkg/controller/job/job_controller.go, syncJob).
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "controllers/batch/indexes.h"
 #include "controllers/batch/job.h"
 #include "controllers/batch/job_failures.h"

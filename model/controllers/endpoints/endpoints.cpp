@@ -1,7 +1,7 @@
 #include "controllers/endpoints/endpoints.h"
 
 #include "api/kinds/kept.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "controllers/endpoints/service_pods.h"
 #include "controllers/endpoints/slices.h"
 #include "controllers/loop/kept.h"

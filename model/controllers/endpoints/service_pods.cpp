@@ -1,6 +1,6 @@
 #include "controllers/endpoints/service_pods.h"
 
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "controllers/workload/kept_workload.h"
 
 namespace maqueta::controllers {

@@ -3,7 +3,7 @@
 #include "api/kinds/kept.h"
 #include "api/kinds/node.h"
 #include "api/names.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "controllers/endpoints/endpoints.h"
 #include "controllers/endpoints/service_pods.h"
 #include "controllers/loop/kept.h"

@@ -2,7 +2,7 @@
 // one line each in another (registry.cpp).
 #pragma once
 
-#include "api/client.h"
+#include "api/client/client.h"
 #include "controllers/loop/work_queue.h"
 
 #include <cstdint>

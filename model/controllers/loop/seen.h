@@ -3,7 +3,7 @@
 // it decides from one picture from its beginning to its end.
 #pragma once
 
-#include "api/client.h"
+#include "api/client/client.h"
 #include "api/kinds/deployment.h"
 #include "api/kinds/lease.h"
 #include "api/kinds/namespace.h"

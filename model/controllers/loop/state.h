@@ -1,7 +1,7 @@
 // Everything that the controller manager knows, as one value: a copy shares all of it.
 #pragma once
 
-#include "api/leader_election.h"
+#include "api/client/leader_election.h"
 #include "controllers/autoscaling/cluster_autoscaler.h"
 #include "controllers/autoscaling/horizontal.h"
 #include "controllers/loop/recorder.h"

@@ -1,6 +1,6 @@
 #include "controllers/node/evictions.h"
 
-#include "api/matching.h"
+#include "api/selectors/matching.h"
 #include "controllers/loop/condition_of.h"
 #include "controllers/loop/step.h"
 #include "controllers/node/taints.h"

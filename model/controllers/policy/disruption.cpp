@@ -1,7 +1,7 @@
 #include "controllers/policy/disruption.h"
 
 #include "api/kinds/pod_disruption_budget.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "controllers/loop/kept.h"
 #include "controllers/loop/requests.h"
 #include "controllers/loop/step.h"

@@ -1,6 +1,6 @@
 #include "controllers/volume/ephemeral.h"
 
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "controllers/loop/requests.h"
 #include "controllers/loop/step.h"
 

@@ -1,7 +1,7 @@
 #include "controllers/volume/persistent_volume.h"
 
 #include "api/kinds/volumes.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "controllers/loop/kept.h"
 #include "controllers/loop/step.h"
 

@@ -2,7 +2,7 @@
 // go those of its own that no longer do (pkg/controller/controller_ref_manager.go).
 #pragma once
 
-#include "api/selector.h"
+#include "api/selectors/selector.h"
 #include "controllers/loop/sync.h"
 
 #include <utility>

@@ -1,6 +1,6 @@
 #include "controllers/workload/daemon_nodes.h"
 
-#include "api/matching.h"
+#include "api/selectors/matching.h"
 #include "api/names.h"
 
 #include <algorithm>

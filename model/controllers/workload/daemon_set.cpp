@@ -2,7 +2,7 @@
 
 #include "api/codec/typed.h"
 #include "api/names.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "controllers/loop/step.h"
 #include "controllers/workload/claim.h"
 #include "controllers/workload/daemon_nodes.h"

@@ -1,7 +1,7 @@
 #include "controllers/workload/kept_workload.h"
 
 #include "api/codec/typed.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 
 namespace maqueta::controllers {
 namespace {

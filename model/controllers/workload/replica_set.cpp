@@ -2,7 +2,7 @@
 
 #include "api/codec/typed.h"
 #include "api/kinds/replica_set.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "controllers/loop/condition_of.h"
 #include "controllers/loop/requests.h"
 #include "controllers/loop/step.h"

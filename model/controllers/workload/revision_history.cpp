@@ -2,7 +2,7 @@
 
 #include "api/kinds/kept.h"
 #include "api/schema/tree.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "base/hash.h"
 #include "controllers/loop/requests.h"
 #include "controllers/workload/claim.h"

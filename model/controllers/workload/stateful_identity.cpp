@@ -1,8 +1,8 @@
 #include "controllers/workload/stateful_identity.h"
 
-#include "api/codec.h"
+#include "api/codec/codec.h"
 #include "api/names.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "controllers/workload/kept_workload.h"
 #include "controllers/workload/pods.h"
 

@@ -1,6 +1,6 @@
 #include "controllers/workload/stateful_set.h"
 
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "base/hash.h"
 #include "controllers/loop/requests.h"
 #include "controllers/loop/step.h"

@@ -1,6 +1,6 @@
 #include "node/pod/hooks.h"
 
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 
 #include <algorithm>
 #include <charconv>

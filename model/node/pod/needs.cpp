@@ -1,6 +1,6 @@
 #include "node/pod/needs.h"
 
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "node/pod/status.h"
 
 #include <algorithm>

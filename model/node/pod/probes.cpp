@@ -1,6 +1,6 @@
 #include "node/pod/probes.h"
 
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "scheduler/explain/input_checks.h"
 
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // Finds objects in a file that no API server would have stored.
 #pragma once
 
-#include "api/field_error.h"
+#include "api/validation/field_error.h"
 #include "api/kinds/pod.h"
 
 #include <string>

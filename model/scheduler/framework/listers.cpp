@@ -2,7 +2,7 @@
 
 #include "api/kinds/kept.h"
 #include "api/kinds/replica_set.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 
 #include <algorithm>
 #include <cassert>

@@ -4,7 +4,7 @@
 
 #include "api/kind.h"
 #include "api/object.h"
-#include "api/selector.h"
+#include "api/selectors/selector.h"
 #include "api/walk.h"
 #include "store/value.h"
 

@@ -4,7 +4,7 @@
 // A value, cheap to copy.
 #pragma once
 
-#include "api/node_metrics.h"
+#include "api/metrics/node_metrics.h"
 #include "sim/persistent_map.h"
 
 namespace maqueta::scheduler {

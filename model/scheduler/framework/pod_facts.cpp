@@ -1,7 +1,7 @@
 #include "scheduler/framework/pod_facts.h"
 
 #include "api/names.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "scheduler/framework/whole.h"
 
 #include <algorithm>

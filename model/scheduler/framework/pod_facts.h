@@ -5,7 +5,7 @@
 #pragma once
 
 #include "api/kinds/pod.h"
-#include "api/selector.h"
+#include "api/selectors/selector.h"
 #include "base/ref.h"
 
 #include <cstdint>

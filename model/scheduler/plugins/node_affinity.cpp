@@ -1,6 +1,6 @@
 // NodeAffinity: nodeSelector and required terms rule nodes out, preferred terms rank them
 // (pkg/scheduler/framework/plugins/nodeaffinity).
-#include "api/matching.h"
+#include "api/selectors/matching.h"
 #include "scheduler/plugins/plugins.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // NodeUnschedulable: a cordoned node takes no pod that does not tolerate being there
 // (pkg/scheduler/framework/plugins/nodeunschedulable).
-#include "api/matching.h"
+#include "api/selectors/matching.h"
 #include "api/names.h"
 #include "scheduler/plugins/plugins.h"
 

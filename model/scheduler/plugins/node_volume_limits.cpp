@@ -1,7 +1,7 @@
 // NodeVolumeLimits: how many volumes of one driver a node can attach
 // (pkg/scheduler/framework/plugins/nodevolumelimits/csi.go).
 #include "api/kinds/volumes.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "scheduler/plugins/plugins.h"
 
 #include <array>

@@ -1,6 +1,6 @@
 // TaintToleration: taints that the pod does not tolerate keep it away, or, as PreferNoSchedule,
 // make the node less welcome (pkg/scheduler/framework/plugins/tainttoleration).
-#include "api/matching.h"
+#include "api/selectors/matching.h"
 #include "scheduler/plugins/plugins.h"
 
 namespace maqueta::scheduler {

@@ -1,7 +1,7 @@
 // VolumeRestrictions: disks that take one writer at a time, and claims that take one pod
 // (pkg/scheduler/framework/plugins/volumerestrictions).
 #include "api/kinds/volumes.h"
-#include "api/selector_json.h"
+#include "api/selectors/selector_json.h"
 #include "scheduler/plugins/plugins.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "conformance/api/recording.h"
 
-#include "app/door/watches.h"
+#include "app/server/handler/watches.h"
 #include "conformance/api/scenery.h"
 
 #include <sstream>

@@ -1,7 +1,7 @@
 // Recorded requests to a real API server and its answers, sent to the model in the same order.
 #pragma once
 
-#include "app/door/understand.h"
+#include "app/server/handler/request_info.h"
 #include "conformance/api/match.h"
 #include "conformance/case_result.h"
 #include "conformance/scripted_kubelet.h"

@@ -1,6 +1,6 @@
 #include "conformance/kubectl/recorded_cluster.h"
 
-#include "app/door/understand.h"
+#include "app/server/handler/request_info.h"
 
 #include <algorithm>
 #include <stdexcept>

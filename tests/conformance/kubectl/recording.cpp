@@ -1,11 +1,11 @@
 #include "conformance/kubectl/recording.h"
 
-#include "app/door/bell.h"
-#include "app/door/inbox.h"
-#include "app/door/listener.h"
+#include "app/server/transport/wakeup.h"
+#include "app/server/transport/request_queue.h"
+#include "app/server/transport/listener.h"
 #include "conformance/kubectl/recorded_cluster.h"
 #include "conformance/kubectl/shell.h"
-#include "conformance/kubectl/small_desk.h"
+#include "conformance/kubectl/small_handler.h"
 #include "conformance/kubectl/text.h"
 #include "conformance/names.h"
 

@@ -56,7 +56,7 @@ plant(store/raft/read_index.cpp "if (options_.readOnly == ReadOnlyOption::LeaseB
 # 15: after the first elections nobody asks for votes any more.
 plant(store/raft/raft.cpp "electionStart_ = now_;\n        hup(" "electionStart_ = now_;\n        if (storm::planted != 15 || term_ <= 2) hup(")
 # 16: a pod that has a node is bound again.
-plant(api/registering/subresources.cpp "if (!before.nodeName.empty())" "if (storm::planted != 16 && !before.nodeName.empty())")
+plant(api/registry/subresources.cpp "if (!before.nodeName.empty())" "if (storm::planted != 16 && !before.nodeName.empty())")
 # 17: a kubelet admits a pod as if nothing else ran.
 plant(node/pod/sync.cpp "rejectionOf(pod, p.asks, admitted_," "rejectionOf(pod, p.asks, storm::planted == 17 ? Amounts{} : admitted_,")
 # 18: a watch of an API server that goes on where it was leaves out what came first.
@@ -65,7 +65,7 @@ plant(api/serving/server_watch.cpp "changes.firstAfter(options.resourceVersion);
 plant(api/serving/server_watch.cpp "std::size_t i = changes.firstAfter(" "std::size_t i = (storm::planted == 19 && changes.firstAfter(options.resourceVersion) > 0 ? std::size_t(-1) : 0) + changes.firstAfter(")
 
 # 20: a server draws its uids from a few only.
-plant(api/registering/create.cpp "meta.uid = newUid(*context.rng)" "sim::Rng few(context.rng->below(1000)); meta.uid = newUid(storm::planted == 20 ? few : *context.rng)")
+plant(api/registry/create.cpp "meta.uid = newUid(*context.rng)" "sim::Rng few(context.rng->below(1000)); meta.uid = newUid(storm::planted == 20 ? few : *context.rng)")
 
 # The altered layers, each built like the real one.
 set(planted_objects)

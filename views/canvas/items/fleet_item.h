@@ -2,8 +2,8 @@
 // workers and pods are items of their own.
 #pragma once
 
-#include "cluster/picture.h"
-#include "diagram/cast.h"
+#include "cluster/picture/picture.h"
+#include "diagram/motion/cast.h"
 #include "views/canvas/items/part_item.h"
 
 #include <memory>

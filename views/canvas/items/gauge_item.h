@@ -3,8 +3,8 @@
 // something to tell.
 #pragma once
 
-#include "diagram/gauge.h"
-#include "diagram/pose.h"
+#include "diagram/motion/gauge.h"
+#include "diagram/motion/pose.h"
 #include "views/canvas/items/part_item.h"
 
 namespace maqueta::views {

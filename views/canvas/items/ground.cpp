@@ -1,7 +1,7 @@
 #include "views/canvas/items/ground.h"
 
-#include "cluster/quorum.h"
-#include "diagram/route.h"
+#include "cluster/etcd/quorum.h"
+#include "diagram/layout/route.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/words.h"
 #include "views/style/texts.h"

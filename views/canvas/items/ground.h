@@ -1,7 +1,7 @@
 // What lies around the machines: roads, the highway, the etcd rail and the tray of waiting pods.
 #pragma once
 
-#include "diagram/layout.h"
+#include "diagram/layout/layout.h"
 #include "views/canvas/items/part_item.h"
 
 namespace maqueta::views {

@@ -1,7 +1,7 @@
 // The one note that asks a newcomer to try something.
 #pragma once
 
-#include "diagram/layout.h"
+#include "diagram/layout/layout.h"
 #include "views/canvas/items/part_item.h"
 
 #include <QStringList>

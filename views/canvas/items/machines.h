@@ -2,8 +2,8 @@
 // client and the load balancer. Lamp and cable show what is; the badge shows what the API says.
 #pragma once
 
-#include "cluster/picture.h"
-#include "diagram/layout.h"
+#include "cluster/picture/picture.h"
+#include "diagram/layout/layout.h"
 #include "views/canvas/items/part_item.h"
 
 #include <optional>

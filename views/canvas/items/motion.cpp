@@ -3,7 +3,7 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/ground.h"
 #include "views/canvas/items/invitation_item.h"
-#include "views/canvas/items/pod_item.h"
+#include "views/canvas/items/workloads/pod_item.h"
 #include "views/canvas/overlay.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"

@@ -3,7 +3,7 @@
 // nothing themselves.
 #pragma once
 
-#include "diagram/pose.h"
+#include "diagram/motion/pose.h"
 #include "views/canvas/items/part_item.h"
 
 namespace maqueta::views {

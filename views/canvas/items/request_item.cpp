@@ -1,7 +1,7 @@
 #include "views/canvas/items/request_item.h"
 
 #include "views/canvas/canvas_scene.h"
-#include "views/canvas/items/plate_signs.h"
+#include "views/canvas/items/workloads/plate_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"

@@ -2,7 +2,7 @@
 // questions at the places where they are decided.
 #pragma once
 
-#include "diagram/request_path.h"
+#include "diagram/motion/request_path.h"
 #include "views/canvas/items/part_item.h"
 
 namespace maqueta::views {

@@ -1,0 +1,30 @@
+// The other branch of a comparison. It has a history of its own, which is moved to the same
+// simulated time as the shown branch for every picture. Both use the shown branch's movie clock.
+#pragma once
+
+#include "app/playback/moment.h"
+#include "cluster/picture/picture_maker.h"
+#include "history/history.h"
+
+namespace maqueta::app {
+
+class Companion {
+public:
+    Companion(std::uint32_t branch, const history::History& shown);
+
+    std::uint32_t branch() const { return branch_; }
+    // A branch with a lower number was removed, so all later ones move up by one.
+    void moveUp() { --branch_; }
+    history::History& history() { return history_; }
+    const history::History& history() const { return history_; }
+
+    // What to show of this branch beside `mine`, with its messages since `trail`.
+    Comparison beside(const Moment& mine, std::string name, sim::Time trail);
+
+private:
+    std::uint32_t branch_;
+    history::History history_;
+    cluster::PictureMaker pictures_;
+};
+
+} // namespace maqueta::app

@@ -1,0 +1,117 @@
+#include "app/playback/edit_list.h"
+
+#include "app/server/handler/leases.h"
+#include "history/save_point.h"
+#include "views/style/trace_words.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace maqueta::app {
+namespace {
+
+// Which command of a real client the act belongs to; empty when it is none's.
+std::string sessionOf(std::uint64_t number, const history::Journal& journal) {
+    const history::Act* act = number == 0 ? nullptr : journal.act(number);
+    const auto* request = act ? std::get_if<cluster::ClientRequest>(&act->what) : nullptr;
+    return request ? request->session : std::string();
+}
+
+} // namespace
+
+EditList::EditList(const history::Journal& journal) {
+    std::vector<std::uint64_t> numbers;
+    for (std::uint32_t i = 0; i < journal.branches().size(); ++i) {
+        const history::Branch& branch = journal.branches()[i];
+        const std::vector<const history::Act*> path = journal.path(i);
+        const std::size_t own =
+            path.size() - std::min(path.size(), branch.acts.size() - branch.undone);
+        // Nobody can run to before the moment where a run begins.
+        const std::size_t first = std::max(own, branch.begin ? branch.begin->acts : 0);
+        for (std::size_t k = first; k < path.size(); ++k)
+            if (!renewsLease(path[k]->what)) numbers.push_back(path[k]->number);
+    }
+    std::sort(numbers.begin(), numbers.end());
+    for (const std::uint64_t number : numbers) addAct(number, journal);
+}
+
+void EditList::addAct(std::uint64_t number, const history::Journal& journal) {
+    const std::string session = sessionOf(number, journal);
+    const bool joins = !session.empty() && !done_.empty() &&
+                       sessionOf(done_.back().act, journal) == session &&
+                       journal.branchOf(done_.back().act) == journal.branchOf(number);
+    if (!joins) return add({.act = number});
+    done_.back().more.push_back(number);
+    undone_.clear();
+}
+
+std::optional<Edit> EditList::nextRedo(const history::Journal& journal) const {
+    if (!undone_.empty()) return undone_.back();
+    if (const history::Act* act = journal.nextRedo()) return Edit{.act = act->number};
+    return std::nullopt;
+}
+
+void EditList::add(Edit edit) {
+    done_.push_back(std::move(edit));
+    undone_.clear();
+}
+
+void EditList::undid() {
+    undone_.push_back(std::move(done_.back()));
+    done_.pop_back();
+}
+
+void EditList::redid(const Edit& edit) {
+    if (!undone_.empty()) undone_.pop_back();
+    done_.push_back(edit);
+}
+
+void EditList::clear() {
+    done_.clear();
+    undone_.clear();
+}
+
+void EditList::forgetGone(const history::Journal& journal) {
+    const auto gone = [&](const Edit& edit) {
+        return edit.act != 0 && !journal.branchOf(edit.act);
+    };
+    std::erase_if(done_, gone);
+    std::erase_if(undone_, gone);
+}
+
+std::string EditList::nameOf(const Edit& edit, const history::Journal& journal) {
+    if (edit.moves.size() == 1)
+        return QCoreApplication::translate("Player", "move %1")
+            .arg(QString::fromStdString(edit.moves.front().machine))
+            .toStdString();
+    if (edit.act == 0)
+        return QCoreApplication::translate("Player", "move %1 machines")
+            .arg(edit.moves.size())
+            .toStdString();
+    const history::Act* act = journal.act(edit.act);
+    if (!act) return {};
+    const QString first = views::actText(act->what);
+    const int others = static_cast<int>(edit.more.size());
+    if (others == 0) return first.toStdString();
+    return QCoreApplication::translate("Player", "%1, and %n more", nullptr, others)
+        .arg(first)
+        .toStdString();
+}
+
+std::vector<EditInfo> EditList::list(const history::Journal& journal) const {
+    std::vector<EditInfo> out;
+    const auto add = [&](const Edit& edit, bool undone) {
+        EditInfo info{.text = nameOf(edit, journal), .at = {}, .branch = 0, .undone = undone};
+        if (edit.act != 0) {
+            info.at = journal.act(edit.act)->at;
+            info.branch = *journal.branchOf(edit.act);
+        }
+        out.push_back(std::move(info));
+    };
+    for (const Edit& edit : done_) add(edit, false);
+    for (auto edit = undone_.rbegin(); edit != undone_.rend(); ++edit) add(*edit, true);
+    return out;
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,58 @@
+// Everything that a person did, to the cluster and to the picture, in the order of doing: what undo
+// takes back next, and what redo does again. Acts are named by their number in the journal, so that
+// they are found on whatever branch they stand.
+#pragma once
+
+#include "app/playback/moment.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace maqueta::app {
+
+struct CardMove {
+    std::string machine;
+    std::optional<std::pair<double, double>> before;
+    std::optional<std::pair<double, double>> after;
+};
+
+// One thing that was done.
+struct Edit {
+    std::uint64_t act = 0; // its number in the journal; 0 = cards were moved
+    std::vector<CardMove> moves = {};
+    // Further acts that belong to it, in their order: one command of a real client asks the API
+    // many times.
+    std::vector<std::uint64_t> more = {};
+};
+
+class EditList {
+public:
+    EditList() = default;
+    // For a document that was opened: its acts can be taken back.
+    explicit EditList(const history::Journal& journal);
+
+    const std::vector<Edit>& done() const { return done_; }
+    // What redo does next: the edit that was undone last. When there is none, an act that was
+    // undone on the current branch before the person went on elsewhere.
+    std::optional<Edit> nextRedo(const history::Journal& journal) const;
+
+    void add(Edit edit);
+    // An act of the journal; it joins the last edit when both are requests of one command.
+    void addAct(std::uint64_t number, const history::Journal& journal);
+    void undid(); // the last edit was taken back
+    void redid(const Edit& edit);
+    void clear();
+    // Forgets acts that the journal no longer has, because their branch was removed.
+    void forgetGone(const history::Journal& journal);
+
+    // "power off worker-2", "move 3 machines": in the person's language.
+    static std::string nameOf(const Edit& edit, const history::Journal& journal);
+    std::vector<EditInfo> list(const history::Journal& journal) const;
+
+private:
+    std::vector<Edit> done_;
+    std::vector<Edit> undone_; // redo takes the last one
+};
+
+} // namespace maqueta::app

@@ -1,0 +1,66 @@
+#include "app/playback/goal_run.h"
+
+#include <algorithm>
+#include <chrono>
+
+namespace maqueta::app {
+namespace {
+
+constexpr sim::Duration longestWait = sim::minutes(60);
+constexpr sim::Duration searchSlice = sim::milliseconds(500);
+constexpr sim::Duration windSlice = sim::seconds(2);
+constexpr auto workATick = std::chrono::milliseconds(20);
+
+} // namespace
+
+GoalRun::GoalRun(const Goal& goal, const history::History& history)
+    : goal_(goal)
+    , watch_(goal, history.world().picture())
+    , from_(history.now())
+    , limit_(goal.kind == Goal::Kind::Moment ? goal.at : from_ + longestWait) {}
+
+GoalRun::State GoalRun::work(Camera& camera, history::History& history) {
+    const auto until = std::chrono::steady_clock::now() + workATick;
+    const auto inTime = [&] { return std::chrono::steady_clock::now() < until; };
+    const auto look = [this](const cluster::Beat& beat) {
+        if (found_ || !watch_.sees(beat)) return;
+        found_ = beat.at;
+        beat_ = beat.seq;
+    };
+    while (!found_ && camera.reached() < limit_ && inTime())
+        camera.runTo(history, std::min(limit_, camera.reached() + searchSlice), look);
+    if (!found_ && camera.reached() >= limit_) {
+        if (goal_.kind != Goal::Kind::Moment) return State::Missed;
+        found_ = limit_;
+    }
+    if (!found_) return State::Runs;
+    while (history.now() < *found_ && inTime())
+        history.advance(std::min(*found_, history.now() + windSlice));
+    return history.now() >= *found_ ? State::Arrived : State::Runs;
+}
+
+void GoalRun::lookAgain() {
+    found_.reset();
+    beat_ = 0;
+}
+
+RunInfo GoalRun::info(const Camera& camera, const history::History& history) const {
+    RunInfo info{.goal = goalText(goal_), .reached = camera.reached()};
+    const auto part = [&](sim::Time at, sim::Time to) {
+        return std::clamp((at - from_).seconds() / (to - from_).seconds(), 0.0, 1.0);
+    };
+    const bool moment = goal_.kind == Goal::Kind::Moment;
+    if (found_) {
+        info.reached = history.now();
+        info.part = part(history.now(), *found_);
+        if (moment)
+            info.part = (1 + info.part) / 2;
+        else
+            info.foundAt = found_;
+    } else if (moment) {
+        info.part = part(camera.reached(), limit_) / 2; // then it is wound on
+    }
+    return info;
+}
+
+} // namespace maqueta::app

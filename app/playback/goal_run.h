@@ -1,0 +1,37 @@
+// "Run until…" under way: first the scout looks for the moment, then the film is wound on to it.
+// Both work for one tick at a time, so that a person can cancel.
+#pragma once
+
+#include "app/playback/lookahead.h"
+#include "app/playback/goal.h"
+#include "app/playback/moment.h"
+
+namespace maqueta::app {
+
+class GoalRun {
+public:
+    GoalRun(const Goal& goal, const history::History& history);
+
+    const Goal& goal() const { return goal_; }
+    bool sees(const cluster::Beat& beat) const { return watch_.sees(beat); }
+
+    enum class State { Runs, Arrived, Missed };
+    // A tick's work.
+    State work(Camera& camera, history::History& history);
+    // Whether the moment was found, and the film is being wound on to it.
+    bool winds() const { return found_.has_value(); }
+    cluster::RecordSeq beat() const { return beat_; } // that was found; 0 when a time was asked for
+    // The run has changed since, so the moment has to be looked for again.
+    void lookAgain();
+    RunInfo info(const Camera& camera, const history::History& history) const;
+
+private:
+    Goal goal_;
+    GoalWatch watch_;
+    sim::Time from_;
+    sim::Time limit_;
+    std::optional<sim::Time> found_;
+    cluster::RecordSeq beat_ = 0;
+};
+
+} // namespace maqueta::app

@@ -1,0 +1,78 @@
+#include "app/playback/lookahead.h"
+
+#include <algorithm>
+#include <chrono>
+
+namespace maqueta::app {
+namespace {
+
+constexpr auto workAhead = std::chrono::milliseconds(12); // a tick: commands wait for it
+
+} // namespace
+
+// Writes the film while the scout runs.
+class Camera::Scout final : public cluster::Observer {
+public:
+    Scout(Camera& camera, const Seen& seen) : c_(camera), seen_(seen) {}
+    void onBeat(const cluster::Beat& beat) override {
+        c_.director_.watch(beat, c_.shown_);
+        if (seen_) seen_(beat);
+    }
+    bool wantsTransits() const override { return true; }
+    void onTransit(const cluster::Transit& transit) override {
+        c_.director_.watch(transit, c_.shown_);
+    }
+
+private:
+    Camera& c_;
+    const Seen& seen_;
+};
+
+Camera::Camera(const history::History& history)
+    : director_(history.world().patience()), scout_(history.world()) {
+    if (const history::Milestone* begin = history.journal().begin()) {
+        for (const cluster::Beat& beat : begin->told) director_.watch(beat, 0);
+        done_ = begin->acts;
+    }
+}
+
+void Camera::runTo(history::History& history, sim::Time until, const Seen& seen) {
+    Scout observer(*this, seen);
+    const history::Journal& journal = history.journal();
+    for (const history::Act* act = nullptr; (act = journal.pathAct(done_)) && act->at <= until;) {
+        scout_.runUntil(act->at, observer);
+        if (act->ofOtherModel) history.fit(*act, scout_);
+        static_cast<void>(scout_.apply(act->what, act->number, observer)); // the history tells
+        ++done_;
+    }
+    if (scout_.now() < until) scout_.runUntil(until, observer);
+    director_.quietUntil(scout_.now(), shown_);
+}
+
+void Camera::runAhead(history::History& history, double movie) {
+    const auto begin = std::chrono::steady_clock::now();
+    const sim::Time farthest = history.now() + farthestAhead;
+    while (film().fixedEnd() < movie && scout_.now() < farthest &&
+           std::chrono::steady_clock::now() - begin < workAhead)
+        runTo(history, std::min(farthest, scout_.now() + slice));
+}
+
+void Camera::reshoot(const history::History& history, double movie) {
+    director_.cutAfter(movie);
+    const cluster::RecordSeq last = film().beatAt(movie);
+    const auto& beats = history.beats();
+    auto beat = std::upper_bound(
+        beats.begin(), beats.end(), last,
+        [](cluster::RecordSeq seq, const cluster::Beat& b) { return seq < b.seq; });
+    for (; beat != beats.end() && beat->at <= history.now(); ++beat)
+        if (beat->at >= film().simulatedEnd()) director_.watch(*beat, movie);
+    scout_ = history.world();
+    done_ = history.actsDone();
+    shown_ = movie;
+}
+
+void Camera::setPacing(diagram::Pacing pacing, double rate) {
+    director_.setPacing(pacing, pacing == diagram::Pacing::Clock ? rate : 1, shown_);
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,66 @@
+// Makes the film: a scout world runs ahead of the displayed moment, and the director turns what it
+// meets into movie time. The scout is speculative: at most 60 simulated seconds ahead, except when
+// something is looked for, and thrown away when somebody acts.
+#pragma once
+
+#include "diagram/motion/director.h"
+#include "history/history.h"
+
+#include <functional>
+
+namespace maqueta::app {
+
+class Camera {
+public:
+    // Begins a film. Beats that the history knows from before its run are on it already.
+    explicit Camera(const history::History& history);
+
+    const diagram::Director& director() const { return director_; }
+    const diagram::MovieMap& film() const { return director_.film(); }
+    sim::Time reached() const { return scout_.now(); } // by the scout
+    // The furthest movie time that was displayed.
+    double shown() const { return shown_; }
+    void show(double movie) { shown_ = std::max(shown_, movie); }
+
+    // The scout goes on to that moment and does the path's acts, as the history will. `seen` hears
+    // of each beat.
+    using Seen = std::function<void(const cluster::Beat&)>;
+    void runTo(history::History& history, sim::Time until, const Seen& seen = {});
+    // Runs the scout until the film is known up to that movie time, but works for one tick at most.
+    // A quiet stretch of film is shortened only when its end is known.
+    void runAhead(history::History& history, double movie);
+    // Throws away the film after that movie time and makes it anew, because the run has changed.
+    void reshoot(const history::History& history, double movie);
+
+    void setPacing(diagram::Pacing pacing, double rate);
+    void setScript(std::vector<diagram::Director::Cue> cues) {
+        director_.setScript(std::move(cues));
+    }
+    void endScript(cluster::RecordSeq at) { director_.endScript(at); }
+
+    // The film of a branch that is not shown.
+    struct Reel {
+        diagram::Director director;
+        double shown = 0;
+    };
+    Reel reel() const { return {director_, shown_}; }
+    void put(Reel reel) {
+        director_ = std::move(reel.director);
+        shown_ = reel.shown;
+    }
+    // After the film was cut there: nothing behind it counts as displayed.
+    void showNoFurther(double movie) { shown_ = std::min(shown_, movie); }
+
+    static constexpr sim::Duration farthestAhead = sim::seconds(60);
+    static constexpr sim::Duration slice = sim::milliseconds(250);
+
+private:
+    class Scout;
+
+    diagram::Director director_;
+    cluster::World scout_;
+    std::size_t done_ = 0; // how many acts of the path the scout has done
+    double shown_ = 0;
+};
+
+} // namespace maqueta::app

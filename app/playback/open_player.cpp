@@ -1,0 +1,23 @@
+#include "app/playback/open_player.h"
+
+namespace maqueta::app {
+
+std::unique_ptr<Player> openPlayer(document::Document document,
+                                   const cluster::Configuration& configuration,
+                                   const document::Progress& progress) {
+    auto replayed =
+        document::replay(document, configuration, [&](sim::Duration done, sim::Duration all) {
+            return progress(done, all * 2);
+        });
+    if (!replayed) return nullptr;
+    bool wanted = true;
+    auto player =
+        std::make_unique<Player>(std::move(document), configuration, std::move(replayed->history),
+                                 [&](sim::Duration done, sim::Duration all) {
+                                     wanted = progress(all + done, all * 2);
+                                     return wanted;
+                                 });
+    return wanted ? std::move(player) : nullptr;
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,15 @@
+// A player at the cursor of a saved document.
+#pragma once
+
+#include "app/playback/player.h"
+
+#include <memory>
+
+namespace maqueta::app {
+
+// Null when `progress` cancelled. It hears of the replay and of making the film as of one work.
+std::unique_ptr<Player> openPlayer(document::Document document,
+                                   const cluster::Configuration& configuration,
+                                   const document::Progress& progress);
+
+} // namespace maqueta::app

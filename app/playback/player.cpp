@@ -1,0 +1,384 @@
+// Time: playing, steps, seeking, speed, lessons and "Run until…".
+#include "app/playback/player.h"
+
+#include "diagram/motion/pose.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace maqueta::app {
+namespace {
+
+constexpr double filmAheadMs = 4000;
+constexpr sim::Duration lessonAhead = sim::minutes(20); // longer than any wait that one tells of
+constexpr sim::Duration longestBoot = sim::seconds(60);
+
+bool everyNodeReady(const cluster::Picture& picture) {
+    return std::all_of(picture.machines.begin(), picture.machines.end(), [](const auto& m) {
+        const bool node =
+            m.spec.role == cluster::Role::ControlPlane || m.spec.role == cluster::Role::Worker;
+        return !node || !m.on || m.ready;
+    });
+}
+
+// The history of an opened document, where its run begins.
+history::History begun(document::Document& document, cluster::Configuration configuration) {
+    history::History history(document.topology, std::move(configuration), document.seed);
+    history.adopt(std::move(document.journal));
+    return history;
+}
+
+} // namespace
+
+Player::Player(document::Document document, cluster::Configuration configuration,
+               std::optional<history::History> replayed, const document::Progress& progress)
+    : document_(std::move(document))
+    , history_(begun(document_, std::move(configuration)))
+    , camera_(history_)
+    , edits_(history_.journal()) {
+    diagram::LayoutOptions layout;
+    for (const auto& [machine, at] : document_.layout)
+        layout.positions[machine] = {at.first, at.second};
+    layout_ = std::make_shared<const diagram::LayoutOptions>(std::move(layout));
+    const sim::Time cursor = document_.cursor;
+    if (replayed) history_ = *std::move(replayed);
+    history_.advance(cursor);
+    touched_ = !history_.journal().path().empty();
+    const auto shoot = [this](sim::Time to) { camera_.runTo(history_, to); };
+    if (!document::runInSteps(camera_.reached(), cursor, shoot, progress)) return;
+    movie_ = film().movieAt(history_.now());
+    camera_.show(movie_);
+}
+
+document::Document Player::document() const {
+    document::Document out = document_;
+    out.journal = history_.journal();
+    out.cursor = history_.now();
+    return out;
+}
+
+document::Document lessonDocument(const lessons::Lesson& lesson,
+                                  const lessons::Performance& performance) {
+    document::Document document;
+    document.topology = lesson.stage.topology;
+    document.seed = lesson.stage.seed;
+    for (const lessons::PerformedAct& act : performance.acts)
+        document.journal.add(act.at, act.what);
+    document.cursor = performance.begin;
+    return document;
+}
+
+void Player::runTo(sim::Time to) {
+    camera_.runTo(history_, to);
+    history_.advance(to);
+    movie_ = film().movieAt(to);
+    camera_.show(movie_);
+}
+
+void Player::prepare(std::vector<base::Json> objects, std::string title, sim::Time calm) {
+    const sim::Time latest = history_.now() + longestBoot;
+    while (history_.now() < latest && !everyNodeReady(history_.world().picture()))
+        history_.advance(history_.now() + sim::milliseconds(500));
+    const base::Status status = history_.act(
+        cluster::ApplyObjects{.objects = std::move(objects), .title = std::move(title)});
+    assert(status.ok());
+    static_cast<void>(status);
+    runTo(std::max(calm, history_.now()));
+    edits_.clear();
+    touched_ = explored_ = changed_ = false;
+}
+
+// --- playing
+
+bool Player::tick(double wallMs) {
+    if (run_) {
+        workOnRun();
+        return true;
+    }
+    if (awaited_) {
+        goByTheClock(wallMs);
+        return true;
+    }
+    if (!playing_ && !pauseAt_) {
+        camera_.runAhead(history_, movie_ + filmAheadMs);
+        return false;
+    }
+    if (lesson_ && lesson_->explains(wallMs)) return true;
+    const double step = pacing_ == diagram::Pacing::Story ? wallMs * rate_ : wallMs;
+    camera_.runAhead(history_, movie_ + step + filmAheadMs);
+    double next = movie_ + step;
+    // What was shown keeps the pace that it was filmed with; seen again, it goes by the clock too.
+    if (pacing_ == diagram::Pacing::Clock && movie_ < shown())
+        next = film().movieAt(film().simulatedAt(movie_) +
+                              sim::nanoseconds(std::llround(wallMs * rate_ * 1e6)));
+    next = std::min(next, film().end());
+    const auto question = lesson_ ? lesson_->nextQuestion(film(), movie_) : std::nullopt;
+    if (question && next >= *question) {
+        next = std::max(movie_, *question);
+        lesson_->ask(film(), movie_);
+        pause();
+    }
+    if (pauseAt_ && next >= *pauseAt_) {
+        next = *pauseAt_;
+        pauseAt_.reset();
+        playing_ = false;
+    }
+    if (next <= movie_) return false;
+    movie_ = next;
+    camera_.show(movie_);
+    const sim::Time at = film().simulatedAt(movie_);
+    if (at > history_.now()) history_.advance(at);
+    return true;
+}
+
+// The film keeps its own pace: whoever goes back to this part sees it told.
+void Player::goByTheClock(double wallMs) {
+    const sim::Time to = history_.now() + sim::nanoseconds(std::llround(wallMs * 1e6));
+    camera_.runTo(history_, to);
+    history_.advance(to);
+    movie_ = std::max(movie_, film().movieAt(to));
+    camera_.show(movie_);
+}
+
+bool Player::knowsWhatComes() const {
+    return run_ || (lesson_ && !lesson_->over()) || movie_ < shown() ||
+           history_.journal().forksAt(history_.now());
+}
+
+bool Player::timePasses() const {
+    constexpr double soonMs = 500;
+    constexpr sim::Duration oneWrite = sim::milliseconds(50);
+    if (!playing_) return false;
+    const bool story = pacing_ == diagram::Pacing::Story;
+    const diagram::Director::Told* said = told();
+    // A film that is made anew does not wait for the end of a sentence.
+    if (story && said && said->rule &&
+        movie_ < said->movie +
+                     diagram::MovieMap::readingMs(diagram::captionLength(*said->rule, said->beat)))
+        return false;
+    return film().simulatedAt(movie_ + soonMs * (story ? rate_ : 1)) - history_.now() >= oneWrite;
+}
+
+void Player::play() {
+    cancelRun();
+    skipQuestion();
+    playing_ = true;
+    pauseAt_.reset(); // of a step that still runs
+}
+
+void Player::pause() {
+    cancelRun();
+    playing_ = false;
+    pauseAt_.reset();
+}
+
+void Player::setSpeed(diagram::Pacing pacing, double rate) {
+    pacing_ = pacing;
+    rate_ = rate;
+    camera_.setPacing(pacing, rate);
+    // What was filmed ahead had the old pace.
+    reshootAfterShown();
+}
+
+void Player::changeSpeed(bool faster) {
+    setSpeed(pacing_, diagram::nextSpeed(pacing_, rate_, faster));
+}
+
+// Nothing can be filmed before the moment where the run begins.
+void Player::reshoot(double movie) {
+    movie_ = std::max(movie, movieOfBegin());
+    camera_.reshoot(history_, movie_);
+    if (run_) run_->lookAgain();
+    lists_.forget();
+}
+
+void Player::reshootAfterShown() {
+    const double movie = movie_;
+    history_.seek(film().simulatedAt(shown()));
+    reshoot(shown());
+    if (movie < shown()) scrub(movie);
+}
+
+// --- steps
+
+void Player::stepForward() {
+    skipQuestion();
+    pause();
+    explored_ = true;
+    camera_.runAhead(history_, movie_ + filmAheadMs);
+    auto next = nextStop();
+    const sim::Time farthest = history_.now() + (inLesson() ? lessonAhead : Camera::farthestAhead);
+    while (!next && camera_.reached() < farthest) {
+        camera_.runTo(history_, camera_.reached() + Camera::slice);
+        next = nextStop();
+    }
+    pauseAt_ = next.value_or(film().end());
+}
+
+void Player::stepBack() {
+    pause();
+    const std::optional<double> beat = film().previousBeat(movie_);
+    if (!lesson_ || lesson_->over()) return void(scrub(beat.value_or(0)));
+    // From within a beat to the one before it, at last to where the stage is ready. What went on
+    // after the last one is gone through beat by beat, as forwards.
+    const diagram::Director::Told* before = nullptr;
+    const diagram::Director::Told* here = nullptr;
+    for (const diagram::Director::Told& one : camera_.director().told()) {
+        if (one.movie > movie_) break;
+        if (one.cue > 0) before = std::exchange(here, &one);
+    }
+    if (const double last = here ? settled(*here) : 0; !inLesson() && movie_ > last)
+        return void(scrub(std::max(beat.value_or(0), last)));
+    scrub(before ? settled(*before) : film().movieAt(lesson_->begin()));
+}
+
+// What appears or flashes there has come to rest a little later, before the next one is told.
+double Player::settled(const diagram::Director::Told& told) const {
+    double end = told.movie + diagram::flashMs;
+    for (const diagram::Director::Told& next : camera_.director().told())
+        if (next.cue > 0 && next.movie > told.movie) end = std::min(end, next.movie - 1);
+    return std::max(end, told.movie);
+}
+
+// A lesson is told in beats of its own.
+std::optional<double> Player::nextStop() const {
+    if (!inLesson()) return film().nextBeat(movie_);
+    for (const diagram::Director::Told& one : camera_.director().told())
+        if (one.cue > 0 && one.movie > movie_) return settled(one);
+    return std::nullopt;
+}
+
+// To the sentence about it, when one is said at once: what comes before tells of a hand alone.
+void Player::runOneBeatWhenPaused() {
+    if (playing_) return;
+    stepForward();
+    for (const diagram::Director::Told& one : camera_.director().told())
+        if (one.movie > movie_ && one.beat.at == history_.now()) {
+            pauseAt_ = one.movie;
+            return;
+        }
+}
+
+void Player::stepEvent() {
+    pause();
+    explored_ = true;
+    const sim::Time from = history_.now();
+    if (camera_.reached() <= from + Camera::slice) camera_.runTo(history_, from + Camera::slice);
+    while (!history_.advanceToEvent(camera_.reached()) &&
+           camera_.reached() < from + Camera::farthestAhead)
+        camera_.runTo(history_, camera_.reached() + Camera::slice);
+    movie_ = film().movieAt(history_.now());
+    camera_.show(movie_);
+}
+
+void Player::stepEventBack() {
+    pause();
+    explored_ = true;
+    history_.backToEvent();
+    movie_ = film().movieAt(history_.now());
+}
+
+// --- seeking
+
+// Before the moment where the run begins there is only what was told: the picture stays.
+bool Player::scrub(double movie, const std::atomic<bool>* stop) {
+    skipQuestion();
+    movie_ = std::clamp(movie, 0.0, std::max(shown(), movie_));
+    explored_ |= movie_ < shown();
+    pauseAt_.reset();
+    const sim::Time at = std::max(film().simulatedAt(movie_), history_.begin());
+    history_.seek(at, stop);
+    return history_.now() == at;
+}
+
+void Player::seek(sim::Time to) {
+    cancelRun();
+    if (to > camera_.reached()) camera_.runTo(history_, to);
+    camera_.show(film().movieAt(to));
+    scrub(film().movieAt(to));
+}
+
+// --- "Run until…"
+
+void Player::runUntil(const Goal& goal) {
+    pause();
+    const sim::Time known = film().simulatedAt(shown());
+    if (goal.kind == Goal::Kind::Moment && goal.at <= known) return seek(goal.at);
+    GoalRun run(goal, history_);
+    // What was shown already is known; what was filmed ahead is not, and is filmed again.
+    const cluster::RecordSeq last = film().beatAt(movie_);
+    for (const cluster::Beat& beat : history_.beats()) {
+        if (beat.seq <= last || beat.at > known || !run.sees(beat)) continue;
+        scrub(film().movieOf(beat.seq).value_or(movie_));
+        return;
+    }
+    reshootAfterShown();
+    run_ = std::move(run);
+}
+
+void Player::cancelRun() {
+    if (!run_) return;
+    const bool winding = run_->winds();
+    run_.reset();
+    if (winding) {
+        movie_ = film().movieAt(history_.now());
+        camera_.show(movie_);
+    } else {
+        reshootAfterShown();
+    }
+}
+
+void Player::workOnRun() {
+    const GoalRun::State state = run_->work(camera_, history_);
+    if (state == GoalRun::State::Missed) {
+        news_ = Reply{.ok = false, .text = goalMissed(run_->goal()).toStdString()};
+        return cancelRun();
+    }
+    if (!run_->winds()) return;
+    movie_ = film().movieAt(history_.now());
+    if (state == GoalRun::State::Arrived) {
+        // At the beat itself, not at the first of several of its instant.
+        movie_ = film().movieOf(run_->beat()).value_or(movie_);
+        run_.reset();
+    }
+    camera_.show(movie_);
+}
+
+std::optional<Reply> Player::takeNews() {
+    return std::exchange(news_, std::nullopt);
+}
+
+// --- lessons
+
+void Player::startLesson(lessons::Lesson lesson, lessons::Performance performance) {
+    lesson_.emplace(std::move(lesson), std::move(performance));
+    camera_.setScript(lesson_->cues());
+    // The stage is where the story begins: nothing of it can be undone.
+    edits_.clear();
+    touched_ = true;
+    changed_ = false;
+    playing_ = true;
+}
+
+// What the person does now happens in their own world: the script acts no more.
+void Player::endLesson() {
+    if (!lesson_ || lesson_->over()) return;
+    lesson_->end();
+    history_.forgetActsAfter(history_.end());
+    camera_.endScript(history_.world().nextSeq());
+    // What the script did until now can be taken back like one's own acts.
+    const auto path = history_.journal().path();
+    for (std::size_t i = lesson_->stageActs(); i < path.size(); ++i)
+        edits_.add({.act = path[i]->number});
+}
+
+void Player::answer(std::size_t number) {
+    if (lesson_ && lesson_->answer(number)) playing_ = true;
+}
+
+void Player::skipQuestion() {
+    if (lesson_) lesson_->skipQuestion();
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,191 @@
+// Plays a cluster like a film: the history at the displayed moment, the camera that makes the film,
+// and the movie clock. No thread and no wall clock inside: time is handed in, so a test plays at
+// any frame rate. Owned by the session, used on its thread alone.
+//
+// The history's cursor is always the displayed moment, so an act happens at what the person saw.
+#pragma once
+
+#include "app/playback/lookahead.h"
+#include "app/playback/compared_branch.h"
+#include "app/playback/edit_list.h"
+#include "app/playback/goal_run.h"
+#include "app/playback/lesson_show.h"
+#include "app/playback/moment.h"
+#include "app/playback/shared_lists.h"
+#include "cluster/picture/picture_maker.h"
+#include "document/replay.h"
+
+#include <atomic>
+#include <map>
+#include <optional>
+
+namespace maqueta::app {
+
+class Player {
+public:
+    // `replayed` is the document's history at its cursor, if the caller has it. A player whose
+    // `progress` cancelled is of no use.
+    Player(document::Document document, cluster::Configuration configuration,
+           std::optional<history::History> replayed = {}, const document::Progress& progress = {});
+
+    // Runs the cluster to that time without showing anything on the way.
+    void runTo(sim::Time to);
+    // Boots the cluster, applies the objects and goes on to a calm moment. The beginning of the
+    // story: nothing of it can be undone.
+    void prepare(std::vector<base::Json> objects, std::string title, sim::Time calm);
+
+    // Plays a lesson: its script acts and tells until the person acts. The document is the one that
+    // lessonDocument() made of the performance.
+    void startLesson(lessons::Lesson lesson, lessons::Performance performance);
+    // Answers the question at which the film waits, or goes on without an answer.
+    void answer(std::size_t number);
+    void skipQuestion();
+
+    // Moves the picture on by that many milliseconds of wall time; false when nothing moved.
+    bool tick(double wallMs);
+    void play();
+    void pause();
+    bool playing() const { return playing_; }
+    void setSpeed(diagram::Pacing pacing, double rate);
+    void changeSpeed(bool faster);
+    void stepForward();
+    void stepBack();
+    // To the moment of the next or previous event: anything at all that happens in the cluster.
+    void stepEvent();
+    void stepEventBack();
+    // Moves the picture; `stop` ends the work early when a newer wish has come (false then).
+    bool scrub(double movie, const std::atomic<bool>* stop = nullptr);
+    void seek(sim::Time to);
+
+    // "Run until…": the cluster runs ahead while the picture waits, in ticks; then the film goes
+    // there at full speed. Cancelled, by whatever else moves time, the picture stays where it is.
+    void runUntil(const Goal& goal);
+    void cancelRun();
+    // What is to be said about a run that ended without its goal, once.
+    std::optional<Reply> takeNews();
+
+    // What the person saw when they acted.
+    struct Displayed {
+        double movie = 0;
+        sim::Time at;
+    };
+    Displayed displayed() const { return {movie_, history_.now()}; }
+    double shown() const { return camera_.shown(); }
+    Reply act(cluster::Intervention what, const Displayed& seen);
+    // A request of a real client, at the displayed moment. A picture that stands still does not go
+    // on to tell of it.
+    base::Status actForClient(cluster::Intervention what);
+    // Whether an act would replace something: what was shown or done after the displayed moment,
+    // the rest of a lesson, or a run to a goal.
+    bool knowsWhatComes() const;
+    // Whether the film plays, and is not lingering over a message or a sentence.
+    bool timePasses() const;
+    // While a client waits for the cluster's answer, time passes as on its own clock, whatever the
+    // pace of the film is, and also while the film stands still.
+    void setAwaited(bool awaited) { awaited_ = awaited; }
+    // Cards that were moved together are one edit; no place = where the layout puts it.
+    void moveCards(const std::vector<CardPlace>& cards);
+    // The list of everything that was done is one, across branches and for cards and acts alike.
+    Reply undo();
+    Reply redo();
+    // Undoes or redoes until that many entries of the list are done.
+    Reply undoTo(std::size_t done);
+
+    // Shows another branch at the same moment, or at its end when it was never run so far.
+    Reply switchTo(std::uint32_t branch);
+    void renameBranch(std::uint32_t branch, std::string name);
+    Reply removeBranch(std::uint32_t branch);
+
+    // Shows another branch beside this one, in step with it; not saved, and gone when it is
+    // switched to, deleted, or left.
+    Reply compareWith(std::uint32_t branch);
+    void stopComparing();
+
+    // How many bytes checkpoints, beats and messages may take; two branches that are compared share
+    // them.
+    void setMemoryBudget(std::size_t bytes);
+    void setScope(const cluster::PictureScope& scope) { pictures_.setScope(scope); }
+    // Pictures do without the request that is followed, until time goes back to before it.
+    void closeRequest();
+    std::size_t memoryUsed() const;
+
+    // Without milestones: enough for this program, which runs the cluster again.
+    document::Document document() const;
+    // With milestones, so that later versions can go on from it: what is saved for good.
+    document::Document documentToKeep() { return document::kept(document(), history_); }
+    void saved() { changed_ = false; }
+    // Opened from a file that holds the newest state of somebody's work.
+    void setChanged() {
+        changed_ = true;
+        ++changes_;
+    }
+    bool changed() const { return changed_; }
+    // Grows with everything that a document would keep.
+    std::uint64_t changes() const { return changes_; }
+    const history::History& history() const { return history_; }
+    std::shared_ptr<const Moment> moment();
+    void languageChanged() { lists_.forgetWords(); }
+
+private:
+    // Time (player.cpp).
+    void runOneBeatWhenPaused();
+    void goByTheClock(double wallMs);
+    void reshoot(double movie);
+    void reshootAfterShown();
+    const diagram::MovieMap& film() const { return camera_.film(); }
+    double movieOfBegin() const { return film().movieAt(history_.begin()); }
+    const diagram::Director::Told* told() const { return camera_.director().captionAt(movie_); }
+    bool inLesson() const { return lesson_ && lesson_->goesOn(told()); }
+    double settled(const diagram::Director::Told& told) const; // in movie time
+    std::optional<double> nextStop() const; // of a step by beats, as far as the film is known
+    void endLesson();
+    void workOnRun();
+
+    // What was done (player_acts.cpp).
+    base::Status perform(cluster::Intervention what, const Displayed& seen, Reply& told);
+    base::Status renewLease(cluster::Intervention what);
+    void place(const std::string& machine, std::optional<std::pair<double, double>> where);
+    Reply undoAct(std::uint64_t number);
+    Reply redoAct(std::uint64_t number);
+    void showBranch(std::uint32_t branch, sim::Time at);
+    std::string nameOf(std::uint32_t branch) const;
+
+    // What there is to see (player_moment.cpp).
+    std::vector<BranchInfo> branchList() const;
+    sim::Time trailBegin() const;
+    views::Caption caption() const;
+    views::Caption captionOf(const diagram::Director::Told* told) const;
+    views::Invitation invitation(const cluster::Picture& picture) const;
+
+    document::Document document_; // its journal and cursor live in history_
+    history::History history_;
+    Camera camera_;
+    double movie_ = 0;
+    bool playing_ = false;
+    bool awaited_ = false;          // by a client
+    std::optional<double> pauseAt_; // a step that runs
+    std::optional<GoalRun> run_;
+    std::optional<Companion> companion_;
+    std::size_t memoryBudget_ = history::HistoryOptions{}.memoryBudget;
+    std::optional<Reply> news_;
+    diagram::Pacing pacing_ = diagram::Pacing::Story;
+    double rate_ = 1;
+    bool touched_ = false;
+    bool explored_ = false; // somebody moved through the time of the first cluster, so its beats
+                            // get sentences, too
+    sim::Time closedRequest_ = sim::Time::never(); // when it began
+    bool changed_ = false;
+    std::uint64_t changes_ = 0;
+    std::optional<LessonShow> lesson_;
+    EditList edits_;
+    std::map<std::uint32_t, Camera::Reel> reels_; // by branch, of those that are not shown
+    cluster::PictureMaker pictures_;
+    std::shared_ptr<const diagram::LayoutOptions> layout_;
+    SharedLists lists_;
+};
+
+// The cluster, the script's acts and the beginning of a performed lesson.
+document::Document lessonDocument(const lessons::Lesson& lesson,
+                                  const lessons::Performance& performance);
+
+} // namespace maqueta::app

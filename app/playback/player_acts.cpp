@@ -1,0 +1,311 @@
+// What people do to the cluster and to the picture, taken back and done again; and branches, where
+// it was done otherwise. The film of each branch is kept, so that coming back shows the same
+// picture at the same place of the timeline.
+#include "app/playback/player.h"
+
+#include "app/server/handler/leases.h"
+#include "views/style/trace_words.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace maqueta::app {
+namespace {
+
+QString wholeSeconds(sim::Time at) {
+    return QString::fromStdString(sim::clockText(at, 0));
+}
+
+} // namespace
+
+std::string Player::nameOf(std::uint32_t branch) const {
+    return history_.journal().branches()[branch].name;
+}
+
+Reply Player::act(cluster::Intervention what, const Displayed& seen) {
+    // A renewal that came since the frame that the person saw does not put them into the past.
+    const history::Journal& journal = history_.journal();
+    const bool overtaken = !knowsWhatComes() && journal.forksAt(seen.at) &&
+                           renewsLease(journal.pathAct(journal.pathLength() - 1)->what);
+    Reply told;
+    if (const base::Status status = perform(std::move(what), overtaken ? displayed() : seen, told);
+        !status)
+        return {.ok = false, .text = views::errorText(status.error()).toStdString()};
+    runOneBeatWhenPaused();
+    return told;
+}
+
+// A renewal is in the journal, so that the run can be replayed. But nobody did it: it is no edit,
+// and changes the document no more than playing on does.
+base::Status Player::renewLease(cluster::Intervention what) {
+    base::Status status = history_.act(std::move(what));
+    if (status) reshoot(movie_);
+    return status;
+}
+
+base::Status Player::actForClient(cluster::Intervention what) {
+    if (renewsLease(what) && !knowsWhatComes()) return renewLease(std::move(what));
+    Reply told;
+    base::Status status = perform(std::move(what), displayed(), told);
+    if (!told.text.empty()) news_ = std::move(told);
+    return status;
+}
+
+// `told`: what the person has to know of it.
+base::Status Player::perform(cluster::Intervention what, const Displayed& seen, Reply& told) {
+    cancelRun();
+    if (seen.at != history_.now()) history_.seek(seen.at);
+    endLesson();
+    if (std::holds_alternative<cluster::SendRequest>(what)) closedRequest_ = sim::Time::never();
+    const std::uint32_t branch = history_.journal().current();
+    std::optional<Camera::Reel> old;
+    if (history_.journal().forksAt(seen.at)) old = camera_.reel();
+    if (base::Status status = history_.act(std::move(what)); !status) {
+        movie_ = seen.movie;
+        return status;
+    }
+    const history::Journal& journal = history_.journal();
+    const bool forked = journal.current() != branch;
+    if (forked && old) {
+        reels_.insert_or_assign(branch, *std::move(old));
+        history_.renameBranch(journal.current(), QCoreApplication::translate("Player", "branch %1")
+                                                     .arg(journal.branches().size())
+                                                     .toStdString());
+    }
+    reshoot(seen.movie);
+    edits_.addAct(journal.path().back()->number, journal);
+    touched_ = true;
+    setChanged();
+    if (forked)
+        told.text = QCoreApplication::translate("Player", "%1 starts at %2; %3 is kept.")
+                        .arg(QString::fromStdString(nameOf(journal.current())),
+                             wholeSeconds(seen.at), QString::fromStdString(nameOf(branch)))
+                        .toStdString();
+    return {};
+}
+
+void Player::place(const std::string& machine, std::optional<std::pair<double, double>> where) {
+    auto layout = *layout_;
+    if (where) {
+        document_.layout[machine] = *where;
+        layout.positions[machine] = {where->first, where->second};
+    } else {
+        document_.layout.erase(machine);
+        layout.positions.erase(machine);
+    }
+    layout_ = std::make_shared<const diagram::LayoutOptions>(std::move(layout));
+    setChanged();
+}
+
+void Player::moveCards(const std::vector<CardPlace>& cards) {
+    Edit edit;
+    for (const CardPlace& card : cards) {
+        const auto old = document_.layout.find(card.machine);
+        CardMove move{.machine = card.machine, .before = {}, .after = card.at};
+        if (old != document_.layout.end()) move.before = old->second;
+        if (move.before == move.after) continue;
+        place(move.machine, move.after);
+        edit.moves.push_back(std::move(move));
+    }
+    if (!edit.moves.empty()) edits_.add(std::move(edit));
+}
+
+Reply Player::undo() {
+    if (edits_.done().empty()) return {};
+    const Edit edit = edits_.done().back();
+    Reply answer;
+    if (edit.act == 0) {
+        for (const CardMove& move : edit.moves) place(move.machine, move.before);
+        answer.text =
+            edit.moves.size() == 1
+                ? QCoreApplication::translate("Player", "%1 is back in its place.")
+                      .arg(QString::fromStdString(edit.moves.front().machine))
+                      .toStdString()
+                : QCoreApplication::translate("Player", "%n machines are back in their places.",
+                                              nullptr, static_cast<int>(edit.moves.size()))
+                      .toStdString();
+    } else {
+        for (auto number = edit.more.rbegin(); number != edit.more.rend(); ++number)
+            undoAct(*number);
+        answer = undoAct(edit.act);
+    }
+    edits_.undid();
+    setChanged();
+    return answer;
+}
+
+// Time moves to just before the act. A branch that began with it has nothing of its own then: the
+// one that it grew out of is shown again, with its future.
+Reply Player::undoAct(std::uint64_t number) {
+    const history::Journal& journal = history_.journal();
+    const std::uint32_t branch = *journal.branchOf(number);
+    const sim::Time at = journal.act(number)->at;
+    if (branch != journal.current()) showBranch(branch, at);
+    pause();
+    // Renewals of Leases that came after it go with it.
+    auto taken = history_.undo();
+    while (taken && taken->number != number) taken = history_.undo();
+    assert(taken);
+    reshoot(film().movieAt(history_.now()));
+    const history::Branch& own = journal.branches()[branch];
+    if (branch != 0 && own.undone == own.acts.size()) showBranch(own.parent, at);
+    return {.text = QCoreApplication::translate("Player", "Back to %1, before: %2.")
+                        .arg(wholeSeconds(taken->at),
+                             QString::fromStdString(EditList::nameOf({.act = number}, journal)))
+                        .toStdString()};
+}
+
+Reply Player::redo() {
+    const std::optional<Edit> edit = edits_.nextRedo(history_.journal());
+    if (!edit) return {};
+    Reply answer;
+    if (edit->act == 0) {
+        for (const CardMove& move : edit->moves) place(move.machine, move.after);
+        answer.text = QCoreApplication::translate("Player", "Again: %1.")
+                          .arg(QString::fromStdString(EditList::nameOf(*edit, history_.journal())))
+                          .toStdString();
+    } else {
+        answer = redoAct(edit->act);
+        for (const std::uint64_t number : edit->more) redoAct(number);
+    }
+    edits_.redid(*edit);
+    setChanged();
+    return answer;
+}
+
+Reply Player::redoAct(std::uint64_t number) {
+    const history::Journal& journal = history_.journal();
+    const sim::Time at = journal.act(number)->at;
+    const std::uint32_t branch = *journal.branchOf(number);
+    if (branch != journal.current()) showBranch(branch, at);
+    // The film is needed up to the act, as if it had been watched.
+    if (at > camera_.reached()) camera_.runTo(history_, at);
+    const double movie = film().movieAt(at);
+    const auto again = history_.redo();
+    assert(again && again->number == number);
+    // The renewals that went with it come back with it, and lie ahead.
+    while (journal.nextRedo() && renewsLease(journal.nextRedo()->what)) history_.redo();
+    if (history_.now() != at) history_.seek(at);
+    reshoot(movie);
+    runOneBeatWhenPaused();
+    return {.text = QCoreApplication::translate("Player", "Again at %1: %2.")
+                        .arg(wholeSeconds(again->at),
+                             QString::fromStdString(EditList::nameOf({.act = number}, journal)))
+                        .toStdString()};
+}
+
+Reply Player::undoTo(std::size_t done) {
+    Reply last;
+    while (last.ok && edits_.done().size() > done) last = undo();
+    while (last.ok && edits_.done().size() < done && edits_.nextRedo(history_.journal()))
+        last = redo();
+    return last;
+}
+
+// --- branches
+
+void Player::showBranch(std::uint32_t branch, sim::Time at) {
+    const history::Journal& journal = history_.journal();
+    if (branch == journal.current()) return seek(at);
+    const std::optional<sim::Time> parting = journal.parting(journal.current(), branch);
+    pause();
+    if (companion_ && companion_->branch() == branch) stopComparing();
+    const auto begin = journal.branches()[branch].begin;
+    const bool otherBegin = begin.get() != journal.begin();
+    reels_.insert_or_assign(journal.current(), camera_.reel());
+    const auto reel = reels_.find(branch);
+    if (reel != reels_.end()) {
+        camera_.put(std::move(reel->second));
+        reels_.erase(reel);
+    } else if (otherBegin) {
+        // Nothing of the film belongs to it.
+        history_.switchTo(branch, {});
+        camera_ = Camera(history_);
+        camera_.setPacing(pacing_, rate_);
+        camera_.show(movieOfBegin());
+    } else if (parting) {
+        // Never shown yet: up to where they part, its film is the same.
+        camera_.showNoFurther(film().movieAt(*parting));
+    }
+    const sim::Time known = film().simulatedAt(shown());
+    history_.switchTo(branch, known);
+    reshoot(shown());
+    const std::vector<const history::Act*> path = journal.path();
+    const sim::Time last = path.empty() ? known : std::max(known, path.back()->at);
+    seek(std::max(history_.begin(), std::min(at, last)));
+}
+
+Reply Player::switchTo(std::uint32_t branch) {
+    if (branch >= history_.journal().branches().size()) return {};
+    showBranch(branch, history_.now());
+    setChanged();
+    return {.text = QCoreApplication::translate("Player", "This is %1.")
+                        .arg(QString::fromStdString(nameOf(branch)))
+                        .toStdString()};
+}
+
+void Player::renameBranch(std::uint32_t branch, std::string name) {
+    if (branch >= history_.journal().branches().size() || name.empty()) return;
+    history_.renameBranch(branch, std::move(name));
+    setChanged();
+}
+
+Reply Player::removeBranch(std::uint32_t branch) {
+    if (branch >= history_.journal().branches().size()) return {};
+    const std::string name = nameOf(branch);
+    if (const base::Status status = history_.removeBranch(branch); !status)
+        return {.ok = false, .text = views::errorText(status.error()).toStdString()};
+    if (companion_ && companion_->branch() == branch) stopComparing();
+    if (companion_ && companion_->branch() > branch) companion_->moveUp();
+    edits_.forgetGone(history_.journal());
+    reels_.erase(branch);
+    std::map<std::uint32_t, Camera::Reel> moved;
+    for (auto& [of, reel] : reels_) moved.emplace(of - (of > branch ? 1 : 0), std::move(reel));
+    reels_ = std::move(moved);
+    setChanged();
+    return {.text = QCoreApplication::translate("Player", "%1 is deleted.")
+                        .arg(QString::fromStdString(name))
+                        .toStdString()};
+}
+
+// --- two branches in step
+
+Reply Player::compareWith(std::uint32_t branch) {
+    const history::Journal& journal = history_.journal();
+    if (branch >= journal.branches().size() || branch == journal.current()) return {};
+    companion_.emplace(branch, history_);
+    if (const sim::Time begin = companion_->history().begin(); begin > history_.now()) {
+        companion_.reset();
+        return {.ok = false,
+                .text = QCoreApplication::translate(
+                            "Player", "%1 was recorded by another version up to %2: there is no "
+                                      "picture of it before that.")
+                            .arg(QString::fromStdString(nameOf(branch)), wholeSeconds(begin))
+                            .toStdString()};
+    }
+    setMemoryBudget(memoryBudget_);
+    const std::optional<sim::Time> parting = journal.parting(journal.current(), branch);
+    if (!parting) return {};
+    return {.text = QCoreApplication::translate("Player", "They part at %1.")
+                        .arg(wholeSeconds(*parting))
+                        .toStdString()};
+}
+
+void Player::stopComparing() {
+    if (!companion_) return;
+    companion_.reset();
+    setMemoryBudget(memoryBudget_);
+}
+
+void Player::setMemoryBudget(std::size_t bytes) {
+    memoryBudget_ = bytes;
+    history_.setMemoryBudget(companion_ ? bytes / 2 : bytes);
+    if (companion_) companion_->history().setMemoryBudget(bytes / 2);
+}
+
+std::size_t Player::memoryUsed() const {
+    return history_.memoryUsed() + (companion_ ? companion_->history().memoryUsed() : 0);
+}
+
+} // namespace maqueta::app

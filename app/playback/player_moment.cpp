@@ -1,0 +1,152 @@
+// What the player shows: the moment as it crosses to the window.
+#include "app/playback/player.h"
+
+#include "views/canvas/words.h"
+#include "views/style/trace_words.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace maqueta::app {
+namespace {
+
+constexpr double trailMs = 3000;        // of messages behind the picture
+constexpr double shortCaptionsFrom = 2; // times speed
+
+bool isAboutScheduling(const diagram::Director::Told* told) {
+    using enum cluster::BeatKind;
+    return told && (told->beat.kind == NodesFiltered || told->beat.kind == NodesScored ||
+                    told->beat.kind == PodScheduled);
+}
+
+} // namespace
+
+views::Caption Player::caption() const {
+    if (!touched_ && !explored_)
+        return {.bold = QCoreApplication::translate("Player", "This cluster is alive."),
+                .rest = QCoreApplication::translate(
+                    "Player", "Switch a machine off, drop something on it, or pick a lesson.")};
+    return captionOf(told());
+}
+
+views::Caption Player::captionOf(const diagram::Director::Told* told) const {
+    if (!lesson_ || (lesson_->over() && told && told->rule))
+        return told ? views::captionText(*told) : views::Caption{};
+    views::Caption said = lesson_->caption(told);
+    // A bold half that is no whole sentence needs the other one.
+    const bool fast = pacing_ == diagram::Pacing::Story && rate_ >= shortCaptionsFrom;
+    if (fast && said.bold.endsWith('.')) said.rest.clear();
+    return said;
+}
+
+views::Invitation Player::invitation(const cluster::Picture& picture) const {
+    if (touched_ || picture.etcdLeader < 0) return {};
+    const auto& leader = picture.processes[static_cast<std::size_t>(picture.etcdLeader)];
+    return {.machine = QString::fromStdString(picture.machines[leader.machine].spec.name),
+            .bold = QCoreApplication::translate("Player", "etcd's leader lives on this machine."),
+            .rest = QCoreApplication::translate("Player", "Switch it off and watch.")};
+}
+
+// As far back as the history knows every message, wherever the cursor came from.
+sim::Time Player::trailBegin() const {
+    return std::max(film().simulatedAt(std::max(0.0, movie_ - trailMs)),
+                    history_.now() - history::HistoryOptions{}.trail);
+}
+
+std::vector<BranchInfo> Player::branchList() const {
+    const history::Journal& journal = history_.journal();
+    std::vector<BranchInfo> out;
+    for (std::uint32_t i = 0; i < journal.branches().size(); ++i) {
+        const history::Branch& branch = journal.branches()[i];
+        BranchInfo info{.id = i,
+                        .name = branch.name,
+                        .parent = branch.parent,
+                        .forkedAt = branch.forkedAt,
+                        .parting = {},
+                        .reached = {},
+                        .acts = branch.acts.size() - branch.undone,
+                        .whyKept = {}};
+        if (i != journal.current()) info.parting = journal.parting(journal.current(), i);
+        const auto reel = reels_.find(i);
+        if (i == journal.current())
+            info.reached = film().simulatedAt(shown());
+        else if (reel != reels_.end())
+            info.reached = reel->second.director.film().simulatedAt(reel->second.shown);
+        if (const base::Status removable = journal.removable(i); !removable)
+            info.whyKept = views::errorText(removable.error()).toStdString();
+        out.push_back(std::move(info));
+    }
+    return out;
+}
+
+void Player::closeRequest() {
+    const cluster::Picture picture = pictures_.make(history_.world());
+    if (picture.request.empty()) return;
+    closedRequest_ = picture.request.front().began;
+    // Its steps take milliseconds, and the film would stop at each to tell what nobody sees.
+    const sim::Time told = closedRequest_ + sim::seconds(1);
+    if (playing_ && !inLesson() && history_.now() < told) seek(told);
+}
+
+std::shared_ptr<const Moment> Player::moment() {
+    auto out = std::make_shared<Moment>();
+    auto picture = std::make_shared<cluster::Picture>(pictures_.make(history_.world()));
+    if (picture->now < closedRequest_) closedRequest_ = sim::Time::never();
+    if (!picture->request.empty() && picture->request.front().began == closedRequest_)
+        picture->request.clear();
+    const bool rests = !playing_ && !pauseAt_ && !run_;
+    const sim::Time trail = trailBegin();
+    const auto& transits = history_.transits();
+    auto from = transits.end();
+    while (from != transits.begin() && std::prev(from)->sent >= trail) --from;
+
+    views::Frame& frame = out->frame;
+    frame.invitation = invitation(*picture);
+    frame.picture = std::move(picture);
+    frame.transits = std::make_shared<const std::vector<cluster::Transit>>(from, transits.end());
+    frame.film = std::make_shared<const diagram::MovieMap>(film());
+    frame.cast = camera_.director().cast();
+    frame.movieMs = movie_;
+    frame.caption = caption();
+    if (lesson_) frame.focus = lesson_->focus(told(), movie_);
+    frame.verdicts = frame.focus.isEmpty() || isAboutScheduling(told());
+    frame.asks = lesson_ && lesson_->asks();
+    if (frame.asks) frame.transits = nullptr; // nothing moves while people think
+    frame.layout = layout_;
+    frame.settled = rests;
+    frame.speed = pacing_ == diagram::Pacing::Story ? rate_ : 1;
+    lists_.put(*out, history_, camera_, rests,
+               [this](const diagram::Director::Told& one) { return captionOf(&one); });
+    out->shown = shown();
+    out->playing = playing_;
+    out->rests = rests;
+    out->pacing = pacing_;
+    out->rate = rate_;
+    if (history_.journal().begin()) {
+        out->runBegins = history_.begin();
+        out->beginReason = history_.journal().begin()->reason;
+        out->recorded = movie_ < movieOfBegin();
+    }
+    if (lesson_) out->lesson = lesson_->state(told());
+    const history::Journal& journal = history_.journal();
+    if (!edits_.done().empty()) out->undoText = EditList::nameOf(edits_.done().back(), journal);
+    if (const auto next = edits_.nextRedo(journal))
+        out->redoText = EditList::nameOf(*next, journal);
+    out->branch = journal.branches()[journal.current()].name;
+    out->branchId = journal.current();
+    if (run_) out->run = run_->info(camera_, history_);
+    out->branches = branchList();
+    out->edits = edits_.list(journal);
+    if (journal.forksAt(history_.now()))
+        out->fork = QCoreApplication::translate("Player", "branch %1")
+                        .arg(journal.branches().size() + 1)
+                        .toStdString();
+    if (companion_) out->comparison = companion_->beside(*out, nameOf(companion_->branch()), trail);
+    out->memoryUsed = memoryUsed();
+    out->changed = changed_;
+    out->fingerprint = history_.world().fingerprint().text();
+    return out;
+}
+
+} // namespace maqueta::app

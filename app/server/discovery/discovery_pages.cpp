@@ -1,0 +1,165 @@
+#include "app/server/discovery/discovery_pages.h"
+
+#include "app/server/handler/answer.h"
+#include "app/server/discovery/served_groups.h"
+
+#include <algorithm>
+
+namespace maqueta::app {
+namespace {
+
+using base::Json;
+
+constexpr const char* discoveryVersion = "apidiscovery.k8s.io/v2";
+constexpr const char* discoveryType =
+    "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
+
+std::string apiVersionIn(const ServedGroup& group, const ServedVersion& version) {
+    return group.name.empty() ? version.version : group.name + "/" + version.version;
+}
+
+// The model behaves as this release does.
+Json versionPage() {
+    return {
+        {"major", "1"},           {"minor", "32"},           {"gitVersion", "v1.32.13"},
+        {"gitCommit", "maqueta"}, {"gitTreeState", "clean"}, {"buildDate", "1970-01-01T00:00:00Z"},
+        {"goVersion", ""},        {"compiler", ""},          {"platform", "linux/amd64"}};
+}
+
+Json groupPage(const ServedGroup& group, bool alone) {
+    Json versions = Json::array();
+    for (const ServedVersion& version : group.versions)
+        versions.push_back(
+            {{"groupVersion", apiVersionIn(group, version)}, {"version", version.version}});
+    Json page = {{"name", group.name}, {"preferredVersion", versions[0]}, {"versions", versions}};
+    if (alone) {
+        page["kind"] = "APIGroup";
+        page["apiVersion"] = "v1";
+    }
+    return page;
+}
+
+Json groupsPage(const std::vector<ServedGroup>& groups) {
+    Json list = Json::array();
+    for (const ServedGroup& group : groups)
+        if (!group.name.empty()) list.push_back(groupPage(group, false));
+    return {{"kind", "APIGroupList"}, {"apiVersion", "v1"}, {"groups", std::move(list)}};
+}
+
+Json resourceJson(const ServedResource& resource) {
+    Json json = {{"name", resource.name},
+                 {"singularName", resource.singular},
+                 {"namespaced", resource.namespaced},
+                 {"kind", resource.kind},
+                 {"verbs", resource.verbs}};
+    if (!resource.group.empty()) json["group"] = resource.group;
+    if (!resource.version.empty()) json["version"] = resource.version;
+    if (!resource.shortNames.empty()) json["shortNames"] = resource.shortNames;
+    if (!resource.categories.empty()) json["categories"] = resource.categories;
+    if (!resource.storageHash.empty()) json["storageVersionHash"] = resource.storageHash;
+    return json;
+}
+
+Json resourcesPage(const ServedGroup& group, const ServedVersion& version) {
+    Json page = {{"kind", "APIResourceList"},
+                 {"groupVersion", apiVersionIn(group, version)},
+                 {"resources", Json::array()}};
+    if (!group.name.empty()) page["apiVersion"] = "v1";
+    for (const ServedResource& resource : version.resources)
+        page["resources"].push_back(resourceJson(resource));
+    return page;
+}
+
+Json responseKind(const ServedGroup& group, const ServedVersion& version,
+                  const ServedResource& resource) {
+    const bool other = !resource.version.empty();
+    return {{"group", other ? resource.group : group.name},
+            {"version", other ? resource.version : version.version},
+            {"kind", resource.kind}};
+}
+
+Json discoveredResources(const ServedGroup& group, const ServedVersion& version) {
+    Json list = Json::array();
+    for (const ServedResource& resource : version.resources) {
+        const Json kind = responseKind(group, version, resource);
+        if (const std::size_t slash = resource.name.find('/'); slash != std::string::npos) {
+            // Its parent stands before it in the order of names.
+            list.back()["subresources"].push_back({{"subresource", resource.name.substr(slash + 1)},
+                                                   {"responseKind", kind},
+                                                   {"verbs", resource.verbs}});
+            continue;
+        }
+        list.push_back({{"resource", resource.name},
+                        {"responseKind", kind},
+                        {"scope", resource.namespaced ? "Namespaced" : "Cluster"},
+                        {"singularResource", resource.singular},
+                        {"verbs", resource.verbs}});
+        if (!resource.shortNames.empty()) list.back()["shortNames"] = resource.shortNames;
+        if (!resource.categories.empty()) list.back()["categories"] = resource.categories;
+    }
+    return list;
+}
+
+HttpResponse discoveryList(const std::vector<ServedGroup>& groups, bool core) {
+    Json items = Json::array();
+    for (const ServedGroup& group : groups) {
+        if (group.name.empty() != core) continue;
+        Json item = {{"metadata", {{"creationTimestamp", nullptr}}}, {"versions", Json::array()}};
+        if (!core) item["metadata"]["name"] = group.name;
+        for (const ServedVersion& version : group.versions)
+            item["versions"].push_back({{"version", version.version},
+                                        {"resources", discoveredResources(group, version)},
+                                        {"freshness", "Current"}});
+        items.push_back(std::move(item));
+    }
+    HttpResponse response = jsonResponse(200, {{"kind", "APIGroupDiscoveryList"},
+                                               {"apiVersion", discoveryVersion},
+                                               {"metadata", Json::object()},
+                                               {"items", std::move(items)}});
+    response.contentType = discoveryType;
+    return response;
+}
+
+Json coreVersions() {
+    return {{"kind", "APIVersions"},
+            {"versions", {"v1"}},
+            {"serverAddressByClientCIDRs", Json::array()}};
+}
+
+HttpResponse textPage(std::string text) {
+    HttpResponse response;
+    response.contentType = "text/plain";
+    response.body = std::move(text);
+    return response;
+}
+
+} // namespace
+
+std::optional<HttpResponse> discoveryPage(const api::http::Url& url, const Accepted& accepted,
+                                          const store::Table& definitions) {
+    const std::vector<std::string>& path = url.path;
+    if (path.empty()) return jsonResponse(200, {{"paths", {"/api", "/apis", "/version"}}});
+    const std::string& first = path[0];
+    if (first == "version") return jsonResponse(200, versionPage());
+    if (first == "healthz" || first == "livez" || first == "readyz") return textPage("ok");
+    const bool core = first == "api";
+    if (!core && first != "apis") return std::nullopt;
+    const std::size_t depth = core ? path.size() + 1 : path.size();
+    if (depth > 3) return std::nullopt;
+    const std::vector<ServedGroup> groups = servedGroups(definitions);
+    if (path.size() == 1) {
+        if (accepted.form == Accepted::Form::Discovery) return discoveryList(groups, core);
+        return jsonResponse(200, core ? coreVersions() : groupsPage(groups));
+    }
+    const std::string name = core ? "" : path[1];
+    const auto group = std::find_if(groups.begin(), groups.end(),
+                                    [&](const ServedGroup& g) { return g.name == name; });
+    if (group == groups.end()) return std::nullopt;
+    if (depth == 2) return jsonResponse(200, groupPage(*group, true));
+    for (const ServedVersion& version : group->versions)
+        if (version.version == path.back())
+            return jsonResponse(200, resourcesPage(*group, version));
+    return std::nullopt;
+}
+
+} // namespace maqueta::app

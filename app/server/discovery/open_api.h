@@ -1,0 +1,19 @@
+// The API's description of itself (OpenAPI v3), made from the table of fields: what `kubectl
+// explain` shows, and how `kubectl apply` merges lists. Texts that explain a field are not in it.
+#pragma once
+
+#include "api/http/url.h"
+#include "app/server/transport/http.h"
+#include "store/value.h"
+
+#include <optional>
+#include <string_view>
+
+namespace maqueta::app {
+
+// "/openapi/v3" with the pages below it, and "/openapi/v2"; nothing for any other URL. The latter
+// names no type: clients that find none there leave all checking to the server.
+std::optional<HttpResponse> openApiPage(const api::http::Url& url, std::string_view accept,
+                                        const store::Table& definitions);
+
+} // namespace maqueta::app

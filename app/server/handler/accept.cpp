@@ -1,0 +1,64 @@
+#include "app/server/handler/accept.h"
+
+#include <vector>
+
+namespace maqueta::app {
+namespace {
+
+std::vector<std::string_view> splitAt(std::string_view text, char separator) {
+    std::vector<std::string_view> parts;
+    while (!text.empty()) {
+        const std::size_t end = text.find(separator);
+        std::string_view part = text.substr(0, end);
+        while (part.starts_with(' ')) part.remove_prefix(1);
+        while (part.ends_with(' ')) part.remove_suffix(1);
+        if (!part.empty()) parts.push_back(part);
+        if (end == std::string_view::npos) break;
+        text.remove_prefix(end + 1);
+    }
+    return parts;
+}
+
+std::string_view parameter(const std::vector<std::string_view>& parts, std::string_view name) {
+    for (const std::string_view part : parts)
+        if (part.starts_with(name) && part.substr(name.size()).starts_with('='))
+            return part.substr(name.size() + 1);
+    return {};
+}
+
+std::optional<Accepted> readRange(std::string_view range) {
+    const std::vector<std::string_view> parts = splitAt(range, ';');
+    if (parts.empty()) return std::nullopt;
+    const std::string_view type = parts.front();
+    Accepted accepted;
+    accepted.yaml = type == "application/yaml";
+    const bool known = accepted.yaml || type == "application/json" || type == "*/*" ||
+                       type == "application/*" || type == "application/vnd.kubernetes.protobuf" ||
+                       type.starts_with("application/com.github.proto-openapi.");
+    if (!known) return std::nullopt;
+    const std::string_view as = parameter(parts, "as");
+    const std::string_view version = parameter(parts, "v");
+    if (as.empty()) return accepted;
+    if (as == "Table")
+        accepted.form = Accepted::Form::Table;
+    else if (as.starts_with("PartialObjectMetadata"))
+        accepted.form = Accepted::Form::Metadata;
+    else if (as == "APIGroupDiscoveryList" && version == "v2")
+        accepted.form = Accepted::Form::Discovery;
+    else
+        return std::nullopt;
+    if (accepted.form != Accepted::Form::Discovery && version != "v1") return std::nullopt;
+    return accepted;
+}
+
+} // namespace
+
+std::optional<Accepted> acceptedBy(std::string_view header) {
+    const std::vector<std::string_view> ranges = splitAt(header, ',');
+    if (ranges.empty()) return Accepted{};
+    for (const std::string_view range : ranges)
+        if (auto accepted = readRange(range)) return accepted;
+    return std::nullopt;
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,247 @@
+#include "app/server/handler/api_handler.h"
+
+#include "api/serving/failures.h"
+#include "app/server/access.h"
+#include "app/server/handler/component_page.h"
+#include "app/server/handler/dates.h"
+#include "app/server/handler/resource_version_epoch.h"
+#include "app/server/kubelet/exec.h"
+#include "app/server/handler/leases.h"
+#include "app/server/kubelet/logs.h"
+#include "app/server/handler/request_info.h"
+#include "app/server/handler/watches.h"
+#include "app/server/handler/world_backend.h"
+#include "base/recover.h"
+
+#include <chrono>
+#include <map>
+
+namespace maqueta::app {
+namespace {
+
+api::Failure unavailable(const std::string& why) {
+    return {503, "ServiceUnavailable", why, base::shareJson({{"retryAfterSeconds", 1}})};
+}
+
+// A request that got no answer from any server.
+api::Failure unanswered(const api::Failure& how) {
+    const std::string said = how.message.empty() ? how.reason.str() : how.message.str();
+    return {504, "Timeout", "no API server has answered: " + said, {}};
+}
+
+} // namespace
+
+std::int64_t ServedCluster::clientsNow() const {
+    using std::chrono::system_clock;
+    return std::chrono::duration_cast<std::chrono::seconds>(system_clock::now().time_since_epoch())
+        .count();
+}
+
+class Desk::Work {
+public:
+    Work(ServedCluster& cluster, ResponseWriter& writer)
+        : cluster_(cluster), writer_(writer), watches_(writer), logs_(writer) {}
+
+    void ask(RequestNumber number, const HttpRequest& http) {
+        const WorldAround around(world());
+        std::string why;
+        const api::ApiServer* server = around.server(why);
+        if (!server) return writer_.respond(number, failureResponse(unavailable(why)));
+        Understood asked = understand(http, server->picture().table, cluster_.clientsNow());
+        using What = Understood::What;
+        if (asked.what == What::Page) return writer_.respond(number, std::move(asked.page));
+        if (asked.what == What::Kubelet) return askKubelet(number, asked, http);
+        if (asked.what == What::Health)
+            return writer_.respond(number, componentPage(asked, around));
+        if (asked.what == What::Write && !asked.request->dryRun)
+            return write(number, std::move(asked), http);
+        if (!eras_.take(*asked.request)) {
+            // The version is one of another stretch of time.
+            const api::Failure failure = api::tooOldVersion(0, server->picture().revision);
+            return writer_.respond(number, failureResponse(failure));
+        }
+        const Watches::Moment moment = momentOf(*server, around);
+        if (asked.what == What::Watch) return watches_.begin(number, std::move(asked), moment);
+        const api::ResponseRef answer = askNow(*server, around, asked.request);
+        writer_.respond(number, answerTo(asked, *answer, moment.shown));
+    }
+
+    void forget(RequestNumber number) {
+        watches_.forget(number);
+        logs_.forget(number);
+        writes_.erase(number);
+    }
+
+    void movedOn() {
+        answerWrites();
+        logs_.tell(world(), shown());
+        if (watches_.empty()) return;
+        const WorldAround around(world());
+        std::string why;
+        const api::ApiServer* server = around.server(why);
+        if (!server) return watches_.endAll();
+        watches_.tell(momentOf(*server, around));
+    }
+
+    void jumped() {
+        answerWrites();
+        for (const auto& [number, write] : writes_)
+            writer_.respond(number, failureResponse(unavailable(
+                                        "the model has gone to another moment meanwhile")));
+        writes_.clear();
+        endStreams();
+        eras_.next();
+    }
+
+    void endStreams() {
+        watches_.endAll();
+        logs_.endAll();
+    }
+
+    void answerOrFail(RequestNumber number, auto&& answer) {
+        if (const auto thrown = base::recover(answer))
+            writer_.respond(number, failureResponse(api::internalError(*thrown)));
+    }
+
+    std::size_t waiting() const { return writes_.size(); }
+
+private:
+    struct Write {
+        std::uint64_t act = 0;
+        Understood asked;
+    };
+
+    const cluster::World& world() const { return cluster_.history().world(); }
+
+    ShownMoment shown() const {
+        const sim::Time now = world().now();
+        return {now, sim::seconds(cluster_.clientsNow() - sim::unixSeconds(now)), eras_.base()};
+    }
+    Watches::Moment momentOf(const api::ApiServer& server, const WorldAround& around) const {
+        return {server, around, shown(), cluster_.clientsNow()};
+    }
+
+    void askKubelet(RequestNumber number, const Understood& asked, const HttpRequest& http) {
+        const auto refuse = [&](const api::Failure& why) {
+            writer_.respond(number, failureResponse(why));
+        };
+        const api::Pod& pod = *asked.container.pod;
+        if (pod.nodeName.empty())
+            return refuse(
+                api::badRequest("pod " + pod.meta.name + " does not have a host assigned"));
+        if (!WorldAround(world()).kubeletAnswers(pod.nodeName))
+            return refuse(
+                {500,
+                 {},
+                 "error dialing backend: dial tcp " + pod.status.hostIp + ":10250: i/o timeout",
+                 {}});
+        if (asked.route.sub == "log") return logs_.begin(number, asked, world(), shown());
+        writer_.respond(number, execInPod(http, asked, cluster_));
+    }
+
+    // A write is an act with its whole body, in the cluster's own time and versions.
+    void write(RequestNumber number, Understood asked, const HttpRequest& http) {
+        cluster::ClientRequest act;
+        act.method = http.method;
+        act.path = http.target;
+        act.contentType = http.method == "PATCH" ? headerText(http, "Content-Type") : "";
+        act.user = userOf(http).name;
+        act.client = headerText(http, "User-Agent");
+        act.session = headerText(http, "Kubectl-Session");
+        if (asked.body) {
+            base::Json body = asked.body->value;
+            eras_.take(body);
+            shiftDates(body, asked.resource.kind, sim::Duration{} - shown().ahead);
+            act.body = std::make_shared<const base::Json>(std::move(body));
+        }
+        if (answeredLease(number, asked, act)) return;
+        const std::uint64_t actNumber = cluster_.history().journal().nextNumber();
+        if (const base::Status status = cluster_.act(std::move(act)); !status)
+            return writer_.respond(number, failureResponse(unavailable(status.error().message)));
+        writes_.insert_or_assign(number, Write{actNumber, std::move(asked)});
+    }
+
+    // A client renews its Lease by its own clock. Unless the cluster's runs too, that must neither
+    // move time nor start a branch: the write is tried as a dry run, and the client keeps leading.
+    // False when the write is to be an act like any other.
+    bool answeredLease(RequestNumber number, Understood& asked, const cluster::ClientRequest& act) {
+        using Time = ServedCluster::Time;
+        const LeaseWrite write = leaseWriteOf(act);
+        if (write == LeaseWrite::None) return false;
+        const std::int64_t now = cluster_.clientsNow();
+        if (write == LeaseWrite::Claim && leases_.heldByAnother(act, now)) {
+            writer_.respond(number,
+                            failureResponse(api::conflict(*asked.request, asked.route.name,
+                                                          "another client holds the Lease")));
+            return true;
+        }
+        const Time time = cluster_.time();
+        if (time == Time::Runs || (time == Time::Stands && write == LeaseWrite::Claim)) {
+            leases_.forget(act);
+            return false;
+        }
+        const WorldAround around(world());
+        std::string why;
+        asked.request->dryRun = true;
+        asked.request->json = base::shareJson(*act.body);
+        const api::ResponseRef answer = askNow(*around.server(why), around, asked.request);
+        if (answer->ok()) leases_.hold(act, now);
+        if (!act.session.empty()) // a person reads it, while a controller would fill its log
+            asked.warnings.emplace_back("this renewal is not stored: the model's clock stands, or "
+                                        "it is in the past");
+        writer_.respond(number, answerTo(asked, *answer, shown()));
+        return true;
+    }
+
+    void answerWrites() {
+        for (auto next = writes_.begin(); next != writes_.end();) {
+            const RequestNumber number = next->first;
+            const Write& write = next->second;
+            const api::Response* answer = cluster_.history().answerTo(write.act);
+            if (!answer) {
+                ++next;
+                continue;
+            }
+            answerOrFail(number, [&] {
+                writer_.respond(number, answer->code == 0
+                                            ? failureResponse(unanswered(answer->failure))
+                                            : answerTo(write.asked, *answer, shown()));
+            });
+            next = writes_.erase(next);
+        }
+    }
+
+    ServedCluster& cluster_;
+    ResponseWriter& writer_;
+    Watches watches_;
+    Logs logs_;
+    Eras eras_;
+    UnstoredLeases leases_;
+    std::map<RequestNumber, Write> writes_;
+};
+
+Desk::Desk(ServedCluster& cluster, ResponseWriter& writer)
+    : work_(std::make_unique<Work>(cluster, writer)) {}
+Desk::~Desk() = default;
+
+void Desk::ask(RequestNumber number, HttpRequest request) {
+    // No text that is not UTF-8 gets further than this; readBody() sees to the body.
+    request.target = base::validUtf8(request.target);
+    for (auto& [name, value] : request.headers) value = base::validUtf8(value);
+    work_->answerOrFail(number, [&] { work_->ask(number, request); });
+}
+void Desk::forget(RequestNumber number) {
+    work_->forget(number);
+}
+void Desk::movedOn() {
+    // Clients whose watches have ended begin anew, and hear then what is wrong.
+    if (base::recover([&] { work_->movedOn(); })) work_->endStreams();
+}
+void Desk::jumped() {
+    work_->jumped();
+}
+std::size_t Desk::waiting() const {
+    return work_->waiting();
+}
+
+} // namespace maqueta::app

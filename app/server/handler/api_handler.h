@@ -1,0 +1,62 @@
+// Answers real clients (kubectl, helm, client libraries) as the API servers of a model cluster
+// would: what a request means, and what its answer is. Knows no sockets.
+//
+// Lives on the cluster's thread. Reads and watches are answered from the shown moment and send no
+// messages. A write is an act like any other: it goes through the load balancer and is answered
+// when the cluster has run on far enough.
+#pragma once
+
+#include "app/server/transport/http.h"
+#include "history/history.h"
+
+#include <cstddef>
+#include <memory>
+
+namespace maqueta::app {
+
+// The cluster behind a desk: the history of a headless run, or the one of the window's player.
+class ServedCluster {
+public:
+    virtual ~ServedCluster() = default;
+    virtual const history::History& history() const = 0;
+    // Does it at the shown moment, as if a person had.
+    virtual base::Status act(cluster::Intervention what) = 0;
+    // What the clients' clocks show, in seconds since 1970: the shown moment is their now. The
+    // system's clock, unless a test says otherwise.
+    virtual std::int64_t clientsNow() const;
+    // How time passes at the shown moment. It decides which writes of a Lease are stored.
+    enum class Time : std::uint8_t {
+        Runs,
+        Stands, // it is paused, or as good as paused while something is told
+        Known   // what comes next is known already, and an act would replace it
+    };
+    virtual Time time() const { return Time::Runs; }
+};
+
+class Desk {
+public:
+    // Both must outlive the desk.
+    Desk(ServedCluster& cluster, ResponseWriter& writer);
+    ~Desk();
+    Desk(const Desk&) = delete;
+    Desk& operator=(const Desk&) = delete;
+
+    void ask(RequestNumber number, HttpRequest request);
+    void forget(RequestNumber number);
+
+    // The shown moment has run on: writes that were answered meanwhile get their answer, and
+    // watches what has changed. To be called after every step of the clock.
+    void movedOn();
+    // It has jumped: a seek, an undo, another branch. Watches end, versions of before are gone, and
+    // writes that nobody will answer any more fail.
+    void jumped();
+
+    // How many writes wait for the cluster. While there are any, the film has to run.
+    std::size_t waiting() const;
+
+private:
+    class Work;
+    std::unique_ptr<Work> work_;
+};
+
+} // namespace maqueta::app

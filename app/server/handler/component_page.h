@@ -1,0 +1,12 @@
+// "/api/v1/componentstatuses": what an API server hears when it asks the scheduler and the
+// controller manager of its machine, and etcd, how they are.
+#pragma once
+
+#include "app/server/handler/request_info.h"
+#include "app/server/handler/world_backend.h"
+
+namespace maqueta::app {
+
+HttpResponse componentPage(const Understood& asked, const WorldAround& around);
+
+} // namespace maqueta::app

@@ -1,0 +1,172 @@
+#include "app/server/handler/request_info.h"
+
+#include "api/serving/failures.h"
+#include "app/server/handler/body.h"
+#include "app/server/discovery/discovery_pages.h"
+#include "app/server/discovery/open_api.h"
+#include "app/server/handler/reviews.h"
+
+namespace maqueta::app {
+namespace {
+
+Understood page(HttpResponse response) {
+    Understood result;
+    result.page = std::move(response);
+    return result;
+}
+
+api::Failure notAcceptable() {
+    return {406, "NotAcceptable",
+            "406: Not Acceptable\n\nAvailable representations: application/json, "
+            "application/yaml, application/vnd.kubernetes.protobuf, "
+            "application/json;stream=watch, application/vnd.kubernetes.protobuf;stream=watch",
+            base::shareJson(base::Json::object())};
+}
+
+HttpResponse noSuchPage() {
+    HttpResponse response;
+    response.status = 404;
+    response.contentType = "text/plain; charset=utf-8";
+    response.body = "404 page not found\n";
+    return response;
+}
+
+// With the empty details that the API server gives where it never came to an object.
+api::Failure withDetails(api::Failure failure) {
+    if (!failure.details) failure.details = base::shareJson(base::Json::object());
+    return failure;
+}
+
+bool servesGroup(const api::http::Route& route, const store::Table& definitions) {
+    api::http::Url url;
+    url.path = route.group.empty() ? std::vector<std::string>{"api", route.version}
+                                   : std::vector<std::string>{"apis", route.group, route.version};
+    return discoveryPage(url, {}, definitions).has_value();
+}
+
+api::Failure strictFailure(const api::http::Resource& resource, const std::string& why) {
+    const std::string version = resource.apiVersion.substr(resource.apiVersion.find('/') + 1);
+    return api::badRequest(resource.kindName + " in version \"" + version +
+                           "\" cannot be handled as a " + resource.kindName +
+                           ": strict decoding error: " + why);
+}
+
+// The body, and what is said about members that stand in it twice.
+std::optional<api::Failure> takeBody(const HttpRequest& http, Understood& asked) {
+    auto body = readBody(http.body, headerText(http, "Content-Type"), asked.resource.kindName);
+    if (auto* failure = std::get_if<api::Failure>(&body)) return std::move(*failure);
+    Body& read = std::get<Body>(body);
+    asked.body = std::move(read.json);
+    const std::string validation = asked.url.value("fieldValidation");
+    if (read.duplicates.empty() || validation == "Ignore") return std::nullopt;
+    if (validation != "Strict") {
+        asked.warnings = std::move(read.duplicates);
+        return std::nullopt;
+    }
+    std::string list;
+    for (const std::string& one : read.duplicates) list += (list.empty() ? "" : ", ") + one;
+    return strictFailure(asked.resource, list);
+}
+
+HttpResponse reviewPage(const HttpRequest& http, const api::http::Route& route,
+                        const Review& about) {
+    if (http.method != "POST") return failureResponse(api::http::methodNotAllowed());
+    auto body = readBody(http.body, headerText(http, "Content-Type"), reviewKind(route));
+    if (const auto* failure = std::get_if<api::Failure>(&body)) return failureResponse(*failure);
+    const base::JsonRef& json = std::get<Body>(body).json;
+    auto answer = answerReview(route, json ? json->value : base::Json(), about);
+    if (const auto* failure = std::get_if<api::Failure>(&answer)) return failureResponse(*failure);
+    return jsonResponse(201, std::get<base::Json>(answer));
+}
+
+bool leadsIntoContainers(const api::http::Route& route) {
+    const std::string way = route.sub.substr(0, route.sub.find('/'));
+    return route.group.empty() && (way == "log" || way == "exec" || way == "attach" ||
+                                   way == "portforward" || way == "proxy");
+}
+
+Understood forKubelet(Understood asked, const store::Table& objects) {
+    const api::http::Route& route = asked.route;
+    asked.page = failureResponse(api::badRequest(
+        "no program runs in the containers of this model, so \"" + route.sub + "\" leads nowhere"));
+    if (route.plural != "pods" || (route.sub != "log" && route.sub != "exec")) return asked;
+    auto container = containerFor(asked.url, route, objects);
+    if (const auto* failure = std::get_if<api::Failure>(&container))
+        return page(failureResponse(*failure));
+    asked.what = Understood::What::Kubelet;
+    asked.container = std::get<PodContainer>(std::move(container));
+    return asked;
+}
+
+} // namespace
+
+Understood understand(const HttpRequest& http, const store::Table& objects, std::int64_t unixNow) {
+    Understood asked;
+    asked.url = api::http::parseUrl(http.target);
+    const auto accepted = acceptedBy(headerText(http, "Accept"));
+    if (!accepted) return page(failureResponse(notAcceptable()));
+    const auto route = api::http::routeOf(asked.url);
+    const User user = userOf(http);
+    const Wish wish = wishOf(http, asked.url, route ? &*route : nullptr);
+    if (!user.isMaster() && !mayDo(objects, user, wish))
+        return page(failureResponse(forbidden(user, wish)));
+    if (http.method == "GET" || http.method == "HEAD") {
+        if (auto found = discoveryPage(asked.url, *accepted, objects))
+            return page(*std::move(found));
+        if (auto found = openApiPage(asked.url, headerText(http, "Accept"), objects))
+            return page(*std::move(found));
+    }
+    if (!route || !servesGroup(*route, objects)) return page(noSuchPage());
+    if (!reviewKind(*route).empty())
+        return page(reviewPage(http, *route, {user, unixNow, objects}));
+    asked.route = *route;
+    if (leadsIntoContainers(*route)) return forKubelet(std::move(asked), objects);
+    asked.style.accepted = *accepted;
+    asked.style.includeObject = asked.url.value("includeObject");
+    const auto resource = api::http::findResource(objects, *route);
+    if (!resource) {
+        asked.page = failureResponse(withDetails(api::noSuchResource()));
+        const bool health = http.method == "GET" && route->group.empty() &&
+                            route->plural == "componentstatuses" && route->sub.empty();
+        if (health) asked.what = Understood::What::Health;
+        return asked;
+    }
+    asked.resource = *resource;
+    if (auto failure = takeBody(http, asked)) return page(failureResponse(*failure));
+
+    const api::http::Call call{.method = http.method,
+                               .contentType = headerText(http, "Content-Type"),
+                               .userAgent = headerText(http, "User-Agent"),
+                               .body = asked.body};
+    auto made = api::http::requestOf(call, asked.url, asked.route, asked.resource);
+    if (const auto* failure = std::get_if<api::Failure>(&made)) {
+        const bool lost = failure->code == 404 || failure->code == 405;
+        return page(failureResponse(lost ? withDetails(*failure) : *failure));
+    }
+    asked.request = std::get<base::Ref<api::Request>>(std::move(made));
+    const bool watches = route->watch || asked.url.flag("watch");
+    asked.what = http.method != "GET" ? Understood::What::Write
+                 : watches            ? Understood::What::Watch
+                                      : Understood::What::Read;
+    return asked;
+}
+
+HttpResponse answerTo(const Understood& asked, const api::Response& response,
+                      const ShownMoment& shown) {
+    AnswerStyle style = asked.style;
+    style.shown = shown;
+    HttpResponse http =
+        jsonResponse(response.code, answerBody(response, *asked.request, asked.resource, style),
+                     style.accepted.yaml);
+    const sim::Duration wait = response.failure.retryAfter();
+    if (wait > sim::Duration{})
+        http.headers.emplace_back("Retry-After", std::to_string(wait.wholeSeconds()));
+    const auto warn = [&](std::string_view text) {
+        http.headers.emplace_back("Warning", "299 - " + base::jsonText(text));
+    };
+    for (const std::string& text : asked.warnings) warn(text);
+    for (const base::Text& text : response.warnings) warn(text.view());
+    return http;
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,91 @@
+#include "app/server/handler/world_backend.h"
+
+#include "cluster/transport/load_balancer.h"
+
+namespace maqueta::app {
+
+using cluster::ProcessKind;
+
+bool WorldAround::isThere(network::ProcessId id) const {
+    if (!id.valid()) return false;
+    const auto& process = world_.process(id);
+    return process.running && !process.paused && world_.plugged(process.machine);
+}
+
+network::ProcessId WorldAround::chosen() const {
+    const network::ProcessId balancer = world_.balancerProcess();
+    if (!balancer.valid()) return world_.anyApiServer();
+    if (!isThere(balancer)) return {};
+    cluster::LoadBalancer next = world_.balancer(world_.process(balancer));
+    return next.choose();
+}
+
+const api::ApiServer* WorldAround::server(std::string& why) const {
+    for (std::uint32_t i = 0; i < world_.machineCount(); ++i) {
+        const cluster::World::Machine& machine = world_.machine({i});
+        if (machine.spec.role != cluster::Role::Client || !machine.exists) continue;
+        if (machine.on && world_.plugged({i})) break;
+        why = "the client's machine is not on the network";
+        return nullptr;
+    }
+    const network::ProcessId server = chosen();
+    if (isThere(server)) return &world_.apiServer(world_.process(server));
+    const network::ProcessId balancer = world_.balancerProcess();
+    why = balancer.valid() && !isThere(balancer) ? "the load balancer does not answer"
+                                                 : "no API server is ready";
+    return nullptr;
+}
+
+std::vector<ComponentHealth> WorldAround::components() const {
+    const network::ProcessId server = chosen();
+    if (!isThere(server)) return {};
+    const network::MachineId machine = world_.process(server).machine;
+    const auto ask = [&](ProcessKind kind, const char* address) {
+        if (isThere(world_.findProcess(machine, kind))) return std::string();
+        return std::string("Get \"https://") + address + "/healthz\": dial tcp " + address +
+               ": connect: connection refused";
+    };
+    const cluster::World::Electorate electorate = world_.electorate();
+    const bool agrees = electorate.leader.valid() && world_.quorum(electorate).holds();
+    return {{"controller-manager", ask(ProcessKind::ControllerManager, "127.0.0.1:10257")},
+            {"scheduler", ask(ProcessKind::Scheduler, "127.0.0.1:10259")},
+            {"etcd-0", agrees ? "" : "context deadline exceeded"}};
+}
+
+bool WorldAround::kubeletAnswers(const base::Text& node) const {
+    const network::MachineId machine = world_.findMachine(node);
+    return machine.valid() && isThere(world_.findProcess(machine, ProcessKind::Kubelet));
+}
+
+const node::ContainerRecord* WorldAround::recordOf(const PodContainer& container) const {
+    const api::Pod& pod = *container.pod;
+    if (!kubeletAnswers(pod.nodeName)) return nullptr;
+    const node::PodRecord* record =
+        world_.runtime(world_.findMachine(pod.nodeName)).find(pod.meta.uid);
+    return record ? record->find(container.name) : nullptr;
+}
+
+store::ResponseRef WorldAround::ask(const store::Request& request) const {
+    const cluster::World::Electorate electorate = world_.electorate();
+    if (electorate.leader.valid() && world_.quorum(electorate).holds())
+        return world_.member(world_.process(electorate.leader))
+            .store()
+            .range(request.as<store::RangeRequest>());
+    auto none = base::makeRef<store::Response>();
+    none->error = store::ErrorCode::Timeout;
+    return none;
+}
+
+std::optional<api::MetricsSample> WorldAround::measure(const base::Text& node,
+                                                       api::MetricsScrape question) const {
+    if (!kubeletAnswers(node)) return std::nullopt;
+    const network::MachineId machine = world_.findMachine(node);
+    const network::ProcessId kubelet = world_.findProcess(machine, ProcessKind::Kubelet);
+    const sim::Time now = world_.localTime(machine);
+    const node::Runtime& runtime = world_.runtime(machine);
+    return api::MetricsSample{question.round,
+                              world_.kubelet(world_.process(kubelet)).usage(runtime, now),
+                              runtime.podUsages(now)};
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,37 @@
+// `kubectl logs`: what the model knows of a container. It started, worked on requests, and ended.
+#pragma once
+
+#include "app/server/handler/request_info.h"
+#include "app/server/handler/world_backend.h"
+
+#include <map>
+
+namespace maqueta::app {
+
+class Logs {
+public:
+    explicit Logs(ResponseWriter& writer) : writer_(writer) {}
+
+    // With `follow` the answer goes on until the container ends.
+    void begin(RequestNumber number, const Understood& asked, const cluster::World& world,
+               const ShownMoment& shown);
+    void tell(const cluster::World& world, const ShownMoment& shown);
+    void forget(RequestNumber number) { followers_.erase(number); }
+    void endAll();
+
+private:
+    struct Reader {
+        PodContainer of;
+        std::uint64_t run = 0; // of the container
+        sim::Time from;        // it has all earlier lines
+        bool timestamps = false;
+        bool over = false;
+    };
+    static std::vector<std::string> read(Reader& reader, const cluster::World& world,
+                                         const ShownMoment& shown);
+
+    ResponseWriter& writer_;
+    std::map<RequestNumber, Reader> followers_;
+};
+
+} // namespace maqueta::app

@@ -1,0 +1,32 @@
+#include "app/server/kubelet/pod_container.h"
+
+#include "api/serving/failures.h"
+
+namespace maqueta::app {
+
+std::variant<PodContainer, api::Failure> containerFor(const api::http::Url& url,
+                                                      const api::http::Route& route,
+                                                      const store::Table& objects) {
+    const store::KeyValue* found = objects.find(api::keyOf(api::Kind::Pod, route.ns, route.name));
+    if (!found) {
+        api::Request request;
+        request.kind = api::Kind::Pod;
+        return api::notFound(request, route.name);
+    }
+    const base::Ref<const api::Pod> pod(&api::objectAs<api::Pod>(*found->value));
+    const std::string wanted = url.value("container");
+    if (wanted.empty()) {
+        std::string names;
+        for (const api::Container& each : pod->spec->containers)
+            names.append(names.empty() ? "" : " ").append(each.name);
+        if (pod->spec->containers.size() == 1) return PodContainer{pod, names};
+        return api::badRequest("a container name must be specified for pod " + route.name +
+                               ", choose one of: [" + names + "]");
+    }
+    for (const auto* list : {&pod->spec->containers, &pod->spec->initContainers})
+        for (const api::Container& each : *list)
+            if (each.name == wanted) return PodContainer{pod, wanted};
+    return api::badRequest("container " + wanted + " is not valid for pod " + route.name);
+}
+
+} // namespace maqueta::app

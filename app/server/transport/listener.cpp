@@ -1,0 +1,518 @@
+// The only file that pays for compiling Boost.Beast and Asio.
+#include "app/server/transport/listener.h"
+
+#include "app/server/transport/refusal.h"
+#include "base/json.h"
+
+#include <boost/asio.hpp>
+#include <boost/asio/ssl.hpp>
+#include <boost/beast/core/buffers_to_string.hpp>
+#include <boost/beast/http.hpp>
+#include <openssl/crypto.h>
+
+#include <array>
+#include <map>
+#include <optional>
+#include <set>
+#include <sstream>
+#include <thread>
+
+namespace maqueta::app {
+namespace {
+
+namespace asio = boost::asio;
+namespace http = boost::beast::http;
+using boost::system::error_code;
+using Tcp = asio::ip::tcp;
+using Milliseconds = std::chrono::milliseconds;
+
+constexpr unsigned char tlsHandshake = 0x16; // the first byte of every TLS connection
+constexpr Milliseconds farewell{1'000};      // for a client to read the last answer and to go
+constexpr Milliseconds beforeNextTry{100};   // when there is no file descriptor left
+// kubectl drops what comes before it has opened its channels (kubernetes/kubernetes#131189).
+constexpr Milliseconds afterUpgrade{150};
+
+Refusal refusalOf(const error_code& error, const ListenerOptions& options) {
+    if (error == http::error::body_limit)
+        return {413, "RequestEntityTooLarge",
+                "Request entity too large: limit is " + std::to_string(options.mostBodyBytes)};
+    if (error == http::error::header_limit)
+        return {431, "BadRequest",
+                "the request's headers are too large: limit is " +
+                    std::to_string(options.mostHeadBytes)};
+    if (error == http::error::bad_version)
+        return {505, "BadRequest", "the request is not HTTP/1.1"};
+    return {400, "BadRequest", "the request is not well-formed HTTP: " + error.message()};
+}
+
+// A line break would let a value begin a header of its own.
+std::string inOneLine(std::string value) {
+    for (char& c : value)
+        if (c == '\r' || c == '\n' || c == '\0') c = ' ';
+    return value;
+}
+
+} // namespace
+
+class DoorConnection;
+
+// Everything but thread_ is touched on that thread alone.
+class DoorSockets {
+public:
+    DoorSockets(const ListenerOptions& limits, std::string secret, RequestHandler& whoAnswers)
+        : options(limits), token(std::move(secret)), handler(whoAnswers) {}
+
+    base::Status open(const Credentials& credentials);
+    void begin() {
+        accept();
+        thread_ = std::thread([this] { context_.run(); });
+    }
+    void finish();
+    std::uint16_t port() const { return port_; }
+    // Says it to the client that waits for that answer, if it still does. From any thread.
+    template <class Say>
+    void tell(RequestNumber number, Say say) {
+        asio::post(context_, [this, number, say = std::move(say)]() mutable {
+            if (const auto found = open_.find(number); found != open_.end()) say(*found->second);
+        });
+    }
+
+    // For connections.
+    RequestNumber ask(DoorConnection& connection, HttpRequest request);
+    void answered(RequestNumber number) { open_.erase(number); }
+    void forget(RequestNumber number);
+    void gone(const std::shared_ptr<DoorConnection>& connection) { connections_.erase(connection); }
+    bool isOwnHost(std::string_view host) const;
+
+    const ListenerOptions options;
+    const std::string token;
+    RequestHandler& handler;
+
+private:
+    void accept();
+
+    std::uint16_t port_ = 0;
+    RequestNumber last_ = 0;
+    std::map<RequestNumber, DoorConnection*> open_;
+    // Without the hint of one thread: with it, posts of other threads overtake those of its own.
+    asio::io_context context_;
+    asio::ssl::context tls_{asio::ssl::context::tls_server};
+    Tcp::acceptor acceptor_{context_};
+    asio::steady_timer nextTry_{context_};
+    std::set<std::shared_ptr<DoorConnection>> connections_;
+    std::thread thread_;
+};
+
+// One client's connection: a request, its answer, the next request. It reads all the time, also
+// while an answer is under way, because only so it hears that the client has gone.
+class DoorConnection : public std::enable_shared_from_this<DoorConnection> {
+public:
+    DoorConnection(DoorSockets& sockets, Tcp::socket socket, asio::ssl::context& tls)
+        : sockets_(sockets), stream_(std::move(socket), tls), deadline_(stream_.get_executor()) {}
+
+    void start() {
+        setDeadline(sockets_.options.headTime);
+        error_code none;
+        socket().set_option(Tcp::no_delay(true), none);
+        socket().async_wait(Tcp::socket::wait_read,
+                            [self = shared_from_this()](const error_code& error) {
+                                error ? self->close() : self->greet();
+                            });
+    }
+
+    void respond(HttpResponse response) {
+        http::response<http::empty_body> head;
+        head.version(11);
+        head.result(static_cast<unsigned>(response.status));
+        head.set(http::field::content_type, inOneLine(std::move(response.contentType)));
+        head.set(http::field::cache_control, "no-cache, private");
+        for (auto& [name, value] : response.headers) head.insert(name, inOneLine(std::move(value)));
+        if (response.status == switchingProtocols) return upgrade(head, std::move(response.body));
+        head.keep_alive(keepAlive_);
+        goesOn_ = response.goesOn;
+        if (goesOn_)
+            head.chunked(true);
+        else
+            head.content_length(response.body.size());
+        writeHead(head);
+        if (goesOn_) {
+            piece(response.body);
+        } else {
+            if (!headOnly_) write(std::move(response.body));
+            finishAnswer();
+        }
+    }
+    void piece(const std::string& bytes) {
+        if (!goesOn_ || headOnly_ || bytes.empty()) return;
+        write(boost::beast::buffers_to_string(http::make_chunk(asio::buffer(bytes))));
+        if (next_.size() > sockets_.options.mostWaitingBytes) close();
+    }
+    void end() {
+        if (!goesOn_) return;
+        goesOn_ = false;
+        if (!headOnly_) write(boost::beast::buffers_to_string(http::make_chunk_last()));
+        finishAnswer();
+    }
+
+    // The listener closes.
+    void dismiss() {
+        keepAlive_ = false;
+        if (number_ != 0) sockets_.forget(number_);
+        if (goesOn_)
+            end();
+        else if (number_ != 0)
+            respond(answerOf({503, "ServiceUnavailable", "the cluster is no longer served"}));
+        if (state_ != State::Leaving) return close();
+        setDeadline(farewell);
+    }
+
+    void close() {
+        if (state_ == State::Closed) return;
+        state_ = State::Closed;
+        deadline_.cancel();
+        error_code none;
+        socket().close(none);
+        if (number_ != 0) sockets_.forget(number_);
+        sockets_.gone(shared_from_this());
+    }
+
+private:
+    enum class State { Reading, Answering, Leaving, Closed };
+
+    Tcp::socket& socket() { return stream_.next_layer(); }
+
+    void writeHead(const http::response_header<>& head) {
+        std::ostringstream text;
+        text << head;
+        write(std::move(text).str());
+    }
+    void upgrade(const http::response_header<>& head, std::string conversation) {
+        writeHead(head);
+        keepAlive_ = false;
+        sockets_.answered(std::exchange(number_, 0));
+        deadline_.expires_after(afterUpgrade);
+        deadline_.async_wait(
+            [self = shared_from_this(), bytes = std::move(conversation)](const error_code& error) {
+                if (error) return;
+                self->write(bytes);
+                self->finishAnswer();
+            });
+    }
+
+    void greet() {
+        unsigned char first = 0;
+        error_code error;
+        socket().receive(asio::buffer(&first, 1), Tcp::socket::message_peek, error);
+        if (error) return close();
+        if (first != tlsHandshake) return refusePlainText();
+        stream_.async_handshake(asio::ssl::stream_base::server,
+                                [self = shared_from_this()](const error_code& failed) {
+                                    if (failed) return self->close();
+                                    self->setDeadline(self->sockets_.options.headTime);
+                                    self->read();
+                                });
+    }
+    // Somebody typed http:// instead of https://.
+    void refusePlainText() {
+        static constexpr std::string_view answer =
+            "HTTP/1.0 400 Bad Request\r\nContent-Type: text/plain\r\nConnection: close\r\n\r\n"
+            "Client sent an HTTP request to an HTTPS server.\n";
+        state_ = State::Leaving;
+        setDeadline(farewell);
+        asio::async_write(
+            socket(), asio::buffer(answer),
+            [self = shared_from_this()](const error_code&, std::size_t) { self->drain(); });
+    }
+
+    void read() {
+        // A client that sends requests ahead of their answers waits when it sent too many.
+        if (reading_ || state_ == State::Closed || input_.size() > sockets_.options.mostHeadBytes)
+            return;
+        reading_ = true;
+        stream_.async_read_some(
+            asio::buffer(chunk_),
+            [self = shared_from_this()](const error_code& error, std::size_t size) {
+                self->reading_ = false;
+                if (self->state_ == State::Leaving) return error ? self->drain() : self->read();
+                if (error) return self->close();
+                self->input_.append(self->chunk_.data(), size);
+                self->understand();
+                self->read();
+            });
+    }
+
+    void understand() {
+        while (state_ == State::Reading && !input_.empty()) {
+            if (!parser_) {
+                parser_.emplace();
+                parser_->header_limit(static_cast<std::uint32_t>(sockets_.options.mostHeadBytes));
+                parser_->body_limit(sockets_.options.mostBodyBytes);
+                checked_ = false;
+                setDeadline(sockets_.options.headTime);
+            }
+            error_code error;
+            const std::size_t used = parser_->put(asio::buffer(input_), error);
+            input_.erase(0, used);
+            if (error && error != http::error::need_more)
+                return refuse(refusalOf(error, sockets_.options));
+            if (parser_->is_header_done() && !checked_) {
+                checked_ = true;
+                if (const auto refusal = check(parser_->get())) return refuse(*refusal);
+                setDeadline(sockets_.options.bodyTime);
+                if (!parser_->is_done() &&
+                    boost::beast::iequals(parser_->get()[http::field::expect], "100-continue"))
+                    write("HTTP/1.1 100 Continue\r\n\r\n");
+            }
+            if (parser_->is_done()) return ask();
+            if (error == http::error::need_more && used == 0) return;
+        }
+    }
+
+    // What is wrong with a request, told by its head: nobody's body is read before.
+    std::optional<Refusal> check(const http::request<http::string_body>& request) const {
+        if (request.version() != 11)
+            return Refusal{505, "BadRequest", "the request is not HTTP/1.1"};
+        if (request.count(http::field::host) != 1 || !request.target().starts_with('/'))
+            return Refusal{400, "BadRequest", "the request needs one Host and a path"};
+        if (const std::string host(request[http::field::host]); !sockets_.isOwnHost(host))
+            return Refusal{403, "Forbidden",
+                           "this cluster answers as 127.0.0.1 only, not as " + base::excerpt(host)};
+        if (request.count(http::field::origin) != 0)
+            return Refusal{403, "Forbidden", "this cluster does not answer web pages"};
+        if (!hasToken(request)) return Refusal{401, "Unauthorized", "Unauthorized"};
+        if (!isMethodOfTheApi(std::string_view(request.method_string())))
+            return Refusal{405, "MethodNotAllowed",
+                           "the server does not allow this method on the requested resource"};
+        return {};
+    }
+    bool hasToken(const http::request<http::string_body>& request) const {
+        constexpr std::string_view scheme = "Bearer ";
+        const std::string given(request[http::field::authorization]);
+        // The time that it takes tells nothing about the token.
+        return request.count(http::field::authorization) == 1 &&
+               given.size() == scheme.size() + sockets_.token.size() &&
+               boost::beast::iequals(given.substr(0, scheme.size()), scheme) &&
+               CRYPTO_memcmp(given.data() + scheme.size(), sockets_.token.data(),
+                             sockets_.token.size()) == 0;
+    }
+
+    void ask() {
+        http::request<http::string_body> message = parser_->release();
+        parser_.reset();
+        HttpRequest request{.method = std::string(message.method_string()),
+                            .target = std::string(message.target()),
+                            .headers = {},
+                            .body = std::move(message.body())};
+        for (const auto& field : message)
+            if (field.name() != http::field::authorization) // it has done its work
+                request.headers.emplace_back(field.name_string(), field.value());
+        keepAlive_ = message.keep_alive();
+        headOnly_ = message.method() == http::verb::head;
+        state_ = State::Answering;
+        deadline_.cancel();
+        number_ = sockets_.ask(*this, std::move(request));
+    }
+
+    void refuse(const Refusal& refusal) {
+        keepAlive_ = false;
+        headOnly_ = false;
+        state_ = State::Answering;
+        respond(answerOf(refusal));
+    }
+
+    void finishAnswer() {
+        if (state_ == State::Closed) return;
+        if (number_ != 0) sockets_.answered(std::exchange(number_, 0));
+        if (!keepAlive_) {
+            state_ = State::Leaving;
+            setDeadline(sockets_.options.bodyTime); // to read the answer
+            if (!writing_) leave();
+            return;
+        }
+        state_ = State::Reading;
+        setDeadline(sockets_.options.idleTime);
+        understand();
+        read();
+    }
+
+    void write(std::string bytes) {
+        if (state_ == State::Closed) return;
+        if (next_.empty())
+            next_ = std::move(bytes);
+        else
+            next_ += bytes;
+        if (!writing_) flush();
+    }
+    void flush() {
+        if (next_.empty()) return;
+        writing_ = true;
+        sending_ = std::exchange(next_, {});
+        asio::async_write(stream_, asio::buffer(sending_),
+                          [self = shared_from_this()](const error_code& error, std::size_t) {
+                              self->writing_ = false;
+                              if (error) return self->close();
+                              self->sending_ = {};
+                              self->flush();
+                              if (!self->writing_ && self->state_ == State::Leaving) self->leave();
+                          });
+    }
+
+    // The last answer is written. The client may still be sending: if its bytes met a closed
+    // socket, the system would throw the answer away with them.
+    void leave() {
+        setDeadline(farewell);
+        read();
+        stream_.async_shutdown([self = shared_from_this()](const error_code&) { self->drain(); });
+    }
+    void drain() {
+        if (state_ == State::Closed || std::exchange(draining_, true)) return;
+        error_code none;
+        socket().shutdown(Tcp::socket::shutdown_send, none);
+        drainOn();
+    }
+    void drainOn() {
+        socket().async_read_some(asio::buffer(chunk_),
+                                 [self = shared_from_this()](const error_code& error, std::size_t) {
+                                     error ? self->close() : self->drainOn();
+                                 });
+    }
+
+    void setDeadline(Milliseconds time) {
+        if (state_ == State::Closed) return;
+        deadline_.expires_after(time);
+        deadline_.async_wait([self = shared_from_this()](const error_code& error) {
+            // It may have been set anew while this call was on its way.
+            if (error || self->deadline_.expiry() > asio::steady_timer::clock_type::now()) return;
+            if (self->state_ == State::Reading && self->parser_)
+                self->refuse({408, "Timeout", "the request did not come in time"});
+            else
+                self->close();
+        });
+    }
+
+    DoorSockets& sockets_;
+    asio::ssl::stream<Tcp::socket> stream_;
+    asio::steady_timer deadline_;
+    State state_ = State::Reading;
+    RequestNumber number_ = 0; // of the request that is being answered
+    std::array<char, 16384> chunk_{};
+    std::string input_; // read, and not yet understood
+    std::optional<http::request_parser<http::string_body>> parser_;
+    std::string sending_, next_;
+    bool checked_ = false;
+    bool reading_ = false;
+    bool writing_ = false;
+    bool draining_ = false;
+    bool keepAlive_ = false;
+    bool headOnly_ = false;
+    bool goesOn_ = false;
+};
+
+base::Status DoorSockets::open(const Credentials& credentials) {
+    const auto failed = [this](const error_code& error) -> base::Status {
+        const base::SentenceFields port{{"port", std::to_string(options.port)}};
+        if (error == asio::error::address_in_use)
+            return base::refusal(
+                {MAQUETA_TEXT("Refusals", "port {port} is taken by another program"), port});
+        return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot listen on port {port}"), port},
+                                 error.value(), {});
+    };
+    error_code error;
+    tls_.set_options(asio::ssl::context::no_tlsv1 | asio::ssl::context::no_tlsv1_1 |
+                     asio::ssl::context::single_dh_use);
+    SSL_CTX_set_mode(tls_.native_handle(), SSL_MODE_RELEASE_BUFFERS); // idle ones need little
+    tls_.use_certificate(asio::buffer(credentials.certificate), asio::ssl::context::pem, error);
+    if (!error) tls_.use_private_key(asio::buffer(credentials.key), asio::ssl::context::pem, error);
+    if (error)
+        return base::refusal({MAQUETA_TEXT("Refusals", "cannot make a certificate: {why}"),
+                              {{"why", error.message()}}});
+    const Tcp::endpoint here(asio::ip::address_v4::loopback(), options.port);
+    if (acceptor_.open(here.protocol(), error)) return failed(error);
+    if (acceptor_.set_option(Tcp::acceptor::reuse_address(true), error)) return failed(error);
+    if (acceptor_.bind(here, error)) return failed(error);
+    if (acceptor_.listen(asio::socket_base::max_listen_connections, error)) return failed(error);
+    port_ = acceptor_.local_endpoint(error).port();
+    return {};
+}
+
+void DoorSockets::accept() {
+    acceptor_.async_accept([this](const error_code& error, Tcp::socket socket) {
+        if (!acceptor_.is_open()) return;
+        if (error) {
+            nextTry_.expires_after(beforeNextTry);
+            nextTry_.async_wait([this](const error_code& stopped) {
+                if (!stopped) accept();
+            });
+            return;
+        }
+        if (connections_.size() < options.mostConnections) {
+            const auto connection =
+                std::make_shared<DoorConnection>(*this, std::move(socket), tls_);
+            connections_.insert(connection);
+            connection->start();
+        }
+        accept();
+    });
+}
+
+void DoorSockets::finish() {
+    asio::post(context_, [this] {
+        error_code none;
+        acceptor_.close(none);
+        nextTry_.cancel();
+        const auto all = connections_;
+        for (const auto& connection : all) connection->dismiss();
+    });
+    thread_.join(); // when the last connection has gone
+}
+
+RequestNumber DoorSockets::ask(DoorConnection& connection, HttpRequest request) {
+    const RequestNumber number = ++last_;
+    open_.emplace(number, &connection);
+    handler.ask(number, std::move(request));
+    return number;
+}
+
+void DoorSockets::forget(RequestNumber number) {
+    if (open_.erase(number) > 0) handler.forget(number);
+}
+
+bool DoorSockets::isOwnHost(std::string_view host) const {
+    const std::string port = ":" + std::to_string(port_);
+    return host == "127.0.0.1" + port || boost::beast::iequals(host, "localhost" + port);
+}
+
+Listener::Listener(std::unique_ptr<DoorSockets> sockets) : sockets_(std::move(sockets)) {}
+
+base::Result<std::unique_ptr<Listener>> Listener::open(const ListenerOptions& options,
+                                                       const Credentials& credentials,
+                                                       RequestHandler& handler) {
+    auto sockets = std::make_unique<DoorSockets>(options, credentials.token, handler);
+    if (base::Status opened = sockets->open(credentials); !opened) return opened.error();
+    sockets->begin();
+    return std::unique_ptr<Listener>(new Listener(std::move(sockets)));
+}
+
+Listener::~Listener() {
+    sockets_->finish();
+}
+
+std::uint16_t Listener::port() const {
+    return sockets_->port();
+}
+
+void Listener::respond(RequestNumber number, HttpResponse response) {
+    sockets_->tell(number, [response = std::move(response)](DoorConnection& client) mutable {
+        client.respond(std::move(response));
+    });
+}
+
+void Listener::piece(RequestNumber number, std::string bytes) {
+    sockets_->tell(number, [bytes = std::move(bytes)](DoorConnection& c) { c.piece(bytes); });
+}
+
+void Listener::end(RequestNumber number) {
+    sockets_->tell(number, [](DoorConnection& client) { client.end(); });
+}
+
+} // namespace maqueta::app

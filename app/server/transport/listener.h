@@ -1,0 +1,54 @@
+// The door's sockets: HTTPS on 127.0.0.1, for whoever has the token.
+//
+// Owns them on a thread of its own and knows nothing of Kubernetes but the form of a refusal. What
+// is no request of an invited client ends here and never reaches the handler: another Host, an
+// Origin (a web page), no token, more bytes than allowed, or bytes that come too slowly.
+#pragma once
+
+#include "app/server/transport/credentials.h"
+#include "app/server/transport/http.h"
+#include "base/result.h"
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+
+namespace maqueta::app {
+
+struct ListenerOptions {
+    std::uint16_t port = 6443; // 0: any that is free
+    std::size_t mostConnections = 512;
+    std::size_t mostHeadBytes = std::size_t{64} << 10; // request line and headers
+    std::size_t mostBodyBytes = std::size_t{3} << 20;  // as kube-apiserver
+    // Of a watch whose client does not read. It is cut off then, and lists anew.
+    std::size_t mostWaitingBytes = std::size_t{16} << 20;
+    std::chrono::milliseconds headTime{10'000}; // for the TLS handshake, and for a request's head
+    std::chrono::milliseconds bodyTime{30'000};
+    std::chrono::milliseconds idleTime{90'000}; // between two requests, as kube-apiserver
+};
+
+class DoorSockets; // of Boost.Asio, which listener.cpp alone reads
+
+class Listener final : public ResponseWriter {
+public:
+    // Listens from now on; the handler must outlive the listener. An error when the port is taken.
+    static base::Result<std::unique_ptr<Listener>>
+    open(const ListenerOptions& options, const Credentials& credentials, RequestHandler& handler);
+    // Ends the watches, tells the handler to forget every open request, and closes all sockets.
+    ~Listener() override;
+    Listener(const Listener&) = delete;
+    Listener& operator=(const Listener&) = delete;
+
+    std::uint16_t port() const;
+
+    void respond(RequestNumber number, HttpResponse response) override;
+    void piece(RequestNumber number, std::string bytes) override;
+    void end(RequestNumber number) override;
+
+private:
+    explicit Listener(std::unique_ptr<DoorSockets> sockets);
+    std::unique_ptr<DoorSockets> sockets_;
+};
+
+} // namespace maqueta::app

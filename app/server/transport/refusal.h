@@ -1,0 +1,20 @@
+// What the door says to a request that it does not let in, in the form in which Kubernetes refuses,
+// so that clients print the message.
+#pragma once
+
+#include "app/server/transport/http.h"
+
+namespace maqueta::app {
+
+struct Refusal {
+    int status;
+    const char* reason; // for programs: "Forbidden"
+    std::string message;
+};
+
+// GET and those others that Kubernetes' API has.
+bool isMethodOfTheApi(std::string_view method);
+
+HttpResponse answerOf(const Refusal& refusal);
+
+} // namespace maqueta::app

@@ -1,0 +1,33 @@
+#include "app/server/transport/wakeup.h"
+
+#include <cerrno>
+#include <cstdint>
+#include <ctime>
+
+namespace maqueta::app {
+
+Bell::Bell() {
+    ::sem_init(&semaphore_, 0, 0);
+}
+
+Bell::~Bell() {
+    ::sem_destroy(&semaphore_);
+}
+
+void Bell::ring() {
+    if (!rung_.exchange(true)) ::sem_post(&semaphore_);
+}
+
+void Bell::wait(std::chrono::milliseconds most) {
+    timespec until{};
+    ::clock_gettime(CLOCK_MONOTONIC, &until);
+    const std::int64_t ns = until.tv_nsec + most.count() * 1'000'000;
+    until.tv_sec += static_cast<std::time_t>(ns / 1'000'000'000);
+    until.tv_nsec = static_cast<long>(ns % 1'000'000'000);
+    int status = 0;
+    do status = ::sem_clockwait(&semaphore_, CLOCK_MONOTONIC, &until);
+    while (status != 0 && errno == EINTR);
+    if (status == 0) rung_ = false;
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,61 @@
+// The window's cluster, open to kubectl and every other client. Lives on the session's thread; only
+// bytes come from the listener's.
+//
+// The shown moment is the clients' now. When it jumps, their watches end.
+#pragma once
+
+#include "app/server/handler/api_handler.h"
+#include "app/server/transport/request_queue.h"
+#include "app/server/transport/kubeconfig.h"
+#include "app/server/transport/listener.h"
+#include "app/playback/player.h"
+
+#include <chrono>
+#include <functional>
+#include <memory>
+#include <optional>
+
+namespace maqueta::app {
+
+class OpenDoor final : public ServedCluster {
+public:
+    // `wake` is called on another thread when a client asks: attend() is to be called soon then.
+    static base::Result<std::unique_ptr<OpenDoor>> open(Player& player, std::function<void()> wake);
+    ~OpenDoor() override;
+
+    const Kubeconfig& kubeconfig() const { return *kubeconfig_; }
+
+    // Hands over what clients ask, and tells them what has happened since the last call.
+    void attend(Player& player);
+    // Another document takes the player's place.
+    void clusterGoes() { seen_.reset(); }
+
+    const history::History& history() const override { return player_->history(); }
+    base::Status act(cluster::Intervention what) override;
+    Time time() const override;
+
+private:
+    // How far the clients know the cluster.
+    struct Seen {
+        sim::Time now;
+        std::size_t acts = 0;
+        std::uint64_t lastAct = 0;
+    };
+    using Clock = std::chrono::steady_clock;
+
+    OpenDoor(Player& player, std::function<void()> wake);
+    void pace(Player& player);
+    Seen here() const;
+    bool wentOn() const; // since then, and did not jump
+
+    Player* player_;
+    Inbox inbox_;
+    std::optional<Seen> seen_;
+    Clock::time_point paced_ = Clock::now();
+    Clock::duration story_; // that clients wait yet for the film to tell of their requests
+    std::unique_ptr<Listener> listener_;
+    std::unique_ptr<Desk> desk_;
+    std::optional<Kubeconfig> kubeconfig_;
+};
+
+} // namespace maqueta::app

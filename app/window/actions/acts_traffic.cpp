@@ -1,0 +1,108 @@
+// Visitors, and requests that somebody follows.
+#include "app/window/actions/acts.h"
+#include "app/window/dialogs/popover.h"
+#include "app/window/dialogs/who_talks_box.h"
+#include "views/style/as_is.h"
+
+#include <QFormLayout>
+#include <QMenu>
+#include <QSpinBox>
+
+#include <algorithm>
+
+namespace maqueta::app {
+
+using views::Part;
+
+// What visitors of a sign ask for (cluster::readAim).
+std::string Acts::aimOf(const Part& sign) const {
+    const std::string ns = sign.ns.toStdString(), name = sign.name.toStdString();
+    if (sign.workload != QLatin1String("Ingress")) return "service/" + ns + "/" + name;
+    const auto now = picture();
+    const cluster::IngressPicture* ingress = now ? now->ingress(ns, name) : nullptr;
+    if (!ingress || ingress->rules.empty()) return "ingress/*";
+    const cluster::IngressRulePicture& first = ingress->rules.front();
+    std::string host = first.host.empty() ? "*" : first.host;
+    // A rule for "*.example.com" is for www.example.com, too.
+    if (host.starts_with("*.")) host.replace(0, 1, "www");
+    return "ingress/" + host + (first.path.starts_with('/') ? "" : "/") + first.path;
+}
+
+void Acts::fillTrafficMenu(QMenu& menu, const Part& part, QPoint at) {
+    if (part.workload == QLatin1String("Visitors")) {
+        const auto now = picture();
+        const std::string name = part.name.toStdString();
+        if (now)
+            for (const cluster::VisitorsPicture& each : now->visitors)
+                if (each.name == name)
+                    menu.addAction(hands(tr("Follow one of them")), this, [this, to = each.to] {
+                        act(cluster::SendRequest{.pod = {}, .workload = {}, .to = to});
+                    });
+        menu.addAction(hands(tr("Send them away")), this, [=, this] {
+            act(cluster::SetVisitors{.name = name, .to = {}, .perSecond = 0});
+        });
+        return;
+    }
+    menu.addAction(hands(tr("Visitors…")), this, [=, this] { askVisitors(part, at); });
+    menu.addAction(hands(tr("Follow a visitor's request")), this, [=, this] {
+        act(cluster::SendRequest{.pod = {}, .workload = {}, .to = aimOf(part)});
+    });
+    menu.addAction(kubectl(tr("Delete the %1").arg(part.workload)), this,
+                   [=, this] { remove(part, at); });
+}
+
+void Acts::showWhoTalks() {
+    if (!window_->findChild<WhoTalksBox*>()) {
+        auto* box = new WhoTalksBox(window_);
+        connect(&session_, &Session::talkKnown, box, [box](const auto& rules) {
+            box->setRules(*rules);
+            box->show();
+            box->activateWindow();
+        });
+    }
+    session_.askWhoTalks();
+}
+
+// Every Service of the cluster, by the name that the pod would use.
+void Acts::fillRequests(QMenu& menu, const Part& part) {
+    const auto now = picture();
+    if (!now || now->services.empty()) return;
+    QMenu* below = menu.addMenu(hands(tr("Follow a request to…")));
+    for (const cluster::ServicePicture& service : now->services) {
+        const QString host = QString::fromStdString(
+            service.ns == part.ns.toStdString() ? service.name : service.name + "." + service.ns);
+        below->addAction(views::menuAsIs(host), this,
+                         [=, this] { request(part, service.ns, service.name); });
+    }
+}
+
+void Acts::request(const Part& from, const std::string& ns, const std::string& service) {
+    const auto now = picture();
+    if (!now) return;
+    std::string to = ns == from.ns.toStdString() ? service : service + "." + ns;
+    const cluster::ServicePicture* asked = now->service(ns, service);
+    if (asked && !asked->ports.empty())
+        to += ":" + asked->ports.front().substr(0, asked->ports.front().find('/'));
+    cluster::SendRequest what{.ns = from.ns.toStdString(), .pod = {}, .workload = {}, .to = to};
+    (from.kind == Part::Kind::Workload ? what.workload : what.pod) = from.name.toStdString();
+    act(std::move(what));
+}
+
+// Those of a sign are called after it: its menu and a drop change the same ones.
+void Acts::askVisitors(const Part& part, QPoint at) {
+    if (part.workload != QLatin1String("Service") && part.workload != QLatin1String("Ingress")) {
+        Q_EMIT refused(tr("Visitors go to a Service: drop them on its sign, under Traffic."));
+        return;
+    }
+    auto* form = new Popover(tr("Visitors of %1").arg(part.name), tr("Let them come"), window_);
+    auto* rate = form->number(0, 100'000, 10, tr(" per s"));
+    form->form()->addRow(tr("Visits"), rate);
+    form->onDone([=, this]() -> QString {
+        act(cluster::SetVisitors{
+            .name = part.name.toStdString(), .to = aimOf(part), .perSecond = rate->value()});
+        return {};
+    });
+    form->openAt(at);
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,192 @@
+// What a person does to pods and to what makes them.
+#include "api/names.h"
+#include "api/system_objects.h"
+#include "app/window/actions/acts.h"
+#include "app/window/dialogs/popover.h"
+#include "views/chrome/chrome.h"
+
+#include <QFormLayout>
+#include <QLineEdit>
+#include <QMenu>
+#include <QSpinBox>
+
+namespace maqueta::app {
+
+using views::Part;
+
+namespace {
+
+bool isOneOf(const QString& kind, std::initializer_list<const char*> kinds) {
+    return std::any_of(kinds.begin(), kinds.end(),
+                       [&](const char* each) { return kind == QLatin1String(each); });
+}
+
+// The copies and the image that a workload has now.
+struct Present {
+    int replicas = 1;
+    QString image;
+};
+Present presentOf(const cluster::Picture* now, const Part& part) {
+    if (!now) return {};
+    const std::string ns = part.ns.toStdString(), name = part.name.toStdString();
+    if (part.workload == QLatin1String("Deployment"))
+        for (const auto& d : now->deployments)
+            if (d.ns == ns && d.name == name) return {d.replicas, QString::fromStdString(d.image)};
+    for (const auto& w : now->workloads)
+        if (w.ns == ns && w.name == name && w.kind == part.workload.toStdString())
+            return {w.wanted, QString::fromStdString(w.image)};
+    return {};
+}
+
+} // namespace
+
+void Acts::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
+    const std::string ns = part.ns.toStdString();
+    const std::string name = part.name.toStdString();
+    menu.addAction(kubectl(tr("Delete the pod")), this, [=, this] {
+        act(cluster::DeleteObject{"Pod", ns, name, {}});
+    });
+    menu.addAction(kubectl(tr("Delete the pod at once (grace period 0)")), this, [=, this] {
+        act(cluster::DeleteObject{"Pod", ns, name, 0});
+    });
+    fillRequests(menu, part);
+    fillPrograms(menu, part, at);
+    const auto now = picture();
+    const cluster::PodPicture* pod = now ? now->pod(ns, name) : nullptr;
+    if (!pod || pod->workloadKind == "Pod") return;
+    const Part owner = views::workloadPart(pod->workloadKind, pod->ns, pod->workload);
+    views::addHeading(menu, QStringLiteral("%1 %2").arg(owner.workload, owner.name));
+    fillWorkloadMenu(menu, owner, at);
+}
+
+void Acts::fillWorkloadMenu(QMenu& menu, const Part& part, QPoint at) {
+    const QString& kind = part.workload;
+    if (isOneOf(kind, {"Visitors", "Service", "Ingress"})) return fillTrafficMenu(menu, part, at);
+    if (isOneOf(kind, {"Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"}))
+        menu.addAction(kubectl(tr("Scale…")), this, [=, this] { askScale(part, at); });
+    if (isOneOf(kind, {"Deployment", "StatefulSet", "DaemonSet"})) {
+        menu.addAction(kubectl(tr("Set image…")), this, [=, this] { askImage(part, at); });
+        menu.addAction(kubectl(tr("Set an image that does not exist")), this, [=, this] {
+            act(cluster::SetImage{.kind = kind.toStdString(),
+                                  .ns = part.ns.toStdString(),
+                                  .name = part.name.toStdString(),
+                                  .container = {},
+                                  .image = "missing.example/none:1"});
+        });
+    }
+    if (kind == QLatin1String("Deployment"))
+        menu.addAction(
+            kubectl(
+                tr("Undo the rollout") + QLatin1Char('\t') +
+                QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_U).toString(QKeySequence::NativeText)),
+            this, [=, this] { undoRollout(part); });
+    fillRequests(menu, part);
+    fillPrograms(menu, part, at);
+    menu.addAction(kubectl(tr("Delete the %1").arg(kind)), this, [=, this] { remove(part, at); });
+}
+
+void Acts::fillPrograms(QMenu& menu, const Part& part, QPoint at) {
+    const bool whole = part.kind == Part::Kind::Workload;
+    menu.addAction(hands(whole ? tr("Load of all its pods…") : tr("Load of its container…")), this,
+                   [=, this] { askUsage(part, at); });
+    QMenu* below = menu.addMenu(hands(whole ? tr("Its programs…") : tr("Its program…")));
+    using How = cluster::Misbehave::How;
+    const std::pair<QString, How> ways[] = {{tr("stops answering: its probes fail"), How::Silent},
+                                            {tr("answers slowly"), How::Slow},
+                                            {tr("answers again"), How::Well},
+                                            {tr("crashes"), How::Crash},
+                                            {tr("runs out of memory"), How::OutOfMemory}};
+    for (const auto& [text, how] : ways)
+        below->addAction(text, this, [this, part, way = how] { misbehave(part, way); });
+}
+
+void Acts::misbehave(const Part& part, cluster::Misbehave::How how) {
+    cluster::Misbehave what{
+        .ns = part.ns.toStdString(), .pod = {}, .workload = {}, .container = {}, .how = how};
+    (part.kind == Part::Kind::Workload ? what.workload : what.pod) = part.name.toStdString();
+    act(std::move(what));
+}
+
+void Acts::undoRollout(const Part& part) {
+    const auto now = picture();
+    if (!now) return;
+    const std::string ns = part.ns.toStdString();
+    std::string name = part.name.toStdString();
+    if (part.kind == Part::Kind::Pod)
+        if (const cluster::PodPicture* pod = now->pod(ns, name)) name = pod->workload;
+    for (const auto& d : now->deployments)
+        if (part && d.ns == ns && d.name == name)
+            return act(cluster::UndoRollout{.ns = ns, .name = name});
+    Q_EMIT refused(tr("Whose rollout? Select a pod of the Deployment first."));
+}
+
+void Acts::askScale(const Part& part, QPoint at) {
+    auto* form = new Popover(tr("Scale %1").arg(part.name), tr("Scale"), window_);
+    auto* replicas = form->number(0, 10'000, presentOf(picture().get(), part).replicas);
+    form->form()->addRow(tr("Replicas"), replicas);
+    form->onDone([=, this]() -> QString {
+        act(cluster::ScaleObject{.kind = part.workload.toStdString(),
+                                 .ns = part.ns.toStdString(),
+                                 .name = part.name.toStdString(),
+                                 .replicas = replicas->value()});
+        return {};
+    });
+    form->openAt(at);
+}
+
+void Acts::askImage(const Part& part, QPoint at) {
+    auto* form = new Popover(tr("Another image for %1").arg(part.name), tr("Set image"), window_);
+    auto* image = new QLineEdit(presentOf(picture().get(), part).image, form);
+    form->form()->addRow(tr("Image"), image);
+    form->onDone([=, this]() -> QString {
+        if (image->text().trimmed().isEmpty()) return tr("Which image?");
+        act(cluster::SetImage{.kind = part.workload.toStdString(),
+                              .ns = part.ns.toStdString(),
+                              .name = part.name.toStdString(),
+                              .container = {},
+                              .image = image->text().trimmed().toStdString()});
+        return {};
+    });
+    form->openAt(at);
+}
+
+void Acts::askUsage(const Part& part, QPoint at) {
+    const bool whole = part.kind == Part::Kind::Workload;
+    auto* form = new Popover(tr("Load of %1").arg(part.name), tr("Set load"), window_);
+    auto* cpu = form->number(0, 256'000, whole ? 1000 : 500, QStringLiteral(" m"));
+    auto* memory = form->number(0, 4'000'000, 256, QStringLiteral(" Mi"));
+    form->form()->addRow(whole ? tr("CPU used by all together") : tr("CPU used"), cpu);
+    form->form()->addRow(whole ? tr("Memory used by each") : tr("Memory used"), memory);
+    form->onDone([=, this]() -> QString {
+        cluster::SetUsage load{.ns = part.ns.toStdString(),
+                               .pod = {},
+                               .container = {},
+                               .cpuMilli = cpu->value(),
+                               .memoryBytes = std::int64_t{memory->value()} << 20};
+        (whole ? load.workload : load.pod) = part.name.toStdString();
+        act(std::move(load));
+        return {};
+    });
+    form->openAt(at);
+}
+
+// Its Deployment is the switch: a person with kubectl turns it on and off in the same way.
+void Acts::askAutoscaler(QPoint at) {
+    auto* form = new Popover(tr("When pods fit nowhere"), tr("Apply"), window_);
+    auto* most = form->number(0, 1000, 3);
+    most->setSpecialValueText(tr("none"));
+    form->form()->addRow(tr("Order at most so many workers"), most);
+    form->onDone([=, this]() -> QString {
+        const std::string name(api::clusterAutoscalerName);
+        if (most->value() > 0)
+            act(cluster::ApplyObjects{.objects = {api::clusterAutoscaler(most->value())},
+                                      .title = name});
+        else
+            act(cluster::DeleteObject{
+                "Deployment", std::string(api::names::systemNamespace), name, {}});
+        return {};
+    });
+    form->openAt(at);
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,138 @@
+#include "app/window/dialogs/clients_box.h"
+
+#include "views/style/as_is.h"
+#include "views/style/fonts.h"
+
+#include <QClipboard>
+#include <QEvent>
+#include <QGuiApplication>
+#include <QHBoxLayout>
+#include <QProcess>
+#include <QStandardPaths>
+#include <QVBoxLayout>
+
+namespace maqueta::app {
+namespace {
+
+constexpr int clientsWidth = 700; // the line of a usual runtime folder fits
+
+// The person's own choice first, then what desktops bring. Empty when there is none.
+QString terminalProgram() {
+    for (const QString& name :
+         {qEnvironmentVariable("TERMINAL"), QStringLiteral("x-terminal-emulator"),
+          QStringLiteral("gnome-terminal"), QStringLiteral("konsole"),
+          QStringLiteral("xfce4-terminal"), QStringLiteral("kitty"), QStringLiteral("alacritty"),
+          QStringLiteral("foot"), QStringLiteral("xterm")})
+        if (const QString path = name.isEmpty() ? name : QStandardPaths::findExecutable(name);
+            !path.isEmpty())
+            return path;
+    return {};
+}
+
+} // namespace
+
+ClientsBox::ClientsBox(Session& session, QWidget* parent)
+    : QDialog(parent)
+    , session_(session)
+    , words_(new QLabel(this))
+    , line_(new QLineEdit(this))
+    , note_(new QLabel(this))
+    , copy_(new QPushButton(this))
+    , terminal_(new QPushButton(this))
+    , stop_(new QPushButton(this))
+    , close_(new QPushButton(this)) {
+    setAttribute(Qt::WA_DeleteOnClose);
+    setObjectName(QStringLiteral("clients"));
+    words_->setWordWrap(true);
+    note_->setWordWrap(true);
+    note_->setObjectName(QStringLiteral("soft"));
+    line_->setObjectName(QStringLiteral("exportLine"));
+    line_->setReadOnly(true);
+    line_->setFont(views::panelMono(13));
+    copy_->setObjectName(QStringLiteral("copy"));
+    terminal_->setObjectName(QStringLiteral("ownTerminal"));
+    stop_->setObjectName(QStringLiteral("stop"));
+    copy_->setDefault(true);
+    auto* paste = new QHBoxLayout;
+    paste->addWidget(line_, 1);
+    paste->addWidget(copy_);
+    auto* buttons = new QHBoxLayout;
+    buttons->addWidget(terminal_);
+    buttons->addStretch();
+    buttons->addWidget(stop_);
+    buttons->addWidget(close_);
+    auto* rows = new QVBoxLayout(this);
+    rows->setContentsMargins(20, 18, 20, 16);
+    rows->setSpacing(12);
+    rows->addWidget(words_);
+    rows->addLayout(paste);
+    rows->addWidget(note_);
+    rows->addLayout(buttons);
+    setMinimumWidth(clientsWidth);
+
+    connect(copy_, &QPushButton::clicked, this,
+            [this] { QGuiApplication::clipboard()->setText(line_->text()); });
+    connect(terminal_, &QPushButton::clicked, this, &ClientsBox::openTerminal);
+    connect(stop_, &QPushButton::clicked, this, [this] {
+        if (state_ == State::Open) return session_.closeDoor();
+        turn(State::Opening);
+        session_.openDoor();
+    });
+    connect(close_, &QPushButton::clicked, this, &QDialog::close);
+    connect(&session_, &Session::doorOpened, this,
+            [this](const QString& file, const QString& line) {
+                kubeconfig_ = file;
+                line_->setText(line);
+                line_->setCursorPosition(0);
+                turn(State::Open);
+            });
+    connect(&session_, &Session::doorClosed, this,
+            [this](const QString& why) { turn(State::Closed, why); });
+    turn(State::Opening);
+    session_.openDoor();
+}
+
+void ClientsBox::turn(State state, const QString& why) {
+    state_ = state;
+    if (state != State::Open) line_->clear();
+    line_->setEnabled(state == State::Open);
+    copy_->setEnabled(state == State::Open);
+    terminal_->setEnabled(state == State::Open && !terminalProgram().isEmpty());
+    stop_->setEnabled(state != State::Opening);
+    retranslate();
+    if (!why.isEmpty()) note_->setText(views::shownAsIs(why));
+}
+
+void ClientsBox::retranslate() {
+    setWindowTitle(tr("Let kubectl in"));
+    words_->setText(state_ == State::Closed
+                        ? tr("Nobody is let in now.")
+                        : tr("kubectl, helm and every other client may talk to this cluster. What "
+                             "they do is seen here, and can be undone. Paste this line into a "
+                             "terminal of this computer:"));
+    const bool missing = QStandardPaths::findExecutable(QStringLiteral("kubectl")).isEmpty();
+    note_->setText(missing ? tr("kubectl is not installed on this computer.")
+                           : tr("Only programs of yours on this computer can come in."));
+    line_->setAccessibleName(tr("The line for the terminal"));
+    copy_->setText(tr("Copy"));
+    terminal_->setText(tr("Open in my own terminal"));
+    stop_->setText(state_ == State::Closed ? tr("Let them in again") : tr("Stop"));
+    close_->setText(tr("Close"));
+}
+
+void ClientsBox::openTerminal() {
+    QProcess terminal;
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(QStringLiteral("KUBECONFIG"), kubeconfig_);
+    terminal.setProcessEnvironment(environment);
+    terminal.setProgram(terminalProgram());
+    terminal.setWorkingDirectory(QStandardPaths::writableLocation(QStandardPaths::HomeLocation));
+    if (!terminal.startDetached()) note_->setText(tr("The terminal did not start."));
+}
+
+void ClientsBox::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) retranslate();
+    QDialog::changeEvent(event);
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,251 @@
+#include "app/window/dialogs/import_review.h"
+
+#include "views/style/colours.h"
+#include "views/style/texts.h"
+#include "views/style/trace_words.h"
+
+#include <QDir>
+#include <QEvent>
+#include <QFileInfo>
+#include <QHBoxLayout>
+#include <QScrollBar>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <map>
+
+namespace maqueta::app {
+namespace {
+
+constexpr int reviewWidth = 620;
+constexpr int leastReview = 180;
+constexpr int mostReview = 460;
+constexpr qsizetype mostListed = 10; // in a row
+
+QString asWords(std::string_view text) {
+    return QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size()));
+}
+
+// "statefulset.apps/db": "db".
+QString nameIn(const std::string& title) {
+    return asWords(title).section(QLatin1Char('/'), -1);
+}
+
+QString kindOf(const manifest::ReviewedObject& object) {
+    return asWords(object.manifest.json["kind"].get_ref<const std::string&>());
+}
+
+} // namespace
+
+ImportReview::ImportReview(Session& session, QStringList files, QWidget* parent)
+    : QDialog(parent)
+    , session_(session)
+    , files_(std::move(files))
+    , title_(new QLabel(this))
+    , summary_(new QLabel(this))
+    , page_(new QTextBrowser(this))
+    , cancel_(new QPushButton(this))
+    , apply_(new QPushButton(this)) {
+    setObjectName(QStringLiteral("review"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    title_->setObjectName(QStringLiteral("sideTitle"));
+    title_->setTextFormat(Qt::PlainText);
+    summary_->setObjectName(QStringLiteral("soft"));
+    page_->setOpenLinks(false);
+    page_->setFrameShape(QFrame::NoFrame);
+    page_->document()->setDocumentMargin(0);
+    apply_->setDefault(true);
+    auto* buttons = new QHBoxLayout;
+    buttons->addStretch();
+    buttons->addWidget(cancel_);
+    buttons->addWidget(apply_);
+    auto* all = new QVBoxLayout(this);
+    all->setContentsMargins(20, 18, 20, 16);
+    all->setSpacing(4);
+    all->addWidget(title_);
+    all->addWidget(summary_);
+    all->addSpacing(8);
+    all->addWidget(page_, 1);
+    all->addSpacing(8);
+    all->addLayout(buttons);
+    connect(cancel_, &QPushButton::clicked, this, &QDialog::reject);
+    connect(apply_, &QPushButton::clicked, this, &ImportReview::apply);
+    connect(&session_, &Session::reviewed, this,
+            [this](const QStringList& of, const std::shared_ptr<const manifest::Review>& review) {
+                if (of == files_) take(review);
+            });
+    session_.review(files_);
+}
+
+void ImportReview::take(std::shared_ptr<const manifest::Review> review) {
+    const bool first = !review_;
+    review_ = std::move(review);
+    if (first && review_->isPlain()) {
+        apply();
+        // No box told what the file brings.
+        QStringList brought;
+        for (const manifest::ReviewedObject& object : review_->accepted)
+            brought << kindOf(object) + QLatin1Char(' ') + nameIn(object.title);
+        Q_EMIT session_.told(tr("Applied: %1").arg(shortList(brought)));
+        deleteLater();
+        return;
+    }
+    retranslate();
+    if (!first) return;
+    const int lines = static_cast<int>(page_->document()->size().height());
+    const int around = sizeHint().height() - page_->sizeHint().height();
+    resize(reviewWidth, around + std::clamp(lines + 8, leastReview, mostReview));
+    open();
+    apply_->setFocus();
+}
+
+void ImportReview::apply() {
+    const std::vector<base::Json> objects = review_->objects();
+    if (objects.empty()) return;
+    Q_EMIT applied({.objects = objects, .title = called().toStdString()});
+    accept();
+}
+
+void ImportReview::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange)
+        retranslate();
+    // Back from an editor, perhaps.
+    if (event->type() == QEvent::ActivationChange && isActiveWindow()) session_.review(files_);
+    QDialog::changeEvent(event);
+}
+
+QString ImportReview::called() const {
+    return files_.size() == 1 ? QFileInfo(files_.constFirst()).fileName()
+                              : tr("%1 files").arg(files_.size());
+}
+
+QString ImportReview::shortList(const QStringList& names) {
+    const QString text = names.mid(0, mostListed).join(QStringLiteral(", "));
+    return names.size() > mostListed ? tr("%1 and %2 more").arg(text).arg(names.size() - mostListed)
+                                     : text;
+}
+
+QString ImportReview::shortName(const std::string& file) const {
+    const QDir around = QFileInfo(files_.constFirst()).absoluteDir();
+    const QString path = around.relativeFilePath(asWords(file));
+    return path.startsWith(QLatin1String("..")) ? asWords(file) : path;
+}
+
+void ImportReview::retranslate() {
+    if (!review_) return;
+    setWindowTitle(tr("Apply files"));
+    const auto stored = std::count_if(review_->accepted.begin(), review_->accepted.end(),
+                                      [](const auto& object) { return object.isStored(); });
+    const auto runs = static_cast<int>(review_->accepted.size()) - static_cast<int>(stored);
+    QStringList summary;
+    if (!review_->refused.empty()) summary << tr("refused: %1").arg(review_->refused.size());
+    if (runs > 0) summary << tr("run: %1").arg(runs);
+    if (stored > 0) summary << tr("only kept: %1").arg(stored);
+    title_->setText(called());
+    summary_->setText(summary.join(QStringLiteral(" · ")));
+    cancel_->setText(tr("Cancel"));
+    const bool any = !review_->accepted.empty();
+    apply_->setText(any && !review_->refused.empty() ? tr("Apply the rest") : tr("Apply"));
+    apply_->setEnabled(any);
+    page_->setAccessibleName(tr("What the files bring"));
+    const QString html = page();
+    if (page_->property("shown").toString() == html) return;
+    page_->setProperty("shown", html);
+    const int at = page_->verticalScrollBar()->value();
+    page_->document()->setTextWidth(reviewWidth - 44);
+    page_->setHtml(html);
+    page_->verticalScrollBar()->setValue(at);
+}
+
+QString ImportReview::page() const {
+    const bool dark = palette().color(QPalette::Window).lightness() < 128;
+    const views::Theme theme = dark ? views::Theme::Dark : views::Theme::Light;
+    const QString soft = views::colour(views::Tone::InkSoft, theme).name();
+    QString html;
+    const auto heading = [&](const QString& sign, views::Tone tone, const QString& text) {
+        html += QStringLiteral("<p style=\"margin:12px 0 4px 0\"><span style=\"color:%1\">%2</span>"
+                               "&nbsp; <b>%3</b></p>")
+                    .arg(views::colour(tone, theme).name(), sign, text.toHtmlEscaped());
+    };
+    const auto line = [&](const QString& text, const QString& below = {}) {
+        html += QStringLiteral("<p style=\"margin:2px 0 2px 18px\">%1").arg(text);
+        if (!below.isEmpty())
+            html += QStringLiteral("<br><span style=\"color:%1\">%2</span>")
+                        .arg(soft, below.toHtmlEscaped());
+        html += QStringLiteral("</p>");
+    };
+    const auto errors = [&](const std::vector<base::Error>& list) {
+        for (const base::Error& error : list) {
+            base::Error local = error;
+            local.file.clear();
+            local.line = local.column = 0;
+            QString place = error.file.empty() ? QString() : shortName(error.file);
+            if (error.line > 0) place += QStringLiteral(":%1").arg(error.line);
+            line(views::errorText(local).toHtmlEscaped(), place);
+        }
+    };
+    // Kind by kind, in the order of the files.
+    const auto kinds = [&](bool stored) {
+        std::vector<std::pair<QString, QStringList>> rows;
+        std::map<QString, api::Kind> which;
+        for (const manifest::ReviewedObject& object : review_->accepted) {
+            if (object.isStored() != stored) continue;
+            const QString kind = kindOf(object);
+            which[kind] = object.kind;
+            auto row = std::find_if(rows.begin(), rows.end(),
+                                    [&](const auto& each) { return each.first == kind; });
+            if (row == rows.end()) row = rows.insert(row, {kind, {}});
+            row->second << nameIn(object.title);
+        }
+        for (const auto& [kind, all] : rows) {
+            const char* lacks = api::treatmentOf(which[kind]).lacks;
+            line(QStringLiteral("%1 <b>%2</b>")
+                     .arg(kind.toHtmlEscaped(), shortList(all).toHtmlEscaped()),
+                 lacks ? views::sentenceText({lacks}) : QString());
+        }
+        return !rows.empty();
+    };
+    if (!review_->refused.empty()) {
+        heading(QStringLiteral("×"), views::Tone::Failed, tr("Refused"));
+        errors(review_->refused);
+    }
+    if (!review_->warnings.empty()) {
+        heading(QStringLiteral("!"), views::Tone::Pending, tr("Warnings"));
+        errors(review_->warnings);
+    }
+    const auto any = [&](bool stored) {
+        return std::any_of(review_->accepted.begin(), review_->accepted.end(),
+                           [&](const auto& object) { return object.isStored() == stored; });
+    };
+    if (any(false)) {
+        heading(QStringLiteral("●"), views::Tone::Running, tr("Runs"));
+        kinds(false);
+    }
+    const auto remarks = [&](bool missing, const QString& sign, views::Tone tone,
+                             const QString& title) {
+        bool begun = false;
+        for (const manifest::ToldRemark& remark : review_->remarks()) {
+            if (remark.places.front().field.empty()) continue; // told with its kind
+            if (api::namesMissingObject(remark.says) != missing) continue;
+            if (!begun) heading(sign, tone, title);
+            begun = true;
+            QStringList where;
+            for (const manifest::ToldRemark::Place& place : remark.places) {
+                const QString name = nameIn(place.title) + QStringLiteral(" ") +
+                                     asWords(place.field).section(QLatin1Char('.'), -1);
+                if (!where.contains(name)) where << name;
+            }
+            line(shortList(where).toHtmlEscaped(), views::sentenceText(remark.says));
+        }
+    };
+    remarks(true, QStringLiteral("!"), views::Tone::Pending, tr("Missing"));
+    remarks(false, QStringLiteral("○"), views::Tone::InkSoft, tr("Runs without"));
+    if (any(true)) {
+        heading(QStringLiteral("○"), views::Tone::InkSoft,
+                tr("Only kept: nothing in this model acts on it"));
+        kinds(true);
+    }
+    return html;
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,117 @@
+#include "app/window/dialogs/who_talks_box.h"
+
+#include "views/canvas/words.h"
+#include "views/style/as_is.h"
+
+#include <QDialogButtonBox>
+#include <QHeaderView>
+#include <QVBoxLayout>
+
+namespace maqueta::app {
+
+using Says = cluster::TalkRule::Says;
+
+WhoTalksBox::WhoTalksBox(QWidget* parent)
+    : QDialog(parent, Qt::Tool), table_(new QTableWidget(this)), says_(new QLabel(this)) {
+    setAttribute(Qt::WA_DeleteOnClose);
+    setObjectName(QStringLiteral("whoTalks"));
+    setWindowTitle(tr("Who may talk to whom"));
+    resize(720, 460);
+    auto* rows = new QVBoxLayout(this);
+    rows->setContentsMargins(16, 14, 16, 14);
+    rows->setSpacing(10);
+    auto* intro =
+        new QLabel(tr("A row asks, a column is asked. A cell tells its reason below."), this);
+    intro->setWordWrap(true);
+    rows->addWidget(intro);
+    rows->addWidget(table_, 1);
+    rows->addWidget(says_);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
+    rows->addWidget(buttons);
+    table_->setEditTriggers(QAbstractItemView::NoEditTriggers);
+    table_->setSelectionMode(QAbstractItemView::SingleSelection);
+    table_->setAccessibleName(windowTitle());
+    table_->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    says_->setWordWrap(true);
+    says_->setMinimumHeight(2 * fontMetrics().lineSpacing());
+    says_->setAlignment(Qt::AlignTop);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::close);
+    connect(table_, &QTableWidget::currentCellChanged, this, &WhoTalksBox::tell);
+}
+
+QString WhoTalksBox::nameOf(const cluster::TalkingWorkload& workload) {
+    if (workload.name.empty()) return tr("outside");
+    const QString name = views::toQString(workload.name);
+    return workload.ns == "default" ? name
+                                    : name + QStringLiteral(" · ") + views::toQString(workload.ns);
+}
+
+void WhoTalksBox::setRules(const cluster::WhoTalks& rules) {
+    rules_ = rules;
+    const int count = int(rules.workloads.size());
+    table_->clear();
+    table_->setRowCount(count);
+    table_->setColumnCount(count);
+    QStringList names;
+    for (const cluster::TalkingWorkload& workload : rules.workloads) names << nameOf(workload);
+    table_->setHorizontalHeaderLabels(names);
+    table_->setVerticalHeaderLabels(names);
+    for (int from = 0; from < count; ++from)
+        for (int to = 0; to < count; ++to) {
+            const cluster::TalkRule& rule = rules.rule(std::size_t(from), std::size_t(to));
+            QString sign;
+            switch (rule.says) {
+            case Says::Free: sign = tr("yes"); break;
+            case Says::Allowed: sign = tr("yes, by a rule"); break;
+            case Says::Partly:
+                for (const std::string& port : rule.ports)
+                    sign += (sign.isEmpty() ? QString() : QStringLiteral(", ")) +
+                            views::toQString(port);
+                sign = tr("only %1").arg(sign);
+                break;
+            case Says::Forbidden: sign = tr("no"); break;
+            }
+            auto* cell = new QTableWidgetItem(from == 0 && to == 0 ? QString() : sign);
+            cell->setTextAlignment(Qt::AlignCenter);
+            if (rule.says == Says::Forbidden || rule.says == Says::Partly) {
+                QFont bold = font();
+                bold.setWeight(QFont::DemiBold);
+                cell->setFont(bold);
+            }
+            cell->setToolTip(views::shownAsIs(reasonOf(std::size_t(from), std::size_t(to))));
+            table_->setItem(from, to, cell);
+        }
+    if (count > 1) table_->setCurrentCell(1, count > 2 ? 2 : 0);
+    tell();
+}
+
+QString WhoTalksBox::reasonOf(std::size_t from, std::size_t to) const {
+    const QString who = nameOf(rules_.workloads[from]), whom = nameOf(rules_.workloads[to]);
+    const cluster::TalkRule& rule = rules_.rule(from, to);
+    const QString policy = views::toQString(rule.policy);
+    const QString whose = rule.atCaller ? who : whom;
+    switch (rule.says) {
+    case Says::Free: return tr("%1 may ask %2: no policy judges it.").arg(who, whom);
+    case Says::Allowed:
+        return tr("%1 may ask %2: the policy %3 of %4 lets it pass.").arg(who, whom, policy, whose);
+    case Says::Partly:
+        return tr("%1 may ask %2 on some ports only: the policy %3 of %4 says so.")
+            .arg(who, whom, policy, whose);
+    case Says::Forbidden:
+        return tr("%1 may not ask %2: the policy %3 of %4 drops it, and nobody says so.")
+            .arg(who, whom, policy, whose);
+    }
+    return {};
+}
+
+void WhoTalksBox::tell() {
+    const int from = table_->currentRow(), to = table_->currentColumn();
+    QString text;
+    if (from >= 0 && to >= 0 && from + to > 0) text = reasonOf(std::size_t(from), std::size_t(to));
+    if (rules_.unseen > 0)
+        text +=
+            QStringLiteral(" ") + tr("%1 more workloads are not in the table.").arg(rules_.unseen);
+    says_->setText(views::shownAsIs(text));
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,276 @@
+#include "app/window/files/document_files.h"
+
+#include "views/style/as_is.h"
+
+#include <QDir>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QLabel>
+#include <QMessageBox>
+#include <QProgressBar>
+#include <QPushButton>
+
+namespace maqueta::app {
+namespace {
+
+constexpr int openingSteps = 1000; // The progress bar has this many.
+constexpr const char* ownEnding = ".maqueta";
+
+QString documentFilter() {
+    return DocumentFiles::tr("Maqueta documents (*.maqueta);;All files (*)");
+}
+
+// "shop (2).maqueta", the first that nobody has.
+QString freeNameBeside(const QString& path) {
+    const QFileInfo info(path);
+    for (int number = 2;; ++number) {
+        const QString name = info.dir().filePath(
+            QStringLiteral("%1 (%2)%3")
+                .arg(info.completeBaseName(), QString::number(number), QLatin1String(ownEnding)));
+        if (!QFileInfo::exists(name)) return name;
+    }
+}
+
+// A question with answers of its own; Escape is Cancel. Null: that, too.
+class FileQuestion : public QMessageBox {
+public:
+    FileQuestion(const QString& asked, const QString& more, QWidget* parent)
+        : QMessageBox(QMessageBox::Question, DocumentFiles::tr("Maqueta"), views::shownAsIs(asked),
+                      QMessageBox::Cancel, parent) {
+        setInformativeText(more);
+    }
+    QPushButton* offer(const QString& answer) { return addButton(answer, QMessageBox::AcceptRole); }
+    const QAbstractButton* ask() {
+        exec();
+        return clickedButton() == button(QMessageBox::Cancel) ? nullptr : clickedButton();
+    }
+};
+
+} // namespace
+
+DocumentFiles::DocumentFiles(Session& session, Preferences& preferences, RecoveryBar* bar,
+                             QWidget* window)
+    : QObject(window)
+    , session_(session)
+    , preferences_(preferences)
+    , bar_(bar)
+    , window_(window)
+    , autosave_(preferences.folder()) {}
+
+void DocumentFiles::begin() {
+    connect(&session_, &Session::opening, this, &DocumentFiles::showOpening);
+    connect(&session_, &Session::openCancelled, this, [this] {
+        endOpening();
+        onceBroughtBack_ = nullptr;
+        Q_EMIT told(tr("Nothing was opened."));
+        if (!session_.latest()) session_.openDefault();
+    });
+    connect(&session_, &Session::opened, this, [this](const QString& path, bool recovered) {
+        endOpening();
+        path_ = path;
+        if (!path.isEmpty()) preferences_.addRecentFile(path);
+        if (!recovered)
+            autosave_.setDocument(path);
+        else if (onceBroughtBack_)
+            std::exchange(onceBroughtBack_, nullptr)();
+        broughtBack_ = recovered;
+        Q_EMIT opened();
+        Q_EMIT pathChanged();
+    });
+    connect(&session_, &Session::openFailed, this, [this](const QString&, const QString& why) {
+        endOpening();
+        onceBroughtBack_ = nullptr;
+        Q_EMIT refused(why);
+        if (!session_.latest()) session_.openDefault();
+    });
+    connect(&session_, &Session::saved, this, [this](const QString& path) {
+        path_ = path;
+        broughtBack_ = false;
+        autosave_.setDocument(path);
+        preferences_.addRecentFile(path);
+        Q_EMIT told(tr("Saved to %1").arg(path));
+        Q_EMIT pathChanged();
+        if (onceSaved_) std::exchange(onceSaved_, nullptr)();
+    });
+    connect(&session_, &Session::saveFailed, this, [this](const QString&, const QString& why) {
+        onceSaved_ = nullptr;
+        Q_EMIT refused(why);
+    });
+    connect(&session_, &Session::changedOnDisk, this, &DocumentFiles::askAboutOthers);
+    connect(&session_, &Session::readOnly, this, &DocumentFiles::askAboutReadOnly);
+    session_.keepCopyAt(autosave_.path());
+    connect(&autosaveTimer_, &QTimer::timeout, this, [this] { session_.autosave(); });
+    autosaveTimer_.start(recoveryCopyEvery);
+    connect(bar_, &RecoveryBar::restoreWanted, this, &DocumentFiles::bringBack);
+    connect(bar_, &RecoveryBar::forgetWanted, this, [this](const QString& copy) {
+        autosave_.throwAway(copy);
+        showKeptWork();
+    });
+    showKeptWork();
+}
+
+void DocumentFiles::showOpening(const QString& path, double part, const QString& length) {
+    if (!opening_) {
+        opening_ = new QProgressDialog(window_);
+        opening_->setObjectName(QStringLiteral("opening"));
+        opening_->setWindowTitle(tr("Open"));
+        auto* label = new QLabel(views::shownAsIs(tr("Opening %1: its run of %2 is replayed.")
+                                                      .arg(QFileInfo(path).fileName(), length)),
+                                 opening_);
+        opening_->setLabel(label);
+        opening_->setCancelButtonText(tr("Cancel"));
+        opening_->setRange(0, openingSteps);
+        // What is asked of the session meanwhile would be done to the cluster that comes.
+        opening_->setWindowModality(Qt::WindowModal);
+        connect(opening_, &QProgressDialog::canceled, &session_, &Session::cancelOpening);
+        connect(opening_, &QDialog::rejected, &session_, &Session::cancelOpening);
+        opening_->show();
+    }
+    // The box's own setValue() would handle events, and so the signal that ends the box.
+    opening_->findChild<QProgressBar*>()->setValue(int(part * openingSteps));
+}
+
+void DocumentFiles::endOpening() {
+    if (!opening_) return;
+    opening_->disconnect(&session_);
+    opening_->hide();
+    std::exchange(opening_, nullptr)->deleteLater();
+}
+
+QString DocumentFiles::whyRunBeginsLater(const Moment& moment) {
+    const QString at =
+        QString::fromStdString(sim::clockText(moment.runBegins.value_or(sim::Time{}), 0));
+    switch (moment.beginReason) {
+    case history::BeginReason::OtherFingerprint:
+        return tr("The replay did not lead to what was saved: the run can be read up to %1, and "
+                  "the cluster goes on from its saved state.")
+            .arg(at);
+    case history::BeginReason::WithoutSecrets:
+        return tr("The picture did not hold the values of Secrets: the run can be read up to %1, "
+                  "and the cluster goes on from its saved state.")
+            .arg(at);
+    case history::BeginReason::OtherModel: break;
+    }
+    return tr("Another version of Maqueta ran this: it can be read up to %1, and the "
+              "cluster goes on from there.")
+        .arg(at);
+}
+
+// Somebody else saved to the file meanwhile: another window, another program.
+void DocumentFiles::askAboutOthers(const QString& path) {
+    FileQuestion question(
+        tr("%1 was changed outside this window since it was opened or saved here.")
+            .arg(QFileInfo(path).fileName()),
+        tr("Nothing is written yet."), window_);
+    const QString beside = freeNameBeside(path);
+    const QPushButton* both = question.offer(tr("&Keep both"));
+    const QPushButton* theirs = question.offer(tr("&Take theirs"));
+    const QPushButton* overwrite = question.offer(tr("&Overwrite theirs"));
+    question.setDefaultButton(const_cast<QPushButton*>(both));
+    question.setToolTip(views::shownAsIs(tr("Keep both: yours is saved as %1").arg(beside)));
+    const QAbstractButton* answer = question.ask();
+    if (answer == both) return session_.save(beside);
+    if (answer == overwrite) return session_.save(path, {.overOthers = true});
+    if (answer == theirs && !onceSaved_) return session_.open(path);
+    // Whoever leaves the work for theirs has nothing to save any more.
+    if (answer == theirs) return std::exchange(onceSaved_, nullptr)();
+    onceSaved_ = nullptr;
+}
+
+void DocumentFiles::askAboutReadOnly(const QString& path) {
+    FileQuestion question(tr("%1 is read-only.").arg(QFileInfo(path).fileName()),
+                          tr("It stays read-only when it is replaced."), window_);
+    const QPushButton* replace = question.offer(tr("&Replace it"));
+    const QPushButton* other = question.offer(tr("Save &as…"));
+    question.setDefaultButton(const_cast<QPushButton*>(other));
+    const QAbstractButton* answer = question.ask();
+    // That others changed it was asked before this.
+    if (answer == replace) return session_.save(path, {.overOthers = true, .overReadOnly = true});
+    if (answer == other) return saveAs();
+    onceSaved_ = nullptr;
+}
+
+void DocumentFiles::chooseAndOpen() {
+    const QString path = QFileDialog::getOpenFileName(
+        window_, tr("Open"), {},
+        tr("Maqueta documents, and pictures that hold one (*.maqueta *.svg *.png)") +
+            QStringLiteral(";;") + documentFilter());
+    if (!path.isEmpty()) Q_EMIT chosen(path);
+}
+
+void DocumentFiles::save() {
+    if (path_.isEmpty())
+        saveAs();
+    else
+        session_.save(path_);
+}
+
+void DocumentFiles::saveAs() {
+    QFileDialog dialog(window_, tr("Save as"), {}, documentFilter());
+    dialog.setAcceptMode(QFileDialog::AcceptSave);
+    dialog.setDefaultSuffix(QString::fromLatin1(ownEnding).mid(1));
+    if (!autosave_.document().isEmpty()) dialog.selectFile(autosave_.document());
+    const bool accepted = dialog.exec() == QDialog::Accepted;
+    QString path = accepted ? dialog.selectedFiles().constFirst() : QString();
+    // "shop.yaml" would be taken for a manifest by everybody else.
+    if (accepted && !path.endsWith(QLatin1String(ownEnding), Qt::CaseInsensitive)) {
+        path += QLatin1String(ownEnding);
+        if (QFileInfo::exists(path)) {
+            FileQuestion question(tr("%1 is there already.").arg(QFileInfo(path).fileName()), {},
+                                  window_);
+            question.offer(tr("&Replace it"));
+            if (!question.ask()) path.clear();
+        }
+    }
+    if (!path.isEmpty())
+        session_.save(path);
+    else
+        onceSaved_ = nullptr;
+}
+
+void DocumentFiles::showKeptWork() {
+    const bool any = !autosave_.kept().empty();
+    if (!any && bar_->isVisible()) Q_EMIT recoveryOver();
+    bar_->setWork(autosave_.kept());
+    bar_->setVisible(any);
+}
+
+// Looking at one loses none: what was brought back before goes back to the others.
+void DocumentFiles::bringBack(const QString& copy) {
+    const QString aside = broughtBack_ && changed_ ? autosave_.nameAside() : QString();
+    const auto begin = [this, copy, aside] {
+        onceBroughtBack_ = [this, copy, aside] {
+            if (!aside.isEmpty()) autosave_.keptAside(aside);
+            QString document;
+            for (const KeptWork& work : autosave_.kept())
+                if (work.copy == copy) document = work.document;
+            autosave_.takenOver(copy);
+            autosave_.setDocument(document);
+            showKeptWork();
+        };
+        session_.openKept(copy, aside);
+    };
+    if (aside.isEmpty())
+        leave(begin);
+    else
+        begin();
+}
+
+bool DocumentFiles::mayLeave(std::function<void()> onceSaved) {
+    if (!changed_) return true;
+    const auto answer = QMessageBox::question(
+        window_, tr("Maqueta"), tr("Save what was changed?"),
+        QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, QMessageBox::Save);
+    if (answer == QMessageBox::Save) {
+        onceSaved_ = std::move(onceSaved);
+        save();
+        return false;
+    }
+    return answer == QMessageBox::Discard;
+}
+
+void DocumentFiles::leave(const std::function<void()>& then) {
+    if (mayLeave(then)) then();
+}
+
+} // namespace maqueta::app

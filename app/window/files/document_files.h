@@ -1,0 +1,74 @@
+// Opens and saves documents for the window, and brings work back after a crash. Knows which file is
+// open, and asks before anything is lost.
+#pragma once
+
+#include "app/session/session.h"
+#include "app/window/files/autosave.h"
+#include "app/window/preferences/preferences.h"
+#include "app/window/files/recovery_bar.h"
+
+#include <QProgressDialog>
+#include <QTimer>
+
+#include <functional>
+
+namespace maqueta::app {
+
+class DocumentFiles : public QObject {
+    Q_OBJECT
+
+public:
+    // `bar` offers the work of runs that ended unexpectedly. `window` is the parent of all
+    // questions.
+    DocumentFiles(Session& session, Preferences& preferences, RecoveryBar* bar, QWidget* window);
+
+    // Listens to the session and keeps copies, from now on.
+    void begin();
+
+    const QString& path() const { return path_; } // of the document; empty = it has no file yet
+    // The document has changes that no file has.
+    void setChanged(bool changed) { changed_ = changed; }
+
+    void chooseAndOpen();
+    void saveAs();
+    void save();
+    // Asks about changes that are not saved. Returns whether the document may be left now. When the
+    // person chose to save first, it returns false and calls `onceSaved` after that.
+    bool mayLeave(std::function<void()> onceSaved);
+    // Calls `then` when the document may be left: now, after it was saved, or never.
+    void leave(const std::function<void()>& then);
+
+    // For a moment whose run begins at a saved state.
+    static QString whyRunBeginsLater(const Moment& moment);
+
+Q_SIGNALS:
+    void opened();      // another cluster is shown
+    void pathChanged(); // also when the list of recent files has changed
+    void chosen(const QString& path);
+    void told(const QString& what);
+    void refused(const QString& why);
+    void recoveryOver(); // the bar has gone, and may have had the focus
+
+private:
+    void showOpening(const QString& path, double part, const QString& length);
+    void endOpening();
+    void showKeptWork();
+    void bringBack(const QString& copy);
+    void askAboutOthers(const QString& path);
+    void askAboutReadOnly(const QString& path);
+
+    Session& session_;
+    Preferences& preferences_;
+    RecoveryBar* bar_;
+    QWidget* window_;
+    Autosave autosave_;
+    QTimer autosaveTimer_;
+    QProgressDialog* opening_ = nullptr; // while a long run is replayed
+    QString path_;
+    bool changed_ = false;
+    bool broughtBack_ = false; // what is open was kept by another run, and is not saved since
+    std::function<void()> onceSaved_; // waits for the save to end
+    std::function<void()> onceBroughtBack_;
+};
+
+} // namespace maqueta::app

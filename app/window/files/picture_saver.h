@@ -1,0 +1,42 @@
+// Exports the picture as a file and copies it to the clipboard.
+#pragma once
+
+#include "app/session/session.h"
+#include "app/window/preferences/preferences.h"
+#include "views/canvas/canvas_view.h"
+#include "views/export/picture_export.h"
+
+#include <memory>
+
+namespace maqueta::app {
+
+class ExportDialog;
+
+class PictureSaver : public QObject {
+    Q_OBJECT
+
+public:
+    // Exports the canvas as the person sees it. `window` is the parent of all questions.
+    PictureSaver(Session& session, Preferences& preferences, views::CanvasView* canvas,
+                 QWidget* window);
+
+    // What the file is called when nobody says otherwise, without an ending.
+    void setName(const QString& name) { name_ = name; }
+    void copy();
+
+Q_SIGNALS:
+    void told(const QString& what);
+    void refused(const QString& why);
+
+private:
+    void ask(std::shared_ptr<const views::ExportSource> source);
+    void write(const views::ExportSource& source, const ExportDialog& wish);
+
+    Session& session_;
+    Preferences& preferences_;
+    views::CanvasView* canvas_;
+    QWidget* window_;
+    QString name_;
+};
+
+} // namespace maqueta::app

@@ -1,0 +1,127 @@
+#include "app/window/panels/dock_pages.h"
+
+#include "cluster/load/visitors.h"
+
+#include <QEvent>
+
+namespace maqueta::app {
+namespace {
+
+std::vector<views::ChartSample> chartSamples(const std::vector<history::Series::Sample>& samples) {
+    std::vector<views::ChartSample> out;
+    out.reserve(samples.size());
+    // A sample counts the visits of these last seconds.
+    constexpr double visited = cluster::VisitorGroup::window;
+    double before = 0;
+    for (const history::Series::Sample& sample : samples) {
+        const double seconds = sample.at.seconds();
+        const double length = seconds - before;
+        const auto rate = [&](cluster::TransitKind kind) {
+            return sample.messages[static_cast<std::size_t>(kind)] / length;
+        };
+        using cluster::TransitKind;
+        out.push_back({.seconds = seconds,
+                       .waiting = double(sample.waiting),
+                       .starting = double(sample.starting),
+                       .ready = double(sample.ready),
+                       .notReady = double(sample.notReady),
+                       .requestsASecond = rate(TransitKind::Request),
+                       .watchEventsASecond = rate(TransitKind::Watch),
+                       .replicationASecond = rate(TransitKind::Replication),
+                       .votesASecond = rate(TransitKind::Vote),
+                       .commitMs = sample.commit.seconds() * 1000,
+                       .visitsASecond = double(sample.visits) / visited,
+                       .lostASecond = double(sample.lostVisits) / visited,
+                       .medianMs = sample.median.seconds() * 1000,
+                       .slowestMs = sample.slowest.seconds() * 1000});
+        before = seconds;
+    }
+    return out;
+}
+
+} // namespace
+
+DockPages::DockPages(Session& session, QWidget* parent)
+    : views::BottomDock(parent)
+    , events_(new views::EventList(this))
+    , queue_(new views::QueuePanel(this))
+    , lesson_(new views::LessonPage(this))
+    , charts_(new views::ChartsPage(this))
+    , terminal_(new views::TerminalPage(this)) {
+    if (ShellPage::isUseful()) {
+        shell_ = new ShellPage(session, this);
+        terminal_->hide();
+    }
+    for (const Page page : {Page::Events, Page::Queue, Page::Lesson, Page::Charts, Page::Terminal})
+        openers_.append(addPage(widgetOf(page)));
+    nameAll();
+    connect(events_, &views::EventList::chosen, this, &DockPages::beatWanted);
+    connect(queue_, &views::QueuePanel::chosen, this, &DockPages::podChosen);
+    connect(lesson_, &views::LessonPage::beatWanted, this, &DockPages::beatWanted);
+    connect(lesson_, &views::LessonPage::lessonWanted, this, &DockPages::lessonWanted);
+    connect(charts_, &views::ChartsPage::momentChosen, this, &DockPages::timeWanted);
+    connect(terminal_, &views::TerminalPage::entered, this, &DockPages::entered);
+}
+
+QWidget* DockPages::widgetOf(Page page) const {
+    switch (page) {
+    case Page::Events: return events_;
+    case Page::Queue: return queue_;
+    case Page::Lesson: return lesson_;
+    case Page::Charts: return charts_;
+    case Page::Terminal: break;
+    }
+    if (shell_) return shell_;
+    return terminal_;
+}
+
+void DockPages::togglePage(Page page) {
+    toggle(widgetOf(page));
+}
+
+void DockPages::nameAll() {
+    setName(events_, tr("Events"));
+    setName(queue_, tr("Queue"));
+    setName(lesson_, tr("Lesson"));
+    setName(charts_, tr("Charts"));
+    setName(widgetOf(Page::Terminal), tr("Terminal"));
+}
+
+void DockPages::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) nameAll();
+    views::BottomDock::changeEvent(event);
+}
+
+void DockPages::setTheme(views::Theme theme) {
+    charts_->setTheme(theme);
+    events_->setTheme(theme);
+    lesson_->setTheme(theme);
+}
+
+void DockPages::setMoment(const Moment& moment) {
+    const QWidget* page = openPage();
+    if (page == events_) {
+        std::map<std::uint32_t, QString> machines;
+        for (const auto& m : moment.frame.picture->machines)
+            if (m.id.valid()) machines[m.id.value] = QString::fromStdString(m.spec.name);
+        events_->setBeats(moment.beats, moment.captions, machines, moment.frame.picture->now);
+    } else if (page == queue_) {
+        queue_->setQueue(moment.frame.picture->queue, moment.frame.picture->now);
+    } else if (page == lesson_) {
+        QVector<views::ToldSentence> told;
+        for (const auto& [seq, text] : *moment.captions) {
+            if (!told.isEmpty() && told.constLast().text == text) continue; // it is still said
+            if (const auto movie = moment.frame.film->movieOf(seq))
+                told.append({seq,
+                             QString::fromStdString(
+                                 sim::clockText(moment.frame.film->simulatedAt(*movie), 0)),
+                             text});
+        }
+        lesson_->setState(moment.lesson, told);
+    } else if (page == charts_) {
+        charts_->setSamples(chartSamples(*moment.series));
+        charts_->setNow(moment.frame.picture->now.seconds());
+    }
+}
+
+} // namespace maqueta::app

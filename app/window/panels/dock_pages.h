@@ -1,0 +1,56 @@
+// The pages of the window's dock. Fills them from a moment, and reports what a person wants there.
+#pragma once
+
+#include "app/playback/moment.h"
+#include "app/window/panels/shell_page.h"
+#include "views/charts/charts_page.h"
+#include "views/chrome/bottom_dock.h"
+#include "views/events/event_list.h"
+#include "views/lessons/lesson_page.h"
+#include "views/queue/queue_panel.h"
+#include "views/terminal/terminal_page.h"
+
+namespace maqueta::app {
+
+class DockPages : public views::BottomDock {
+    Q_OBJECT
+
+public:
+    enum class Page { Events, Queue, Lesson, Charts, Terminal };
+
+    DockPages(Session& session, QWidget* parent);
+
+    const QVector<QToolButton*>& openers() const { return openers_; } // for the status bar
+    void togglePage(Page page);
+    void setLessonCards(const QVector<views::LessonCard>& cards) { lesson_->setCards(cards); }
+    void setTheme(views::Theme theme);
+    // Shows it on the open page alone: the others are filled when they are opened.
+    void setMoment(const Moment& moment);
+    // Of the built-in terminal.
+    void print(const QString& text) { terminal_->print(text); }
+    void endCommand() { terminal_->endCommand(); }
+
+Q_SIGNALS:
+    void beatWanted(quint64 seq);
+    void podChosen(const maqueta::views::Part& pod);
+    void lessonWanted(const QString& id);
+    void timeWanted(double seconds);
+    void entered(const QString& line);
+
+protected:
+    void changeEvent(QEvent* event) override;
+
+private:
+    void nameAll();
+    QWidget* widgetOf(Page page) const;
+
+    views::EventList* events_;
+    views::QueuePanel* queue_;
+    views::LessonPage* lesson_;
+    views::ChartsPage* charts_;
+    views::TerminalPage* terminal_;
+    ShellPage* shell_ = nullptr; // in its place, where there is a kubectl
+    QVector<QToolButton*> openers_;
+};
+
+} // namespace maqueta::app

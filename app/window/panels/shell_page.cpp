@@ -1,0 +1,59 @@
+#include "app/window/panels/shell_page.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QStandardPaths>
+
+namespace maqueta::app {
+
+bool ShellPage::isUseful() {
+    return !QStandardPaths::findExecutable(QStringLiteral("kubectl")).isEmpty();
+}
+
+ShellPage::ShellPage(Session& session, QWidget* parent)
+    : views::ShellView(parent), session_(session) {
+    connect(this, &views::ShellView::answered, &pty_, &Pty::write);
+    connect(this, &views::ShellView::resized, &pty_, &Pty::resize);
+    connect(&pty_, &Pty::said, this, &views::ShellView::take);
+    connect(&pty_, &Pty::ended, this, [this] {
+        take("\r\n" + tr("The shell has ended. The next key starts another.").toUtf8() + "\r\n");
+    });
+    connect(&session_, &Session::doorOpened, this, [this](const QString& kubeconfig) {
+        if (std::exchange(wanted_, false)) start(kubeconfig);
+    });
+    connect(&session_, &Session::doorClosed, this, [this](const QString& why) {
+        if (std::exchange(wanted_, false)) take(why.toUtf8() + "\r\n");
+    });
+}
+
+void ShellPage::showEvent(QShowEvent* event) {
+    views::ShellView::showEvent(event);
+    begin();
+}
+
+void ShellPage::keyPressEvent(QKeyEvent* event) {
+    if (!pty_.isRunning()) return begin();
+    views::ShellView::keyPressEvent(event);
+}
+
+void ShellPage::begin() {
+    if (pty_.isRunning() || wanted_) return;
+    wanted_ = true;
+    session_.openDoor();
+}
+
+void ShellPage::start(const QString& kubeconfig) {
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(QStringLiteral("KUBECONFIG"), kubeconfig);
+    environment.insert(QStringLiteral("TERM"), QStringLiteral("xterm-256color"));
+    // Sizes are the terminal's own business, and may have come from the one that started us.
+    environment.remove(QStringLiteral("COLUMNS"));
+    environment.remove(QStringLiteral("LINES"));
+    QString shell = environment.value(QStringLiteral("SHELL"));
+    if (!QFileInfo(shell).isExecutable()) shell = QStringLiteral("/bin/sh");
+    const QSize size = cells();
+    if (!pty_.start({shell}, environment, QDir::currentPath(), size.width(), size.height()))
+        take(tr("The shell did not start.").toUtf8() + "\r\n");
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,33 @@
+// The window's own terminal: a shell of this computer whose kubectl talks to the cluster here.
+//
+// The shell starts when the page is first seen, and again after it has ended, with the next key.
+#pragma once
+
+#include "app/session/session.h"
+#include "app/window/panels/pty.h"
+#include "views/terminal/shell_view.h"
+
+namespace maqueta::app {
+
+class ShellPage : public views::ShellView {
+    Q_OBJECT
+
+public:
+    ShellPage(Session& session, QWidget* parent);
+    // Where kubectl is: without it the built-in words of the other terminal do more.
+    static bool isUseful();
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    void begin();
+    void start(const QString& kubeconfig);
+
+    Session& session_;
+    Pty pty_;
+    bool wanted_ = false; // as soon as the door is open
+};
+
+} // namespace maqueta::app

@@ -1,0 +1,303 @@
+#include "api/registry/strategy.h"
+
+#include "api/codec/typed.h"
+#include "api/defaulting/defaults.h"
+#include "api/digest.h"
+#include "api/kinds/volumes.h"
+#include "api/names.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+
+namespace maqueta::api::registering {
+namespace {
+
+using base::Json;
+
+template <class T>
+const T& as(const Object& object) {
+    return objectAs<T>(object);
+}
+template <class T>
+T& as(Object& object) {
+    return static_cast<T&>(object);
+}
+
+const Json& partOf(const base::JsonRef& rest, const char* part) {
+    static const Json absent;
+    return rest ? codec::at(rest->value, part) : absent;
+}
+
+// Puts another status into the part of the object that stays JSON; null takes it out.
+void setPart(base::JsonRef& rest, const char* part, const Json& value) {
+    if (partOf(rest, part) == value) return;
+    Json tree = rest ? rest->value : Json::object();
+    if (value.is_null())
+        tree.erase(part);
+    else
+        tree[part] = value;
+    rest = tree.empty() ? base::JsonRef() : base::shareJson(std::move(tree));
+}
+
+bool sameTree(const base::JsonRef& a, const base::JsonRef& b) {
+    return a == b || (a && b && a->value == b->value);
+}
+
+bool sameTemplate(const sim::Cow<PodTemplate>& a, const sim::Cow<PodTemplate>& b) {
+    if (a.shares(b)) return true;
+    return fingerprintOf(*a) == fingerprintOf(*b);
+}
+
+bool sameSpec(const ReplicaSet& a, const ReplicaSet& b) {
+    return a.replicas == b.replicas && a.minReadySeconds == b.minReadySeconds &&
+           a.selector == b.selector && sameTemplate(a.podTemplate, b.podTemplate) &&
+           sameTree(a.specRest, b.specRest);
+}
+
+// Annotations count, too: a rollback may be in them.
+bool sameSpec(const Deployment& a, const Deployment& b) {
+    return a.replicas == b.replicas && a.minReadySeconds == b.minReadySeconds &&
+           a.progressDeadlineSeconds == b.progressDeadlineSeconds &&
+           a.revisionHistoryLimit == b.revisionHistoryLimit && a.paused == b.paused &&
+           a.selector == b.selector && a.strategy == b.strategy && a.maxSurge == b.maxSurge &&
+           a.maxUnavailable == b.maxUnavailable && sameTemplate(a.podTemplate, b.podTemplate) &&
+           sameTree(a.specRest, b.specRest) && a.meta.annotations == b.meta.annotations;
+}
+
+// Everything but metadata and status.
+Json bareTree(const base::JsonRef& rest) {
+    Json tree = rest ? rest->value : Json::object();
+    tree.erase("status");
+    tree.erase("metadata");
+    return tree;
+}
+
+template <class T>
+bool sameSpec(const T& a, const T& b) {
+    if constexpr (std::is_same_v<T, Kept>) return true; // all of it is in the rest
+    return codec::at(codec::structToJson(a), "spec") == codec::at(codec::structToJson(b), "spec");
+}
+
+bool sameSpecs(const Object& a, const Object& b) {
+    const bool same =
+        asItsKind(a, [&]<class T>(const T& before) { return sameSpec(before, as<T>(b)); });
+    return same && (a.rest == b.rest || bareTree(a.rest) == bareTree(b.rest));
+}
+
+Condition gated() {
+    Condition c;
+    c.type = "PodScheduled";
+    c.status = ConditionStatus::False;
+    c.reason = "SchedulingGated";
+    c.message = "Scheduling is blocked due to non-empty scheduling gates";
+    return c;
+}
+
+// A new object has no status yet, unless it stands here.
+template <class T>
+void prepare(T& object) {
+    object.status = {};
+}
+void prepare(Lease&) {}
+void prepare(Event&) {}
+void prepare(Kept&) {}
+void prepare(Pod& pod) {
+    pod.status = {};
+    pod.status.qosClass = qosClassOf(*pod.spec);
+    if (!pod.spec->schedulingGates.empty()) setCondition(pod.status.conditions, gated());
+}
+
+// Admission (NodeTaint) marks every new node, until its kubelet has reported.
+void prepare(Node& node) {
+    const auto& taints = *node.taints;
+    const bool marked = std::any_of(taints.begin(), taints.end(), [](const Taint& t) {
+        return t.key == names::taintNotReady && t.effect == "NoSchedule";
+    });
+    if (!marked)
+        node.taints.write().push_back({names::taintNotReady, {}, "NoSchedule", std::nullopt});
+}
+
+// Admission (StorageObjectInUseProtection) keeps claims and volumes while they are used.
+void protect(ObjectMeta& meta, std::string_view finalizer) {
+    if (!meta.hasFinalizer(finalizer)) meta.finalizers.write().emplace_back(finalizer);
+}
+
+// The API server's own controllers accept the names of a definition within a moment
+// (apiextensions-apiserver/pkg/controller/{status,establish}). Here it is served from the start.
+Json statusOfDefinition(const Object& definition) {
+    const std::string since = sim::rfc3339(definition.meta.creationTime);
+    const auto isTrue = [&](const char* type, const char* reason, const char* message) {
+        return Json{{"type", type},
+                    {"status", "True"},
+                    {"lastTransitionTime", since},
+                    {"reason", reason},
+                    {"message", message}};
+    };
+    const Json& spec = partOf(definition.rest, "spec");
+    Json names = codec::at(spec, "names");
+    const std::string kind = codec::textAt(names, "kind").str();
+    if (names.is_object() && !names.contains("singular")) names["singular"] = lowerCase(kind);
+    if (names.is_object() && !names.contains("listKind")) names["listKind"] = kind + "List";
+    Json stored = Json::array();
+    if (const Json& versions = codec::at(spec, "versions"); versions.is_array())
+        for (const Json& version : versions)
+            if (codec::flagAt(version, "storage")) stored.push_back(codec::at(version, "name"));
+    return {
+        {"conditions",
+         {isTrue("NamesAccepted", "NoConflicts", "no conflicts found"),
+          isTrue("Established", "InitialNamesAccepted", "the initial names have been accepted")}},
+        {"acceptedNames", std::move(names)},
+        {"storedVersions", std::move(stored)}};
+}
+
+void prepare(Namespace& ns) {
+    ns.terminatingPhase = false;
+    ns.conditions = {};
+    const auto& finalizers = *ns.specFinalizers;
+    if (std::find(finalizers.begin(), finalizers.end(), names::finalizerKubernetes) ==
+        finalizers.end())
+        ns.specFinalizers.write().emplace_back(names::finalizerKubernetes);
+}
+
+// The status of a kind is a member of that name, unless it stands here.
+template <class T>
+void copyStatusOf(const T& from, T& to) {
+    to.status = from.status;
+}
+void copyStatusOf(const Node& from, Node& to) {
+    to.capacity = from.capacity;
+    to.allocatable = from.allocatable;
+    to.conditions = from.conditions;
+    to.addresses = from.addresses;
+    to.images = from.images;
+    to.statusRest = from.statusRest;
+}
+void copyStatusOf(const Namespace& from, Namespace& to) {
+    to.terminatingPhase = from.terminatingPhase;
+    to.conditions = from.conditions;
+}
+void copyStatusOf(const Lease&, Lease&) {}
+void copyStatusOf(const Event&, Event&) {}
+void copyStatusOf(const Kept&, Kept&) {} // it is in the rest
+
+void copyStatus(const Object& from, Object& to) {
+    asItsKind(to, [&]<class T>(T& typed) { copyStatusOf(as<T>(from), typed); });
+    setPart(to.rest, "status", partOf(from.rest, "status"));
+}
+
+// What a write of the status makes: `before` with another status and other metadata.
+base::Ref<Object> withStatus(const Object& before, const Object& now) {
+    base::Ref<Object> object = before.copy();
+    object->meta = now.meta;
+    copyStatus(now, *object);
+    if (object->kind == Kind::Pod) {
+        // Old kubelets got the owners wrong.
+        object->meta.owners = before.meta.owners;
+        object->meta.deletionTime = before.meta.deletionTime;
+        as<Pod>(*object).status.qosClass = as<Pod>(before).status.qosClass;
+    } else if (object->kind == Kind::Deployment) {
+        object->meta.labels = before.meta.labels;
+    }
+    return object;
+}
+
+// What people may not change by writing it.
+void keepMeta(const ObjectMeta& before, ObjectMeta& now) {
+    if (now.uid.empty()) now.uid = before.uid;
+    now.creationTime = before.creationTime;
+    now.generation = before.generation;
+    if (before.deletionTime) now.deletionTime = before.deletionTime;
+    if (before.deletionGraceSeconds) now.deletionGraceSeconds = before.deletionGraceSeconds;
+    if (now.generateName.empty()) now.generateName = before.generateName;
+}
+
+// A Job knows its pods by its own uid, unless it says that it has a selector of its own
+// (pkg/registry/batch/job/strategy.go, generateSelector).
+void selectByUid(Object& job) {
+    Json content = job.rest ? job.rest->value : Json::object();
+    Json& spec = content["spec"];
+    if (codec::flagAt(spec, "manualSelector")) return;
+    const bool sameLabels = codec::at(codec::at(codec::at(spec, "template"), "metadata"),
+                                      "labels") == codec::treeOf(job.meta.labels) ||
+                            job.meta.labels.empty();
+    Json& labels = spec["template"]["metadata"]["labels"];
+    const std::string name = job.meta.name.str(), uid = job.meta.uid.str();
+    for (const char* prefix : {"batch.kubernetes.io/", ""}) {
+        labels[std::string(prefix) + "controller-uid"] = uid;
+        labels[std::string(prefix) + "job-name"] = name;
+    }
+    spec["selector"]["matchLabels"]["batch.kubernetes.io/controller-uid"] = uid;
+    // Labels that were taken from the template are the same object there.
+    if (sameLabels) codec::readInto(labels, job.meta.labels);
+    job.rest = base::shareJson(std::move(content));
+}
+
+// Kubernetes' first DaemonSets counted their templates; pods and clients still read it.
+void countTemplate(ObjectMeta& meta, std::int64_t number) {
+    meta.annotations.set(names::templateGeneration, std::to_string(number));
+}
+
+void countTemplateAgain(const Object& before, Object& now) {
+    const Text* known = before.meta.annotations.find(names::templateGeneration);
+    std::int64_t number = 1;
+    if (known) std::from_chars(known->view().data(), known->view().data() + known->size(), number);
+    const bool changed = codec::at(partOf(before.rest, "spec"), "template") !=
+                         codec::at(partOf(now.rest, "spec"), "template");
+    countTemplate(now.meta, number + changed);
+}
+
+bool writesStatusApart(const Json& version) {
+    return codec::at(codec::at(version, "subresources"), "status").is_object();
+}
+
+} // namespace
+
+void prepareNew(Object& object) {
+    object.meta.deletionTime.reset();
+    object.meta.deletionGraceSeconds.reset();
+    object.meta.generation = info(object.kind).has(Trait::Generations) ? 1 : 0;
+    asItsKind(object, [](auto& typed) { prepare(typed); });
+    // A node brings its status; of other kinds controllers write it.
+    if (info(object.kind).has(Trait::Status) && object.kind != Kind::Node)
+        setPart(object.rest, "status", {});
+    if (object.kind == Kind::DaemonSet) countTemplate(object.meta, 1);
+    if (object.kind == Kind::Job) selectByUid(object);
+    if (object.kind == Kind::CustomResourceDefinition)
+        setPart(object.rest, "status", statusOfDefinition(object));
+    const bool claim = object.kind == Kind::PersistentVolumeClaim;
+    if (claim || object.kind == Kind::PersistentVolume) {
+        Json status = {{"phase", "Pending"}};
+        if (!claim) status["lastPhaseTransitionTime"] = sim::rfc3339(object.meta.creationTime);
+        setPart(object.rest, "status", status);
+        protect(object.meta, claim ? names::claimProtection : names::volumeProtection);
+    }
+}
+
+void prepareChanged(const Object& before, base::Ref<Object>& now, Subresource sub) {
+    keepMeta(before.meta, now->meta);
+    if (sub == Subresource::Status) {
+        now = withStatus(before, *now);
+        return;
+    }
+    if (info(now->kind).has(Trait::Status)) copyStatus(before, *now);
+    if (now->kind == Kind::Namespace && sub != Subresource::Finalize)
+        as<Namespace>(*now).specFinalizers = as<Namespace>(before).specFinalizers;
+    if (now->kind == Kind::DaemonSet) countTemplateAgain(before, *now);
+    if (info(now->kind).has(Trait::Generations) && !sameSpecs(before, *now)) ++now->meta.generation;
+}
+
+void prepareNewCustom(Object& object, const Json& version) {
+    if (writesStatusApart(version)) setPart(object.rest, "status", {});
+}
+
+void prepareChangedCustom(const Object& before, Object& now, const Json& version, Subresource sub) {
+    if (sub == Subresource::Status) return;
+    if (writesStatusApart(version)) return copyStatus(before, now);
+    // The status is a field as any other.
+    const bool counted = bareTree(before.rest) != bareTree(now.rest);
+    if (!counted && partOf(before.rest, "status") != partOf(now.rest, "status"))
+        ++now.meta.generation;
+}
+
+} // namespace maqueta::api::registering

@@ -1,0 +1,199 @@
+#include "api/registry/registry.h"
+
+#include "api/codec/parts.h"
+#include "api/defaulting/defaults.h"
+#include "api/kinds/all.h"
+#include "api/patching/patch.h"
+#include "api/registry/body.h"
+#include "api/registry/limits.h"
+#include "api/registry/refusals.h"
+#include "api/registry/strategy.h"
+#include "api/registry/update.h"
+#include "api/schema/tree.h"
+#include "api/admission/service_address.h"
+#include "api/validation/validation.h"
+
+#include <charconv>
+
+namespace maqueta::api {
+
+using namespace registering;
+
+namespace {
+
+using base::Json;
+
+std::optional<Failure> checkName(const RequestContext& context, const Object& object) {
+    if (object.meta.name.empty())
+        return refuse(400, "BadRequest",
+                      "the name of the object (" + context.name +
+                          " based on URL) was undeterminable: name must be provided");
+    if (!context.name.empty() && object.meta.name != context.name)
+        return refuse(400, "BadRequest",
+                      "the name of the object (" + object.meta.name +
+                          ") does not match the name on the URL (" + context.name + ")");
+    return std::nullopt;
+}
+
+// The resourceVersion that a JSON body builds on; 0 = any.
+std::variant<std::int64_t, FieldError> versionIn(const Json& tree) {
+    const Text text = codec::textAt(codec::at(tree, "metadata"), "resourceVersion");
+    std::int64_t version = 0;
+    if (text.empty()) return version;
+    const std::string_view view = text;
+    const auto parsed = std::from_chars(view.data(), view.data() + view.size(), version);
+    if (parsed.ec == std::errc() && parsed.ptr == view.data() + view.size() && version >= 0)
+        return version;
+    return FieldError{FieldError::Type::Invalid, "metadata.resourceVersion", "\"" + text + "\"",
+                      "strconv.ParseUint: parsing \"" + text + "\": invalid syntax"};
+}
+
+FieldErrors missingVersion() {
+    return {{FieldError::Type::Invalid, "metadata.resourceVersion", "0x0",
+             "must be specified for an update"}};
+}
+
+Failure refuseUid(const Object& current, const Object& body) {
+    return refuseConflict(current, "StorageError: invalid object, Code: 4, Key: " + current.key() +
+                                       ", ResourceVersion: 0, AdditionalErrorMsg: Precondition "
+                                       "failed: UID in precondition: " +
+                                       body.meta.uid + ", UID in object meta: " + current.meta.uid);
+}
+
+// Validation reads a stored object in the form that a new body has. Older versions of this program
+// stored objects as they came, and their spelling must not count as a change.
+Json storedTree(const Versioned& object) {
+    const schema::Struct* type = schema::structOf(object->kind);
+    if (!type) return encode(object);
+    Json tree = schema::readWhatFits(encode(object), *type);
+    if (!hasStruct(object->kind)) applyDefaults(object->kind, tree);
+    return tree;
+}
+
+Outcome settle(const RequestContext& context, const Versioned& current, base::Ref<Object> now,
+               Subresource sub, const Json* treeBefore, const Json* tree) {
+    const Object& before = *current.object;
+    if (now->kind == Kind::Pod && sub == Subresource::None &&
+        !static_cast<Pod&>(*now).spec.shares(static_cast<const Pod&>(before).spec)) {
+        auto& pod = static_cast<Pod&>(*now);
+        addDefaultTolerations(pod.spec.write(), context.admission);
+    }
+    prepareChanged(before, now, sub);
+    if (context.customVersion) prepareChangedCustom(before, *now, *context.customVersion, sub);
+    if (now->kind == Kind::Service && sub == Subresource::None && context.rng)
+        if (auto failure = giveAddress(*now, &before, context.source, *context.rng))
+            return *failure;
+    const FieldErrors errors = sub == Subresource::Status
+                                   ? validateStatusUpdate(before, *now)
+                                   : validateUpdate(before, *now, treeBefore, tree);
+    if (!errors.empty()) return refuseInvalid(*now, errors);
+    // With a tree the comparison is that of what is printed: finer times are no change.
+    const bool same =
+        tree ? encode(*now, 0) == encode(before, 0) : now->digest() == before.digest();
+    if (same) return current.object;
+    return ObjectRef(now);
+}
+
+// Admission puts back what it computed when the pod was made.
+void keepPriority(const Json& before, Json& tree) {
+    for (const char* field : {"priority", "preemptionPolicy"})
+        if (const Json& value = codec::at(codec::at(before, "spec"), field); !value.is_null())
+            if (!tree["spec"].contains(field)) tree["spec"][field] = value;
+}
+
+// From a body as a tree on: a PUT, or what a patch made.
+Outcome updateFromTree(const RequestContext& context, const Versioned& current, Kind kind,
+                       Json& tree, Subresource sub, bool patched) {
+    const Json treeBefore = storedTree(current);
+    if (kind == Kind::Pod) keepPriority(treeBefore, tree);
+    base::Ref<Object> now = codec::fromTree(kind, tree)->copy();
+    if (now->kind == Kind::Other)
+        static_cast<Kept&>(*now).plural = objectAs<Kept>(*current.object).plural;
+    if (auto failure = placeInNamespace(context, *now)) return *failure;
+    if (auto failure = checkName(context, *now)) return *failure;
+    if (now->kind == Kind::Other && now->key() != current->key())
+        return refuseOtherKind(apiVersionOf(*now), kindNameOf(*now));
+    if (!patched && !now->meta.uid.empty() && now->meta.uid != current->meta.uid)
+        return refuseUid(*current.object, *now);
+    const auto version = versionIn(tree);
+    if (const auto* error = std::get_if<FieldError>(&version)) return refuseInvalid(*now, {*error});
+    const std::int64_t wanted = std::get<std::int64_t>(version);
+    if (wanted == 0 && info(kind).has(Trait::Versioned))
+        return refuseInvalid(*now, missingVersion());
+    if (wanted != 0 && wanted != current.resourceVersion) return refuseModified(*current.object);
+    return settle(context, current, std::move(now), sub, &treeBefore, &tree);
+}
+
+// What the converter from trees to Go's structs says where the JSON decoder says `error`
+// (apimachinery/pkg/runtime/converter.go).
+std::string conversionError(const std::string& error) {
+    constexpr std::string_view begin = "json: cannot unmarshal ", before = " of type ";
+    const std::size_t first = error.find(begin), last = error.rfind(before);
+    if (first == std::string::npos || last == std::string::npos) return error;
+    const std::string type = error.substr(last + before.size());
+    std::string found = error.substr(first + begin.size());
+    found.erase(std::min(found.find(' '), found.size()));
+    if (found == "object") found = "map";
+    if (found == "array") found = "slice";
+    if (found == "number") found = "int64";
+    if (type.starts_with("[]")) return "cannot restore slice from " + found;
+    if (type.starts_with("map[")) return "cannot restore map from " + found;
+    if (type.find('.') != std::string::npos) return "cannot restore struct from: " + found;
+    if (found == "int64" && type == "string") return "cannot convert int64 to string";
+    return "unrecognized type: " + type;
+}
+
+// A patched object that cannot be read is the patch's fault.
+Failure refusePatched(const Json& patched, const Json* strategic, const Failure& why) {
+    const KindInfo nothing;
+    const std::string value = strategic ? printedByGo(*strategic) : patched.dump();
+    const std::string detail = strategic ? conversionError(why.message.str()) : why.message.str();
+    return invalidObject(nothing, "",
+                         {{FieldError::Type::Invalid, "patch", "\"" + value + "\"", detail}});
+}
+
+} // namespace
+
+Outcome prepareUpdate(const RequestContext& context, const Versioned& current, const Json& json,
+                      Subresource sub) {
+    auto body = readRequestBody(context, current->kind, json);
+    if (!body.ok()) return body.failure();
+    return updateFromTree(context, current, body.kind(), body.tree(), sub, false);
+}
+
+Outcome prepareUpdate(const RequestContext& context, const Versioned& current,
+                      const ObjectRef& body, Subresource sub) {
+    if (context.resourceVersion != 0 && context.resourceVersion != current.resourceVersion)
+        return refuseModified(*current.object);
+    if (body->kind != current->kind) return refuseOtherKind(apiVersionOf(*body), kindNameOf(*body));
+    base::Ref<Object> now = body->copy();
+    if (auto failure = placeInNamespace(context, *now)) return *failure;
+    if (auto failure = checkName(context, *now)) return *failure;
+    if (!now->meta.uid.empty() && now->meta.uid != current->meta.uid)
+        return refuseUid(*current.object, *now);
+    return settle(context, current, std::move(now), sub, nullptr, nullptr);
+}
+
+Outcome preparePatch(const RequestContext& context, const Versioned& current, PatchType type,
+                     const Json& patch, Subresource sub) {
+    if (context.resourceVersion != 0 && context.resourceVersion != current.resourceVersion)
+        return refuseModified(*current.object);
+    Patched patched = applyPatch(type, current->kind, encode(current), patch);
+    if (const auto* failure = std::get_if<Failure>(&patched)) return *failure;
+    return updateToPatched(context, current, std::get<Json>(patched), sub,
+                           type == PatchType::StrategicMerge ? &patch : nullptr);
+}
+
+Outcome updateToPatched(const RequestContext& context, const Versioned& current, const Json& result,
+                        Subresource sub, const Json* strategic) {
+    auto body = readRequestBody(context, current->kind, result);
+    if (!body.ok()) {
+        const bool unreadable = body.failure().code == 400 && !checkSize(result);
+        return unreadable && context.fieldValidation != FieldValidation::Strict
+                   ? refusePatched(result, strategic, body.failure())
+                   : body.failure();
+    }
+    return updateFromTree(context, current, body.kind(), body.tree(), sub, true);
+}
+
+} // namespace maqueta::api

@@ -1,0 +1,153 @@
+// What a person does to programs in containers: their load, and how they misbehave.
+#include "cluster/acts/hands.h"
+#include "cluster/outboxes.h"
+
+#include <algorithm>
+
+namespace maqueta::cluster {
+namespace {
+
+// The loads of workloads are shared out anew at most this often.
+constexpr sim::Duration shareEvery = sim::seconds(1);
+
+bool runsAny(const node::PodRecord& pod, sim::Time now) {
+    return std::any_of(pod.containers.begin(), pod.containers.end(),
+                       [&](const node::ContainerRecord& c) { return c.current.running(now); });
+}
+
+} // namespace
+
+// The pods of that name, or of that workload, that have running containers.
+std::vector<Hands::RunningPod> Hands::runningPods(const std::string& ns, const std::string& pod,
+                                                  const std::string& workload) const {
+    std::vector<RunningPod> found;
+    for (std::uint32_t i = 0; i < w_.machines_.size(); ++i) {
+        const network::MachineId machine{i};
+        for (const auto& record : w_.runtimes_[i]->pods()) {
+            const bool wanted =
+                workload.empty() ? record->name == pod : record->workload == workload;
+            if (wanted && record->ns == ns && runsAny(*record, w_.localTime(machine)))
+                found.push_back({machine, record->uid});
+        }
+    }
+    return found;
+}
+
+// Does something to one container of a pod, "" = the first that runs, and lets the kubelet notice.
+bool Hands::changeContainer(
+    const RunningPod& pod, const std::string& container,
+    const std::function<void(node::Runtime&, const base::Text&, sim::Time)>& change) {
+    const std::uint32_t i = pod.machine.value;
+    const sim::Time now = w_.localTime(pod.machine);
+    const node::PodRecord* record = w_.runtimes_[i]->find(pod.uid);
+    base::Text name;
+    for (const node::ContainerRecord& c : record->containers)
+        if (name.empty() && c.current.running(now) && (container.empty() || c.name == container))
+            name = c.name;
+    if (name.empty()) return false;
+    change(w_.runtimes_.write(i).write(), name, now);
+    const network::ProcessId kubelet = w_.findProcess(pod.machine, ProcessKind::Kubelet);
+    if (kubelet.valid() && w_.process(kubelet).running) {
+        KubeletOutbox out(step_, kubelet);
+        w_.kubelets_.write(w_.process(kubelet).index)
+            .write()
+            .onRuntimeChanged(pod.uid, w_.runtimes_.write(i).write(), out);
+    }
+    return true;
+}
+
+base::Status Hands::refuseTarget(const std::string& ns, const std::string& pod,
+                                 const std::string& workload) const {
+    if (pod.empty() == workload.empty())
+        return base::refusal({MAQUETA_TEXT("Refusals", "name either a pod or a workload")});
+    if (workload.empty())
+        return base::refusal({MAQUETA_TEXT("Refusals", "no machine runs a pod called {pod}"),
+                              {{"pod", ns + "/" + pod}}});
+    return base::refusal({MAQUETA_TEXT("Refusals", "no machine runs a pod of {workload}"),
+                          {{"workload", ns + "/" + workload}}});
+}
+
+base::Status Hands::setUsage(const SetUsage& act) {
+    const std::vector<RunningPod> pods = runningPods(act.ns, act.pod, act.workload);
+    if (act.pod.empty() == act.workload.empty() || (pods.empty() && act.workload.empty()))
+        return refuseTarget(act.ns, act.pod, act.workload);
+    if (!act.workload.empty()) {
+        auto& loads = w_.loads_.write();
+        std::erase_if(loads, [&](const SetUsage& load) {
+            return load.ns == act.ns && load.workload == act.workload;
+        });
+        loads.push_back(act);
+        w_.loadsSharedAt_ = {};
+        shareLoads();
+        return {};
+    }
+    const bool done = changeContainer(
+        pods.front(), act.container,
+        [&](node::Runtime& runtime, const base::Text& container, sim::Time at) {
+            runtime.setUsage(pods.front().uid, container, static_cast<std::int32_t>(act.cpuMilli),
+                             act.memoryBytes, at);
+        });
+    if (done) return {};
+    return base::refusal(
+        {MAQUETA_TEXT("Refusals", "the pod {pod} has no running container called {container}"),
+         {{"pod", act.ns + "/" + act.pod}, {"container", act.container}}});
+}
+
+// The load of a workload falls on all of its pods that run now. Whoever measures asks for this
+// first, so that new pods carry their share.
+void Hands::shareLoads() {
+    if (w_.loads_->empty()) return;
+    if (w_.loadsSharedAt_ != sim::Time() && now() - w_.loadsSharedAt_ < shareEvery) return;
+    w_.loadsSharedAt_ = now();
+    const std::vector<SetUsage> loads = *w_.loads_;
+    for (const SetUsage& load : loads) {
+        const std::vector<RunningPod> pods = runningPods(load.ns, {}, load.workload);
+        const auto count = static_cast<std::int64_t>(std::max<std::size_t>(pods.size(), 1));
+        for (const RunningPod& pod : pods)
+            changeContainer(pod, load.container,
+                            [&](node::Runtime& runtime, const base::Text& container, sim::Time at) {
+                                const auto* record = runtime.find(pod.uid)->find(container);
+                                const std::int64_t memory =
+                                    load.memoryBytes > 0 ? load.memoryBytes : record->memoryBytes;
+                                runtime.setUsage(pod.uid, container,
+                                                 static_cast<std::int32_t>(load.cpuMilli / count),
+                                                 memory, at);
+                            });
+    }
+}
+
+base::Status Hands::misbehave(const Misbehave& act) {
+    const std::vector<RunningPod> pods = runningPods(act.ns, act.pod, act.workload);
+    if (act.pod.empty() == act.workload.empty() || pods.empty())
+        return refuseTarget(act.ns, act.pod, act.workload);
+    bool any = false;
+    for (const RunningPod& pod : pods) {
+        const auto change = [&](node::Runtime& runtime, const base::Text& container, sim::Time at) {
+            using How = Misbehave::How;
+            switch (act.how) {
+            case How::Silent:
+                runtime.setAnswering(pod.uid, container, node::Answers::Never, at);
+                break;
+            case How::Slow:
+                runtime.setAnswering(pod.uid, container, node::Answers::Late, at);
+                break;
+            case How::Well:
+                runtime.setAnswering(pod.uid, container, node::Answers::Well, at);
+                break;
+            case How::Crash:
+                runtime.crash(pod.uid, container, 1, node::ExitReason::Error, at);
+                break;
+            case How::OutOfMemory:
+                runtime.crash(pod.uid, container, node::killedExitCode, node::ExitReason::OomKilled,
+                              at);
+                break;
+            }
+        };
+        any = changeContainer(pod, act.container, change) || any;
+    }
+    if (any) return {};
+    return base::refusal({MAQUETA_TEXT("Refusals", "no running container is called {container}"),
+                          {{"container", act.container}}});
+}
+
+} // namespace maqueta::cluster

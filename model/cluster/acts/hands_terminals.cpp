@@ -1,0 +1,66 @@
+// The person's terminals. A command runs in one of them, as a kubectl process with a connection of
+// its own, so that a drain that a budget blocks holds up nothing else. What is typed at once after
+// a command is meant to follow it (apply, then scale) and waits for its end in the same terminal.
+#include "cluster/acts/hands.h"
+#include "cluster/parts.h"
+#include "cluster/machines/supervisor.h"
+
+#include <cassert>
+
+namespace maqueta::cluster {
+
+base::Status Hands::ask(std::vector<Errand> errands) {
+    network::ProcessId first, idle, last;
+    for (const network::ProcessId id : *w_.terminals_) {
+        const World::Process& p = w_.process(id);
+        if (!p.running || (first.valid() && p.machine != w_.process(first).machine)) continue;
+        if (!first.valid()) first = id;
+        const Person& person = *w_.persons_[p.index];
+        if (!idle.valid() && !person.busy()) idle = id;
+        const auto asked = [&](network::ProcessId terminal) {
+            return w_.persons_[w_.process(terminal).index]->lastAsked();
+        };
+        if (!last.valid() || asked(id) >= asked(last)) last = id;
+    }
+    if (!first.valid())
+        return base::refusal({MAQUETA_TEXT(
+            "Refusals", "the client's machine has no power: nobody can ask the cluster anything")});
+    // A real client waits for its answers by itself: no request of it follows another.
+    const bool ofClient = !errands.empty() && errands.front().type == Errand::Type::Client;
+    network::ProcessId terminal = last;
+    if (ofClient || !w_.persons_[w_.process(last).index]->followed(step_.localNow(last))) {
+        terminal = idle.valid() ? idle : openTerminal(w_.process(first).machine);
+        w_.connections_.write(w_.process(terminal).connection.value).open =
+            false; // each command dials anew
+    }
+    PersonPartOutbox out(step_, terminal);
+    w_.persons_.write(w_.process(terminal).index).write().ask(std::move(errands), out);
+    return {};
+}
+
+network::ProcessId Hands::openTerminal(network::MachineId machine) {
+    network::ProcessId id;
+    for (const network::ProcessId known : w_.machine(machine).processes) // of an earlier power-on
+        if (!id.valid() && w_.isFurtherTerminal(known) && !w_.process(known).running) id = known;
+    if (!id.valid()) {
+        id = w_.addProcess(machine, ProcessKind::Client);
+        w_.machines_.write(machine.value).processes.push_back(id);
+    }
+    World::Process& p = w_.processes_.write(id.value);
+    p.running = true;
+    p.startedAt = now();
+    supervisor().buildPart(id);
+    return id;
+}
+
+// Nobody waits at the prompt until a drain has ended: what was typed behind it goes on elsewhere.
+void Hands::goOnBehindDrain(network::ProcessId terminal) {
+    const std::uint32_t index = w_.process(terminal).index;
+    if (!w_.persons_[index]->hasMoreBehindDrain()) return;
+    std::vector<Errand> behind = w_.persons_.write(index).write().takeBehindDrain();
+    const base::Status status = ask(std::move(behind));
+    assert(status.ok()); // this terminal runs, so another can be opened
+    static_cast<void>(status);
+}
+
+} // namespace maqueta::cluster

@@ -1,0 +1,273 @@
+#include "cluster/acts/intervention.h"
+
+#include "api/http/route.h"
+#include "base/overloaded.h"
+#include "cluster/load/visitors.h"
+
+namespace maqueta::cluster {
+namespace {
+
+std::string joined(const std::vector<std::string>& names) {
+    std::string out;
+    for (const std::string& n : names) out += (out.empty() ? "" : ", ") + n;
+    return out;
+}
+
+std::string objectText(const std::string& kind, const std::string& ns, const std::string& name) {
+    return kind + " " + (ns.empty() ? "" : ns + "/") + name;
+}
+
+// "Pod default/web-1", "default/web" of a workload.
+std::string targetText(const auto& act) {
+    return act.workload.empty() ? objectText("Pod", act.ns, act.pod) : act.ns + "/" + act.workload;
+}
+
+// What a client's request is about, for people.
+struct ClientAim {
+    std::string object; // "Deployment default/web"
+    std::string sub;
+};
+
+ClientAim aimOf(const ClientRequest& act) {
+    const auto route = api::http::routeOf(api::http::parseUrl(act.path));
+    if (!route) return {act.path, {}};
+    const api::Kind known = api::findKindByWord(route->plural);
+    const std::string kind =
+        known == api::Kind::Other ? route->plural : std::string(api::info(known).name);
+    std::string name = route->name;
+    if (name.empty() && act.body && act.body->is_object()) {
+        const base::Json::json_pointer place("/metadata/name");
+        if (act.body->contains(place) && act.body->at(place).is_string())
+            name = act.body->at(place).get<std::string>();
+    }
+    return {objectText(kind, route->ns, name), route->sub};
+}
+
+const char* patternOf(std::string_view method, std::string_view sub) {
+    if (sub == "eviction") return MAQUETA_TEXT("Interventions", "{client}: evict {object}");
+    if (sub == "scale") return MAQUETA_TEXT("Interventions", "{client}: scale {object}");
+    if (method == "POST") return MAQUETA_TEXT("Interventions", "{client}: create {object}");
+    if (method == "DELETE") return MAQUETA_TEXT("Interventions", "{client}: delete {object}");
+    return MAQUETA_TEXT("Interventions", "{client}: change {object}");
+}
+
+} // namespace
+
+std::string clientName(const ClientRequest& act) {
+    const std::string name = act.client.substr(0, act.client.find_first_of("/ "));
+    return name.empty() ? "client" : name;
+}
+
+std::string_view text(ProcessKind kind) {
+    switch (kind) {
+    case ProcessKind::Etcd: return "etcd";
+    case ProcessKind::ApiServer: return "kube-apiserver";
+    case ProcessKind::Scheduler: return "kube-scheduler";
+    case ProcessKind::ControllerManager: return "kube-controller-manager";
+    case ProcessKind::Kubelet: return "kubelet";
+    case ProcessKind::LoadBalancer: return "load-balancer";
+    case ProcessKind::Client: return "kubectl";
+    }
+    return {};
+}
+
+bool isRequest(const Intervention& act) {
+    return std::visit(
+        base::Overloaded{
+            [](const ApplyObjects&) { return true; }, [](const ScaleObject&) { return true; },
+            [](const SetImage&) { return true; }, [](const UndoRollout&) { return true; },
+            [](const DeleteObject&) { return true; }, [](const Cordon&) { return true; },
+            [](const Drain&) { return true; }, [](const ClientRequest&) { return true; },
+            [](const auto&) { return false; }},
+        act);
+}
+
+base::Sentence sentenceOf(const Intervention& act) {
+    using base::Sentence;
+    const auto onMachine = [](const char* pattern, const std::string& machine) {
+        return Sentence{pattern, {{"machine", machine}}};
+    };
+    const auto onProcess = [](const char* pattern, const auto& a) {
+        return Sentence{pattern,
+                        {{"machine", a.machine}, {"process", std::string(text(a.process))}}};
+    };
+    const auto onObject = [](const char* pattern, const auto& a, base::SentenceFields fields) {
+        fields.emplace_back("object", objectText(a.kind, a.ns, a.name));
+        return Sentence{pattern, std::move(fields)};
+    };
+    const auto healed = [](Sentence what) {
+        return Sentence{
+            MAQUETA_TEXT("Interventions", "heal: {sentence}"), {}, {{"sentence", std::move(what)}}};
+    };
+    return std::visit(
+        base::Overloaded{
+            [&](const AddMachine& a) {
+                return onMachine(MAQUETA_TEXT("Interventions", "add {machine}"),
+                                 a.spec.name.empty() ? std::string(text(a.spec.role))
+                                                     : a.spec.name);
+            },
+            [&](const RemoveMachine& a) {
+                return onMachine(a.byForce
+                                     ? MAQUETA_TEXT("Interventions", "remove {machine} by force")
+                                     : MAQUETA_TEXT("Interventions", "remove {machine}"),
+                                 a.machine);
+            },
+            [&](const PowerOff& a) {
+                return onMachine(MAQUETA_TEXT("Interventions", "cut the power of {machine}"),
+                                 a.machine);
+            },
+            [&](const PowerOn& a) {
+                return onMachine(MAQUETA_TEXT("Interventions", "switch {machine} on"), a.machine);
+            },
+            [&](const CrashProcess& a) {
+                return onProcess(MAQUETA_TEXT("Interventions", "crash the {process} of {machine}"),
+                                 a);
+            },
+            [&](const StartProcess& a) {
+                return onProcess(MAQUETA_TEXT("Interventions", "start the {process} of {machine}"),
+                                 a);
+            },
+            [&](const PullCable& a) {
+                return onMachine(MAQUETA_TEXT("Interventions", "pull the cable of {machine}"),
+                                 a.machine);
+            },
+            [&](const PlugCable& a) {
+                return onMachine(MAQUETA_TEXT("Interventions", "plug the cable of {machine}"),
+                                 a.machine);
+            },
+            [](const CutNetwork& a) {
+                return Sentence{
+                    a.oneWay ? MAQUETA_TEXT("Interventions", "cut the network from {a} to {b}")
+                             : MAQUETA_TEXT("Interventions", "cut the network between {a} and {b}"),
+                    {{"a", joined(a.sideA)}, {"b", joined(a.sideB)}}};
+            },
+            [](const HealNetwork&) {
+                return Sentence{MAQUETA_TEXT("Interventions", "heal the network")};
+            },
+            [&](const HealCut& a) { return healed(sentenceOf(Intervention(a.cut))); },
+            [](const InjectFault& a) {
+                return Sentence{MAQUETA_TEXT("Interventions", "fault: {sentence}"),
+                                {},
+                                {{"sentence", sentenceOf(a.fault)}}};
+            },
+            [&](const HealFault& a) { return healed(sentenceOf(a.fault)); },
+            [](const HealEverything&) {
+                return Sentence{MAQUETA_TEXT("Interventions", "heal everything")};
+            },
+            [](const SetUsage& a) {
+                return Sentence{MAQUETA_TEXT("Interventions", "set the load of {object} to {cpu}m"),
+                                {{"object", targetText(a)}, {"cpu", std::to_string(a.cpuMilli)}}};
+            },
+            [](const Misbehave& a) {
+                const char* pattern = nullptr;
+                switch (a.how) {
+                case Misbehave::How::Silent:
+                    pattern = MAQUETA_TEXT("Interventions", "make {object} stop answering");
+                    break;
+                case Misbehave::How::Crash:
+                    pattern = MAQUETA_TEXT("Interventions", "crash {object}");
+                    break;
+                case Misbehave::How::OutOfMemory:
+                    pattern = MAQUETA_TEXT("Interventions", "let {object} run out of memory");
+                    break;
+                case Misbehave::How::Slow:
+                    pattern = MAQUETA_TEXT("Interventions", "make {object} answer slowly");
+                    break;
+                case Misbehave::How::Well:
+                    pattern = MAQUETA_TEXT("Interventions", "make {object} answer again");
+                    break;
+                }
+                return Sentence{pattern, {{"object", targetText(a)}}};
+            },
+            [](const SetVisitors& a) {
+                return Sentence{
+                    a.perSecond == 0
+                        ? MAQUETA_TEXT("Interventions", "send the visitors {name} away")
+                        : MAQUETA_TEXT("Interventions", "{count} visits a second to {where}"),
+                    {{"name", a.name},
+                     {"count", std::to_string(a.perSecond)},
+                     {"where", nameOfAim(a.to)}}};
+            },
+            [](const SendRequest& a) {
+                const bool outside = a.pod.empty() && a.workload.empty();
+                return Sentence{
+                    outside ? MAQUETA_TEXT("Interventions", "follow a visitor's request to {where}")
+                            : MAQUETA_TEXT("Interventions",
+                                           "follow a request from {object} to {where}"),
+                    {{"object", a.pod.empty() ? a.workload : a.pod},
+                     {"where", outside ? nameOfAim(a.to) : readCall(a.to).host}}};
+            },
+            [&](const SaveSnapshot& a) {
+                return onMachine(
+                    a.machine.empty()
+                        ? MAQUETA_TEXT("Interventions", "save a snapshot")
+                        : MAQUETA_TEXT("Interventions", "save a snapshot from {machine}"),
+                    a.machine);
+            },
+            [](const LoadSnapshot& a) {
+                return Sentence{MAQUETA_TEXT("Interventions", "load the snapshot {file}"),
+                                {{"file", a.file}}};
+            },
+            [&](const MoveLeader& a) {
+                return onMachine(
+                    MAQUETA_TEXT("Interventions", "hand etcd's leadership over to {machine}"),
+                    a.machine);
+            },
+            [](const RestoreSnapshot& a) {
+                const base::SentenceFields fields{{"number", std::to_string(a.snapshot)},
+                                                  {"bump", std::to_string(a.bumpRevision)}};
+                const char* pattern =
+                    a.bumpRevision == 0
+                        ? MAQUETA_TEXT("Interventions", "restore snapshot {number}")
+                        : MAQUETA_TEXT("Interventions",
+                                       "restore snapshot {number}, revisions raised by {bump}");
+                if (a.restartOthers) return Sentence{pattern, fields};
+                return Sentence{
+                    MAQUETA_TEXT("Interventions", "{sentence}, and start nobody else anew"),
+                    {},
+                    {{"sentence", Sentence{pattern, fields}}}};
+            },
+            [](const ApplyObjects& a) {
+                if (!a.title.empty())
+                    return Sentence{MAQUETA_TEXT("Interventions", "apply {title}"),
+                                    {{"title", a.title}}};
+                return Sentence{MAQUETA_TEXT("Interventions", "apply {count} objects"),
+                                {{"count", std::to_string(a.objects.size())}}};
+            },
+            [&](const ScaleObject& a) {
+                return onObject(MAQUETA_TEXT("Interventions", "scale {object} to {replicas}"), a,
+                                {{"replicas", std::to_string(a.replicas)}});
+            },
+            [&](const SetImage& a) {
+                return onObject(
+                    MAQUETA_TEXT("Interventions", "set the image of {object} to {image}"), a,
+                    {{"image", a.image}});
+            },
+            [](const UndoRollout& a) {
+                return Sentence{a.toRevision == 0
+                                    ? MAQUETA_TEXT("Interventions", "undo the rollout of {object}")
+                                    : MAQUETA_TEXT("Interventions",
+                                                   "take {object} back to revision {revision}"),
+                                {{"object", objectText("Deployment", a.ns, a.name)},
+                                 {"revision", std::to_string(a.toRevision)}}};
+            },
+            [&](const DeleteObject& a) {
+                return onObject(MAQUETA_TEXT("Interventions", "delete {object}"), a, {});
+            },
+            [](const Cordon& a) {
+                return Sentence{a.unschedulable ? MAQUETA_TEXT("Interventions", "cordon {node}")
+                                                : MAQUETA_TEXT("Interventions", "uncordon {node}"),
+                                {{"node", a.node}}};
+            },
+            [](const Drain& a) {
+                return Sentence{MAQUETA_TEXT("Interventions", "drain {node}"), {{"node", a.node}}};
+            },
+            [](const ClientRequest& a) {
+                const ClientAim aim = aimOf(a);
+                return Sentence{patternOf(a.method, aim.sub),
+                                {{"client", clientName(a)}, {"object", aim.object}}};
+            }},
+        act);
+}
+
+} // namespace maqueta::cluster

@@ -1,0 +1,65 @@
+// What a person's request comes to, object by object: errands that cluster::Person runs one by one.
+#pragma once
+
+#include "api/protocol.h"
+#include "cluster/acts/intervention.h"
+
+#include <optional>
+#include <vector>
+
+namespace maqueta::cluster {
+
+// One object's worth of a command.
+struct Errand {
+    std::uint64_t act = 0; // the journal number of the intervention that it belongs to
+    // Drain: the pods of a node that is cordoned already.
+    enum class Type : std::uint8_t {
+        Apply,
+        Patch,
+        SetImage,
+        UndoRollout,
+        Delete,
+        Drain,
+        Client // a real client's request, sent once as it is
+    } type = Type::Apply;
+    api::Kind kind = api::Kind::Other;
+    base::Text apiVersion{}; // Kind::Other: custom resources
+    base::Text kindName{};
+    base::Text ns{};
+    base::Text name{};
+    api::Subresource sub = api::Subresource::None;
+    api::PatchType patchType = api::PatchType::Merge;
+    base::JsonRef json{};   // the manifest, or the patch
+    base::Text container{}; // whose image is set; empty = the first
+    base::Text image{};
+    std::int64_t toRevision = 0; // UndoRollout; 0 = the one before
+    std::optional<std::int64_t> graceSeconds{};
+    base::Text title{};                           // "deployment.apps/web"
+    std::optional<std::int64_t> timeoutSeconds{}; // Drain; none = it waits as long as it takes
+    bool force = false;                           // Drain: pods that nothing replaces go, too
+    // Apply: how the server checks the object, whether the same input defines its kind, and what is
+    // said beside the answer.
+    api::FieldValidation validation = api::FieldValidation::Strict;
+    bool definedBeside = false;
+    base::Text remark{};
+    api::RequestRef request{}; // Client
+};
+
+// An errand for an object that is named as kubectl takes it: "deploy", "pods", "Deployment".
+Errand errandFor(std::uint64_t act, std::string_view kindWord, std::string_view ns,
+                 std::string_view name);
+// Whether a custom resource was refused because the server has not heard yet of its definition,
+// which the same input brought: a moment later it will.
+bool awaitsDefinition(const Errand& errand, const api::Response& response);
+// Refuses at once what the API server would refuse for its number of replicas.
+base::Status withinModel(const base::Json& object);
+// Namespaces and definitions come before what needs them, as people expect of a folder of files;
+// kubectl itself would have to be called twice.
+bool comesFirst(const Errand& errand);
+// The errands of a request; an error when a field makes no sense.
+base::Result<std::vector<Errand>> errandsOf(const Intervention& act, std::uint64_t number);
+// Of a real client's request; `definitions` are those of custom resources.
+base::Result<std::vector<Errand>> errandsOf(const ClientRequest& act, std::uint64_t number,
+                                            const store::Table& definitions);
+
+} // namespace maqueta::cluster

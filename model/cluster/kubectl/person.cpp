@@ -1,0 +1,292 @@
+#include "cluster/kubectl/person.h"
+
+#include "api/codec/codec.h"
+#include "api/kinds/deployment.h"
+#include "base/recover.h"
+#include "cluster/kubectl/kubectl_apply.h"
+#include "cluster/kubectl/kubectl_rollback.h"
+
+namespace maqueta::cluster {
+
+using base::Json;
+
+namespace {
+
+// What a real client's request did, in kubectl's words.
+std::string_view clientVerb(const api::Request& request) {
+    switch (request.verb) {
+    case api::Verb::Create:
+        return request.sub == api::Subresource::Eviction ? "evicted" : "created";
+    case api::Verb::Delete:
+    case api::Verb::DeleteCollection: return "deleted";
+    default: return "configured";
+    }
+}
+
+} // namespace
+
+// Hears the client's answers on the person's behalf during one step.
+class Person::Ear final : public api::Sink {
+public:
+    Ear(Person& person, PersonOutbox& out) : person_(person), out_(out) {}
+    void onReply(std::uint64_t cookie, const api::Response& response) override {
+        if (cookie == person_.awaited_) {
+            const auto thrown = base::recover([&] { person_.onReply(response, out_); });
+            if (thrown && person_.busy()) person_.refuse(500, "InternalError", *thrown, out_);
+            return;
+        }
+        if (const std::uint32_t* found = person_.awaitedByPod_.find(cookie)) {
+            const std::uint32_t pod = *found;
+            person_.awaitedByPod_.erase(cookie);
+            person_.onPodReply(pod, response, out_);
+        }
+    }
+
+private:
+    Person& person_;
+    PersonOutbox& out_;
+};
+
+Person::Person(PersonOptions options, sim::Rng rng)
+    : options_(options)
+    , client_(api::ClientOptions{.userAgent = "kubectl", .timeout = options.requestTimeout}, rng) {}
+
+void Person::ask(std::vector<Errand> errands, PersonOutbox& out) {
+    const bool idle = queue_.empty();
+    lastAsked_ = out.now();
+    for (Errand& e : errands) queue_.set(nextErrand_++, std::move(e));
+    if (idle && !queue_.empty()) begin(out);
+}
+
+bool Person::followed(sim::Time now) const {
+    return busy() && stage_ != Stage::Draining && front().type != Errand::Type::Client &&
+           now < lastAsked_ + options_.patience;
+}
+
+std::vector<Errand> Person::takeBehindDrain() {
+    std::vector<Errand> behind;
+    if (stage_ != Stage::Draining) return behind;
+    while (queue_.size() > 1) {
+        auto second = queue_.begin();
+        ++second;
+        behind.push_back(second.value());
+        queue_.erase(std::uint64_t{second.key()});
+    }
+    return behind;
+}
+
+void Person::send(base::Ref<api::Request> request, PersonOutbox& out) {
+    const Errand& e = front();
+    if (e.type == Errand::Type::Drain) { // asks for the pods of its node
+        request->kind = api::Kind::Pod;
+    } else if (stage_ == Stage::Listing) {
+        request->kind = api::Kind::ReplicaSet;
+        request->ns = e.ns;
+    } else {
+        request->kind = e.kind;
+        request->apiVersion = e.apiVersion;
+        request->kindName = e.kindName;
+        request->ns = e.ns;
+        request->name = e.name;
+        if (e.type == Errand::Type::Apply) request->fieldValidation = e.validation;
+    }
+    request->userAgent = "kubectl";
+    awaited_ = ++lastTicket_;
+    client_.call(request, awaited_, out);
+}
+
+void Person::begin(PersonOutbox& out) {
+    const Errand& e = front();
+    auto request = base::makeRef<api::Request>();
+    stage_ = Stage::Writing;
+    if (e.type == Errand::Type::Client) {
+        awaited_ = ++lastTicket_;
+        return client_.callOnce(e.request, awaited_, out);
+    }
+    switch (e.type) {
+    case Errand::Type::Apply:
+    case Errand::Type::SetImage:
+    case Errand::Type::UndoRollout:
+        // kubectl apply reads first, and then creates or patches; kubectl set image looks for the
+        // container; kubectl rollout undo for the ReplicaSets.
+        stage_ = Stage::Reading;
+        request->verb = api::Verb::Get;
+        request->resourceVersion = -1;
+        break;
+    case Errand::Type::Patch:
+        request->verb = api::Verb::Patch;
+        request->sub = e.sub;
+        request->json = e.json;
+        request->patchType = e.patchType;
+        break;
+    case Errand::Type::Delete:
+        request->verb = api::Verb::Delete;
+        request->remove.graceSeconds = e.graceSeconds;
+        request->remove.propagation = api::Propagation::Background;
+        break;
+    case Errand::Type::Drain:
+        stage_ = Stage::Reading;
+        request->verb = api::Verb::List;
+        request->resourceVersion = -1;
+        request->list.fieldSelector = {{.path = "spec.nodeName", .equal = true, .value = e.name}};
+        break;
+    case Errand::Type::Client: break;
+    }
+    send(std::move(request), out);
+}
+
+void Person::onReply(const api::Response& response, PersonOutbox& out) {
+    if (front().type == Errand::Type::Client)
+        return finish(response, clientVerb(*front().request), out);
+    const bool repeated = stage_ == Stage::Reading && response.failure.reason == "ConnectionReset";
+    const bool unreachable = (response.code == 0 && !repeated) || response.code == 503 ||
+                             awaitsDefinition(front(), response);
+    if (unreachable && ++attempt_ < options_.attempts) return pause(options_.retryEvery, out);
+    const Errand& e = front();
+    if (e.type == Errand::Type::Drain && response.ok()) return drain(response, out);
+    if (stage_ == Stage::Listing && response.ok()) return undoRollout(response, out);
+    const bool read = stage_ == Stage::Reading && response.ok();
+    if (read && e.type == Errand::Type::UndoRollout) {
+        deployment_ = response.object;
+        auto request = base::makeRef<api::Request>();
+        request->verb = api::Verb::List;
+        request->resourceVersion = -1;
+        request->list.labelSelector = deployment_.as<api::Deployment>().selector;
+        stage_ = Stage::Listing;
+        return send(std::move(request), out);
+    }
+    if (read && e.type == Errand::Type::SetImage) return setImage(response, out);
+    if (read) {
+        const base::Json patch = patchFor(e, api::encode(response.object));
+        if (patch.empty()) return finish(response, "unchanged", out);
+        auto request = base::makeRef<api::Request>();
+        request->verb = api::Verb::Patch;
+        request->patchType = api::PatchType::Merge;
+        request->json = base::shareJson(patch);
+        stage_ = Stage::Writing;
+        return send(std::move(request), out);
+    }
+    if (stage_ == Stage::Reading && response.code == 404 && e.type == Errand::Type::Apply) {
+        auto request = base::makeRef<api::Request>();
+        request->verb = api::Verb::Create;
+        request->json = base::shareJson(withLastApplied(e.json->value));
+        stage_ = Stage::Writing;
+        return send(std::move(request), out);
+    }
+    const std::string_view verb = e.type == Errand::Type::Delete        ? "deleted"
+                                  : e.type == Errand::Type::Patch       ? "patched"
+                                  : e.type == Errand::Type::SetImage    ? "image updated"
+                                  : e.type == Errand::Type::UndoRollout ? "rolled back"
+                                  : response.code == 201                ? "created"
+                                                                        : "configured";
+    finish(response, verb, out);
+}
+
+void Person::undoRollout(const api::Response& listed, PersonOutbox& out) {
+    const Rollback plan = planRollback(deployment_, listed.items, front().toRevision);
+    if (!plan.refusal.empty()) return refuse(404, "NotFound", plan.refusal, out);
+    if (!plan.patch) {
+        api::Response same;
+        same.object = deployment_;
+        return finish(same, plan.skipped, out);
+    }
+    auto request = base::makeRef<api::Request>();
+    request->verb = api::Verb::Patch;
+    request->patchType = api::PatchType::Json;
+    request->json = plan.patch;
+    stage_ = Stage::Writing;
+    send(std::move(request), out);
+}
+
+void Person::pause(sim::Duration length, PersonOutbox& out) {
+    stage_ = Stage::Pausing;
+    awaited_ = ++lastTicket_;
+    out.setTimer(out.now() + length, awaited_);
+}
+
+void Person::refuse(int code, std::string_view reason, const std::string& message,
+                    PersonOutbox& out) {
+    api::Response refused;
+    refused.code = code;
+    refused.failure = {code, reason, message, {}};
+    finish(refused, "", out);
+}
+
+// kubectl/pkg/cmd/set/set_image.go: the container must be there.
+void Person::setImage(const api::Response& read, PersonOutbox& out) {
+    const Errand& e = front();
+    const Json object = api::encode(read.object);
+    const Json::json_pointer path(e.kind == api::Kind::Pod ? "/spec/containers"
+                                  : e.kind == api::Kind::CronJob
+                                      ? "/spec/jobTemplate/spec/template/spec/containers"
+                                      : "/spec/template/spec/containers");
+    const Json none = Json::array();
+    const Json& containers = object.contains(path) ? object[path] : none;
+    std::string name = e.container.str();
+    bool found = false;
+    for (const Json& container : containers) {
+        if (name.empty()) name = container.value("name", "");
+        found = found || container.value("name", "") == name;
+    }
+    if (!found) {
+        return refuse(404, "NotFound", "unable to find container named \"" + name + "\"", out);
+    }
+    Json patch;
+    patch[path] = Json::array({{{"name", name}, {"image", e.image.str()}}});
+    auto request = base::makeRef<api::Request>();
+    request->verb = api::Verb::Patch;
+    request->patchType = api::PatchType::StrategicMerge;
+    request->json = base::shareJson(std::move(patch));
+    stage_ = Stage::Writing;
+    send(std::move(request), out);
+}
+
+void Person::finish(const api::Response& response, std::string_view verb, PersonOutbox& out) {
+    const Errand e = front();
+    ErrandEnd end{.act = e.act,
+                  .title = e.title,
+                  .verb = verb,
+                  .ok = response.ok(),
+                  .code = response.code,
+                  .reason = response.failure.reason,
+                  .message = response.ok() ? e.remark : response.failure.message,
+                  .object = response.object};
+    if (e.type == Errand::Type::Client) {
+        end.client = e.request->userAgent;
+        end.answer = base::makeRef<api::Response>(response);
+    }
+    queue_.erase(std::uint64_t{queue_.begin().key()});
+    stage_ = Stage::Idle;
+    deployment_ = {};
+    attempt_ = 0;
+    drain_ = {};
+    awaitedByPod_.clear();
+    out.ended(end);
+    if (!queue_.empty()) return begin(out);
+    out.disconnect(); // kubectl ends, and its connection with it
+}
+
+void Person::onMessage(const api::ToClient& message, PersonOutbox& out) {
+    Ear ear(*this, out);
+    client_.onMessage(message, out, ear);
+}
+
+void Person::onConnectionLost(api::ConnectionEnd how, PersonOutbox& out) {
+    Ear ear(*this, out);
+    client_.onConnectionLost(how, out, ear);
+}
+
+void Person::onTimer(std::uint64_t token, PersonOutbox& out) {
+    if (api::Client::ownsToken(token)) {
+        Ear ear(*this, out);
+        client_.onTimer(token, out, ear);
+    } else if (token == awaited_ && stage_ == Stage::Pausing) {
+        begin(out);
+    } else if (const std::uint32_t* found = awaitedByPod_.find(token)) {
+        const std::uint32_t pod = *found;
+        awaitedByPod_.erase(token);
+        drain_.pods[pod].evicted ? lookAfter(pod, out) : evict(pod, out);
+    }
+}
+
+} // namespace maqueta::cluster

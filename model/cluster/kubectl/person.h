@@ -1,0 +1,120 @@
+// One terminal of the person at the keyboard: turns a command's objects into calls through the load
+// balancer, one after another, as kubectl does, and reports how each ended.
+//
+// Owned by the cluster. Each terminal is a process of the client's machine with a connection of its
+// own; the cluster opens as many as there are commands at a time (terminals.cpp), so that none
+// holds up another. A command that loses its connection before an answer came tries again for a
+// while when repeating it is harmless (apply, get, scale to a number, set image, delete by name,
+// undo of a rollout), as a person would: unless its client has done so already.
+#pragma once
+
+#include "api/client/client.h"
+#include "cluster/kubectl/drain_progress.h"
+#include "cluster/kubectl/errand.h"
+#include "sim/persistent_map.h"
+
+#include <vector>
+
+namespace maqueta::cluster {
+
+struct PersonOptions {
+    sim::Duration requestTimeout = sim::seconds(30);
+    sim::Duration retryEvery = sim::seconds(1);
+    int attempts = 10;
+    // Whoever types within this time of the last command means it to follow that one; later ones
+    // get a terminal of their own.
+    sim::Duration patience = sim::seconds(2);
+    // Of a drain: a budget that forbids an eviction is asked again, pods that end are waited for
+    // (kubectl/pkg/drain/drain.go).
+    sim::Duration evictionRetry = sim::seconds(5);
+    sim::Duration drainLook = sim::seconds(1);
+};
+
+// How an errand ended.
+struct ErrandEnd {
+    std::uint64_t act = 0;
+    base::Text title{};
+    base::Text verb{}; // "created", "configured", "unchanged", "deleted", "patched"
+    bool ok = false;
+    int code = 0;
+    base::Text reason{};
+    base::Text message{};
+    api::Versioned object{};   // as answered
+    base::Text client{};       // a real client's name: "helm"; empty = the person at the keyboard
+    api::ResponseRef answer{}; // of a real client's request: all of it
+};
+
+class PersonOutbox : public api::Outbox {
+public:
+    virtual void ended(const ErrandEnd& end) = 0;
+    // Told once for each pod, when its budget first forbids that it goes.
+    virtual void blocked(const EvictionBlocked& blocked) = 0;
+};
+
+class Person final {
+public:
+    Person() = default;
+    Person(PersonOptions options, sim::Rng rng);
+
+    void ask(std::vector<Errand> errands, PersonOutbox& out);
+    void onMessage(const api::ToClient& message, PersonOutbox& out);
+    void onConnectionLost(api::ConnectionEnd how, PersonOutbox& out);
+    void onTimer(std::uint64_t token, PersonOutbox& out);
+    bool busy() const { return !queue_.empty(); }
+    const api::Client& client() const { return client_; }
+
+    sim::Time lastAsked() const { return lastAsked_; }
+    // Whether a command that is given now is meant to follow what is under way here.
+    bool followed(sim::Time now) const;
+    // What was to follow a drain: nobody waits for the end of one. It is forgotten here.
+    bool hasMoreBehindDrain() const { return stage_ == Stage::Draining && queue_.size() > 1; }
+    std::vector<Errand> takeBehindDrain();
+    // Of every drain that was asked for here and has not ended; without progress it has not begun.
+    template <class F>
+    void forEachDrain(F&& f) const {
+        const DrainProgress* progress = stage_ == Stage::Draining ? &drain_ : nullptr;
+        for (const auto& [number, errand] : queue_) {
+            if (errand.type == Errand::Type::Drain) f(errand, progress);
+            progress = nullptr;
+        }
+    }
+
+private:
+    class Ear;
+    enum class Stage : std::uint8_t { Idle, Reading, Listing, Writing, Pausing, Draining };
+
+    const Errand& front() const { return queue_.begin().value(); }
+    void begin(PersonOutbox& out);
+    void onReply(const api::Response& response, PersonOutbox& out);
+    void setImage(const api::Response& read, PersonOutbox& out);
+    void undoRollout(const api::Response& listed, PersonOutbox& out);
+    void pause(sim::Duration length, PersonOutbox& out);
+    void refuse(int code, std::string_view reason, const std::string& message, PersonOutbox& out);
+    void finish(const api::Response& response, std::string_view verb, PersonOutbox& out);
+    void send(base::Ref<api::Request> request, PersonOutbox& out);
+
+    // Of a drain (person_drain.cpp).
+    void drain(const api::Response& listed, PersonOutbox& out);
+    void evict(std::uint32_t pod, PersonOutbox& out);
+    void lookAfter(std::uint32_t pod, PersonOutbox& out);
+    void onPodReply(std::uint32_t pod, const api::Response& response, PersonOutbox& out);
+    void askForPod(std::uint32_t pod, base::Ref<api::Request> request, PersonOutbox& out);
+    void pausePod(std::uint32_t pod, sim::Duration length, PersonOutbox& out);
+    void leave(std::uint32_t pod, std::string error, PersonOutbox& out);
+
+    PersonOptions options_;
+    api::Client client_;
+    sim::PersistentMap<std::uint64_t, Errand> queue_; // in order; the first is under way
+    std::uint64_t nextErrand_ = 1;
+    sim::Time lastAsked_;
+    Stage stage_ = Stage::Idle;
+    api::Versioned deployment_; // UndoRollout: as it was read, while its ReplicaSets are listed
+    int attempt_ = 0;
+    // Calls and timers are numbered: this one is awaited by the errand, those by pods of a drain.
+    std::uint64_t lastTicket_ = 0;
+    std::uint64_t awaited_ = 0;
+    sim::PersistentMap<std::uint64_t, std::uint32_t> awaitedByPod_;
+    DrainProgress drain_;
+};
+
+} // namespace maqueta::cluster

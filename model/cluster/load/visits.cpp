@@ -1,0 +1,386 @@
+#include "cluster/load/visits.h"
+
+#include "api/kinds/pod.h"
+#include "api/names.h"
+#include "cluster/load/world_dataplane.h"
+#include "traffic/ingress.h"
+#include "traffic/names.h"
+
+#include <algorithm>
+
+namespace maqueta::cluster {
+namespace {
+
+constexpr sim::Duration calm = sim::seconds(10);     // without a failure: the row of them is over
+constexpr sim::Duration nodeCheck = sim::seconds(6); // until a balancer gives up a silent node
+
+// How many of a hundred come in each hour of a day.
+constexpr std::array<std::int64_t, 24> dayCurve = {20, 15, 10, 10, 10, 15, 25, 45,  65, 80, 90, 95,
+                                                   90, 85, 90, 95, 90, 80, 85, 100, 90, 70, 50, 30};
+
+std::int64_t rateOf(const SetVisitors& wish, sim::Time now) {
+    if (wish.curve == SetVisitors::Curve::Steady) return wish.perSecond;
+    const auto hour = static_cast<std::size_t>(now.ns / 3'600'000'000'000 % 24);
+    return std::max<std::int64_t>(1, wish.perSecond * dayCurve[hour] / 100);
+}
+
+} // namespace
+
+base::Status Visits::set(const SetVisitors& wish) {
+    if (wish.perSecond > 0)
+        if (base::Status known = checkAim(wish.to); !known) return known;
+    std::vector<VisitorGroup>& groups = state().groups;
+    auto group = std::find_if(groups.begin(), groups.end(), [&](const VisitorGroup& g) {
+        return g.wish.name == wish.name && g.wish.perSecond > 0;
+    });
+    if (group == groups.end() && wish.perSecond == 0)
+        return base::refusal({MAQUETA_TEXT("Refusals", "there are no visitors called {name}"),
+                              {{"name", wish.name}}});
+    if (group == groups.end()) group = groups.insert(groups.end(), VisitorGroup());
+    group->wish = wish;
+    ++group->life;
+    const auto index = static_cast<std::uint32_t>(group - groups.begin());
+    begin();
+    planArrival(index);
+    return {};
+}
+
+// Rules are read, and nodes looked at, only while somebody asks for something.
+void Visits::begin() {
+    if (state().looks) return;
+    state().rng = sim::Rng::stream(w_.seed_ ^ static_cast<std::uint64_t>(now().ns), "visitors");
+    state().charged = now();
+    readRules();
+    state().looks = true;
+    lookAtNodes();
+    w_.queue_.push({.at = now() + sim::seconds(1),
+                    .kind = static_cast<std::uint16_t>(World::EventKind::TrafficLook)});
+}
+
+std::int64_t Visits::standsFor() const {
+    std::int64_t all = 0;
+    for (const VisitorGroup& group : w_.traffic_->groups) all += group.wish.perSecond;
+    return std::max<std::int64_t>(1, (all + mostVisitsPerSecond - 1) / mostVisitsPerSecond);
+}
+
+void Visits::planArrival(std::uint32_t index) {
+    const VisitorGroup& group = w_.traffic_->groups[index];
+    if (group.wish.perSecond <= 0) return;
+    const std::int64_t mean = 1'000'000'000 * standsFor() / rateOf(group.wish, now());
+    w_.queue_.push({.at = now() + sim::nanoseconds(state().rng.between(0, 2 * mean)),
+                    .kind = static_cast<std::uint16_t>(World::EventKind::VisitorComes),
+                    .epoch = group.life,
+                    .payload = index});
+}
+
+void Visits::arrive(std::uint32_t index, std::uint16_t life) {
+    if (index >= w_.traffic_->groups.size() || w_.traffic_->groups[index].life != life) return;
+    planArrival(index);
+    VisitorGroup& group = state().groups[index];
+    Visit visit;
+    visit.group = static_cast<std::uint16_t>(index);
+    visit.stands = standsFor();
+    visit.began = now();
+    group.all.sent += visit.stands;
+    group.countsAt(now()).sent += visit.stands;
+    enter(std::move(visit), group.wish);
+}
+
+// From outside, by one of the nodes.
+void Visits::enter(Visit&& visit, const SetVisitors& wish) {
+    visit.entry = entryNode();
+    if (visit.followed != 0) beginLeg(visit, nullptr, visit.entry, nameOfAim(wish.to));
+    if (!visit.entry.valid()) return giveUp(std::move(visit));
+    const network::MachineId entry = visit.entry;
+    const auto aim = aimOf(wish, entry);
+    tellDoor(visit, aim ? aim->service : nullptr);
+    if (!aim) return end(visit, VisitEnd::Refused, now());
+    visit.passesTo = aim->passesTo;
+    const network::ProcessId balancer = w_.balancerProcess();
+    const network::MachineId outside = balancer.valid() ? w_.process(balancer).machine : entry;
+    const auto at = carry(outside, entry, now());
+    if (!at) {
+        tellLost(visit, entry);
+        return giveUp(std::move(visit));
+    }
+    traffic::Client client;
+    if (aim->fromOutside) {
+        constexpr network::Ip firstVisitor = network::ip(203, 0, 113, 1);
+        client.address = {firstVisitor.value + static_cast<std::uint32_t>(state().rng.below(250))};
+    } else {
+        client.node = w_.machine(entry).spec.name;
+        client.address = w_.machine(entry).ip;
+    }
+    send(std::move(visit), client, entry, *aim, *at);
+}
+
+// One of the workers that answer the balancer's checks.
+network::MachineId Visits::entryNode() {
+    std::vector<network::MachineId> nodes;
+    nodes.reserve(w_.machines_.size());
+    const auto& stale = w_.traffic_->stale;
+    for (std::uint32_t i = 0; i < w_.machines_.size(); ++i) {
+        const World::Machine& m = w_.machines_[i];
+        if (!m.exists || m.spec.role != Role::Worker) continue;
+        const auto found = stale.find(i);
+        if (found == stale.end() || found->second.silentSince == sim::Time::never() ||
+            now() < found->second.silentSince + nodeCheck)
+            nodes.push_back({i});
+    }
+    return nodes.empty() ? network::MachineId() : nodes[state().rng.below(nodes.size())];
+}
+
+std::optional<Visits::Aim> Visits::aimOf(const SetVisitors& wish, network::MachineId entry) const {
+    const traffic::Rules& rules = w_.traffic_->known->rules;
+    const VisitAim aim = *readAim(wish.to);
+    switch (aim.kind) {
+    case VisitAim::Kind::Service:
+        if (const traffic::Service* service = rules.find(aim.first, aim.second))
+            return aimAt(*service, entry, 0);
+        return std::nullopt;
+    case VisitAim::Kind::Ingress: {
+        const auto backend =
+            traffic::backendFor(w_.traffic_->objects, rules, aim.first, aim.second);
+        const traffic::Service* service = rules.find(backend.ns, backend.service);
+        if (!service) return std::nullopt;
+        const traffic::Gate& gate = w_.traffic_->known->gate;
+        const traffic::Service* controller = rules.find(gate.ns, gate.service);
+        if (!controller) return aimAt(*service, entry, backend.port);
+        std::optional<Aim> way = aimAt(*controller, entry, 0);
+        if (way)
+            way->passesTo =
+                (service->address.valid() ? service->address.text()
+                                          : service->name.str() + "." + service->ns.str()) +
+                ":" + std::to_string(backend.port);
+        return way;
+    }
+    case VisitAim::Kind::Name: {
+        const auto found = traffic::lookUp(rules, aim.first, traffic::RecordType::A);
+        if (found.records.empty()) return std::nullopt;
+        const network::Ip ip = network::readIp(found.records.front());
+        const traffic::Service* named = rules.at(ip);
+        if (named && named->address == ip && !named->endpoints.empty())
+            return aimAt(*named, entry, 0);
+        named = nullptr;
+        rules.forEachService([&](const traffic::Service& service) {
+            if (named || !service.headless()) return;
+            for (const traffic::Endpoint& e : service.endpoints)
+                if (e.address == ip) named = &service;
+        });
+        if (named) return aimAt(*named, entry, 0);
+        return Aim{ip, 80, false, nullptr};
+    }
+    }
+    return std::nullopt;
+}
+
+// Where it can be reached from outside the visitors come by its port on the node. Else they enter
+// as a program on the node does, so that every Service can be visited.
+std::optional<Visits::Aim> Visits::aimAt(const traffic::Service& service, network::MachineId entry,
+                                         std::int32_t port) const {
+    if (service.ports.empty()) return std::nullopt;
+    const traffic::ServicePort* chosen = port == 0 ? &service.ports.front() : nullptr;
+    for (const traffic::ServicePort& each : service.ports)
+        if (!chosen && each.port == port) chosen = &each;
+    if (!chosen) return std::nullopt;
+    if (chosen->nodePort > 0) return Aim{w_.machine(entry).ip, chosen->nodePort, true, &service};
+    if (service.address.valid()) return Aim{service.address, chosen->port, false, &service};
+    for (const traffic::Backend& backend : chosen->backends) // headless: the first that is ready
+        if (service.endpoints[backend.endpoint].ready)
+            return Aim{service.endpoints[backend.endpoint].address, backend.port, false, &service};
+    return std::nullopt;
+}
+
+void Visits::wait(Visit&& visit, Visit::Stage stage, sim::Time at) {
+    visit.stage = stage;
+    const std::uint32_t slot = w_.visits_.put(std::move(visit));
+    w_.queue_.push({.at = std::max(at, now()),
+                    .kind = static_cast<std::uint16_t>(World::EventKind::VisitGoesOn),
+                    .payload = slot});
+}
+
+void Visits::giveUp(Visit&& visit) {
+    const sim::Time at = visit.began + visitPatience;
+    wait(std::move(visit), Visit::Stage::GivesUp, at);
+}
+
+void Visits::goOn(std::uint32_t slot) {
+    Visit visit = w_.visits_.take(slot);
+    switch (visit.stage) {
+    case Visit::Stage::GivesUp: return end(visit, VisitEnd::TimedOut, now());
+    case Visit::Stage::Arrives: return atPod(std::move(visit));
+    case Visit::Stage::Works: return worked(std::move(visit));
+    }
+}
+
+void Visits::end(const Visit& visit, VisitEnd how, sim::Time at) {
+    if (how == VisitEnd::Answered && at > visit.began + visitPatience) how = VisitEnd::TimedOut;
+    tellEnd(visit, how, at);
+    if (visit.group == Visit::nobody) return;
+    VisitorGroup& group = state().groups[visit.group];
+    for (VisitCounts* counts : {&group.all, &group.countsAt(now())})
+        (how == VisitEnd::Answered   ? counts->answered
+         : how == VisitEnd::TimedOut ? counts->timedOut
+                                     : counts->refused) += visit.stands;
+    if (how != VisitEnd::Answered) {
+        group.failures += visit.stands;
+        return tellFailure(group, how);
+    }
+    group.latencies.add(at - visit.began, visit.stands);
+    state().latencies.add(at - visit.began, visit.stands);
+    if (!group.failing || now() < group.lastFailure + calm) return;
+    group.failing = false;
+    const bool late = group.lastWhy == VisitEnd::TimedOut;
+    Beat b;
+    b.kind = BeatKind::VisitsAnswered;
+    b.part = "visitors";
+    b.object = group.wish.to;
+    b.text = "are all answered again: " + std::to_string(group.failures) +
+             (late ? " were not in time" : " were refused");
+    b.fields = {{field::name, nameOfAim(group.wish.to)},
+                {field::count, group.failures},
+                {field::reason, late ? "late" : "refused"}};
+    group.failures = 0;
+    beat(std::move(b));
+}
+
+void Visits::tellFailure(VisitorGroup& group, VisitEnd how) {
+    group.lastFailure = now();
+    group.lastWhy = how;
+    if (std::exchange(group.failing, true)) return;
+    const bool late = how == VisitEnd::TimedOut;
+    Beat b;
+    b.kind = BeatKind::VisitsFail;
+    b.part = "visitors";
+    b.object = group.wish.to;
+    b.text = late ? "get no answer in time" : "are refused";
+    b.fields = {{field::name, nameOfAim(group.wish.to)},
+                {field::reason, late ? "late" : "refused"}};
+    beat(std::move(b));
+}
+
+void Visits::look() {
+    const auto& groups = w_.traffic_->groups;
+    if (std::none_of(groups.begin(), groups.end(),
+                     [](const VisitorGroup& g) { return g.wish.perSecond > 0; }) &&
+        w_.visits_.used() == 0 && w_.traffic_->work.empty()) {
+        state().looks = false;
+        return;
+    }
+    lookAtNodes();
+    readRules();
+    charge();
+    w_.queue_.push({.at = now() + sim::seconds(1),
+                    .kind = static_cast<std::uint16_t>(World::EventKind::TrafficLook)});
+}
+
+void Visits::lookAtNodes() {
+    const network::ProcessId balancer = w_.balancerProcess();
+    for (std::uint32_t i = 0; i < w_.machines_.size(); ++i) {
+        const World::Machine& m = w_.machines_[i];
+        if (!m.exists || m.spec.role != Role::Worker) continue;
+        const network::MachineId from =
+            balancer.valid() ? w_.process(balancer).machine : network::MachineId{i};
+        const bool reached = reaches(from, {i});
+        if (reached && proxyRuns({i})) {
+            state().stale.erase(i);
+            continue;
+        }
+        sim::Time& since =
+            state().stale.try_emplace(i, StaleNode{w_.traffic_->known}).first->second.silentSince;
+        since = reached ? sim::Time::never() : std::min(since, now());
+    }
+}
+
+bool Visits::proxyRuns(network::MachineId machine) const {
+    if (!w_.configuration_.apiServer.addOns) return true; // it is no pod
+    const auto& pods = w_.runtime(machine).pods();
+    return std::any_of(pods.begin(), pods.end(), [&](const auto& pod) {
+        return pod->workload == "kube-proxy" && pod->ns == api::names::systemNamespace &&
+               pod->anyRunning(w_.localTime(machine));
+    });
+}
+
+// The rules of all nodes that can be reached are the same: kube-proxy hears of a change within a
+// second, as it does with its usual settings.
+void Visits::readRules() {
+    constexpr std::size_t mostRemembered = 500; // pods: more would cost more than they save
+    const store::Root* newest = nullptr;
+    for (std::size_t i = 0; i < w_.processes_.size(); ++i) {
+        const World::Process& p = w_.processes_[i];
+        if (p.kind != ProcessKind::ApiServer || !p.running) continue;
+        const store::Root& root = w_.apiServers_[p.index]->picture();
+        if (root.table.empty()) continue; // it has just started, and serves nothing yet
+        if (!newest || root.revision > newest->revision) newest = &root;
+    }
+    TrafficState& now = state();
+    if (newest)
+        now.objects = newest->table;
+    else if (!now.looks) // nodes made their rules before the first visit came
+        now.objects = w_.storeRoot().table;
+    const auto before = std::exchange(now.known, traffic::known(now.objects, now.known));
+    if (before.get() != now.known.get()) now.names.clear();
+    auto older = std::exchange(now.pods, {});
+    const RunningGround ground(w_);
+    now.known->rules.forEachService([&](const traffic::Service& service) {
+        for (const traffic::Endpoint& each : service.endpoints) {
+            if (now.pods.size() >= mostRemembered) return;
+            if (each.target.empty() || now.pods.contains(each.address)) continue;
+            const api::Pod* pod = ground.podAt(each.address, each.target);
+            if (!pod) continue;
+            const network::MachineId machine = w_.findMachine(pod->nodeName);
+            auto old = older.extract(each.address);
+            if (old && old.mapped()->object.get() == pod && old.mapped()->machine == machine)
+                now.pods.insert(std::move(old));
+            else
+                now.pods.emplace(each.address, ServingPodRef(new ServingPod(*pod, machine)));
+        }
+    });
+}
+
+void Visits::writeLogs() {
+    for (const auto& [uid, work] : state().work) {
+        if (work.lately == 0) continue;
+        PodLog& log = state().logs[uid];
+        log.machine = work.machine;
+        std::vector<PodLog::Line>& lines = log.lines.write();
+        if (lines.size() == PodLog::mostLines) lines.erase(lines.begin());
+        lines.push_back({now(), work.lately});
+    }
+    std::erase_if(state().logs, [&](const auto& each) {
+        return !w_.runtime(each.second.machine).find(each.first);
+    });
+}
+
+// What visits cost becomes the measured use of the pods.
+void Visits::charge() {
+    constexpr sim::Duration every = sim::seconds(5);
+    const sim::Duration passed = now() - w_.traffic_->charged;
+    if (passed < every) return;
+    state().charged = now();
+    state().median = state().latencies.percentile(50);
+    state().slowest = state().latencies.percentile(99);
+    state().latencies = {};
+    writeLogs();
+    std::map<base::Text, PodWork>& all = state().work;
+    for (auto it = all.begin(); it != all.end();) {
+        PodWork& work = it->second;
+        const auto used =
+            static_cast<std::int32_t>(cpuPerAnswer.ns * work.lately * 1000 / passed.ns);
+        const node::PodRecord* record = w_.runtimes_[work.machine.value]->find(it->first);
+        const bool runs = record && !record->containers.empty() && w_.machine(work.machine).on;
+        if (runs) {
+            const node::ContainerRecord c = record->containers.front();
+            if (c.cpuMilli != work.before + used)
+                w_.runtimes_.write(work.machine.value)
+                    .write()
+                    .setUsage(it->first, c.name, work.before + used, c.memoryBytes,
+                              w_.localTime(work.machine));
+        }
+        const bool over = !runs || (used == 0 && work.freeAt < now());
+        work.lately = 0;
+        it = over ? all.erase(it) : std::next(it);
+    }
+}
+
+} // namespace maqueta::cluster

@@ -1,0 +1,107 @@
+// Makes visitors come, and follows each visit: through the load balancer to a node, by the rules of
+// its kube-proxy to a pod, from there to the pods that this one calls, and back.
+#pragma once
+
+#include "cluster/step.h"
+#include "cluster/load/visitors.h"
+#include "traffic/names.h"
+#include "traffic/route.h"
+
+namespace maqueta::cluster {
+
+inline constexpr sim::Duration visitPatience = sim::seconds(5); // for the whole answer
+inline constexpr sim::Duration cpuPerAnswer = sim::milliseconds(5);
+
+class Visits final : public StepPart {
+public:
+    using StepPart::StepPart;
+
+    base::Status set(const SetVisitors& wish);
+    base::Status follow(const SendRequest& wish);
+    // Events.
+    void arrive(std::uint32_t group, std::uint16_t life);
+    void goOn(std::uint32_t slot);
+    void tell(std::uint64_t answer, std::uint16_t life); // of the request that somebody follows
+    void look(); // once a second: rules, nodes that fell silent, and what pods used
+
+private:
+    struct Aim {
+        network::Ip address;
+        std::int32_t port = 0;
+        bool fromOutside = false; // by a port of the node, as a load balancer does
+        const traffic::Service* service = nullptr;
+        base::Text passesTo = {}; // whom the pod asks that gets it: it is an Ingress controller's
+    };
+    // What a program learns that asks for a name.
+    struct NameAnswer {
+        std::vector<network::Ip> addresses = {};
+        sim::Time at;
+        enum class Trouble : std::uint8_t {
+            None,
+            Unknown,  // there is no such name
+            NoServer, // nobody there answers such questions
+            Silent    // the question, or its answer, is lost
+        } trouble = Trouble::None;
+        bool asked = true;                // it was a name, not an address
+        bool forbidden = false;           // a policy dropped the question
+        const api::Pod* server = nullptr; // of the cluster's DNS
+    };
+    void begin();
+    void enter(Visit&& visit, const SetVisitors& wish);
+    void planArrival(std::uint32_t group);
+    std::int64_t standsFor() const;
+    network::MachineId entryNode();
+    std::optional<Aim> aimOf(const SetVisitors& wish, network::MachineId entry) const;
+    std::optional<Aim> aimAt(const traffic::Service& service, network::MachineId entry,
+                             std::int32_t port) const;
+    // One connection of this client.
+    traffic::Route routeOf(const traffic::Client& client, network::Ip to,
+                           const traffic::Port& port);
+    // To one of the pods that answer there; from a machine, at a moment that may lie ahead.
+    void send(Visit&& visit, const traffic::Client& client, network::MachineId from, const Aim& aim,
+              sim::Time at);
+    void atPod(Visit&& visit);
+    void worked(Visit&& visit);
+    void ask(Visit&& visit, const ServingPod& pod, network::MachineId from, const CallAim& call);
+    NameAnswer resolve(const ServingPod& pod, network::MachineId from, std::string_view host);
+    bool reachDns(const ServingPod& pod, network::MachineId from, NameAnswer& out);
+    std::vector<network::Ip> addressesOf(const ServingPod& pod, std::string_view host);
+    void answer(Visit&& visit);
+    void wait(Visit&& visit, Visit::Stage stage, sim::Time at);
+    void giveUp(Visit&& visit); // nobody answers: it waits as long as visitors do
+    void end(const Visit& visit, VisitEnd how, sim::Time at);
+    void tellFailure(VisitorGroup& group, VisitEnd how);
+    bool reaches(network::MachineId from, network::MachineId to) const;
+    // When something sent then arrives; nothing when it does not.
+    std::optional<sim::Time> carry(network::MachineId from, network::MachineId to, sim::Time at);
+    std::optional<sim::Time> workOff(const Visit& visit, const node::PodRecord& record);
+    void readRules();
+    void lookAtNodes();
+    bool proxyRuns(network::MachineId machine) const;
+    void charge();
+    void writeLogs();
+    ServingPodRef servingPod(const traffic::End& end) const; // empty when it is no pod
+    // Takes the newest version of the pod. False when the pod is gone.
+    bool refresh(VisitedPod& visited) const;
+    // follow.cpp: what is told of a request that somebody follows. Of all others nothing.
+    void beginLeg(Visit& visit, const api::Pod* pod, network::MachineId from,
+                  std::string_view asks);
+    void tellDoor(const Visit& visit, const traffic::Service* service);
+    void tellWhere(const Visit& visit, const NameAnswer& name, std::string_view host);
+    void tellWhich(const Visit& visit, const traffic::Route& way, const traffic::End* chosen,
+                   sim::Time at);
+    void tellAllowed(const Visit& visit, const traffic::Client& client, const traffic::End& chosen,
+                     sim::Time at);
+    void tellAnswer(const Visit& visit, sim::Time at);
+    void tellLost(const Visit& visit, network::MachineId machine);
+    void tellEnd(const Visit& visit, VisitEnd how, sim::Time at);
+    RequestLeg* legOf(const Visit& visit) const;
+    void plan(const Visit& visit, Question question, bool good, base::Sentence says, sim::Time at);
+    TrafficState& state() const { return w_.traffic_.write(); }
+};
+
+inline Visits Step::visits() {
+    return Visits(*this);
+}
+
+} // namespace maqueta::cluster

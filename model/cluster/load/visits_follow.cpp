@@ -1,0 +1,335 @@
+// A request that somebody follows: what it is told at each of its four questions. The answers are
+// written down as the visit finds its way, each with the moment at which it is given; a beat tells
+// it then. Of all other visits these functions do nothing.
+#include "api/kinds/pod.h"
+#include "cluster/load/world_dataplane.h"
+#include "cluster/acts/hands.h"
+#include "cluster/load/visits.h"
+
+#include <algorithm>
+
+namespace maqueta::cluster {
+namespace {
+
+constexpr std::size_t mostLegs = 12;
+// Between two answers that are given at one place: so each has a moment of its own.
+constexpr sim::Duration apart = sim::microseconds(10);
+
+std::string numberText(std::int64_t number) {
+    return std::to_string(number);
+}
+
+// "8 ms", "1.5 s"
+std::string lengthText(sim::Duration length) {
+    const std::int64_t ms = std::max<std::int64_t>((length.ns + 500'000) / 1'000'000, 1);
+    if (ms < 1000) return numberText(ms) + " ms";
+    return numberText(ms / 1000) + (ms % 1000 >= 100 ? "." + numberText(ms % 1000 / 100) : "") +
+           " s";
+}
+
+} // namespace
+
+base::Status Visits::follow(const SendRequest& wish) {
+    Visit visit;
+    visit.began = now();
+    if (wish.pod.empty() && wish.workload.empty()) {
+        if (base::Status known = checkAim(wish.to); !known) return known;
+        begin();
+        readRules();
+        state().request.clear();
+        visit.followed = ++state().followed;
+        enter(std::move(visit), {.to = wish.to});
+        return {};
+    }
+    const auto pods = hands().runningPods(wish.ns, wish.pod, wish.workload);
+    if (pods.empty()) return hands().refuseTarget(wish.ns, wish.pod, wish.workload);
+    begin();
+    readRules();
+    const network::MachineId from = pods.front().machine;
+    const node::PodRecord& record = *w_.runtime(from).find(pods.front().uid);
+    const api::Pod* pod = RunningGround(w_).podNamed(record.ns, record.name);
+    if (!pod || pod->meta.uid != record.uid)
+        return hands().refuseTarget(wish.ns, wish.pod, wish.workload);
+    state().request.clear();
+    visit.followed = ++state().followed;
+    visit.entry = from;
+    ask(std::move(visit), ServingPod(*pod, from), from, readCall(wish.to));
+    return {};
+}
+
+RequestLeg* Visits::legOf(const Visit& visit) const {
+    if (visit.leg < 0 || visit.followed != w_.traffic_->followed) return nullptr;
+    return &state().request[static_cast<std::size_t>(visit.leg)];
+}
+
+void Visits::beginLeg(Visit& visit, const api::Pod* pod, network::MachineId from,
+                      std::string_view asks) {
+    if (visit.followed == 0 || visit.followed != w_.traffic_->followed) return;
+    std::vector<RequestLeg>& legs = state().request;
+    visit.leg = -1;
+    if (legs.size() >= mostLegs) return;
+    visit.leg = static_cast<std::int16_t>(legs.size());
+    RequestLeg leg;
+    if (pod) {
+        const node::PodRecord* record = w_.runtime(from).find(pod->meta.uid);
+        leg.ns = pod->meta.ns.str();
+        leg.pod = pod->meta.name.str();
+        leg.workload = record ? record->workload.str() : leg.pod;
+    }
+    leg.asks = asks;
+    if (from.valid()) leg.node = w_.machine(from).spec.name;
+    leg.began = now();
+    leg.givesUp = visit.began + visitPatience;
+    legs.push_back(std::move(leg));
+}
+
+// Writes an answer down, and plans the beat that tells it.
+void Visits::plan(const Visit& visit, Question question, bool good, base::Sentence says,
+                  sim::Time at) {
+    RequestLeg& leg = *legOf(visit);
+    if (leg[question].at != sim::Time::never()) return; // the first reason stands
+    // A refusal is known at once, but people hear the answers in the order of their questions.
+    for (std::size_t before = 0; before < static_cast<std::size_t>(question); ++before)
+        if (const sim::Time given = leg.answers[before].at; given != sim::Time::never())
+            at = std::max(at, given + apart);
+    // What a caption may say, whatever the sentence needs.
+    const base::SentenceFields facts = {
+        {"name", leg.asks},           {"service", leg.service},
+        {"address", leg.address},     {"node", question == Question::Back ? leg.toNode : leg.node},
+        {"workload", leg.toWorkload}, {"from", leg.workload}};
+    for (const auto& fact : facts)
+        if (std::none_of(says.fields.begin(), says.fields.end(),
+                         [&](const auto& each) { return each.first == fact.first; }))
+            says.fields.push_back(fact);
+    leg[question] = {at, good, std::move(says)};
+    w_.queue_.push({.at = at,
+                    .kind = static_cast<std::uint16_t>(World::EventKind::RequestTold),
+                    .epoch = visit.followed,
+                    .payload = static_cast<std::uint64_t>(visit.leg) * questionCount +
+                               static_cast<std::uint64_t>(question)});
+}
+
+void Visits::tell(std::uint64_t answer, std::uint16_t life) {
+    if (life != w_.traffic_->followed) return;
+    const RequestLeg& leg = w_.traffic_->request[answer / questionCount];
+    const auto question = static_cast<std::int64_t>(answer % questionCount);
+    const RequestAnswer& given = leg.answers[static_cast<std::size_t>(question)];
+    Beat b;
+    b.kind = BeatKind::RequestStep;
+    b.part = leg.pod.empty() ? "visitor" : leg.workload;
+    b.object = leg.service.empty() ? "" : "Service " + leg.serviceNs + "/" + leg.service;
+    b.setSentence(given.says);
+    b.fields.emplace_back(field::question, question + 1);
+    b.fields.emplace_back(field::ok, given.good);
+    beat(std::move(b));
+}
+
+// --- 1. Where is it?
+
+// Somebody outside knows the address at which the cluster can be reached.
+void Visits::tellDoor(const Visit& visit, const traffic::Service* service) {
+    RequestLeg* leg = legOf(visit);
+    if (!leg) return;
+    if (!service)
+        return plan(visit, Question::Where, false,
+                    {MAQUETA_TEXT("Interventions", "nobody knows the name {name}")}, now() + apart);
+    leg->serviceNs = service->ns.str();
+    leg->service = service->name.str();
+    const network::Ip node = w_.machine(visit.entry).ip;
+    leg->address = !service->balancerAddresses.empty() ? service->balancerAddresses.front().text()
+                   : service->type == "NodePort"       ? node.text()
+                   : service->address.valid()          ? service->address.text()
+                                                       : "";
+    plan(visit, Question::Where, true,
+         {MAQUETA_TEXT("Interventions", "its name says {address}"), {{"how", "outside"}}},
+         now() + apart);
+}
+
+void Visits::tellWhere(const Visit& visit, const NameAnswer& name, std::string_view host) {
+    using Trouble = NameAnswer::Trouble;
+    RequestLeg* leg = legOf(visit);
+    if (!leg) return;
+    const sim::Time at = name.at + apart;
+    if (name.server) {
+        leg->dns = name.server->meta.name.str();
+        leg->dnsNode = name.server->nodeName.str();
+    }
+    if (!name.addresses.empty()) leg->address = name.addresses.front().text();
+    switch (name.trouble) {
+    case Trouble::None:
+        return plan(visit, Question::Where, true,
+                    {name.asked ? MAQUETA_TEXT("Interventions", "DNS says {address}")
+                                : MAQUETA_TEXT("Interventions", "{address} is an address already"),
+                     {{"how", name.asked ? "name" : "address"}}},
+                    at);
+    case Trouble::Unknown:
+        return plan(visit, Question::Where, false,
+                    {MAQUETA_TEXT("Interventions", "DNS knows no {name}"), {{"why", "unknown"}}},
+                    at);
+    case Trouble::NoServer:
+        return plan(visit, Question::Where, false,
+                    {MAQUETA_TEXT("Interventions", "no pod of the cluster's DNS answers"),
+                     {{"why", "no-dns"}}},
+                    at);
+    case Trouble::Silent:
+        return plan(
+            visit, Question::Where, false,
+            {name.forbidden ? MAQUETA_TEXT("Interventions", "a policy does not let it ask DNS")
+                            : MAQUETA_TEXT("Interventions", "the question to DNS is lost"),
+             {{"why", name.forbidden ? "dns-forbidden" : "dns-lost"}, {"host", std::string(host)}}},
+            at);
+    }
+}
+
+// --- 2. Which pod gets it?
+
+void Visits::tellWhich(const Visit& visit, const traffic::Route& way, const traffic::End* chosen,
+                       sim::Time at) {
+    using traffic::Fate;
+    RequestLeg* leg = legOf(visit);
+    if (!leg) return;
+    if (way.service) {
+        leg->serviceNs = way.service->ns.str();
+        leg->service = way.service->name.str();
+    }
+    at = at + apart * 2;
+    if (!chosen) {
+        const char* pattern =
+            way.fate == Fate::NoEndpoints
+                ? MAQUETA_TEXT("Interventions", "none: no pod of {service} is ready")
+            : way.fate == Fate::NoSuchPort
+                ? MAQUETA_TEXT("Interventions", "none: {service} has no such port")
+            : way.fate == Fate::NoLocalEndpoints
+                ? MAQUETA_TEXT("Interventions", "none: {service} wants a pod on {node} itself")
+                : MAQUETA_TEXT("Interventions", "none: nobody listens there");
+        return plan(visit, Question::Which, false, {pattern}, at);
+    }
+    leg->toAddress = chosen->address.text();
+    const auto namesPod = [&](const traffic::Endpoint& endpoint) {
+        return endpoint.address == chosen->address && !endpoint.target.empty();
+    };
+    if (!chosen->pod && way.service && std::ranges::any_of(way.service->endpoints, namesPod))
+        return plan(visit, Question::Which, true,
+                    {MAQUETA_TEXT("Interventions", "the one at {address}, which has gone"),
+                     {{"address", leg->toAddress},
+                      {"count", numberText(static_cast<std::int64_t>(way.among))}}},
+                    at);
+    if (!chosen->pod)
+        return plan(visit, Question::Which, true,
+                    {MAQUETA_TEXT("Interventions", "none: {address} is outside of the cluster"),
+                     {{"how", "outside"}, {"address", leg->toAddress}}},
+                    at);
+    const api::Pod& pod = *chosen->pod;
+    leg->toNs = pod.meta.ns.str();
+    leg->toPod = pod.meta.name.str();
+    leg->toNode = pod.nodeName.str();
+    const network::MachineId machine = w_.findMachine(pod.nodeName);
+    const node::PodRecord* record =
+        machine.valid() ? w_.runtime(machine).find(pod.meta.uid) : nullptr;
+    leg->toWorkload = record ? record->workload.str() : leg->toPod;
+    const auto all = static_cast<std::int64_t>(way.among);
+    base::SentenceFields facts = {
+        {"pod", leg->toPod}, {"to", leg->toNode}, {"count", numberText(all)}};
+    if (!way.service || way.service->headless())
+        return plan(visit, Question::Which, true,
+                    {MAQUETA_TEXT("Interventions", "the address is that of {pod} itself"),
+                     std::move(facts)},
+                    at);
+    plan(visit, Question::Which, true,
+         {all == 1 ? MAQUETA_TEXT("Interventions", "the one on {to}, no other is ready")
+                   : MAQUETA_TEXT("Interventions", "the one on {to}, of {count} that are ready"),
+          std::move(facts)},
+         at);
+}
+
+// --- 3. Is that allowed?
+
+void Visits::tellAllowed(const Visit& visit, const traffic::Client& client,
+                         const traffic::End& chosen, sim::Time at) {
+    using traffic::Fate;
+    if (!legOf(visit)) return;
+    const traffic::Policies& policies = w_.traffic_->known->policies;
+    using Way = traffic::Policies::Way;
+    const std::string in = policies.firstJudging(chosen.pod, Way::In).str();
+    const std::string sent = policies.firstJudging(client.pod, Way::Out).str();
+    at = at + apart * 3;
+    const bool out = chosen.fate == Fate::EgressForbidden;
+    if (out || chosen.fate == Fate::IngressForbidden) {
+        plan(visit, Question::Allowed, false,
+             {out ? MAQUETA_TEXT("Interventions", "no: {policy} does not let it out")
+                  : MAQUETA_TEXT("Interventions", "no: {policy} does not let it in"),
+              {{"policy", out ? sent : in}}},
+             at);
+        return plan(visit, Question::Back, false,
+                    {MAQUETA_TEXT("Interventions", "nothing: the packet was dropped"),
+                     {{"why", "dropped"}}},
+                    visit.began + visitPatience);
+    }
+    if (client.isOnNodeOf(chosen.pod) && !in.empty())
+        return plan(visit, Question::Allowed, true,
+                    {MAQUETA_TEXT("Interventions", "yes: a pod's own node may always ask it")}, at);
+    const std::string& policy = in.empty() ? sent : in;
+    plan(visit, Question::Allowed, true,
+         {!policy.empty() ? MAQUETA_TEXT("Interventions", "yes: {policy} lets it pass")
+                          : MAQUETA_TEXT("Interventions", "yes: no policy forbids it"),
+          {{"policy", policy}}},
+         at);
+}
+
+// --- 4. What comes back?
+
+void Visits::tellAnswer(const Visit& visit, sim::Time at) {
+    const RequestLeg* leg = legOf(visit);
+    if (!leg) return;
+    plan(visit, Question::Back, true,
+         {MAQUETA_TEXT("Interventions", "an answer after {seconds}"),
+          {{"seconds", lengthText(at - leg->began)}, {"pod", leg->toPod}}},
+         at + apart);
+}
+
+// It is on its way to a machine, or from one, that cannot be reached.
+void Visits::tellLost(const Visit& visit, network::MachineId machine) {
+    if (!legOf(visit)) return;
+    const sim::Time at = visit.began + visitPatience;
+    if (!machine.valid())
+        return plan(
+            visit, Question::Back, false,
+            {MAQUETA_TEXT("Interventions", "nothing: nobody has this address"), {{"why", "lost"}}},
+            at);
+    const char* pattern =
+        !w_.machine(machine).on ? MAQUETA_TEXT("Interventions", "nothing: {machine} has no power")
+        : !w_.fabric_.plugged(machine)
+            ? MAQUETA_TEXT("Interventions", "nothing: the cable of {machine} is out")
+            : MAQUETA_TEXT("Interventions", "nothing: {machine} cannot be reached");
+    plan(visit, Question::Back, false,
+         {pattern, {{"machine", w_.machine(machine).spec.name}, {"why", "lost"}}}, at);
+}
+
+// Whoever waits for whoever gets no answer has none to give, either.
+void Visits::tellEnd(const Visit& visit, VisitEnd how, sim::Time at) {
+    if (how == VisitEnd::Answered || !legOf(visit)) return;
+    const bool late = how == VisitEnd::TimedOut;
+    const RequestAnswer& where = (*legOf(visit))[Question::Where];
+    if (!late && where.at != sim::Time::never() && !where.good)
+        plan(visit, Question::Back, false,
+             {MAQUETA_TEXT("Interventions", "nothing was sent"), {{"why", "no-host"}}},
+             at + apart * 2);
+    plan(visit, Question::Back, false,
+         {late ? MAQUETA_TEXT("Interventions", "nothing within {seconds}")
+               : MAQUETA_TEXT("Interventions", "a refusal"),
+          {{"seconds", lengthText(visitPatience)}, {"why", late ? "late" : "refused"}}},
+         at + apart);
+    const sim::Time told = std::max(at, (*legOf(visit))[Question::Back].at);
+    Visit outer = visit;
+    for (int i = 1; !outer.pods.empty(); ++i) {
+        outer.leg = outer.pods.back().leg;
+        outer.pods.pop_back();
+        if (outer.leg == visit.leg || !legOf(outer)) continue;
+        plan(outer, Question::Back, false,
+             {MAQUETA_TEXT("Interventions", "an error: {pod} got no answer itself"),
+              {{"pod", legOf(outer)->toPod}, {"why", "inner"}}},
+             told + apart * i);
+    }
+}
+
+} // namespace maqueta::cluster

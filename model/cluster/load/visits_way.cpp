@@ -1,0 +1,246 @@
+// The way of one visit: from node to node, and from pod to pod.
+#include "api/kinds/pod.h"
+#include "base/hash.h"
+#include "cluster/load/world_dataplane.h"
+#include "cluster/load/visits.h"
+
+#include <algorithm>
+
+namespace maqueta::cluster {
+namespace {
+
+constexpr std::size_t messageBytes = 800;
+constexpr std::uint32_t mostPods = 12; // one behind the other
+constexpr std::size_t usualPods = 4;
+
+traffic::Port tcpPort(std::int32_t number) {
+    static const base::Text tcp = base::Text::constant("TCP");
+    return {number, tcp};
+}
+
+traffic::Port dnsPort() {
+    static const base::Text udp = base::Text::constant("UDP");
+    return {53, udp};
+}
+
+traffic::Client clientOf(const ServingPod& pod) {
+    return {pod.object.get(), pod.object->nodeName, pod.address};
+}
+
+} // namespace
+
+bool Visits::reaches(network::MachineId from, network::MachineId to) const {
+    return w_.machine(to).on && w_.machine(from).on &&
+           w_.fabric_.stillArrives(from, to) == network::Loss::None &&
+           w_.fabric_.stillArrives(to, from) == network::Loss::None;
+}
+
+std::optional<sim::Time> Visits::carry(network::MachineId from, network::MachineId to,
+                                       sim::Time at) {
+    if (!reaches(from, to)) return std::nullopt;
+    const network::Delivery way =
+        w_.fabric_.send(from, to, messageBytes, network::Carriage::Stream, at, state().rng);
+    return way.loss == network::Loss::None ? std::optional(way.at) : std::nullopt;
+}
+
+// kube-proxy draws one of the pods anew for each connection. Where the Service asks for it, a
+// client stays with its pod.
+traffic::Route Visits::routeOf(const traffic::Client& client, network::Ip to,
+                               const traffic::Port& port) {
+    return traffic::route(RunningGround(w_), client, to, port, [&](std::size_t all, bool sticky) {
+        return sticky ? base::mix(client.address.value) % all : state().rng.below(all);
+    });
+}
+
+void Visits::send(Visit&& visit, const traffic::Client& client, network::MachineId from,
+                  const Aim& aim, sim::Time at) {
+    const traffic::Route way = routeOf(client, aim.address, tcpPort(aim.port));
+    if (!way.drawn) {
+        tellWhich(visit, way, nullptr, at);
+        if (traffic::isRefused(way.fate)) return end(visit, VisitEnd::Refused, at);
+        return giveUp(std::move(visit)); // dropped
+    }
+    const traffic::End& chosen = *way.drawn;
+    tellWhich(visit, way, &chosen, at);
+    ServingPodRef pod = servingPod(chosen);
+    const network::MachineId machine = pod ? pod->machine : network::MachineId();
+    const bool forbidden = chosen.fate == traffic::Fate::EgressForbidden ||
+                           chosen.fate == traffic::Fate::IngressForbidden;
+    const auto arrives = machine.valid() && !forbidden ? carry(from, machine, at) : std::nullopt;
+    tellAllowed(visit, client, chosen, arrives.value_or(at));
+    if (!arrives || visit.pods.size() >= mostPods) {
+        if (!forbidden) tellLost(visit, machine);
+        return giveUp(std::move(visit));
+    }
+    visit.pods.reserve(usualPods);
+    visit.pods.push_back({machine, std::move(pod), chosen.port, 0, visit.leg});
+    wait(std::move(visit), Visit::Stage::Arrives, *arrives);
+}
+
+ServingPodRef Visits::servingPod(const traffic::End& end) const {
+    if (!end.pod) return nullptr;
+    const auto& pods = w_.traffic_->pods;
+    if (const auto found = pods.find(end.address); found != pods.end()) {
+        const ServingPod& known = *found->second;
+        if (known.object.get() == end.pod && known.machine.valid() &&
+            w_.machine(known.machine).exists)
+            return found->second;
+    }
+    return ServingPodRef(new ServingPod(*end.pod, w_.findMachine(end.pod->nodeName)));
+}
+
+bool Visits::refresh(VisitedPod& visited) const {
+    const ServingPod& old = *visited.pod;
+    const api::Pod* object = RunningGround(w_).podAt(old.address, old.target);
+    if (object == old.object.get()) return true;
+    if (!object || object->meta.uid != old.object->meta.uid) return false;
+    visited.pod = servingPod({object, old.address});
+    return true;
+}
+
+void Visits::atPod(Visit&& visit) {
+    VisitedPod& pod = visit.pods.back();
+    if (!w_.machine(pod.machine).on) {
+        tellLost(visit, pod.machine);
+        return giveUp(std::move(visit));
+    }
+    const node::PodRecord* record = w_.runtime(pod.machine).find(pod.pod->object->meta.uid);
+    if (!refresh(pod) ||
+        !RunningGround(w_).listens(*pod.pod->object, pod.machine, record, tcpPort(pod.port)))
+        return end(visit, VisitEnd::Refused, now());
+    const std::optional<sim::Time> done = workOff(visit, *record);
+    if (!done) return giveUp(std::move(visit));
+    wait(std::move(visit), Visit::Stage::Works, *done);
+}
+
+// An answer takes processor time. What more visitors ask of a pod than its limit allows waits.
+std::optional<sim::Time> Visits::workOff(const Visit& visit, const node::PodRecord& record) {
+    const VisitedPod& pod = visit.pods.back();
+    const auto [found, isNew] = state().work.try_emplace(record.uid);
+    PodWork& work = found->second;
+    // Those who would give up before their turn cost nothing: so a pod uses no more than its limit,
+    // and recovers as soon as fewer come.
+    if (work.freeAt > visit.began + visitPatience) return std::nullopt;
+    if (isNew && !record.containers.empty()) work.before = record.containers.front().cpuMilli;
+    const std::int64_t limit =
+        pod.pod->cpuLimit > 0 ? pod.pod->cpuLimit : w_.machine(pod.machine).spec.cpuMilli;
+    work.machine = pod.machine;
+    work.freeAt = std::max(now(), work.freeAt) + cpuPerAnswer * visit.stands * 1000 / limit;
+    work.lately += visit.stands;
+    sim::Duration late;
+    for (const node::ContainerRecord& c : record.containers)
+        if (c.silence.covers(now())) late = std::max(late, c.silence.late);
+    const sim::Duration alone = cpuPerAnswer * 1000 / std::min<std::int64_t>(limit, 1000);
+    return std::max(now() + alone, work.freeAt) + late;
+}
+
+// The pod has done its own part, or has an answer from one that it called.
+void Visits::worked(Visit&& visit) {
+    VisitedPod& pod = visit.pods.back();
+    if (!w_.machine(pod.machine).on) {
+        tellLost(visit, pod.machine);
+        return giveUp(std::move(visit));
+    }
+    if (!refresh(pod)) return end(visit, VisitEnd::Refused, now());
+    const ServingPodRef caller = pod.pod;
+    const network::MachineId from = pod.machine;
+    const bool passesOn = visit.pods.size() == 1 && !visit.passesTo.empty();
+    const std::size_t next = pod.calls++;
+    if (next >= (passesOn ? 1 : caller->calls.size())) return answer(std::move(visit));
+    if (!passesOn) return ask(std::move(visit), *caller, from, caller->calls[next]);
+    const CallAim backend = readCall(visit.passesTo);
+    ask(std::move(visit), *caller, from, backend);
+}
+
+// A program in a pod asks another one by its name.
+void Visits::ask(Visit&& visit, const ServingPod& pod, network::MachineId from,
+                 const CallAim& call) {
+    beginLeg(visit, pod.object.get(), from, call.host);
+    const NameAnswer name = resolve(pod, from, call.host);
+    tellWhere(visit, name, call.host);
+    if (name.trouble == NameAnswer::Trouble::Silent) return giveUp(std::move(visit));
+    if (name.addresses.empty()) return end(visit, VisitEnd::Refused, name.at);
+    Aim aim{name.addresses[state().rng.below(name.addresses.size())], call.port, false};
+    if (aim.port == 0) {
+        const traffic::Service* service =
+            RunningGround(w_).rulesOf(pod.object->nodeName).at(aim.address);
+        if (service && !service->ports.empty()) aim.port = service->ports.front().port;
+    }
+    send(std::move(visit), clientOf(pod), from, aim, name.at);
+}
+
+Visits::NameAnswer Visits::resolve(const ServingPod& pod, network::MachineId from,
+                                   std::string_view host) {
+    NameAnswer out{.at = now()};
+    if (const network::Ip written = network::readIp(host); written.valid()) {
+        out.addresses = {written};
+        out.asked = false;
+        return out;
+    }
+    const bool asksCluster = pod.usualResolver || traffic::resolverOf(*pod.object).asksCluster;
+    if (asksCluster && w_.configuration_.apiServer.addOns && !reachDns(pod, from, out)) return out;
+    out.addresses = addressesOf(pod, host);
+    if (out.addresses.empty()) out.trouble = NameAnswer::Trouble::Unknown;
+    return out;
+}
+
+// The pods of the cluster's DNS are reached as any others. False when no answer comes back.
+bool Visits::reachDns(const ServingPod& pod, network::MachineId from, NameAnswer& out) {
+    using Trouble = NameAnswer::Trouble;
+    constexpr sim::Duration lookUpTime = sim::microseconds(100);
+    const traffic::Route way = routeOf(clientOf(pod), traffic::dnsAddress, dnsPort());
+    if (!way.drawn) {
+        out.trouble = Trouble::NoServer;
+        return false;
+    }
+    const traffic::End& server = *way.drawn;
+    const ServingPodRef dns = servingPod(server);
+    const network::MachineId machine = dns ? dns->machine : network::MachineId();
+    const bool passes = server.fate == traffic::Fate::Served;
+    const auto there = machine.valid() && passes ? carry(from, machine, now()) : std::nullopt;
+    const auto back = there ? carry(machine, from, *there + lookUpTime) : std::nullopt;
+    out.server = server.pod;
+    out.forbidden = !passes;
+    out.at = back.value_or(out.at);
+    if (!back)
+        out.trouble = Trouble::Silent;
+    else if (!RunningGround(w_).listens(*server.pod, machine,
+                                        w_.runtime(machine).find(server.pod->meta.uid),
+                                        {server.port, dnsPort().protocol}))
+        out.trouble = Trouble::NoServer;
+    return out.trouble == Trouble::None;
+}
+
+// All pods of a namespace that have the usual resolver hear the same: that is remembered.
+std::vector<network::Ip> Visits::addressesOf(const ServingPod& pod, std::string_view host) {
+    auto& names = state().names[pod.object->meta.ns];
+    if (const auto known = names.find(host); pod.usualResolver && known != names.end())
+        return known->second;
+    std::vector<network::Ip> addresses;
+    for (const std::string& record :
+         traffic::resolve(w_.traffic_->known->rules, traffic::resolverOf(*pod.object), host,
+                          traffic::RecordType::A)
+             .records)
+        addresses.push_back(network::readIp(record));
+    if (pod.usualResolver) names.emplace(host, addresses);
+    return addresses;
+}
+
+// Back to the pod that called, or to where the request came from.
+void Visits::answer(Visit&& visit) {
+    const network::MachineId from = visit.pods.back().machine;
+    visit.leg = visit.pods.back().leg;
+    visit.pods.pop_back();
+    const bool done = visit.pods.empty();
+    const auto at = carry(from, done ? visit.entry : visit.pods.back().machine, now());
+    if (!at) {
+        tellLost(visit, from);
+        return giveUp(std::move(visit));
+    }
+    tellAnswer(visit, *at);
+    if (done) return end(visit, VisitEnd::Answered, *at);
+    visit.leg = visit.pods.back().leg;
+    wait(std::move(visit), Visit::Stage::Works, *at);
+}
+
+} // namespace maqueta::cluster

@@ -1,0 +1,107 @@
+#include "cluster/load/world_dataplane.h"
+
+#include "api/selectors/selector_json.h"
+#include "cluster/load/visitors.h"
+#include "node/images.h"
+
+#include <algorithm>
+
+namespace maqueta::cluster {
+namespace {
+
+// A container listens on the ports that it declares, and on those that it probes. One that declares
+// none, as those of `kubectl create deployment`, listens on the port of its image.
+bool opens(const api::Container& container, const traffic::Port& port) {
+    for (const api::ContainerPort& its : container.ports)
+        if (its.containerPort == port.number && its.protocol == port.protocol) return true;
+    if (!(port.protocol == "TCP")) return false;
+    for (const base::JsonRef* probe :
+         {&container.livenessProbe, &container.readinessProbe, &container.startupProbe})
+        for (const char* way : {"httpGet", "tcpSocket", "grpc"})
+            if (*probe &&
+                api::numberMember(api::member(&(*probe)->value, way), "port", 0) == port.number)
+                return true;
+    return container.ports.empty() && port.number != 0 &&
+           port.number == node::exposedPort(container.image);
+}
+
+} // namespace
+
+const traffic::Rules& RunningGround::rulesOf(std::string_view node) const {
+    const TrafficState& state = *w_.traffic();
+    if (state.stale.empty()) return state.known->rules;
+    const network::MachineId machine = w_.findMachine(node);
+    const auto stale = machine.valid() ? state.stale.find(machine.value) : state.stale.end();
+    return (stale != state.stale.end() ? stale->second.known : state.known)->rules;
+}
+
+const traffic::Policies& RunningGround::policies() const {
+    return w_.traffic()->known->policies;
+}
+
+api::Text RunningGround::nodeAt(network::Ip address) const {
+    for (std::uint32_t i = 0; i < w_.machineCount(); ++i) {
+        const World::Machine& m = w_.machine({i});
+        if (m.ip == address && m.exists) return m.spec.name;
+    }
+    return {};
+}
+
+const api::Pod* RunningGround::podNamed(std::string_view ns, std::string_view name) const {
+    const auto* entry = w_.traffic()->objects.find(api::keyOf(api::Kind::Pod, ns, name));
+    return entry ? &api::objectAs<api::Pod>(*entry->value) : nullptr;
+}
+
+const api::Pod* RunningGround::podAt(network::Ip address, std::string_view target) const {
+    const auto& known = w_.traffic()->pods;
+    if (const auto found = known.find(address);
+        found != known.end() && found->second->target == target)
+        return found->second->object.get();
+    if (const std::size_t slash = target.find('/'); slash != std::string_view::npos)
+        return podNamed(target.substr(0, slash), target.substr(slash + 1));
+    for (std::uint32_t i = 0; i < w_.machineCount(); ++i)
+        for (const auto& record : w_.runtime({i}).pods())
+            if (record->ip == address && record->sandboxReady && !record->hostNetwork)
+                return podNamed(record->ns, record->name);
+    return nullptr;
+}
+
+const api::Pod* RunningGround::podOnNode(std::string_view node, const traffic::Port& port) const {
+    const network::MachineId machine = w_.findMachine(node);
+    if (!machine.valid()) return nullptr;
+    for (const auto& record : w_.runtime(machine).pods()) {
+        const api::Pod* pod = podNamed(record->ns, record->name);
+        if (!pod || !record->sandboxReady) continue;
+        for (const api::Container& c : pod->spec->containers) {
+            const bool given = std::any_of(c.ports.begin(), c.ports.end(), [&](const auto& its) {
+                return its.hostPort == port.number && its.protocol == port.protocol;
+            });
+            if (given || (pod->spec->hostNetwork && opens(c, port))) return pod;
+        }
+    }
+    return nullptr;
+}
+
+bool RunningGround::listens(const api::Pod& pod, const traffic::Port& port) const {
+    const network::MachineId machine = w_.findMachine(pod.nodeName);
+    if (!machine.valid() || !w_.machine(machine).on) return true;
+    return listens(pod, machine, w_.runtime(machine).find(pod.meta.uid), port);
+}
+
+bool RunningGround::listens(const api::Pod& pod, network::MachineId machine,
+                            const node::PodRecord* record, const traffic::Port& port) const {
+    if (!record) return false;
+    const sim::Time now = w_.localTime(machine);
+    for (const api::Container& c : pod.spec->containers) {
+        const node::ContainerRecord* its = record->find(c.name);
+        if (!its || !its->current.running(now) || !opens(c, port)) continue;
+        // From SIGTERM on it takes no new connections.
+        if (!its->current.assumed && its->current.endsAt != sim::Time::never() &&
+            now + w_.kubeletOptions().images.find(c.image).stopTime >= its->current.endsAt)
+            continue;
+        return !its->silence.covers(now) || its->silence.late > sim::Duration{};
+    }
+    return false;
+}
+
+} // namespace maqueta::cluster

@@ -1,0 +1,121 @@
+#include "cluster/picture/picture.h"
+
+#include "api/system_objects.h"
+
+#include <algorithm>
+
+namespace maqueta::cluster {
+
+bool PictureScope::shows(std::string_view in, std::string_view name) const {
+    if (!ns.empty()) return in == ns;
+    return system || !api::isSystemObject(in, name);
+}
+
+std::int32_t Picture::machineIndex(std::string_view name) const {
+    const auto named = [&](std::size_t i) -> const std::string& { return machines[i].spec.name; };
+    if (machineOrder && machineOrder->size() == machines.size()) {
+        const auto at =
+            std::lower_bound(machineOrder->begin(), machineOrder->end(), name,
+                             [&](std::uint32_t i, std::string_view n) { return named(i) < n; });
+        return at == machineOrder->end() || named(*at) != name ? -1
+                                                               : static_cast<std::int32_t>(*at);
+    }
+    for (std::size_t i = 0; i < machines.size(); ++i)
+        if (named(i) == name) return static_cast<std::int32_t>(i);
+    return -1;
+}
+
+std::int32_t Picture::podIndex(std::string_view ns, std::string_view name) const {
+    // A few are looked through: pictures that somebody made by hand may have them in any order.
+    constexpr std::size_t few = 32;
+    std::size_t recorded = pods.size();
+    while (recorded > few && pods[recorded - 1].onlyRunning) --recorded;
+    std::size_t from = 0;
+    if (recorded > few) {
+        // The store's keys end a namespace with a slash, which stands behind a hyphen.
+        const auto before = [&](const PodPicture& pod) {
+            const auto [mine, its] =
+                std::mismatch(pod.ns.begin(), pod.ns.end(), ns.begin(), ns.end());
+            if (mine == pod.ns.end() && its == ns.end()) return pod.name < name;
+            return (mine == pod.ns.end() ? '/' : *mine) < (its == ns.end() ? '/' : *its);
+        };
+        const auto end = pods.begin() + static_cast<std::ptrdiff_t>(recorded);
+        const auto at = std::partition_point(pods.begin(), end, before);
+        if (at != end && at->name == name && at->ns == ns)
+            return static_cast<std::int32_t>(at - pods.begin());
+        from = recorded;
+    }
+    for (std::size_t i = from; i < pods.size(); ++i)
+        if (pods[i].name == name && pods[i].ns == ns) return static_cast<std::int32_t>(i);
+    return -1;
+}
+
+const MachinePicture* Picture::machine(std::string_view name) const {
+    const std::int32_t at = machineIndex(name);
+    return at < 0 ? nullptr : &machines[static_cast<std::size_t>(at)];
+}
+
+const PodPicture* Picture::pod(std::string_view ns, std::string_view name) const {
+    const std::int32_t at = podIndex(ns, name);
+    return at < 0 ? nullptr : &pods[static_cast<std::size_t>(at)];
+}
+
+bool Picture::isOld(const PodPicture& pod) const {
+    return std::any_of(rollouts.begin(), rollouts.end(), [&](const RolloutPicture& r) {
+        return r.name == pod.workload && r.ns == pod.ns && r.kind == pod.workloadKind &&
+               r.revision != pod.revision;
+    });
+}
+
+const AutoscalerPicture* Picture::autoscalerOf(std::string_view kind, std::string_view ns,
+                                               std::string_view name) const {
+    for (const AutoscalerPicture& each : autoscalers)
+        if (each.target == name && each.ns == ns && each.kind == kind) return &each;
+    return nullptr;
+}
+
+const ServicePicture* Picture::service(std::string_view ns, std::string_view name) const {
+    for (const ServicePicture& each : services)
+        if (each.ns == ns && each.name == name) return &each;
+    return nullptr;
+}
+
+const IngressPicture* Picture::ingress(std::string_view ns, std::string_view name) const {
+    for (const IngressPicture& each : ingresses)
+        if (each.ns == ns && each.name == name) return &each;
+    return nullptr;
+}
+
+VisitsPicture Picture::visits(std::string_view name) const {
+    VisitsPicture all;
+    for (const VisitorsPicture& each : visitors) {
+        if (!name.empty() && each.name != name) continue;
+        all.perSecond += each.perSecond;
+        all.median = std::max(all.median, each.median.value_or(sim::Duration{}));
+        all.slowest = std::max(all.slowest, each.slowest.value_or(sim::Duration{}));
+        all.answeredOfThousand =
+            std::min(all.answeredOfThousand, each.answeredOfThousand.value_or(1000));
+    }
+    return all;
+}
+
+MachineSpec Picture::another(Role role) const {
+    std::vector<std::pair<std::string_view, std::size_t>> zones; // as they came, with their workers
+    for (const MachinePicture& m : machines) {
+        if (m.spec.role != role || role != Role::Worker || m.spec.zone.empty()) continue;
+        const auto at = std::find_if(zones.begin(), zones.end(),
+                                     [&](const auto& z) { return z.first == m.spec.zone; });
+        if (at == zones.end())
+            zones.emplace_back(m.spec.zone, 1);
+        else
+            ++at->second;
+    }
+    const auto fewest =
+        std::min_element(zones.begin(), zones.end(),
+                         [](const auto& a, const auto& b) { return a.second < b.second; });
+    return {.name = {},
+            .role = role,
+            .zone = fewest == zones.end() ? std::string() : std::string(fewest->first)};
+}
+
+} // namespace maqueta::cluster

@@ -1,0 +1,343 @@
+#include "cluster/picture/picture_maker.h"
+
+#include "api/kinds/lease.h"
+#include "api/kinds/node.h"
+#include "api/names.h"
+#include "api/treatment.h"
+#include "cluster/picture/traffic_picture_maker.h"
+#include "cluster/picture/workload_picture_maker.h"
+#include "cluster/world.h"
+
+#include <algorithm>
+#include <map>
+
+namespace maqueta::cluster {
+namespace {
+
+constexpr std::size_t mostLabelled = 200; // machines
+
+// Fills one picture from one world; what the API says is read from the store's newest committed
+// root.
+class Painter {
+public:
+    Painter(const World& w, const store::Root& root)
+        : w_(w), root_(root), electorate_(w.electorate()) {}
+
+    Picture paint(PodPictures& pods, const base::Ref<const traffic::Known>& known,
+                  const Signs& signs, const PictureScope& scope) {
+        picture_.now = w_.now();
+        picture_.scope = scope;
+        picture_.restoring = w_.restoring();
+        picture_.patience = w_.patience();
+        machines();
+        processes();
+        nodes();
+        picture_.pods = pods.paint(w_, root_, picture_.machines, byName_, known, scope);
+        order();
+        paintWorkloads(root_, picture_);
+        paintTraffic(signs, known->rules, *w_.traffic(), picture_);
+        kept();
+        faults();
+        picture_.queue = queueOf(w_);
+        picture_.drains = drainsOf(w_);
+        for (std::size_t i = 0; i < w_.shelf().size(); ++i) {
+            const ShelfSnapshot& s = w_.shelf()[i];
+            picture_.snapshots.push_back({.number = s.number,
+                                          .revision = s.content.revision,
+                                          .keys = static_cast<std::int64_t>(s.content.keys),
+                                          .bytes = static_cast<std::int64_t>(s.content.bytes),
+                                          .machine = s.machine,
+                                          .taken = s.taken,
+                                          .file = s.file});
+        }
+        return std::move(picture_);
+    }
+
+private:
+    void machines() {
+        for (std::uint32_t i = 0;; ++i) {
+            const network::MachineId id{i};
+            if (i >= w_.machineCount()) break;
+            const World::Machine& m = w_.machine(id);
+            if (!m.exists) {
+                takenAway(id, m.spec);
+                continue;
+            }
+            indexOf_[i] = static_cast<std::int32_t>(picture_.machines.size());
+            byName_[m.spec.name] = indexOf_[i];
+            MachinePicture p;
+            p.id = id;
+            p.spec = m.spec;
+            p.ip = m.ip.text();
+            p.on = m.on;
+            p.plugged = w_.plugged(id);
+            p.leaving = m.parting == World::Parting::MachineGoes;
+            picture_.machines.push_back(std::move(p));
+        }
+    }
+
+    // It keeps its place for as long as its Node is there, unless another machine took its name.
+    void takenAway(network::MachineId id, const MachineSpec& spec) {
+        if (w_.findMachine(spec.name).valid() ||
+            !root_.table.find(api::keyOf(api::Kind::Node, {}, spec.name)))
+            return;
+        if (byName_.contains(spec.name)) return;
+        MachinePicture m;
+        m.id = id;
+        m.exists = m.plugged = false;
+        m.spec = spec;
+        byName_[spec.name] = static_cast<std::int32_t>(picture_.machines.size());
+        picture_.machines.push_back(std::move(m));
+    }
+
+    void order() {
+        auto order = std::make_shared<std::vector<std::uint32_t>>();
+        order->reserve(byName_.size());
+        for (const auto& [name, index] : byName_)
+            order->push_back(static_cast<std::uint32_t>(index));
+        picture_.machineOrder = std::move(order);
+    }
+
+    void processes() {
+        for (std::uint32_t i = 0; i < w_.processCount(); ++i) {
+            const World::Process& p = w_.process(network::ProcessId{i});
+            const auto machine = indexOf_.find(p.machine.value);
+            if (machine == indexOf_.end()) continue;
+            if (!p.running && w_.isFurtherTerminal(network::ProcessId{i})) continue;
+            ProcessPicture out;
+            out.id = network::ProcessId{i};
+            out.kind = p.kind;
+            out.machine = static_cast<std::uint32_t>(machine->second);
+            out.running = p.running;
+            out.paused = p.paused;
+            out.healthy = p.running && !p.paused;
+            if (p.kind == ProcessKind::Etcd) member(p, out);
+            if (const api::Client* client = p.running ? w_.clientOf(p) : nullptr) {
+                const api::Client::Rest rest = client->resting();
+                out.repeats = rest.number;
+                if (rest.number > 0) {
+                    out.repeatWait = rest.length;
+                    out.repeatLeft =
+                        std::max(sim::Duration{}, rest.until - w_.localTime(p.machine));
+                }
+            }
+            if (p.running && p.kind == ProcessKind::ApiServer)
+                out.healthy = !p.paused && w_.apiServer(p).ready();
+            picture_.processes.push_back(std::move(out));
+        }
+        leaders();
+    }
+
+    void member(const World::Process& p, ProcessPicture& out) {
+        const MemberView view = w_.viewOf(electorate_, w_.raftIdOf(p.machine));
+        out.membership = view.membership;
+        out.heard = view.answers;
+        if (!p.running) return;
+        const store::Member& m = w_.member(p);
+        out.believes = m.leads();
+        out.healthy = !p.paused && m.knowsLeader();
+        out.state = m.stateText();
+        out.term = m.term();
+        out.commitIndex = m.commitIndex();
+        out.lastIndex = m.lastIndex();
+        out.revision = m.revision();
+        out.votes = m.votesGranted();
+        const sim::Time local = w_.localTime(p.machine);
+        if (!out.believes && m.raft().promotable()) {
+            out.leaderSilence = local - m.raft().electionStarted();
+            out.electionTimeout = m.raft().electionTimeout();
+        }
+        if (m.oldestRequest() < local) out.oldestRequest = local - m.oldestRequest();
+        // Of two that think they lead, the one of the higher term does.
+        if (out.believes && (picture_.etcdLeader < 0 || out.term > picture_.etcdTerm)) {
+            picture_.etcdLeader = static_cast<std::int32_t>(picture_.processes.size());
+            picture_.etcdTerm = out.term;
+        }
+        if (picture_.etcdLeader < 0) picture_.etcdTerm = std::max(picture_.etcdTerm, out.term);
+    }
+
+    // The holders as the Leases in the store name them.
+    void leaders() {
+        picture_.etcdRole = w_.etcdRole();
+        picture_.etcdMembers = electorate_.conf.voters.size();
+        picture_.etcdQuorum = picture_.etcdMembers / 2 + 1;
+        picture_.etcdRevision = root_.revision;
+        const auto holder = [&](std::string_view lease) -> std::string {
+            const auto* kv =
+                root_.table.find(api::keyOf(api::Kind::Lease, api::names::systemNamespace, lease));
+            if (!kv) return {};
+            const std::string identity = api::objectAs<api::Lease>(*kv->value).holderIdentity.str();
+            return identity.substr(0, identity.find('_'));
+        };
+        picture_.schedulerHolder = holder(api::names::schedulerLease);
+        picture_.controllerManagerHolder = holder(api::names::controllerManagerLease);
+        for (std::size_t i = 0; i < picture_.processes.size(); ++i) {
+            ProcessPicture& p = picture_.processes[i];
+            const std::string& machine = picture_.machines[p.machine].spec.name;
+            const World::Process& process = w_.process(p.id);
+            // One that is cut off from the majority believes in itself until check-quorum.
+            if (p.kind == ProcessKind::Etcd)
+                p.leads = p.believes && static_cast<std::int32_t>(i) == picture_.etcdLeader;
+            if (p.kind == ProcessKind::Scheduler) {
+                p.leads = machine == picture_.schedulerHolder;
+                p.believes = p.running && w_.schedulerOf(process).leading();
+            } else if (p.kind == ProcessKind::ControllerManager) {
+                p.leads = machine == picture_.controllerManagerHolder;
+                p.believes = p.running && w_.controllerManagerOf(process).leading();
+            }
+        }
+    }
+
+    template <class T, class F>
+    void each(F&& f) {
+        api::forEach(root_.table, T::kindOf, {}, [&](const api::Versioned& v) {
+            if (const T* object = api::objectCast<T>(v.object)) f(*object);
+        });
+    }
+
+    // A Node object without a machine: what there is to see of it is what its labels say.
+    std::int32_t bare(const api::Node& node) {
+        MachinePicture m;
+        m.exists = m.plugged = false;
+        m.spec.name = node.meta.name.str();
+        m.spec.role = node.meta.labels.find(api::names::labelControlPlane) ? Role::ControlPlane
+                                                                           : Role::Worker;
+        if (const auto* zone = node.meta.labels.find(api::names::labelZone))
+            m.spec.zone = zone->str();
+        const auto at = static_cast<std::int32_t>(picture_.machines.size());
+        byName_[m.spec.name] = at;
+        picture_.machines.push_back(std::move(m));
+        return at;
+    }
+
+    void nodes() {
+        api::forEach(root_.table, api::Kind::Namespace, {}, [&](const api::Versioned& v) {
+            picture_.namespaces.push_back(v->meta.name.str());
+        });
+        each<api::Node>([&](const api::Node& node) {
+            const auto known = byName_.find(node.meta.name.str());
+            const std::int32_t at = known != byName_.end() ? known->second : bare(node);
+            MachinePicture& m = picture_.machines[static_cast<std::size_t>(at)];
+            m.registered = true;
+            m.ready = node.ready();
+            m.unschedulable = node.unschedulable;
+            m.podCidr = node.podCidr.str();
+            if (picture_.machines.size() <= mostLabelled)
+                for (const auto& label : node.meta.labels)
+                    m.labels.emplace_back(label.first.str(), label.second.str());
+            if (const auto* ready = api::findCondition(node.conditions, "Ready"))
+                m.readyReason = ready->reason.str(), m.readyMessage = ready->message.str();
+            for (const api::Taint& t : *node.taints)
+                m.taints.push_back(t.key.str() + (t.value.empty() ? "" : "=" + t.value.str()) +
+                                   ":" + t.effect.str());
+            m.allocatableCpuMilli = node.allocatable.milliCpu();
+            m.allocatableMemory = node.allocatable.value(api::names::memory);
+        });
+        api::forEach(root_.table, api::Kind::Lease, api::names::nodeLeaseNamespace,
+                     [&](const api::Versioned& v) {
+                         const auto at = byName_.find(v->meta.name.str());
+                         if (at == byName_.end()) return;
+                         const auto& lease = v.as<api::Lease>();
+                         if (lease.renewTime)
+                             picture_.machines[static_cast<std::size_t>(at->second)].lastRenewal =
+                                 *lease.renewTime;
+                     });
+    }
+
+    void broken(base::Sentence says, std::size_t machine, Intervention heal,
+                network::ProcessId process = {}) {
+        FaultPicture out;
+        out.says = std::move(says);
+        out.machines = {static_cast<std::uint32_t>(machine)};
+        out.process = process;
+        out.heal = std::move(heal);
+        picture_.faults.push_back(std::move(out));
+    }
+
+    void faults() {
+        for (std::size_t i = 0; i < picture_.machines.size(); ++i) {
+            const MachinePicture& m = picture_.machines[i];
+            const std::string& name = m.spec.name;
+            if (!m.exists) continue;
+            if (!m.on)
+                broken(
+                    {MAQUETA_TEXT("Interventions", "{machine} has no power"), {{"machine", name}}},
+                    i, PowerOn{name});
+            if (!m.plugged)
+                broken({MAQUETA_TEXT("Interventions", "the cable of {machine} is out"),
+                        {{"machine", name}}},
+                       i, PlugCable{name});
+        }
+        for (const ProcessPicture& p : picture_.processes) {
+            const MachinePicture& m = picture_.machines[p.machine];
+            const bool down = m.on && !p.running && !w_.process(p.id).wanted && !w_.restoring();
+            if (down)
+                broken({MAQUETA_TEXT("Interventions", "the {process} of {machine} is stopped"),
+                        {{"process", std::string(text(p.kind))}, {"machine", m.spec.name}}},
+                       p.machine, StartProcess{m.spec.name, p.kind}, p.id);
+        }
+        for (const CutNetwork& cut : w_.cuts()) {
+            FaultPicture out;
+            out.says = sentenceOf(Intervention(cut));
+            out.machines = indices(cut.sideA);
+            out.others = indices(cut.sideB);
+            out.oneWay = cut.oneWay;
+            out.heal = HealCut{cut};
+            picture_.faults.push_back(std::move(out));
+        }
+        for (const Fault& f : w_.faults()) {
+            FaultPicture out;
+            out.says = sentenceOf(f);
+            out.kind = f.kind;
+            out.amount = f.amount;
+            out.machines = indices({f.machine});
+            if (!f.other.empty()) out.others = indices({f.other});
+            if (info(f.kind).place == FaultPlace::Process)
+                out.process = w_.findProcess(w_.findMachine(f.machine), f.process);
+            out.oneWay = f.oneWay;
+            out.heal = HealFault{f};
+            picture_.faults.push_back(std::move(out));
+        }
+    }
+    std::vector<std::uint32_t> indices(const std::vector<std::string>& names) const {
+        std::vector<std::uint32_t> out;
+        for (const std::string& name : names)
+            if (const auto at = byName_.find(name); at != byName_.end())
+                out.push_back(static_cast<std::uint32_t>(at->second));
+        return out;
+    }
+
+    void kept() {
+        for (const api::KindInfo& k : api::allKinds()) {
+            if (!api::treatmentOf(k.kind).lacks) continue;
+            const base::Text prefix = api::prefixOf(k.kind);
+            const auto count = root_.table.rank(api::prefixEnd(prefix)) - root_.table.rank(prefix);
+            if (count > 0)
+                picture_.keptKinds.emplace_back(k.name, static_cast<std::int64_t>(count));
+        }
+    }
+
+    const World& w_;
+    const store::Root& root_;
+    Picture picture_;
+    World::Electorate electorate_;
+    std::map<std::uint32_t, std::int32_t> indexOf_;
+    NamesOfMachines byName_;
+};
+
+} // namespace
+
+Picture PictureMaker::make(const World& world) {
+    const store::Root root = world.storeRoot();
+    const auto before = std::exchange(traffic_, traffic::known(root.table, traffic_));
+    if (before.get() != traffic_.get()) signs_ = signsOf(traffic_->rules, root);
+    return Painter(world, root).paint(pods_, traffic_, signs_, scope_);
+}
+
+Picture World::picture(const PictureScope& scope) const {
+    PictureMaker maker;
+    maker.setScope(scope);
+    return maker.make(*this);
+}
+
+} // namespace maqueta::cluster

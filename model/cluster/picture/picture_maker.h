@@ -1,0 +1,25 @@
+// Makes pictures of a cluster, one after another. Whoever shows a cluster for a while keeps one:
+// what did not change since its last picture is shared with that, and costs nothing. Any worlds
+// will do, in any order: moments of one run, another branch, the same moment again. A maker stays
+// on the thread of its worlds; its pictures go wherever they are wanted.
+#pragma once
+
+#include "cluster/picture/pod_pictures.h"
+#include "cluster/picture/traffic_picture_maker.h"
+#include "traffic/known.h"
+
+namespace maqueta::cluster {
+
+class PictureMaker {
+public:
+    void setScope(PictureScope scope) { scope_ = std::move(scope); }
+    Picture make(const World& world);
+
+private:
+    PictureScope scope_;
+    PodPictures pods_;
+    base::Ref<const traffic::Known> traffic_; // of the last one
+    Signs signs_;                             // made of it
+};
+
+} // namespace maqueta::cluster

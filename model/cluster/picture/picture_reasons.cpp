@@ -1,0 +1,159 @@
+// Why pods wait and nodes are not Ready, in words.
+//
+// What is comes first: a machine without power explains more than the condition that the API shows
+// of it a minute later. Where nothing is broken, Kubernetes' own message says it best.
+#include "cluster/picture/picture.h"
+
+#include <algorithm>
+
+namespace maqueta::cluster {
+namespace {
+
+using base::Sentence;
+
+const ProcessPicture* processOf(const Picture& picture, ProcessKind kind, std::uint32_t machine) {
+    for (const ProcessPicture& p : picture.processes)
+        if (p.kind == kind && p.machine == machine) return &p;
+    return nullptr;
+}
+
+bool anyOf(const Picture& picture, ProcessKind kind, bool (*holds)(const ProcessPicture&)) {
+    return std::any_of(
+        picture.processes.begin(), picture.processes.end(),
+        [&](const ProcessPicture& p) { return p.kind == kind && p.running && holds(p); });
+}
+
+// What keeps a machine from taking part, whatever the API says of its node by now; empty = nothing.
+Sentence outageOf(const Picture& picture, const MachinePicture& m) {
+    if (!m.exists) return {MAQUETA_TEXT("Reasons", "no machine stands behind this Node")};
+    if (!m.on) return {MAQUETA_TEXT("Reasons", "it has no power")};
+    if (!m.plugged) return {MAQUETA_TEXT("Reasons", "its network cable is out")};
+    const auto index = static_cast<std::uint32_t>(&m - picture.machines.data());
+    const ProcessPicture* kubelet = processOf(picture, ProcessKind::Kubelet, index);
+    if (!kubelet || !kubelet->running) return {MAQUETA_TEXT("Reasons", "its kubelet does not run")};
+    if (kubelet->paused) return {MAQUETA_TEXT("Reasons", "its kubelet stands still")};
+    return {};
+}
+
+// Why nobody does the work of a process that one of several does for all; empty = somebody does.
+Sentence vacancyOf(const Picture& picture, ProcessKind kind) {
+    const std::string name(text(kind));
+    if (!anyOf(picture, kind, [](const ProcessPicture&) { return true; }))
+        return {MAQUETA_TEXT("Reasons", "no {process} runs"), {{"process", name}}};
+    if (anyOf(picture, kind, [](const ProcessPicture& p) { return p.believes && !p.paused; }))
+        return {};
+    if (picture.etcdLeader < 0)
+        return {MAQUETA_TEXT("Reasons", "no {process} leads, because etcd has no leader"),
+                {{"process", name}}};
+    return {MAQUETA_TEXT("Reasons", "no {process} leads"), {{"process", name}}};
+}
+
+Sentence theirWords(const std::string& reason, const std::string& message) {
+    if (reason.empty() || message.empty()) return base::verbatim(reason + message);
+    return base::verbatim(reason + ": " + message);
+}
+
+Sentence whyWithoutNode(const Picture& picture, const PodPicture& pod) {
+    if (pod.reason == "SchedulingGated") return theirWords({}, pod.message);
+    if (!pod.obstacle.empty()) return pod.obstacle;
+    if (Sentence vacancy = vacancyOf(picture, ProcessKind::Scheduler); !vacancy.empty())
+        return {MAQUETA_TEXT("Reasons", "{why}, so nobody chooses a node for it"),
+                {},
+                {{"why", std::move(vacancy)}}};
+    if (!pod.message.empty()) return theirWords({}, pod.message);
+    if (!pod.reason.empty()) return theirWords(pod.reason, {});
+    return {MAQUETA_TEXT("Reasons", "the scheduler has not looked at it yet")};
+}
+
+Sentence whyNotStarted(const PodPicture& pod, const std::string& node) {
+    if (pod.reason == "ErrImagePull" || pod.reason == "ImagePullBackOff")
+        return {MAQUETA_TEXT("Reasons", "its image cannot be pulled: {message}"),
+                {{"message", pod.message.empty() ? pod.reason : pod.message}}};
+    if (pod.look == PodLook::Assigned && pod.reason.empty())
+        return {MAQUETA_TEXT("Reasons", "the kubelet of {node} has not answered for it yet"),
+                {{"node", node}}};
+    if (pod.reason == "PodInitializing" && pod.message.empty())
+        return {MAQUETA_TEXT("Reasons", "its init containers run first")};
+    if (!pod.obstacle.empty()) return pod.obstacle;
+    if (pod.reason.empty() || (pod.reason == "ContainerCreating" && pod.message.empty()))
+        return {MAQUETA_TEXT("Reasons", "{node} fetches its image and starts its containers"),
+                {{"node", node}}};
+    return theirWords(pod.reason, pod.message);
+}
+
+} // namespace
+
+std::string MachinePicture::status() const {
+    return std::string(ready ? "Ready" : "NotReady") + (unschedulable ? ",SchedulingDisabled" : "");
+}
+
+Sentence Picture::why(const MachinePicture& node) const {
+    const bool isNode = node.spec.role == Role::ControlPlane || node.spec.role == Role::Worker;
+    if (node.ready || (!isNode && !node.registered)) return {};
+    if (Sentence outage = outageOf(*this, node); !outage.empty()) return outage;
+    if (!anyOf(*this, ProcessKind::ApiServer, [](const ProcessPicture& p) { return p.healthy; }))
+        return {MAQUETA_TEXT("Reasons", "no API server is ready to hear of it")};
+    if (!node.registered) return {MAQUETA_TEXT("Reasons", "its kubelet has not registered it yet")};
+    if (node.readyReason == "NodeStatusUnknown")
+        return {MAQUETA_TEXT("Reasons", "its kubelet is silent, last heard of {seconds} s ago"),
+                {{"seconds", std::to_string((now - node.lastRenewal).wholeSeconds())}}};
+    if (node.podCidr.empty()) {
+        if (Sentence vacancy = vacancyOf(*this, ProcessKind::ControllerManager); !vacancy.empty())
+            return {
+                MAQUETA_TEXT("Reasons", "it has no pod network: {why}, which would give it one"),
+                {},
+                {{"why", std::move(vacancy)}}};
+        return {
+            MAQUETA_TEXT("Reasons", "it has no pod network: it was given no addresses for pods")};
+    }
+    if (node.readyReason.empty() && node.readyMessage.empty())
+        return {MAQUETA_TEXT("Reasons", "its kubelet has not reported its state yet")};
+    return theirWords(node.readyMessage.empty() ? node.readyReason : std::string(),
+                      node.readyMessage);
+}
+
+Sentence Picture::why(const PodPicture& pod) const {
+    if (pod.onlyRunning || pod.phase == "Succeeded") return {};
+    if (pod.phase == "Failed") return theirWords(pod.reason, pod.message);
+    const bool pending = pod.phase == "Pending";
+    if (pod.machine < 0) return pending ? whyWithoutNode(*this, pod) : Sentence{};
+    const MachinePicture& node = machines[static_cast<std::size_t>(pod.machine)];
+    if (pod.look == PodLook::Ready && node.on && node.plugged && node.ready) return {};
+    Sentence lost = outageOf(*this, node);
+    if (lost.empty()) lost = why(node);
+    if (!lost.empty())
+        return {MAQUETA_TEXT("Reasons", "{node} is out of reach: {why}"),
+                {{"node", node.spec.name}},
+                {{"why", std::move(lost)}}};
+    if (pending) return whyNotStarted(pod, node.spec.name);
+    return theirWords(pod.reason, pod.message); // of a container that does not stay up
+}
+
+std::string_view Picture::phaseOf(const PodPicture& pod) const {
+    if (pod.phase != "Running") return pod.phase;
+    if (pod.machine < 0) return "Unknown"; // its Node is gone
+    const MachinePicture& node = machines[static_cast<std::size_t>(pod.machine)];
+    return node.on && node.ready ? std::string_view(pod.phase) : "Unknown";
+}
+
+PodCounts Picture::podCounts() const {
+    PodCounts counts;
+    for (const PodPicture& pod : pods) {
+        if (pod.onlyRunning) continue;
+        const bool dark = pod.machine >= 0 && !machines[static_cast<std::size_t>(pod.machine)].on;
+        switch (pod.look) {
+        case PodLook::Waiting: ++counts.waiting; break;
+        case PodLook::Assigned:
+        case PodLook::Starting:
+        case PodLook::Running: ++(dark ? counts.unready : counts.starting); break;
+        case PodLook::Ready: ++(dark ? counts.unready : counts.running); break;
+        case PodLook::Unknown:
+        case PodLook::Failed: ++counts.unready; break;
+        case PodLook::Terminating:
+        case PodLook::Succeeded: break;
+        }
+    }
+    return counts;
+}
+
+} // namespace maqueta::cluster

@@ -1,0 +1,317 @@
+#include "cluster/picture/pod_pictures.h"
+
+#include "api/kinds/attachments.h"
+#include "api/kinds/pod.h"
+#include "api/kinds/volumes.h"
+#include "api/names.h"
+#include "cluster/load/visitors.h"
+#include "cluster/picture/workload_picture_maker.h"
+#include "cluster/world.h"
+#include "node/pod/needs.h"
+#include "scheduler/framework/registry.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace maqueta::cluster {
+namespace {
+
+PodLook lookOf(const api::Pod& pod, bool nodeReady) {
+    if (pod.status.phase == api::PodPhase::Succeeded) return PodLook::Succeeded;
+    if (pod.status.phase == api::PodPhase::Failed) return PodLook::Failed;
+    if (pod.meta.terminating()) return PodLook::Terminating;
+    if (pod.nodeName.empty()) return PodLook::Waiting;
+    if (!nodeReady) return PodLook::Unknown;
+    if (pod.status.phase == api::PodPhase::Pending)
+        return pod.status.startTime ? PodLook::Starting : PodLook::Assigned;
+    return pod.ready() ? PodLook::Ready : PodLook::Running;
+}
+
+void reasonOf(const api::Pod& pod, PodPicture& out) {
+    out.reason = pod.status.reason.str();
+    out.message = pod.status.message.str();
+    // An init container in trouble is the reason why the others wait; kubectl's word for it.
+    for (const api::ContainerStatus& c : *pod.status.initContainerStatuses)
+        if (c.state.type == api::ContainerState::Type::Waiting && out.reason.empty() &&
+            !c.state.reason.empty() && c.state.reason != "PodInitializing") {
+            out.reason = "Init:" + c.state.reason;
+            out.message = c.state.message.str();
+        }
+    for (const api::ContainerStatus& c : *pod.status.containerStatuses) {
+        out.restarts += c.restartCount;
+        if (c.state.type == api::ContainerState::Type::Waiting && out.reason.empty()) {
+            out.reason = c.state.reason.str();
+            out.message = c.state.message.str();
+        }
+    }
+    if (const auto* scheduled = api::findCondition(pod.status.conditions, "PodScheduled"))
+        if (scheduled->status == api::ConditionStatus::False) {
+            out.reason = scheduled->reason.str();
+            out.message = scheduled->message.str();
+        }
+}
+
+const api::Object* objectAt(const store::Root& root, const base::Text& key) {
+    const auto* kv = root.table.find(key);
+    return kv ? static_cast<const api::Object*>(kv->value.get()) : nullptr;
+}
+
+// What the store has in the way of a pod without a node; asked after reasonOf.
+base::Sentence obstacleOf(const store::Root& root, const api::Pod& pod, const PodPicture& known) {
+    if (!scheduler::profileOf(pod))
+        return {MAQUETA_TEXT("Reasons",
+                             "it asks for the scheduler {scheduler}, and none here is called so"),
+                {{"scheduler", pod.spec->schedulerName.str()}}};
+    for (const api::Text& name : api::claimsOf(pod)) {
+        const api::Object* object =
+            objectAt(root, api::keyOf(api::Kind::PersistentVolumeClaim, pod.meta.ns, name));
+        if (!object) continue; // the scheduler's message says so
+        const api::VolumeClaim claim = api::readClaim(*object);
+        if (claim.fullyBound()) continue;
+        const api::Object* its =
+            objectAt(root, api::keyOf(api::Kind::StorageClass, {}, claim.className));
+        if (!its && !claim.className.empty() && claim.volumeName.empty())
+            return {MAQUETA_TEXT("Reasons", "its claim {claim} waits for a PersistentVolume of "
+                                            "the class {class}, and nothing makes one"),
+                    {{"claim", name.str()}, {"class", claim.className.str()}}};
+        const api::StorageClass storage = its ? api::readStorageClass(*its) : api::StorageClass{};
+        // Such a claim asks for its volume once the pod has been given a node.
+        if (storage.waitsForConsumer() &&
+            (claim.selectedNode.empty() || known.reason == "Unschedulable"))
+            continue;
+        if (storage.provisions() && storage.provisioner != api::names::localProvisioner &&
+            !objectAt(root, api::keyOf(api::Kind::CSIDriver, {}, storage.provisioner)))
+            return {MAQUETA_TEXT("Reasons",
+                                 "its claim {claim} waits for a volume that {provisioner} would "
+                                 "make; that is not simulated: apply a PersistentVolume for it"),
+                    {{"claim", name.str()}, {"provisioner", storage.provisioner.str()}}};
+        if (known.message.empty())
+            return {MAQUETA_TEXT("Reasons", "its claim {claim} waits for a volume"),
+                    {{"claim", name.str()}}};
+    }
+    return {};
+}
+
+// A volume that the pod's node cannot fill.
+base::Sentence missingVolumeOf(const store::Root& root, const api::Pod& pod) {
+    for (const node::Need& need : node::needsOf(*pod.spec))
+        if (!need.volume.empty() && !objectAt(root, api::keyOf(need.kind, pod.meta.ns, need.name)))
+            return {MAQUETA_TEXT("Reasons", "it waits for the {kind} {name}, which is not there"),
+                    {{"kind", std::string(api::info(need.kind).name)}, {"name", need.name.str()}}};
+    const auto find = [&](api::Kind kind, const api::Text& ns, const api::Text& name) {
+        return objectAt(root, api::keyOf(kind, ns, name));
+    };
+    for (const api::Text& claim : api::claimsOf(pod))
+        if (!api::canMount(pod.meta.ns, claim, pod.nodeName, find))
+            return {MAQUETA_TEXT("Reasons",
+                                 "the volume of its claim {claim} is not attached to {node} yet"),
+                    {{"claim", claim.str()}, {"node", pod.nodeName.str()}}};
+    return {};
+}
+
+std::string revisionOf(const api::Pod& pod) {
+    for (const std::string_view label :
+         {api::names::labelPodTemplateHash, api::names::labelRevisionHash})
+        if (const api::Text* hash = pod.meta.labels.find(label)) return hash->str();
+    return {};
+}
+
+PodPicture pictureOf(const store::Root& root, const api::Pod& pod, std::int32_t machine,
+                     bool nodeReady, bool running) {
+    PodPicture out;
+    out.ns = pod.meta.ns.str();
+    out.name = pod.meta.name.str();
+    out.uid = pod.meta.uid.str();
+    PodOwner owner = ownerOf(root, pod);
+    out.workload = std::move(owner.name);
+    out.workloadKind = std::move(owner.kind);
+    out.revision = revisionOf(pod);
+    if (!pod.spec->containers.empty()) out.image = pod.spec->containers.front().image.str();
+    out.ip = pod.status.podIp.str();
+    out.created = pod.meta.creationTime;
+    out.machine = machine;
+    out.look = lookOf(pod, nodeReady);
+    out.phase = api::text(pod.status.phase);
+    out.running = running;
+    reasonOf(pod, out);
+    if (pod.nodeName.empty() && !pod.finished()) out.obstacle = obstacleOf(root, pod, out);
+    if (out.look == PodLook::Starting) out.obstacle = missingVolumeOf(root, pod);
+    const api::ResourceList requests = api::podRequests(*pod.spec);
+    out.cpuMilli = requests.milliCpu();
+    out.memory = requests.value(api::names::memory);
+    if (const base::Text* calls = pod.meta.annotations.find(callsNote)) out.calls = calls->str();
+    return out;
+}
+
+} // namespace
+
+void PodPictures::readHosts(const World& world, std::vector<MachinePicture>& machines) {
+    renumbered_ = hosts_.size() != machines.size();
+    hosts_.resize(machines.size());
+    for (std::size_t i = 0; i < machines.size(); ++i) {
+        MachinePicture& m = machines[i];
+        Host& host = hosts_[i];
+        host.recorded = 0;
+        host.turned = host.ready != m.ready;
+        host.ready = m.ready;
+        host.changed = host.name != m.spec.name || host.id != m.id || host.on != m.on;
+        renumbered_ = renumbered_ || host.name != m.spec.name;
+        host.name = m.spec.name;
+        host.id = m.id;
+        host.on = m.on;
+        if (!m.on) continue;
+        const node::Runtime& now = world.runtime(m.id);
+        const sim::Time local = world.localTime(m.id);
+        if (host.changed || &now.pods() != &host.runtime.pods() || local < host.since ||
+            local >= host.until) {
+            host.changed = true;
+            host.runtime = now;
+            host.since = {};
+            host.until = sim::Time::never();
+            for (const auto& pod : now.pods())
+                for (const node::ContainerRecord& c : pod->containers)
+                    for (const sim::Time at : {c.current.startedAt, c.current.endsAt})
+                        at <= local ? host.since = std::max(host.since, at)
+                                    : host.until = std::min(host.until, at);
+            host.usedCpuMilli = now.usedCpuMilli(local);
+            host.usedMemory = now.usedMemoryBytes(local);
+        }
+        m.usedCpuMilli = host.usedCpuMilli;
+        m.usedMemory = host.usedMemory;
+    }
+}
+
+// `same`: its object is the one that it was painted from.
+void PodPictures::readPod(const World& world, const store::Root& root, const NamesOfMachines& names,
+                          bool same, Pod& pod) {
+    const auto& object = api::objectAs<api::Pod>(*pod.object);
+    bool fresh = !same || pod.waitsForOthers || judged_;
+    if (!same || renumbered_) {
+        const auto at = names.find(object.nodeName.view());
+        const std::int32_t machine = at == names.end() ? -1 : at->second;
+        fresh = fresh || machine != pod.machine;
+        pod.machine = machine;
+    }
+    const Host* host = pod.machine < 0 ? nullptr : &hosts_[static_cast<std::size_t>(pod.machine)];
+    fresh = fresh || (host && host->turned);
+    if (fresh || renumbered_ || (host && host->changed)) {
+        const node::PodRecord* record =
+            host && host->on ? host->runtime.find(object.meta.uid) : nullptr;
+        const bool running = record && record->anyRunning(world.localTime(host->id));
+        fresh = fresh || running != pod.running;
+        pod.recorded = record != nullptr;
+        pod.running = running;
+    }
+    if (!fresh) return;
+    const auto picture = std::make_shared<PodPicture>(
+        pictureOf(root, object, pod.machine, host && host->ready, pod.running));
+    std::vector<std::string>& policies = picture->policies;
+    for (const auto way : {traffic::Policies::Way::In, traffic::Policies::Way::Out})
+        for (const api::Text& policy : known_->policies.judging(object, way))
+            if (std::find(policies.begin(), policies.end(), policy.view()) == policies.end())
+                policies.push_back(policy.str());
+    pod.picture = picture;
+    pod.finished = object.finished();
+    pod.waitsForOthers = object.nodeName.empty() && !api::claimsOf(object).empty();
+    pod.cpuMilli = pod.picture->cpuMilli;
+    pod.memory = pod.picture->memory;
+}
+
+// Containers that run although the API has no such pod.
+void PodPictures::findStrangers(const World& world) {
+    struct Found {
+        const node::PodRecord* record;
+        std::size_t machine;
+        bool known;
+    };
+    strangers_.clear();
+    std::vector<Found> found;
+    for (std::size_t i = 0; i < hosts_.size(); ++i) {
+        const Host& host = hosts_[i];
+        // As many as the API's pods there: they are these.
+        if (!host.on || host.recorded == host.runtime.pods().size()) continue;
+        for (const auto& record : host.runtime.pods())
+            if (record->anyRunning(world.localTime(host.id)))
+                found.push_back({&record.read(), i, false});
+    }
+    if (found.empty()) return;
+    // A pod of the API may have run elsewhere before a snapshot was restored.
+    std::vector<Found*> byUid;
+    for (Found& each : found) byUid.push_back(&each);
+    const auto uidOf = [](const Found* each) { return each->record->uid.view(); };
+    std::stable_sort(byUid.begin(), byUid.end(),
+                     [&](const Found* a, const Found* b) { return uidOf(a) < uidOf(b); });
+    for (const Pod& pod : pods_) {
+        const std::string_view uid = pod.object->meta.uid.view();
+        auto at = std::lower_bound(
+            byUid.begin(), byUid.end(), uid,
+            [&](const Found* each, std::string_view other) { return uidOf(each) < other; });
+        for (; at != byUid.end() && uidOf(*at) == uid; ++at) (*at)->known = true;
+    }
+    for (const Found& each : found) {
+        if (each.known) continue;
+        const auto out = std::make_shared<PodPicture>();
+        out->ns = each.record->ns.str();
+        out->name = each.record->name.str();
+        out->uid = each.record->uid.str();
+        out->workload = each.record->workload.str();
+        out->ip = each.record->ip.text();
+        out->machine = static_cast<std::int32_t>(each.machine);
+        out->look = PodLook::Unknown;
+        out->running = true;
+        out->onlyRunning = true;
+        strangers_.push_back(out);
+    }
+}
+
+SharedList<PodPicture> PodPictures::paint(const World& world, const store::Root& root,
+                                          std::vector<MachinePicture>& machines,
+                                          const NamesOfMachines& names,
+                                          const base::Ref<const traffic::Known>& rules,
+                                          const PictureScope& scope) {
+    judged_ = known_.get() != rules.get() &&
+              (!rules->policies.none() || (known_.get() && !known_->policies.none()));
+    known_ = rules;
+    readHosts(world, machines);
+    const base::Text prefix = api::prefixOf(api::Kind::Pod);
+    const std::size_t count = root.table.rank(api::prefixEnd(prefix)) - root.table.rank(prefix);
+    std::vector<Pod> now;
+    now.reserve(count);
+    // Both are in the order of their keys.
+    auto old = pods_.begin();
+    auto at = root.table.lowerBound(prefix);
+    for (std::size_t i = 0; i < count; ++i, ++at) {
+        const auto* object = static_cast<const api::Object*>(at.value().value.get());
+        if (!api::objectCast<api::Pod>(object)) continue;
+        if (old != pods_.end() && old->object.get() != object)
+            while (old != pods_.end() && old->key < at.key()) ++old;
+        const bool same = old != pods_.end() && old->object.get() == object;
+        const bool known = same || (old != pods_.end() && old->key == at.key());
+        if (known)
+            now.push_back(std::move(*old++));
+        else
+            now.push_back({.key = at.key(), .object = {}, .picture = {}});
+        Pod& pod = now.back();
+        if (!same) pod.object = api::ObjectRef(object);
+        readPod(world, root, names, same, pod);
+        if (pod.machine < 0) continue;
+        const auto machine = static_cast<std::size_t>(pod.machine);
+        hosts_[machine].recorded += pod.recorded ? 1 : 0;
+        if (pod.finished) continue;
+        machines[machine].requestedCpuMilli += pod.cpuMilli;
+        machines[machine].requestedMemory += pod.memory;
+    }
+    pods_ = std::move(now);
+    findStrangers(world);
+    std::vector<std::uint32_t> shown;
+    shown.reserve(pods_.size());
+    for (std::uint32_t i = 0; i < pods_.size(); ++i)
+        if (scope.shows(pods_[i].picture->ns, pods_[i].picture->name)) shown.push_back(i);
+    const auto element = [&](std::size_t i) -> const SharedList<PodPicture>::Element& {
+        return i < shown.size() ? pods_[shown[i]].picture : strangers_[i - shown.size()];
+    };
+    last_ = SharedList<PodPicture>(shown.size() + strangers_.size(), element, last_);
+    return last_;
+}
+
+} // namespace maqueta::cluster

@@ -1,0 +1,68 @@
+// Services and their visitors, as a picture has them.
+#pragma once
+
+#include "cluster/load/followed.h"
+#include "sim/time.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace maqueta::cluster {
+
+struct ServicePicture {
+    std::string ns;
+    std::string name;
+    std::string type; // "ClusterIP", "NodePort", "LoadBalancer", "ExternalName"
+    // "10.96.0.21", or "None" of a headless one; of an ExternalName the other name.
+    std::string address;
+    std::vector<std::string> ports; // "80/TCP"
+    std::int32_t ready = 0;         // of its endpoints
+    std::int32_t all = 0;
+    std::vector<std::string> workloads = {}; // whose pods these are
+
+    bool leadsTo(std::string_view podNs, std::string_view workload) const;
+    friend bool operator==(const ServicePicture&, const ServicePicture&) = default;
+};
+
+struct IngressRulePicture {
+    std::string host; // empty = every host
+    std::string path;
+    std::string service; // of its namespace
+    std::int32_t port = 0;
+    friend bool operator==(const IngressRulePicture&, const IngressRulePicture&) = default;
+};
+struct IngressPicture {
+    std::string ns;
+    std::string name;
+    std::vector<IngressRulePicture> rules;
+    // "shop.example.com, *.example.org"; "*" = every host, as kubectl has it.
+    std::string hosts() const;
+    friend bool operator==(const IngressPicture&, const IngressPicture&) = default;
+};
+
+struct VisitorsPicture {
+    std::string name;
+    std::string to; // as the act has it
+    std::int64_t perSecond = 0;
+    // Since they came.
+    std::int64_t sent = 0;
+    std::int64_t answered = 0;
+    std::int64_t timedOut = 0;
+    std::int64_t refused = 0;
+    std::optional<sim::Duration> median;
+    std::optional<sim::Duration> slowest; // but for one in a hundred
+    // Of a thousand that ended in the last ten seconds; nothing when none did.
+    std::optional<std::int64_t> answeredOfThousand;
+};
+
+// Several of them together.
+struct VisitsPicture {
+    std::int64_t perSecond = 0;
+    std::int64_t answeredOfThousand = 1000; // of those who are served worst
+    sim::Duration median, slowest;          // the same
+};
+
+} // namespace maqueta::cluster

@@ -1,0 +1,131 @@
+#include "cluster/picture/traffic_picture_maker.h"
+
+#include "api/kinds/pod.h"
+#include "api/names.h"
+#include "cluster/picture/workload_picture_maker.h"
+#include "traffic/ingress.h"
+
+#include <algorithm>
+
+namespace maqueta::cluster {
+namespace {
+
+ServicePicture pictureOf(const traffic::Service& service, const store::Root& root) {
+    ServicePicture out{.ns = service.ns.str(),
+                       .name = service.name.str(),
+                       .type = service.type.str(),
+                       .address = service.headless()        ? "None"
+                                  : service.address.valid() ? service.address.text()
+                                                            : service.externalName.str(),
+                       .ports = {}};
+    for (const traffic::ServicePort& port : service.ports)
+        out.ports.push_back(std::to_string(port.port) + "/" + port.protocol.str());
+    out.all = static_cast<std::int32_t>(service.endpoints.size());
+    out.ready = static_cast<std::int32_t>(
+        std::count_if(service.endpoints.begin(), service.endpoints.end(),
+                      [](const traffic::Endpoint& each) { return each.ready; }));
+    constexpr std::size_t looked = 100; // endpoints: nearly always they are of one workload
+    for (std::size_t i = 0; i < std::min(service.endpoints.size(), looked); ++i) {
+        const std::string target = service.endpoints[i].target.str();
+        const std::size_t slash = target.find('/');
+        const auto* kv =
+            root.table.find(api::keyOf(api::Kind::Pod, target.substr(0, slash),
+                                       slash < target.size() ? target.substr(slash + 1) : ""));
+        const api::Pod* pod = kv ? &api::objectAs<api::Pod>(*kv->value) : nullptr;
+        std::string name = pod ? ownerOf(root, *pod).name : std::string();
+        if (pod &&
+            std::find(out.workloads.begin(), out.workloads.end(), name) == out.workloads.end())
+            out.workloads.push_back(std::move(name));
+    }
+    return out;
+}
+
+// As far as it has got at that moment: what is decided later, nobody knows yet.
+RequestLeg seenAt(RequestLeg leg, sim::Time now) {
+    const auto hide = [](auto&... texts) { (texts.clear(), ...); };
+    if (!leg[Question::Where].given(now))
+        hide(leg.address, leg.dns, leg.dnsNode, leg.serviceNs, leg.service);
+    if (!leg[Question::Which].given(now))
+        hide(leg.toNs, leg.toPod, leg.toWorkload, leg.toNode, leg.toAddress);
+    for (RequestAnswer& answer : leg.answers)
+        if (!answer.given(now)) answer = {};
+    return leg;
+}
+
+} // namespace
+
+bool ServicePicture::leadsTo(std::string_view podNs, std::string_view workload) const {
+    return ns == podNs &&
+           std::find(workloads.begin(), workloads.end(), workload) != workloads.end();
+}
+
+std::string IngressPicture::hosts() const {
+    std::vector<std::string_view> known;
+    std::string out;
+    for (const IngressRulePicture& rule : rules) {
+        const std::string_view host = rule.host.empty() ? "*" : std::string_view(rule.host);
+        if (std::find(known.begin(), known.end(), host) != known.end()) continue;
+        out.append(known.empty() ? "" : ", ").append(host);
+        known.push_back(host);
+    }
+    return out;
+}
+
+Signs signsOf(const traffic::Rules& rules, const store::Root& root) {
+    Signs out;
+    rules.forEachService(
+        [&](const traffic::Service& service) { out.services.push_back(pictureOf(service, root)); });
+    for (const traffic::Ingress& ingress : traffic::ingressesOf(root.table, rules)) {
+        IngressPicture one{.ns = ingress.ns.str(), .name = ingress.name.str(), .rules = {}};
+        for (const traffic::IngressRule& rule : ingress.rules)
+            one.rules.push_back({.host = rule.host.str(),
+                                 .path = rule.path.str(),
+                                 .service = rule.backend.service.str(),
+                                 .port = rule.backend.port});
+        out.ingresses.push_back(std::move(one));
+    }
+    return out;
+}
+
+void paintTraffic(const Signs& signs, const traffic::Rules& rules, const TrafficState& traffic,
+                  Picture& picture) {
+    if (const traffic::Service* dns = rules.find(api::names::systemNamespace, "kube-dns"))
+        for (const traffic::Endpoint& each : dns->endpoints)
+            if (const std::int32_t at = picture.machineIndex(each.node); each.ready && at >= 0)
+                picture.machines[static_cast<std::size_t>(at)].dns = true;
+    for (const ServicePicture& service : signs.services)
+        if (picture.scope.shows(service.ns, service.name)) picture.services.push_back(service);
+    for (const IngressPicture& ingress : signs.ingresses)
+        if (picture.scope.shows(ingress.ns, ingress.name)) picture.ingresses.push_back(ingress);
+    for (MachinePicture& machine : picture.machines) {
+        machine.services = static_cast<std::int32_t>(picture.services.size());
+        const auto stale =
+            machine.exists ? traffic.stale.find(machine.id.value) : traffic.stale.end();
+        if (stale == traffic.stale.end()) continue;
+        machine.services = 0;
+        stale->second.known->rules.forEachService([&](const traffic::Service& each) {
+            machine.services += picture.scope.shows(each.ns, each.name);
+        });
+    }
+    for (const RequestLeg& leg : traffic.request)
+        if (leg.began <= picture.now) picture.request.push_back(seenAt(leg, picture.now));
+    for (const VisitorGroup& group : traffic.groups) {
+        if (group.wish.perSecond == 0) continue;
+        const VisitCounts lately = group.lately(picture.now);
+        const std::int64_t ended = lately.answered + lately.timedOut + lately.refused;
+        picture.visitors.push_back(
+            {.name = group.wish.name,
+             .to = group.wish.to,
+             .perSecond = group.wish.perSecond,
+             .sent = group.all.sent,
+             .answered = group.all.answered,
+             .timedOut = group.all.timedOut,
+             .refused = group.all.refused,
+             .median = group.latencies.percentile(50),
+             .slowest = group.latencies.percentile(99),
+             .answeredOfThousand =
+                 ended > 0 ? std::optional(lately.answered * 1000 / ended) : std::nullopt});
+    }
+}
+
+} // namespace maqueta::cluster

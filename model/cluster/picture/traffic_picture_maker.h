@@ -1,0 +1,18 @@
+// Paints Services and their visitors.
+#pragma once
+
+#include "cluster/picture/picture.h"
+#include "cluster/load/visitors.h"
+
+namespace maqueta::cluster {
+
+// What stands beside the road, all of it. It changes only with what `rules` are made of.
+struct Signs {
+    std::vector<ServicePicture> services;
+    std::vector<IngressPicture> ingresses;
+};
+Signs signsOf(const traffic::Rules& rules, const store::Root& root);
+void paintTraffic(const Signs& signs, const traffic::Rules& rules, const TrafficState& traffic,
+                  Picture& picture);
+
+} // namespace maqueta::cluster

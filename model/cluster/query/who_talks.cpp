@@ -1,0 +1,89 @@
+#include "cluster/query/who_talks.h"
+
+#include "api/kinds/pod.h"
+#include "api/system_objects.h"
+#include "api/walk.h"
+#include "cluster/picture/workload_picture_maker.h"
+#include "traffic/policies.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+namespace maqueta::cluster {
+namespace {
+
+constexpr std::size_t mostWorkloads = 60; // more of them nobody can read
+constexpr std::int32_t usualPort = 80;    // of a program that declares none
+constexpr network::Ip visitor = network::ip(203, 0, 113, 1);
+
+using traffic::Party;
+using traffic::Policies;
+
+std::vector<traffic::Port> portsOf(const api::Pod& pod) {
+    std::vector<traffic::Port> ports;
+    for (const api::Container& container : pod.spec->containers)
+        for (const api::ContainerPort& its : container.ports)
+            ports.push_back({its.containerPort, its.protocol});
+    if (ports.empty()) ports.push_back({usualPort, "TCP"});
+    return ports;
+}
+
+Party partyOf(const api::Pod* pod) {
+    return {pod, pod ? network::readIp(pod->status.podIp) : visitor};
+}
+
+TalkRule judge(const Policies& policies, const api::Pod* from, const api::Pod* to) {
+    TalkRule rule;
+    const std::string in = policies.firstJudging(to, Policies::Way::In).str();
+    const std::string out = policies.firstJudging(from, Policies::Way::Out).str();
+    rule.policy = in.empty() ? out : in;
+    rule.atCaller = in.empty() && !out.empty();
+    if (rule.policy.empty()) return rule;
+    const std::vector<traffic::Port> ports =
+        to ? portsOf(*to) : std::vector<traffic::Port>{{443, "TCP"}};
+    const Party caller = partyOf(from), called = partyOf(to);
+    for (const traffic::Port& port : ports) {
+        const bool leaves = policies.mayCall(caller, called, port);
+        if (leaves && policies.mayBeCalled(caller, called, port)) {
+            rule.ports.push_back(std::to_string(port.number));
+        } else if (!leaves) {
+            rule.policy = out;
+            rule.atCaller = true;
+        }
+    }
+    rule.says = rule.ports.size() == ports.size() ? TalkRule::Says::Allowed
+                : rule.ports.empty()              ? TalkRule::Says::Forbidden
+                                                  : TalkRule::Says::Partly;
+    if (rule.says == TalkRule::Says::Allowed) rule.ports.clear();
+    return rule;
+}
+
+} // namespace
+
+WhoTalks whoTalks(const store::Root& root) {
+    const Policies policies(root.table);
+    // Of each workload one pod: all of them have the same labels.
+    std::map<std::pair<std::string, std::string>, const api::Pod*> first;
+    api::forEach(root.table, api::Kind::Pod, {}, [&](const api::Versioned& v) {
+        const auto* pod = api::objectCast<api::Pod>(v.object);
+        if (!pod || pod->finished() || api::isSystemObject(pod->meta.ns, pod->meta.name)) return;
+        first.try_emplace({pod->meta.ns.str(), ownerOf(root, *pod).name}, pod);
+    });
+    WhoTalks out;
+    std::vector<const api::Pod*> pods = {nullptr};
+    out.workloads.emplace_back();
+    for (const auto& [name, pod] : first) {
+        if (pods.size() > mostWorkloads) {
+            ++out.unseen;
+            continue;
+        }
+        out.workloads.push_back({name.first, name.second});
+        pods.push_back(pod);
+    }
+    for (const api::Pod* from : pods)
+        for (const api::Pod* to : pods) out.rules.push_back(judge(policies, from, to));
+    return out;
+}
+
+} // namespace maqueta::cluster

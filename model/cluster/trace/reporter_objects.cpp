@@ -1,0 +1,312 @@
+// The API server's notes become beats: what a write changed, when a person would name it.
+#include "cluster/trace/beat_text.h"
+#include "cluster/trace/reporter.h"
+#include "cluster/picture/workload_picture_maker.h"
+#include "controllers/batch/job_status.h"
+
+#include "api/kinds/deployment.h"
+#include "api/kinds/lease.h"
+#include "api/kinds/node.h"
+#include "api/kinds/pod.h"
+#include "api/names.h"
+#include "api/selectors/selector_json.h"
+
+#include <algorithm>
+#include <array>
+
+namespace maqueta::cluster {
+namespace {
+
+struct Change {
+    BeatKind kind = BeatKind::ObjectChanged;
+    std::string text;
+    Fields fields;
+    bool worthABeat = false;
+};
+
+std::string taintText(const api::Taint& t) {
+    return t.key.str() + ":" + t.effect.str();
+}
+
+// Taints of one list that the other lacks.
+Names taintsBeyond(const std::vector<api::Taint>& these, const std::vector<api::Taint>& those) {
+    Names found;
+    for (const api::Taint& t : these)
+        if (std::none_of(those.begin(), those.end(), [&](const api::Taint& other) {
+                return other.key == t.key && other.effect == t.effect;
+            }))
+            found.push_back(taintText(t));
+    return found;
+}
+
+Change taintChange(const api::Node& before, const api::Node& now) {
+    Names all;
+    for (const api::Taint& t : *now.taints) all.push_back(taintText(t));
+    const std::string taints = listText(all);
+    return {BeatKind::NodeTainted,
+            taints.empty() ? "has no taints any more" : "has the taints " + taints,
+            {{field::taints, all},
+             {field::added, taintsBeyond(*now.taints, *before.taints)},
+             {field::removed, taintsBeyond(*before.taints, *now.taints)}},
+            true};
+}
+
+Change nodeChange(const api::Node* before, const api::Node& now) {
+    if (!before) return {};
+    if (before->ready() != now.ready()) {
+        const auto* ready = api::findCondition(now.conditions, "Ready");
+        return {now.ready() ? BeatKind::NodeReady : BeatKind::NodeNotReady,
+                now.ready() ? "is Ready" : "is NotReady: " + (ready ? ready->message.str() : ""),
+                {{field::reason, ready ? ready->reason.str() : ""},
+                 {field::message, ready ? ready->message.str() : ""}},
+                true};
+    }
+    if (!(*before->taints == *now.taints)) return taintChange(*before, now);
+    if (before->unschedulable != now.unschedulable)
+        return {BeatKind::NodeChanged,
+                now.unschedulable ? "is cordoned" : "is uncordoned",
+                {{field::cordoned, now.unschedulable}},
+                true};
+    return {};
+}
+
+Change podChange(const World& world, const api::Pod* before, const api::Pod& now) {
+    Change c;
+    if (!before) {
+        c = {BeatKind::PodCreated,
+             "is created",
+             {{field::workload, ownerOf(world.storeRoot(), now).name}},
+             true};
+    } else if (!before->meta.terminating() && now.meta.terminating()) {
+        const std::int64_t grace = now.meta.deletionGraceSeconds.value_or(0);
+        c = {BeatKind::PodDeleted, "is to be deleted", {{field::grace, grace}}, true};
+    } else if (before->nodeName.empty() && !now.nodeName.empty()) {
+        c = {BeatKind::PodScheduled, "is bound to " + now.nodeName.str(), {}, true};
+    } else if (!before->ready() && now.ready()) {
+        c = {BeatKind::PodReady, "is Ready", {{field::ip, now.status.podIp.str()}}, true};
+    } else if (before->ready() && !now.ready() && !now.meta.terminating() &&
+               now.status.phase != api::PodPhase::Succeeded) {
+        c = {BeatKind::PodNotReady, "is not Ready any more", {}, true};
+    } else {
+        return c;
+    }
+    c.fields.emplace_back(field::node, now.nodeName.str());
+    c.fields.emplace_back(field::image, firstImage(*now.spec));
+    return c;
+}
+
+// How few pods may be available and how many there may be while a Deployment is rolled out.
+void addLimits(Fields& fields, const api::Deployment& d) {
+    const api::Deployment::Slack slack = d.slack();
+    fields.insert(fields.end(), {{field::replicas, d.replicas},
+                                 {field::least, d.replicas - slack.missing},
+                                 {field::most, d.replicas + slack.above}});
+}
+
+Change deploymentWritten(const api::Deployment* before, const api::Deployment& now) {
+    if (!before) return {BeatKind::ObjectCreated, "is created", {}, true};
+    if (before->replicas != now.replicas)
+        return {BeatKind::ReplicasChanged,
+                "wants " + std::to_string(now.replicas) + " pods instead of " +
+                    std::to_string(before->replicas),
+                {{field::from, before->replicas}, {field::to, now.replicas}},
+                true};
+    if (before->meta.generation != now.meta.generation) {
+        const std::string image = firstImage(*now.podTemplate->spec);
+        const std::string old = firstImage(*before->podTemplate->spec);
+        return {BeatKind::ObjectChanged,
+                image == old ? "has a new specification"
+                             : "is to have the image " + image + " instead of " + old,
+                {{field::before, old},
+                 {field::changed, image == old ? "" : "image"},
+                 {field::generation, now.meta.generation}},
+                true};
+    }
+    if (before->status.availableReplicas == now.status.availableReplicas) return {};
+    const api::Deployment::Status& s = now.status;
+    return {BeatKind::RolloutProgress,
+            std::to_string(s.availableReplicas) + " of " + std::to_string(now.replicas) +
+                " pods are available",
+            {{field::available, s.availableReplicas},
+             {field::updated, s.updatedReplicas},
+             {field::old, std::max(s.replicas - s.updatedReplicas, 0)}},
+            true};
+}
+
+Change deploymentChange(const api::Deployment* before, const api::Deployment& now) {
+    Change c = deploymentWritten(before, now);
+    if (!c.worthABeat) return c;
+    c.fields.emplace_back(field::image, firstImage(*now.podTemplate->spec));
+    addLimits(c.fields, now);
+    return c;
+}
+
+// What controllers write down for themselves and for each other: people do not follow it.
+bool isQuiet(const api::Object& object) {
+    constexpr std::array quiet{api::Kind::Event, api::Kind::Lease, api::Kind::Endpoints,
+                               api::Kind::EndpointSlice, api::Kind::ControllerRevision};
+    return std::find(quiet.begin(), quiet.end(), object.kind) != quiet.end();
+}
+
+const base::Json* partOf(const api::Object& object, const char* name) {
+    return object.rest ? api::member(&object.rest->value, name) : nullptr;
+}
+
+Change jobChange(const api::Object& before, const api::Object& now) {
+    const base::Json* end = controllers::endOf(before) ? nullptr : controllers::endOf(now);
+    if (!end) return {};
+    const bool ok = api::textMember(end, "type") == "Complete";
+    const std::string message = api::textMember(end, "message").str();
+    return {BeatKind::JobEnded,
+            ok ? "is complete" : "has failed: " + message,
+            {{field::ok, ok},
+             {field::reason, api::textMember(end, "reason").str()},
+             {field::message, message}},
+            true};
+}
+
+Change replicasChange(const api::Object& before, const api::Object& now) {
+    const auto wanted = [](const api::Object& object) {
+        return api::numberMember(partOf(object, "spec"), "replicas", 1);
+    };
+    const std::int64_t from = wanted(before), to = wanted(now);
+    if (from == to) return {};
+    return {BeatKind::ReplicasChanged,
+            "wants " + std::to_string(to) + " pods instead of " + std::to_string(from),
+            {{field::from, from}, {field::to, to}},
+            true};
+}
+
+Change deletion(const api::Object& object) {
+    Change c{BeatKind::ObjectDeleted, "is gone", {}, !isQuiet(object)};
+    if (const auto* pod = api::objectCast<api::Pod>(&object)) {
+        c.kind = BeatKind::PodEnded;
+        c.fields.emplace_back(field::node, pod->nodeName.str());
+    }
+    return c;
+}
+
+Change changeOf(const World& world, const api::ObjectWritten& written) {
+    const api::Object& now = *written.now.object;
+    if (written.deleted) return deletion(now);
+    if (const auto* node = api::objectCast<api::Node>(&now))
+        return nodeChange(api::objectCast<api::Node>(written.before.object), *node);
+    if (const auto* pod = api::objectCast<api::Pod>(&now))
+        return podChange(world, api::objectCast<api::Pod>(written.before.object), *pod);
+    if (const auto* deployment = api::objectCast<api::Deployment>(&now))
+        return deploymentChange(api::objectCast<api::Deployment>(written.before.object),
+                                *deployment);
+    if (written.before && now.kind == api::Kind::Job) return jobChange(*written.before.object, now);
+    if (written.before &&
+        (now.kind == api::Kind::StatefulSet || now.kind == api::Kind::ReplicationController))
+        return replicasChange(*written.before.object, now);
+    if (!written.before && !isQuiet(now)) return {BeatKind::ObjectCreated, "is created", {}, true};
+    return {};
+}
+
+} // namespace
+
+// How long ago a node's kubelet last renewed its Lease, as the store has it.
+std::optional<sim::Duration> Reporter::sinceRenewal(std::string_view node) const {
+    const store::Root root = w_.storeRoot();
+    const store::KeyValue* kv =
+        root.table.find(api::keyOf(api::Kind::Lease, api::names::nodeLeaseNamespace, node));
+    if (!kv) return std::nullopt;
+    const auto* lease =
+        api::objectCast<api::Lease>(static_cast<const api::Object*>(kv->value.get()));
+    if (!lease || !lease->renewTime) return std::nullopt;
+    return now() - *lease->renewTime;
+}
+
+void Reporter::note(network::ProcessId self, const api::Note& note) {
+    if (const auto* written = std::get_if<api::ObjectWritten>(&note)) {
+        const api::Object& now = *written->now.object;
+        w_.fingerprint_.add(now.digest());
+        const std::string object = objectText(now);
+        Change c = changeOf(w_, *written);
+        if (!c.worthABeat) return;
+        Beat b = partBeat(self, c.kind, written->userAgent.str(), object, std::move(c.text));
+        b.fields.insert(b.fields.end(), c.fields.begin(), c.fields.end());
+        b.fields.emplace_back(field::name, now.meta.name.str());
+        if (written->client.valid()) // where the part is that asked for it
+            b.fields.emplace_back(field::writer,
+                                  w_.machine(w_.process(written->client).machine).spec.name);
+        if (c.kind == BeatKind::NodeNotReady) {
+            if (const auto silence = sinceRenewal(now.meta.name))
+                b.fields.emplace_back(field::silence, silence->wholeSeconds());
+            b.fields.emplace_back(field::patience, w_.patience().nodeGrace.wholeSeconds());
+        }
+        if (const api::OwnerReference* owner = now.meta.controller())
+            b.fields.emplace_back(field::owner, objectText(owner->kind, now.meta.ns, owner->name));
+        beat(std::move(b));
+    } else if (const auto* ready = std::get_if<api::ServerReady>(&note)) {
+        Beat b = partBeat(self, ready->ready ? BeatKind::ServerReady : BeatKind::ServerNotReady,
+                          "kube-apiserver", {},
+                          ready->ready ? "is ready" : "is not ready: " + ready->reason.str());
+        b.fields.emplace_back(field::reason, ready->reason.str());
+        beat(std::move(b));
+    } else if (const auto* taken = std::get_if<api::LeaseTaken>(&note)) {
+        leaseBeat(self, *taken);
+    } else if (const auto* lost = std::get_if<api::LeaseLost>(&note)) {
+        leaseBeat(self, *lost);
+    }
+}
+
+// Nodes that the API still calls Ready although their kubelets miss a renewal.
+Names Reporter::silentNodes() const {
+    constexpr std::int64_t longestPause = 10'400; // ms between two renewals
+    Names out;
+    for (std::uint32_t i = 0; i < w_.machines_.size(); ++i) {
+        const network::MachineId id{i};
+        if (w_.machines_[i].exists && saidReady(id) &&
+            sinceRenewalOn(id).value_or(0) > longestPause)
+            out.push_back(w_.machines_[i].spec.name);
+    }
+    return out;
+}
+
+// A client waits before it asks again: because the server told it to, or because its connection was
+// reset. Of the cluster's own parts, which ask all the time, the first time is told.
+void Reporter::repeatBeat(network::ProcessId self, const api::Repeat& repeat) {
+    if (w_.process(self).kind != ProcessKind::Client && repeat.number > 1) return;
+    const bool reset = repeat.why.code == 0;
+    std::string request = std::string(repeat.verb) + " " + api::info(repeat.kind).qualifiedPlural();
+    if (!repeat.name.empty())
+        request += " " + (repeat.ns.empty() ? "" : repeat.ns.str() + "/") + repeat.name.str();
+    const std::string seconds = std::to_string(repeat.wait.wholeSeconds());
+    const std::string number = std::to_string(repeat.number);
+    const std::string most = std::to_string(api::Repeat::most);
+    Beat b = partBeat(self, BeatKind::RequestRepeated, std::string(text(w_.process(self).kind)), {},
+                      "waits " + seconds + " s and asks again, " + number + " of " + most + " (" +
+                          request +
+                          "): " + (reset ? "the connection was reset" : repeat.why.message.str()));
+    b.fields.insert(b.fields.end(),
+                    {{field::request, request},
+                     {field::seconds, repeat.wait.wholeSeconds()},
+                     {field::number, repeat.number},
+                     {field::most, api::Repeat::most},
+                     {field::why, reset ? "reset" : std::to_string(repeat.why.code)},
+                     {field::message, repeat.why.message.str()}});
+    beat(std::move(b));
+}
+
+void Reporter::leaseBeat(network::ProcessId self, const api::LeaseTaken& taken) {
+    const std::string before = w_.because_.holder(taken.lease).str();
+    Beat b = partBeat(self, BeatKind::LeaseTaken, taken.lease.str(), {}, "takes the Lease");
+    b.fields.insert(b.fields.end(), {{field::lease, taken.lease.str()}, {field::before, before}});
+    if (taken.lease.view() == "kube-controller-manager") {
+        b.fields.emplace_back(field::silent, silentNodes());
+        b.fields.emplace_back(field::patience, w_.patience().nodeGrace.wholeSeconds());
+    }
+    beat(std::move(b));
+}
+
+void Reporter::leaseBeat(network::ProcessId self, const api::LeaseLost& lost) {
+    Beat b = partBeat(self, BeatKind::LeaseLost, lost.lease.str(), {},
+                      "leads no longer: " + lost.reason.str());
+    b.fields.insert(b.fields.end(),
+                    {{field::lease, lost.lease.str()}, {field::reason, lost.reason.str()}});
+    beat(std::move(b));
+}
+
+} // namespace maqueta::cluster

@@ -1,0 +1,111 @@
+#include "diagram/layout/calls.h"
+
+#include "cluster/load/visitors.h"
+#include "traffic/ingress.h"
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+
+namespace maqueta::diagram {
+namespace {
+
+// In a larger cluster nobody could follow the arrows.
+constexpr std::size_t mostPods = 3000;
+
+// The Service that a program in that namespace means.
+std::optional<std::size_t> serviceNamed(const cluster::Picture& picture, std::string_view ns,
+                                        std::string_view host) {
+    const std::size_t dot = std::min(host.find('.'), host.size());
+    const std::string_view name = host.substr(0, dot);
+    if (dot < host.size()) {
+        const std::string_view rest = host.substr(dot + 1);
+        ns = rest.substr(0, rest.find('.'));
+    }
+    for (std::size_t i = 0; i < picture.services.size(); ++i)
+        if (picture.services[i].ns == ns && picture.services[i].name == name) return i;
+    return std::nullopt;
+}
+
+// The Ingress whose rules name the host most precisely.
+std::optional<std::size_t> ingressFor(const cluster::Picture& picture, std::string_view host) {
+    std::optional<std::size_t> found;
+    int best = -1;
+    for (std::size_t i = 0; i < picture.ingresses.size(); ++i)
+        for (const cluster::IngressRulePicture& rule : picture.ingresses[i].rules)
+            if (const int fits = traffic::hostFits(rule.host, host); fits > best) {
+                best = fits;
+                found = picture.services.size() + i;
+            }
+    return found;
+}
+
+std::optional<std::size_t> aimedAt(const cluster::Picture& picture, std::string_view to) {
+    using Kind = cluster::VisitAim::Kind;
+    const auto aim = cluster::readAim(to);
+    if (!aim) return std::nullopt;
+    switch (aim->kind) {
+    case Kind::Ingress: return ingressFor(picture, aim->first);
+    case Kind::Service: return serviceNamed(picture, aim->first, aim->second);
+    case Kind::Name: return serviceNamed(picture, "default", aim->first);
+    }
+    return std::nullopt;
+}
+
+class Asked {
+public:
+    explicit Asked(const cluster::Picture& picture) : picture_(picture) {}
+
+    void add(std::size_t from, std::optional<std::size_t> to) {
+        if (to && known_.insert({from, *to}).second) out_.asks.emplace_back(from, *to);
+    }
+    // The Services of a pod's workload ask whom the pod calls.
+    void calls() {
+        if (picture_.services.empty() || picture_.pods.size() > mostPods) return;
+        std::set<std::pair<std::string_view, std::string_view>> seen;
+        for (const cluster::PodPicture& pod : picture_.pods) {
+            if (pod.calls.empty() || !seen.insert({pod.ns, pod.workload}).second) continue;
+            for (const std::string_view one : cluster::splitCalls(pod.calls)) {
+                const auto to = serviceNamed(picture_, pod.ns, cluster::readCall(one).host);
+                for (std::size_t i = 0; i < picture_.services.size(); ++i)
+                    if (picture_.services[i].leadsTo(pod.ns, pod.workload)) add(i, to);
+            }
+        }
+    }
+    void ingresses() {
+        for (std::size_t i = 0; i < picture_.ingresses.size(); ++i)
+            for (const cluster::IngressRulePicture& rule : picture_.ingresses[i].rules)
+                add(picture_.services.size() + i,
+                    serviceNamed(picture_, picture_.ingresses[i].ns, rule.service));
+    }
+    Asking take() {
+        for (const cluster::VisitorsPicture& visitors : picture_.visitors)
+            out_.visitors.push_back(aimedAt(picture_, visitors.to));
+        return std::move(out_);
+    }
+
+private:
+    const cluster::Picture& picture_;
+    Asking out_;
+    std::set<std::pair<std::size_t, std::size_t>> known_;
+};
+
+} // namespace
+
+bool Asking::between(std::size_t from, std::size_t to) const {
+    return std::find(asks.begin(), asks.end(), std::pair(from, to)) != asks.end();
+}
+
+Asking whoAsks(const cluster::Picture& picture) {
+    Asked asked(picture);
+    asked.ingresses();
+    asked.calls();
+    return asked.take();
+}
+
+const cluster::IngressPicture* ingressAt(const cluster::Picture& picture, std::size_t sign) {
+    const std::size_t services = picture.services.size();
+    return sign < services ? nullptr : &picture.ingresses[sign - services];
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,27 @@
+// Who asks whom: visitors an Ingress or a Service, an Ingress the Services of its rules, and
+// programs those that they call for an answer (maqueta.dev/calls).
+#pragma once
+
+#include "cluster/picture/picture.h"
+
+#include <cstddef>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace maqueta::diagram {
+
+// Signs are numbered: first the picture's Services, then its Ingresses.
+struct Asking {
+    // From sign to sign, each once; those of one sign in the order in which it asks them.
+    std::vector<std::pair<std::size_t, std::size_t>> asks;
+    std::vector<std::optional<std::size_t>> visitors; // whom each of the picture's visitors ask
+
+    bool between(std::size_t from, std::size_t to) const;
+};
+Asking whoAsks(const cluster::Picture& picture);
+
+// The Ingress of that number; nullptr when it is a Service.
+const cluster::IngressPicture* ingressAt(const cluster::Picture& picture, std::size_t sign);
+
+} // namespace maqueta::diagram

@@ -1,0 +1,28 @@
+// Boxes of different widths in rows, as words in a paragraph: each is as wide as its name needs.
+#pragma once
+
+#include "diagram/layout/geometry.h"
+
+#include <vector>
+
+namespace maqueta::diagram {
+
+// Where a band of plates or signs may stand.
+struct Band {
+    double x = 0, y = 0, width = 0;
+    double words = 0; // small words are drawn this large at most
+    bool onPaper = false;
+};
+
+struct Flow {
+    Box firstRow;
+    double pitch = 0; // from row to row
+    double gap = 0;
+    double mostGrowth = 0; // boxes share the room that is left, up to this much each
+
+    std::size_t rowsFor(const std::vector<double>& widths) const;
+    // In as few rows as can be, which are about equally long.
+    std::vector<Box> place(const std::vector<double>& widths) const;
+};
+
+} // namespace maqueta::diagram

@@ -1,0 +1,137 @@
+#include "diagram/layout/plates.h"
+#include "diagram/layout/card_grid.h"
+#include "diagram/layout/word_width.h"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+namespace maqueta::diagram {
+namespace {
+
+constexpr double plateHeight = 92;
+constexpr double leastPlate = 168;
+constexpr double widestPlate = 270;
+constexpr std::size_t mostPlateRows = 3;
+constexpr std::size_t mostPlatesOnPaper = 60;
+constexpr double namespaceLine = 22; // for its name, above its plates
+constexpr double aroundPlates = 6;
+
+// One for each row that a namespace has plates in.
+std::vector<NamespaceArea> areasAround(const std::vector<WorkloadPlate>& plates) {
+    std::vector<NamespaceArea> areas;
+    for (const WorkloadPlate& plate : plates) {
+        const Box& b = plate.box;
+        const Box around{b.x - aroundPlates, b.y - namespaceLine, b.w + 2 * aroundPlates,
+                         b.h + namespaceLine + aroundPlates};
+        if (!areas.empty() && areas.back().name == plate.ns && areas.back().box.y == around.y)
+            areas.back().box = united(areas.back().box, around);
+        else
+            areas.push_back({plate.ns, around});
+    }
+    return areas;
+}
+
+std::vector<WorkloadPlate> byNamespace(std::vector<WorkloadPlate> plates) {
+    std::stable_sort(plates.begin(), plates.end(),
+                     [](const auto& a, const auto& b) { return a.ns < b.ns; });
+    return plates;
+}
+
+// Of as many as are ever shown.
+std::vector<double> plateWidths(const std::vector<WorkloadPlate>& plates, double words) {
+    constexpr double besideName = 50;
+    const double least = std::max(leastPlate, 10 * words); // for its figure and "3 of 3"
+    std::vector<double> widths;
+    for (std::size_t i = 0; i < std::min(plates.size(), mostPlatesOnPaper); ++i)
+        widths.push_back(std::max(least, besideName + titleWidth(plates[i].name, 15, words)));
+    return widths;
+}
+
+} // namespace
+
+std::vector<WorkloadPlate> platesOf(const cluster::Picture& picture) {
+    std::vector<WorkloadPlate> out;
+    std::map<std::tuple<std::string_view, std::string_view, std::string_view>, std::size_t> known;
+    for (const cluster::DeploymentPicture& d : picture.deployments) {
+        known[{"Deployment", d.ns, d.name}] = out.size();
+        out.push_back({.ns = d.ns, .name = d.name, .kind = "Deployment", .box = {}, .pods = {}});
+    }
+    for (const cluster::WorkloadPicture& w : picture.workloads) {
+        known[{w.kind, w.ns, w.name}] = out.size();
+        out.push_back({.ns = w.ns, .name = w.name, .kind = w.kind, .box = {}, .pods = {}});
+    }
+    for (std::uint32_t i = 0; i < picture.pods.size(); ++i) {
+        const cluster::PodPicture& pod = picture.pods[i];
+        const auto [at, first] =
+            known.try_emplace({pod.workloadKind, pod.ns, pod.workload}, out.size());
+        if (first)
+            out.push_back({.ns = pod.ns,
+                           .name = pod.workload,
+                           .kind = pod.workloadKind,
+                           .box = {},
+                           .pods = {}});
+        out[at->second].pods.push_back(i);
+    }
+    return out;
+}
+
+double widthForPlates(const cluster::Picture& picture, double words) {
+    constexpr double widest = 1600, step = 16;
+    const std::vector<double> widths = plateWidths(byNamespace(platesOf(picture)), words);
+    const auto rowsIn = [&](double width) {
+        return Flow{.firstRow = {0, 0, width, 0}, .gap = cardGap}.rowsFor(widths);
+    };
+    const std::size_t rows = rowsIn(widest);
+    double width = widest;
+    while (width > step && rowsIn(width - step) == rows) width -= step;
+    return width;
+}
+
+double placePlates(const cluster::Picture& picture, const Band& band, Layout& layout) {
+    std::vector<WorkloadPlate> plates = byNamespace(platesOf(picture));
+    if (plates.empty()) return band.y;
+    const bool areas = plates.front().ns != plates.back().ns;
+    const double above = areas ? namespaceLine : 0;
+    const Flow flow{.firstRow = {band.x, band.y + above, band.width, plateHeight},
+                    .pitch = above + plateHeight + cardGap,
+                    .gap = cardGap,
+                    .mostGrowth = widestPlate - leastPlate};
+    std::vector<double> widths = plateWidths(plates, band.words);
+    while (!band.onPaper && flow.rowsFor(widths) > mostPlateRows) widths.pop_back();
+    const std::vector<Box> boxes = flow.place(widths);
+    const double below = boxes.back().bottom() + cardGap;
+    if (plates.size() > boxes.size())
+        layout.more.push_back({plates.size() - boxes.size(), {band.x, below, leastPlate, 32}});
+    plates.resize(boxes.size());
+    double right = 0;
+    for (const Box& box : boxes) right = std::max(right, box.right());
+    for (std::size_t i = 0; i < boxes.size(); ++i) {
+        plates[i].box = boxes[i];
+        plates[i].box.x += (flow.firstRow.right() - right) / 2;
+    }
+    if (areas) layout.namespaces = areasAround(plates);
+    layout.plates = std::move(plates);
+    return below;
+}
+
+bool sameWorkloads(const cluster::Picture& before, const cluster::Picture& now) {
+    const auto same = [](const auto& a, const auto& b) { return a.ns == b.ns && a.name == b.name; };
+    return std::equal(before.deployments.begin(), before.deployments.end(), now.deployments.begin(),
+                      now.deployments.end(), same) &&
+           std::equal(before.services.begin(), before.services.end(), now.services.begin(),
+                      now.services.end(),
+                      [&](const auto& a, const auto& b) {
+                          return same(a, b) && a.workloads == b.workloads;
+                      }) &&
+           before.ingresses == now.ingresses && before.request.empty() == now.request.empty() &&
+           std::equal(
+               before.visitors.begin(), before.visitors.end(), now.visitors.begin(),
+               now.visitors.end(),
+               [](const auto& a, const auto& b) { return a.name == b.name && a.to == b.to; }) &&
+           std::equal(before.workloads.begin(), before.workloads.end(), now.workloads.begin(),
+                      now.workloads.end(),
+                      [&](const auto& a, const auto& b) { return a.kind == b.kind && same(a, b); });
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,20 @@
+// How large the cards of workers are, and how many stand in a row. Cards grow for the names on
+// them.
+#pragma once
+
+#include "diagram/layout/card_grid.h"
+#include "diagram/layout/layout.h"
+
+namespace maqueta::diagram {
+
+// Of a card, in scene units.
+inline constexpr double nameAt = 52;      // behind switch and lamp
+inline constexpr double earInside = 79;   // from the right edge: "kubelet" has room behind it
+inline constexpr double floorHeight = 26; // for DaemonSets' pods
+
+WorkerLook lookFor(std::size_t workers, const LayoutOptions& options);
+// `workers`: indices into Picture::machines. Small words are drawn as large as `words` at most.
+CardGrid workerGridOf(const cluster::Picture& picture, const std::vector<std::uint32_t>& workers,
+                      const LayoutOptions& options, double words);
+
+} // namespace maqueta::diagram

@@ -1,0 +1,52 @@
+#include "diagram/motion/cast.h"
+
+#include "cluster/trace/beat_object.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+namespace {
+
+// "api" of a pod "api-2" that has no owner; else the name of the pod's workload.
+std::string_view familyOf(const cluster::Beat& created) {
+    const std::string_view name = created.get(cluster::field::workload);
+    const std::size_t hyphen = name.find_last_not_of("0123456789");
+    const bool alone = created.object.ends_with("/" + std::string(name));
+    return alone && hyphen != std::string_view::npos && name[hyphen] == '-' ? name.substr(0, hyphen)
+                                                                            : name;
+}
+
+} // namespace
+
+bool Cast::brings(const cluster::Beat& beat) const {
+    if (beat.kind != cluster::BeatKind::PodCreated || entries_.size() >= most) return false;
+    const std::string_view name = beat.get(cluster::field::workload);
+    return !name.empty() && !entries_.contains(name);
+}
+
+void Cast::see(const cluster::Beat& beat) {
+    if (!brings(beat)) return;
+    int next = 0;
+    for (const auto& [name, entry] : entries_) next = std::max(next, entry.place + 1);
+    const int place = entries_.emplace(familyOf(beat), Entry{.place = next, .since = beat.seq})
+                          .first->second.place;
+    entries_.emplace(beat.get(cluster::field::workload), Entry{.place = place, .since = beat.seq});
+    newest_ = beat.seq;
+}
+
+bool Cast::reachesBeyond(cluster::RecordSeq last) const {
+    return newest_ > last;
+}
+
+// Places are given in the order of the records: what stays keeps its own.
+void Cast::forgetBeyond(cluster::RecordSeq last) {
+    std::erase_if(entries_, [last](const auto& entry) { return entry.second.since > last; });
+    newest_ = std::min(newest_, last);
+}
+
+std::optional<int> Cast::placeOf(std::string_view workload) const {
+    const auto at = entries_.find(workload);
+    return at == entries_.end() ? std::nullopt : std::optional(at->second.place);
+}
+
+} // namespace maqueta::diagram

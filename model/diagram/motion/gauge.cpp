@@ -1,0 +1,70 @@
+#include "diagram/motion/gauge.h"
+
+#include <map>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace maqueta::diagram {
+namespace {
+
+using cluster::DeploymentPicture;
+using cluster::PodLook;
+using cluster::PodPicture;
+
+// An ordinary end takes its grace; this one would go on for ever.
+bool runsUnheard(const cluster::Picture& picture, const PodPicture& pod) {
+    if (pod.onlyRunning) return true;
+    return pod.look == PodLook::Terminating && pod.machine >= 0 &&
+           !picture.machines[static_cast<std::size_t>(pod.machine)].ready;
+}
+
+// Of each Deployment, in one walk: pods of one stand together in their order of names.
+std::vector<Gauge> measured(const cluster::Picture& picture) {
+    std::vector<Gauge> all;
+    std::map<std::pair<std::string_view, std::string_view>, std::uint32_t> byName;
+    for (const DeploymentPicture& d : picture.deployments) {
+        const auto index = static_cast<std::uint32_t>(all.size());
+        byName.emplace(std::pair(std::string_view(d.ns), std::string_view(d.name)), index);
+        all.push_back({.deployment = index});
+    }
+    const PodPicture* before = nullptr;
+    Gauge* its = nullptr;
+    for (const PodPicture& pod : picture.pods) {
+        if (!before || pod.workload != before->workload || pod.ns != before->ns) {
+            const auto at = byName.find({pod.ns, pod.workload});
+            its = at == byName.end() ? nullptr : &all[at->second];
+        }
+        before = &pod;
+        if (!its) continue;
+        Gauge& out = *its;
+        out.running += pod.running ? 1 : 0;
+        out.unheard += pod.running && runsUnheard(picture, pod) ? 1 : 0;
+        if (pod.onlyRunning || pod.look == PodLook::Terminating) continue;
+        const bool ready = pod.look == PodLook::Ready;
+        if (pod.image == picture.deployments[out.deployment].image)
+            ++out.newer, out.newerReady += ready ? 1 : 0;
+        else
+            ++out.older, out.olderReady += ready ? 1 : 0;
+    }
+    return all;
+}
+
+} // namespace
+
+std::optional<Gauge> gaugeOf(const cluster::Picture& picture) {
+    std::optional<Gauge> counts, kept;
+    for (Gauge& gauge : measured(picture)) {
+        const DeploymentPicture& d = picture.deployments[gauge.deployment];
+        if (gauge.older > 0 && d.replicas > 0) return gauge;
+        if (d.available != d.replicas) continue;
+        const bool more = gauge.unheard > 0 && gauge.running > d.replicas;
+        if (!more && d.keptImages.empty()) continue;
+        gauge.kind = more ? Gauge::Kind::Counts : Gauge::Kind::Kept;
+        std::optional<Gauge>& place = more ? counts : kept;
+        if (!place) place = gauge;
+    }
+    return counts ? counts : kept;
+}
+
+} // namespace maqueta::diagram

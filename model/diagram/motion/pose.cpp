@@ -1,0 +1,423 @@
+#include "diagram/motion/pose.h"
+
+#include "cluster/trace/beat_object.h"
+#include "diagram/motion/tokens.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <numbers>
+#include <optional>
+
+namespace maqueta::diagram {
+
+using cluster::Beat;
+using cluster::BeatKind;
+namespace field = cluster::field;
+using cluster::PodLook;
+using cluster::ProcessKind;
+using cluster::ProcessPicture;
+
+double inOutCubic(double t) {
+    return t < 0.5 ? 4 * t * t * t : 1 - std::pow(-2 * t + 2, 3) / 2;
+}
+
+double outBack(double t, double overshoot) {
+    const double u = t - 1;
+    return 1 + (overshoot + 1) * u * u * u + overshoot * u * u;
+}
+
+double hopEasing(double t) {
+    constexpr double eased = 0.15;
+    // Constant speed v between two parabolas; the area under the speed is 1.
+    constexpr double v = 1 / (1 - eased);
+    t = std::clamp(t, 0.0, 1.0);
+    if (t < eased) return v * t * t / (2 * eased);
+    if (t > 1 - eased) return 1 - v * (1 - t) * (1 - t) / (2 * eased);
+    return v * (t - eased / 2);
+}
+
+Flight flightOf(const MovieMap& film, const cluster::Transit& transit) {
+    const double begin = film.movieAt(transit.sent);
+    if (transit.loss != network::Loss::None) return {begin, begin + 2 * shortestHopMs};
+    const double end = film.movieAt(transit.arrives);
+    return {std::max(begin, end - longestHopMs), std::max(end, begin + shortestHopMs)};
+}
+
+namespace {
+
+// Reads the beats up to the moment and poses one thing after another.
+class Poser {
+public:
+    explicit Poser(const PoseInput& m) : m_(m), router_(m.picture, m.layout) {
+        const cluster::RecordSeq last = m_.film.beatAt(m_.movie);
+        const auto end =
+            std::upper_bound(m_.beats.begin(), m_.beats.end(), last,
+                             [](cluster::RecordSeq seq, const Beat& b) { return seq < b.seq; });
+        past_ = m_.beats.first(static_cast<std::size_t>(end - m_.beats.begin()));
+    }
+
+    Pose pose() {
+        poseTokens(m_, router_, out_.tokens);
+        readBeats();
+        waitingPods();
+        crown();
+        key(HeadGlyph::Kind::SchedulerKey, ProcessKind::Scheduler, "kube-scheduler",
+            m_.picture.schedulerHolder);
+        key(HeadGlyph::Kind::ControllerManagerKey, ProcessKind::ControllerManager,
+            "kube-controller-manager", m_.picture.controllerManagerHolder);
+        rings();
+        missedHeartbeats();
+        members();
+        verdicts();
+        return std::move(out_);
+    }
+
+private:
+    // How long ago a beat appeared, in movie time; a large number when it is not in the film.
+    double age(const Beat& b) const {
+        const auto movie = m_.film.movieOf(b.seq);
+        return movie ? m_.movie - *movie : 1e12;
+    }
+
+    std::int32_t machineIndex(std::string_view name) const { return m_.picture.machineIndex(name); }
+    std::int32_t podIndex(const Beat& b) const {
+        const std::string_view object = b.object;
+        const std::size_t space = object.find(' ');
+        const std::size_t slash = object.find('/');
+        if (space == std::string_view::npos || slash == std::string_view::npos) return -1;
+        return m_.picture.podIndex(object.substr(space + 1, slash - space - 1),
+                                   object.substr(slash + 1));
+    }
+
+    void readBeats() {
+        for (auto b = past_.rbegin(); b != past_.rend(); ++b) {
+            const double ms = age(*b);
+            if (b->kind == BeatKind::PodHeard) heard(*b, ms);
+            if (ms > photoFlightMs + 600) continue;
+            switch (b->kind) {
+            case BeatKind::PowerLost:
+            case BeatKind::ProcessCrashed: flash(*b, ms); break;
+            case BeatKind::MachineAdded: appear(*b, ms); break;
+            case BeatKind::PodCreated:
+                if (const std::int32_t pod = podIndex(*b); pod >= 0 && ms < appearMs && !m_.settled)
+                    out_.podPoses.push_back(
+                        {static_cast<std::uint32_t>(pod), 1 - std::pow(1 - ms / appearMs, 3)});
+                break;
+            case BeatKind::RestoreStep:
+                if (b->get(field::stage) == "rebuild") photos(ms);
+                break;
+            default: break;
+            }
+        }
+        std::sort(out_.heard.begin(), out_.heard.end());
+    }
+
+    void heard(const Beat& b, double ms) {
+        const std::int32_t index = podIndex(b);
+        if (index < 0) return;
+        const auto pod = static_cast<std::uint32_t>(index);
+        const cluster::PodPicture& picture = m_.picture.pods[pod];
+        if (b.at < picture.created) return; // of an earlier pod with this name
+        if (picture.look == PodLook::Assigned) out_.heard.push_back(pod);
+        if (picture.machine < 0 || ms >= podFlightMs || ms < 0 || m_.stillLife) return;
+        const WorkerCard* card = m_.layout.worker(static_cast<std::uint32_t>(picture.machine));
+        if (!card) return;
+        const auto slot = std::find_if(card->pods.begin(), card->pods.end(),
+                                       [&](const PodSlot& s) { return s.pod == pod; });
+        if (slot == card->pods.end()) return;
+        // A kubelet that starts again hears of its pods again. They do not move.
+        const bool again = std::any_of(past_.begin(), past_.end(), [&](const Beat& other) {
+            return other.kind == BeatKind::PodHeard && other.seq < b.seq &&
+                   other.at >= picture.created && other.object == b.object;
+        });
+        if (again || picture.look == PodLook::Unknown || picture.restarts > 0) return;
+        // Where the board has no tray, a pod comes by the road.
+        Point from = m_.layout.tray.empty() ? Point{card->entry.x, m_.layout.machineLane}
+                                            : placeInTray(m_.layout, 0);
+        for (const PodSlot& s : m_.layout.waiting)
+            if (s.pod == pod) from = s.at;
+        const double part = inOutCubic(ms / podFlightMs);
+        out_.pods.push_back({pod, router_.toSlot(from, card->machine, slot->at).at(part),
+                             12 + (slot->radius - 12) * part});
+    }
+
+    // Bound pods stay in the tray, with their node's name, until their kubelet hears of them.
+    void waitingPods() {
+        for (const PodSlot& s : m_.layout.waiting) {
+            const cluster::PodPicture& pod = m_.picture.pods[s.pod];
+            if (pod.look != PodLook::Assigned || trayKnows(pod)) continue;
+            out_.heard.push_back(s.pod);
+        }
+        std::sort(out_.heard.begin(), out_.heard.end());
+        out_.heard.erase(std::unique(out_.heard.begin(), out_.heard.end()), out_.heard.end());
+    }
+    // Whether the binding is recent enough to be in the frame's beats.
+    bool trayKnows(const cluster::PodPicture& pod) const {
+        return std::any_of(past_.rbegin(), past_.rend(), [&](const Beat& b) {
+            // etcd has the binding a moment before the API server tells of it.
+            return (b.kind == BeatKind::PodScheduled || b.kind == BeatKind::NodesScored) &&
+                   objectName(b) == pod.name;
+        });
+    }
+
+    void flash(const Beat& b, double ms) {
+        const std::int32_t machine = machineIndex(b.get(field::machine));
+        if (machine < 0 || ms < 0 || ms >= flashMs || m_.stillLife || m_.settled) return;
+        const double s = std::sin(ms / flashMs * 2 * std::numbers::pi);
+        out_.machines.push_back({static_cast<std::uint32_t>(machine), s * s, 1});
+    }
+    void appear(const Beat& b, double ms) {
+        const std::int32_t machine = machineIndex(b.get(field::machine));
+        if (machine < 0 || ms < 0 || ms >= appearMs || m_.settled) return;
+        out_.machines.push_back(
+            {static_cast<std::uint32_t>(machine), 0, 1 - std::pow(1 - ms / appearMs, 3)});
+    }
+
+    // The photo divides and flows into every etcd chip.
+    void photos(double ms) {
+        const auto started = std::find_if(past_.rbegin(), past_.rend(), [](const Beat& b) {
+            return b.kind == BeatKind::RestoreStarted;
+        });
+        if (started == past_.rend() || m_.layout.photos.empty() || m_.stillLife) return;
+        const auto number = static_cast<std::uint32_t>(started->get(field::number).value_or(0));
+        Point from = m_.layout.photos.back().centre();
+        for (std::size_t i = 0; i < m_.layout.photos.size(); ++i)
+            if (m_.picture.snapshots[m_.layout.firstPhoto + i].number == number)
+                from = m_.layout.photos[i].centre();
+        double delay = 0;
+        for (const ControlPlaneCard& card : m_.layout.controlPlanes) {
+            const Box& chip = card.chips[static_cast<std::size_t>(Chip::Etcd)];
+            if (chip.empty()) continue;
+            const double t = (ms - delay) / photoFlightMs;
+            delay += 60;
+            if (t < 0 || t >= 1) continue;
+            const double part = inOutCubic(t);
+            const Point to = chip.centre();
+            out_.photos.push_back({number, between(from, to, part), 1 - 0.5 * part});
+        }
+    }
+
+    // --- crown and keys
+    Point headOf(const ProcessPicture& p) const {
+        const Box chip = router_.chipOf(p);
+        const ControlPlaneCard* card = m_.layout.controlPlane(p.machine);
+        if (!card || chip.empty()) return {};
+        if (card->slim) return {chip.right() - 16, chip.centre().y};
+        const Point at = p.kind == ProcessKind::ControllerManager ? headAtFoot : headOnChip;
+        return {chip.right() + at.x, chip.y + at.y};
+    }
+    const ProcessPicture* processOn(std::string_view machine, ProcessKind kind) const {
+        for (const ProcessPicture& p : m_.picture.processes)
+            if (p.kind == kind && m_.picture.machines[p.machine].spec.name == machine) return &p;
+        return nullptr;
+    }
+
+    // A glyph above `head`, or on its way there from the head before.
+    void place(HeadGlyph::Kind kind, const ProcessPicture* head, const ProcessPicture* before,
+               double ms) {
+        if (!head || router_.chipOf(*head).empty()) return;
+        HeadGlyph glyph{.kind = kind, .at = headOf(*head), .grey = !head->running, .opacity = 1};
+        if (ms >= 0 && ms < glyphFlightMs) {
+            const double t = ms / glyphFlightMs;
+            if (before && before != head && !m_.stillLife)
+                glyph.at = between(headOf(*before), glyph.at, outBack(t, 1.2));
+            else
+                glyph.opacity = std::min(1.0, ms / (m_.fades ? fadeMs : appearMs));
+        }
+        out_.glyphs.push_back(glyph);
+    }
+
+    void crown() {
+        const Beat* elected = nullptr;
+        const Beat* before = nullptr;
+        bool dropped = false; // between the two elections
+        bool gone = false;    // after the last
+        for (auto b = past_.rbegin(); b != past_.rend() && !before; ++b) {
+            if (b->kind == BeatKind::LeaderElected) {
+                (elected ? before : elected) = &*b;
+            } else if (b->kind == BeatKind::LeaderStoodDown) {
+                (elected ? dropped : gone) = true;
+            }
+        }
+        const ProcessPicture* head =
+            m_.picture.etcdLeader >= 0
+                ? &m_.picture.processes[static_cast<std::size_t>(m_.picture.etcdLeader)]
+            : elected && !gone ? processOn(elected->get(field::machine), ProcessKind::Etcd)
+                               : nullptr;
+        const ProcessPicture* from = before && !dropped
+                                         ? processOn(before->get(field::machine), ProcessKind::Etcd)
+                                         : nullptr;
+        place(HeadGlyph::Kind::Crown, head, from, elected ? age(*elected) : 1e12);
+        believers(HeadGlyph::Kind::Crown, ProcessKind::Etcd);
+    }
+
+    // One that still acts as the leader has a crown of yesterday, or a key that opens nothing any
+    // more.
+    void believers(HeadGlyph::Kind kind, ProcessKind process) {
+        for (const ProcessPicture& p : m_.picture.processes)
+            if (p.kind == process && p.mistaken() && !router_.chipOf(p).empty())
+                out_.glyphs.push_back({.kind = kind, .at = headOf(p), .grey = true, .opacity = 1});
+    }
+
+    void key(HeadGlyph::Kind kind, ProcessKind process, std::string_view lease,
+             const std::string& holder) {
+        const Beat* taken = nullptr;
+        const Beat* before = nullptr;
+        for (auto b = past_.rbegin(); b != past_.rend() && !before; ++b)
+            if (b->kind == BeatKind::LeaseTaken && b->get(field::lease) == lease)
+                (taken ? before : taken) = &*b;
+        place(kind, processOn(holder, process),
+              before ? processOn(before->get(field::machine), process) : nullptr,
+              taken ? age(*taken) : 1e12);
+        believers(kind, process);
+    }
+
+    // Timers that race while no leader is heard of, requests that wait for one, and clients that
+    // wait before they ask again.
+    void members() {
+        constexpr sim::Duration requestTimeout = sim::seconds(7); // 5 s + 2 * election timeout
+        constexpr sim::Duration noticed = sim::milliseconds(200);
+        constexpr int share = 4; // of the timeout: heartbeats come far more often than that
+        const auto& processes = m_.picture.processes;
+        for (std::uint32_t i = 0; i < processes.size(); ++i) {
+            const ProcessPicture& p = processes[i];
+            if (!p.running || p.paused) continue;
+            const auto corners = cornersOf(p);
+            if (!corners) continue;
+            if (p.repeats > 0)
+                out_.hourglasses.push_back(
+                    {i, corners->foot, leftOf(p.repeatWait - p.repeatLeft, p.repeatWait)});
+            if (p.kind != ProcessKind::Etcd) continue;
+            if (p.electionTimeout.ns > 0 && p.leaderSilence.ns * share >= p.electionTimeout.ns)
+                out_.timers.push_back(
+                    {i, corners->head, leftOf(p.leaderSilence, p.electionTimeout)});
+            if (p.oldestRequest >= noticed)
+                out_.hourglasses.push_back(
+                    {i, corners->foot, leftOf(p.oldestRequest, requestTimeout)});
+        }
+    }
+    static double leftOf(sim::Duration passed, sim::Duration all) {
+        return std::clamp(1 - passed.seconds() / all.seconds(), 0.0, 1.0);
+    }
+    // Of a chip: where its crown or key is, and the place below it; on a slim one, beside it.
+    struct Corners {
+        Point head;
+        Point foot;
+    };
+    std::optional<Corners> cornersOf(const ProcessPicture& p) const {
+        const Box chip = router_.chipOf(p);
+        const ControlPlaneCard* card = m_.layout.controlPlane(p.machine);
+        if (!card || chip.empty()) return {};
+        const Point head = headOf(p);
+        return Corners{head, card->slim ? Point{head.x - 24, head.y} : Point{head.x, chip.y + 37}};
+    }
+
+    void rings() {
+        Waits waits(m_.picture.patience);
+        for (const Beat& b : past_) waits.see(b);
+        const sim::Time now = m_.film.simulatedAt(m_.movie);
+        std::map<Wait::Kind, bool> ends; // asked once: a large cluster has many waits
+        for (const Wait& w : waits.all()) {
+            if (!w.runs(now) || w.until() <= now) continue;
+            if (!ends.contains(w.kind)) ends[w.kind] = canEnd(w.kind, m_.picture);
+            if (!ends[w.kind]) continue;
+            std::int32_t machine = machineIndex(w.subject);
+            if (w.kind == Wait::Kind::LeaderLease)
+                machine = machineIndex(w.subject == "kube-scheduler"
+                                           ? m_.picture.schedulerHolder
+                                           : m_.picture.controllerManagerHolder);
+            const sim::Duration remaining = w.until() - now;
+            if (w.kind == Wait::Kind::Progress && !out_.progress)
+                out_.progress = Ring{.kind = w.kind,
+                                     .left = remaining.seconds() / w.length.seconds(),
+                                     .remaining = remaining};
+            if (machine < 0 || w.kind == Wait::Kind::Progress) continue;
+            out_.rings.push_back({static_cast<std::uint32_t>(machine), w.kind,
+                                  remaining.seconds() / w.length.seconds(), remaining});
+        }
+    }
+
+    void missedHeartbeats() {
+        const sim::Time now = m_.film.simulatedAt(m_.movie);
+        for (const ProcessPicture& p : m_.picture.processes) {
+            if (!mayBeMissed(m_.picture, p)) continue;
+            const cluster::MachinePicture& machine = m_.picture.machines[p.machine];
+            const std::int64_t count = (now - machine.lastRenewal).ns / renewalDue.ns;
+            const Road ramp = router_.ramp(p.machine);
+            if (count <= 0 || ramp.points.size() < 2) continue;
+            const double since = m_.movie - m_.film.movieAt(machine.lastRenewal + renewalDue);
+            out_.missed.push_back({.machine = p.machine,
+                                   .at = ramp.at(0.5),
+                                   .count = static_cast<int>(count),
+                                   .opacity = std::clamp(since / appearMs, 0.0, 1.0)});
+        }
+    }
+
+    // --- the scheduler's words
+    void verdicts() {
+        if (!m_.verdicts) return;
+        constexpr double busyMs = 2500;
+        constexpr std::size_t busyPods = 3;
+        std::string_view pod;
+        std::vector<std::string_view> lately;
+        std::vector<const Beat*> said;
+        for (auto b = past_.rbegin(); b != past_.rend(); ++b) {
+            const double ms = age(*b);
+            if (ms > verdictMs) break;
+            if (b->kind == BeatKind::PodHeard && pod.empty()) return; // it is on its way
+            if (b->kind != BeatKind::NodesFiltered && b->kind != BeatKind::NodesScored) continue;
+            if (pod.empty()) pod = b->object;
+            if (b->object == pod) said.push_back(&*b);
+            if (ms < busyMs && std::find(lately.begin(), lately.end(), b->object) == lately.end())
+                lately.push_back(b->object);
+        }
+        if (lately.size() >= busyPods) return;
+        for (const Beat* b : said) {
+            const double ms = age(*b);
+            const double opacity =
+                m_.settled ? 1 : std::clamp(std::min(ms, verdictMs - ms) / appearMs, 0.0, 1.0);
+            const bool scored = b->kind == BeatKind::NodesScored;
+            const std::size_t first = out_.verdicts.size();
+            const auto add = [&](std::string_view node, NodeMark verdict) {
+                const std::int32_t machine = machineIndex(node);
+                if (machine < 0 || !m_.layout.worker(static_cast<std::uint32_t>(machine))) return;
+                verdict.machine = static_cast<std::uint32_t>(machine);
+                out_.verdicts.push_back(std::move(verdict));
+            };
+            int withMost = 0; // also nodes that are no workers
+            if (scored) {
+                const auto scores = b->get(field::scores); // best first; several may have as many
+                for (const cluster::NodePoints& one : scores) {
+                    const bool best = one.points == scores.front().points;
+                    withMost += best ? 1 : 0;
+                    add(one.node, {.points = one.points, .best = best, .opacity = opacity});
+                }
+            } else {
+                for (const std::string_view node : b->get(field::ruledOut))
+                    add(node, {.reason = std::string(b->get(field::reason)), .opacity = opacity});
+            }
+            for (std::size_t i = first; i < out_.verdicts.size(); ++i)
+                out_.verdicts[i].tied = out_.verdicts[i].best && withMost > 1;
+        }
+    }
+
+    const PoseInput& m_;
+    Router router_;
+    std::span<const Beat> past_;
+    Pose out_;
+};
+
+} // namespace
+
+bool mayBeMissed(const cluster::Picture& picture, const cluster::ProcessPicture& process) {
+    if (process.kind != ProcessKind::Kubelet || (process.running && !process.paused)) return false;
+    const cluster::MachinePicture& machine = picture.machines[process.machine];
+    return machine.ready && machine.lastRenewal != sim::Time{};
+}
+
+Pose poseAt(const PoseInput& moment) {
+    return Poser(moment).pose();
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,161 @@
+#include "diagram/motion/waits.h"
+
+#include "cluster/trace/beat_object.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+namespace {
+
+// Whether a taint ends pods that do not tolerate it.
+bool endsPods(const cluster::Beat& beat) {
+    const auto taints = beat.get(cluster::field::taints);
+    return std::any_of(taints.begin(), taints.end(), [](std::string_view taint) {
+        return taint.find(":NoExecute") != std::string_view::npos;
+    });
+}
+
+bool isCutOff(const cluster::Picture& picture, std::uint32_t one, std::uint32_t other) {
+    const auto has = [](const std::vector<std::uint32_t>& side, std::uint32_t machine) {
+        return std::find(side.begin(), side.end(), machine) != side.end();
+    };
+    return std::any_of(picture.faults.begin(), picture.faults.end(), [&](const auto& fault) {
+        return fault.isCut() && ((has(fault.machines, one) && has(fault.others, other)) ||
+                                 (has(fault.machines, other) && has(fault.others, one)));
+    });
+}
+
+} // namespace
+
+// An election is no obstacle: a majority has a leader again within seconds.
+bool canEnd(Wait::Kind kind, const cluster::Picture& picture) {
+    using cluster::ProcessKind;
+    if (std::any_of(picture.faults.begin(), picture.faults.end(),
+                    [](const auto& fault) { return fault.kind == cluster::FaultKind::FullStore; }))
+        return false;
+    std::vector<std::uint32_t> voters; // their machines
+    bool server = false;
+    bool manager = kind == Wait::Kind::LeaderLease;
+    for (const cluster::ProcessPicture& p : picture.processes) {
+        if (!p.running || p.paused || !picture.machines[p.machine].plugged) continue;
+        if (p.membership == cluster::Membership::Voter) voters.push_back(p.machine);
+        server = server || p.kind == ProcessKind::ApiServer;
+        manager = manager || p.kind == ProcessKind::ControllerManager;
+    }
+    return server && manager && std::any_of(voters.begin(), voters.end(), [&](std::uint32_t one) {
+               const auto reached = std::count_if(voters.begin(), voters.end(), [&](auto other) {
+                   return !isCutOff(picture, one, other);
+               });
+               return static_cast<std::size_t>(reached) >= picture.etcdQuorum;
+           });
+}
+
+void Waits::open(Wait::Kind kind, std::string_view subject, sim::Time from, sim::Duration length) {
+    for (const Wait& w : all_)
+        if (w.kind == kind && w.subject == subject && w.ended == sim::Time::never()) return;
+    all_.push_back({.kind = kind, .subject = std::string(subject), .from = from, .length = length});
+}
+
+void Waits::close(Wait::Kind kind, std::string_view subject, sim::Time at) {
+    for (Wait& w : all_)
+        if (w.kind == kind && (subject.empty() || w.subject == subject) &&
+            w.ended == sim::Time::never())
+            w.ended = at;
+}
+
+// Its age counts from what was heard last, not from what silenced it.
+void Waits::openGrace(std::string_view machine, sim::Time at,
+                      std::optional<std::int64_t> sinceRenewal) {
+    const sim::Time heard = at - sim::milliseconds(sinceRenewal.value_or(0));
+    open(Wait::Kind::NodeGrace, machine, std::max(heard, firstLook_), patience_.nodeGrace);
+}
+
+void Waits::openLease(std::string_view lease, sim::Time at) {
+    open(Wait::Kind::LeaderLease, lease, at,
+         lease == "kube-scheduler" ? patience_.schedulerLease : patience_.controllerManagerLease);
+}
+
+// A new controller manager knows of no silence before its own time (node_lifecycle_controller.go,
+// tryUpdateNodeHealth: a node that it sees first was heard of now).
+void Waits::beginGraceAnew(sim::Time at) {
+    firstLook_ = at;
+    std::vector<std::string> silent;
+    for (const Wait& w : all_)
+        if (w.kind == Wait::Kind::NodeGrace && w.ended == sim::Time::never())
+            silent.push_back(w.subject);
+    close(Wait::Kind::NodeGrace, {}, at);
+    for (const std::string& machine : silent)
+        open(Wait::Kind::NodeGrace, machine, at, patience_.nodeGrace);
+}
+
+void Waits::see(const cluster::Beat& beat) {
+    using cluster::BeatKind;
+    using Kind = Wait::Kind;
+    namespace field = cluster::field;
+    const std::string_view machine = beat.get(field::machine);
+    // Who holds a Lease and falls silent keeps it until it runs out.
+    const auto openLeases = [&] {
+        for (const std::string_view lease : beat.get(field::heldLeases)) openLease(lease, beat.at);
+    };
+    switch (beat.kind) {
+    case BeatKind::NetworkCut:
+        openLeases();
+        for (std::size_t i = 0; const std::string_view silent : beat.get(field::silent)) {
+            const cluster::Ages ages = beat.get(field::sinceRenewal);
+            openGrace(silent, beat.at, i < ages.size() ? ages[i] : std::nullopt);
+            ++i;
+        }
+        break;
+    case BeatKind::PowerLost: openLeases(); [[fallthrough]];
+    case BeatKind::CablePulled:
+        if (const auto role = beat.get(field::role); role == "worker" || role == "control-plane") {
+            const cluster::Ages ages = beat.get(field::sinceRenewal);
+            openGrace(machine, beat.at, ages.empty() ? std::nullopt : ages.front());
+        }
+        break;
+    case BeatKind::PowerBack:
+    case BeatKind::CablePlugged: close(Kind::NodeGrace, machine, beat.at); break;
+    case BeatKind::MachineRemoved:
+        close(Kind::NodeGrace, machine, beat.at);
+        close(Kind::Toleration, machine, beat.at);
+        break;
+    case BeatKind::NetworkHealed: close(Kind::NodeGrace, {}, beat.at); break;
+    case BeatKind::NodeNotReady: close(Kind::NodeGrace, objectName(beat), beat.at); break;
+    case BeatKind::NodeTainted: // a taint that ends pods opens no wait by itself: pods count
+        if (!endsPods(beat)) close(Kind::Toleration, objectName(beat), beat.at);
+        break;
+    case BeatKind::EvictionPlanned:
+        if (!beat.get(field::cancelled))
+            if (const auto seconds = beat.get(field::seconds))
+                open(Kind::Toleration, beat.get(field::node), beat.at, sim::seconds(*seconds));
+        break;
+    case BeatKind::NodeReady: close(Kind::Toleration, objectName(beat), beat.at); break;
+    case BeatKind::PodEvicted: close(Kind::Toleration, beat.get(field::node), beat.at); break;
+    case BeatKind::LeaseLost: openLease(beat.get(field::lease), beat.at); break;
+    case BeatKind::LeaseTaken:
+        close(Kind::LeaderLease, beat.get(field::lease), beat.at);
+        if (beat.get(field::lease) == "kube-controller-manager") beginGraceAnew(beat.at);
+        break;
+    case BeatKind::ImagePullFailed:
+        if (const auto deadline = beat.get(field::deadline))
+            open(Kind::Progress, objectName(beat), beat.at, sim::seconds(*deadline));
+        break;
+    case BeatKind::ImagePulled:
+    case BeatKind::PodDeleted: close(Kind::Progress, objectName(beat), beat.at); break;
+    case BeatKind::RolloutFailed: close(Kind::Progress, {}, beat.at); break;
+    default: break;
+    }
+}
+
+sim::Duration Waits::inForce(sim::Time at) const {
+    sim::Duration longest;
+    for (const Wait& w : all_)
+        if (w.runs(at) && at < w.until()) longest = std::max(longest, w.length);
+    return longest;
+}
+
+void Waits::forgetBefore(sim::Time at) {
+    std::erase_if(all_, [at](const Wait& w) { return w.ended < at; });
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,79 @@
+// A small cluster that runs, with a desk before it and a client that takes down what it hears.
+#pragma once
+
+#include "app/server/handler/api_handler.h"
+#include "base/json.h"
+
+#include <map>
+#include <string>
+
+namespace maqueta::tests {
+
+class DeskStage : public app::ServedCluster, public app::ResponseWriter {
+public:
+    DeskStage() : history_(cluster::makeTopology(1, 2), {}, 7), desk_(*this, *this) {
+        run(sim::seconds(30));
+    }
+
+    // --- the client
+
+    // Sends a request and runs the cluster until it is answered.
+    app::HttpResponse ask(const std::string& method, const std::string& target,
+                          const base::Json& body = {}, app::Headers headers = {}) {
+        return answerTo(send(method, target, body, std::move(headers)));
+    }
+    app::HttpResponse answerTo(app::RequestNumber number) {
+        for (int i = 0; i < 400 && !heard_.contains(number); ++i) run(sim::milliseconds(20));
+        return heard_[number];
+    }
+    app::RequestNumber send(const std::string& method, const std::string& target,
+                            const base::Json& body = {}, app::Headers headers = {}) {
+        return sendBytes(method, target, body.is_null() ? "" : body.dump(), std::move(headers));
+    }
+    app::RequestNumber sendBytes(const std::string& method, const std::string& target,
+                                 std::string body, app::Headers headers = {}) {
+        headers.emplace_back("User-Agent", "kubectl/v1.32.4 (linux/amd64)");
+        headers.emplace_back("Content-Type", "application/json");
+        desk_.ask(++last_, {method, target, std::move(headers), std::move(body)});
+        return last_;
+    }
+    base::Json json(const std::string& target, app::Headers headers = {}) {
+        return base::Json::parse(ask("GET", target, {}, std::move(headers)).body);
+    }
+    bool answered(app::RequestNumber number) const { return heard_.contains(number); }
+    const std::string& said(app::RequestNumber number) { return heard_[number].body; }
+    bool ended(app::RequestNumber number) const { return ended_.contains(number); }
+
+    // --- the cluster
+
+    void run(sim::Duration time) {
+        history_.advance(history_.now() + time);
+        desk_.movedOn();
+    }
+    void undo() {
+        history_.undo();
+        desk_.jumped();
+    }
+    app::Desk& desk() { return desk_; }
+    const history::History& history() const override { return history_; }
+    base::Status act(cluster::Intervention what) override { return history_.act(std::move(what)); }
+    std::int64_t clientsNow() const override { return now; }
+    std::int64_t now = 1'900'000'000; // some day in 2030
+
+    void respond(app::RequestNumber number, app::HttpResponse response) override {
+        heard_[number] = std::move(response);
+    }
+    void piece(app::RequestNumber number, std::string bytes) override {
+        heard_[number].body += bytes;
+    }
+    void end(app::RequestNumber number) override { ended_[number] = true; }
+
+private:
+    history::History history_;
+    app::Desk desk_;
+    app::RequestNumber last_ = 0;
+    std::map<app::RequestNumber, app::HttpResponse> heard_;
+    std::map<app::RequestNumber, bool> ended_;
+};
+
+} // namespace maqueta::tests

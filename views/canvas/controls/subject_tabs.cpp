@@ -1,0 +1,188 @@
+#include "views/canvas/controls/subject_tabs.h"
+
+#include "diagram/layout/plates.h"
+#include "views/canvas/items/workloads/plate_signs.h"
+#include "views/canvas/words.h"
+#include "views/style/as_is.h"
+#include "views/style/colours.h"
+#include "views/style/fonts.h"
+#include "views/style/texts.h"
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QPainter>
+
+#include <algorithm>
+#include <cmath>
+
+namespace maqueta::views {
+namespace {
+
+constexpr int tabHeight = 34;
+
+struct Line {
+    QString says;
+    bool news = false;
+};
+
+Line controlPlaneLine(const cluster::Picture& now) {
+    int all = 0, serving = 0;
+    for (const cluster::ProcessPicture& p : now.processes)
+        if (p.kind == cluster::ProcessKind::ApiServer && now.machines[p.machine].exists) {
+            ++all;
+            serving += p.running && p.healthy;
+        }
+    if (now.etcdLeader < 0) return {CanvasText::tr("etcd has no leader"), true};
+    return {CanvasText::tr("%1 of %2").arg(serving).arg(all), serving < all};
+}
+
+// The first that lacks something; else how many there are.
+Line workloadsLine(const cluster::Picture& now) {
+    const auto lacks = [](const std::string& name, int has, int wanted) {
+        return Line{CanvasText::tr("%1: %2 of %3").arg(toQString(name)).arg(has).arg(wanted), true};
+    };
+    for (const cluster::DeploymentPicture& d : now.deployments)
+        if (d.available < d.replicas) return lacks(d.name, d.available, d.replicas);
+    for (const cluster::WorkloadPicture& w : now.workloads) {
+        const int has = w.kind == "Job" ? w.succeeded : w.ready;
+        if (w.kind != "CronJob" && has < w.wanted) return lacks(w.name, has, w.wanted);
+    }
+    // Pods that none of these keeps have plates, too.
+    const std::vector<diagram::WorkloadPlate> plates = diagram::platesOf(now);
+    const std::size_t all = plates.size();
+    for (std::size_t i = now.deployments.size() + now.workloads.size(); i < all; ++i) {
+        const std::vector<std::uint32_t>& pods = plates[i].pods;
+        const auto well = std::count_if(pods.begin(), pods.end(), [&](std::uint32_t pod) {
+            const cluster::PodLook look = now.pods[pod].look;
+            return look == cluster::PodLook::Ready || look == cluster::PodLook::Succeeded;
+        });
+        if (well < std::ssize(pods)) return lacks(plates[i].name, int(well), int(pods.size()));
+    }
+    return {all == 0 ? CanvasText::tr("none") : CanvasText::tr("%1 ready").arg(all)};
+}
+
+// How many visits are answered; without visitors, how many Services there are.
+Line trafficLine(const cluster::Picture& now) {
+    const cluster::VisitsPicture visits = now.visits();
+    if (visits.perSecond > 0)
+        return {CanvasText::tr("%1 per s · %2 answered")
+                    .arg(visits.perSecond)
+                    .arg(shareText(visits.answeredOfThousand)),
+                visits.answeredOfThousand < 1000};
+    if (now.services.empty()) return {CanvasText::tr("no Services")};
+    return {CanvasText::tr("Services: %1").arg(now.services.size())};
+}
+
+} // namespace
+
+SubjectTab::SubjectTab(int key, QWidget* parent) : QAbstractButton(parent), key_(key) {
+    setCheckable(true);
+    setFocusPolicy(Qt::TabFocus);
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    setCursor(Qt::PointingHandCursor);
+}
+
+void SubjectTab::setState(const QString& name, const QString& says, bool news) {
+    if (name == text() && says == says_ && news == news_) return;
+    setText(name);
+    says_ = says;
+    news_ = news;
+    setAccessibleDescription(says);
+    setToolTip(shownAsIs(QStringLiteral("%1 (%2)").arg(name).arg(key_)));
+    update();
+}
+
+void SubjectTab::setLook(Theme theme, double enlarged) {
+    theme_ = theme;
+    enlarged_ = enlarged;
+    setFixedHeight(scaled(int(std::lround(tabHeight * enlarged))));
+    update();
+}
+
+void SubjectTab::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    p.setRenderHint(QPainter::Antialiasing);
+    const bool front = isChecked();
+    const bool marked = hasFocus() || (news_ && !front);
+    const Tone line = marked ? Tone::Leader : front ? Tone::Ink : Tone::Border;
+    p.setPen(QPen(colour(line, theme_), front || marked ? 2 : 1));
+    p.setBrush(colour(front ? Tone::Panel : Tone::Hover, theme_));
+    p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 9, 9);
+    const double margin = 14;
+    const QFont bold = panelFont(13 * enlarged_, semiBold);
+    const QFont plain = panelFont(13 * enlarged_);
+    const double base = height() / 2.0 + QFontMetricsF(bold).capHeight() / 2;
+    p.setFont(bold);
+    p.setPen(colour(Tone::Ink, theme_));
+    p.drawText(QPointF(margin, base), text());
+    double x = margin + QFontMetricsF(bold).horizontalAdvance(text()) + 12;
+    const double side = scaled(int(20 * enlarged_));
+    const QRectF key(width() - margin - side, (height() - side) / 2, side, side);
+    if (x > key.left()) return; // a narrow tab has room for its name alone
+    p.setPen(QPen(colour(Tone::Border, theme_), 1));
+    p.setBrush(Qt::NoBrush);
+    p.drawRoundedRect(key, 4, 4);
+    p.setFont(panelFont(12 * enlarged_));
+    p.setPen(colour(Tone::InkSoft, theme_));
+    p.drawText(key, Qt::AlignCenter, QString::number(key_));
+    p.setFont(plain);
+    p.setPen(colour(news_ ? Tone::Ink : Tone::InkSoft, theme_));
+    p.drawText(QPointF(x, base),
+               QFontMetricsF(plain).elidedText(says_, Qt::ElideRight, key.left() - 8 - x));
+}
+
+SubjectTabs::SubjectTabs(QWidget* parent)
+    : QWidget(parent)
+    , tabs_{new SubjectTab(1, this), new SubjectTab(2, this), new SubjectTab(3, this)} {
+    setObjectName(QStringLiteral("subjects"));
+    setAttribute(Qt::WA_StyledBackground);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(16, 5, 16, 3);
+    row->setSpacing(8);
+    for (std::size_t i = 0; i < tabs_.size(); ++i) {
+        row->addWidget(tabs_[i]);
+        connect(tabs_[i], &QAbstractButton::clicked, this, [this, i] {
+            settle(); // a second click does not take it back
+            Q_EMIT chosen(static_cast<diagram::Subject>(i));
+        });
+    }
+    settle();
+}
+
+void SubjectTabs::setPicture(const cluster::Picture& picture) {
+    const Line control = controlPlaneLine(picture), workloads = workloadsLine(picture),
+               traffic = trafficLine(picture);
+    tabs_[0]->setState(CanvasText::tr("Control plane"), control.says, control.news);
+    tabs_[1]->setState(CanvasText::tr("Workloads"), workloads.says, workloads.news);
+    tabs_[2]->setState(CanvasText::tr("Traffic"), traffic.says, traffic.news);
+}
+
+void SubjectTabs::setSubject(diagram::Subject subject) {
+    subject_ = subject;
+    settle();
+}
+
+void SubjectTabs::setTheme(Theme theme) {
+    theme_ = theme;
+    settle();
+}
+
+void SubjectTabs::setPresenting(bool presenting) {
+    presenting_ = presenting;
+    settle();
+}
+
+void SubjectTabs::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::StyleChange) settle(); // the size of letters, perhaps
+    QWidget::changeEvent(event);
+}
+
+void SubjectTabs::settle() {
+    constexpr double forProjector = 1.25;
+    for (std::size_t i = 0; i < tabs_.size(); ++i) {
+        tabs_[i]->setChecked(i == static_cast<std::size_t>(subject_));
+        tabs_[i]->setLook(theme_, presenting_ ? forProjector : 1);
+    }
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,112 @@
+#include "views/canvas/drag/drag_item.h"
+
+#include "cluster/etcd/snapshot_bytes.h"
+#include "document/document.h"
+
+#include <QFile>
+#include <QFileInfo>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QMimeData>
+#include <QUrl>
+
+namespace maqueta::views {
+namespace {
+
+struct Named {
+    const char* name;
+    DragItem item;
+};
+
+const Named itemNames[] = {
+    {"worker", NewMachine{cluster::Role::Worker}},
+    {"control-plane", NewMachine{cluster::Role::ControlPlane}},
+    {"etcd", NewMachine{cluster::Role::Etcd}},
+    {"power-cut", Tool::PowerCut},
+    {"cable", Tool::Cable},
+    {"crash", Tool::Crash},
+    {"partition", Tool::Partition},
+    {"deployment", NewWorkload::Deployment},
+    {"pod", NewWorkload::Pod},
+    {"stateful-set", NewWorkload::StatefulSet},
+    {"daemon-set", NewWorkload::DaemonSet},
+    {"job", NewWorkload::Job},
+    {"cron-job", NewWorkload::CronJob},
+    {"silent", Trouble{cluster::Misbehave::How::Silent}},
+    {"slow", Trouble{cluster::Misbehave::How::Slow}},
+    {"program-crash", Trouble{cluster::Misbehave::How::Crash}},
+    {"out-of-memory", Trouble{cluster::Misbehave::How::OutOfMemory}},
+    {"visitors", NewVisitors{}},
+    {"file", DroppedFile{DroppedFile::Holds::Manifests, {}}},
+};
+
+// By its name or by how it begins, for people who call theirs otherwise.
+bool isSnapshotFile(const QString& path) {
+    if (path.endsWith(QLatin1String(".snapshot"))) return true;
+    QFile file(path);
+    if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly)) return false;
+    return cluster::looksLikeSnapshot(file.read(64).toStdString());
+}
+
+bool isDocumentFile(const QString& path) {
+    const auto ends = [&](const char* ending) {
+        return path.endsWith(QLatin1String(ending), Qt::CaseInsensitive);
+    };
+    return ends(".maqueta") || ends(".svg") || ends(".png") ||
+           document::isDocumentFile(path.toStdString());
+}
+
+} // namespace
+
+DragItem itemNamed(const QString& name) {
+    for (const Named& one : itemNames)
+        if (name == QLatin1String(one.name)) return one.item;
+    const QString what = name.section(':', 0, 0), which = name.section(':', 1);
+    if (what == QLatin1String("example")) return Example{which};
+    if (what == QLatin1String("asks"))
+        return AskingPod{which.section('/', 0, 0), which.section('/', 1)};
+    if (what == QLatin1String("snapshot")) return ShelvedSnapshot{which.toUInt()};
+    if (what != QLatin1String("fault")) return {};
+    for (const cluster::FaultInfo& info : cluster::allFaults())
+        if (which == QString::fromUtf8(info.name.data(), qsizetype(info.name.size())))
+            return NewFault{info.kind};
+    return {};
+}
+
+bool isWorkload(const DragItem& item) {
+    const auto* file = std::get_if<DroppedFile>(&item);
+    return std::holds_alternative<NewWorkload>(item) || std::holds_alternative<Example>(item) ||
+           (file && file->holds == DroppedFile::Holds::Manifests);
+}
+
+std::optional<cluster::Role> newMachineOf(const DragItem& item) {
+    const auto* machine = std::get_if<NewMachine>(&item);
+    return machine ? std::optional(machine->role) : std::nullopt;
+}
+
+QMimeData* dragOf(const QString& name) {
+    auto* mime = new QMimeData;
+    const QJsonObject item{{QStringLiteral("item"), name}};
+    mime->setData(QLatin1String(itemMimeType), QJsonDocument(item).toJson(QJsonDocument::Compact));
+    return mime;
+}
+
+DragItem draggedItem(const QMimeData* data) {
+    if (data->hasFormat(QLatin1String(itemMimeType))) {
+        const auto json = QJsonDocument::fromJson(data->data(QLatin1String(itemMimeType)));
+        return itemNamed(json.object().value(QLatin1String("item")).toString());
+    }
+    for (const QUrl& url : data->urls())
+        if (url.isLocalFile()) return itemOfFile(url.toLocalFile());
+    return {};
+}
+
+DragItem itemOfFile(const QString& path) {
+    using Holds = DroppedFile::Holds;
+    return DroppedFile{isSnapshotFile(path)   ? Holds::Snapshot
+                       : isDocumentFile(path) ? Holds::Document
+                                              : Holds::Manifests,
+                       path};
+}
+
+} // namespace maqueta::views

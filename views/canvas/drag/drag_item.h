@@ -1,0 +1,83 @@
+// What a person drags onto the canvas, or arms in the palette. Text only where it has to be: as the
+// JSON of a drag, and in the palette's rows.
+#pragma once
+
+#include "cluster/acts/fault.h"
+#include "cluster/acts/intervention.h"
+#include "cluster/topology.h"
+
+#include <QString>
+
+#include <variant>
+
+class QMimeData;
+
+namespace maqueta::views {
+
+struct NewMachine {
+    cluster::Role role;
+    friend bool operator==(const NewMachine&, const NewMachine&) = default;
+};
+enum class Tool : quint8 { PowerCut, Cable, Crash, Partition };
+struct NewFault {
+    cluster::FaultKind kind;
+    friend bool operator==(const NewFault&, const NewFault&) = default;
+};
+enum class NewWorkload : quint8 { Deployment, Pod, StatefulSet, DaemonSet, Job, CronJob };
+// What the program of a pod, or of all pods of a workload, is to do wrong.
+struct Trouble {
+    cluster::Misbehave::How how;
+    friend bool operator==(const Trouble&, const Trouble&) = default;
+};
+// People outside who ask a Service.
+struct NewVisitors {
+    friend bool operator==(const NewVisitors&, const NewVisitors&) = default;
+};
+// A pod that is to ask a Service for something.
+struct AskingPod {
+    QString ns;
+    QString name;
+    friend bool operator==(const AskingPod&, const AskingPod&) = default;
+};
+// The manifest of an example that the program brings.
+struct Example {
+    QString name;
+    friend bool operator==(const Example&, const Example&) = default;
+};
+struct ShelvedSnapshot {
+    quint32 number;
+    friend bool operator==(const ShelvedSnapshot&, const ShelvedSnapshot&) = default;
+};
+// Manifests with an empty path are asked for.
+struct DroppedFile {
+    enum class Holds : quint8 { Manifests, Document, Snapshot } holds;
+    QString path;
+    friend bool operator==(const DroppedFile&, const DroppedFile&) = default;
+};
+
+using DragItem = std::variant<std::monostate, NewMachine, Tool, NewFault, NewWorkload, Trouble,
+                              NewVisitors, AskingPod, Example, ShelvedSnapshot, DroppedFile>;
+
+inline bool isNothing(const DragItem& item) {
+    return item.index() == 0;
+}
+// A pod or something that makes pods.
+bool isWorkload(const DragItem& item);
+// The role of a machine that is dragged from the palette.
+std::optional<cluster::Role> newMachineOf(const DragItem& item);
+
+// "worker", "control-plane", "etcd", "power-cut", "cable", "crash", "partition", "fault:NAME",
+// "deployment", "pod", "stateful-set", "daemon-set", "job", "cron-job", "silent", "program-crash",
+// "out-of-memory", "slow", "visitors", "asks:NAMESPACE/POD", "file", "example:NAME", "snapshot:N";
+// nothing for any other name.
+DragItem itemNamed(const QString& name);
+
+// The type of a drag that began in this program: JSON, {"item": NAME}.
+inline constexpr const char* itemMimeType = "application/x-maqueta-item";
+QMimeData* dragOf(const QString& name);
+// What is dragged; nothing when it is none of ours. Files come from the desktop.
+DragItem draggedItem(const QMimeData* data);
+// What a file is when it is dropped or opened: a snapshot, a document, or else manifests.
+DragItem itemOfFile(const QString& path);
+
+} // namespace maqueta::views

@@ -1,0 +1,252 @@
+#include "views/canvas/drag/drop.h"
+
+#include "views/canvas/words.h"
+#include "views/style/texts.h"
+#include "views/style/trace_words.h"
+
+#include <algorithm>
+
+namespace maqueta::views {
+namespace {
+
+const cluster::MachinePicture* machineOf(const Part& target, const cluster::Picture& picture) {
+    const std::string name = target.machine.toStdString();
+    for (const auto& machine : picture.machines)
+        if (machine.spec.name == name) return &machine;
+    return nullptr;
+}
+
+bool hostsEtcd(const Part& target, const cluster::Picture& picture) {
+    const auto* machine = machineOf(target, picture);
+    return machine && machine->spec.role == picture.etcdRole;
+}
+
+// A Node object alone can be asked about, but nobody can lay a hand on it.
+bool isBare(const Part& target, const cluster::Picture& picture) {
+    const auto* machine = machineOf(target, picture);
+    return machine && !machine->exists;
+}
+
+DropVerdict bare(const Part& target) {
+    return {false, DropText::tr("%1 is a Node object without a machine").arg(target.machine)};
+}
+
+// A machine, or a process of it.
+bool onMachine(const Part& target) {
+    return target.kind == Part::Kind::Machine || target.kind == Part::Kind::Process;
+}
+
+// Why a hand finds nothing to do with the process that it is laid on; empty = it runs.
+QString stopped(const Part& target, const cluster::Picture& picture) {
+    if (target.kind != Part::Kind::Process) return {};
+    const std::string machine = target.machine.toStdString();
+    const bool runs =
+        std::any_of(picture.processes.begin(), picture.processes.end(), [&](const auto& p) {
+            return p.kind == target.process && p.running &&
+                   picture.machines[p.machine].spec.name == machine;
+        });
+    if (runs) return {};
+    return DropText::tr("%1 does not run on %2").arg(processName(target.process), target.machine);
+}
+
+// Its disk is empty, so there is no log to damage.
+bool diskLost(const cluster::MachinePicture& machine, const cluster::Picture& picture) {
+    return std::any_of(picture.faults.begin(), picture.faults.end(), [&](const auto& there) {
+        return there.kind == cluster::FaultKind::LostDisk && !there.machines.empty() &&
+               &picture.machines[there.machines[0]] == &machine;
+    });
+}
+
+DropVerdict powerCut(const Part& target, const cluster::Picture& picture) {
+    const auto* machine = machineOf(target, picture);
+    if (!machine || !onMachine(target))
+        return {false, DropText::tr("Power belongs to machines: drop it on a card")};
+    if (!machine->on) return {false, DropText::tr("%1 has no power already").arg(target.machine)};
+    return {true, DropText::tr("Cut the power of %1").arg(target.machine)};
+}
+
+DropVerdict cable(const Part& target, const cluster::Picture& picture) {
+    const auto* machine = machineOf(target, picture);
+    if (!machine || !onMachine(target))
+        return {false, DropText::tr("A cable belongs to a machine: drop it on a card")};
+    return {true, machine->plugged ? DropText::tr("Pull the cable of %1").arg(target.machine)
+                                   : DropText::tr("Plug the cable of %1 in").arg(target.machine)};
+}
+
+DropVerdict crash(const Part& target, const cluster::Picture& picture) {
+    const auto* machine = machineOf(target, picture);
+    if (!machine || !onMachine(target))
+        return {false, DropText::tr("Drop it on a process or on a machine")};
+    if (!machine->on) return {false, DropText::tr("Nothing runs on %1").arg(target.machine)};
+    if (const QString why = stopped(target, picture); !why.isEmpty()) return {false, why};
+    if (target.kind == Part::Kind::Process) {
+        const auto name = cluster::text(target.process);
+        return {true,
+                DropText::tr("Crash %1 on %2")
+                    .arg(QString::fromUtf8(name.data(), qsizetype(name.size())), target.machine)};
+    }
+    return {true, DropText::tr("Crash a process of %1…").arg(target.machine)};
+}
+
+// What a program does wrong: of one pod, or of all pods of a workload.
+DropVerdict program(const Trouble& trouble, const Part& target, const cluster::Picture& picture) {
+    const std::string ns = target.ns.toStdString(), name = target.name.toStdString();
+    const bool whole = target.kind == Part::Kind::Workload;
+    if (!whole && target.kind != Part::Kind::Pod)
+        return {false, DropText::tr("Drop it on a pod, or on a workload")};
+    const bool runs = std::any_of(picture.pods.begin(), picture.pods.end(), [&](const auto& pod) {
+        return pod.running && pod.ns == ns && (whole ? pod.workload : pod.name) == name;
+    });
+    if (!runs) return {false, DropText::tr("No program of %1 runs").arg(target.name)};
+    cluster::Misbehave act{
+        .ns = ns, .pod = {}, .workload = {}, .container = {}, .how = trouble.how};
+    (whole ? act.workload : act.pod) = name;
+    QString says = sentenceText(cluster::sentenceOf(act));
+    says.front() = says.front().toUpper();
+    return {true, says};
+}
+
+DropVerdict snapshot(quint32 number, const Part& target, const cluster::Picture& picture) {
+    if (onMachine(target) && hostsEtcd(target, picture))
+        return {true, DropText::tr("Restore snapshot %1 into every etcd member").arg(number)};
+    return {false,
+            DropText::tr("A snapshot is restored into etcd: drop it on a machine with a member")};
+}
+
+DropVerdict fault(cluster::FaultKind kind, const Part& target, const cluster::Picture& picture) {
+    const cluster::FaultInfo& info = cluster::info(kind);
+    const auto* machine = machineOf(target, picture);
+    const bool ofProcess = info.place == cluster::FaultPlace::Process;
+    if (target.kind == Part::Kind::Network && info.place == cluster::FaultPlace::Link)
+        return {true, DropText::tr("Choose the two machines between which it is…")};
+    if (!machine || !onMachine(target))
+        return {false, ofProcess ? DropText::tr("Drop it on a process or on a machine")
+                       : info.place == cluster::FaultPlace::Link
+                           ? DropText::tr("Drop it on a machine, or on the network between two")
+                           : DropText::tr("This belongs to a machine: drop it on a card")};
+    if (!machine->on)
+        return {false,
+                DropText::tr("%1 has no power: there is nothing to disturb").arg(target.machine)};
+    if (ofProcess && target.kind != Part::Kind::Process)
+        return {true, DropText::tr("Choose a process of %1…").arg(target.machine)};
+    if (const QString why = stopped(target, picture); ofProcess && !why.isEmpty())
+        return {false, why};
+    if (info.kind == cluster::FaultKind::CorruptLog && diskLost(*machine, picture))
+        return {
+            false,
+            DropText::tr("The disk of %1 is lost: there is no log to damage").arg(target.machine)};
+    const bool etcdOnly =
+        info.place == cluster::FaultPlace::Machine && info.kind != cluster::FaultKind::ClockSkew;
+    if (etcdOnly && !hostsEtcd(target, picture))
+        return {false,
+                DropText::tr("It is etcd's disk that matters: drop it on a machine with a member")};
+    QString says = sentenceText(cluster::sentenceOf(cluster::Fault{.kind = info.kind,
+                                                                   .machine = machine->spec.name,
+                                                                   .process = target.process,
+                                                                   .amount = info.usual}));
+    says.front() = says.front().toUpper();
+    return {true, says};
+}
+
+// What Shift and the Scheduler's plugins make of a node below the pointer.
+DropVerdict workload(const Part& target, const cluster::Picture& picture,
+                     const DropContext& context) {
+    const auto* machine = onMachine(target) ? machineOf(target, picture) : nullptr;
+    const bool node = machine && machine->registered;
+    if (context.pinned) {
+        if (!node) return {false, DropText::tr("To pin a pod, drop it on a worker")};
+        return {true, DropText::tr("Pinned to %1 (nodeName): the Scheduler is not asked")
+                          .arg(target.machine)};
+    }
+    const NodeOpinion* opinion = node ? context.of(target.machine) : nullptr;
+    if (opinion && !opinion->fits)
+        return {true, DropText::tr("%1 would be ruled out: %2; the Scheduler chooses another")
+                          .arg(target.machine, opinion->why)};
+    if (opinion && opinion->tied)
+        return {true, DropText::tr("%1 shares the most points, %2: chance chooses among equals")
+                          .arg(target.machine)
+                          .arg(opinion->points)};
+    if (opinion && opinion->best)
+        return {true, DropText::tr("%1 has the most points, %2; the Scheduler decides")
+                          .arg(target.machine)
+                          .arg(opinion->points)};
+    if (opinion)
+        return {true, DropText::tr("%1 has %2 points; the Scheduler decides")
+                          .arg(target.machine)
+                          .arg(opinion->points)};
+    return {true, DropText::tr("kubectl asks the API; the Scheduler chooses the worker"), true};
+}
+
+// A machine of the control plane, or of external etcd: what its member would mean for the others.
+DropVerdict newMember(bool etcd, const cluster::Picture& picture) {
+    const auto role = etcd ? cluster::Role::Etcd : cluster::Role::ControlPlane;
+    if (etcd && picture.etcdRole != role)
+        return {false, DropText::tr("etcd lives on the control-plane machines of this cluster")};
+    const auto warning =
+        cluster::warningBefore(picture, cluster::AddMachine{picture.another(role)});
+    if (etcd)
+        return {true,
+                warning ? DropText::tr("A new member joins etcd: %1").arg(sentenceText(*warning))
+                        : DropText::tr("A new member joins etcd"),
+                true};
+    return {true,
+            warning
+                ? DropText::tr("A new control-plane machine joins: %1").arg(sentenceText(*warning))
+                : DropText::tr("A new control-plane machine joins"),
+            true};
+}
+
+} // namespace
+
+DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::Picture& picture,
+                      const DropContext& context) {
+    const auto* broken = std::get_if<NewFault>(&item);
+    const auto* tool = std::get_if<Tool>(&item);
+    const auto* shelved = std::get_if<ShelvedSnapshot>(&item);
+    const bool hardware = (tool && *tool != Tool::Partition) || broken || shelved;
+    if (hardware && isBare(target, picture)) return bare(target);
+    if (broken) return fault(broken->kind, target, picture);
+    if (shelved) return snapshot(shelved->number, target, picture);
+    if (const auto role = newMachineOf(item)) {
+        if (*role == cluster::Role::Worker)
+            return {true, DropText::tr("A new worker joins the cluster"), true};
+        return newMember(*role == cluster::Role::Etcd, picture);
+    }
+    if (const auto* file = std::get_if<DroppedFile>(&item)) {
+        if (file->holds == DroppedFile::Holds::Snapshot)
+            return {true, DropText::tr("Load this snapshot onto the shelf"), true};
+        if (file->holds == DroppedFile::Holds::Document)
+            return {true, DropText::tr("Open it in the place of this cluster"), true};
+    }
+    if (isWorkload(item))
+        return workload(target, picture,
+                        std::holds_alternative<NewWorkload>(item) ? context : DropContext{});
+    if (const auto* trouble = std::get_if<Trouble>(&item))
+        return program(*trouble, target, picture);
+    const bool onService =
+        target.kind == Part::Kind::Workload && target.workload == QLatin1String("Service");
+    const bool onIngress =
+        target.kind == Part::Kind::Workload && target.workload == QLatin1String("Ingress");
+    if (std::holds_alternative<NewVisitors>(item))
+        return onService || onIngress
+                   ? DropVerdict{true, DropText::tr("Visitors come to %1").arg(target.name)}
+                   : DropVerdict{false,
+                                 DropText::tr("Visitors go to a Service: drop them on its sign")};
+    if (const auto* pod = std::get_if<AskingPod>(&item))
+        return onService ? DropVerdict{true, DropText::tr("%1 asks %2: follow the request")
+                                                 .arg(pod->name, target.name)}
+                         : DropVerdict{false, DropText::tr("Pods never move. To follow a request, "
+                                                           "drop it on the sign of a Service")};
+    if (!tool) return {false, DropText::tr("This cannot be dropped here")};
+    switch (*tool) {
+    case Tool::PowerCut: return powerCut(target, picture);
+    case Tool::Cable: return cable(target, picture);
+    case Tool::Crash: return crash(target, picture);
+    case Tool::Partition: break;
+    }
+    return target.kind == Part::Kind::Network
+               ? DropVerdict{true, DropText::tr("Cut the network here")}
+               : DropVerdict{false, DropText::tr("Drop it on the virtual network")};
+}
+
+} // namespace maqueta::views

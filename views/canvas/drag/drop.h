@@ -1,0 +1,43 @@
+// What can be dropped where, and what the label at the pointer says before release.
+#pragma once
+
+#include "cluster/picture/picture.h"
+#include "views/canvas/drag/drag_item.h"
+#include "views/canvas/part.h"
+
+#include <QVector>
+
+namespace maqueta::views {
+
+struct DropVerdict {
+    bool accepted = false;
+    QString says;        // what will happen, or why it cannot
+    bool ground = false; // it is not meant for one part: the whole picture takes it
+};
+
+// What the plugins of the Scheduler say of a node, for the pod that is dragged.
+struct NodeOpinion {
+    QString node;
+    bool fits = false;
+    qint64 points = 0;
+    bool best = false; // no node has more points
+    bool tied = false; // others have as many points, and chance chooses among them
+    QString why = {};  // of a node that is ruled out
+};
+
+struct DropContext {
+    bool pinned = false; // Shift is held
+    QVector<NodeOpinion> opinions;
+
+    const NodeOpinion* of(const QString& node) const {
+        for (const NodeOpinion& opinion : opinions)
+            if (opinion.node == node) return &opinion;
+        return nullptr;
+    }
+};
+
+// `target` may be none: empty ground.
+DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::Picture& picture,
+                      const DropContext& context = {});
+
+} // namespace maqueta::views

@@ -1,0 +1,188 @@
+#include "views/canvas/items/workloads/plate_signs.h"
+
+#include "views/canvas/items/workloads/pod_signs.h"
+#include "views/canvas/words.h"
+#include "views/style/glyphs.h"
+#include "views/style/texts.h"
+
+#include <QLocale>
+#include <QStringList>
+
+#include <algorithm>
+#include <cmath>
+
+namespace maqueta::views {
+namespace {
+
+// How many of `count` cells fit, the last place being a number when some do not.
+struct Cells {
+    int seen = 0;
+    int more = 0;
+};
+Cells cellsIn(double room, double pitch, int count) {
+    const int fit = std::max(1, static_cast<int>(room / pitch));
+    return count <= fit ? Cells{count, 0}
+                        : Cells{std::max(0, fit - 1), count - std::max(0, fit - 1)};
+}
+
+// From one cell to the next: narrower ones where all have room then.
+double pitchOf(double room, double least, int count) {
+    constexpr double widest = 21;
+    return std::clamp(room / std::max(1, count), least, widest);
+}
+
+double drawMore(Drawing& d, QPointF at, int more) {
+    if (more <= 0) return 0;
+    return d.text(at + QPointF(0, d.look().px(12) * 0.36), QStringLiteral("+%1").arg(more),
+                  {.px = 12, .weight = semiBold, .ink = d(Tone::Ink)});
+}
+
+} // namespace
+
+double drawDial(Drawing& d, const QRectF& room, const cluster::AutoscalerPicture& scaler) {
+    constexpr double aimAt = 0.6; // of the arc; beyond it is too much
+    const double r = std::min(room.height() * 0.72, 32.0), line = r * 0.28;
+    const QPointF hub(room.x() + r + line / 2, room.center().y() + r * 0.5);
+    const QRectF circle(hub.x() - r, hub.y() - r, 2 * r, 2 * r);
+    const auto arc = [&](double from, double to, const QColor& ink) {
+        QPainterPath path;
+        path.arcMoveTo(circle, 180 - 180 * from);
+        path.arcTo(circle, 180 - 180 * from, -180 * (to - from));
+        d.painter().save();
+        QPen pen(ink, line, Qt::SolidLine, Qt::FlatCap);
+        d.painter().setPen(pen);
+        d.painter().setBrush(Qt::NoBrush);
+        d.painter().drawPath(path);
+        d.painter().restore();
+    };
+    const double use = std::clamp(scaler.share * aimAt, 0.0, 1.0);
+    arc(0, 1, d(Tone::Line));
+    arc(0, std::min(use, aimAt), d(Tone::Bar));
+    if (use > aimAt) arc(aimAt, use, d(Tone::Failed));
+    const auto spoke = [&](double at, double from, double to, double width) {
+        const double angle = M_PI * (1 - at);
+        const QPointF way(std::cos(angle), -std::sin(angle));
+        QPainterPath path(hub + way * from);
+        path.lineTo(hub + way * to);
+        d.stroke(path, d(Tone::Ink), width);
+    };
+    spoke(aimAt, r - line * 0.7, r + line * 0.8, 2.2);
+    if (!scaler.use.empty()) spoke(use, 0, r * 0.72, 2.2);
+    return 2 * r + line;
+}
+
+double drawFloors(Drawing& d, const QRectF& room, const cluster::WorkloadPicture& set,
+                  const QColor& hue) {
+    constexpr double h = 30;
+    const double pitch = pitchOf(room.width(), 13, set.wanted), w = pitch - 4;
+    const Cells cells = cellsIn(room.width(), pitch, set.wanted);
+    for (int i = 0; i < cells.seen; ++i) {
+        const QRectF card(room.x() + pitch * i + 0.5, room.center().y() - h / 2, w, h);
+        d.box(card, 3, d(Tone::Canvas), d(Tone::Border), 1);
+        const QRectF floor(card.x() + 1, card.bottom() - h * 0.38, w - 2, h * 0.38 - 1);
+        if (i < set.ready)
+            d.box(floor, 1.5, hue);
+        else
+            d.box(floor, 1.5, {}, d(Tone::Pending), 1.2, Qt::DotLine);
+    }
+    const double used = pitch * cells.seen;
+    return used + drawMore(d, {room.x() + used, room.center().y()}, cells.more);
+}
+
+double drawCompletions(Drawing& d, const QRectF& room, const cluster::WorkloadPicture& job,
+                       const QColor& hue) {
+    const int all = std::max(job.wanted, job.succeeded + job.running);
+    const double pitch = pitchOf(room.width(), 16, all), side = pitch - 3;
+    const Cells cells = cellsIn(room.width(), pitch, all);
+    for (int i = 0; i < cells.seen; ++i) {
+        const QRectF box(room.x() + pitch * i + 0.5, room.center().y() - side / 2, side, side);
+        if (i < job.succeeded) {
+            d.box(box, 3, hue);
+            d.strokeAt(box.center(), tickGlyph(side * 0.27), d(Tone::Panel), 2);
+        } else if (i < job.succeeded + job.running) {
+            QColor tint = hue;
+            tint.setAlphaF(0.2F);
+            d.box(box, 3, tint, hue, 1.2);
+            drawFlag(d, box.center(), side * 0.72, d(Tone::Ink));
+        } else {
+            const bool failed = job.ended;
+            d.box(box, 3, {}, d(failed ? Tone::Failed : Tone::Pending), 1.2,
+                  failed ? Qt::SolidLine : Qt::DotLine);
+            if (failed) d.strokeAt(box.center(), crossGlyph(side * 0.22), d(Tone::Failed), 1.8);
+        }
+    }
+    const double used = pitch * cells.seen;
+    return used + drawMore(d, {room.x() + used, room.center().y()}, cells.more);
+}
+
+double drawClock(Drawing& d, const QRectF& room, const cluster::WorkloadPicture& cronJob,
+                 sim::Time now) {
+    const double r = std::min(room.height() * 0.46, 19.0);
+    const QPointF hub(room.x() + r + 1, room.center().y());
+    d.dot(hub, r, d(Tone::Canvas), d(Tone::Ink), 1.6);
+    double left = 1;
+    if (cronJob.next) {
+        const double length =
+            std::max(1.0, (*cronJob.next - cronJob.last.value_or(sim::Time())).seconds());
+        left = std::clamp((*cronJob.next - now).seconds() / length, 0.0, 1.0);
+        QPainterPath slice(hub);
+        const double inner = r - 1.6;
+        slice.arcTo(QRectF(hub.x() - inner, hub.y() - inner, 2 * inner, 2 * inner), 90, 360 * left);
+        slice.closeSubpath();
+        d.fill(slice, d(Tone::Line));
+    }
+    const double angle = M_PI / 2 + 2 * M_PI * left;
+    QPainterPath hands(hub + QPointF(std::cos(angle), -std::sin(angle)) * (r * 0.72));
+    hands.lineTo(hub);
+    hands.lineTo(hub - QPointF(0, r * 0.72));
+    d.stroke(hands, d(Tone::Ink), 1.8);
+    return 2 * r + 2;
+}
+
+void drawNoEntry(Drawing& d, QPointF at, double radius) {
+    d.dot(at, radius, d(Tone::Failed), d(Tone::Panel), 1);
+    d.box({at.x() - radius * 0.6, at.y() - radius * 0.2, radius * 1.2, radius * 0.4}, radius * 0.1,
+          d(Tone::Panel));
+}
+
+QString timeLeft(sim::Duration left) {
+    const std::int64_t seconds = std::max<std::int64_t>(0, left.wholeSeconds());
+    const auto two = [](std::int64_t n) {
+        return QStringLiteral("%1").arg(n, 2, 10, QLatin1Char('0'));
+    };
+    if (seconds < 3600) return QStringLiteral("%1:%2").arg(seconds / 60).arg(two(seconds % 60));
+    if (seconds < 86'400)
+        return CanvasText::tr("%1 h %2 min").arg(seconds / 3600).arg(two(seconds / 60 % 60));
+    return CanvasText::tr("%1 d %2 h").arg(seconds / 86'400).arg(seconds / 3600 % 24);
+}
+
+QString scheduleText(const std::string& schedule) {
+    const QString whole = toQString(schedule).simplified();
+    if (whole == QStringLiteral("@hourly")) return CanvasText::tr("every hour");
+    if (whole == QStringLiteral("@daily")) return CanvasText::tr("every day at %1").arg("0:00");
+    const QStringList fields = whole.split(QLatin1Char(' '));
+    const QString any = QStringLiteral("*");
+    if (fields.size() != 5 || fields[2] != any || fields[3] != any || fields[4] != any)
+        return whole;
+    bool plain = false;
+    const int minute = fields[0].toInt(&plain);
+    if (plain && fields[1] == any) return CanvasText::tr("every hour");
+    bool alsoPlain = false;
+    const int hour = fields[1].toInt(&alsoPlain);
+    if (plain && alsoPlain)
+        return CanvasText::tr("every day at %1")
+            .arg(QStringLiteral("%1:%2").arg(hour).arg(minute, 2, 10, QLatin1Char('0')));
+    if (fields[1] != any) return whole;
+    if (fields[0] == any) return CanvasText::tr("every minute");
+    const int step = fields[0].startsWith(QStringLiteral("*/")) ? fields[0].mid(2).toInt() : 0;
+    return step > 0 && 60 % step == 0 ? CanvasText::tr("every %1 min").arg(step) : whole;
+}
+
+QString shareText(std::int64_t ofThousand) {
+    const QString digits = ofThousand % 10 == 0
+                               ? QString::number(ofThousand / 10)
+                               : QLocale().toString(double(ofThousand) / 10, 'f', 1);
+    return digits + QStringLiteral(" %");
+}
+
+} // namespace maqueta::views

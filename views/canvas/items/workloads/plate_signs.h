@@ -1,0 +1,32 @@
+// The figure on a workload's plate: what its kind does, drawn. Each is drawn from the left end of
+// its room, at its middle, and returns the width that it took.
+#pragma once
+
+#include "cluster/picture/picture.h"
+#include "views/style/drawing.h"
+
+namespace maqueta::views {
+
+// What a HorizontalPodAutoscaler measures, with a mark at its target.
+double drawDial(Drawing& d, const QRectF& room, const cluster::AutoscalerPicture& scaler);
+// A floor for each node that a DaemonSet is to have a pod on; filled where it is ready.
+double drawFloors(Drawing& d, const QRectF& room, const cluster::WorkloadPicture& set,
+                  const QColor& hue);
+// A box for each success that a Job needs: done, running, to come.
+double drawCompletions(Drawing& d, const QRectF& room, const cluster::WorkloadPicture& job,
+                       const QColor& hue);
+// The time from the last run of a CronJob to its next one, and how much of it is left.
+double drawClock(Drawing& d, const QRectF& room, const cluster::WorkloadPicture& cronJob,
+                 sim::Time now);
+
+// "12:40", "3 h 05 min", "2 d 4 h"
+QString timeLeft(sim::Duration left);
+// "every hour", "every 5 min", "every day at 03:00"; or the five fields as they are.
+QString scheduleText(const std::string& schedule);
+
+// No requests come here.
+void drawNoEntry(Drawing& d, QPointF at, double radius);
+// "99.8 %" of 998 in a thousand.
+QString shareText(std::int64_t ofThousand);
+
+} // namespace maqueta::views

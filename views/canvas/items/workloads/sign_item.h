@@ -1,0 +1,46 @@
+// The sign of a Service or an Ingress beside the road, or the visitors who come from outside. Both
+// are rules and people, not machines: they have no lamp and no switch.
+#pragma once
+
+#include "cluster/picture/picture.h"
+#include "diagram/layout/layout.h"
+#include "views/canvas/items/part_item.h"
+
+namespace maqueta::views {
+
+class SignItem final : public PartItem {
+public:
+    SignItem(const CanvasScene& scene, Part part) : PartItem(scene, part, Level::Card) {}
+    void setPlate(std::size_t plate) { plate_ = plate; }
+    QString spoken() const override;
+    bool inFocus() const override;
+
+protected:
+    void draw(Drawing& d) override;
+    double corner() const override;
+    QPainterPath outline(const QRectF& box, double round) const override;
+
+private:
+    const diagram::WorkloadPlate& plate() const;
+    const cluster::ServicePicture* service() const;
+    void drawService(Drawing& d, const cluster::ServicePicture& service);
+    const cluster::IngressPicture* ingress() const;
+    void drawIngress(Drawing& d, const cluster::IngressPicture& ingress);
+    void drawVisitors(Drawing& d);
+    QStringList visitorLines() const;
+
+    std::size_t plate_ = 0; // index into Layout::plates
+};
+
+// "asks", between two signs, and "23 more" behind the last plate or sign.
+class AsksItem final : public PartItem {
+public:
+    explicit AsksItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Card) {}
+    QString spoken() const override { return {}; }
+    bool inFocus() const override { return true; }
+
+protected:
+    void draw(Drawing& d) override;
+};
+
+} // namespace maqueta::views
