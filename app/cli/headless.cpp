@@ -66,10 +66,10 @@ base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input) {
     plan.file = input.file;
     if (input.seed && *input.seed != plan.document.seed) {
         plan.document.seed = *input.seed;
-        // Another run is asked for, so the milestones of the saved one say nothing about it.
+        // Another run is asked for, so the save points of the saved one say nothing about it.
         history::Journal& journal = plan.document.journal;
         for (std::uint32_t i = 0; i < journal.branches().size(); ++i) {
-            journal.keepMilestone(i, nullptr);
+            journal.keepSavePoint(i, nullptr);
             journal.keepEnd(i, {}, nullptr);
         }
     }
@@ -125,7 +125,7 @@ base::Result<history::History> beginHistory(HeadlessPlan& plan,
     if (!replayed)
         return Error{.message = "opening it was cancelled, and nothing was written",
                      .file = plan.file};
-    const history::Milestone* begin = replayed->history.journal().begin();
+    const history::SavePoint* begin = replayed->history.journal().begin();
     if (replayed->diverged)
         complain({.message = "its replay ends at another fingerprint than the saved one, so the "
                              "cluster goes on from its saved state",

@@ -1,10 +1,10 @@
 // maqueta run: simulate without a window and print a summary.
-#include "app/console/arguments.h"
-#include "app/console/commands.h"
 #include "app/cli/headless.h"
 #include "app/cli/help_acts.h"
-#include "app/console/output.h"
 #include "app/cli/summary.h"
+#include "app/console/arguments.h"
+#include "app/console/commands.h"
+#include "app/console/output.h"
 
 #include <chrono>
 #include <cstdio>

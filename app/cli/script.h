@@ -2,8 +2,8 @@
 #pragma once
 
 #include "app/console/arguments.h"
-#include "cluster/query/expectation.h"
 #include "cluster/acts/intervention.h"
+#include "cluster/query/expectation.h"
 
 #include <string>
 #include <variant>

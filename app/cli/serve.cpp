@@ -1,8 +1,8 @@
 // maqueta serve: a cluster without a window, for kubectl and every other client.
-#include "app/console/arguments.h"
-#include "app/console/commands.h"
 #include "app/cli/headless.h"
 #include "app/cli/served.h"
+#include "app/console/arguments.h"
+#include "app/console/commands.h"
 #include "app/server/transport/kubeconfig.h"
 #include "app/server/transport/listener.h"
 
@@ -86,12 +86,12 @@ int serveCommand(const std::vector<std::string>& words) {
     const auto credentials = makeCredentials();
     if (!credentials) return complain(credentials.error(), workFailed);
 
-    Bell bell;
-    const EndSignals signals(bell);
-    Inbox inbox([&bell] { bell.ring(); });
+    Wakeup wakeup;
+    const EndSignals signals(wakeup);
+    RequestQueue requests([&wakeup] { wakeup.wake(); });
     // The port comes first: a long document need not run only to find it taken. Who comes early
     // waits.
-    auto opened = Listener::open({.port = *port}, *credentials, inbox);
+    auto opened = Listener::open({.port = *port}, *credentials, requests);
     if (!opened) {
         base::Error error = opened.error();
         error.message += ": choose another with --port, or --port 0 for any that is free";
@@ -105,7 +105,7 @@ int serveCommand(const std::vector<std::string>& words) {
         out ? std::make_unique<ServedFile>(*out, plan->file, plan->document) : nullptr;
     served.prepare(*plan);
     if (!signals.came()) {
-        Desk desk(served, *listener);
+        ApiHandler handler(served, *listener);
         const auto path = kubeconfigPath ? base::Result<std::string>(*kubeconfigPath)
                                          : ownKubeconfigPath(std::to_string(listener->port()));
         if (!path) return complain(path.error(), workFailed);
@@ -113,7 +113,7 @@ int serveCommand(const std::vector<std::string>& words) {
         if (!kubeconfig) return complain(kubeconfig.error(), workFailed);
         std::printf("%s\n", kubeconfig->exportLine().c_str());
         if (std::fflush(stdout) != 0) return workFailed; // finishOutput() says why
-        served.run(desk, inbox, bell, signals, *speed, file.get());
+        served.run(handler, requests, wakeup, signals, *speed, file.get());
     }
     listener.reset();
     return file ? served.saveTo(*file) : success;

@@ -20,12 +20,12 @@ constexpr double mostBehindSeconds = 0.25;
 constexpr sim::Duration longestApply = sim::seconds(60);
 
 // A signal handler reaches nothing but what is global.
-std::atomic<Bell*> bellOfSignals = nullptr;
+std::atomic<Wakeup*> wakeupOfSignals = nullptr;
 std::atomic<bool> signalCame = false;
 
 extern "C" void onEndSignal(int) {
     signalCame = true;
-    if (Bell* bell = bellOfSignals) bell->ring();
+    if (Wakeup* wakeup = wakeupOfSignals) wakeup->wake();
 }
 
 std::size_t answersSince(const history::History& history, sim::Time since) {
@@ -38,9 +38,9 @@ std::size_t answersSince(const history::History& history, sim::Time since) {
 
 } // namespace
 
-EndSignals::EndSignals(Bell& bell) {
+EndSignals::EndSignals(Wakeup& wakeup) {
     signalCame = false;
-    bellOfSignals = &bell;
+    wakeupOfSignals = &wakeup;
     std::signal(SIGINT, onEndSignal);
     std::signal(SIGTERM, onEndSignal);
     // Under nohup the cluster is meant to outlive its terminal.
@@ -53,7 +53,7 @@ EndSignals::~EndSignals() {
     std::signal(SIGINT, SIG_DFL);
     std::signal(SIGTERM, SIG_DFL);
     if (std::signal(SIGHUP, SIG_DFL) == SIG_IGN) std::signal(SIGHUP, SIG_IGN);
-    bellOfSignals = nullptr;
+    wakeupOfSignals = nullptr;
 }
 
 bool EndSignals::came() const {
@@ -79,8 +79,8 @@ void ServedHistory::prepare(HeadlessPlan& plan) {
         complain(answers.error(), workFailed);
 }
 
-void ServedHistory::run(Desk& desk, Inbox& inbox, Bell& bell, const EndSignals& signals,
-                        double speed, ServedFile* file) {
+void ServedHistory::run(ApiHandler& handler, RequestQueue& requests, Wakeup& wakeup,
+                        const EndSignals& signals, double speed, ServedFile* file) {
     constexpr sim::Time last = sim::Time{} + sim::longestRun;
     const auto length = [speed](double seconds) {
         return sim::nanoseconds(static_cast<std::int64_t>(seconds * speed * 1e9));
@@ -93,11 +93,11 @@ void ServedHistory::run(Desk& desk, Inbox& inbox, Bell& bell, const EndSignals& 
         due = std::min({due, history_.now() + length(mostBehindSeconds), last});
         before = now;
         // A large cluster may need long for its step: a client does not wait until its end.
-        history_.advance(due, &bell.rung());
-        desk.movedOn();
-        inbox.deliverTo(desk);
+        history_.advance(due, &wakeup.woken());
+        handler.movedOn();
+        requests.deliverTo(handler);
         if (file) file->keepCopy(history_);
-        bell.wait(desk.waiting() > 0 ? tickOfAnswers : tick);
+        wakeup.wait(handler.waiting() > 0 ? tickOfAnswers : tick);
     }
 }
 

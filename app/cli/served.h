@@ -3,17 +3,17 @@
 
 #include "app/cli/headless.h"
 #include "app/cli/served_file.h"
-#include "app/server/transport/wakeup.h"
 #include "app/server/handler/api_handler.h"
 #include "app/server/transport/request_queue.h"
+#include "app/server/transport/wakeup.h"
 
 namespace maqueta::app {
 
-// While it exists, SIGINT, SIGTERM and SIGHUP ring that bell instead of ending the program. One at
-// a time.
+// While it exists, SIGINT, SIGTERM and SIGHUP ring that wakeup instead of ending the program. One
+// at a time.
 class EndSignals {
 public:
-    explicit EndSignals(Bell& bell);
+    explicit EndSignals(Wakeup& wakeup);
     ~EndSignals();
     EndSignals(const EndSignals&) = delete;
     EndSignals& operator=(const EndSignals&) = delete;
@@ -34,10 +34,10 @@ public:
     // Runs until every node is Ready and the plan's manifests are applied. What was refused of them
     // is told on standard error.
     void prepare(HeadlessPlan& plan);
-    // Lets the clock go and the desk answer until a signal comes. Sleeps whenever nothing is to do.
-    // `file` keeps its recovery copy meanwhile; null = there is none.
-    void run(Desk& desk, Inbox& inbox, Bell& bell, const EndSignals& signals, double speed,
-             ServedFile* file);
+    // Lets the clock go and the handler answer until a signal comes. Sleeps whenever nothing is to
+    // do. `file` keeps its recovery copy meanwhile; null = there is none.
+    void run(ApiHandler& handler, RequestQueue& requests, Wakeup& wakeup, const EndSignals& signals,
+             double speed, ServedFile* file);
 
 private:
     history::History history_;

@@ -1,7 +1,7 @@
 #include "app/cli/served_file.h"
 
-#include "app/console/arguments.h"
 #include "app/cli/headless.h"
+#include "app/console/arguments.h"
 #include "document/files.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 // maqueta snapshot: snapshots of the store as files, without a window; the words are those of
 // etcdctl and etcdutl.
+#include "app/cli/headless.h"
 #include "app/console/arguments.h"
 #include "app/console/commands.h"
-#include "app/cli/headless.h"
 #include "app/console/output.h"
 #include "base/utf8.h"
 #include "cluster/etcd/snapshot_bytes.h"

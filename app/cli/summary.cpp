@@ -45,7 +45,7 @@ Json jsonOf(const cluster::VisitorsPicture& v) {
             {"timed_out", v.timedOut},
             {"refused", v.refused},
             {"p50_ms", milliseconds(v.median)},
-            {"p99_ms", milliseconds(v.slowest)}};
+            {"p99_ms", milliseconds(v.p99)}};
 }
 
 // How many pods are in which phase, which of them wait, and what became of workloads.

@@ -5,8 +5,8 @@
 #include "api/printing/print.h"
 #include "api/selectors/selector.h"
 #include "api/treatment.h"
-#include "app/server/handler/world_backend.h"
 #include "app/kubectl/kubectl_words.h"
+#include "app/server/handler/world_backend.h"
 #include "manifest/write_yaml.h"
 #include "views/style/trace_words.h"
 
@@ -39,7 +39,7 @@ const store::Root* openDoor(const cluster::World& world, QString& closed) {
     bool silent = balancer.valid() && !reachable(world.process(balancer));
     bool refused = balancer.valid() && !world.process(balancer).running;
     std::string why;
-    const api::ApiServer* server = WorldAround(world).server(why);
+    const api::ApiServer* server = WorldBackend(world).server(why);
     const store::Root* root = server && server->ready() ? &server->picture() : nullptr;
     for (std::uint32_t i = 0; i < world.processCount(); ++i) {
         const auto& p = world.process(network::ProcessId{i});

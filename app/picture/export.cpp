@@ -1,6 +1,6 @@
 // maqueta export: a picture of the cluster at a moment, without a window.
-#include "app/console/commands.h"
 #include "app/cli/headless.h"
+#include "app/console/commands.h"
 #include "app/console/output.h"
 #include "app/console/progress_line.h"
 #include "app/picture/export_options.h"
@@ -74,7 +74,7 @@ const char* secretsNotice(bool withValues, const history::Journal& journal) {
         return "The picture holds the names and keys of Secrets, and not their values; "
                "--with-secrets keeps them.";
     // A picture that was made of a picture cannot hold what that one had left out.
-    const history::Milestone* begin = journal.begin();
+    const history::SavePoint* begin = journal.begin();
     if (begin && begin->reason == history::BeginReason::WithoutSecrets)
         return "The picture holds the values of Secrets, but for those that were left out before.";
     return "The picture holds the values of Secrets.";

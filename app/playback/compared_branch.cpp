@@ -9,12 +9,12 @@ constexpr std::ptrdiff_t mostBeatsBeside = 600;
 
 } // namespace
 
-Companion::Companion(std::uint32_t branch, const history::History& shown)
+ComparedBranch::ComparedBranch(std::uint32_t branch, const history::History& shown)
     : branch_(branch), history_(shown) {
     history_.switchTo(branch, shown.now());
 }
 
-Comparison Companion::beside(const Moment& mine, std::string name, sim::Time trail) {
+Comparison ComparedBranch::beside(const Moment& mine, std::string name, sim::Time trail) {
     const sim::Time now = mine.frame.picture->now;
     if (history_.now() != now) history_.seek(now);
     const auto& beats = history_.beats();

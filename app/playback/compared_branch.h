@@ -8,9 +8,9 @@
 
 namespace maqueta::app {
 
-class Companion {
+class ComparedBranch {
 public:
-    Companion(std::uint32_t branch, const history::History& shown);
+    ComparedBranch(std::uint32_t branch, const history::History& shown);
 
     std::uint32_t branch() const { return branch_; }
     // A branch with a lower number was removed, so all later ones move up by one.

@@ -19,7 +19,7 @@ GoalRun::GoalRun(const Goal& goal, const history::History& history)
     , from_(history.now())
     , limit_(goal.kind == Goal::Kind::Moment ? goal.at : from_ + longestWait) {}
 
-GoalRun::State GoalRun::work(Camera& camera, history::History& history) {
+GoalRun::State GoalRun::work(Lookahead& lookahead, history::History& history) {
     const auto until = std::chrono::steady_clock::now() + workATick;
     const auto inTime = [&] { return std::chrono::steady_clock::now() < until; };
     const auto look = [this](const cluster::Beat& beat) {
@@ -27,9 +27,9 @@ GoalRun::State GoalRun::work(Camera& camera, history::History& history) {
         found_ = beat.at;
         beat_ = beat.seq;
     };
-    while (!found_ && camera.reached() < limit_ && inTime())
-        camera.runTo(history, std::min(limit_, camera.reached() + searchSlice), look);
-    if (!found_ && camera.reached() >= limit_) {
+    while (!found_ && lookahead.reached() < limit_ && inTime())
+        lookahead.runTo(history, std::min(limit_, lookahead.reached() + searchSlice), look);
+    if (!found_ && lookahead.reached() >= limit_) {
         if (goal_.kind != Goal::Kind::Moment) return State::Missed;
         found_ = limit_;
     }
@@ -44,8 +44,8 @@ void GoalRun::lookAgain() {
     beat_ = 0;
 }
 
-RunInfo GoalRun::info(const Camera& camera, const history::History& history) const {
-    RunInfo info{.goal = goalText(goal_), .reached = camera.reached()};
+RunInfo GoalRun::info(const Lookahead& lookahead, const history::History& history) const {
+    RunInfo info{.goal = goalText(goal_), .reached = lookahead.reached()};
     const auto part = [&](sim::Time at, sim::Time to) {
         return std::clamp((at - from_).seconds() / (to - from_).seconds(), 0.0, 1.0);
     };
@@ -58,7 +58,7 @@ RunInfo GoalRun::info(const Camera& camera, const history::History& history) con
         else
             info.foundAt = found_;
     } else if (moment) {
-        info.part = part(camera.reached(), limit_) / 2; // then it is wound on
+        info.part = part(lookahead.reached(), limit_) / 2; // then it is wound on
     }
     return info;
 }

@@ -1,9 +1,9 @@
-// "Run until…" under way: first the scout looks for the moment, then the film is wound on to it.
-// Both work for one tick at a time, so that a person can cancel.
+// "Run until…" under way: first the lookahead looks for the moment, then the film is wound on to
+// it. Both work for one tick at a time, so that a person can cancel.
 #pragma once
 
-#include "app/playback/lookahead.h"
 #include "app/playback/goal.h"
+#include "app/playback/lookahead.h"
 #include "app/playback/moment.h"
 
 namespace maqueta::app {
@@ -17,13 +17,13 @@ public:
 
     enum class State { Runs, Arrived, Missed };
     // A tick's work.
-    State work(Camera& camera, history::History& history);
+    State work(Lookahead& lookahead, history::History& history);
     // Whether the moment was found, and the film is being wound on to it.
     bool winds() const { return found_.has_value(); }
     cluster::RecordSeq beat() const { return beat_; } // that was found; 0 when a time was asked for
     // The run has changed since, so the moment has to be looked for again.
     void lookAgain();
-    RunInfo info(const Camera& camera, const history::History& history) const;
+    RunInfo info(const Lookahead& lookahead, const history::History& history) const;
 
 private:
     Goal goal_;

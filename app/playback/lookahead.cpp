@@ -10,10 +10,10 @@ constexpr auto workAhead = std::chrono::milliseconds(12); // a tick: commands wa
 
 } // namespace
 
-// Writes the film while the scout runs.
-class Camera::Scout final : public cluster::Observer {
+// Writes the film while the lookahead runs.
+class Lookahead::BeatFeed final : public cluster::Observer {
 public:
-    Scout(Camera& camera, const Seen& seen) : c_(camera), seen_(seen) {}
+    BeatFeed(Lookahead& lookahead, const Seen& seen) : c_(lookahead), seen_(seen) {}
     void onBeat(const cluster::Beat& beat) override {
         c_.director_.watch(beat, c_.shown_);
         if (seen_) seen_(beat);
@@ -24,40 +24,40 @@ public:
     }
 
 private:
-    Camera& c_;
+    Lookahead& c_;
     const Seen& seen_;
 };
 
-Camera::Camera(const history::History& history)
-    : director_(history.world().patience()), scout_(history.world()) {
-    if (const history::Milestone* begin = history.journal().begin()) {
+Lookahead::Lookahead(const history::History& history)
+    : director_(history.world().timeouts()), world_(history.world()) {
+    if (const history::SavePoint* begin = history.journal().begin()) {
         for (const cluster::Beat& beat : begin->told) director_.watch(beat, 0);
         done_ = begin->acts;
     }
 }
 
-void Camera::runTo(history::History& history, sim::Time until, const Seen& seen) {
-    Scout observer(*this, seen);
+void Lookahead::runTo(history::History& history, sim::Time until, const Seen& seen) {
+    BeatFeed observer(*this, seen);
     const history::Journal& journal = history.journal();
     for (const history::Act* act = nullptr; (act = journal.pathAct(done_)) && act->at <= until;) {
-        scout_.runUntil(act->at, observer);
-        if (act->ofOtherModel) history.fit(*act, scout_);
-        static_cast<void>(scout_.apply(act->what, act->number, observer)); // the history tells
+        world_.runUntil(act->at, observer);
+        if (act->ofOtherModel) history.fit(*act, world_);
+        static_cast<void>(world_.apply(act->what, act->number, observer)); // the history tells
         ++done_;
     }
-    if (scout_.now() < until) scout_.runUntil(until, observer);
-    director_.quietUntil(scout_.now(), shown_);
+    if (world_.now() < until) world_.runUntil(until, observer);
+    director_.quietUntil(world_.now(), shown_);
 }
 
-void Camera::runAhead(history::History& history, double movie) {
+void Lookahead::runAhead(history::History& history, double movie) {
     const auto begin = std::chrono::steady_clock::now();
     const sim::Time farthest = history.now() + farthestAhead;
-    while (film().fixedEnd() < movie && scout_.now() < farthest &&
+    while (film().fixedEnd() < movie && world_.now() < farthest &&
            std::chrono::steady_clock::now() - begin < workAhead)
-        runTo(history, std::min(farthest, scout_.now() + slice));
+        runTo(history, std::min(farthest, world_.now() + slice));
 }
 
-void Camera::reshoot(const history::History& history, double movie) {
+void Lookahead::reshoot(const history::History& history, double movie) {
     director_.cutAfter(movie);
     const cluster::RecordSeq last = film().beatAt(movie);
     const auto& beats = history.beats();
@@ -66,12 +66,12 @@ void Camera::reshoot(const history::History& history, double movie) {
         [](cluster::RecordSeq seq, const cluster::Beat& b) { return seq < b.seq; });
     for (; beat != beats.end() && beat->at <= history.now(); ++beat)
         if (beat->at >= film().simulatedEnd()) director_.watch(*beat, movie);
-    scout_ = history.world();
+    world_ = history.world();
     done_ = history.actsDone();
     shown_ = movie;
 }
 
-void Camera::setPacing(diagram::Pacing pacing, double rate) {
+void Lookahead::setPacing(diagram::Pacing pacing, double rate) {
     director_.setPacing(pacing, pacing == diagram::Pacing::Clock ? rate : 1, shown_);
 }
 

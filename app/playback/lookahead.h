@@ -1,6 +1,6 @@
-// Makes the film: a scout world runs ahead of the displayed moment, and the director turns what it
-// meets into movie time. The scout is speculative: at most 60 simulated seconds ahead, except when
-// something is looked for, and thrown away when somebody acts.
+// Makes the film: a copy of the world runs ahead of the displayed moment, and the director turns
+// what it meets into movie time. The lookahead is speculative: at most 60 simulated seconds ahead,
+// except when something is looked for, and thrown away when somebody acts.
 #pragma once
 
 #include "diagram/motion/director.h"
@@ -10,24 +10,24 @@
 
 namespace maqueta::app {
 
-class Camera {
+class Lookahead {
 public:
     // Begins a film. Beats that the history knows from before its run are on it already.
-    explicit Camera(const history::History& history);
+    explicit Lookahead(const history::History& history);
 
     const diagram::Director& director() const { return director_; }
     const diagram::MovieMap& film() const { return director_.film(); }
-    sim::Time reached() const { return scout_.now(); } // by the scout
+    sim::Time reached() const { return world_.now(); } // by the lookahead
     // The furthest movie time that was displayed.
     double shown() const { return shown_; }
     void show(double movie) { shown_ = std::max(shown_, movie); }
 
-    // The scout goes on to that moment and does the path's acts, as the history will. `seen` hears
-    // of each beat.
+    // The lookahead goes on to that moment and does the path's acts, as the history will. `seen`
+    // hears of each beat.
     using Seen = std::function<void(const cluster::Beat&)>;
     void runTo(history::History& history, sim::Time until, const Seen& seen = {});
-    // Runs the scout until the film is known up to that movie time, but works for one tick at most.
-    // A quiet stretch of film is shortened only when its end is known.
+    // Runs the lookahead until the film is known up to that movie time, but works for one tick at
+    // most. A quiet stretch of film is shortened only when its end is known.
     void runAhead(history::History& history, double movie);
     // Throws away the film after that movie time and makes it anew, because the run has changed.
     void reshoot(const history::History& history, double movie);
@@ -39,14 +39,14 @@ public:
     void endScript(cluster::RecordSeq at) { director_.endScript(at); }
 
     // The film of a branch that is not shown.
-    struct Reel {
+    struct BranchFilm {
         diagram::Director director;
         double shown = 0;
     };
-    Reel reel() const { return {director_, shown_}; }
-    void put(Reel reel) {
-        director_ = std::move(reel.director);
-        shown_ = reel.shown;
+    BranchFilm branchFilm() const { return {director_, shown_}; }
+    void put(BranchFilm branchFilm) {
+        director_ = std::move(branchFilm.director);
+        shown_ = branchFilm.shown;
     }
     // After the film was cut there: nothing behind it counts as displayed.
     void showNoFurther(double movie) { shown_ = std::min(shown_, movie); }
@@ -55,11 +55,11 @@ public:
     static constexpr sim::Duration slice = sim::milliseconds(250);
 
 private:
-    class Scout;
+    class BeatFeed;
 
     diagram::Director director_;
-    cluster::World scout_;
-    std::size_t done_ = 0; // how many acts of the path the scout has done
+    cluster::World world_;
+    std::size_t done_ = 0; // how many acts of the path the lookahead has done
     double shown_ = 0;
 };
 

@@ -35,7 +35,7 @@ Player::Player(document::Document document, cluster::Configuration configuration
                std::optional<history::History> replayed, const document::Progress& progress)
     : document_(std::move(document))
     , history_(begun(document_, std::move(configuration)))
-    , camera_(history_)
+    , lookahead_(history_)
     , edits_(history_.journal()) {
     diagram::LayoutOptions layout;
     for (const auto& [machine, at] : document_.layout)
@@ -45,10 +45,10 @@ Player::Player(document::Document document, cluster::Configuration configuration
     if (replayed) history_ = *std::move(replayed);
     history_.advance(cursor);
     touched_ = !history_.journal().path().empty();
-    const auto shoot = [this](sim::Time to) { camera_.runTo(history_, to); };
-    if (!document::runInSteps(camera_.reached(), cursor, shoot, progress)) return;
+    const auto shoot = [this](sim::Time to) { lookahead_.runTo(history_, to); };
+    if (!document::runInSteps(lookahead_.reached(), cursor, shoot, progress)) return;
     movie_ = film().movieAt(history_.now());
-    camera_.show(movie_);
+    lookahead_.show(movie_);
 }
 
 document::Document Player::document() const {
@@ -70,10 +70,10 @@ document::Document lessonDocument(const lessons::Lesson& lesson,
 }
 
 void Player::runTo(sim::Time to) {
-    camera_.runTo(history_, to);
+    lookahead_.runTo(history_, to);
     history_.advance(to);
     movie_ = film().movieAt(to);
-    camera_.show(movie_);
+    lookahead_.show(movie_);
 }
 
 void Player::prepare(std::vector<base::Json> objects, std::string title, sim::Time calm) {
@@ -101,12 +101,12 @@ bool Player::tick(double wallMs) {
         return true;
     }
     if (!playing_ && !pauseAt_) {
-        camera_.runAhead(history_, movie_ + filmAheadMs);
+        lookahead_.runAhead(history_, movie_ + filmAheadMs);
         return false;
     }
     if (lesson_ && lesson_->explains(wallMs)) return true;
     const double step = pacing_ == diagram::Pacing::Story ? wallMs * rate_ : wallMs;
-    camera_.runAhead(history_, movie_ + step + filmAheadMs);
+    lookahead_.runAhead(history_, movie_ + step + filmAheadMs);
     double next = movie_ + step;
     // What was shown keeps the pace that it was filmed with; seen again, it goes by the clock too.
     if (pacing_ == diagram::Pacing::Clock && movie_ < shown())
@@ -126,7 +126,7 @@ bool Player::tick(double wallMs) {
     }
     if (next <= movie_) return false;
     movie_ = next;
-    camera_.show(movie_);
+    lookahead_.show(movie_);
     const sim::Time at = film().simulatedAt(movie_);
     if (at > history_.now()) history_.advance(at);
     return true;
@@ -135,10 +135,10 @@ bool Player::tick(double wallMs) {
 // The film keeps its own pace: whoever goes back to this part sees it told.
 void Player::goByTheClock(double wallMs) {
     const sim::Time to = history_.now() + sim::nanoseconds(std::llround(wallMs * 1e6));
-    camera_.runTo(history_, to);
+    lookahead_.runTo(history_, to);
     history_.advance(to);
     movie_ = std::max(movie_, film().movieAt(to));
-    camera_.show(movie_);
+    lookahead_.show(movie_);
 }
 
 bool Player::knowsWhatComes() const {
@@ -176,7 +176,7 @@ void Player::pause() {
 void Player::setSpeed(diagram::Pacing pacing, double rate) {
     pacing_ = pacing;
     rate_ = rate;
-    camera_.setPacing(pacing, rate);
+    lookahead_.setPacing(pacing, rate);
     // What was filmed ahead had the old pace.
     reshootAfterShown();
 }
@@ -188,7 +188,7 @@ void Player::changeSpeed(bool faster) {
 // Nothing can be filmed before the moment where the run begins.
 void Player::reshoot(double movie) {
     movie_ = std::max(movie, movieOfBegin());
-    camera_.reshoot(history_, movie_);
+    lookahead_.reshoot(history_, movie_);
     if (run_) run_->lookAgain();
     lists_.forget();
 }
@@ -206,11 +206,12 @@ void Player::stepForward() {
     skipQuestion();
     pause();
     explored_ = true;
-    camera_.runAhead(history_, movie_ + filmAheadMs);
+    lookahead_.runAhead(history_, movie_ + filmAheadMs);
     auto next = nextStop();
-    const sim::Time farthest = history_.now() + (inLesson() ? lessonAhead : Camera::farthestAhead);
-    while (!next && camera_.reached() < farthest) {
-        camera_.runTo(history_, camera_.reached() + Camera::slice);
+    const sim::Time farthest =
+        history_.now() + (inLesson() ? lessonAhead : Lookahead::farthestAhead);
+    while (!next && lookahead_.reached() < farthest) {
+        lookahead_.runTo(history_, lookahead_.reached() + Lookahead::slice);
         next = nextStop();
     }
     pauseAt_ = next.value_or(film().end());
@@ -224,7 +225,7 @@ void Player::stepBack() {
     // after the last one is gone through beat by beat, as forwards.
     const diagram::Director::Told* before = nullptr;
     const diagram::Director::Told* here = nullptr;
-    for (const diagram::Director::Told& one : camera_.director().told()) {
+    for (const diagram::Director::Told& one : lookahead_.director().told()) {
         if (one.movie > movie_) break;
         if (one.cue > 0) before = std::exchange(here, &one);
     }
@@ -236,7 +237,7 @@ void Player::stepBack() {
 // What appears or flashes there has come to rest a little later, before the next one is told.
 double Player::settled(const diagram::Director::Told& told) const {
     double end = told.movie + diagram::flashMs;
-    for (const diagram::Director::Told& next : camera_.director().told())
+    for (const diagram::Director::Told& next : lookahead_.director().told())
         if (next.cue > 0 && next.movie > told.movie) end = std::min(end, next.movie - 1);
     return std::max(end, told.movie);
 }
@@ -244,7 +245,7 @@ double Player::settled(const diagram::Director::Told& told) const {
 // A lesson is told in beats of its own.
 std::optional<double> Player::nextStop() const {
     if (!inLesson()) return film().nextBeat(movie_);
-    for (const diagram::Director::Told& one : camera_.director().told())
+    for (const diagram::Director::Told& one : lookahead_.director().told())
         if (one.cue > 0 && one.movie > movie_) return settled(one);
     return std::nullopt;
 }
@@ -253,7 +254,7 @@ std::optional<double> Player::nextStop() const {
 void Player::runOneBeatWhenPaused() {
     if (playing_) return;
     stepForward();
-    for (const diagram::Director::Told& one : camera_.director().told())
+    for (const diagram::Director::Told& one : lookahead_.director().told())
         if (one.movie > movie_ && one.beat.at == history_.now()) {
             pauseAt_ = one.movie;
             return;
@@ -264,12 +265,13 @@ void Player::stepEvent() {
     pause();
     explored_ = true;
     const sim::Time from = history_.now();
-    if (camera_.reached() <= from + Camera::slice) camera_.runTo(history_, from + Camera::slice);
-    while (!history_.advanceToEvent(camera_.reached()) &&
-           camera_.reached() < from + Camera::farthestAhead)
-        camera_.runTo(history_, camera_.reached() + Camera::slice);
+    if (lookahead_.reached() <= from + Lookahead::slice)
+        lookahead_.runTo(history_, from + Lookahead::slice);
+    while (!history_.advanceToEvent(lookahead_.reached()) &&
+           lookahead_.reached() < from + Lookahead::farthestAhead)
+        lookahead_.runTo(history_, lookahead_.reached() + Lookahead::slice);
     movie_ = film().movieAt(history_.now());
-    camera_.show(movie_);
+    lookahead_.show(movie_);
 }
 
 void Player::stepEventBack() {
@@ -294,8 +296,8 @@ bool Player::scrub(double movie, const std::atomic<bool>* stop) {
 
 void Player::seek(sim::Time to) {
     cancelRun();
-    if (to > camera_.reached()) camera_.runTo(history_, to);
-    camera_.show(film().movieAt(to));
+    if (to > lookahead_.reached()) lookahead_.runTo(history_, to);
+    lookahead_.show(film().movieAt(to));
     scrub(film().movieAt(to));
 }
 
@@ -323,14 +325,14 @@ void Player::cancelRun() {
     run_.reset();
     if (winding) {
         movie_ = film().movieAt(history_.now());
-        camera_.show(movie_);
+        lookahead_.show(movie_);
     } else {
         reshootAfterShown();
     }
 }
 
 void Player::workOnRun() {
-    const GoalRun::State state = run_->work(camera_, history_);
+    const GoalRun::State state = run_->work(lookahead_, history_);
     if (state == GoalRun::State::Missed) {
         news_ = Reply{.ok = false, .text = goalMissed(run_->goal()).toStdString()};
         return cancelRun();
@@ -342,7 +344,7 @@ void Player::workOnRun() {
         movie_ = film().movieOf(run_->beat()).value_or(movie_);
         run_.reset();
     }
-    camera_.show(movie_);
+    lookahead_.show(movie_);
 }
 
 std::optional<Reply> Player::takeNews() {
@@ -353,7 +355,7 @@ std::optional<Reply> Player::takeNews() {
 
 void Player::startLesson(lessons::Lesson lesson, lessons::Performance performance) {
     lesson_.emplace(std::move(lesson), std::move(performance));
-    camera_.setScript(lesson_->cues());
+    lookahead_.setScript(lesson_->cues());
     // The stage is where the story begins: nothing of it can be undone.
     edits_.clear();
     touched_ = true;
@@ -366,7 +368,7 @@ void Player::endLesson() {
     if (!lesson_ || lesson_->over()) return;
     lesson_->end();
     history_.forgetActsAfter(history_.end());
-    camera_.endScript(history_.world().nextSeq());
+    lookahead_.endScript(history_.world().nextSeq());
     // What the script did until now can be taken back like one's own acts.
     const auto path = history_.journal().path();
     for (std::size_t i = lesson_->stageActs(); i < path.size(); ++i)

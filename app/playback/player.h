@@ -1,15 +1,15 @@
-// Plays a cluster like a film: the history at the displayed moment, the camera that makes the film,
-// and the movie clock. No thread and no wall clock inside: time is handed in, so a test plays at
-// any frame rate. Owned by the session, used on its thread alone.
+// Plays a cluster like a film: the history at the displayed moment, the lookahead that makes the
+// film, and the movie clock. No thread and no wall clock inside: time is handed in, so a test plays
+// at any frame rate. Owned by the session, used on its thread alone.
 //
 // The history's cursor is always the displayed moment, so an act happens at what the person saw.
 #pragma once
 
-#include "app/playback/lookahead.h"
 #include "app/playback/compared_branch.h"
 #include "app/playback/edit_list.h"
 #include "app/playback/goal_run.h"
 #include "app/playback/lesson_show.h"
+#include "app/playback/lookahead.h"
 #include "app/playback/moment.h"
 #include "app/playback/shared_lists.h"
 #include "cluster/picture/picture_maker.h"
@@ -70,7 +70,7 @@ public:
         sim::Time at;
     };
     Displayed displayed() const { return {movie_, history_.now()}; }
-    double shown() const { return camera_.shown(); }
+    double shown() const { return lookahead_.shown(); }
     Reply act(cluster::Intervention what, const Displayed& seen);
     // A request of a real client, at the displayed moment. A picture that stands still does not go
     // on to tell of it.
@@ -109,9 +109,9 @@ public:
     void closeRequest();
     std::size_t memoryUsed() const;
 
-    // Without milestones: enough for this program, which runs the cluster again.
+    // Without save points: enough for this program, which runs the cluster again.
     document::Document document() const;
-    // With milestones, so that later versions can go on from it: what is saved for good.
+    // With save points, so that later versions can go on from it: what is saved for good.
     document::Document documentToKeep() { return document::kept(document(), history_); }
     void saved() { changed_ = false; }
     // Opened from a file that holds the newest state of somebody's work.
@@ -132,9 +132,9 @@ private:
     void goByTheClock(double wallMs);
     void reshoot(double movie);
     void reshootAfterShown();
-    const diagram::MovieMap& film() const { return camera_.film(); }
+    const diagram::MovieMap& film() const { return lookahead_.film(); }
     double movieOfBegin() const { return film().movieAt(history_.begin()); }
-    const diagram::Director::Told* told() const { return camera_.director().captionAt(movie_); }
+    const diagram::Director::Told* told() const { return lookahead_.director().captionAt(movie_); }
     bool inLesson() const { return lesson_ && lesson_->goesOn(told()); }
     double settled(const diagram::Director::Told& told) const; // in movie time
     std::optional<double> nextStop() const; // of a step by beats, as far as the film is known
@@ -159,13 +159,13 @@ private:
 
     document::Document document_; // its journal and cursor live in history_
     history::History history_;
-    Camera camera_;
+    Lookahead lookahead_;
     double movie_ = 0;
     bool playing_ = false;
     bool awaited_ = false;          // by a client
     std::optional<double> pauseAt_; // a step that runs
     std::optional<GoalRun> run_;
-    std::optional<Companion> companion_;
+    std::optional<ComparedBranch> compared_;
     std::size_t memoryBudget_ = history::HistoryOptions{}.memoryBudget;
     std::optional<Reply> news_;
     diagram::Pacing pacing_ = diagram::Pacing::Story;
@@ -178,7 +178,8 @@ private:
     std::uint64_t changes_ = 0;
     std::optional<LessonShow> lesson_;
     EditList edits_;
-    std::map<std::uint32_t, Camera::Reel> reels_; // by branch, of those that are not shown
+    std::map<std::uint32_t, Lookahead::BranchFilm>
+        branchFilms_; // by branch, of those that are not shown
     cluster::PictureMaker pictures_;
     std::shared_ptr<const diagram::LayoutOptions> layout_;
     SharedLists lists_;

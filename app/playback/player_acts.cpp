@@ -59,8 +59,8 @@ base::Status Player::perform(cluster::Intervention what, const Displayed& seen, 
     endLesson();
     if (std::holds_alternative<cluster::SendRequest>(what)) closedRequest_ = sim::Time::never();
     const std::uint32_t branch = history_.journal().current();
-    std::optional<Camera::Reel> old;
-    if (history_.journal().forksAt(seen.at)) old = camera_.reel();
+    std::optional<Lookahead::BranchFilm> old;
+    if (history_.journal().forksAt(seen.at)) old = lookahead_.branchFilm();
     if (base::Status status = history_.act(std::move(what)); !status) {
         movie_ = seen.movie;
         return status;
@@ -68,7 +68,7 @@ base::Status Player::perform(cluster::Intervention what, const Displayed& seen, 
     const history::Journal& journal = history_.journal();
     const bool forked = journal.current() != branch;
     if (forked && old) {
-        reels_.insert_or_assign(branch, *std::move(old));
+        branchFilms_.insert_or_assign(branch, *std::move(old));
         history_.renameBranch(journal.current(), QCoreApplication::translate("Player", "branch %1")
                                                      .arg(journal.branches().size())
                                                      .toStdString());
@@ -180,7 +180,7 @@ Reply Player::redoAct(std::uint64_t number) {
     const std::uint32_t branch = *journal.branchOf(number);
     if (branch != journal.current()) showBranch(branch, at);
     // The film is needed up to the act, as if it had been watched.
-    if (at > camera_.reached()) camera_.runTo(history_, at);
+    if (at > lookahead_.reached()) lookahead_.runTo(history_, at);
     const double movie = film().movieAt(at);
     const auto again = history_.redo();
     assert(again && again->number == number);
@@ -210,23 +210,23 @@ void Player::showBranch(std::uint32_t branch, sim::Time at) {
     if (branch == journal.current()) return seek(at);
     const std::optional<sim::Time> parting = journal.parting(journal.current(), branch);
     pause();
-    if (companion_ && companion_->branch() == branch) stopComparing();
+    if (compared_ && compared_->branch() == branch) stopComparing();
     const auto begin = journal.branches()[branch].begin;
     const bool otherBegin = begin.get() != journal.begin();
-    reels_.insert_or_assign(journal.current(), camera_.reel());
-    const auto reel = reels_.find(branch);
-    if (reel != reels_.end()) {
-        camera_.put(std::move(reel->second));
-        reels_.erase(reel);
+    branchFilms_.insert_or_assign(journal.current(), lookahead_.branchFilm());
+    const auto branchFilm = branchFilms_.find(branch);
+    if (branchFilm != branchFilms_.end()) {
+        lookahead_.put(std::move(branchFilm->second));
+        branchFilms_.erase(branchFilm);
     } else if (otherBegin) {
         // Nothing of the film belongs to it.
         history_.switchTo(branch, {});
-        camera_ = Camera(history_);
-        camera_.setPacing(pacing_, rate_);
-        camera_.show(movieOfBegin());
+        lookahead_ = Lookahead(history_);
+        lookahead_.setPacing(pacing_, rate_);
+        lookahead_.show(movieOfBegin());
     } else if (parting) {
         // Never shown yet: up to where they part, its film is the same.
-        camera_.showNoFurther(film().movieAt(*parting));
+        lookahead_.showNoFurther(film().movieAt(*parting));
     }
     const sim::Time known = film().simulatedAt(shown());
     history_.switchTo(branch, known);
@@ -256,13 +256,14 @@ Reply Player::removeBranch(std::uint32_t branch) {
     const std::string name = nameOf(branch);
     if (const base::Status status = history_.removeBranch(branch); !status)
         return {.ok = false, .text = views::errorText(status.error()).toStdString()};
-    if (companion_ && companion_->branch() == branch) stopComparing();
-    if (companion_ && companion_->branch() > branch) companion_->moveUp();
+    if (compared_ && compared_->branch() == branch) stopComparing();
+    if (compared_ && compared_->branch() > branch) compared_->moveUp();
     edits_.forgetGone(history_.journal());
-    reels_.erase(branch);
-    std::map<std::uint32_t, Camera::Reel> moved;
-    for (auto& [of, reel] : reels_) moved.emplace(of - (of > branch ? 1 : 0), std::move(reel));
-    reels_ = std::move(moved);
+    branchFilms_.erase(branch);
+    std::map<std::uint32_t, Lookahead::BranchFilm> moved;
+    for (auto& [of, branchFilm] : branchFilms_)
+        moved.emplace(of - (of > branch ? 1 : 0), std::move(branchFilm));
+    branchFilms_ = std::move(moved);
     setChanged();
     return {.text = QCoreApplication::translate("Player", "%1 is deleted.")
                         .arg(QString::fromStdString(name))
@@ -274,9 +275,9 @@ Reply Player::removeBranch(std::uint32_t branch) {
 Reply Player::compareWith(std::uint32_t branch) {
     const history::Journal& journal = history_.journal();
     if (branch >= journal.branches().size() || branch == journal.current()) return {};
-    companion_.emplace(branch, history_);
-    if (const sim::Time begin = companion_->history().begin(); begin > history_.now()) {
-        companion_.reset();
+    compared_.emplace(branch, history_);
+    if (const sim::Time begin = compared_->history().begin(); begin > history_.now()) {
+        compared_.reset();
         return {.ok = false,
                 .text = QCoreApplication::translate(
                             "Player", "%1 was recorded by another version up to %2: there is no "
@@ -293,19 +294,19 @@ Reply Player::compareWith(std::uint32_t branch) {
 }
 
 void Player::stopComparing() {
-    if (!companion_) return;
-    companion_.reset();
+    if (!compared_) return;
+    compared_.reset();
     setMemoryBudget(memoryBudget_);
 }
 
 void Player::setMemoryBudget(std::size_t bytes) {
     memoryBudget_ = bytes;
-    history_.setMemoryBudget(companion_ ? bytes / 2 : bytes);
-    if (companion_) companion_->history().setMemoryBudget(bytes / 2);
+    history_.setMemoryBudget(compared_ ? bytes / 2 : bytes);
+    if (compared_) compared_->history().setMemoryBudget(bytes / 2);
 }
 
 std::size_t Player::memoryUsed() const {
-    return history_.memoryUsed() + (companion_ ? companion_->history().memoryUsed() : 0);
+    return history_.memoryUsed() + (compared_ ? compared_->history().memoryUsed() : 0);
 }
 
 } // namespace maqueta::app

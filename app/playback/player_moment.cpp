@@ -68,11 +68,11 @@ std::vector<BranchInfo> Player::branchList() const {
                         .acts = branch.acts.size() - branch.undone,
                         .whyKept = {}};
         if (i != journal.current()) info.parting = journal.parting(journal.current(), i);
-        const auto reel = reels_.find(i);
+        const auto branchFilm = branchFilms_.find(i);
         if (i == journal.current())
             info.reached = film().simulatedAt(shown());
-        else if (reel != reels_.end())
-            info.reached = reel->second.director.film().simulatedAt(reel->second.shown);
+        else if (branchFilm != branchFilms_.end())
+            info.reached = branchFilm->second.director.film().simulatedAt(branchFilm->second.shown);
         if (const base::Status removable = journal.removable(i); !removable)
             info.whyKept = views::errorText(removable.error()).toStdString();
         out.push_back(std::move(info));
@@ -106,7 +106,7 @@ std::shared_ptr<const Moment> Player::moment() {
     frame.picture = std::move(picture);
     frame.transits = std::make_shared<const std::vector<cluster::Transit>>(from, transits.end());
     frame.film = std::make_shared<const diagram::MovieMap>(film());
-    frame.cast = camera_.director().cast();
+    frame.cast = lookahead_.director().cast();
     frame.movieMs = movie_;
     frame.caption = caption();
     if (lesson_) frame.focus = lesson_->focus(told(), movie_);
@@ -116,7 +116,7 @@ std::shared_ptr<const Moment> Player::moment() {
     frame.layout = layout_;
     frame.settled = rests;
     frame.speed = pacing_ == diagram::Pacing::Story ? rate_ : 1;
-    lists_.put(*out, history_, camera_, rests,
+    lists_.put(*out, history_, lookahead_, rests,
                [this](const diagram::Director::Told& one) { return captionOf(&one); });
     out->shown = shown();
     out->playing = playing_;
@@ -135,14 +135,14 @@ std::shared_ptr<const Moment> Player::moment() {
         out->redoText = EditList::nameOf(*next, journal);
     out->branch = journal.branches()[journal.current()].name;
     out->branchId = journal.current();
-    if (run_) out->run = run_->info(camera_, history_);
+    if (run_) out->run = run_->info(lookahead_, history_);
     out->branches = branchList();
     out->edits = edits_.list(journal);
     if (journal.forksAt(history_.now()))
         out->fork = QCoreApplication::translate("Player", "branch %1")
                         .arg(journal.branches().size() + 1)
                         .toStdString();
-    if (companion_) out->comparison = companion_->beside(*out, nameOf(companion_->branch()), trail);
+    if (compared_) out->comparison = compared_->beside(*out, nameOf(compared_->branch()), trail);
     out->memoryUsed = memoryUsed();
     out->changed = changed_;
     out->fingerprint = history_.world().fingerprint().text();

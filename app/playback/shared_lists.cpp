@@ -11,7 +11,7 @@ constexpr int momentsAList = 12; // the whole list is copied at most five times 
 
 } // namespace
 
-void SharedLists::put(Moment& moment, const history::History& history, const Camera& camera,
+void SharedLists::put(Moment& moment, const history::History& history, const Lookahead& lookahead,
                       bool rests, const CaptionOf& captionOf) {
     const auto& beats = history.beats();
     const cluster::RecordSeq newest = beats.empty() ? 0 : beats.back().seq;
@@ -23,8 +23,8 @@ void SharedLists::put(Moment& moment, const history::History& history, const Cam
             beats.begin() + static_cast<std::ptrdiff_t>(first), beats.end());
         allBeatsLast_ = newest;
         auto captions = std::make_shared<std::vector<std::pair<cluster::RecordSeq, QString>>>();
-        for (const diagram::Director::Told& told : camera.director().told()) {
-            if (told.movie > camera.shown()) break;
+        for (const diagram::Director::Told& told : lookahead.director().told()) {
+            if (told.movie > lookahead.shown()) break;
             if (!told.rule && told.cue <= 0) continue;
             const views::Caption said = captionOf(told);
             captions->emplace_back(told.beat.seq, said.bold + QLatin1Char(' ') + said.rest);

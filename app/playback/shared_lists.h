@@ -15,8 +15,8 @@ public:
     using CaptionOf = std::function<views::Caption(const diagram::Director::Told&)>;
 
     // Fills in the lists of the moment; `rests`: no other moment follows soon.
-    void put(Moment& moment, const history::History& history, const Camera& camera, bool rests,
-             const CaptionOf& captionOf);
+    void put(Moment& moment, const history::History& history, const Lookahead& lookahead,
+             bool rests, const CaptionOf& captionOf);
     // After the film has changed.
     void forget() { *this = {}; }
     // After the language has changed: all sentences are made anew.

@@ -1,7 +1,7 @@
 // Who may do what: Kubernetes' role-based access control, read from the roles and bindings of the
 // cluster (plugin/pkg/auth/authorizer/rbac).
 //
-// Whoever has the door's token is the administrator and may do everything; with --as they are
+// Whoever has the server's token is the administrator and may do everything; with --as they are
 // somebody else, and then the roles count.
 #pragma once
 

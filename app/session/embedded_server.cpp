@@ -15,33 +15,34 @@ constexpr int calmForStory = 4;
 
 } // namespace
 
-OpenDoor::OpenDoor(Player& player, std::function<void()> wake)
-    : player_(&player), inbox_(std::move(wake)), story_(longestStory) {}
+EmbeddedServer::EmbeddedServer(Player& player, std::function<void()> wake)
+    : player_(&player), requests_(std::move(wake)), story_(longestStory) {}
 
-base::Result<std::unique_ptr<OpenDoor>> OpenDoor::open(Player& player, std::function<void()> wake) {
-    std::unique_ptr<OpenDoor> door(new OpenDoor(player, std::move(wake)));
+base::Result<std::unique_ptr<EmbeddedServer>> EmbeddedServer::open(Player& player,
+                                                                   std::function<void()> wake) {
+    std::unique_ptr<EmbeddedServer> server(new EmbeddedServer(player, std::move(wake)));
     const auto credentials = makeCredentials();
     if (!credentials) return credentials.error();
-    auto listener = Listener::open({.port = 0}, *credentials, door->inbox_);
+    auto listener = Listener::open({.port = 0}, *credentials, server->requests_);
     if (!listener) return listener.error();
-    door->listener_ = *std::move(listener);
-    door->desk_ = std::make_unique<Desk>(*door, *door->listener_);
-    const std::uint16_t port = door->listener_->port();
+    server->listener_ = *std::move(listener);
+    server->handler_ = std::make_unique<ApiHandler>(*server, *server->listener_);
+    const std::uint16_t port = server->listener_->port();
     // The same each time this program opens it, so that shells find the next one, too.
     const auto path = ownKubeconfigPath("window-" + std::to_string(::getpid()));
     if (!path) return path.error();
     auto kubeconfig = Kubeconfig::write(*path, port, *credentials);
     if (!kubeconfig) return kubeconfig.error();
-    door->kubeconfig_.emplace(*std::move(kubeconfig));
-    return door;
+    server->kubeconfig_.emplace(*std::move(kubeconfig));
+    return server;
 }
 
-OpenDoor::~OpenDoor() {
-    kubeconfig_.reset(); // nobody is sent to a closed door
-    desk_.reset();
+EmbeddedServer::~EmbeddedServer() {
+    kubeconfig_.reset(); // nobody is sent to a closed server
+    handler_.reset();
 }
 
-OpenDoor::Seen OpenDoor::here() const {
+EmbeddedServer::Seen EmbeddedServer::here() const {
     const history::History& history = player_->history();
     const std::size_t acts = history.actsDone();
     const history::Act* last = acts > 0 ? history.journal().pathAct(acts - 1) : nullptr;
@@ -49,7 +50,7 @@ OpenDoor::Seen OpenDoor::here() const {
 }
 
 // What they know of is still a part of what has happened.
-bool OpenDoor::wentOn() const {
+bool EmbeddedServer::wentOn() const {
     const history::History& history = player_->history();
     if (!seen_ || history.now() < seen_->now || history.actsDone() < seen_->acts) return false;
     const history::Act* last =
@@ -57,29 +58,29 @@ bool OpenDoor::wentOn() const {
     return (last ? last->number : 0) == seen_->lastAct;
 }
 
-void OpenDoor::attend(Player& player) {
+void EmbeddedServer::attend(Player& player) {
     player_ = &player;
-    wentOn() ? desk_->movedOn() : desk_->jumped();
-    inbox_.deliverTo(*desk_);
+    wentOn() ? handler_->movedOn() : handler_->jumped();
+    requests_.deliverTo(*handler_);
     seen_ = here();
     pace(player);
 }
 
-void OpenDoor::pace(Player& player) {
+void EmbeddedServer::pace(Player& player) {
     const Clock::time_point now = Clock::now();
     const Clock::duration since = now - std::exchange(paced_, now);
-    const bool waits = desk_->waiting() > 0;
+    const bool waits = handler_->waiting() > 0;
     story_ = waits ? std::max(story_ - since, Clock::duration{})
                    : std::min<Clock::duration>(story_ + since / calmForStory, longestStory);
     player.setAwaited(waits && (story_ == Clock::duration{} || !player.playing()));
 }
 
-ServedCluster::Time OpenDoor::time() const {
+ServedCluster::Time EmbeddedServer::time() const {
     if (player_->knowsWhatComes()) return Time::Known;
     return player_->timePasses() ? Time::Runs : Time::Stands;
 }
 
-base::Status OpenDoor::act(cluster::Intervention what) {
+base::Status EmbeddedServer::act(cluster::Intervention what) {
     return player_->actForClient(std::move(what));
 }
 

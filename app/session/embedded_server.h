@@ -4,11 +4,11 @@
 // The shown moment is the clients' now. When it jumps, their watches end.
 #pragma once
 
+#include "app/playback/player.h"
 #include "app/server/handler/api_handler.h"
-#include "app/server/transport/request_queue.h"
 #include "app/server/transport/kubeconfig.h"
 #include "app/server/transport/listener.h"
-#include "app/playback/player.h"
+#include "app/server/transport/request_queue.h"
 
 #include <chrono>
 #include <functional>
@@ -17,11 +17,12 @@
 
 namespace maqueta::app {
 
-class OpenDoor final : public ServedCluster {
+class EmbeddedServer final : public ServedCluster {
 public:
     // `wake` is called on another thread when a client asks: attend() is to be called soon then.
-    static base::Result<std::unique_ptr<OpenDoor>> open(Player& player, std::function<void()> wake);
-    ~OpenDoor() override;
+    static base::Result<std::unique_ptr<EmbeddedServer>> open(Player& player,
+                                                              std::function<void()> wake);
+    ~EmbeddedServer() override;
 
     const Kubeconfig& kubeconfig() const { return *kubeconfig_; }
 
@@ -43,18 +44,18 @@ private:
     };
     using Clock = std::chrono::steady_clock;
 
-    OpenDoor(Player& player, std::function<void()> wake);
+    EmbeddedServer(Player& player, std::function<void()> wake);
     void pace(Player& player);
     Seen here() const;
     bool wentOn() const; // since then, and did not jump
 
     Player* player_;
-    Inbox inbox_;
+    RequestQueue requests_;
     std::optional<Seen> seen_;
     Clock::time_point paced_ = Clock::now();
     Clock::duration story_; // that clients wait yet for the film to tell of their requests
     std::unique_ptr<Listener> listener_;
-    std::unique_ptr<Desk> desk_;
+    std::unique_ptr<ApiHandler> handler_;
     std::optional<Kubeconfig> kubeconfig_;
 };
 

@@ -300,7 +300,7 @@ private:
         row(tr("Not in time"), QString::number(v.timedOut));
         row(tr("Refused"), QString::number(v.refused));
         if (v.median) row(tr("Half are faster than"), milliseconds(*v.median));
-        if (v.slowest) row(tr("99 of 100 are faster than"), milliseconds(*v.slowest));
+        if (v.p99) row(tr("99 of 100 are faster than"), milliseconds(*v.p99));
     }
     static QString milliseconds(sim::Duration time) {
         return number(static_cast<double>(time.ns) / 1e6, 1) + QStringLiteral(" ms");

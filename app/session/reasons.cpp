@@ -1,7 +1,7 @@
 #include "app/session/reasons.h"
 
-#include "cluster/trace/beat_text.h"
 #include "cluster/query/verdict.h"
+#include "cluster/trace/beat_text.h"
 #include "history/history.h"
 #include "views/canvas/words.h"
 

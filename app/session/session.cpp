@@ -1,8 +1,8 @@
 #include "app/session/session.h"
 
 #include "app/input/built_in_files.h"
-#include "app/session/lesson_catalog.h"
 #include "app/session/embedded_server.h"
+#include "app/session/lesson_catalog.h"
 #include "base/recover.h"
 #include "cluster/defaults.h"
 #include "cluster/query/verdict.h"
@@ -85,7 +85,7 @@ void Session::run() {
         for (const Command& command : commands) guarded(command);
         if (!player_) continue;
         guarded([&] {
-            if (door_) door_->attend(*player_);
+            if (server_) server_->attend(*player_);
             if (!scrub) return;
             player_->pause();
             if (player_->scrub(*scrub, &newerWish_)) dirty_ = true;
@@ -170,7 +170,7 @@ void Session::setScope(const cluster::PictureScope& scope) {
 
 void Session::take(std::unique_ptr<Player> player) {
     dropCopy(); // of what was left
-    if (door_) door_->clusterGoes();
+    if (server_) server_->clusterGoes();
     file_ = {};
     toldRefused_ = toldReplaced_ = 0;
     player_ = std::move(player);
@@ -247,32 +247,32 @@ void Session::act(cluster::Intervention what) {
     });
 }
 
-void Session::openDoor() {
+void Session::openServer() {
     post([this] {
         if (!player_) { // there is nothing to come in to yet
-            Q_EMIT doorClosed({});
+            Q_EMIT serverClosed({});
             return;
         }
-        if (!door_) {
-            auto door = OpenDoor::open(*player_, [this] { post([] {}); });
-            if (!door) {
-                Q_EMIT doorClosed(views::errorText(door.error()));
+        if (!server_) {
+            auto server = EmbeddedServer::open(*player_, [this] { post([] {}); });
+            if (!server) {
+                Q_EMIT serverClosed(views::errorText(server.error()));
                 return;
             }
-            door_ = *std::move(door);
+            server_ = *std::move(server);
         }
-        const Kubeconfig& kubeconfig = door_->kubeconfig();
-        Q_EMIT doorOpened(QString::fromStdString(kubeconfig.path()),
-                          QString::fromStdString(kubeconfig.exportLine()));
+        const Kubeconfig& kubeconfig = server_->kubeconfig();
+        Q_EMIT serverOpened(QString::fromStdString(kubeconfig.path()),
+                            QString::fromStdString(kubeconfig.exportLine()));
     });
 }
 
-void Session::closeDoor() {
+void Session::closeServer() {
     post([this] {
-        if (!door_) return;
-        door_.reset();
+        if (!server_) return;
+        server_.reset();
         if (player_) player_->setAwaited(false);
-        Q_EMIT doorClosed({});
+        Q_EMIT serverClosed({});
     });
 }
 

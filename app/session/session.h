@@ -5,9 +5,9 @@
 // counts are not atomic. Signals are delivered on the thread that owns the session.
 #pragma once
 
-#include "app/session/inspection.h"
 #include "app/playback/moment.h"
 #include "app/playback/player.h"
+#include "app/session/inspection.h"
 #include "app/session/seen_file.h"
 #include "cluster/query/who_talks.h"
 #include "manifest/review.h"
@@ -26,7 +26,7 @@
 
 namespace maqueta::app {
 
-class OpenDoor;
+class EmbeddedServer;
 
 // What the person was asked about, and wants all the same.
 struct Saving {
@@ -66,7 +66,8 @@ public:
     // Answered by saved(), saveFailed(), or a question, when nothing was written yet:
     // changedOnDisk() or readOnly(). What the person wants all the same comes with the next try.
     void save(const QString& path, const Saving& how = {});
-    // Where this run keeps its copy of what is not saved (app/window/files/autosave.h); empty = nowhere.
+    // Where this run keeps its copy of what is not saved (app/window/files/autosave.h); empty =
+    // nowhere.
     void keepCopyAt(const QString& path);
     // Writes the copy, silently, when something changed since the last one.
     void autosave();
@@ -81,9 +82,9 @@ public:
     void moveCards(std::vector<CardPlace> cards);
     // A line at the terminal's prompt; answered by printed(), then commandEnded().
     void command(const QString& line);
-    // Lets kubectl and other clients in; answered by doorOpened() or doorClosed().
-    void openDoor();
-    void closeDoor();
+    // Lets kubectl and other clients in; answered by serverOpened() or serverClosed().
+    void openServer();
+    void closeServer();
     void undo();
     void redo();
     void undoTo(std::size_t done); // until that many entries of Moment::edits are done
@@ -140,8 +141,8 @@ Q_SIGNALS:
     void told(const QString& what);
     void printed(const QString& text);
     void commandEnded();
-    void doorOpened(const QString& kubeconfig, const QString& exportLine);
-    void doorClosed(const QString& why); // "" = as it was asked
+    void serverOpened(const QString& kubeconfig, const QString& exportLine);
+    void serverClosed(const QString& why); // "" = as it was asked
     void inspected(const maqueta::app::Inspection& inspection);
     void judged(const QVector<maqueta::views::NodeOpinion>& opinions);
     void snapshotForeign(const QString& path, const QString& why);
@@ -199,7 +200,7 @@ private:
     std::size_t toldRefused_ = 0;            // of History::refusedActs()
     std::size_t toldReplaced_ = 0;           // how many replaced pods the person was told of
 
-    std::unique_ptr<OpenDoor> door_; // for clients; null = closed
+    std::unique_ptr<EmbeddedServer> server_; // for clients; null = closed
 
     std::thread thread_;
     std::jthread reading_; // manifests to be reviewed

@@ -2,8 +2,8 @@
 #include "app/desktop/menu_entry.h"
 #include "app/window/dialogs/clients_box.h"
 #include "app/window/dialogs/keys_sheet.h"
-#include "app/window/main_window.h"
 #include "app/window/dialogs/signs_sheet.h"
+#include "app/window/main_window.h"
 #include "views/style/as_is.h"
 #include "views/style/trace_words.h"
 

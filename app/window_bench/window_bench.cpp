@@ -30,8 +30,8 @@ constexpr QSize fullHd(1920, 1080);
 constexpr std::size_t frames = 600;
 constexpr int scrubs = 200;
 constexpr int starts = 7;
-constexpr int patienceMs = 30'000;
-constexpr int patienceToOpenMs = 300'000; // the large cluster fills first
+constexpr int timeoutMs = 30'000;
+constexpr int openTimeoutMs = 300'000; // the large cluster fills first
 
 // The large cluster of the issue that asked for a smooth window.
 constexpr int largeWorkers = 240;
@@ -109,7 +109,7 @@ struct Stage {
         window = std::make_unique<MainWindow>(*preferences, file);
         window->resize(fullHd);
     }
-    bool waitFor(const std::function<bool()>& done, int longestMs = patienceMs) {
+    bool waitFor(const std::function<bool()>& done, int longestMs = timeoutMs) {
         QDeadlineTimer limit(longestMs);
         QTimer heartbeat; // so that waiting for an event that does not come ends
         heartbeat.start(250);
@@ -201,11 +201,11 @@ std::optional<Figure> frameLarge(Lab&) {
     Stage stage(file);
     stage.window->show();
     const auto open = [&] { return stage.moment() && isFull(*stage.moment()->frame.picture); };
-    if (!stage.waitFor(open, patienceToOpenMs)) return {};
+    if (!stage.waitFor(open, openTimeoutMs)) return {};
     stage.window->session().play();
     stage.window->session().act(cluster::ScaleObject{.name = "load-0", .replicas = 200});
     stage.app.watch(stage.window.get());
-    if (!stage.waitFor([&] { return stage.app.busyFrames.size() >= frames; }, patienceToOpenMs))
+    if (!stage.waitFor([&] { return stage.app.busyFrames.size() >= frames; }, openTimeoutMs))
         return {};
     return Figure{quantile(stage.app.busyFrames, 0.95), "ms"};
 }
@@ -284,7 +284,7 @@ std::optional<Figure> start(Lab&) {
         program.setArguments({QStringLiteral("bench"), QStringLiteral("--first-frame")});
         const std::int64_t begin = monotonicNs();
         program.start();
-        if (!program.waitForFinished(patienceMs)) return {};
+        if (!program.waitForFinished(timeoutMs)) return {};
         const std::int64_t painted = program.readAllStandardOutput().trimmed().toLongLong();
         if (painted < begin) return {};
         taken.push_back(static_cast<double>(painted - begin) / 1e6);

@@ -1,7 +1,7 @@
 #include "api/schedule.h"
 
-#include "api/validation/name_rules.h"
 #include "api/time_zones/time_zone.h"
+#include "api/validation/name_rules.h"
 
 #include <algorithm>
 #include <array>

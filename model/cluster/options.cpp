@@ -11,7 +11,7 @@ Configuration& Configuration::operator=(const Configuration&) = default;
 Configuration& Configuration::operator=(Configuration&&) noexcept = default;
 Configuration::~Configuration() = default;
 
-Patience patienceOf(const Configuration& c) {
+Timeouts timeoutsOf(const Configuration& c) {
     return {.nodeGrace = c.controllers.nodeLifecycle.monitorGracePeriod,
             .schedulerLease = c.scheduler.leaseDuration,
             .controllerManagerLease = c.controllers.leaseDuration};

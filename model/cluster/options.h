@@ -3,8 +3,8 @@
 #pragma once
 
 #include "api/serving/server.h"
-#include "cluster/transport/load_balancer.h"
 #include "cluster/kubectl/person.h"
+#include "cluster/transport/load_balancer.h"
 #include "controllers/options.h"
 #include "network/fabric.h"
 #include "node/options.h"

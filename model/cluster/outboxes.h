@@ -2,9 +2,9 @@
 // finds the part and its outbox by process.
 #pragma once
 
-#include "cluster/transport/carrier.h"
-#include "cluster/trace/reporter.h"
 #include "cluster/machines/supervisor.h"
+#include "cluster/trace/reporter.h"
+#include "cluster/transport/carrier.h"
 
 namespace maqueta::cluster {
 

@@ -2,8 +2,8 @@
 // of the API.
 #pragma once
 
-#include "cluster/etcd/etcd_operator.h"
 #include "cluster/acts/hands.h"
+#include "cluster/etcd/etcd_operator.h"
 #include "cluster/outboxes.h"
 
 namespace maqueta::cluster {

@@ -1,10 +1,10 @@
 #include "cluster/saved_state.h"
 
 #include "base/hash.h"
-#include "cluster/etcd/etcd_operator.h"
 #include "cluster/acts/hands.h"
-#include "cluster/machines/supervisor.h"
+#include "cluster/etcd/etcd_operator.h"
 #include "cluster/load/visits.h"
+#include "cluster/machines/supervisor.h"
 
 #include <algorithm>
 

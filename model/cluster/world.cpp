@@ -3,10 +3,10 @@
 #include "api/system_objects.h"
 #include "base/hash.h"
 #include "base/recover.h"
-#include "cluster/transport/carrier.h"
 #include "cluster/etcd/etcd_operator.h"
-#include "cluster/machines/supervisor.h"
 #include "cluster/load/visits.h"
+#include "cluster/machines/supervisor.h"
+#include "cluster/transport/carrier.h"
 
 #include <algorithm>
 

@@ -9,19 +9,19 @@
 
 #include "api/serving/server.h"
 #include "base/result.h"
-#include "cluster/trace/because_memory.h"
-#include "cluster/machines/clock.h"
 #include "cluster/acts/intervention.h"
-#include "cluster/transport/load_balancer.h"
-#include "cluster/transport/message.h"
-#include "cluster/options.h"
-#include "cluster/kubectl/person.h"
-#include "cluster/picture/picture.h"
 #include "cluster/etcd/quorum.h"
 #include "cluster/etcd/restore_cost.h"
-#include "cluster/topology.h"
-#include "cluster/trace/trace.h"
+#include "cluster/kubectl/person.h"
 #include "cluster/load/visitors.h"
+#include "cluster/machines/clock.h"
+#include "cluster/options.h"
+#include "cluster/picture/picture.h"
+#include "cluster/topology.h"
+#include "cluster/trace/because_memory.h"
+#include "cluster/trace/trace.h"
+#include "cluster/transport/load_balancer.h"
+#include "cluster/transport/message.h"
 #include "controllers/controller_manager.h"
 #include "network/fabric.h"
 #include "node/kubelet.h"
@@ -106,7 +106,7 @@ public:
         return p.kind == ProcessKind::Client && findProcess(p.machine, p.kind) != id;
     }
     // Everything asked for was answered and no restore is running.
-    Patience patience() const { return patienceOf(configuration_); }
+    Timeouts timeouts() const { return timeoutsOf(configuration_); }
     bool restoring() const { return restore_.stage != Restore::Stage::None; }
 
     struct Process {

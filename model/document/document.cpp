@@ -3,11 +3,11 @@
 #include "api/validation/name_rules.h"
 #include "base/fields.h"
 #include "base/saved_json.h"
-#include "cluster/model_number.h"
 #include "cluster/etcd/snapshot_bytes.h"
+#include "cluster/model_number.h"
 #include "document/files.h"
-#include "document/save_point_text.h"
 #include "document/picture_file.h"
+#include "document/save_point_text.h"
 #include "document/saved_states.h"
 #include "manifest/read_file.h"
 
@@ -94,9 +94,9 @@ history::Branch branchFromJson(const Json& json, std::size_t index, std::optiona
         b.endedAt.ns = f.number("endedAtNs", 0, 0, sim::longestRun.ns);
         if (f.has("ended")) b.ended = std::make_shared<const std::string>(f.text("ended"));
         if (f.has("begin")) {
-            auto begin = milestoneIn(f.text("begin"));
+            auto begin = savePointIn(f.text("begin"));
             if (begin)
-                b.begin = std::make_shared<const history::Milestone>(*std::move(begin));
+                b.begin = std::make_shared<const history::SavePoint>(*std::move(begin));
             else
                 f.fail(damagedSavedState().sentence);
         }

@@ -1,7 +1,7 @@
 // A .maqueta file: everything that a run is a function of, and where the person was looking.
 //
 // JSON: topology, configuration, seed, journal tree, cursor, layout; and for models that behave
-// otherwise a milestone of each branch (history/save_point.h). Reading checks everything before
+// otherwise a save point of each branch (history/save_point.h). Reading checks everything before
 // anything is used: a document opens whole or not at all, and the error tells where and why.
 // Writing is atomic: a new file is completed and synced beside the old one, which it then replaces.
 #pragma once
@@ -23,7 +23,7 @@ class History;
 
 namespace maqueta::document {
 
-// The format's version: a reader refuses files of a newer one. 1 had no milestones.
+// The format's version: a reader refuses files of a newer one. 1 had no save points.
 inline constexpr int formatVersion = 2;
 
 struct Settings {
@@ -45,10 +45,10 @@ struct Document {
     friend bool operator==(const Document&, const Document&) = default;
 };
 
-// The document as it is saved for good: at the run's cursor, with a milestone of each branch. A
+// The document as it is saved for good: at the run's cursor, with a save point of each branch. A
 // branch that has none yet is run for it.
 Document kept(Document document, history::History& run);
-// What the person should know when kept() had to leave a milestone out.
+// What the person should know when kept() had to leave a save point out.
 std::optional<base::Error> warningOfSave(const Document& document, const std::string& path);
 
 base::Json toJson(const Document& document);

@@ -1,4 +1,4 @@
-// Compression of what stands within other files (RFC 1950): documents in pictures, milestones in
+// Compression of what stands within other files (RFC 1950): documents in pictures, save points in
 // documents.
 #pragma once
 

@@ -18,7 +18,7 @@ struct SavedPoint {
     std::string fingerprint;
 };
 
-// Milestones of older versions have no fingerprint. One that is damaged is of no use here, and must
+// SavePoints of older versions have no fingerprint. One that is damaged is of no use here, and must
 // not keep a document from opening that can be replayed.
 std::optional<SavedPoint> pointOf(const history::Journal& journal, std::uint32_t branch,
                                   const std::shared_ptr<const std::string>& packed) {
@@ -66,7 +66,7 @@ public:
 private:
     // Up to there the run to the cursor has done the work for that point, too.
     sim::Time sharedUntil(const history::Journal& journal, const SavedPoint& point) const {
-        const history::Milestone* begin = journal.branches()[point.branch].begin.get();
+        const history::SavePoint* begin = journal.branches()[point.branch].begin.get();
         if (begin != journal.begin()) return begin ? begin->state.at : sim::Time{};
         const sim::Time parting =
             journal.parting(journal.current(), point.branch).value_or(cursor_);
@@ -117,7 +117,7 @@ std::optional<Replayed> replay(Document& document, const cluster::Configuration&
     const Replayer::Outcome outcome = Replayer(document, progress).run(history);
     if (outcome == Replayer::Outcome::Cancelled) return std::nullopt;
     if (outcome == Replayer::Outcome::Same) return out;
-    // With a damaged milestone the replay is all that is left of the work.
+    // With a damaged save point the replay is all that is left of the work.
     if (auto saved = fromSavedStates(document.journal, history::BeginReason::OtherFingerprint)) {
         document.journal = *std::move(saved);
         history = history::History(document.topology, configuration, document.seed);

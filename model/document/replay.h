@@ -19,8 +19,8 @@ bool runInSteps(sim::Time from, sim::Time to, const std::function<void(sim::Time
 
 struct Replayed {
     history::History history; // at the document's cursor
-    // A branch did not come to the fingerprint of its milestone, so all go on from their
-    // milestones.
+    // A branch did not come to the fingerprint of its save point, so all go on from their
+    // save points.
     bool diverged = false;
 };
 

@@ -21,7 +21,7 @@ using cluster::SavedState;
 constexpr std::size_t mostTold = 2500;
 constexpr int fastestClock = 10'000; // percent
 
-// Thrown for damaged milestones. It says no more, because nobody could mend one by hand.
+// Thrown for damaged save points. It says no more, because nobody could mend one by hand.
 struct Damaged {};
 void expect(bool holds) {
     if (!holds) throw Damaged();
@@ -340,10 +340,10 @@ history::BeginReason reasonNamed(const std::string& name) {
                : static_cast<history::BeginReason>(found - reasonNames.begin());
 }
 
-// A milestone is one line of JSON, and then the stores. Those are not held to their packed size:
+// A save point is one line of JSON, and then the stores. Those are not held to their packed size:
 // a ConfigMap may repeat one letter a million times.
 template <class Read>
-auto readMilestone(const std::string& text, Read read)
+auto readSavePoint(const std::string& text, Read read)
     -> std::optional<decltype(read(Json(), std::string_view()))> {
     try {
         const auto bytes = base::decodeBase64(text);
@@ -364,8 +364,8 @@ auto readMilestone(const std::string& text, Read read)
 
 } // namespace
 
-std::string textOf(const history::Milestone& milestone) {
-    const SavedState& state = milestone.state;
+std::string textOf(const history::SavePoint& savePoint) {
+    const SavedState& state = savePoint.state;
     Json machines = Json::array();
     for (const SavedMachine& m : state.machines) machines.push_back(savedToJson(m));
     Json faults = Json::array();
@@ -392,7 +392,7 @@ std::string textOf(const history::Milestone& milestone) {
         loads.push_back(toJson(cluster::Intervention(load)));
     Json json = {{"atNs", state.at.ns},
                  {"nextSeq", state.nextSeq},
-                 {"acts", milestone.acts},
+                 {"acts", savePoint.acts},
                  {"machines", std::move(machines)},
                  {"faults", std::move(faults)},
                  {"cuts", std::move(cuts)},
@@ -400,17 +400,17 @@ std::string textOf(const history::Milestone& milestone) {
                  {"visitors", std::move(visitors)},
                  {"etcdClusterIds", state.etcdClusterIds},
                  {"stores", std::move(stores)},
-                 {"told", beatsToJson(milestone.told)}};
+                 {"told", beatsToJson(savePoint.told)}};
     if (!state.fingerprint.empty()) json["fingerprint"] = state.fingerprint;
-    if (milestone.reason != history::BeginReason::OtherModel)
-        json["reason"] = reasonNames.at(static_cast<std::size_t>(milestone.reason));
+    if (savePoint.reason != history::BeginReason::OtherModel)
+        json["reason"] = reasonNames.at(static_cast<std::size_t>(savePoint.reason));
     const std::string line = json.dump(-1, ' ', true, Json::error_handler_t::replace);
     return base::encodeBase64(packed(line + "\n" + bytes));
 }
 
-std::optional<history::Milestone> milestoneIn(const std::string& text) {
-    return readMilestone(text, [](const Json& json, std::string_view stores) {
-        history::Milestone out;
+std::optional<history::SavePoint> savePointIn(const std::string& text) {
+    return readSavePoint(text, [](const Json& json, std::string_view stores) {
+        history::SavePoint out;
         out.acts = numberIn<std::size_t>(json.at("acts"), 0, INT32_MAX);
         out.state = stateIn(json, stores);
         out.told = beatsIn(json.at("told"), out.state);
@@ -419,9 +419,9 @@ std::optional<history::Milestone> milestoneIn(const std::string& text) {
     });
 }
 
-std::optional<MilestoneStamp> stampIn(const std::string& text) {
-    return readMilestone(text, [](const Json& json, std::string_view) {
-        return MilestoneStamp{
+std::optional<SavePointStamp> stampIn(const std::string& text) {
+    return readSavePoint(text, [](const Json& json, std::string_view) {
+        return SavePointStamp{
             sim::Time{numberIn<std::int64_t>(json.at("atNs"), 0, sim::longestRun.ns)},
             json.at("fingerprint").get<std::string>()};
     });

@@ -1,4 +1,4 @@
-// A milestone as it stands in a document: compressed, in base64. Every version reads those of all
+// A save point as it stands in a document: compressed, in base64. Every version reads those of all
 // older ones, so a field that is added needs a default for when it is missing.
 #pragma once
 
@@ -9,16 +9,16 @@
 
 namespace maqueta::document {
 
-std::string textOf(const history::Milestone& milestone);
+std::string textOf(const history::SavePoint& savePoint);
 // Nullopt when it is damaged.
-std::optional<history::Milestone> milestoneIn(const std::string& text);
+std::optional<history::SavePoint> savePointIn(const std::string& text);
 
-// When a milestone was made, and the fingerprint that its run had then.
-struct MilestoneStamp {
+// When a save point was made, and the fingerprint that its run had then.
+struct SavePointStamp {
     sim::Time at;
     std::string fingerprint;
 };
 // Reads no store. Nullopt when it is damaged or has no fingerprint.
-std::optional<MilestoneStamp> stampIn(const std::string& text);
+std::optional<SavePointStamp> stampIn(const std::string& text);
 
 } // namespace maqueta::document

@@ -11,20 +11,21 @@ namespace {
 
 using history::BeginReason;
 
-// A milestone as the beginning of a run, with all that was told before it. Null when it is damaged.
-std::shared_ptr<const history::Milestone>
+// A save point as the beginning of a run, with all that was told before it. Null when it is
+// damaged.
+std::shared_ptr<const history::SavePoint>
 beginningAt(const std::string& packed, const history::Branch& branch, BeginReason reason) {
-    auto milestone = milestoneIn(packed);
-    if (!milestone) return nullptr;
-    milestone->reason = reason;
+    auto savePoint = savePointIn(packed);
+    if (!savePoint) return nullptr;
+    savePoint->reason = reason;
     if (branch.begin) {
-        milestone->told.insert(milestone->told.begin(), branch.begin->told.begin(),
+        savePoint->told.insert(savePoint->told.begin(), branch.begin->told.begin(),
                                branch.begin->told.end());
         // The placeholders are still there, so the person still needs to hear of them.
         if (branch.begin->reason == BeginReason::WithoutSecrets)
-            milestone->reason = BeginReason::WithoutSecrets;
+            savePoint->reason = BeginReason::WithoutSecrets;
     }
-    return std::make_shared<const history::Milestone>(*std::move(milestone));
+    return std::make_shared<const history::SavePoint>(*std::move(savePoint));
 }
 
 // When the cursor stood in the past, this model does the later acts again from there, and they may
@@ -39,12 +40,12 @@ std::optional<history::Branch> itsEnd(const history::Branch& branch, std::uint32
     return out;
 }
 
-// Null when the text would not be read again. Such a milestone must stay out of the document:
+// Null when the text would not be read again. Such a save point must stay out of the document:
 // another model would refuse all of it, while it can still replay a branch that has none.
-std::shared_ptr<const std::string> readableTextOf(const history::Milestone& milestone) {
+std::shared_ptr<const std::string> readableTextOf(const history::SavePoint& savePoint) {
     try {
-        std::string text = document::textOf(milestone);
-        if (milestoneIn(text)) return std::make_shared<const std::string>(std::move(text));
+        std::string text = document::textOf(savePoint);
+        if (savePointIn(text)) return std::make_shared<const std::string>(std::move(text));
     } catch (const base::Json::exception&) { // a stored object has a text that is not UTF-8
         return nullptr;
     }
@@ -90,13 +91,13 @@ Document kept(Document document, history::History& run) {
     const auto branches = static_cast<std::uint32_t>(run.journal().branches().size());
     for (std::uint32_t i = 0; i < branches; ++i)
         if (i != current && !run.journal().branches()[i].left)
-            run.keepMilestone(i, readableTextOf(run.milestone(i)));
+            run.keepSavePoint(i, readableTextOf(run.savePoint(i)));
     const bool knowsEnd = run.journal().branches()[current].ended &&
                           run.journal().branches()[current].endedAt >= run.lastMoment();
     if (run.lastMoment() > run.now() && !knowsEnd)
-        run.keepEnd(run.lastMoment(), readableTextOf(run.endMilestone()));
+        run.keepEnd(run.lastMoment(), readableTextOf(run.endSavePoint()));
     document.journal = run.journal();
-    document.journal.keepMilestone(current, readableTextOf(run.milestone(current)));
+    document.journal.keepSavePoint(current, readableTextOf(run.savePoint(current)));
     document.cursor = run.now();
     return document;
 }

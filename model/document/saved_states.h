@@ -1,4 +1,4 @@
-// The milestones of a document: how they get into it, and how its runs come to begin at them.
+// The save points of a document: how they get into it, and how its runs come to begin at them.
 #pragma once
 
 #include "document/document.h"
@@ -6,8 +6,8 @@
 
 namespace maqueta::document {
 
-// The journal of a run that cannot be replayed: each branch begins at its milestone. A branch
-// without one is run from power-on, act by act. Refused when a milestone is damaged.
+// The journal of a run that cannot be replayed: each branch begins at its save point. A branch
+// without one is run from power-on, act by act. Refused when a save point is damaged.
 base::Result<history::Journal> fromSavedStates(const history::Journal& journal,
                                                history::BeginReason reason);
 

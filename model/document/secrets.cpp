@@ -77,12 +77,12 @@ public:
         if (auto* load = std::get_if<cluster::LoadSnapshot>(&act)) inSnapshotFile(*load);
     }
 
-    void inMilestone(history::Milestone& milestone) {
-        inStore(milestone.state.store);
-        for (cluster::ShelfSnapshot& snapshot : milestone.state.shelf) inStore(snapshot.content);
-        for (cluster::Beat& beat : milestone.told) inBeat(beat);
+    void inSavePoint(history::SavePoint& savePoint) {
+        inStore(savePoint.state.store);
+        for (cluster::ShelfSnapshot& snapshot : savePoint.state.shelf) inStore(snapshot.content);
+        for (cluster::Beat& beat : savePoint.told) inBeat(beat);
         // It depends on the values, so it would tell whether a guess is right.
-        milestone.state.fingerprint.clear();
+        savePoint.state.fingerprint.clear();
     }
 
 private:
@@ -305,10 +305,10 @@ std::optional<Document> withoutSecretValues(const Document& document) {
     for (history::Branch& branch : branches) {
         branch.left = branch.ended = nullptr; // those that are damaged
         if (!branch.begin) continue;
-        history::Milestone begin = *branch.begin;
+        history::SavePoint begin = *branch.begin;
         begin.reason = reason;
-        remover.inMilestone(begin);
-        branch.begin = std::make_shared<const history::Milestone>(std::move(begin));
+        remover.inSavePoint(begin);
+        branch.begin = std::make_shared<const history::SavePoint>(std::move(begin));
     }
     Document out = document;
     out.journal = journalOf(std::move(branches));

@@ -9,7 +9,7 @@
 namespace maqueta::document {
 
 // `document` is one that kept() made. Nullopt when it has no value of a Secret. The journal with
-// its placeholders would lead to another run, so every branch begins at its milestone.
+// its placeholders would lead to another run, so every branch begins at its save point.
 std::optional<Document> withoutSecretValues(const Document& document);
 
 } // namespace maqueta::document

@@ -1,5 +1,5 @@
-// A snapshot of the store (cluster/etcd/snapshot_bytes.h) as a file on a disk. Writing is atomic, as of
-// documents; only a plain file of a size that a snapshot can have is read.
+// A snapshot of the store (cluster/etcd/snapshot_bytes.h) as a file on a disk. Writing is atomic,
+// as of documents; only a plain file of a size that a snapshot can have is read.
 #pragma once
 
 #include "base/result.h"

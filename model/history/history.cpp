@@ -256,7 +256,7 @@ void History::switchTo(std::uint32_t branch, sim::Time to) {
     if (branch == journal_.current()) return seek(to);
     const std::optional<sim::Time> parting = journal_.parting(journal_.current(), branch);
     trails_.insert_or_assign(journal_.current(), leaveTrail());
-    const Milestone* before = journal_.begin();
+    const SavePoint* before = journal_.begin();
     journal_.switchTo(branch);
     if (journal_.begin() != before) {
         // Nothing that was computed belongs to this branch.
@@ -298,7 +298,7 @@ base::Status History::removeBranch(std::uint32_t branch) {
 }
 
 void History::beginAnew() {
-    const Milestone* begin = journal_.begin();
+    const SavePoint* begin = journal_.begin();
     world_ = begin ? cluster::World(begin->state, configuration_, seed_)
                    : cluster::World(topology_, configuration_, seed_);
     done_ = begin ? begin->acts : 0;
@@ -313,14 +313,14 @@ void History::beginAnew() {
 
 void History::fit(const Act& act, const cluster::World& world) {
     const std::uint64_t number = act.number;
-    journal_.doneAgain(number, namesakes_.fitted(act.what, world));
+    journal_.doneAgain(number, podNames_.fitted(act.what, world));
 }
 
-Milestone History::milestone(std::uint32_t branch) const {
+SavePoint History::savePoint(std::uint32_t branch) const {
     const std::vector<const Act*> path = journal_.path(branch);
-    Milestone out;
+    SavePoint out;
     const auto tell = [&](const std::vector<cluster::Beat>& beats, sim::Time until) {
-        const Milestone* begin = journal_.branches()[branch].begin.get();
+        const SavePoint* begin = journal_.branches()[branch].begin.get();
         const cluster::RecordSeq known =
             begin && !begin->told.empty() ? begin->told.back().seq : cluster::RecordSeq{0};
         for (const cluster::Beat& beat : beats)
@@ -336,7 +336,7 @@ Milestone History::milestone(std::uint32_t branch) const {
     if (trail == trails_.end()) {
         History other(*this);
         other.switchTo(branch, path.empty() ? sim::Time{} : path.back()->at);
-        return other.milestone(branch);
+        return other.savePoint(branch);
     }
     const Checkpoint& newest = trail->second.newest;
     cluster::World world = *newest.world;
@@ -351,10 +351,10 @@ sim::Time History::lastMoment() const {
     return acts == 0 ? end_ : std::max(end_, journal_.pathAct(acts - 1)->at);
 }
 
-Milestone History::endMilestone() const {
+SavePoint History::endSavePoint() const {
     History other(*this);
     other.seek(lastMoment());
-    return other.milestone(journal_.current());
+    return other.savePoint(journal_.current());
 }
 
 void History::adopt(Journal journal) {
@@ -362,7 +362,7 @@ void History::adopt(Journal journal) {
     journal_ = std::move(journal);
     journal_.switchTo(journal_.current()); // it is looked at now
     refused_.clear();
-    namesakes_ = {};
+    podNames_ = {};
     trails_.clear();
     if (journal_.begin() || !fromPowerOn) return beginAnew();
     checkpoints_.erase(checkpoints_.begin() + 1, checkpoints_.end());

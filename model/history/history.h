@@ -8,8 +8,8 @@
 
 #include "cluster/world.h"
 #include "history/journal.h"
-#include "history/save_point.h"
 #include "history/pod_name_map.h"
+#include "history/save_point.h"
 #include "history/series.h"
 
 #include <atomic>
@@ -90,12 +90,12 @@ public:
     sim::Time begin() const { return checkpoints_.front().at(); }
     // A branch where it was left, or the current one at the cursor. A branch that nobody has looked
     // at since the document was opened is run first.
-    Milestone milestone(std::uint32_t branch) const;
-    void keepMilestone(std::uint32_t branch, std::shared_ptr<const std::string> packed) {
-        journal_.keepMilestone(branch, std::move(packed));
+    SavePoint savePoint(std::uint32_t branch) const;
+    void keepSavePoint(std::uint32_t branch, std::shared_ptr<const std::string> packed) {
+        journal_.keepSavePoint(branch, std::move(packed));
     }
     // The current branch at its last moment, wherever the cursor stands.
-    Milestone endMilestone() const;
+    SavePoint endSavePoint() const;
     void keepEnd(sim::Time at, std::shared_ptr<const std::string> packed) {
         journal_.keepEnd(journal_.current(), at, std::move(packed));
     }
@@ -103,7 +103,7 @@ public:
     // player's scout call it before they do an act; the first call decides.
     void fit(const Act& act, const cluster::World& world);
     // How many pods were replaced that way.
-    std::size_t replacedPods() const { return namesakes_.replaced(); }
+    std::size_t replacedPods() const { return podNames_.replaced(); }
     // Acts of that journal that the world refused when their moment came, by their number: the
     // document was damaged, or written by a version that allowed more. The run goes on without
     // them, and whoever opened the document tells why.
@@ -177,7 +177,7 @@ private:
     cluster::World world_;
     std::size_t done_ = 0; // acts of the path that the world has behind it
     std::map<std::uint64_t, base::Error> refused_;
-    Namesakes namesakes_;
+    PodNameMap podNames_;
     sim::Time end_;
     std::vector<Checkpoint>
         checkpoints_; // of the current path, in order of time; the first is where the run begins

@@ -25,7 +25,7 @@ struct Act {
     friend bool operator==(const Act&, const Act&) = default;
 };
 
-struct Milestone;
+struct SavePoint;
 
 struct Branch {
     std::string name;
@@ -36,8 +36,8 @@ struct Branch {
     std::size_t undone = 0; // of these, how many at the end are undone (redo brings them back)
     // Set when another model made the branch: its run begins there instead of at power-on. What was
     // before can be told but not run.
-    std::shared_ptr<const Milestone> begin = {};
-    // Its milestone as the opened file has it, for the next save. Only until somebody looks at the
+    std::shared_ptr<const SavePoint> begin = {};
+    // Its save point as the opened file has it, for the next save. Only until somebody looks at the
     // branch.
     std::shared_ptr<const std::string> left = {};
     // The same for its end, where the saved cursor stood in its past. Until somebody acts there.
@@ -71,7 +71,7 @@ public:
     std::optional<sim::Time> parting(std::uint32_t one, std::uint32_t other) const;
 
     // Where the run of the current branch begins; null = at power-on.
-    const Milestone* begin() const { return branches_[current_].begin.get(); }
+    const SavePoint* begin() const { return branches_[current_].begin.get(); }
 
     // Adds an act at the end of the current path. When the path has later acts, or undone ones,
     // they stay where they are and a new branch begins. Returns the act's number.
@@ -89,7 +89,7 @@ public:
         current_ = branch;
         branches_[branch].left = {}; // it can change from now on
     }
-    void keepMilestone(std::uint32_t branch, std::shared_ptr<const std::string> packed) {
+    void keepSavePoint(std::uint32_t branch, std::shared_ptr<const std::string> packed) {
         branches_[branch].left = std::move(packed);
     }
     void keepEnd(std::uint32_t branch, sim::Time at, std::shared_ptr<const std::string> packed) {
@@ -106,7 +106,7 @@ public:
     base::Status removable(std::uint32_t branch) const;
 
     // For documents.
-    // Acts and milestones of another model are marked already.
+    // Acts and save points of another model are marked already.
     static Journal restored(std::vector<Branch> branches, std::uint32_t current,
                             std::uint64_t nextNumber);
     std::uint64_t nextNumber() const { return nextNumber_; }

@@ -43,8 +43,8 @@ std::string workloadOf(const store::Root& root, const api::Pod& pod) {
 
 } // namespace
 
-std::string Namesakes::standInFor(const std::string& ns, const std::string& pod,
-                                  const cluster::World& world) {
+std::string PodNameMap::standInFor(const std::string& ns, const std::string& pod,
+                                   const cluster::World& world) {
     const std::string wanted = ns + "/" + pod;
     if (const auto known = standIns_.find(wanted); known != standIns_.end()) return known->second;
     const store::Root root = world.storeRoot();
@@ -72,8 +72,8 @@ std::string Namesakes::standInFor(const std::string& ns, const std::string& pod,
     return best;
 }
 
-cluster::Intervention Namesakes::fitted(const cluster::Intervention& act,
-                                        const cluster::World& world) {
+cluster::Intervention PodNameMap::fitted(const cluster::Intervention& act,
+                                         const cluster::World& world) {
     cluster::Intervention out = act;
     if (auto* usage = std::get_if<cluster::SetUsage>(&out); usage && !usage->pod.empty())
         usage->pod = standInFor(usage->ns, usage->pod, world);

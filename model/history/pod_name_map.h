@@ -10,7 +10,7 @@
 namespace maqueta::history {
 
 // Remembers which pod stands for which, so that two acts on one pod stay on one pod.
-class Namesakes {
+class PodNameMap {
 public:
     // The act for this world: a pod that does not exist here is replaced by one of the same
     // workload. Unchanged when all pods exist, or when no other pod can take the place.

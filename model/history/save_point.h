@@ -9,14 +9,14 @@
 
 namespace maqueta::history {
 
-// Why a run begins at a milestone, and not at power-on.
+// Why a run begins at a save point, and not at power-on.
 enum class BeginReason : std::uint8_t {
     OtherModel,
-    OtherFingerprint, // the journal was replayed, and did not lead to the milestone
+    OtherFingerprint, // the journal was replayed, and did not lead to the save point
     WithoutSecrets    // placeholders stand for the values of Secrets, also in the journal
 };
 
-struct Milestone {
+struct SavePoint {
     std::size_t acts = 0; // how many acts of the branch's path came before it
     cluster::SavedState state;
     std::vector<cluster::Beat> told;              // what happened until then, in order

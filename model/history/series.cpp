@@ -64,7 +64,7 @@ void Series::sample(const cluster::World& world) {
         now_.lostVisits += lately.timedOut + lately.refused;
     }
     now_.median = traffic.median.value_or(sim::Duration());
-    now_.slowest = traffic.slowest.value_or(sim::Duration());
+    now_.p99 = traffic.p99.value_or(sim::Duration());
     samples_.push_back(now_);
     now_ = {};
     if (samples_.size() > mostSamples) thinOut();

@@ -36,7 +36,7 @@ public:
         std::int64_t visits = 0;
         std::int64_t lostVisits = 0; // refused, or not answered in time
         sim::Duration median;
-        sim::Duration slowest; // but for one in a hundred
+        sim::Duration p99; // but for one in a hundred
         std::uint32_t pods() const { return waiting + starting + ready + notReady + ended; }
         friend bool operator==(const Sample&, const Sample&) = default;
     };

@@ -48,8 +48,8 @@ std::optional<Json> askedSpec(const Json& object) {
     return (*said)["spec"];
 }
 
-// Without what the Scheduler and admission (api/admission/admission.h) wrote into a pod's spec and nobody
-// had asked for. Where nobody knows what was asked for, what looks like theirs is.
+// Without what the Scheduler and admission (api/admission/admission.h) wrote into a pod's spec and
+// nobody had asked for. Where nobody knows what was asked for, what looks like theirs is.
 void forgetAdmission(Json& spec, const std::optional<Json>& asked) {
     const auto wanted = [&](const char* field) { return asked && asked->contains(field); };
     if (!wanted("nodeName")) spec.erase("nodeName");

@@ -90,17 +90,17 @@ std::vector<Ingress> ingressesOf(const store::Table& objects, const Rules& rules
     return out;
 }
 
-Gate gateOf(const store::Table& objects) {
-    Gate gate;
+IngressController ingressControllerOf(const store::Table& objects) {
+    IngressController ingress;
     const auto look = [&](const Text& ns, const api::StringMap& labels) {
         api::forEachObject(objects, api::Kind::Service, ns, [&](const api::Object& object) {
             const Json* spec = specOf(object);
             const api::StringMap selector = api::readLabels(member(spec, "selector"));
             const Text type = textMember(spec, "type");
-            if (gate.service.empty() && !selector.empty() &&
+            if (ingress.service.empty() && !selector.empty() &&
                 (type == "LoadBalancer" || type == "NodePort") &&
                 api::LabelSelector{selector, {}}.matches(labels))
-                gate = {object.meta.ns, object.meta.name};
+                ingress = {object.meta.ns, object.meta.name};
         });
     };
     api::forEachObject(objects, api::Kind::Deployment, {}, [&](const api::Object& object) {
@@ -116,7 +116,7 @@ Gate gateOf(const store::Table& objects) {
             if (isController(textMember(&each, "image")))
                 look(object.meta.ns, api::readLabels(member(member(pods, "metadata"), "labels")));
     });
-    return gate;
+    return ingress;
 }
 
 HttpBackend backendFor(const store::Table& objects, const Rules& rules, std::string_view host,

@@ -33,11 +33,11 @@ int hostFits(std::string_view rule, std::string_view host);
 
 // The Service by which requests come to the pods of an ingress controller, as ingress-nginx or
 // Traefik; empty names when none is deployed.
-struct Gate {
+struct IngressController {
     Text ns;
     Text service;
 };
-Gate gateOf(const store::Table& objects);
+IngressController ingressControllerOf(const store::Table& objects);
 
 HttpBackend backendFor(const store::Table& objects, const Rules& rules, std::string_view host,
                        std::string_view path);

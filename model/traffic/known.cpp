@@ -20,7 +20,7 @@ base::Ref<const Known> known(const store::Table& objects, const base::Ref<const 
     now->from = objects;
     now->rules = std::move(rules);
     now->policies = policies ? Policies(objects) : before->policies;
-    now->gate = gateOf(objects);
+    now->ingress = ingressControllerOf(objects);
     return now;
 }
 

@@ -12,7 +12,7 @@ struct Known : base::RefCounted {
     store::Table from; // that the rest was made from
     Rules rules;
     Policies policies{from};
-    Gate gate; // of Ingresses
+    IngressController ingress; // of Ingresses
 };
 
 // `before` itself when none of its objects has changed.

@@ -31,12 +31,12 @@ private:
 
 class Router {
 public:
-    Router(const Ground& ground, const Client& client, const Text& protocol, const Draw* draw)
-        : ground_(ground), client_(client), protocol_(protocol), draw_(draw) {}
+    Router(const Dataplane& dataplane, const Client& client, const Text& protocol, const Draw* draw)
+        : dataplane_(dataplane), client_(client), protocol_(protocol), draw_(draw) {}
 
     Route run(Ip to, std::int32_t port) {
         // kube-proxy serves the address of a load balancer inside the cluster, too.
-        const Rules& rules = ground_.rulesOf(client_.node);
+        const Rules& rules = dataplane_.rulesOf(client_.node);
         if (const Service* service = rules.at(to)) {
             const bool ofBalancer = !(service->address == to);
             const ServicePort* found = service->port(port, protocol_);
@@ -45,7 +45,7 @@ public:
             if (client_.node.empty()) return fromOutside(*service, *found);
             return toBackends(*service, *found, !ofBalancer && service->localInside, client_.node);
         }
-        if (const Text node = ground_.nodeAt(to); !node.empty()) return toNode(node, to, port);
+        if (const Text node = dataplane_.nodeAt(to); !node.empty()) return toNode(node, to, port);
         return toAddress(to, port);
     }
 
@@ -79,7 +79,8 @@ private:
     }
 
     Route toNode(const Text& node, Ip address, std::int32_t port) {
-        if (const auto found = ground_.rulesOf(node).atNodePort(port, protocol_); found.service) {
+        if (const auto found = dataplane_.rulesOf(node).atNodePort(port, protocol_);
+            found.service) {
             route_.service = found.service;
             // Pods, and programs on this node, are served as inside the cluster.
             const bool inside = client_.pod
@@ -88,7 +89,7 @@ private:
             return toBackends(*found.service, *found.port, found.service->localOutside && !inside,
                               node);
         }
-        const api::Pod* pod = ground_.podOnNode(node, {port, protocol_});
+        const api::Pod* pod = dataplane_.podOnNode(node, {port, protocol_});
         if (!pod) return fail(Fate::NobodyListens);
         route_.fate = Fate::Served;
         keep({pod, address, port});
@@ -97,13 +98,14 @@ private:
     }
 
     Route toAddress(Ip to, std::int32_t port) {
-        consider(ground_.podAt(to, {}), to, port);
+        consider(dataplane_.podAt(to, {}), to, port);
         route_.among = 1;
         return std::move(route_);
     }
 
     void judge(const Endpoint& endpoint, const Backend& backend) {
-        consider(ground_.podAt(endpoint.address, endpoint.target), endpoint.address, backend.port);
+        consider(dataplane_.podAt(endpoint.address, endpoint.target), endpoint.address,
+                 backend.port);
     }
 
     // One end that may get it. What is said of a connection that no end gets is what the first one
@@ -114,14 +116,14 @@ private:
         Fate fate = Fate::Served;
         const api::Pod* judged = nullptr;
         const bool itself = pod && pod == client_.pod;
-        if (!itself && !ground_.policies().mayCall(caller, called, port)) {
+        if (!itself && !dataplane_.policies().mayCall(caller, called, port)) {
             fate = Fate::EgressForbidden;
             judged = client_.pod;
         } else if (!itself && !client_.isOnNodeOf(pod) &&
-                   !ground_.policies().mayBeCalled(caller, called, port)) {
+                   !dataplane_.policies().mayBeCalled(caller, called, port)) {
             fate = Fate::IngressForbidden;
             judged = pod;
-        } else if (pod && !draw_ && !ground_.listens(*pod, port)) {
+        } else if (pod && !draw_ && !dataplane_.listens(*pod, port)) {
             fate = Fate::NobodyListens;
         }
         keep({pod, address, number, fate});
@@ -142,7 +144,7 @@ private:
             route_.ends.push_back(end);
     }
 
-    const Ground& ground_;
+    const Dataplane& dataplane_;
     const Client& client_;
     const Text protocol_;
     const Draw* draw_; // nullptr: every end counts
@@ -152,12 +154,13 @@ private:
 
 } // namespace
 
-Route route(const Ground& ground, const Client& client, Ip to, const Port& port) {
-    return Router(ground, client, port.protocol, nullptr).run(to, port.number);
+Route route(const Dataplane& dataplane, const Client& client, Ip to, const Port& port) {
+    return Router(dataplane, client, port.protocol, nullptr).run(to, port.number);
 }
 
-Route route(const Ground& ground, const Client& client, Ip to, const Port& port, const Draw& draw) {
-    return Router(ground, client, port.protocol, &draw).run(to, port.number);
+Route route(const Dataplane& dataplane, const Client& client, Ip to, const Port& port,
+            const Draw& draw) {
+    return Router(dataplane, client, port.protocol, &draw).run(to, port.number);
 }
 
 } // namespace maqueta::traffic

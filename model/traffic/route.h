@@ -16,9 +16,9 @@
 namespace maqueta::traffic {
 
 // What a packet meets on its way.
-class Ground {
+class Dataplane {
 public:
-    virtual ~Ground() = default;
+    virtual ~Dataplane() = default;
     // What kube-proxy on that node holds; outside of the cluster nobody asks.
     virtual const Rules& rulesOf(std::string_view node) const = 0;
     virtual const Policies& policies() const = 0;
@@ -73,11 +73,12 @@ struct Route {
     bool sticky = false;              // the client stays with its pod
 };
 
-Route route(const Ground& ground, const Client& client, Ip to, const Port& port);
+Route route(const Dataplane& dataplane, const Client& client, Ip to, const Port& port);
 // The number of the one that kube-proxy draws; sticky = a client stays with its pod.
 using Draw = std::function<std::size_t(std::size_t all, bool sticky)>;
 // The same for one connection: only the end that is drawn is looked at. The caller asks whether
 // that end listens when the packet arrives there.
-Route route(const Ground& ground, const Client& client, Ip to, const Port& port, const Draw& draw);
+Route route(const Dataplane& dataplane, const Client& client, Ip to, const Port& port,
+            const Draw& draw);
 
 } // namespace maqueta::traffic

@@ -1,6 +1,6 @@
 // Leadership by Lease: who takes it, who keeps it, who gives it up, and when.
-#include "api/kinds/lease.h"
 #include "api/client/leader_election.h"
+#include "api/kinds/lease.h"
 #include "test_program.h"
 
 #include <QTest>

@@ -1,9 +1,9 @@
 // Patches: the recorded ones of a real API server, and the three-way merge of kubectl apply.
 #include "api/codec/codec.h"
-#include "api/validation/field_error.h"
 #include "api/patching/patch.h"
 #include "api/recorded.h"
 #include "api/registry/registry.h"
+#include "api/validation/field_error.h"
 #include "test_program.h"
 
 #include <QTest>

@@ -1,11 +1,11 @@
 // Replays what a real API server answered to good and bad objects: code, message, causes, and of
 // good ones every defaulted field.
 #include "api/codec/codec.h"
-#include "api/validation/field_error.h"
 #include "api/kinds/kept.h"
 #include "api/patching/patch.h"
 #include "api/recorded.h"
 #include "api/registry/registry.h"
+#include "api/validation/field_error.h"
 #include "test_program.h"
 
 #include <QRegularExpression>

@@ -13,7 +13,7 @@ using maqueta::tests::sourcePath;
 class ServeTest : public maqueta::tests::ProgramTest {
     Q_OBJECT
 
-    // A door that is open until the test closes it.
+    // A server that is open until the test closes it.
     class Serving {
     public:
         Serving(const QString& folder, const QStringList& words) {

@@ -45,7 +45,7 @@ std::string nameOf(const Pod& pod) {
 
 // The cluster of a case. Services with a selector get their slices from the controller's own
 // function.
-class StandingCluster final : public traffic::Ground {
+class StandingCluster final : public traffic::Dataplane {
 public:
     explicit StandingCluster(const Json& objects) {
         for (const Json& json : objects) put(table_, read(json));

@@ -1,7 +1,7 @@
 // The pace at which silent nodes are tainted, the taints that conditions mean, and the ranges of
 // pod addresses.
-#include "api/selectors/matching.h"
 #include "api/names.h"
+#include "api/selectors/matching.h"
 #include "controllers/node/cidr_table.h"
 #include "controllers/node/node_health.h"
 #include "controllers/node/taints.h"

@@ -23,7 +23,7 @@ class CastTest : public QObject {
 
 private Q_SLOTS:
     void theFirstPodGivesAWorkloadItsPlace() {
-        diagram::Director director{cluster::patienceOf({})};
+        diagram::Director director{cluster::timeoutsOf({})};
         for (const auto& [name, seq] : {std::pair{"web", 1}, {"web", 2}, {"api", 3}, {"web", 4}})
             director.watch(pod(name, static_cast<cluster::RecordSeq>(seq)), 0);
         QCOMPARE(director.cast()->placeOf("web"), std::optional(0));
@@ -37,7 +37,7 @@ private Q_SLOTS:
 
     // On another branch another one comes second; who came before the fork stays.
     void aBranchHasItsOwnFuture() {
-        diagram::Director director{cluster::patienceOf({})};
+        diagram::Director director{cluster::timeoutsOf({})};
         director.watch(pod("web", 1), 0);
         const double fork = director.film().end();
         director.watch(pod("api", 2), 0);

@@ -51,7 +51,7 @@ struct PoseStage {
         machine("worker-1", Role::Worker, {ProcessKind::Kubelet});
         machine("worker-2", Role::Worker, {ProcessKind::Kubelet});
         picture.etcdLeader = 0;
-        picture.patience = cluster::patienceOf({});
+        picture.timeouts = cluster::timeoutsOf({});
         picture.schedulerHolder = "cp-1";
         layout = diagram::layoutOf(picture);
         film.setPacing(diagram::Pacing::Clock, 1, 0); // a movie second is a second

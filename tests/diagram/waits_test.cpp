@@ -28,7 +28,7 @@ private Q_SLOTS:
             b.fields = {fields...};
             return b;
         };
-        diagram::Waits waits(cluster::patienceOf({}));
+        diagram::Waits waits(cluster::timeoutsOf({}));
         waits.see(beat(cluster::BeatKind::PowerLost, 10,
                        cluster::BeatField{cluster::field::machine, "control-plane-1"},
                        cluster::BeatField{cluster::field::role, "control-plane"},
@@ -52,7 +52,7 @@ private Q_SLOTS:
     // The ring is as old as the silence: the cluster counts from the last renewal that it saw.
     void theGraceCountsFromTheLastRenewal() {
         const auto untilOf = [](BeatKind kind, cluster::Fields fields, double taken) {
-            diagram::Waits waits(cluster::patienceOf({}));
+            diagram::Waits waits(cluster::timeoutsOf({}));
             Beat lease;
             lease.kind = BeatKind::LeaseTaken;
             lease.at = after(taken);
@@ -94,7 +94,7 @@ private Q_SLOTS:
     }
 
     void aCutOpensTheWaitsOfThoseWhoFallSilent() {
-        diagram::Waits waits(cluster::patienceOf({}));
+        diagram::Waits waits(cluster::timeoutsOf({}));
         Beat beat;
         beat.kind = BeatKind::NetworkCut;
         beat.at = after(10);
@@ -112,7 +112,7 @@ private Q_SLOTS:
 
     // A taint that ends pods makes nobody wait where there is no pod.
     void onlyPodsThatMayStayCountTheirTime() {
-        diagram::Waits waits(cluster::patienceOf({}));
+        diagram::Waits waits(cluster::timeoutsOf({}));
         Beat tainted;
         tainted.kind = BeatKind::NodeTainted;
         tainted.at = after(10);

@@ -141,7 +141,7 @@ private Q_SLOTS:
         QCOMPARE(tests::shown(replayed->history).dump(), tests::expectedOf("class").dump());
     }
 
-    void aMilestoneWithoutAFingerprintIsNotChecked() {
+    void aSavePointWithoutAFingerprintIsNotChecked() {
         Json json = Json::parse(*document::readFile(tests::documentPath("workloads.maqueta")));
         json["model"] = cluster::modelNumber();
         json["seed"] = 99;

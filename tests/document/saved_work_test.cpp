@@ -2,8 +2,8 @@
 // behaves otherwise.
 #include "base/base64.h"
 #include "cluster/model_number.h"
-#include "document/save_point_text.h"
 #include "document/packed.h"
+#include "document/save_point_text.h"
 #include "document/shown.h"
 #include "document/snapshot_file.h"
 #include "stories/story.h"
@@ -215,7 +215,7 @@ private Q_SLOTS:
         QVERIFY(podsOf(later.world().picture()) == pods);
     }
 
-    // Without a milestone the acts are done again. The pods that they name had other names.
+    // Without a save point the acts are done again. The pods that they name had other names.
     void actsFindPodsThatAreCalledOtherwise() {
         Json json = document::toJson(loaded("class.maqueta"));
         std::string text = json.dump();
@@ -262,29 +262,29 @@ private Q_SLOTS:
         story.act(
             cluster::Misbehave{.ns = "default", .pod = "alone", .workload = {}, .container = {}});
         story.run(aSecond);
-        const std::string now = document::textOf(story.history().milestone(0));
+        const std::string now = document::textOf(story.history().savePoint(0));
         std::string whole = *document::unpacked(*base::decodeBase64(now));
         const std::size_t from = whole.find("\"silence\":["), to = whole.find(']', from);
         QVERIFY(from != std::string::npos);
         const std::size_t late = whole.rfind(',', to);
         whole.erase(late, to - late);
-        const auto read = document::milestoneIn(base::encodeBase64(document::packed(whole)));
+        const auto read = document::savePointIn(base::encodeBase64(document::packed(whole)));
         QVERIFY(read.has_value());
         QCOMPARE(document::textOf(*read), now);
     }
 
-    void aDamagedMilestoneIsRefused() {
+    void aDamagedSavePointIsRefused() {
         Story story(cluster::makeTopology(1, 1));
         story.run(sim::seconds(10));
-        const std::string text = document::textOf(story.history().milestone(0));
-        QVERIFY(document::milestoneIn(text));
+        const std::string text = document::textOf(story.history().savePoint(0));
+        QVERIFY(document::savePointIn(text));
         for (std::size_t i = 0; i < text.size(); i += text.size() / 60 + 1) {
             std::string damaged = text;
             damaged[i] = damaged[i] == 'A' ? 'B' : 'A';
-            QVERIFY2(!document::milestoneIn(damaged), std::to_string(i).c_str());
+            QVERIFY2(!document::savePointIn(damaged), std::to_string(i).c_str());
         }
-        QVERIFY(!document::milestoneIn({}));
-        QVERIFY(!document::milestoneIn(text.substr(0, text.size() / 2)));
+        QVERIFY(!document::savePointIn({}));
+        QVERIFY(!document::savePointIn(text.substr(0, text.size() / 2)));
         Json json = document::toJson(saved(story));
         json["model"] = 0;
         json["journal"]["branches"][0]["left"] = "AAAA";

@@ -7,9 +7,9 @@
 #include "base/hash.h"
 #include "cluster/etcd/snapshot_bytes.h"
 #include "document/document.h"
-#include "document/save_point_text.h"
 #include "document/packed.h"
 #include "document/picture_file.h"
+#include "document/save_point_text.h"
 #include "manifest/manifest.h"
 #include "manifest/write_yaml.h"
 #include "manifest/yaml.h"
@@ -69,7 +69,7 @@ bool fuzzDocument(std::string_view bytes) {
 
 // A saved state is compressed inside a document, where no change by chance would get through.
 bool fuzzSavedState(std::string_view bytes) {
-    return document::milestoneIn(base::encodeBase64(document::packed(bytes))).has_value();
+    return document::savePointIn(base::encodeBase64(document::packed(bytes))).has_value();
 }
 
 // The input is a file without its checksum, for the same reason.

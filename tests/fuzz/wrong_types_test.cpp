@@ -8,10 +8,10 @@
 #include "api/schema/schema.h"
 #include "diagram/export/write_text.h"
 #include "document/document.h"
-#include "server/handler_stage.h"
 #include "manifest/cluster_objects.h"
 #include "manifest/review.h"
 #include "manifest/write_yaml.h"
+#include "server/handler_stage.h"
 #include "test_program.h"
 
 #include <QTemporaryDir>
@@ -143,7 +143,7 @@ class WrongTypesTest : public QObject {
     const std::vector<Json> samples_ = everyKind();
 
     // A person runs the cluster, looks at it, saves it, opens it again and exports it.
-    static void liveWith(tests::DeskStage& stage, const std::string& url) {
+    static void liveWith(tests::HandlerStage& stage, const std::string& url) {
         stage.run(sim::seconds(100));
         QCOMPARE(stage.ask("GET", url).status, 200);
         const app::Headers table{{"Accept", "application/json;as=Table;g=meta.k8s.io;v=v1"}};
@@ -199,7 +199,7 @@ private Q_SLOTS:
         QFETCH(int, index);
         const Json& sample = samples_[static_cast<std::size_t>(index)];
         sim::Rng rng = sim::Rng::stream(static_cast<std::uint64_t>(seed_), QTest::currentDataTag());
-        tests::DeskStage stage;
+        tests::HandlerStage stage;
         QVERIFY(stage.act(cluster::ApplyObjects{.objects = samples_, .title = "samples"}).ok());
         stage.run(sim::seconds(10));
         const std::string url = collectionUrl(sample);

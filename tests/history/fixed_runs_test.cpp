@@ -3,8 +3,8 @@
 // model/cluster/model_number.cpp, so that saved documents know, and writes the fingerprints anew:
 // UPDATE_GOLDEN=1 build/dev/tests/history_tests fixed_runs. A new run, and a lesson whose file was
 // edited, get their fingerprint that way without a new number.
-#include "cluster/model_number.h"
 #include "cluster/etcd/snapshot_bytes.h"
+#include "cluster/model_number.h"
 #include "document/document.h"
 #include "history/history.h"
 #include "lessons/performance.h"

@@ -343,7 +343,7 @@ private Q_SLOTS:
         w.run(1);
         QVERIFY(!w.pod("a"));
         QVERIFY(w.pod("b"));
-        // Patience is over: deleted again with less grace, it is killed two seconds later.
+        // Timeouts is over: deleted again with less grace, it is killed two seconds later.
         w.deletePod("b", 0);
         w.run(2.5);
         QVERIFY(!w.pod("b"));

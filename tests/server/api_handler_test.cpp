@@ -1,4 +1,4 @@
-// What a real client meets at the desk, before a cluster that runs.
+// What a real client meets at the handler, before a cluster that runs.
 #include "server/handler_stage.h"
 #include "test_program.h"
 
@@ -6,7 +6,7 @@
 
 using namespace maqueta;
 using base::Json;
-using tests::DeskStage;
+using tests::HandlerStage;
 
 namespace {
 
@@ -48,18 +48,18 @@ std::string dumped(const Json& value) {
 
 } // namespace
 
-class DeskTest : public QObject {
+class ApiHandlerTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void aWriteIsAnActThatTheClusterAnswers() {
-        DeskStage stage;
+        HandlerStage stage;
         const auto number = stage.send("POST", deployments, web());
         QVERIFY(!stage.answered(number)); // it is on its way to an API server
-        QCOMPARE(stage.desk().waiting(), std::size_t{1});
+        QCOMPARE(stage.handler().waiting(), std::size_t{1});
         QCOMPARE(stage.history().journal().path().size(), std::size_t{1});
         stage.run(sim::seconds(1));
         QVERIFY(stage.answered(number));
-        QCOMPARE(stage.desk().waiting(), std::size_t{0});
+        QCOMPARE(stage.handler().waiting(), std::size_t{0});
         QCOMPARE(Json::parse(stage.said(number))["spec"]["replicas"].get<int>(), 2);
         stage.run(sim::seconds(30));
         QCOMPARE(
@@ -67,7 +67,7 @@ private Q_SLOTS:
     }
 
     void readsAndDryRunsLeaveNoMark() {
-        DeskStage stage;
+        HandlerStage stage;
         const std::uint64_t before = stage.history().world().fingerprint().digest();
         QCOMPARE(stage.json("/api/v1/nodes")["items"].size(), std::size_t{3});
         const auto dry = stage.ask("POST", std::string(maps) + "?dryRun=All", configMap("a", "1"));
@@ -78,7 +78,7 @@ private Q_SLOTS:
     }
 
     void clientsSeeTheShownMomentAsTheirNow() {
-        DeskStage stage;
+        HandlerStage stage;
         stage.ask("POST", maps, configMap("a", "1"));
         const Json read = stage.json(std::string(maps) + "/a");
         sim::Time made;
@@ -87,7 +87,7 @@ private Q_SLOTS:
     }
 
     void aWatchTellsWhatChangesAndEndsWithAJump() {
-        DeskStage stage;
+        HandlerStage stage;
         stage.ask("POST", maps, configMap("a", "1"));
         const std::string version = stage.json(maps)["metadata"]["resourceVersion"];
         const auto watch =
@@ -107,7 +107,7 @@ private Q_SLOTS:
     }
 
     void aListByWatchEndsWithItsBookmark() {
-        DeskStage stage;
+        HandlerStage stage;
         const auto watch =
             stage.send("GET", "/api/v1/nodes?watch=1&sendInitialEvents=true&"
                               "resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true");
@@ -121,14 +121,14 @@ private Q_SLOTS:
     }
 
     void nobodyAnswersWithoutAnApiServer() {
-        DeskStage stage;
+        HandlerStage stage;
         QVERIFY(stage.act(cluster::PowerOff{.machine = "control-plane-1"}).ok());
         stage.run(sim::seconds(5));
         QCOMPARE(stage.ask("GET", "/api/v1/nodes").status, 503);
     }
 
     void clientsHearHowTheControlPlaneIs() {
-        DeskStage stage;
+        HandlerStage stage;
         const auto state = [&](const std::string& name) {
             const Json about = stage.json("/api/v1/componentstatuses/" + name);
             return about["conditions"][0]["status"].get<std::string>();
@@ -143,7 +143,7 @@ private Q_SLOTS:
     }
 
     void managersOfFieldsMeet() {
-        DeskStage stage;
+        HandlerStage stage;
         const auto apply = [&](const char* manager, const Json& wanted) {
             return stage.ask("PATCH", std::string(maps) + "/a?fieldManager=" + std::string(manager),
                              wanted, {{"Content-Type", "application/apply-patch+yaml"}});
@@ -157,7 +157,7 @@ private Q_SLOTS:
     }
 
     void rolesCountForWhoeverIsImpersonated() {
-        DeskStage stage;
+        HandlerStage stage;
         const app::Headers bob{{"Impersonate-User", "bob"}};
         const auto refused = stage.ask("GET", maps, {}, bob);
         QCOMPARE(refused.status, 403);
@@ -180,7 +180,7 @@ private Q_SLOTS:
     }
 
     void customResourcesFitTheirDefinition() {
-        DeskStage stage;
+        HandlerStage stage;
         const Json size = {{"type", "integer"}, {"minimum", 1}, {"default", 3}};
         const Json spec = {{"type", "object"}, {"properties", {{"size", size}}}};
         const Json open = {{"type", "object"}, {"x-kubernetes-preserve-unknown-fields", true}};
@@ -233,7 +233,7 @@ private Q_SLOTS:
     }
 
     void aClientWithoutPowerReadsNothing() {
-        DeskStage stage;
+        HandlerStage stage;
         QCOMPARE(stage.ask("GET", maps).status, 200);
         for (const cluster::MachineSpec& machine : stage.history().startTopology().machines)
             if (machine.role == cluster::Role::Client)
@@ -242,5 +242,5 @@ private Q_SLOTS:
     }
 };
 
-MAQUETA_TEST(DeskTest)
+MAQUETA_TEST(ApiHandlerTest)
 #include "desk_test.moc"

@@ -1,4 +1,4 @@
-// A small cluster that runs, with a desk before it and a client that takes down what it hears.
+// A small cluster that runs, with a handler before it and a client that takes down what it hears.
 #pragma once
 
 #include "app/server/handler/api_handler.h"
@@ -9,9 +9,9 @@
 
 namespace maqueta::tests {
 
-class DeskStage : public app::ServedCluster, public app::ResponseWriter {
+class HandlerStage : public app::ServedCluster, public app::ResponseWriter {
 public:
-    DeskStage() : history_(cluster::makeTopology(1, 2), {}, 7), desk_(*this, *this) {
+    HandlerStage() : history_(cluster::makeTopology(1, 2), {}, 7), handler_(*this, *this) {
         run(sim::seconds(30));
     }
 
@@ -34,7 +34,7 @@ public:
                                  std::string body, app::Headers headers = {}) {
         headers.emplace_back("User-Agent", "kubectl/v1.32.4 (linux/amd64)");
         headers.emplace_back("Content-Type", "application/json");
-        desk_.ask(++last_, {method, target, std::move(headers), std::move(body)});
+        handler_.ask(++last_, {method, target, std::move(headers), std::move(body)});
         return last_;
     }
     base::Json json(const std::string& target, app::Headers headers = {}) {
@@ -48,13 +48,13 @@ public:
 
     void run(sim::Duration time) {
         history_.advance(history_.now() + time);
-        desk_.movedOn();
+        handler_.movedOn();
     }
     void undo() {
         history_.undo();
-        desk_.jumped();
+        handler_.jumped();
     }
-    app::Desk& desk() { return desk_; }
+    app::ApiHandler& handler() { return handler_; }
     const history::History& history() const override { return history_; }
     base::Status act(cluster::Intervention what) override { return history_.act(std::move(what)); }
     std::int64_t clientsNow() const override { return now; }
@@ -70,7 +70,7 @@ public:
 
 private:
     history::History history_;
-    app::Desk desk_;
+    app::ApiHandler handler_;
     app::RequestNumber last_ = 0;
     std::map<app::RequestNumber, app::HttpResponse> heard_;
     std::map<app::RequestNumber, bool> ended_;

@@ -1,4 +1,4 @@
-// The file that leads clients to a door: who may read it, what it may replace, and when it goes.
+// The file that leads clients to a server: who may read it, what it may replace, and when it goes.
 #include "test_program.h"
 
 #include "app/server/transport/kubeconfig.h"
@@ -31,7 +31,7 @@ class KubeconfigTest : public QObject {
     }
 
 private Q_SLOTS:
-    void itLeadsToTheDoor() {
+    void itLeadsToTheServer() {
         const std::string at = path("config");
         {
             const auto made = Kubeconfig::write(at, 40123, credentials_);
@@ -81,7 +81,7 @@ private Q_SLOTS:
         auto first = Kubeconfig::write(empty, 1, credentials_);
         QVERIFY(first.ok());
         QVERIFY(!(QFile::permissions(QString::fromStdString(empty)) & QFile::ReadOther));
-        // One that was left behind is replaced, and its own door leaves the new one alone.
+        // One that was left behind is replaced, and its own server leaves the new one alone.
         Credentials later = credentials_;
         later.token = "feed0002";
         const auto second = Kubeconfig::write(empty, 2, later);

@@ -1,4 +1,4 @@
-// The door's sockets before a handler that only repeats what it was asked: who is let in, who is
+// The server's sockets before a handler that only repeats what it was asked: who is let in, who is
 // not, and that a client that goes away is noticed.
 #include "test_program.h"
 

@@ -2,8 +2,8 @@
 // goes on. The expected answers were asked of kube-apiserver 1.32.
 #include "base/recover.h"
 #include "document/document.h"
-#include "server/handler_stage.h"
 #include "manifest/yaml.h"
+#include "server/handler_stage.h"
 #include "test_program.h"
 
 #include <QScopeGuard>
@@ -89,7 +89,7 @@ bool says(const app::HttpResponse& answer, const char* words) {
     return answer.body.find(words) != std::string::npos;
 }
 
-class OddClient : public tests::DeskStage {
+class OddClient : public tests::HandlerStage {
 public:
     Json create(const std::string& url, const Json& object) {
         const app::HttpResponse answer = ask("POST", url, object);

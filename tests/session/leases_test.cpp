@@ -14,7 +14,9 @@ namespace {
 class LeaseCandidates final : public app::ResponseWriter {
 public:
     explicit LeaseCandidates(app::Player& player)
-        : player_(player), door_(*app::OpenDoor::open(player, [] {})), desk_(*door_, *this) {}
+        : player_(player)
+        , server_(*app::EmbeddedServer::open(player, [] {}))
+        , handler_(*server_, *this) {}
 
     // The code of the answer to its write.
     int campaign(const std::string& who) {
@@ -38,7 +40,7 @@ public:
             QVERIFY2(code == 200 || code == 201, answer_ ? answer_->body.c_str() : "no answer");
         }
     }
-    void jumped() { desk_.jumped(); }
+    void jumped() { handler_.jumped(); }
 
     void respond(app::RequestNumber, app::HttpResponse response) override {
         answer_ = std::move(response);
@@ -49,22 +51,23 @@ public:
 private:
     int ask(const char* method, const std::string& target, const base::Json& body) {
         answer_.reset();
-        desk_.ask(++asked_, {method,
-                             target,
-                             {{"User-Agent", "operator/v1"}, {"Content-Type", "application/json"}},
-                             body.is_null() ? "" : body.dump()});
+        handler_.ask(++asked_,
+                     {method,
+                      target,
+                      {{"User-Agent", "operator/v1"}, {"Content-Type", "application/json"}},
+                      body.is_null() ? "" : body.dump()});
         for (int tick = 0; tick < 300 && !answer_; ++tick) {
             player_.setAwaited(!player_.playing());
             player_.tick(16);
-            desk_.movedOn();
+            handler_.movedOn();
         }
         player_.setAwaited(false);
         return answer_ ? answer_->status : 0;
     }
 
     app::Player& player_;
-    std::unique_ptr<app::OpenDoor> door_;
-    app::Desk desk_;
+    std::unique_ptr<app::EmbeddedServer> server_;
+    app::ApiHandler handler_;
     app::RequestNumber asked_ = 0;
     std::optional<app::HttpResponse> answer_;
 };

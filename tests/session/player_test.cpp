@@ -60,7 +60,7 @@ private Q_SLOTS:
         QCOMPARE(branch(player), std::string("main"));
     }
 
-    void whatTheScoutSawBeyondIsThrownAwaySilently() {
+    void whatTheLookaheadSawBeyondIsThrownAwaySilently() {
         Player player = running();
         play(player, 1000, 16);
         const sim::Time shown = now(player);

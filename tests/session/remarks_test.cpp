@@ -1,7 +1,7 @@
 // Whoever applies something that the model only keeps is told so: at the prompt, in events and
 // captions, by describe and by the inspector.
-#include "app/session/inspection.h"
 #include "app/kubectl/kubectl.h"
+#include "app/session/inspection.h"
 #include "diagram/text/captions.h"
 #include "stories/story.h"
 #include "test_program.h"

@@ -88,7 +88,7 @@ private:
     }
 
     Story story_;
-    diagram::Director director_{cluster::patienceOf({})};
+    diagram::Director director_{cluster::timeoutsOf({})};
     cluster::RecordSeq seen_ = 0;
 };
 

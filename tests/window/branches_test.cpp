@@ -2,8 +2,8 @@
 // and deleted with the mouse and the keys of a person; what was done is taken back across branches.
 #include "window/window_stage.h"
 
-#include "app/window/panels/compare_pane.h"
 #include "app/window/dialogs/popover.h"
+#include "app/window/panels/compare_pane.h"
 #include "test_program.h"
 
 #include <QLineEdit>

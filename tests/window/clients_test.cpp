@@ -1,4 +1,4 @@
-// Real clients at the window's door: let in when somebody asks, seen, undone; and the terminal,
+// Real clients at the window's server: let in when somebody asks, seen, undone; and the terminal,
 // which is a client of its own.
 #include "app/window/dialogs/clients_box.h"
 #include "app/window/panels/shell_page.h"
@@ -71,7 +71,7 @@ private Q_SLOTS:
         QCOMPARE(QApplication::clipboard()->text(), line());
     }
 
-    void theDoorClosesAndOpensAtTheSamePlace() {
+    void theServerClosesAndOpensAtTheSamePlace() {
         const QString before = kubeconfig();
         button("stop")->click();
         QTRY_VERIFY_WITH_TIMEOUT(line().isEmpty(), waitMs);

@@ -2,8 +2,8 @@
 // moves. Owned by a view, or by an export for the length of one drawing.
 #pragma once
 
-#include "diagram/motion/gauge.h"
 #include "diagram/layout/layout.h"
+#include "diagram/motion/gauge.h"
 #include "diagram/motion/pose.h"
 #include "diagram/motion/request_path.h"
 #include "views/canvas/arrange.h"

@@ -4,9 +4,9 @@
 
 #include "cluster/picture/picture.h"
 #include "cluster/trace/trace.h"
+#include "diagram/layout/layout.h"
 #include "diagram/motion/cast.h"
 #include "diagram/motion/film.h"
-#include "diagram/layout/layout.h"
 #include "views/canvas/part.h"
 
 #include <QString>

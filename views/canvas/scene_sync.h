@@ -11,10 +11,10 @@
 #include "views/canvas/items/legend_item.h"
 #include "views/canvas/items/machines.h"
 #include "views/canvas/items/motion.h"
-#include "views/canvas/items/workloads/plate_item.h"
-#include "views/canvas/items/workloads/pod_item.h"
 #include "views/canvas/items/request_item.h"
 #include "views/canvas/items/shelf_item.h"
+#include "views/canvas/items/workloads/plate_item.h"
+#include "views/canvas/items/workloads/pod_item.h"
 #include "views/canvas/items/workloads/sign_item.h"
 #include "views/canvas/words.h"
 

@@ -66,7 +66,7 @@ void ChartsPage::fill() {
             {tr("Answers to visitors, ms"),
              seconds,
              {line(tr("half of them take"), Tone::Leader, Qt::SolidLine, &ChartSample::medianMs),
-              line(tr("99 of 100 take"), Tone::Pending, Qt::DashLine, &ChartSample::slowestMs)}});
+              line(tr("99 of 100 take"), Tone::Pending, Qt::DashLine, &ChartSample::p99Ms)}});
         return;
     }
     charts_[2]->setData(

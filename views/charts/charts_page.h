@@ -24,7 +24,7 @@ struct ChartSample {
     double visitsASecond = 0;
     double lostASecond = 0; // refused, or not answered in time
     double medianMs = 0;    // of answers to visitors
-    double slowestMs = 0;   // but for one in a hundred
+    double p99Ms = 0;       // but for one in a hundred
     friend bool operator==(const ChartSample&, const ChartSample&) = default;
 };
 

@@ -1,7 +1,7 @@
 // The picture of the cluster as a file: SVG and PDF, where text stays text and shapes stay shapes,
-// PNG, or one of the text formats (diagram/export/write_text.h). Drawn from a fresh scene without caches;
-// needs a QGuiApplication ("offscreen" will do), no window. Nothing is left behind of what could
-// not be completed.
+// PNG, or one of the text formats (diagram/export/write_text.h). Drawn from a fresh scene without
+// caches; needs a QGuiApplication ("offscreen" will do), no window. Nothing is left behind of what
+// could not be completed.
 #pragma once
 
 #include "views/canvas/frame.h"

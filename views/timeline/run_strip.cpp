@@ -8,7 +8,7 @@
 namespace maqueta::views {
 namespace {
 
-constexpr int patienceMs = 1000;
+constexpr int timeoutMs = 1000;
 constexpr int barSteps = 1000;
 
 } // namespace
@@ -50,7 +50,7 @@ void RunStrip::retranslate() {
 }
 
 void RunStrip::setState(const State& state) {
-    if (!running_) patience_.start(patienceMs);
+    if (!running_) patience_.start(timeoutMs);
     running_ = true;
     // Escape cancels from the beginning, also before the strip comes into sight.
     escape_->setEnabled(true);

@@ -1,7 +1,7 @@
 #include "app/server/discovery/discovery_pages.h"
 
-#include "app/server/handler/answer.h"
 #include "app/server/discovery/served_groups.h"
+#include "app/server/handler/answer.h"
 
 #include <algorithm>
 

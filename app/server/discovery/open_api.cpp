@@ -5,8 +5,8 @@
 #include "api/discovery.h"
 #include "api/schema/schema.h"
 #include "api/walk.h"
-#include "app/server/handler/answer.h"
 #include "app/server/discovery/served_groups.h"
+#include "app/server/handler/answer.h"
 
 #include <algorithm>
 #include <set>

@@ -12,7 +12,7 @@ struct Accepted {
     bool yaml = false;
 };
 
-// The first form of the list that the door can give; nothing when there is none. Whoever takes
+// The first form of the list that the server can give; nothing when there is none. Whoever takes
 // Kubernetes' protobuf takes JSON, too: client-go reads what the answer says that it is.
 std::optional<Accepted> acceptedBy(std::string_view header);
 

@@ -2,12 +2,12 @@
 
 #include "api/codec/codec.h"
 #include "api/codec/versions.h"
-#include "api/validation/field_error.h"
 #include "api/http/request.h"
 #include "api/kinds/pod.h"
 #include "api/printing/print.h"
 #include "api/registry/registry.h"
 #include "api/serving/operation.h"
+#include "api/validation/field_error.h"
 #include "api/walk.h"
 #include "app/server/handler/custom_columns.h"
 #include "app/server/handler/dates.h"

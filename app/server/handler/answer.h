@@ -14,7 +14,7 @@ namespace maqueta::app {
 struct ShownMoment {
     sim::Time now;             // that ages are counted to
     sim::Duration ahead;       // how far the clients' clocks are ahead of the cluster's
-    std::int64_t versions = 0; // is added to every resourceVersion (see Eras)
+    std::int64_t versions = 0; // is added to every resourceVersion (see ResourceVersionEpoch)
 };
 
 // What the answer's form depends on, besides what the model says.

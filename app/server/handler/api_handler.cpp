@@ -4,13 +4,13 @@
 #include "app/server/access.h"
 #include "app/server/handler/component_page.h"
 #include "app/server/handler/dates.h"
-#include "app/server/handler/resource_version_epoch.h"
-#include "app/server/kubelet/exec.h"
 #include "app/server/handler/leases.h"
-#include "app/server/kubelet/logs.h"
 #include "app/server/handler/request_info.h"
+#include "app/server/handler/resource_version_epoch.h"
 #include "app/server/handler/watches.h"
 #include "app/server/handler/world_backend.h"
+#include "app/server/kubelet/exec.h"
+#include "app/server/kubelet/logs.h"
 #include "base/recover.h"
 
 #include <chrono>
@@ -37,32 +37,32 @@ std::int64_t ServedCluster::clientsNow() const {
         .count();
 }
 
-class Desk::Work {
+class ApiHandler::Work {
 public:
     Work(ServedCluster& cluster, ResponseWriter& writer)
         : cluster_(cluster), writer_(writer), watches_(writer), logs_(writer) {}
 
     void ask(RequestNumber number, const HttpRequest& http) {
-        const WorldAround around(world());
+        const WorldBackend backend(world());
         std::string why;
-        const api::ApiServer* server = around.server(why);
+        const api::ApiServer* server = backend.server(why);
         if (!server) return writer_.respond(number, failureResponse(unavailable(why)));
-        Understood asked = understand(http, server->picture().table, cluster_.clientsNow());
-        using What = Understood::What;
+        RequestInfo asked = parseRequest(http, server->picture().table, cluster_.clientsNow());
+        using What = RequestInfo::What;
         if (asked.what == What::Page) return writer_.respond(number, std::move(asked.page));
         if (asked.what == What::Kubelet) return askKubelet(number, asked, http);
         if (asked.what == What::Health)
-            return writer_.respond(number, componentPage(asked, around));
+            return writer_.respond(number, componentPage(asked, backend));
         if (asked.what == What::Write && !asked.request->dryRun)
             return write(number, std::move(asked), http);
-        if (!eras_.take(*asked.request)) {
+        if (!epoch_.take(*asked.request)) {
             // The version is one of another stretch of time.
             const api::Failure failure = api::tooOldVersion(0, server->picture().revision);
             return writer_.respond(number, failureResponse(failure));
         }
-        const Watches::Moment moment = momentOf(*server, around);
+        const Watches::Moment moment = momentOf(*server, backend);
         if (asked.what == What::Watch) return watches_.begin(number, std::move(asked), moment);
-        const api::ResponseRef answer = askNow(*server, around, asked.request);
+        const api::ResponseRef answer = askNow(*server, backend, asked.request);
         writer_.respond(number, answerTo(asked, *answer, moment.shown));
     }
 
@@ -76,11 +76,11 @@ public:
         answerWrites();
         logs_.tell(world(), shown());
         if (watches_.empty()) return;
-        const WorldAround around(world());
+        const WorldBackend backend(world());
         std::string why;
-        const api::ApiServer* server = around.server(why);
+        const api::ApiServer* server = backend.server(why);
         if (!server) return watches_.endAll();
-        watches_.tell(momentOf(*server, around));
+        watches_.tell(momentOf(*server, backend));
     }
 
     void jumped() {
@@ -90,7 +90,7 @@ public:
                                         "the model has gone to another moment meanwhile")));
         writes_.clear();
         endStreams();
-        eras_.next();
+        epoch_.next();
     }
 
     void endStreams() {
@@ -108,20 +108,20 @@ public:
 private:
     struct Write {
         std::uint64_t act = 0;
-        Understood asked;
+        RequestInfo asked;
     };
 
     const cluster::World& world() const { return cluster_.history().world(); }
 
     ShownMoment shown() const {
         const sim::Time now = world().now();
-        return {now, sim::seconds(cluster_.clientsNow() - sim::unixSeconds(now)), eras_.base()};
+        return {now, sim::seconds(cluster_.clientsNow() - sim::unixSeconds(now)), epoch_.base()};
     }
-    Watches::Moment momentOf(const api::ApiServer& server, const WorldAround& around) const {
-        return {server, around, shown(), cluster_.clientsNow()};
+    Watches::Moment momentOf(const api::ApiServer& server, const WorldBackend& backend) const {
+        return {server, backend, shown(), cluster_.clientsNow()};
     }
 
-    void askKubelet(RequestNumber number, const Understood& asked, const HttpRequest& http) {
+    void askKubelet(RequestNumber number, const RequestInfo& asked, const HttpRequest& http) {
         const auto refuse = [&](const api::Failure& why) {
             writer_.respond(number, failureResponse(why));
         };
@@ -129,7 +129,7 @@ private:
         if (pod.nodeName.empty())
             return refuse(
                 api::badRequest("pod " + pod.meta.name + " does not have a host assigned"));
-        if (!WorldAround(world()).kubeletAnswers(pod.nodeName))
+        if (!WorldBackend(world()).kubeletAnswers(pod.nodeName))
             return refuse(
                 {500,
                  {},
@@ -140,7 +140,7 @@ private:
     }
 
     // A write is an act with its whole body, in the cluster's own time and versions.
-    void write(RequestNumber number, Understood asked, const HttpRequest& http) {
+    void write(RequestNumber number, RequestInfo asked, const HttpRequest& http) {
         cluster::ClientRequest act;
         act.method = http.method;
         act.path = http.target;
@@ -150,7 +150,7 @@ private:
         act.session = headerText(http, "Kubectl-Session");
         if (asked.body) {
             base::Json body = asked.body->value;
-            eras_.take(body);
+            epoch_.take(body);
             shiftDates(body, asked.resource.kind, sim::Duration{} - shown().ahead);
             act.body = std::make_shared<const base::Json>(std::move(body));
         }
@@ -164,7 +164,8 @@ private:
     // A client renews its Lease by its own clock. Unless the cluster's runs too, that must neither
     // move time nor start a branch: the write is tried as a dry run, and the client keeps leading.
     // False when the write is to be an act like any other.
-    bool answeredLease(RequestNumber number, Understood& asked, const cluster::ClientRequest& act) {
+    bool answeredLease(RequestNumber number, RequestInfo& asked,
+                       const cluster::ClientRequest& act) {
         using Time = ServedCluster::Time;
         const LeaseWrite write = leaseWriteOf(act);
         if (write == LeaseWrite::None) return false;
@@ -180,11 +181,11 @@ private:
             leases_.forget(act);
             return false;
         }
-        const WorldAround around(world());
+        const WorldBackend backend(world());
         std::string why;
         asked.request->dryRun = true;
         asked.request->json = base::shareJson(*act.body);
-        const api::ResponseRef answer = askNow(*around.server(why), around, asked.request);
+        const api::ResponseRef answer = askNow(*backend.server(why), backend, asked.request);
         if (answer->ok()) leases_.hold(act, now);
         if (!act.session.empty()) // a person reads it, while a controller would fill its log
             asked.warnings.emplace_back("this renewal is not stored: the model's clock stands, or "
@@ -215,32 +216,32 @@ private:
     ResponseWriter& writer_;
     Watches watches_;
     Logs logs_;
-    Eras eras_;
+    ResourceVersionEpoch epoch_;
     UnstoredLeases leases_;
     std::map<RequestNumber, Write> writes_;
 };
 
-Desk::Desk(ServedCluster& cluster, ResponseWriter& writer)
+ApiHandler::ApiHandler(ServedCluster& cluster, ResponseWriter& writer)
     : work_(std::make_unique<Work>(cluster, writer)) {}
-Desk::~Desk() = default;
+ApiHandler::~ApiHandler() = default;
 
-void Desk::ask(RequestNumber number, HttpRequest request) {
+void ApiHandler::ask(RequestNumber number, HttpRequest request) {
     // No text that is not UTF-8 gets further than this; readBody() sees to the body.
     request.target = base::validUtf8(request.target);
     for (auto& [name, value] : request.headers) value = base::validUtf8(value);
     work_->answerOrFail(number, [&] { work_->ask(number, request); });
 }
-void Desk::forget(RequestNumber number) {
+void ApiHandler::forget(RequestNumber number) {
     work_->forget(number);
 }
-void Desk::movedOn() {
+void ApiHandler::movedOn() {
     // Clients whose watches have ended begin anew, and hear then what is wrong.
     if (base::recover([&] { work_->movedOn(); })) work_->endStreams();
 }
-void Desk::jumped() {
+void ApiHandler::jumped() {
     work_->jumped();
 }
-std::size_t Desk::waiting() const {
+std::size_t ApiHandler::waiting() const {
     return work_->waiting();
 }
 

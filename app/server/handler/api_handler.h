@@ -14,7 +14,7 @@
 
 namespace maqueta::app {
 
-// The cluster behind a desk: the history of a headless run, or the one of the window's player.
+// The cluster behind a handler: the history of a headless run, or the one of the window's player.
 class ServedCluster {
 public:
     virtual ~ServedCluster() = default;
@@ -33,13 +33,13 @@ public:
     virtual Time time() const { return Time::Runs; }
 };
 
-class Desk {
+class ApiHandler {
 public:
-    // Both must outlive the desk.
-    Desk(ServedCluster& cluster, ResponseWriter& writer);
-    ~Desk();
-    Desk(const Desk&) = delete;
-    Desk& operator=(const Desk&) = delete;
+    // Both must outlive the handler.
+    ApiHandler(ServedCluster& cluster, ResponseWriter& writer);
+    ~ApiHandler();
+    ApiHandler(const ApiHandler&) = delete;
+    ApiHandler& operator=(const ApiHandler&) = delete;
 
     void ask(RequestNumber number, HttpRequest request);
     void forget(RequestNumber number);

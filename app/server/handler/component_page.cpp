@@ -44,9 +44,9 @@ Json tableOf(const Json& objects) {
 
 } // namespace
 
-HttpResponse componentPage(const Understood& asked, const WorldAround& around) {
+HttpResponse componentPage(const RequestInfo& asked, const WorldBackend& backend) {
     Json objects = Json::array();
-    for (const ComponentHealth& health : around.components())
+    for (const ComponentHealth& health : backend.components())
         if (asked.route.name.empty() || asked.route.name == health.name)
             objects.push_back(objectOf(health));
     if (objects.empty())

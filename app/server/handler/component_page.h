@@ -7,6 +7,6 @@
 
 namespace maqueta::app {
 
-HttpResponse componentPage(const Understood& asked, const WorldAround& around);
+HttpResponse componentPage(const RequestInfo& asked, const WorldBackend& backend);
 
 } // namespace maqueta::app

@@ -1,5 +1,5 @@
 // Writes that a client repeats every few seconds to keep a Lease. They follow the client's clock,
-// which runs on while the cluster's stands or goes through its past, so the desk answers some of
+// which runs on while the cluster's stands or goes through its past, so the handler answers some of
 // them without storing them.
 #pragma once
 

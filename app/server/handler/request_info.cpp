@@ -1,16 +1,16 @@
 #include "app/server/handler/request_info.h"
 
 #include "api/serving/failures.h"
-#include "app/server/handler/body.h"
 #include "app/server/discovery/discovery_pages.h"
 #include "app/server/discovery/open_api.h"
+#include "app/server/handler/body.h"
 #include "app/server/handler/reviews.h"
 
 namespace maqueta::app {
 namespace {
 
-Understood page(HttpResponse response) {
-    Understood result;
+RequestInfo page(HttpResponse response) {
+    RequestInfo result;
     result.page = std::move(response);
     return result;
 }
@@ -52,7 +52,7 @@ api::Failure strictFailure(const api::http::Resource& resource, const std::strin
 }
 
 // The body, and what is said about members that stand in it twice.
-std::optional<api::Failure> takeBody(const HttpRequest& http, Understood& asked) {
+std::optional<api::Failure> takeBody(const HttpRequest& http, RequestInfo& asked) {
     auto body = readBody(http.body, headerText(http, "Content-Type"), asked.resource.kindName);
     if (auto* failure = std::get_if<api::Failure>(&body)) return std::move(*failure);
     Body& read = std::get<Body>(body);
@@ -85,7 +85,7 @@ bool leadsIntoContainers(const api::http::Route& route) {
                                    way == "portforward" || way == "proxy");
 }
 
-Understood forKubelet(Understood asked, const store::Table& objects) {
+RequestInfo forKubelet(RequestInfo asked, const store::Table& objects) {
     const api::http::Route& route = asked.route;
     asked.page = failureResponse(api::badRequest(
         "no program runs in the containers of this model, so \"" + route.sub + "\" leads nowhere"));
@@ -93,15 +93,16 @@ Understood forKubelet(Understood asked, const store::Table& objects) {
     auto container = containerFor(asked.url, route, objects);
     if (const auto* failure = std::get_if<api::Failure>(&container))
         return page(failureResponse(*failure));
-    asked.what = Understood::What::Kubelet;
+    asked.what = RequestInfo::What::Kubelet;
     asked.container = std::get<PodContainer>(std::move(container));
     return asked;
 }
 
 } // namespace
 
-Understood understand(const HttpRequest& http, const store::Table& objects, std::int64_t unixNow) {
-    Understood asked;
+RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
+                         std::int64_t unixNow) {
+    RequestInfo asked;
     asked.url = api::http::parseUrl(http.target);
     const auto accepted = acceptedBy(headerText(http, "Accept"));
     if (!accepted) return page(failureResponse(notAcceptable()));
@@ -128,7 +129,7 @@ Understood understand(const HttpRequest& http, const store::Table& objects, std:
         asked.page = failureResponse(withDetails(api::noSuchResource()));
         const bool health = http.method == "GET" && route->group.empty() &&
                             route->plural == "componentstatuses" && route->sub.empty();
-        if (health) asked.what = Understood::What::Health;
+        if (health) asked.what = RequestInfo::What::Health;
         return asked;
     }
     asked.resource = *resource;
@@ -145,13 +146,13 @@ Understood understand(const HttpRequest& http, const store::Table& objects, std:
     }
     asked.request = std::get<base::Ref<api::Request>>(std::move(made));
     const bool watches = route->watch || asked.url.flag("watch");
-    asked.what = http.method != "GET" ? Understood::What::Write
-                 : watches            ? Understood::What::Watch
-                                      : Understood::What::Read;
+    asked.what = http.method != "GET" ? RequestInfo::What::Write
+                 : watches            ? RequestInfo::What::Watch
+                                      : RequestInfo::What::Read;
     return asked;
 }
 
-HttpResponse answerTo(const Understood& asked, const api::Response& response,
+HttpResponse answerTo(const RequestInfo& asked, const api::Response& response,
                       const ShownMoment& shown) {
     AnswerStyle style = asked.style;
     style.shown = shown;

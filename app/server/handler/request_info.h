@@ -4,14 +4,14 @@
 
 #include "api/http/request.h"
 #include "app/server/handler/answer.h"
-#include "app/server/transport/http.h"
 #include "app/server/kubelet/pod_container.h"
+#include "app/server/transport/http.h"
 
 #include <optional>
 
 namespace maqueta::app {
 
-struct Understood {
+struct RequestInfo {
     enum class What {
         Page,    // `page` is the answer
         Read,    // the API answers `request`
@@ -34,11 +34,11 @@ struct Understood {
 
 // `objects`: the server's picture, for definitions of custom resources and for roles. `unixNow`: by
 // the client's clock.
-Understood understand(const HttpRequest& http, const store::Table& objects,
-                      std::int64_t unixNow = 0);
+RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
+                         std::int64_t unixNow = 0);
 
 // The answer to a read or a write.
-HttpResponse answerTo(const Understood& asked, const api::Response& response,
+HttpResponse answerTo(const RequestInfo& asked, const api::Response& response,
                       const ShownMoment& shown);
 
 } // namespace maqueta::app

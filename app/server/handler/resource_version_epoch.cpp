@@ -21,14 +21,14 @@ base::Text movedToken(std::string_view token, std::int64_t by) {
     return std::to_string(revision > 0 ? revision + by : revision).append(token.substr(colon));
 }
 
-bool Eras::take(std::int64_t& version) const {
+bool ResourceVersionEpoch::take(std::int64_t& version) const {
     if (version <= 0) return true;
     const bool ours = version / step == base_ / step;
     if (ours) version -= base_;
     return ours;
 }
 
-bool Eras::take(api::Request& request) const {
+bool ResourceVersionEpoch::take(api::Request& request) const {
     const std::string_view token = request.list.continueToken.view();
     if (token.empty()) return take(request.resourceVersion);
     std::int64_t revision = 0;
@@ -38,13 +38,13 @@ bool Eras::take(api::Request& request) const {
     return take(request.resourceVersion);
 }
 
-void Eras::take(base::Json& body) const {
+void ResourceVersionEpoch::take(base::Json& body) const {
     if (base_ == 0 || !body.is_object()) return;
     take(body, "metadata");
     take(body, "preconditions");
 }
 
-void Eras::take(base::Json& tree, const char* part) const {
+void ResourceVersionEpoch::take(base::Json& tree, const char* part) const {
     const auto object = tree.find(part);
     if (object == tree.end() || !object->is_object()) return;
     const auto text = object->find("resourceVersion");

@@ -81,7 +81,8 @@ std::string tokenPart(std::string_view bytes) {
     return text;
 }
 
-// No secret is behind it: nobody outside of the model takes these tokens, and the door has its own.
+// No secret is behind it: nobody outside of the model takes these tokens, and the server has its
+// own.
 std::string seal(const std::string& text) {
     unsigned char hash[EVP_MAX_MD_SIZE];
     EVP_Digest(text.data(), text.size(), hash, nullptr, EVP_sha256(), nullptr);

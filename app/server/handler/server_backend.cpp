@@ -11,8 +11,8 @@ constexpr network::ProcessId asker{0};
 
 class OneMoment final : public api::ServerOutbox {
 public:
-    OneMoment(const api::ApiServer& server, const Surroundings& around)
-        : server_(server), around_(around) {}
+    OneMoment(const api::ApiServer& server, const ServerBackend& backend)
+        : server_(server), backend_(backend) {}
 
     void tell(const api::ToServer& message) {
         server_.onClient(asker, message, *this);
@@ -21,13 +21,13 @@ public:
     }
     const std::optional<api::ToClient>& answer() const { return answer_; }
 
-    sim::Time now() const override { return around_.now(); }
+    sim::Time now() const override { return backend_.now(); }
     void sendToClient(network::ProcessId client, api::ToClient message, sim::Duration) override {
         if (client == asker && !answer_) answer_ = std::move(message);
     }
     void sendToStore(api::ToStore message) override { questions_.push_back(std::move(message)); }
     bool scrape(const base::Text& node, api::MetricsScrape question) override {
-        auto sample = around_.measure(node, question);
+        auto sample = backend_.measure(node, question);
         if (!sample) return false;
         questions_.push_back(*std::move(sample));
         return true;
@@ -44,21 +44,21 @@ private:
             return server_.onMetrics(*sample, *this);
         const auto* call = std::get_if<store::CallMessage>(&std::get<api::ToStore>(question));
         if (call)
-            server_.onStore(store::AnswerMessage{call->call, around_.ask(*call->request), {}},
+            server_.onStore(store::AnswerMessage{call->call, backend_.ask(*call->request), {}},
                             *this);
     }
 
     api::ApiServer server_;
-    const Surroundings& around_;
+    const ServerBackend& backend_;
     std::vector<Question> questions_;
     std::optional<api::ToClient> answer_;
 };
 
 } // namespace
 
-api::ResponseRef askNow(const api::ApiServer& server, const Surroundings& around,
+api::ResponseRef askNow(const api::ApiServer& server, const ServerBackend& backend,
                         api::RequestRef request) {
-    OneMoment moment(server, around);
+    OneMoment moment(server, backend);
     const std::int64_t wanted = request->resourceVersion;
     moment.tell(api::CallMessage{1, std::move(request)});
     if (const auto* reply =
@@ -68,9 +68,10 @@ api::ResponseRef askNow(const api::ApiServer& server, const Surroundings& around
     return api::refusal(api::tooLargeVersion(wanted, server.picture().revision));
 }
 
-base::Ref<const api::WatchBatch> watchNow(const api::ApiServer& server, const Surroundings& around,
+base::Ref<const api::WatchBatch> watchNow(const api::ApiServer& server,
+                                          const ServerBackend& backend,
                                           base::Ref<const api::WatchOptions> options) {
-    OneMoment moment(server, around);
+    OneMoment moment(server, backend);
     moment.tell(api::WatchStart{1, std::move(options)});
     const auto* message =
         moment.answer() ? std::get_if<api::WatchMessage>(&*moment.answer()) : nullptr;

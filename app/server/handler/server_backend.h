@@ -9,9 +9,9 @@
 namespace maqueta::app {
 
 // What an API server has around it at that moment.
-class Surroundings {
+class ServerBackend {
 public:
-    virtual ~Surroundings() = default;
+    virtual ~ServerBackend() = default;
     virtual sim::Time now() const = 0;
     // What its member of etcd says.
     virtual store::ResponseRef ask(const store::Request& request) const = 0;
@@ -21,11 +21,12 @@ public:
 };
 
 // The answer to a read.
-api::ResponseRef askNow(const api::ApiServer& server, const Surroundings& around,
+api::ResponseRef askNow(const api::ApiServer& server, const ServerBackend& backend,
                         api::RequestRef request);
 // What a watch that begins now is told at once: with a resourceVersion everything that has changed
 // since, without one everything that there is.
-base::Ref<const api::WatchBatch> watchNow(const api::ApiServer& server, const Surroundings& around,
+base::Ref<const api::WatchBatch> watchNow(const api::ApiServer& server,
+                                          const ServerBackend& backend,
                                           base::Ref<const api::WatchOptions> options);
 
 } // namespace maqueta::app

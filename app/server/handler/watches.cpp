@@ -1,7 +1,7 @@
 #include "app/server/handler/watches.h"
 
-#include "api/validation/field_error.h"
 #include "api/serving/operation.h"
+#include "api/validation/field_error.h"
 
 #include <algorithm>
 #include <charconv>
@@ -42,7 +42,7 @@ base::Ref<api::WatchOptions> optionsOf(const api::Request& request) {
 
 } // namespace
 
-void Watches::begin(RequestNumber number, Understood asked, const Moment& moment) {
+void Watches::begin(RequestNumber number, RequestInfo asked, const Moment& moment) {
     HttpResponse open;
     open.goesOn = true;
     writer_.respond(number, std::move(open));
@@ -62,7 +62,7 @@ void Watches::begin(RequestNumber number, Understood asked, const Moment& moment
     watch.asked = std::move(asked);
 
     watch.told = watch.options->resourceVersion;
-    const auto batch = watchNow(moment.server, moment.around, watch.options);
+    const auto batch = watchNow(moment.server, moment.backend, watch.options);
     const auto [at, added] = watches_.insert_or_assign(number, std::move(watch));
     takeBatch(number, at->second, *batch, moment);
     if (initial && watches_.contains(number))
@@ -82,7 +82,7 @@ void Watches::tell(const Moment& moment) {
         if (newest <= kept.told) continue;
         auto since = base::makeRef<api::WatchOptions>(*kept.options);
         since->resourceVersion = kept.told;
-        takeBatch(number, kept, *watchNow(moment.server, moment.around, since), moment);
+        takeBatch(number, kept, *watchNow(moment.server, moment.backend, since), moment);
     }
 }
 

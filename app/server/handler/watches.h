@@ -2,8 +2,8 @@
 // moved on.
 #pragma once
 
-#include "app/server/handler/server_backend.h"
 #include "app/server/handler/request_info.h"
+#include "app/server/handler/server_backend.h"
 
 #include <map>
 
@@ -16,12 +16,12 @@ public:
     // Everything that depends on the moment: who answers, and how it looks to the clients.
     struct Moment {
         const api::ApiServer& server;
-        const Surroundings& around;
+        const ServerBackend& backend;
         ShownMoment shown;
         std::int64_t clientsNow = 0;
     };
 
-    void begin(RequestNumber number, Understood asked, const Moment& moment);
+    void begin(RequestNumber number, RequestInfo asked, const Moment& moment);
     void tell(const Moment& moment);
     void forget(RequestNumber number) { watches_.erase(number); }
     // Nobody answers any more: the connections break.
@@ -30,7 +30,7 @@ public:
 
 private:
     struct Watch {
-        Understood asked;
+        RequestInfo asked;
         base::Ref<api::WatchOptions> options;
         std::int64_t told = 0;   // everything up to this version
         std::int64_t endsAt = 0; // by the clients' clock; 0 = when the client wants

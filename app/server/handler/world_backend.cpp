@@ -6,13 +6,13 @@ namespace maqueta::app {
 
 using cluster::ProcessKind;
 
-bool WorldAround::isThere(network::ProcessId id) const {
+bool WorldBackend::isThere(network::ProcessId id) const {
     if (!id.valid()) return false;
     const auto& process = world_.process(id);
     return process.running && !process.paused && world_.plugged(process.machine);
 }
 
-network::ProcessId WorldAround::chosen() const {
+network::ProcessId WorldBackend::chosen() const {
     const network::ProcessId balancer = world_.balancerProcess();
     if (!balancer.valid()) return world_.anyApiServer();
     if (!isThere(balancer)) return {};
@@ -20,7 +20,7 @@ network::ProcessId WorldAround::chosen() const {
     return next.choose();
 }
 
-const api::ApiServer* WorldAround::server(std::string& why) const {
+const api::ApiServer* WorldBackend::server(std::string& why) const {
     for (std::uint32_t i = 0; i < world_.machineCount(); ++i) {
         const cluster::World::Machine& machine = world_.machine({i});
         if (machine.spec.role != cluster::Role::Client || !machine.exists) continue;
@@ -36,7 +36,7 @@ const api::ApiServer* WorldAround::server(std::string& why) const {
     return nullptr;
 }
 
-std::vector<ComponentHealth> WorldAround::components() const {
+std::vector<ComponentHealth> WorldBackend::components() const {
     const network::ProcessId server = chosen();
     if (!isThere(server)) return {};
     const network::MachineId machine = world_.process(server).machine;
@@ -52,12 +52,12 @@ std::vector<ComponentHealth> WorldAround::components() const {
             {"etcd-0", agrees ? "" : "context deadline exceeded"}};
 }
 
-bool WorldAround::kubeletAnswers(const base::Text& node) const {
+bool WorldBackend::kubeletAnswers(const base::Text& node) const {
     const network::MachineId machine = world_.findMachine(node);
     return machine.valid() && isThere(world_.findProcess(machine, ProcessKind::Kubelet));
 }
 
-const node::ContainerRecord* WorldAround::recordOf(const PodContainer& container) const {
+const node::ContainerRecord* WorldBackend::recordOf(const PodContainer& container) const {
     const api::Pod& pod = *container.pod;
     if (!kubeletAnswers(pod.nodeName)) return nullptr;
     const node::PodRecord* record =
@@ -65,7 +65,7 @@ const node::ContainerRecord* WorldAround::recordOf(const PodContainer& container
     return record ? record->find(container.name) : nullptr;
 }
 
-store::ResponseRef WorldAround::ask(const store::Request& request) const {
+store::ResponseRef WorldBackend::ask(const store::Request& request) const {
     const cluster::World::Electorate electorate = world_.electorate();
     if (electorate.leader.valid() && world_.quorum(electorate).holds())
         return world_.member(world_.process(electorate.leader))
@@ -76,8 +76,8 @@ store::ResponseRef WorldAround::ask(const store::Request& request) const {
     return none;
 }
 
-std::optional<api::MetricsSample> WorldAround::measure(const base::Text& node,
-                                                       api::MetricsScrape question) const {
+std::optional<api::MetricsSample> WorldBackend::measure(const base::Text& node,
+                                                        api::MetricsScrape question) const {
     if (!kubeletAnswers(node)) return std::nullopt;
     const network::MachineId machine = world_.findMachine(node);
     const network::ProcessId kubelet = world_.findProcess(machine, ProcessKind::Kubelet);

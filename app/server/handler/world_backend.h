@@ -11,9 +11,9 @@ struct ComponentHealth {
     std::string name, trouble; // no trouble = healthy
 };
 
-class WorldAround final : public Surroundings {
+class WorldBackend final : public ServerBackend {
 public:
-    explicit WorldAround(const cluster::World& world) : world_(world) {}
+    explicit WorldBackend(const cluster::World& world) : world_(world) {}
 
     // The API server that the load balancer would choose; nullptr when nobody would answer. Then
     // `why` says what a client sees.

@@ -45,7 +45,7 @@ base::Json exitStatus(int code) {
             {"details", {{"causes", base::Json::array({cause})}}}};
 }
 
-ProgramOutput runCommand(const Understood& asked, ServedCluster& cluster) {
+ProgramOutput runCommand(const RequestInfo& asked, ServedCluster& cluster) {
     constexpr int notFound = 127;
     std::vector<std::string> command;
     for (const auto& [name, value] : asked.url.query)
@@ -72,7 +72,7 @@ ProgramOutput onTerminal(const ProgramOutput& output) {
 
 } // namespace
 
-HttpResponse execInPod(const HttpRequest& http, const Understood& asked, ServedCluster& cluster) {
+HttpResponse execInPod(const HttpRequest& http, const RequestInfo& asked, ServedCluster& cluster) {
     const std::string key = headerText(http, "Sec-WebSocket-Key");
     std::string protocol;
     for (const char* known : {"v4.channel.k8s.io", "v5.channel.k8s.io"})

@@ -8,6 +8,6 @@
 
 namespace maqueta::app {
 
-HttpResponse execInPod(const HttpRequest& http, const Understood& asked, ServedCluster& cluster);
+HttpResponse execInPod(const HttpRequest& http, const RequestInfo& asked, ServedCluster& cluster);
 
 } // namespace maqueta::app

@@ -33,7 +33,7 @@ api::Failure noLog(const PodContainer& of, bool previous) {
 
 std::vector<std::string> Logs::read(Reader& reader, const cluster::World& world,
                                     const ShownMoment& shown) {
-    const node::ContainerRecord* record = WorldAround(world).recordOf(reader.of);
+    const node::ContainerRecord* record = WorldBackend(world).recordOf(reader.of);
     reader.over = !record || (record->current.id != reader.run && record->last.id != reader.run);
     if (reader.over) return {};
     const node::Run& run = record->current.id == reader.run ? record->current : record->last;
@@ -62,12 +62,12 @@ std::vector<std::string> Logs::read(Reader& reader, const cluster::World& world,
     return lines;
 }
 
-void Logs::begin(RequestNumber number, const Understood& asked, const cluster::World& world,
+void Logs::begin(RequestNumber number, const RequestInfo& asked, const cluster::World& world,
                  const ShownMoment& shown) {
     const api::http::Url& url = asked.url;
     Reader reader{.of = asked.container, .from = {}, .timestamps = url.flag("timestamps")};
     const bool previous = url.flag("previous");
-    if (const node::ContainerRecord* record = WorldAround(world).recordOf(reader.of)) {
+    if (const node::ContainerRecord* record = WorldBackend(world).recordOf(reader.of)) {
         // While it waits for its restart, the run that has just ended is the previous one.
         const bool waits = record->current.ended(world.now()) && !reader.of.pod->finished();
         reader.run = previous && !waits ? record->last.id : record->current.id;

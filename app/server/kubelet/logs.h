@@ -13,7 +13,7 @@ public:
     explicit Logs(ResponseWriter& writer) : writer_(writer) {}
 
     // With `follow` the answer goes on until the container ends.
-    void begin(RequestNumber number, const Understood& asked, const cluster::World& world,
+    void begin(RequestNumber number, const RequestInfo& asked, const cluster::World& world,
                const ShownMoment& shown);
     void tell(const cluster::World& world, const ShownMoment& shown);
     void forget(RequestNumber number) { followers_.erase(number); }

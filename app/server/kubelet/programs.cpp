@@ -1,7 +1,7 @@
 #include "app/server/kubelet/programs.h"
 
-#include "cluster/load/world_dataplane.h"
 #include "cluster/load/visitors.h"
+#include "cluster/load/world_dataplane.h"
 #include "traffic/names.h"
 
 #include <algorithm>
@@ -18,7 +18,7 @@ using ProgramName = PodProgram::Name;
 // Options that are followed by a value, or that change what is printed. Others are passed over.
 struct ProgramOption {
     ProgramName program;
-    char letter;
+    char entry;
     std::string_view word;
     bool hasValue = true;
 };
@@ -51,17 +51,17 @@ std::pair<const ProgramOption*, std::string> optionIn(ProgramName program,
     }
     for (std::size_t i = 1; i < word.size(); ++i)
         for (const ProgramOption& option : programOptions)
-            if (option.program == program && option.letter == word[i])
+            if (option.program == program && option.entry == word[i])
                 return {&option, word.substr(i + 1)};
     return {};
 }
 
-void takeOption(PodProgram& program, char letter, const std::string& value) {
-    if (letter == 'o' || letter == 'O') program.body = value == "-";
-    if (letter == 'i' || letter == 'I') program.head = true;
-    if (letter == 'I') program.body = false;
-    if (letter == 'w') program.writeOut = value;
-    if (letter != 'm' && letter != 'T') return;
+void takeOption(PodProgram& program, char entry, const std::string& value) {
+    if (entry == 'o' || entry == 'O') program.body = value == "-";
+    if (entry == 'i' || entry == 'I') program.head = true;
+    if (entry == 'I') program.body = false;
+    if (entry == 'w') program.writeOut = value;
+    if (entry != 'm' && entry != 'T') return;
     double seconds = 0;
     std::from_chars(value.data(), value.data() + value.size(), seconds);
     if (seconds > 0 && seconds < 3600)
@@ -99,7 +99,7 @@ ProgramOutput nameOutput(const cluster::World& world, const cluster::RequestLeg&
         return {";; connection timed out; no servers could be reached\n", {}, 1};
     const std::string server = traffic::dnsAddress.text();
     std::string out = "Server:\t\t" + server + "\nAddress:\t" + server + "#53\n\n";
-    const api::Pod& pod = *cluster::RunningGround(world).podNamed(leg.ns, leg.pod);
+    const api::Pod& pod = *cluster::WorldDataplane(world).podNamed(leg.ns, leg.pod);
     const auto ask = [&](const std::string& name, traffic::RecordType type) {
         return traffic::resolve(world.traffic()->known->rules, traffic::resolverOf(pod), name,
                                 type);
@@ -134,8 +134,8 @@ ProgramOutput requestOutput(const PodProgram& program, const cluster::RequestLeg
     };
     const auto inMs = [](sim::Duration time) { return std::to_string(time.ns / 1'000'000); };
     const cluster::RequestAnswer& back = leg[Question::Back];
-    const sim::Duration patience = leg.givesUp - leg.began;
-    const sim::Duration limit = std::min(program.timeLimit.value_or(patience), patience);
+    const sim::Duration timeout = leg.givesUp - leg.began;
+    const sim::Duration limit = std::min(program.timeLimit.value_or(timeout), timeout);
     if (!leg[Question::Where].good)
         return failed(noHost, "Could not resolve host: " + leg.asks,
                       "bad address '" + leg.asks + "'");
@@ -181,7 +181,7 @@ std::optional<PodProgram> readProgram(const std::vector<std::string>& command) {
         auto [option, value] = optionIn(program.name, command[i]);
         if (!option) continue;
         if (option->hasValue && value.empty() && i + 1 < command.size()) value = command[++i];
-        takeOption(program, option->letter, value);
+        takeOption(program, option->entry, value);
     }
     // It enters the journal, which holds text.
     if (to.empty() || std::any_of(to.begin(), to.end(), [](char c) { return c <= ' ' || c > '~'; }))

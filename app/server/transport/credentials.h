@@ -1,5 +1,5 @@
 // What lets a client in and lets it know whom it talks to: a certificate for 127.0.0.1 and a token,
-// both made anew for each door. They exist in memory; only the kubeconfig has the token, too.
+// both made anew for each server. They exist in memory; only the kubeconfig has the token, too.
 #pragma once
 
 #include "base/result.h"

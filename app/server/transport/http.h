@@ -1,4 +1,4 @@
-// What crosses between the door's two sides: bytes and numbers alone. The Listener owns the
+// What crosses between the server's two sides: bytes and numbers alone. The Listener owns the
 // sockets, on a thread of its own; whoever answers lives on the thread of the cluster, whose texts
 // and counts may not leave it.
 #pragma once

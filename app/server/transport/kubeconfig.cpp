@@ -45,7 +45,7 @@ bool isOwnCluster(const Json& entry) {
     });
 }
 
-// Whether all clusters that it leads to are those of such a door.
+// Whether all clusters that it leads to are those of such a server.
 bool isOwnKubeconfig(const std::string& text) {
     const auto documents = manifest::parseYaml(text, {}, manifest::YamlRoot::Map);
     if (!documents || documents->size() != 1) return false;
@@ -84,14 +84,14 @@ base::Status makeOwnFolder(const std::string& path) {
 
 } // namespace
 
-base::Result<std::string> ownKubeconfigPath(const std::string& door) {
+base::Result<std::string> ownKubeconfigPath(const std::string& name) {
     const char* runtime = std::getenv("XDG_RUNTIME_DIR");
     std::error_code none;
     std::string folder = runtime && std::filesystem::is_directory(runtime, none)
                              ? std::string(runtime) + "/maqueta"
                              : "/tmp/maqueta-" + std::to_string(::geteuid());
     if (base::Status made = makeOwnFolder(folder); !made) return made.error();
-    return folder + "/kubeconfig-" + door;
+    return folder + "/kubeconfig-" + name;
 }
 
 base::Status mayReplaceKubeconfig(const std::string& path) {
@@ -125,7 +125,7 @@ Kubeconfig::Kubeconfig(Kubeconfig&& other) noexcept
 
 Kubeconfig::~Kubeconfig() {
     if (path_.empty()) return;
-    // Somebody may have added clusters of their own, and another door may have taken the place.
+    // Somebody may have added clusters of their own, and another server may have taken the place.
     const auto text = document::readPlainFile(path_, largestKubeconfig);
     if (text && text->find(token_) != std::string::npos && isOwnKubeconfig(*text))
         ::unlink(path_.c_str());

@@ -1,5 +1,5 @@
-// The kubeconfig that leads kubectl and other clients to a door. It holds the door's token, so only
-// its owner may read it, and it goes when the door closes.
+// The kubeconfig that leads kubectl and other clients to a server. It holds the server's token, so
+// only its owner may read it, and it goes when the server closes.
 #pragma once
 
 #include "app/server/transport/credentials.h"
@@ -10,8 +10,8 @@
 
 namespace maqueta::app {
 
-// A place of its own in the person's runtime folder, for a door of that name ("6443").
-base::Result<std::string> ownKubeconfigPath(const std::string& door);
+// A place of its own in the person's runtime folder, for a server of that name ("6443").
+base::Result<std::string> ownKubeconfigPath(const std::string& name);
 // Nothing of somebody else's is replaced: an error when there is a file that is neither empty nor
 // one of these.
 base::Status mayReplaceKubeconfig(const std::string& path);

@@ -54,12 +54,12 @@ std::string inOneLine(std::string value) {
 
 } // namespace
 
-class DoorConnection;
+class HttpConnection;
 
 // Everything but thread_ is touched on that thread alone.
-class DoorSockets {
+class ListenerSockets {
 public:
-    DoorSockets(const ListenerOptions& limits, std::string secret, RequestHandler& whoAnswers)
+    ListenerSockets(const ListenerOptions& limits, std::string secret, RequestHandler& whoAnswers)
         : options(limits), token(std::move(secret)), handler(whoAnswers) {}
 
     base::Status open(const Credentials& credentials);
@@ -78,10 +78,10 @@ public:
     }
 
     // For connections.
-    RequestNumber ask(DoorConnection& connection, HttpRequest request);
+    RequestNumber ask(HttpConnection& connection, HttpRequest request);
     void answered(RequestNumber number) { open_.erase(number); }
     void forget(RequestNumber number);
-    void gone(const std::shared_ptr<DoorConnection>& connection) { connections_.erase(connection); }
+    void gone(const std::shared_ptr<HttpConnection>& connection) { connections_.erase(connection); }
     bool isOwnHost(std::string_view host) const;
 
     const ListenerOptions options;
@@ -93,21 +93,21 @@ private:
 
     std::uint16_t port_ = 0;
     RequestNumber last_ = 0;
-    std::map<RequestNumber, DoorConnection*> open_;
+    std::map<RequestNumber, HttpConnection*> open_;
     // Without the hint of one thread: with it, posts of other threads overtake those of its own.
     asio::io_context context_;
     asio::ssl::context tls_{asio::ssl::context::tls_server};
     Tcp::acceptor acceptor_{context_};
     asio::steady_timer nextTry_{context_};
-    std::set<std::shared_ptr<DoorConnection>> connections_;
+    std::set<std::shared_ptr<HttpConnection>> connections_;
     std::thread thread_;
 };
 
 // One client's connection: a request, its answer, the next request. It reads all the time, also
 // while an answer is under way, because only so it hears that the client has gone.
-class DoorConnection : public std::enable_shared_from_this<DoorConnection> {
+class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
 public:
-    DoorConnection(DoorSockets& sockets, Tcp::socket socket, asio::ssl::context& tls)
+    HttpConnection(ListenerSockets& sockets, Tcp::socket socket, asio::ssl::context& tls)
         : sockets_(sockets), stream_(std::move(socket), tls), deadline_(stream_.get_executor()) {}
 
     void start() {
@@ -236,12 +236,12 @@ private:
                 if (self->state_ == State::Leaving) return error ? self->drain() : self->read();
                 if (error) return self->close();
                 self->input_.append(self->chunk_.data(), size);
-                self->understand();
+                self->parseRequest();
                 self->read();
             });
     }
 
-    void understand() {
+    void parseRequest() {
         while (state_ == State::Reading && !input_.empty()) {
             if (!parser_) {
                 parser_.emplace();
@@ -331,7 +331,7 @@ private:
         }
         state_ = State::Reading;
         setDeadline(sockets_.options.idleTime);
-        understand();
+        parseRequest();
         read();
     }
 
@@ -390,7 +390,7 @@ private:
         });
     }
 
-    DoorSockets& sockets_;
+    ListenerSockets& sockets_;
     asio::ssl::stream<Tcp::socket> stream_;
     asio::steady_timer deadline_;
     State state_ = State::Reading;
@@ -408,7 +408,7 @@ private:
     bool goesOn_ = false;
 };
 
-base::Status DoorSockets::open(const Credentials& credentials) {
+base::Status ListenerSockets::open(const Credentials& credentials) {
     const auto failed = [this](const error_code& error) -> base::Status {
         const base::SentenceFields port{{"port", std::to_string(options.port)}};
         if (error == asio::error::address_in_use)
@@ -435,7 +435,7 @@ base::Status DoorSockets::open(const Credentials& credentials) {
     return {};
 }
 
-void DoorSockets::accept() {
+void ListenerSockets::accept() {
     acceptor_.async_accept([this](const error_code& error, Tcp::socket socket) {
         if (!acceptor_.is_open()) return;
         if (error) {
@@ -447,7 +447,7 @@ void DoorSockets::accept() {
         }
         if (connections_.size() < options.mostConnections) {
             const auto connection =
-                std::make_shared<DoorConnection>(*this, std::move(socket), tls_);
+                std::make_shared<HttpConnection>(*this, std::move(socket), tls_);
             connections_.insert(connection);
             connection->start();
         }
@@ -455,7 +455,7 @@ void DoorSockets::accept() {
     });
 }
 
-void DoorSockets::finish() {
+void ListenerSockets::finish() {
     asio::post(context_, [this] {
         error_code none;
         acceptor_.close(none);
@@ -466,28 +466,28 @@ void DoorSockets::finish() {
     thread_.join(); // when the last connection has gone
 }
 
-RequestNumber DoorSockets::ask(DoorConnection& connection, HttpRequest request) {
+RequestNumber ListenerSockets::ask(HttpConnection& connection, HttpRequest request) {
     const RequestNumber number = ++last_;
     open_.emplace(number, &connection);
     handler.ask(number, std::move(request));
     return number;
 }
 
-void DoorSockets::forget(RequestNumber number) {
+void ListenerSockets::forget(RequestNumber number) {
     if (open_.erase(number) > 0) handler.forget(number);
 }
 
-bool DoorSockets::isOwnHost(std::string_view host) const {
+bool ListenerSockets::isOwnHost(std::string_view host) const {
     const std::string port = ":" + std::to_string(port_);
     return host == "127.0.0.1" + port || boost::beast::iequals(host, "localhost" + port);
 }
 
-Listener::Listener(std::unique_ptr<DoorSockets> sockets) : sockets_(std::move(sockets)) {}
+Listener::Listener(std::unique_ptr<ListenerSockets> sockets) : sockets_(std::move(sockets)) {}
 
 base::Result<std::unique_ptr<Listener>> Listener::open(const ListenerOptions& options,
                                                        const Credentials& credentials,
                                                        RequestHandler& handler) {
-    auto sockets = std::make_unique<DoorSockets>(options, credentials.token, handler);
+    auto sockets = std::make_unique<ListenerSockets>(options, credentials.token, handler);
     if (base::Status opened = sockets->open(credentials); !opened) return opened.error();
     sockets->begin();
     return std::unique_ptr<Listener>(new Listener(std::move(sockets)));
@@ -502,17 +502,17 @@ std::uint16_t Listener::port() const {
 }
 
 void Listener::respond(RequestNumber number, HttpResponse response) {
-    sockets_->tell(number, [response = std::move(response)](DoorConnection& client) mutable {
+    sockets_->tell(number, [response = std::move(response)](HttpConnection& client) mutable {
         client.respond(std::move(response));
     });
 }
 
 void Listener::piece(RequestNumber number, std::string bytes) {
-    sockets_->tell(number, [bytes = std::move(bytes)](DoorConnection& c) { c.piece(bytes); });
+    sockets_->tell(number, [bytes = std::move(bytes)](HttpConnection& c) { c.piece(bytes); });
 }
 
 void Listener::end(RequestNumber number) {
-    sockets_->tell(number, [](DoorConnection& client) { client.end(); });
+    sockets_->tell(number, [](HttpConnection& client) { client.end(); });
 }
 
 } // namespace maqueta::app

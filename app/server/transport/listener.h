@@ -1,4 +1,4 @@
-// The door's sockets: HTTPS on 127.0.0.1, for whoever has the token.
+// The server's sockets: HTTPS on 127.0.0.1, for whoever has the token.
 //
 // Owns them on a thread of its own and knows nothing of Kubernetes but the form of a refusal. What
 // is no request of an invited client ends here and never reaches the handler: another Host, an
@@ -28,7 +28,7 @@ struct ListenerOptions {
     std::chrono::milliseconds idleTime{90'000}; // between two requests, as kube-apiserver
 };
 
-class DoorSockets; // of Boost.Asio, which listener.cpp alone reads
+class ListenerSockets; // of Boost.Asio, which listener.cpp alone reads
 
 class Listener final : public ResponseWriter {
 public:
@@ -47,8 +47,8 @@ public:
     void end(RequestNumber number) override;
 
 private:
-    explicit Listener(std::unique_ptr<DoorSockets> sockets);
-    std::unique_ptr<DoorSockets> sockets_;
+    explicit Listener(std::unique_ptr<ListenerSockets> sockets);
+    std::unique_ptr<ListenerSockets> sockets_;
 };
 
 } // namespace maqueta::app

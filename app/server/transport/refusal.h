@@ -1,5 +1,5 @@
-// What the door says to a request that it does not let in, in the form in which Kubernetes refuses,
-// so that clients print the message.
+// What the server says to a request that it does not let in, in the form in which Kubernetes
+// refuses, so that clients print the message.
 #pragma once
 
 #include "app/server/transport/http.h"

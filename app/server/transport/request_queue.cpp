@@ -4,25 +4,25 @@
 
 namespace maqueta::app {
 
-void Inbox::ask(RequestNumber number, HttpRequest request) {
+void RequestQueue::ask(RequestNumber number, HttpRequest request) {
     put({number, std::move(request)});
 }
 
-void Inbox::forget(RequestNumber number) {
+void RequestQueue::forget(RequestNumber number) {
     put({number, std::nullopt});
 }
 
-void Inbox::put(Letter letter) {
+void RequestQueue::put(Entry entry) {
     {
         const std::lock_guard lock(mutex_);
-        letters_.push_back(std::move(letter));
+        entries_.push_back(std::move(entry));
     }
     wake_();
 }
 
-std::deque<Inbox::Letter> Inbox::take() {
+std::deque<RequestQueue::Entry> RequestQueue::take() {
     const std::lock_guard lock(mutex_);
-    return std::exchange(letters_, {});
+    return std::exchange(entries_, {});
 }
 
 } // namespace maqueta::app

@@ -1,4 +1,4 @@
-// Requests on their way from the listener's thread to the desk's.
+// Requests on their way from the listener's thread to the handler's.
 #pragma once
 
 #include "app/server/transport/http.h"
@@ -10,36 +10,36 @@
 
 namespace maqueta::app {
 
-class Inbox final : public RequestHandler {
+class RequestQueue final : public RequestHandler {
 public:
-    // `wake` is called on the listener's thread whenever something has come: it lets the desk's
+    // `wake` is called on the listener's thread whenever something has come: it lets the handler's
     // thread call deliverTo() soon.
-    explicit Inbox(std::function<void()> wake) : wake_(std::move(wake)) {}
+    explicit RequestQueue(std::function<void()> wake) : wake_(std::move(wake)) {}
 
     void ask(RequestNumber number, HttpRequest request) override;
     void forget(RequestNumber number) override;
 
-    // Hands over what has come until now, in its order. A desk has ask() and forget(), too.
-    template <class AnyDesk>
-    void deliverTo(AnyDesk& desk) {
-        for (Letter& letter : take())
-            if (letter.request)
-                desk.ask(letter.number, *std::move(letter.request));
+    // Hands over what has come until now, in its order. A handler has ask() and forget(), too.
+    template <class Handler>
+    void deliverTo(Handler& handler) {
+        for (Entry& entry : take())
+            if (entry.request)
+                handler.ask(entry.number, *std::move(entry.request));
             else
-                desk.forget(letter.number);
+                handler.forget(entry.number);
     }
 
 private:
-    struct Letter {
+    struct Entry {
         RequestNumber number;
         std::optional<HttpRequest> request; // nullopt: forget it
     };
-    void put(Letter letter);
-    std::deque<Letter> take();
+    void put(Entry entry);
+    std::deque<Entry> take();
 
     std::function<void()> wake_;
     std::mutex mutex_;
-    std::deque<Letter> letters_;
+    std::deque<Entry> entries_;
 };
 
 } // namespace maqueta::app

@@ -6,19 +6,19 @@
 
 namespace maqueta::app {
 
-Bell::Bell() {
+Wakeup::Wakeup() {
     ::sem_init(&semaphore_, 0, 0);
 }
 
-Bell::~Bell() {
+Wakeup::~Wakeup() {
     ::sem_destroy(&semaphore_);
 }
 
-void Bell::ring() {
-    if (!rung_.exchange(true)) ::sem_post(&semaphore_);
+void Wakeup::wake() {
+    if (!woken_.exchange(true)) ::sem_post(&semaphore_);
 }
 
-void Bell::wait(std::chrono::milliseconds most) {
+void Wakeup::wait(std::chrono::milliseconds most) {
     timespec until{};
     ::clock_gettime(CLOCK_MONOTONIC, &until);
     const std::int64_t ns = until.tv_nsec + most.count() * 1'000'000;
@@ -27,7 +27,7 @@ void Bell::wait(std::chrono::milliseconds most) {
     int status = 0;
     do status = ::sem_clockwait(&semaphore_, CLOCK_MONOTONIC, &until);
     while (status != 0 && errno == EINTR);
-    if (status == 0) rung_ = false;
+    if (status == 0) woken_ = false;
 }
 
 } // namespace maqueta::app

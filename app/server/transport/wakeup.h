@@ -8,23 +8,23 @@
 
 namespace maqueta::app {
 
-// May be rung from any thread, and while a signal is handled.
-class Bell {
+// May be woken from any thread, and while a signal is handled.
+class Wakeup {
 public:
-    Bell();
-    ~Bell();
-    Bell(const Bell&) = delete;
-    Bell& operator=(const Bell&) = delete;
+    Wakeup();
+    ~Wakeup();
+    Wakeup(const Wakeup&) = delete;
+    Wakeup& operator=(const Wakeup&) = delete;
 
-    void ring();
-    // Returns when it was rung since the last wait, or after that time.
+    void wake();
+    // Returns when it was woken since the last wait, or after that time.
     void wait(std::chrono::milliseconds most);
-    // Whether it was rung since the last wait.
-    const std::atomic<bool>& rung() const { return rung_; }
+    // Whether it was woken since the last wait.
+    const std::atomic<bool>& woken() const { return woken_; }
 
 private:
     sem_t semaphore_;
-    std::atomic<bool> rung_ = false;
+    std::atomic<bool> woken_ = false;
 };
 
 } // namespace maqueta::app

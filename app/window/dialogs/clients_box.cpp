@@ -74,22 +74,22 @@ ClientsBox::ClientsBox(Session& session, QWidget* parent)
             [this] { QGuiApplication::clipboard()->setText(line_->text()); });
     connect(terminal_, &QPushButton::clicked, this, &ClientsBox::openTerminal);
     connect(stop_, &QPushButton::clicked, this, [this] {
-        if (state_ == State::Open) return session_.closeDoor();
+        if (state_ == State::Open) return session_.closeServer();
         turn(State::Opening);
-        session_.openDoor();
+        session_.openServer();
     });
     connect(close_, &QPushButton::clicked, this, &QDialog::close);
-    connect(&session_, &Session::doorOpened, this,
+    connect(&session_, &Session::serverOpened, this,
             [this](const QString& file, const QString& line) {
                 kubeconfig_ = file;
                 line_->setText(line);
                 line_->setCursorPosition(0);
                 turn(State::Open);
             });
-    connect(&session_, &Session::doorClosed, this,
+    connect(&session_, &Session::serverClosed, this,
             [this](const QString& why) { turn(State::Closed, why); });
     turn(State::Opening);
-    session_.openDoor();
+    session_.openServer();
 }
 
 void ClientsBox::turn(State state, const QString& why) {

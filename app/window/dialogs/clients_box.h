@@ -1,5 +1,5 @@
-// Lets kubectl in: opens the door when it is asked for, and shows the line that leads a shell
-// there. The door stays open when the box is closed, until somebody stops it.
+// Lets kubectl in: opens the server when it is asked for, and shows the line that leads a shell
+// there. The server stays open when the box is closed, until somebody stops it.
 #pragma once
 
 #include "app/session/session.h"

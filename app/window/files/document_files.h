@@ -4,8 +4,8 @@
 
 #include "app/session/session.h"
 #include "app/window/files/autosave.h"
-#include "app/window/preferences/preferences.h"
 #include "app/window/files/recovery_bar.h"
+#include "app/window/preferences/preferences.h"
 
 #include <QProgressDialog>
 #include <QTimer>

@@ -23,9 +23,9 @@
 namespace maqueta::app {
 namespace {
 
-constexpr double copiedPixels = 2; // of a picture on the clipboard, for each of the canvas
-constexpr int patience = 1000;     // ms until a box says how far it is
-constexpr int betweenLooks = 40;   // ms between two looks whether it was cancelled
+constexpr double copiedPixels = 2;    // of a picture on the clipboard, for each of the canvas
+constexpr int progressDelayMs = 1000; // ms until a box says how far it is
+constexpr int betweenLooks = 40;      // ms between two looks whether it was cancelled
 constexpr int leastWidth = 360;
 constexpr int steps = 1000; // of the bar
 
@@ -36,7 +36,7 @@ public:
         : box_(says, PictureSaver::tr("Cancel"), 0, steps, parent) {
         box_.setObjectName(QStringLiteral("exporting"));
         box_.setWindowModality(Qt::WindowModal);
-        box_.setMinimumDuration(patience);
+        box_.setMinimumDuration(progressDelayMs);
         box_.setMinimumWidth(leastWidth);
         auto* bar = new QProgressBar(&box_);
         bar->setTextVisible(false);

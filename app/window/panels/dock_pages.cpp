@@ -33,7 +33,7 @@ std::vector<views::ChartSample> chartSamples(const std::vector<history::Series::
                        .visitsASecond = double(sample.visits) / visited,
                        .lostASecond = double(sample.lostVisits) / visited,
                        .medianMs = sample.median.seconds() * 1000,
-                       .slowestMs = sample.slowest.seconds() * 1000});
+                       .p99Ms = sample.p99.seconds() * 1000});
         before = seconds;
     }
     return out;

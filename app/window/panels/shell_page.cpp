@@ -18,10 +18,10 @@ ShellPage::ShellPage(Session& session, QWidget* parent)
     connect(&pty_, &Pty::ended, this, [this] {
         take("\r\n" + tr("The shell has ended. The next key starts another.").toUtf8() + "\r\n");
     });
-    connect(&session_, &Session::doorOpened, this, [this](const QString& kubeconfig) {
+    connect(&session_, &Session::serverOpened, this, [this](const QString& kubeconfig) {
         if (std::exchange(wanted_, false)) start(kubeconfig);
     });
-    connect(&session_, &Session::doorClosed, this, [this](const QString& why) {
+    connect(&session_, &Session::serverClosed, this, [this](const QString& why) {
         if (std::exchange(wanted_, false)) take(why.toUtf8() + "\r\n");
     });
 }
@@ -39,7 +39,7 @@ void ShellPage::keyPressEvent(QKeyEvent* event) {
 void ShellPage::begin() {
     if (pty_.isRunning() || wanted_) return;
     wanted_ = true;
-    session_.openDoor();
+    session_.openServer();
 }
 
 void ShellPage::start(const QString& kubeconfig) {

@@ -27,7 +27,7 @@ private:
 
     Session& session_;
     Pty pty_;
-    bool wanted_ = false; // as soon as the door is open
+    bool wanted_ = false; // as soon as the server is open
 };
 
 } // namespace maqueta::app

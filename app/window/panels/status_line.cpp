@@ -65,7 +65,7 @@ void StatusLine::setMoment(const Moment& moment, bool hasFile) {
     const auto inMs = [](sim::Duration time) { return qRound(time.seconds() * 1000); };
     figures_.latency->setText(
         visits.median > sim::Duration{}
-            ? tr("median %1 ms · p99 %2 ms").arg(inMs(visits.median)).arg(inMs(visits.slowest))
+            ? tr("median %1 ms · p99 %2 ms").arg(inMs(visits.median)).arg(inMs(visits.p99))
             : QString());
     // To be read by a pointer that rests there.
     if (moment.rests || figures_.workers->underMouse())

@@ -1,8 +1,8 @@
 #include "api/http/request.h"
 
 #include "api/codec/parts.h"
-#include "api/validation/field_error.h"
 #include "api/serving/failures.h"
+#include "api/validation/field_error.h"
 #include "base/base64.h"
 
 #include <algorithm>

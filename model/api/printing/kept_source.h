@@ -2,8 +2,8 @@
 #pragma once
 
 #include "api/codec/parts.h"
-#include "api/printing/print.h"
 #include "api/printing/kept_texts.h"
+#include "api/printing/print.h"
 
 namespace maqueta::api::printing {
 

@@ -4,8 +4,8 @@
 #include "api/managed_fields/managers.h"
 #include "api/managed_fields/typed_tree.h"
 #include "api/registry/refusals.h"
-#include "api/registry/update.h"
 #include "api/registry/registry.h"
+#include "api/registry/update.h"
 #include "api/schema/tree.h"
 
 namespace maqueta::api {

@@ -1,12 +1,12 @@
 #include "api/registry/registry.h"
 
+#include "api/admission/quota.h"
+#include "api/admission/service_address.h"
 #include "api/codec/parts.h"
 #include "api/kinds/all.h"
-#include "api/admission/quota.h"
 #include "api/registry/body.h"
 #include "api/registry/refusals.h"
 #include "api/registry/strategy.h"
-#include "api/admission/service_address.h"
 #include "api/validation/validation.h"
 
 namespace maqueta::api {

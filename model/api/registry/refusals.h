@@ -2,8 +2,8 @@
 #pragma once
 
 #include "api/codec/codec.h"
-#include "api/validation/field_error.h"
 #include "api/protocol.h"
+#include "api/validation/field_error.h"
 
 #include <string>
 #include <string_view>

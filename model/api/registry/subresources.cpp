@@ -1,12 +1,12 @@
 #include "api/registry/registry.h"
 
 #include "api/codec/parts.h"
-#include "api/validation/field_error.h"
 #include "api/kinds/all.h"
 #include "api/patching/patch.h"
 #include "api/registry/refusals.h"
 #include "api/registry/strategy.h"
 #include "api/schema/tree.h"
+#include "api/validation/field_error.h"
 
 namespace maqueta::api {
 

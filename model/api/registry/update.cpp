@@ -1,5 +1,6 @@
 #include "api/registry/registry.h"
 
+#include "api/admission/service_address.h"
 #include "api/codec/parts.h"
 #include "api/defaulting/defaults.h"
 #include "api/kinds/all.h"
@@ -10,7 +11,6 @@
 #include "api/registry/strategy.h"
 #include "api/registry/update.h"
 #include "api/schema/tree.h"
-#include "api/admission/service_address.h"
 #include "api/validation/validation.h"
 
 #include <charconv>

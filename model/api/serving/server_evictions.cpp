@@ -1,10 +1,10 @@
 // Evictions: a budget pays first, then the pod says why it goes, then it goes
 // (pkg/registry/core/pod/storage/eviction.go).
 #include "api/kinds/pod.h"
-#include "api/serving/server.h"
 #include "api/serving/budgets.h"
 #include "api/serving/deletion.h"
 #include "api/serving/failures.h"
+#include "api/serving/server.h"
 #include "api/serving/timers.h"
 
 namespace maqueta::api {

@@ -1,8 +1,8 @@
 // Requests for the use of nodes and pods (metrics.k8s.io): the kubelets are asked, and those that
 // answer in time are told.
 #include "api/kinds/node.h"
-#include "api/serving/server.h"
 #include "api/serving/failures.h"
+#include "api/serving/server.h"
 
 #include <algorithm>
 

@@ -2,10 +2,10 @@
 // (apimachinery/pkg/util/validation/field, pkg/apis/core/validation/validation.go).
 #pragma once
 
-#include "api/validation/field_error.h"
 #include "api/meta.h"
-#include "api/validation/name_rules.h"
 #include "api/selectors/selector.h"
+#include "api/validation/field_error.h"
+#include "api/validation/name_rules.h"
 #include "base/json.h"
 
 #include <initializer_list>

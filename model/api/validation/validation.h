@@ -6,8 +6,8 @@
 // nothing is wrong.
 #pragma once
 
-#include "api/validation/field_error.h"
 #include "api/object.h"
+#include "api/validation/field_error.h"
 #include "base/json.h"
 
 namespace maqueta::api {

@@ -1,6 +1,6 @@
 // What hands do to the hardware, and how a request reaches the person's own process.
-#include "cluster/trace/beat_text.h"
 #include "cluster/parts.h"
+#include "cluster/trace/beat_text.h"
 
 #include <algorithm>
 

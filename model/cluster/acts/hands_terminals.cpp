@@ -2,8 +2,8 @@
 // its own, so that a drain that a budget blocks holds up nothing else. What is typed at once after
 // a command is meant to follow it (apply, then scale) and waits for its end in the same terminal.
 #include "cluster/acts/hands.h"
-#include "cluster/parts.h"
 #include "cluster/machines/supervisor.h"
+#include "cluster/parts.h"
 
 #include <cassert>
 

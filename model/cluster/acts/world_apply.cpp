@@ -1,9 +1,9 @@
 // Interventions: each checks first, and only then changes the world.
 #include "api/validation/name_rules.h"
 #include "base/recover.h"
+#include "cluster/load/visits.h"
 #include "cluster/outboxes.h"
 #include "cluster/parts.h"
-#include "cluster/load/visits.h"
 
 namespace maqueta::cluster {
 namespace {

@@ -2,8 +2,8 @@
 // "Restoring an etcd cluster"): stop every API server, rebuild every member's data from the same
 // file, start etcd, then the API servers, then everybody who remembers something (scheduler,
 // controller manager, kubelets).
-#include "cluster/trace/beat_text.h"
 #include "cluster/parts.h"
+#include "cluster/trace/beat_text.h"
 
 #include "api/kinds/pod.h"
 

@@ -1,7 +1,7 @@
 // What comes to the snapshot shelf: a picture of the store that a member saves, or a file.
-#include "cluster/trace/beat_text.h"
-#include "cluster/parts.h"
 #include "cluster/etcd/snapshot_bytes.h"
+#include "cluster/parts.h"
+#include "cluster/trace/beat_text.h"
 
 namespace maqueta::cluster {
 

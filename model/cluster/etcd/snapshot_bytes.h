@@ -2,10 +2,11 @@
 // another day or another run.
 //
 // A line that names the format, a line of JSON about the snapshot (revision, hash, size, keys,
-// cluster, when and where it was saved), the keys with their revisions and objects (api/packing/pack.h),
-// and a checksum of all that. Exact: what is read has the hash of what was written. Bytes that are
-// cut off, altered, of another format version or no snapshot at all are refused with the reason,
-// and whatever they are, reading them takes no more than a small multiple of their size.
+// cluster, when and where it was saved), the keys with their revisions and objects
+// (api/packing/pack.h), and a checksum of all that. Exact: what is read has the hash of what was
+// written. Bytes that are cut off, altered, of another format version or no snapshot at all are
+// refused with the reason, and whatever they are, reading them takes no more than a small multiple
+// of their size.
 #pragma once
 
 #include "base/result.h"

@@ -83,9 +83,9 @@ base::Status checkAim(std::string_view to) {
 }
 
 std::string nameOfAim(std::string_view to) {
-    const auto aim = readAim(to);
-    if (!aim) return std::string(to);
-    return aim->kind == VisitAim::Kind::Service ? aim->second : aim->first;
+    const auto destination = readAim(to);
+    if (!destination) return std::string(to);
+    return destination->kind == VisitAim::Kind::Service ? destination->second : destination->first;
 }
 
 std::vector<std::string_view> splitCalls(std::string_view rest) {
@@ -102,21 +102,22 @@ std::vector<std::string_view> splitCalls(std::string_view rest) {
 }
 
 CallAim readCall(std::string_view to) {
-    CallAim aim;
+    CallAim destination;
     for (const auto& [scheme, port] :
          {std::pair<std::string_view, std::int32_t>{"http://", 80}, {"https://", 443}})
         if (to.starts_with(scheme)) {
             to.remove_prefix(scheme.size());
-            aim.port = port;
+            destination.port = port;
         }
     to = to.substr(0, to.find('/'));
     const std::size_t colon = to.rfind(':');
-    aim.host = to.substr(0, colon);
-    if (colon == std::string_view::npos) return aim;
-    aim.port = 0;
+    destination.host = to.substr(0, colon);
+    if (colon == std::string_view::npos) return destination;
+    destination.port = 0;
     for (const char c : to.substr(colon + 1))
-        if (c >= '0' && c <= '9' && aim.port < 100'000) aim.port = aim.port * 10 + (c - '0');
-    return aim;
+        if (c >= '0' && c <= '9' && destination.port < 100'000)
+            destination.port = destination.port * 10 + (c - '0');
+    return destination;
 }
 
 ServingPod::ServingPod(const api::Pod& pod, network::MachineId on)

@@ -5,8 +5,8 @@
 #pragma once
 
 #include "api/kinds/pod.h"
-#include "cluster/load/followed.h"
 #include "cluster/acts/intervention.h"
+#include "cluster/load/followed.h"
 #include "network/address.h"
 #include "sim/cow.h"
 #include "sim/persistent_map.h"
@@ -154,10 +154,10 @@ struct TrafficState {
     sim::Time charged;
     // How long answers took: since `charged`, and in the stretch before it.
     Latencies latencies;
-    std::optional<sim::Duration> median, slowest; // but for one in a hundred
-    bool looks = false;                           // once a second, while anybody asks for anything
-    std::vector<RequestLeg> request;              // the last one that somebody follows
-    std::uint16_t followed = 0;                   // its number
+    std::optional<sim::Duration> median, p99; // but for one in a hundred
+    bool looks = false;                       // once a second, while anybody asks for anything
+    std::vector<RequestLeg> request;          // the last one that somebody follows
+    std::uint16_t followed = 0;               // its number
 };
 
 // "service/default/web", "ingress/shop.example.com/cart", "name/web.default.svc.cluster.local"

@@ -92,10 +92,10 @@ void Visits::enter(Visit&& visit, const SetVisitors& wish) {
     if (visit.followed != 0) beginLeg(visit, nullptr, visit.entry, nameOfAim(wish.to));
     if (!visit.entry.valid()) return giveUp(std::move(visit));
     const network::MachineId entry = visit.entry;
-    const auto aim = aimOf(wish, entry);
-    tellDoor(visit, aim ? aim->service : nullptr);
-    if (!aim) return end(visit, VisitEnd::Refused, now());
-    visit.passesTo = aim->passesTo;
+    const auto destination = destinationOf(wish, entry);
+    tellDoor(visit, destination ? destination->service : nullptr);
+    if (!destination) return end(visit, VisitEnd::Refused, now());
+    visit.passesTo = destination->passesTo;
     const network::ProcessId balancer = w_.balancerProcess();
     const network::MachineId outside = balancer.valid() ? w_.process(balancer).machine : entry;
     const auto at = carry(outside, entry, now());
@@ -104,14 +104,14 @@ void Visits::enter(Visit&& visit, const SetVisitors& wish) {
         return giveUp(std::move(visit));
     }
     traffic::Client client;
-    if (aim->fromOutside) {
+    if (destination->fromOutside) {
         constexpr network::Ip firstVisitor = network::ip(203, 0, 113, 1);
         client.address = {firstVisitor.value + static_cast<std::uint32_t>(state().rng.below(250))};
     } else {
         client.node = w_.machine(entry).spec.name;
         client.address = w_.machine(entry).ip;
     }
-    send(std::move(visit), client, entry, *aim, *at);
+    send(std::move(visit), client, entry, *destination, *at);
 }
 
 // One of the workers that answer the balancer's checks.
@@ -130,23 +130,24 @@ network::MachineId Visits::entryNode() {
     return nodes.empty() ? network::MachineId() : nodes[state().rng.below(nodes.size())];
 }
 
-std::optional<Visits::Aim> Visits::aimOf(const SetVisitors& wish, network::MachineId entry) const {
+std::optional<Visits::Destination> Visits::destinationOf(const SetVisitors& wish,
+                                                         network::MachineId entry) const {
     const traffic::Rules& rules = w_.traffic_->known->rules;
-    const VisitAim aim = *readAim(wish.to);
-    switch (aim.kind) {
+    const VisitAim destination = *readAim(wish.to);
+    switch (destination.kind) {
     case VisitAim::Kind::Service:
-        if (const traffic::Service* service = rules.find(aim.first, aim.second))
-            return aimAt(*service, entry, 0);
+        if (const traffic::Service* service = rules.find(destination.first, destination.second))
+            return destinationAt(*service, entry, 0);
         return std::nullopt;
     case VisitAim::Kind::Ingress: {
         const auto backend =
-            traffic::backendFor(w_.traffic_->objects, rules, aim.first, aim.second);
+            traffic::backendFor(w_.traffic_->objects, rules, destination.first, destination.second);
         const traffic::Service* service = rules.find(backend.ns, backend.service);
         if (!service) return std::nullopt;
-        const traffic::Gate& gate = w_.traffic_->known->gate;
-        const traffic::Service* controller = rules.find(gate.ns, gate.service);
-        if (!controller) return aimAt(*service, entry, backend.port);
-        std::optional<Aim> way = aimAt(*controller, entry, 0);
+        const traffic::IngressController& ingress = w_.traffic_->known->ingress;
+        const traffic::Service* controller = rules.find(ingress.ns, ingress.service);
+        if (!controller) return destinationAt(*service, entry, backend.port);
+        std::optional<Destination> way = destinationAt(*controller, entry, 0);
         if (way)
             way->passesTo =
                 (service->address.valid() ? service->address.text()
@@ -155,20 +156,20 @@ std::optional<Visits::Aim> Visits::aimOf(const SetVisitors& wish, network::Machi
         return way;
     }
     case VisitAim::Kind::Name: {
-        const auto found = traffic::lookUp(rules, aim.first, traffic::RecordType::A);
+        const auto found = traffic::lookUp(rules, destination.first, traffic::RecordType::A);
         if (found.records.empty()) return std::nullopt;
         const network::Ip ip = network::readIp(found.records.front());
         const traffic::Service* named = rules.at(ip);
         if (named && named->address == ip && !named->endpoints.empty())
-            return aimAt(*named, entry, 0);
+            return destinationAt(*named, entry, 0);
         named = nullptr;
         rules.forEachService([&](const traffic::Service& service) {
             if (named || !service.headless()) return;
             for (const traffic::Endpoint& e : service.endpoints)
                 if (e.address == ip) named = &service;
         });
-        if (named) return aimAt(*named, entry, 0);
-        return Aim{ip, 80, false, nullptr};
+        if (named) return destinationAt(*named, entry, 0);
+        return Destination{ip, 80, false, nullptr};
     }
     }
     return std::nullopt;
@@ -176,18 +177,21 @@ std::optional<Visits::Aim> Visits::aimOf(const SetVisitors& wish, network::Machi
 
 // Where it can be reached from outside the visitors come by its port on the node. Else they enter
 // as a program on the node does, so that every Service can be visited.
-std::optional<Visits::Aim> Visits::aimAt(const traffic::Service& service, network::MachineId entry,
-                                         std::int32_t port) const {
+std::optional<Visits::Destination> Visits::destinationAt(const traffic::Service& service,
+                                                         network::MachineId entry,
+                                                         std::int32_t port) const {
     if (service.ports.empty()) return std::nullopt;
     const traffic::ServicePort* chosen = port == 0 ? &service.ports.front() : nullptr;
     for (const traffic::ServicePort& each : service.ports)
         if (!chosen && each.port == port) chosen = &each;
     if (!chosen) return std::nullopt;
-    if (chosen->nodePort > 0) return Aim{w_.machine(entry).ip, chosen->nodePort, true, &service};
-    if (service.address.valid()) return Aim{service.address, chosen->port, false, &service};
+    if (chosen->nodePort > 0)
+        return Destination{w_.machine(entry).ip, chosen->nodePort, true, &service};
+    if (service.address.valid()) return Destination{service.address, chosen->port, false, &service};
     for (const traffic::Backend& backend : chosen->backends) // headless: the first that is ready
         if (service.endpoints[backend.endpoint].ready)
-            return Aim{service.endpoints[backend.endpoint].address, backend.port, false, &service};
+            return Destination{service.endpoints[backend.endpoint].address, backend.port, false,
+                               &service};
     return std::nullopt;
 }
 
@@ -200,7 +204,7 @@ void Visits::wait(Visit&& visit, Visit::Stage stage, sim::Time at) {
 }
 
 void Visits::giveUp(Visit&& visit) {
-    const sim::Time at = visit.began + visitPatience;
+    const sim::Time at = visit.began + visitTimeout;
     wait(std::move(visit), Visit::Stage::GivesUp, at);
 }
 
@@ -214,7 +218,7 @@ void Visits::goOn(std::uint32_t slot) {
 }
 
 void Visits::end(const Visit& visit, VisitEnd how, sim::Time at) {
-    if (how == VisitEnd::Answered && at > visit.began + visitPatience) how = VisitEnd::TimedOut;
+    if (how == VisitEnd::Answered && at > visit.began + visitTimeout) how = VisitEnd::TimedOut;
     tellEnd(visit, how, at);
     if (visit.group == Visit::nobody) return;
     VisitorGroup& group = state().groups[visit.group];
@@ -321,12 +325,12 @@ void Visits::readRules() {
     const auto before = std::exchange(now.known, traffic::known(now.objects, now.known));
     if (before.get() != now.known.get()) now.names.clear();
     auto older = std::exchange(now.pods, {});
-    const RunningGround ground(w_);
+    const WorldDataplane dataplane(w_);
     now.known->rules.forEachService([&](const traffic::Service& service) {
         for (const traffic::Endpoint& each : service.endpoints) {
             if (now.pods.size() >= mostRemembered) return;
             if (each.target.empty() || now.pods.contains(each.address)) continue;
-            const api::Pod* pod = ground.podAt(each.address, each.target);
+            const api::Pod* pod = dataplane.podAt(each.address, each.target);
             if (!pod) continue;
             const network::MachineId machine = w_.findMachine(pod->nodeName);
             auto old = older.extract(each.address);
@@ -359,7 +363,7 @@ void Visits::charge() {
     if (passed < every) return;
     state().charged = now();
     state().median = state().latencies.percentile(50);
-    state().slowest = state().latencies.percentile(99);
+    state().p99 = state().latencies.percentile(99);
     state().latencies = {};
     writeLogs();
     std::map<base::Text, PodWork>& all = state().work;

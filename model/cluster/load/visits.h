@@ -2,14 +2,14 @@
 // its kube-proxy to a pod, from there to the pods that this one calls, and back.
 #pragma once
 
-#include "cluster/step.h"
 #include "cluster/load/visitors.h"
+#include "cluster/step.h"
 #include "traffic/names.h"
 #include "traffic/route.h"
 
 namespace maqueta::cluster {
 
-inline constexpr sim::Duration visitPatience = sim::seconds(5); // for the whole answer
+inline constexpr sim::Duration visitTimeout = sim::seconds(5); // for the whole answer
 inline constexpr sim::Duration cpuPerAnswer = sim::milliseconds(5);
 
 class Visits final : public StepPart {
@@ -25,7 +25,7 @@ public:
     void look(); // once a second: rules, nodes that fell silent, and what pods used
 
 private:
-    struct Aim {
+    struct Destination {
         network::Ip address;
         std::int32_t port = 0;
         bool fromOutside = false; // by a port of the node, as a load balancer does
@@ -51,15 +51,16 @@ private:
     void planArrival(std::uint32_t group);
     std::int64_t standsFor() const;
     network::MachineId entryNode();
-    std::optional<Aim> aimOf(const SetVisitors& wish, network::MachineId entry) const;
-    std::optional<Aim> aimAt(const traffic::Service& service, network::MachineId entry,
-                             std::int32_t port) const;
+    std::optional<Destination> destinationOf(const SetVisitors& wish,
+                                             network::MachineId entry) const;
+    std::optional<Destination> destinationAt(const traffic::Service& service,
+                                             network::MachineId entry, std::int32_t port) const;
     // One connection of this client.
     traffic::Route routeOf(const traffic::Client& client, network::Ip to,
                            const traffic::Port& port);
     // To one of the pods that answer there; from a machine, at a moment that may lie ahead.
-    void send(Visit&& visit, const traffic::Client& client, network::MachineId from, const Aim& aim,
-              sim::Time at);
+    void send(Visit&& visit, const traffic::Client& client, network::MachineId from,
+              const Destination& destination, sim::Time at);
     void atPod(Visit&& visit);
     void worked(Visit&& visit);
     void ask(Visit&& visit, const ServingPod& pod, network::MachineId from, const CallAim& call);

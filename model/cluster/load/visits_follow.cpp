@@ -2,9 +2,9 @@
 // written down as the visit finds its way, each with the moment at which it is given; a beat tells
 // it then. Of all other visits these functions do nothing.
 #include "api/kinds/pod.h"
-#include "cluster/load/world_dataplane.h"
 #include "cluster/acts/hands.h"
 #include "cluster/load/visits.h"
+#include "cluster/load/world_dataplane.h"
 
 #include <algorithm>
 
@@ -47,7 +47,7 @@ base::Status Visits::follow(const SendRequest& wish) {
     readRules();
     const network::MachineId from = pods.front().machine;
     const node::PodRecord& record = *w_.runtime(from).find(pods.front().uid);
-    const api::Pod* pod = RunningGround(w_).podNamed(record.ns, record.name);
+    const api::Pod* pod = WorldDataplane(w_).podNamed(record.ns, record.name);
     if (!pod || pod->meta.uid != record.uid)
         return hands().refuseTarget(wish.ns, wish.pod, wish.workload);
     state().request.clear();
@@ -79,7 +79,7 @@ void Visits::beginLeg(Visit& visit, const api::Pod* pod, network::MachineId from
     leg.asks = asks;
     if (from.valid()) leg.node = w_.machine(from).spec.name;
     leg.began = now();
-    leg.givesUp = visit.began + visitPatience;
+    leg.givesUp = visit.began + visitTimeout;
     legs.push_back(std::move(leg));
 }
 
@@ -263,7 +263,7 @@ void Visits::tellAllowed(const Visit& visit, const traffic::Client& client,
         return plan(visit, Question::Back, false,
                     {MAQUETA_TEXT("Interventions", "nothing: the packet was dropped"),
                      {{"why", "dropped"}}},
-                    visit.began + visitPatience);
+                    visit.began + visitTimeout);
     }
     if (client.isOnNodeOf(chosen.pod) && !in.empty())
         return plan(visit, Question::Allowed, true,
@@ -290,7 +290,7 @@ void Visits::tellAnswer(const Visit& visit, sim::Time at) {
 // It is on its way to a machine, or from one, that cannot be reached.
 void Visits::tellLost(const Visit& visit, network::MachineId machine) {
     if (!legOf(visit)) return;
-    const sim::Time at = visit.began + visitPatience;
+    const sim::Time at = visit.began + visitTimeout;
     if (!machine.valid())
         return plan(
             visit, Question::Back, false,
@@ -317,7 +317,7 @@ void Visits::tellEnd(const Visit& visit, VisitEnd how, sim::Time at) {
     plan(visit, Question::Back, false,
          {late ? MAQUETA_TEXT("Interventions", "nothing within {seconds}")
                : MAQUETA_TEXT("Interventions", "a refusal"),
-          {{"seconds", lengthText(visitPatience)}, {"why", late ? "late" : "refused"}}},
+          {{"seconds", lengthText(visitTimeout)}, {"why", late ? "late" : "refused"}}},
          at + apart);
     const sim::Time told = std::max(at, (*legOf(visit))[Question::Back].at);
     Visit outer = visit;

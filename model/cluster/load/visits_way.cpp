@@ -1,8 +1,8 @@
 // The way of one visit: from node to node, and from pod to pod.
 #include "api/kinds/pod.h"
 #include "base/hash.h"
-#include "cluster/load/world_dataplane.h"
 #include "cluster/load/visits.h"
+#include "cluster/load/world_dataplane.h"
 
 #include <algorithm>
 
@@ -47,14 +47,14 @@ std::optional<sim::Time> Visits::carry(network::MachineId from, network::Machine
 // client stays with its pod.
 traffic::Route Visits::routeOf(const traffic::Client& client, network::Ip to,
                                const traffic::Port& port) {
-    return traffic::route(RunningGround(w_), client, to, port, [&](std::size_t all, bool sticky) {
+    return traffic::route(WorldDataplane(w_), client, to, port, [&](std::size_t all, bool sticky) {
         return sticky ? base::mix(client.address.value) % all : state().rng.below(all);
     });
 }
 
 void Visits::send(Visit&& visit, const traffic::Client& client, network::MachineId from,
-                  const Aim& aim, sim::Time at) {
-    const traffic::Route way = routeOf(client, aim.address, tcpPort(aim.port));
+                  const Destination& destination, sim::Time at) {
+    const traffic::Route way = routeOf(client, destination.address, tcpPort(destination.port));
     if (!way.drawn) {
         tellWhich(visit, way, nullptr, at);
         if (traffic::isRefused(way.fate)) return end(visit, VisitEnd::Refused, at);
@@ -91,7 +91,7 @@ ServingPodRef Visits::servingPod(const traffic::End& end) const {
 
 bool Visits::refresh(VisitedPod& visited) const {
     const ServingPod& old = *visited.pod;
-    const api::Pod* object = RunningGround(w_).podAt(old.address, old.target);
+    const api::Pod* object = WorldDataplane(w_).podAt(old.address, old.target);
     if (object == old.object.get()) return true;
     if (!object || object->meta.uid != old.object->meta.uid) return false;
     visited.pod = servingPod({object, old.address});
@@ -106,7 +106,7 @@ void Visits::atPod(Visit&& visit) {
     }
     const node::PodRecord* record = w_.runtime(pod.machine).find(pod.pod->object->meta.uid);
     if (!refresh(pod) ||
-        !RunningGround(w_).listens(*pod.pod->object, pod.machine, record, tcpPort(pod.port)))
+        !WorldDataplane(w_).listens(*pod.pod->object, pod.machine, record, tcpPort(pod.port)))
         return end(visit, VisitEnd::Refused, now());
     const std::optional<sim::Time> done = workOff(visit, *record);
     if (!done) return giveUp(std::move(visit));
@@ -120,7 +120,7 @@ std::optional<sim::Time> Visits::workOff(const Visit& visit, const node::PodReco
     PodWork& work = found->second;
     // Those who would give up before their turn cost nothing: so a pod uses no more than its limit,
     // and recovers as soon as fewer come.
-    if (work.freeAt > visit.began + visitPatience) return std::nullopt;
+    if (work.freeAt > visit.began + visitTimeout) return std::nullopt;
     if (isNew && !record.containers.empty()) work.before = record.containers.front().cpuMilli;
     const std::int64_t limit =
         pod.pod->cpuLimit > 0 ? pod.pod->cpuLimit : w_.machine(pod.machine).spec.cpuMilli;
@@ -160,13 +160,14 @@ void Visits::ask(Visit&& visit, const ServingPod& pod, network::MachineId from,
     tellWhere(visit, name, call.host);
     if (name.trouble == NameAnswer::Trouble::Silent) return giveUp(std::move(visit));
     if (name.addresses.empty()) return end(visit, VisitEnd::Refused, name.at);
-    Aim aim{name.addresses[state().rng.below(name.addresses.size())], call.port, false};
-    if (aim.port == 0) {
+    Destination destination{name.addresses[state().rng.below(name.addresses.size())], call.port,
+                            false};
+    if (destination.port == 0) {
         const traffic::Service* service =
-            RunningGround(w_).rulesOf(pod.object->nodeName).at(aim.address);
-        if (service && !service->ports.empty()) aim.port = service->ports.front().port;
+            WorldDataplane(w_).rulesOf(pod.object->nodeName).at(destination.address);
+        if (service && !service->ports.empty()) destination.port = service->ports.front().port;
     }
-    send(std::move(visit), clientOf(pod), from, aim, name.at);
+    send(std::move(visit), clientOf(pod), from, destination, name.at);
 }
 
 Visits::NameAnswer Visits::resolve(const ServingPod& pod, network::MachineId from,
@@ -204,9 +205,9 @@ bool Visits::reachDns(const ServingPod& pod, network::MachineId from, NameAnswer
     out.at = back.value_or(out.at);
     if (!back)
         out.trouble = Trouble::Silent;
-    else if (!RunningGround(w_).listens(*server.pod, machine,
-                                        w_.runtime(machine).find(server.pod->meta.uid),
-                                        {server.port, dnsPort().protocol}))
+    else if (!WorldDataplane(w_).listens(*server.pod, machine,
+                                         w_.runtime(machine).find(server.pod->meta.uid),
+                                         {server.port, dnsPort().protocol}))
         out.trouble = Trouble::NoServer;
     return out.trouble == Trouble::None;
 }

@@ -27,7 +27,7 @@ bool opens(const api::Container& container, const traffic::Port& port) {
 
 } // namespace
 
-const traffic::Rules& RunningGround::rulesOf(std::string_view node) const {
+const traffic::Rules& WorldDataplane::rulesOf(std::string_view node) const {
     const TrafficState& state = *w_.traffic();
     if (state.stale.empty()) return state.known->rules;
     const network::MachineId machine = w_.findMachine(node);
@@ -35,11 +35,11 @@ const traffic::Rules& RunningGround::rulesOf(std::string_view node) const {
     return (stale != state.stale.end() ? stale->second.known : state.known)->rules;
 }
 
-const traffic::Policies& RunningGround::policies() const {
+const traffic::Policies& WorldDataplane::policies() const {
     return w_.traffic()->known->policies;
 }
 
-api::Text RunningGround::nodeAt(network::Ip address) const {
+api::Text WorldDataplane::nodeAt(network::Ip address) const {
     for (std::uint32_t i = 0; i < w_.machineCount(); ++i) {
         const World::Machine& m = w_.machine({i});
         if (m.ip == address && m.exists) return m.spec.name;
@@ -47,12 +47,12 @@ api::Text RunningGround::nodeAt(network::Ip address) const {
     return {};
 }
 
-const api::Pod* RunningGround::podNamed(std::string_view ns, std::string_view name) const {
+const api::Pod* WorldDataplane::podNamed(std::string_view ns, std::string_view name) const {
     const auto* entry = w_.traffic()->objects.find(api::keyOf(api::Kind::Pod, ns, name));
     return entry ? &api::objectAs<api::Pod>(*entry->value) : nullptr;
 }
 
-const api::Pod* RunningGround::podAt(network::Ip address, std::string_view target) const {
+const api::Pod* WorldDataplane::podAt(network::Ip address, std::string_view target) const {
     const auto& known = w_.traffic()->pods;
     if (const auto found = known.find(address);
         found != known.end() && found->second->target == target)
@@ -66,7 +66,7 @@ const api::Pod* RunningGround::podAt(network::Ip address, std::string_view targe
     return nullptr;
 }
 
-const api::Pod* RunningGround::podOnNode(std::string_view node, const traffic::Port& port) const {
+const api::Pod* WorldDataplane::podOnNode(std::string_view node, const traffic::Port& port) const {
     const network::MachineId machine = w_.findMachine(node);
     if (!machine.valid()) return nullptr;
     for (const auto& record : w_.runtime(machine).pods()) {
@@ -82,14 +82,14 @@ const api::Pod* RunningGround::podOnNode(std::string_view node, const traffic::P
     return nullptr;
 }
 
-bool RunningGround::listens(const api::Pod& pod, const traffic::Port& port) const {
+bool WorldDataplane::listens(const api::Pod& pod, const traffic::Port& port) const {
     const network::MachineId machine = w_.findMachine(pod.nodeName);
     if (!machine.valid() || !w_.machine(machine).on) return true;
     return listens(pod, machine, w_.runtime(machine).find(pod.meta.uid), port);
 }
 
-bool RunningGround::listens(const api::Pod& pod, network::MachineId machine,
-                            const node::PodRecord* record, const traffic::Port& port) const {
+bool WorldDataplane::listens(const api::Pod& pod, network::MachineId machine,
+                             const node::PodRecord* record, const traffic::Port& port) const {
     if (!record) return false;
     const sim::Time now = w_.localTime(machine);
     for (const api::Container& c : pod.spec->containers) {

@@ -6,9 +6,9 @@
 
 namespace maqueta::cluster {
 
-class RunningGround final : public traffic::Ground {
+class WorldDataplane final : public traffic::Dataplane {
 public:
-    explicit RunningGround(const World& world) : w_(world) {}
+    explicit WorldDataplane(const World& world) : w_(world) {}
 
     const traffic::Rules& rulesOf(std::string_view node) const override;
     const traffic::Policies& policies() const override;

@@ -92,7 +92,7 @@ VisitsPicture Picture::visits(std::string_view name) const {
         if (!name.empty() && each.name != name) continue;
         all.perSecond += each.perSecond;
         all.median = std::max(all.median, each.median.value_or(sim::Duration{}));
-        all.slowest = std::max(all.slowest, each.slowest.value_or(sim::Duration{}));
+        all.p99 = std::max(all.p99, each.p99.value_or(sim::Duration{}));
         all.answeredOfThousand =
             std::min(all.answeredOfThousand, each.answeredOfThousand.value_or(1000));
     }

@@ -6,15 +6,15 @@
 // what the API says.
 #pragma once
 
-#include "cluster/kubectl/drains.h"
 #include "cluster/acts/intervention.h"
-#include "cluster/picture/timeouts.h"
-#include "cluster/picture/queue_picture.h"
 #include "cluster/etcd/quorum.h"
+#include "cluster/kubectl/drains.h"
+#include "cluster/picture/queue_picture.h"
 #include "cluster/picture/shared_list.h"
-#include "cluster/topology.h"
+#include "cluster/picture/timeouts.h"
 #include "cluster/picture/traffic_picture.h"
 #include "cluster/picture/workload_picture.h"
+#include "cluster/topology.h"
 #include "network/address.h"
 #include "sim/time.h"
 
@@ -221,7 +221,7 @@ struct Picture {
     std::string schedulerHolder; // machine, empty = nobody
     std::string controllerManagerHolder;
     bool restoring = false;
-    Patience patience;
+    Timeouts timeouts;
     QueuePicture queue; // of the scheduler in charge
     // Indices of the machines, by name; where it does not fit them they are looked through.
     std::shared_ptr<const std::vector<std::uint32_t>> machineOrder;

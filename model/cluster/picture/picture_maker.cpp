@@ -28,7 +28,7 @@ public:
         picture_.now = w_.now();
         picture_.scope = scope;
         picture_.restoring = w_.restoring();
-        picture_.patience = w_.patience();
+        picture_.timeouts = w_.timeouts();
         machines();
         processes();
         nodes();

@@ -8,13 +8,13 @@ namespace maqueta::cluster {
 
 struct Configuration;
 
-struct Patience {
+struct Timeouts {
     sim::Duration nodeGrace; // --node-monitor-grace-period
     sim::Duration schedulerLease;
     sim::Duration controllerManagerLease;
 
-    friend bool operator==(const Patience&, const Patience&) = default;
+    friend bool operator==(const Timeouts&, const Timeouts&) = default;
 };
-Patience patienceOf(const Configuration& configuration);
+Timeouts timeoutsOf(const Configuration& configuration);
 
 } // namespace maqueta::cluster

@@ -53,7 +53,7 @@ struct VisitorsPicture {
     std::int64_t timedOut = 0;
     std::int64_t refused = 0;
     std::optional<sim::Duration> median;
-    std::optional<sim::Duration> slowest; // but for one in a hundred
+    std::optional<sim::Duration> p99; // but for one in a hundred
     // Of a thousand that ended in the last ten seconds; nothing when none did.
     std::optional<std::int64_t> answeredOfThousand;
 };
@@ -62,7 +62,7 @@ struct VisitorsPicture {
 struct VisitsPicture {
     std::int64_t perSecond = 0;
     std::int64_t answeredOfThousand = 1000; // of those who are served worst
-    sim::Duration median, slowest;          // the same
+    sim::Duration median, p99;              // the same
 };
 
 } // namespace maqueta::cluster

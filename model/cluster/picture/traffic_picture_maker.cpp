@@ -122,7 +122,7 @@ void paintTraffic(const Signs& signs, const traffic::Rules& rules, const Traffic
              .timedOut = group.all.timedOut,
              .refused = group.all.refused,
              .median = group.latencies.percentile(50),
-             .slowest = group.latencies.percentile(99),
+             .p99 = group.latencies.percentile(99),
              .answeredOfThousand =
                  ended > 0 ? std::optional(lately.answered * 1000 / ended) : std::nullopt});
     }

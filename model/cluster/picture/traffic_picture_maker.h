@@ -1,8 +1,8 @@
 // Paints Services and their visitors.
 #pragma once
 
-#include "cluster/picture/picture.h"
 #include "cluster/load/visitors.h"
+#include "cluster/picture/picture.h"
 
 namespace maqueta::cluster {
 

@@ -1,8 +1,8 @@
 // Beats as such, and those that the notes of etcd and of the person become.
+#include "cluster/trace/reporter.h"
 #include "api/system_objects.h"
 #include "api/treatment.h"
 #include "cluster/trace/beat_text.h"
-#include "cluster/trace/reporter.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 // The API server's notes become beats: what a write changed, when a person would name it.
+#include "cluster/picture/workload_picture_maker.h"
 #include "cluster/trace/beat_text.h"
 #include "cluster/trace/reporter.h"
-#include "cluster/picture/workload_picture_maker.h"
 #include "controllers/batch/job_status.h"
 
 #include "api/kinds/deployment.h"
@@ -234,7 +234,7 @@ void Reporter::note(network::ProcessId self, const api::Note& note) {
         if (c.kind == BeatKind::NodeNotReady) {
             if (const auto silence = sinceRenewal(now.meta.name))
                 b.fields.emplace_back(field::silence, silence->wholeSeconds());
-            b.fields.emplace_back(field::patience, w_.patience().nodeGrace.wholeSeconds());
+            b.fields.emplace_back(field::patience, w_.timeouts().nodeGrace.wholeSeconds());
         }
         if (const api::OwnerReference* owner = now.meta.controller())
             b.fields.emplace_back(field::owner, objectText(owner->kind, now.meta.ns, owner->name));
@@ -296,7 +296,7 @@ void Reporter::leaseBeat(network::ProcessId self, const api::LeaseTaken& taken) 
     b.fields.insert(b.fields.end(), {{field::lease, taken.lease.str()}, {field::before, before}});
     if (taken.lease.view() == "kube-controller-manager") {
         b.fields.emplace_back(field::silent, silentNodes());
-        b.fields.emplace_back(field::patience, w_.patience().nodeGrace.wholeSeconds());
+        b.fields.emplace_back(field::patience, w_.timeouts().nodeGrace.wholeSeconds());
     }
     beat(std::move(b));
 }

@@ -7,8 +7,8 @@
 #pragma once
 
 #include "api/protocol.h"
-#include "cluster/trace/beat_field.h"
 #include "cluster/acts/intervention.h"
+#include "cluster/trace/beat_field.h"
 #include "network/address.h"
 #include "network/fabric.h"
 #include "sim/time.h"

@@ -4,8 +4,8 @@
 
 #include "api/metrics/node_metrics.h"
 #include "api/protocol.h"
-#include "cluster/transport/connection.h"
 #include "cluster/trace/trace.h"
+#include "cluster/transport/connection.h"
 #include "network/address.h"
 #include "store/member.h"
 #include "store/protocol.h"

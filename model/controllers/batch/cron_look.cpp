@@ -1,8 +1,8 @@
 #include "controllers/batch/cron_look.h"
 
-#include "api/validation/name_rules.h"
 #include "api/schedule.h"
 #include "api/selectors/selector_json.h"
+#include "api/validation/name_rules.h"
 
 #include <algorithm>
 

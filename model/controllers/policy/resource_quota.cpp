@@ -1,7 +1,7 @@
 #include "controllers/policy/resource_quota.h"
 
-#include "api/kinds/pod.h"
 #include "api/admission/quota.h"
+#include "api/kinds/pod.h"
 #include "controllers/loop/requests.h"
 #include "controllers/loop/step.h"
 

@@ -1,7 +1,7 @@
 #include "controllers/workload/daemon_nodes.h"
 
-#include "api/selectors/matching.h"
 #include "api/names.h"
+#include "api/selectors/matching.h"
 
 #include <algorithm>
 #include <array>

@@ -5,10 +5,10 @@
 // told again only after a long while. So ten pods that start together are one sentence, not ten.
 #pragma once
 
-#include "diagram/text/captions.h"
 #include "diagram/motion/cast.h"
 #include "diagram/motion/film.h"
 #include "diagram/motion/waits.h"
+#include "diagram/text/captions.h"
 
 #include <deque>
 #include <map>
@@ -19,8 +19,8 @@ namespace maqueta::diagram {
 
 class Director {
 public:
-    explicit Director(const cluster::Patience& patience, sim::Time begin = {})
-        : film_(begin), waits_(patience) {}
+    explicit Director(const cluster::Timeouts& timeouts, sim::Time begin = {})
+        : film_(begin), waits_(timeouts) {}
 
     // Records in the order of their seq, not earlier than what the film has; messages only for as
     // long as beats may follow from them. `shown` is the furthest movie time that was displayed.

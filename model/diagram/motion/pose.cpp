@@ -314,7 +314,7 @@ private:
     }
 
     void rings() {
-        Waits waits(m_.picture.patience);
+        Waits waits(m_.picture.timeouts);
         for (const Beat& b : past_) waits.see(b);
         const sim::Time now = m_.film.simulatedAt(m_.movie);
         std::map<Wait::Kind, bool> ends; // asked once: a large cluster has many waits

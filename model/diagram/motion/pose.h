@@ -6,8 +6,8 @@
 // Routine traffic is a quiet, counted flow. Nothing is hidden without a sign.
 #pragma once
 
-#include "diagram/motion/film.h"
 #include "diagram/layout/route.h"
+#include "diagram/motion/film.h"
 #include "diagram/motion/waits.h"
 
 #include <span>

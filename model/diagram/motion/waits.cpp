@@ -67,12 +67,12 @@ void Waits::close(Wait::Kind kind, std::string_view subject, sim::Time at) {
 void Waits::openGrace(std::string_view machine, sim::Time at,
                       std::optional<std::int64_t> sinceRenewal) {
     const sim::Time heard = at - sim::milliseconds(sinceRenewal.value_or(0));
-    open(Wait::Kind::NodeGrace, machine, std::max(heard, firstLook_), patience_.nodeGrace);
+    open(Wait::Kind::NodeGrace, machine, std::max(heard, firstLook_), timeouts_.nodeGrace);
 }
 
 void Waits::openLease(std::string_view lease, sim::Time at) {
     open(Wait::Kind::LeaderLease, lease, at,
-         lease == "kube-scheduler" ? patience_.schedulerLease : patience_.controllerManagerLease);
+         lease == "kube-scheduler" ? timeouts_.schedulerLease : timeouts_.controllerManagerLease);
 }
 
 // A new controller manager knows of no silence before its own time (node_lifecycle_controller.go,
@@ -85,7 +85,7 @@ void Waits::beginGraceAnew(sim::Time at) {
             silent.push_back(w.subject);
     close(Wait::Kind::NodeGrace, {}, at);
     for (const std::string& machine : silent)
-        open(Wait::Kind::NodeGrace, machine, at, patience_.nodeGrace);
+        open(Wait::Kind::NodeGrace, machine, at, timeouts_.nodeGrace);
 }
 
 void Waits::see(const cluster::Beat& beat) {

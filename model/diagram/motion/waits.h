@@ -1,7 +1,7 @@
 // The named waits: moments when the cluster is patient on purpose. Opened and closed by beats; a
 // picture shows each as a ring that empties with the cluster's seconds counting in it.
 //
-// How long they are is the cluster's to say: by its configuration (Patience), or in the beat.
+// How long they are is the cluster's to say: by its configuration (Timeouts), or in the beat.
 #pragma once
 
 #include "cluster/picture/picture.h"
@@ -37,7 +37,7 @@ inline constexpr sim::Duration renewalDue = sim::milliseconds(10'400);
 
 class Waits {
 public:
-    explicit Waits(const cluster::Patience& patience) : patience_(patience) {}
+    explicit Waits(const cluster::Timeouts& timeouts) : timeouts_(timeouts) {}
     void see(const cluster::Beat& beat);
     const std::vector<Wait>& all() const { return all_; }
     // The longest one that still runs and is not yet due at that moment; zero when there is none.
@@ -53,7 +53,7 @@ private:
                    std::optional<std::int64_t> sinceRenewal);
     void beginGraceAnew(sim::Time at);
 
-    cluster::Patience patience_;
+    cluster::Timeouts timeouts_;
     std::vector<Wait> all_;
     sim::Time firstLook_; // of the controller manager in charge: it knows of nothing before
 };

@@ -1,7 +1,7 @@
 #include "node/pod/admission.h"
 
-#include "api/selectors/matching.h"
 #include "api/names.h"
+#include "api/selectors/matching.h"
 
 #include <algorithm>
 

@@ -1,9 +1,9 @@
 #include "scheduler/explain/cluster_input.h"
 
 #include "api/admission/admission.h"
-#include "api/validation/field_error.h"
 #include "api/registry/registry.h"
 #include "api/selectors/selector_json.h"
+#include "api/validation/field_error.h"
 #include "scheduler/explain/input_checks.h"
 
 #include <algorithm>

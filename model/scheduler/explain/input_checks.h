@@ -1,8 +1,8 @@
 // Finds objects in a file that no API server would have stored.
 #pragma once
 
-#include "api/validation/field_error.h"
 #include "api/kinds/pod.h"
+#include "api/validation/field_error.h"
 
 #include <string>
 

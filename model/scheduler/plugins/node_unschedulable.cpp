@@ -1,7 +1,7 @@
 // NodeUnschedulable: a cordoned node takes no pod that does not tolerate being there
 // (pkg/scheduler/framework/plugins/nodeunschedulable).
-#include "api/selectors/matching.h"
 #include "api/names.h"
+#include "api/selectors/matching.h"
 #include "scheduler/plugins/plugins.h"
 
 namespace maqueta::scheduler {

@@ -2,8 +2,8 @@
 // constraints rule nodes out, soft ones rank them; a pod without constraints of its own that
 // belongs to a Service or a workload gets two soft ones
 // (pkg/scheduler/framework/plugins/podtopologyspread).
-#include "api/selectors/matching.h"
 #include "api/names.h"
+#include "api/selectors/matching.h"
 #include "scheduler/framework/logarithm.h"
 #include "scheduler/plugins/plugins.h"
 

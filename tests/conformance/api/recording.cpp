@@ -63,7 +63,7 @@ std::string versionIn(const Json& answer) {
 
 } // namespace
 
-class ApiRecording::Around final : public app::Surroundings {
+class ApiRecording::Around final : public app::ServerBackend {
 public:
     explicit Around(const SmallCluster& cluster) : cluster_(cluster) {}
     sim::Time now() const override { return cluster_.now(); }
@@ -90,7 +90,7 @@ struct ApiRecording::Heard final : app::ResponseWriter {
 };
 
 ApiRecording::ApiRecording()
-    : cluster_(options()), kubelet_(cluster_, "api24"), around_(new Around(cluster_)) {
+    : cluster_(options()), kubelet_(cluster_, "api24"), backend_(new Around(cluster_)) {
     for (const auto& [node, zone] : {std::pair("w1", "z1"), std::pair("w2", "z1"),
                                      std::pair("w3", "z2"), std::pair("w4", "z2")})
         kubelet_.addNode(node, zone);
@@ -155,11 +155,11 @@ HttpRequest ApiRecording::requestIn(const Json& row) const {
     return request;
 }
 
-HttpResponse ApiRecording::watch(app::Understood asked, const std::string& caseId) {
+HttpResponse ApiRecording::watch(app::RequestInfo asked, const std::string& caseId) {
     Heard heard;
     app::Watches watches(heard);
     const auto moment = [&] {
-        return app::Watches::Moment{cluster_.server(), *around_, {cluster_.now(), {}, 0}, 0};
+        return app::Watches::Moment{cluster_.server(), *backend_, {cluster_.now(), {}, 0}, 0};
     };
     watches.begin(1, std::move(asked), moment());
     playScenery(caseId, true);
@@ -168,12 +168,12 @@ HttpResponse ApiRecording::watch(app::Understood asked, const std::string& caseI
 }
 
 HttpResponse ApiRecording::send(const HttpRequest& http, const std::string& caseId) {
-    app::Understood asked = app::understand(http, cluster_.server().picture().table);
-    using What = app::Understood::What;
+    app::RequestInfo asked = app::parseRequest(http, cluster_.server().picture().table);
+    using What = app::RequestInfo::What;
     if (!asked.request) return asked.page;
     if (asked.what == What::Watch) return watch(std::move(asked), caseId);
     const api::ResponseRef answer = asked.what == What::Read
-                                        ? app::askNow(cluster_.server(), *around_, asked.request)
+                                        ? app::askNow(cluster_.server(), *backend_, asked.request)
                                         : cluster_.ask(asked.request);
     const HttpResponse response = app::answerTo(asked, *answer, {cluster_.now(), {}, 0});
     if (asked.what == What::Write) cluster_.runFor(sim::milliseconds(5));

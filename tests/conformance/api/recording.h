@@ -24,7 +24,7 @@ private:
     class Around;
     struct Heard;
     app::HttpResponse send(const app::HttpRequest& request, const std::string& caseId);
-    app::HttpResponse watch(app::Understood asked, const std::string& caseId);
+    app::HttpResponse watch(app::RequestInfo asked, const std::string& caseId);
     void playScenery(const std::string& caseId, bool whileWatching);
     app::HttpRequest requestIn(const base::Json& row) const;
     std::string compare(const base::Json& recorded, const app::HttpResponse& got);
@@ -34,7 +34,7 @@ private:
 
     SmallCluster cluster_;
     ScriptedKubelet kubelet_;
-    std::unique_ptr<Around> around_;
+    std::unique_ptr<Around> backend_;
     Placeholders placeholders_;
     std::string family_; // requests that were sent one right after the other
     std::string beforeWatches_;

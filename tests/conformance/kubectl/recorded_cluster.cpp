@@ -23,10 +23,10 @@ SmallClusterOptions optionsOfRecording() {
 }
 
 void post(SmallCluster& cluster, const std::string& path, const Json& object) {
-    const app::Understood asked =
-        app::understand({.method = "POST", .target = path, .headers = {}, .body = object.dump()},
-                        cluster.server().picture().table);
-    if (asked.what != app::Understood::What::Write || !cluster.ask(asked.request)->ok())
+    const app::RequestInfo asked =
+        app::parseRequest({.method = "POST", .target = path, .headers = {}, .body = object.dump()},
+                          cluster.server().picture().table);
+    if (asked.what != app::RequestInfo::What::Write || !cluster.ask(asked.request)->ok())
         throw std::runtime_error("the scenery is refused: " + object.dump());
 }
 

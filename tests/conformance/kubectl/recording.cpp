@@ -1,8 +1,8 @@
 #include "conformance/kubectl/recording.h"
 
-#include "app/server/transport/wakeup.h"
-#include "app/server/transport/request_queue.h"
 #include "app/server/transport/listener.h"
+#include "app/server/transport/request_queue.h"
+#include "app/server/transport/wakeup.h"
 #include "conformance/kubectl/recorded_cluster.h"
 #include "conformance/kubectl/shell.h"
 #include "conformance/kubectl/small_handler.h"
@@ -60,11 +60,11 @@ void replaceAll(std::string& text, const std::string& what, const std::string& b
 
 class Replay {
 public:
-    Replay(app::Inbox& inbox, app::Bell& bell, app::Listener& listener,
+    Replay(app::RequestQueue& requests, app::Wakeup& wakeup, app::Listener& listener,
            const app::Credentials& credentials)
-        : inbox_(inbox)
-        , bell_(bell)
-        , desk_(cluster_.cluster(), listener)
+        : requests_(requests)
+        , wakeup_(wakeup)
+        , handler_(cluster_.cluster(), listener)
         , home_(std::filesystem::temp_directory_path() /
                 ("maqueta-kubectl-" + std::to_string(::getpid()))) {
         std::filesystem::create_directories(home_ / "tmp");
@@ -128,9 +128,9 @@ private:
         const Clock::time_point now = Clock::now();
         cluster_.runFor(sim::nanoseconds(std::chrono::nanoseconds(now - last_).count()));
         last_ = now;
-        desk_.movedOn();
-        inbox_.deliverTo(desk_);
-        bell_.wait(tick);
+        handler_.movedOn();
+        requests_.deliverTo(handler_);
+        wakeup_.wait(tick);
     }
 
     Said type(ShellCommand command, const Json& row = Json::object()) {
@@ -215,10 +215,10 @@ private:
                 text.erase(at, text.find('\n', at) - at);
     }
 
-    app::Inbox& inbox_;
-    app::Bell& bell_;
+    app::RequestQueue& requests_;
+    app::Wakeup& wakeup_;
     RecordedCluster cluster_;
-    SmallDesk desk_;
+    SmallHandler handler_;
     std::filesystem::path home_;
     std::string server_;
     Names names_;
@@ -231,13 +231,13 @@ private:
 
 std::string replayKubectl(const KubectlRows& rows,
                           const std::function<void(const CaseResult&)>& tell) {
-    app::Bell bell;
-    app::Inbox inbox([&bell] { bell.ring(); });
+    app::Wakeup wakeup;
+    app::RequestQueue requests([&wakeup] { wakeup.wake(); });
     const auto credentials = app::makeCredentials();
     if (!credentials) return credentials.error().text();
-    const auto listener = app::Listener::open({.port = 0}, *credentials, inbox);
+    const auto listener = app::Listener::open({.port = 0}, *credentials, requests);
     if (!listener) return listener.error().text();
-    Replay replay(inbox, bell, **listener, *credentials);
+    Replay replay(requests, wakeup, **listener, *credentials);
     const std::string client = replay.versionOfClient();
     if (client.empty()) return "there is no kubectl on this machine";
     std::fprintf(stderr, "%s\n", client.c_str());

@@ -14,7 +14,7 @@ namespace maqueta::tests {
 using KubectlRows = std::map<int, base::Json>;
 
 // Types them in their order. `tell` hears of each that has a recorded answer. An error when there
-// is no kubectl, or when the door does not open.
+// is no kubectl, or when the server does not open.
 std::string replayKubectl(const KubectlRows& rows,
                           const std::function<void(const CaseResult&)>& tell);
 

@@ -4,7 +4,7 @@
 
 namespace maqueta::tests {
 
-class SmallDesk::Around final : public app::Surroundings {
+class SmallHandler::Around final : public app::ServerBackend {
 public:
     explicit Around(const SmallCluster& cluster) : cluster_(cluster) {}
     sim::Time now() const override { return cluster_.now(); }
@@ -45,32 +45,32 @@ void forgetMetrics(app::HttpResponse& page) {
 
 } // namespace
 
-app::ShownMoment SmallDesk::shown() const {
+app::ShownMoment SmallHandler::shown() const {
     const sim::Time now = cluster_.now();
     return {now, sim::seconds(std::time(nullptr) - sim::unixSeconds(now)), 0};
 }
 
-void SmallDesk::ask(app::RequestNumber number, const app::HttpRequest& http) {
+void SmallHandler::ask(app::RequestNumber number, const app::HttpRequest& http) {
     const std::int64_t unixNow = std::time(nullptr);
-    app::Understood asked = app::understand(http, cluster_.server().picture().table, unixNow);
-    using What = app::Understood::What;
+    app::RequestInfo asked = app::parseRequest(http, cluster_.server().picture().table, unixNow);
+    using What = app::RequestInfo::What;
     if (!asked.request) {
         if (http.target.starts_with("/apis?") || http.target == "/apis") forgetMetrics(asked.page);
         return writer_.respond(number, std::move(asked.page));
     }
-    const Around around(cluster_);
+    const Around backend(cluster_);
     if (asked.what == What::Watch)
         return watches_.begin(number, std::move(asked),
-                              {cluster_.server(), around, shown(), unixNow});
+                              {cluster_.server(), backend, shown(), unixNow});
     const api::ResponseRef answer = asked.what == What::Read
-                                        ? app::askNow(cluster_.server(), around, asked.request)
+                                        ? app::askNow(cluster_.server(), backend, asked.request)
                                         : cluster_.ask(asked.request);
     writer_.respond(number, app::answerTo(asked, *answer, shown()));
 }
 
-void SmallDesk::movedOn() {
-    const Around around(cluster_);
-    watches_.tell({cluster_.server(), around, shown(), std::time(nullptr)});
+void SmallHandler::movedOn() {
+    const Around backend(cluster_);
+    watches_.tell({cluster_.server(), backend, shown(), std::time(nullptr)});
 }
 
 } // namespace maqueta::tests

@@ -1,4 +1,4 @@
-// Answers clients before the smallest cluster, as app::Desk does before a whole one.
+// Answers clients before the smallest cluster, as app::ApiHandler does before a whole one.
 #pragma once
 
 #include "app/server/handler/watches.h"
@@ -6,9 +6,9 @@
 
 namespace maqueta::tests {
 
-class SmallDesk {
+class SmallHandler {
 public:
-    SmallDesk(SmallCluster& cluster, app::ResponseWriter& writer)
+    SmallHandler(SmallCluster& cluster, app::ResponseWriter& writer)
         : cluster_(cluster), writer_(writer), watches_(writer) {}
 
     void ask(app::RequestNumber number, const app::HttpRequest& http);

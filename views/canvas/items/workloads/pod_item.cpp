@@ -3,9 +3,9 @@
 #include "diagram/layout/pod_grid.h"
 
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/items/request_item.h"
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/canvas/items/workloads/pod_signs.h"
-#include "views/canvas/items/request_item.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
