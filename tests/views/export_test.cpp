@@ -70,7 +70,7 @@ private Q_SLOTS:
         source.frame.caption.bold = QString::fromStdString(odd) + QChar(0) + QChar(0xd800);
         const QRegularExpression noLetter(R"([\x00-\x08\x0b-\x1f\x7f-\x9f\x{fffe}\x{ffff}])");
         PictureOptions options;
-        options.subject = diagram::Subject::Workloads;
+        options.subject = cluster::Subject::Workloads;
         const QByteArray svg = views::renderSvg(source.frame, options);
         QVERIFY(!textsOf(svg).isEmpty());
         for (const QByteArray& file :

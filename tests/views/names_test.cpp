@@ -24,7 +24,7 @@ class NamesTest : public QObject {
         stage.run(sim::minutes(2));
     }
     // The words of a board at 1366x768; one that is cut has a "!" before it.
-    static QStringList wordsOf(tests::Stage& stage, diagram::Subject subject, bool presenting) {
+    static QStringList wordsOf(tests::Stage& stage, cluster::Subject subject, bool presenting) {
         const auto canvas = tests::openCanvas(stage);
         canvas->resize(presenting ? QSize(1366, 572) : QSize(1310, 500));
         canvas->setPresenting(presenting);
@@ -74,8 +74,8 @@ private Q_SLOTS:
         }
         tests::Stage stage(topology);
         deployWithServices(stage, names, replicas);
-        using enum diagram::Subject;
-        for (const diagram::Subject subject : {ControlPlane, Workloads, Traffic})
+        using enum cluster::Subject;
+        for (const cluster::Subject subject : {ControlPlane, Workloads, Traffic})
             for (const bool presenting : {false, true}) {
                 const QStringList words = wordsOf(stage, subject, presenting);
                 const QString seen = QString("board %1, presenting %2: %3")
@@ -96,7 +96,7 @@ private Q_SLOTS:
         for (int i = 0; i < 20; ++i) names << QString("app-%1").arg(i);
         tests::Stage stage;
         deployWithServices(stage, names, 1);
-        QVERIFY(wordsOf(stage, diagram::Subject::Traffic, true).contains("6 more"));
+        QVERIFY(wordsOf(stage, cluster::Subject::Traffic, true).contains("6 more"));
     }
 };
 

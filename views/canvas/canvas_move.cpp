@@ -20,7 +20,7 @@ CardMoves narrowed(CardMoves moves, double wider) {
 
 QVector<std::pair<QString, QRectF>> CanvasView::movable() const {
     QVector<std::pair<QString, QRectF>> cards;
-    if (subject_ != diagram::Subject::ControlPlane) return cards; // they stand in their rows
+    if (subject_ != cluster::Subject::ControlPlane) return cards; // they stand in their rows
     QVector<Part> parts = selection();
     const Part now = gesture_ == Gesture::None ? current() : pressedPart_;
     const Part card{.kind = Part::Kind::Machine, .machine = now.machine};

@@ -44,7 +44,7 @@ void CanvasScene::setFrame(const Frame& frame) {
 
 void CanvasScene::followRequest() {
     requestPath_.reset();
-    if (layout_.subject != diagram::Subject::Traffic) return;
+    if (layout_.subject != cluster::Subject::Traffic) return;
     const auto leg = diagram::legNow(picture());
     if (!leg) return;
     followed_ = *leg;
@@ -57,7 +57,7 @@ void CanvasScene::follow(const cluster::Picture* before) {
     auto standing = before && isNothing(marks_.dragged) ? diagram::standingOf(*before, picture())
                                                         : diagram::Standing::Other;
     // The band of workloads is as high as they are many.
-    if (layout_.subject != diagram::Subject::ControlPlane &&
+    if (layout_.subject != cluster::Subject::ControlPlane &&
         (standing != diagram::Standing::Same || !diagram::sameWorkloads(*before, picture())))
         standing = diagram::Standing::Other;
     if (standing == diagram::Standing::Other) return relayout();

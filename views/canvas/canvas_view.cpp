@@ -102,11 +102,11 @@ void CanvasView::setPresenting(bool presenting) {
     scene_->setLook(look);
 }
 
-void CanvasView::setSubject(diagram::Subject subject) {
+void CanvasView::setSubject(cluster::Subject subject) {
     if (subject == subject_) return;
     subject_ = subject;
     ofSubject_ = nullptr;
-    if (subject != diagram::Subject::ControlPlane) {
+    if (subject != cluster::Subject::ControlPlane) {
         diagram::LayoutOptions options;
         options.subject = subject;
         ofSubject_ = std::make_shared<const diagram::LayoutOptions>(std::move(options));

@@ -45,8 +45,8 @@ public:
     void setPresenting(bool presenting);
 
     // What the band above the network shows.
-    void setSubject(diagram::Subject subject);
-    diagram::Subject subject() const { return subject_; }
+    void setSubject(cluster::Subject subject);
+    cluster::Subject subject() const { return subject_; }
     // Letters of the picture are so much larger than they are made; 1 = as they are.
     void setTextScale(double scale);
     // Until it is empty again, these parts are bright and the others dimmed.
@@ -208,7 +208,7 @@ private:
     QVector<std::pair<QString, QRectF>> moving_; // where they were
     QVector<QLineF> guides_;
     std::shared_ptr<const diagram::LayoutOptions> preview_;
-    diagram::Subject subject_ = diagram::Subject::ControlPlane;
+    cluster::Subject subject_ = cluster::Subject::ControlPlane;
     // Of the other subjects: what a person moved, they moved on the first.
     std::shared_ptr<const diagram::LayoutOptions> ofSubject_;
     QVector<Part> lit_;

@@ -41,7 +41,7 @@ public:
         if (!s_.layout_.shelf.empty()) single<ShelfItem>("shelf", s_.layout_.shelf);
         single<FleetItem>("fleet", s_.layout_.bounds);
         single<TokensItem>("tokens", s_.layout_.bounds);
-        if (s_.layout_.subject == diagram::Subject::Traffic)
+        if (s_.layout_.subject == cluster::Subject::Traffic)
             single<RequestItem>("request", s_.layout_.bounds);
         if (!s_.layout_.plates.empty()) single<AsksItem>("asks", s_.layout_.bounds);
         single<GlyphsItem>("glyphs", s_.layout_.bounds);

@@ -56,7 +56,7 @@ void drawCaption(Drawing& d, const Caption& caption, const QRectF& strip) {
 diagram::LayoutOptions layoutFor(const Frame& frame, const PictureOptions& options) {
     // People move cards on the board of the control plane alone.
     diagram::LayoutOptions layout;
-    if (options.subject == diagram::Subject::ControlPlane) layout = frame.options();
+    if (options.subject == cluster::Subject::ControlPlane) layout = frame.options();
     layout.legend = options.legend;
     layout.subject = options.subject;
     if (!options.view.isNull()) layout.wider = options.wider;

@@ -23,7 +23,7 @@ struct PictureOptions {
     double pixelRatio =
         1; // of PNG and films: 2 = twice as many pixels each way, up to largestScale
     bool transparent = false; // no ground below the parts
-    diagram::Subject subject = diagram::Subject::ControlPlane;
+    cluster::Subject subject = cluster::Subject::ControlPlane;
     bool legend = true;     // where the whole cluster is drawn
     bool caption = true;    // the strip below, when the frame has a caption
     bool keepStrip = false; // also when it has none: in a film it does not come and go

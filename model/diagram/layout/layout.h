@@ -8,6 +8,7 @@
 #pragma once
 
 #include "cluster/picture/picture.h"
+#include "cluster/picture/subject.h"
 #include "diagram/layout/geometry.h"
 
 #include <array>
@@ -20,8 +21,7 @@ namespace maqueta::diagram {
 
 enum class WorkerLook : std::uint8_t { Cards, Compact, Tiles };
 
-// What the band above the network shows. Workers and the network always stay.
-enum class Subject : std::uint8_t { ControlPlane, Workloads, Traffic };
+using cluster::Subject;
 
 struct LayoutOptions {
     std::map<std::string, Point> positions; // top left corner of a machine's card, by its name

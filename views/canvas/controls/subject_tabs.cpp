@@ -143,7 +143,7 @@ SubjectTabs::SubjectTabs(QWidget* parent)
         row->addWidget(tabs_[i]);
         connect(tabs_[i], &QAbstractButton::clicked, this, [this, i] {
             settle(); // a second click does not take it back
-            Q_EMIT chosen(static_cast<diagram::Subject>(i));
+            Q_EMIT chosen(static_cast<cluster::Subject>(i));
         });
     }
     settle();
@@ -157,7 +157,7 @@ void SubjectTabs::setPicture(const cluster::Picture& picture) {
     tabs_[2]->setState(CanvasText::tr("Traffic"), traffic.says, traffic.news);
 }
 
-void SubjectTabs::setSubject(diagram::Subject subject) {
+void SubjectTabs::setSubject(cluster::Subject subject) {
     subject_ = subject;
     settle();
 }

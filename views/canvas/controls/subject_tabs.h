@@ -38,12 +38,12 @@ class SubjectTabs final : public QWidget {
 public:
     explicit SubjectTabs(QWidget* parent = nullptr);
     void setPicture(const cluster::Picture& picture);
-    void setSubject(diagram::Subject subject);
+    void setSubject(cluster::Subject subject);
     void setTheme(Theme theme);
     void setPresenting(bool presenting);
 
 Q_SIGNALS:
-    void chosen(maqueta::diagram::Subject subject);
+    void chosen(maqueta::cluster::Subject subject);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -52,7 +52,7 @@ private:
     void settle();
 
     std::array<SubjectTab*, 3> tabs_;
-    diagram::Subject subject_ = diagram::Subject::ControlPlane;
+    cluster::Subject subject_ = cluster::Subject::ControlPlane;
     Theme theme_ = Theme::Light;
     bool presenting_ = false;
 };

@@ -100,7 +100,7 @@ void RoadsItem::draw(Drawing& d) {
             drawRoad(d, card.ramp, 6, broken(card.machine) || cutOff(card.machine));
     }
     // The posts of signs: Services and Ingresses are rules beside the road.
-    if (layout.subject == diagram::Subject::Traffic)
+    if (layout.subject == cluster::Subject::Traffic)
         for (const diagram::WorkloadPlate& sign : layout.plates) {
             if (sign.kind == "Visitors") continue;
             const double x = sign.box.x + 22;
@@ -215,7 +215,7 @@ NetworkSign networkSign(const CanvasScene& scene, const Look& look) {
             w = std::max(w, textWidth(look, text, signWords(look)));
         const double h = line * double(sign->lines.size()) + 4;
         // Where requests come in at the left it stands at the right.
-        const double x = layout.subject == diagram::Subject::Traffic
+        const double x = layout.subject == cluster::Subject::Traffic
                              ? b.right() - 18 - w - 2 * aroundSign
                              : b.x() + 18;
         sign->box = {x, b.center().y() - h / 2, w + 2 * aroundSign, h};

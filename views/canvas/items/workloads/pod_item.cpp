@@ -273,7 +273,7 @@ void PodItem::draw(Drawing& d) {
         drawStill(d, pod, style);
     }
     const diagram::LayoutOptions& options = canvas().frame().options();
-    if ((options.subject == diagram::Subject::Traffic || options.onPaper) && !inTray_)
+    if ((options.subject == cluster::Subject::Traffic || options.onPaper) && !inTray_)
         drawTraffic(d, pod);
     if (!d.look().podNamesFit() || slot_.name == diagram::PodName::None) return;
     const bool below = slot_.name == diagram::PodName::Below;

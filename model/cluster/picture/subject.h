@@ -1,0 +1,24 @@
+// A subject is what a picture of the cluster is about. A lesson names one, and the diagram has a
+// layout for each. Those two layers are peers, so the enum stands below both.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+namespace maqueta::cluster {
+
+enum class Subject : std::uint8_t { ControlPlane, Workloads, Traffic };
+
+// Lessons and the command line use these names. They stand in the order of the enum.
+inline constexpr std::array<std::string_view, 3> subjectNames{"control-plane", "workloads",
+                                                              "traffic"};
+
+constexpr std::optional<Subject> subjectNamed(std::string_view name) {
+    for (std::size_t i = 0; i < subjectNames.size(); ++i)
+        if (subjectNames[i] == name) return static_cast<Subject>(i);
+    return std::nullopt;
+}
+
+} // namespace maqueta::cluster
