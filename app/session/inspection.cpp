@@ -1,7 +1,9 @@
 #include "app/session/inspection.h"
 
 #include "api/codec/codec.h"
+#include "api/kinds/kept.h"
 #include "api/treatment.h"
+#include "api/walk.h"
 #include "history/history.h"
 #include "manifest/write_yaml.h"
 #include "traffic/rules.h"
@@ -62,8 +64,9 @@ public:
         switch (out_.part.kind) {
         case Part::Kind::Machine: machine(); break;
         case Part::Kind::Process: process(); break;
-        case Part::Kind::Pod: pod(); break;
-        case Part::Kind::Workload: workload(); break;
+        case Part::Kind::Pod:
+        case Part::Kind::Object: object(out_.part.object); break;
+        case Part::Kind::Visitors: visitors(); break;
         case Part::Kind::Snapshot: snapshot(); break;
         case Part::Kind::Network: network(); break;
         case Part::Kind::Tray: tray(); break;
@@ -97,9 +100,27 @@ private:
         if (newest) out_.because = cluster::causesOf(all, newest->seq);
     }
 
-    void yaml(api::Kind kind, std::string_view ns, std::string_view name) {
+    // The key of a custom object holds the plural of its kind, which its definition may choose
+    // freely. So the object is looked for among those of its group.
+    static const store::KeyValue* stored(const store::Table& table,
+                                         const views::ObjectReference& wanted) {
+        const std::string ns = wanted.ns.toStdString(), name = wanted.name.toStdString();
+        if (wanted.group.isEmpty()) return table.find(api::keyOf(wanted.apiKind(), ns, name));
+        const std::string kind = wanted.kind.toStdString();
+        const store::KeyValue* found = nullptr;
+        api::forEachKey(table, std::string(api::registryPrefix) + wanted.group.toStdString() + "/",
+                        [&](const base::Text&, const store::KeyValue& entry) {
+                            const auto& each = api::objectAs<api::Kept>(*entry.value);
+                            if (each.kindName == kind && each.meta.ns == ns &&
+                                each.meta.name == name)
+                                found = &entry;
+                        });
+        return found;
+    }
+
+    void yaml(const views::ObjectReference& reference) {
         const store::Root root = history_.world().storeRoot();
-        const store::KeyValue* kv = root.table.find(api::keyOf(kind, ns, name));
+        const store::KeyValue* kv = stored(root.table, reference);
         if (!kv) return;
         const auto& object = static_cast<const api::Object&>(*kv->value);
         const base::Json json = api::encodeForApi(object, kv->modRevision);
@@ -143,7 +164,7 @@ private:
         const network::MachineId id = m->id;
         const std::string node = "Node " + name;
         beats([&](const Beat& b) { return b.object == node || b.machine == id; });
-        yaml(api::Kind::Node, {}, name);
+        yaml({.kind = QStringLiteral("Node"), .name = out_.part.machine});
     }
 
     void process() {
@@ -174,11 +195,41 @@ private:
         }
     }
 
-    void pod() {
-        const std::string ns = out_.part.ns.toStdString();
-        const std::string name = out_.part.name.toStdString();
-        out_.title = out_.part.name;
-        out_.subtitle = tr("Pod in %1").arg(out_.part.ns);
+    // Every object has its events and its YAML. The picture knows more about some kinds.
+    void object(const views::ObjectReference& reference) {
+        const std::string ns = reference.ns.toStdString(), name = reference.name.toStdString();
+        out_.title = reference.name;
+        out_.subtitle =
+            ns.empty() ? reference.kind : tr("%1 in %2").arg(reference.kind, reference.ns);
+        if (reference.is(api::Kind::Pod)) {
+            pod(ns, name);
+        } else if (reference.is(api::Kind::Service)) {
+            service(ns, name);
+        } else if (reference.is(api::Kind::Ingress)) {
+            if (const auto* ingress = picture_.ingress(ns, name)) rowsOf(*ingress);
+        } else {
+            workload(reference, ns, name);
+        }
+        const std::string text = reference.text();
+        beats([&](const Beat& b) { return b.object == text; });
+        yaml(reference);
+    }
+
+    void visitors() {
+        out_.title = out_.part.visitors;
+        out_.subtitle = views::CanvasText::tr("Visitors");
+        for (const cluster::VisitorsPicture& v : picture_.visitors)
+            if (q(v.name) == out_.part.visitors) rowsOf(v);
+    }
+
+    void service(const std::string& ns, const std::string& name) {
+        if (const auto* s = picture_.service(ns, name)) rowsOf(*s);
+        const std::string target = "service/" + ns + "/" + name;
+        for (const cluster::VisitorsPicture& v : picture_.visitors)
+            if (v.to == target) rowsOf(v);
+    }
+
+    void pod(const std::string& ns, const std::string& name) {
         for (const cluster::PodPicture& p : picture_.pods) {
             if (p.ns != ns || p.name != name) continue;
             row(tr("Phase"), p.onlyRunning ? tr("unknown to the API, still running") : q(p.phase));
@@ -199,20 +250,15 @@ private:
             row(tr("Created"), clock(p.created));
             trafficRowsOf(p);
         }
-        const std::string object = "Pod " + ns + "/" + name;
-        beats([&](const Beat& b) { return b.object == object; });
         out_.reasons = desk_.reasonsFor(history_, ns, name);
-        yaml(api::Kind::Pod, ns, name);
     }
 
-    void workload() {
-        const std::string ns = out_.part.ns.toStdString();
-        const std::string name = out_.part.name.toStdString();
-        const std::string kind = out_.part.workload.toStdString();
-        out_.title = out_.part.name;
-        out_.subtitle = tr("%1 in %2").arg(out_.part.workload, out_.part.ns);
+    // Any kind may own pods, a custom one too. An object that owns none gets no rows here.
+    void workload(const views::ObjectReference& reference, const std::string& ns,
+                  const std::string& name) {
+        const std::string kind = reference.kind.toStdString();
         for (const cluster::DeploymentPicture& d : picture_.deployments) {
-            if (kind != "Deployment" || d.ns != ns || d.name != name) continue;
+            if (!reference.is(api::Kind::Deployment) || d.ns != ns || d.name != name) continue;
             row(tr("Wanted"), QString::number(d.replicas));
             row(tr("Up to date"), QString::number(d.updated));
             row(tr("Ready"), QString::number(d.ready));
@@ -226,17 +272,7 @@ private:
                 trafficRowsOf(p);
                 break;
             }
-        if (const auto* s = picture_.service(ns, name); s && kind == "Service") rowsOf(*s);
-        if (const auto* i = picture_.ingress(ns, name); i && kind == "Ingress") rowsOf(*i);
-        std::string visited = "service/";
-        visited.append(ns).append("/").append(name);
-        for (const cluster::VisitorsPicture& v : picture_.visitors)
-            if (v.to == visited || (kind == "Visitors" && v.name == name)) rowsOf(v);
-        if (kind == "Visitors") return;
         if (const auto* scaler = picture_.autoscalerOf(kind, ns, name)) rowsOf(*scaler);
-        const std::string object = kind + " " + ns + "/" + name;
-        beats([&](const Beat& b) { return b.object == object; });
-        yaml(api::findKindByWord(kind), ns, name);
     }
     void rowsOf(const cluster::WorkloadPicture& w) {
         if (w.kind == "CronJob") {

@@ -29,10 +29,7 @@ class FilmStory : public PlayerStage {
     static views::PictureOptions aPod(const Player& player) {
         views::PictureOptions options;
         for (const auto& pod : player.history().world().picture().pods)
-            if (pod.workload == "web")
-                options.only = {{.kind = Part::Kind::Pod,
-                                 .ns = QString::fromStdString(pod.ns),
-                                 .name = QString::fromStdString(pod.name)}};
+            if (pod.workload == "web") options.only = {views::objectPart("Pod", pod.ns, pod.name)};
         return options;
     }
 

@@ -1,4 +1,4 @@
-// What the inspector says about traffic.
+// The inspector tells of traffic, and shows any object that a part names.
 #include "app/session/inspection.h"
 #include "stories/story.h"
 #include "test_program.h"
@@ -15,9 +15,18 @@ class InspectionTest : public QObject {
         app::ReasonsDesk desk;
         QStringList rows;
         for (const auto& [name, value] :
-             app::inspect(story_.history(), desk, views::workloadPart(kind, "default", "web")).rows)
+             app::inspect(story_.history(), desk, views::objectPart(kind, "default", "web")).rows)
             rows << name + ": " + value;
         return rows;
+    }
+
+    auto inspected(const views::ObjectReference& object) {
+        app::ReasonsDesk desk;
+        return app::inspect(story_.history(), desk, views::objectPart(object));
+    }
+    void apply(const char* json) {
+        story_.act(cluster::ApplyObjects{.objects = {base::Json::parse(json)}, .title = "more"});
+        story_.run(sim::seconds(5));
     }
 
 private Q_SLOTS:
@@ -33,6 +42,38 @@ private Q_SLOTS:
     }
 
     void aWorkloadSaysWhomItCalls() { QVERIFY(rowsOf("Deployment").contains("Calls: db:5432")); }
+
+    void aConfigMapIsShownWithItsData() {
+        apply(R"({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "web"},
+            "data": {"colour": "teal"}})");
+        const auto facts = inspected({"ConfigMap", "default", "web"});
+        QCOMPARE(facts.title, QString("web"));
+        QCOMPARE(facts.subtitle, QString("ConfigMap in default"));
+        QVERIFY(facts.yaml.contains("colour: teal"));
+        QVERIFY(facts.rows.empty()); // The Deployment and the Service of that name are others.
+        QVERIFY(inspected({"ConfigMap", "kube-system", "web"}).yaml.isEmpty());
+    }
+
+    // Its kind is called as a built-in one is, and nobody could guess its plural.
+    void aCustomObjectIsFoundByItsGroup() {
+        apply(R"({"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
+            "metadata": {"name": "offers.example.com"},
+            "spec": {"group": "example.com", "scope": "Namespaced",
+                "names": {"kind": "Service", "plural": "offers"},
+                "versions": [{"name": "v1", "served": true, "storage": true,
+                    "schema": {"openAPIV3Schema": {"type": "object",
+                        "x-kubernetes-preserve-unknown-fields": true}}}]}})");
+        apply(R"({"apiVersion": "example.com/v1", "kind": "Service", "metadata": {"name": "web"},
+            "spec": {"price": 12}})");
+        const auto facts = inspected({"Service", "default", "web", "example.com"});
+        QVERIFY(facts.yaml.contains("price: 12"));
+        QVERIFY(facts.rows.empty());
+        QVERIFY(inspected({"Service", "default", "web"}).yaml.contains("clusterIP"));
+
+        const auto definition = inspected({"CustomResourceDefinition", {}, "offers.example.com"});
+        QCOMPARE(definition.subtitle, QString("CustomResourceDefinition"));
+        QVERIFY(definition.yaml.contains("plural: offers"));
+    }
 
     void aServiceListsItsEndpointsWithProblemsFirst() {
         story_.act(cluster::PowerOff{"worker-2"});

@@ -194,7 +194,7 @@ private Q_SLOTS:
     void runUntilTheSelectedThingChanges() {
         Player player = running();
         QVERIFY(player.act(scale(4), player.displayed()).ok);
-        const views::Part part = views::workloadPart("Deployment", "default", "web");
+        const views::Part part = views::objectPart("Deployment", "default", "web");
         player.runUntil({.kind = app::Goal::Kind::PartChanges, .part = part});
         ticksToRun(player);
         const auto moment = player.moment();

@@ -87,10 +87,7 @@ private Q_SLOTS:
                  qPrintable(lines[0]));
         QCOMPARE(lines[1], QString("pod/one created"));
         app::ReasonsDesk desk;
-        views::Part pod;
-        pod.kind = views::Part::Kind::Pod;
-        pod.ns = "default";
-        pod.name = "one";
+        const views::Part pod = views::objectPart("Pod", "default", "one");
         const auto facts = app::inspect(story_.history(), desk, pod);
         QCOMPARE(facts.missing.size(), std::size_t{1});
         QCOMPARE(facts.missing[0].field, QString("spec.containers[0].envFrom[0].secretRef.name"));

@@ -79,15 +79,13 @@ private Q_SLOTS:
         QVERIFY(both.width() > 100 && both.height() > 50);
         int pods = 0;
         for (const auto& pod : frame.picture->pods) {
-            const QRectF box = scene.boxOf({.kind = views::Part::Kind::Pod,
-                                            .ns = QString::fromStdString(pod.ns),
-                                            .name = QString::fromStdString(pod.name)});
+            const QRectF box = scene.boxOf(views::objectPart("Pod", pod.ns, pod.name));
             if (!both.contains(box.center())) continue;
             const QString on = QString::fromStdString(
                 frame.picture->machines[static_cast<std::size_t>(pod.machine)].spec.name);
             const views::Part hit = scene.partAt(box.center());
             if (on == QLatin1String("worker-3")) {
-                QVERIFY2(hit.kind != views::Part::Kind::Pod || hit.name != pod.name.c_str(),
+                QVERIFY2(hit.kind != views::Part::Kind::Pod || hit.object.name != pod.name.c_str(),
                          pod.name.c_str());
                 ++pods;
             }

@@ -128,7 +128,7 @@ private Q_SLOTS:
         const QRect row = table->visualRect(model->index(1, 0));
         QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, row.center());
         QCOMPARE(chosen.size(), 1);
-        QCOMPARE(chosen[0][0].value<views::Part>().name, QStringLiteral("held"));
+        QCOMPARE(chosen[0][0].value<views::Part>().object.name, QStringLiteral("held"));
 
         panel.setQueue({}, picture.now); // the one in charge is gone, and its queue with it
         QCOMPARE(model->rowCount(), 0);
@@ -153,7 +153,7 @@ private Q_SLOTS:
 
     void aNodesPointsUnfoldPluginByPlugin() {
         views::Facts facts;
-        facts.part = {.kind = views::Part::Kind::Pod, .ns = "default", .name = "web"};
+        facts.part = views::objectPart("Pod", "default", "web");
         facts.reasons = twoNodes();
         facts.reasons.heading = "Why a";
         facts.reasons.ranked[0].plugins = {{"NodeResourcesFit", "Room left", 4711, 60, 1, 60}};
@@ -176,7 +176,7 @@ private Q_SLOTS:
         QVERIFY(shown("4711") && shown(QStringLiteral("× 1")));
         page.show(facts); // told anew: what was unfolded stays so
         QVERIFY(shown("4711"));
-        facts.part.name = "other";
+        facts.part.object.name = "other";
         page.show(facts);
         QVERIFY(!shown("4711"));
     }

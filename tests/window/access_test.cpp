@@ -92,10 +92,10 @@ private Q_SLOTS:
         const QImage before = view->grab().toImage();
         for (const Part& part : view->parts()) {
             view->setFocusedPart(part);
-            QVERIFY2(
-                view->grab().toImage() != before,
-                qPrintable(
-                    QStringLiteral("%1 %2%3").arg(int(part.kind)).arg(part.machine, part.name)));
+            QVERIFY2(view->grab().toImage() != before,
+                     qPrintable(QStringLiteral("%1 %2%3")
+                                    .arg(int(part.kind))
+                                    .arg(part.machine, part.object.name)));
         }
         view->setFocusedPart({});
         QCOMPARE(view->grab().toImage(), before);

@@ -164,8 +164,8 @@ private Q_SLOTS:
         for (int i = 0; i < 400 && canvas()->hasFocus(); ++i) {
             QTest::keyClick(canvas(), Qt::Key_Tab);
             const Part part = canvas()->focusedPart();
-            seen.insert(part.machine + '/' + part.name + '/' + QString::number(int(part.kind)) +
-                        '/' + QString::number(int(part.process)));
+            seen.insert(part.machine + '/' + part.object.name + '/' +
+                        QString::number(int(part.kind)) + '/' + QString::number(int(part.process)));
         }
         QVERIFY2(seen.size() > 30, std::to_string(seen.size()).c_str());
         QVERIFY(!canvas()->hasFocus()); // no trap
@@ -200,7 +200,7 @@ private Q_SLOTS:
         session().setSpeed(diagram::Pacing::Story, 64);
         session().play();
         QTRY_VERIFY_WITH_TIMEOUT(web()->image == "web:next", waitMs);
-        canvas()->select({views::workloadPart("Deployment", "default", "web")});
+        canvas()->select({views::objectPart("Deployment", "default", "web")});
         key(Qt::Key_U, Qt::ControlModifier | Qt::ShiftModifier);
         QTRY_VERIFY_WITH_TIMEOUT(web()->image == before, waitMs);
         session().pause();

@@ -102,10 +102,7 @@ private:
     }
     views::Part firstPodOf(const std::string& workload) const {
         for (const cluster::PodPicture& pod : picture().pods)
-            if (pod.workload == workload)
-                return {.kind = views::Part::Kind::Pod,
-                        .ns = QString::fromStdString(pod.ns),
-                        .name = QString::fromStdString(pod.name)};
+            if (pod.workload == workload) return views::objectPart("Pod", pod.ns, pod.name);
         return {};
     }
     static QString tipShown() {

@@ -37,8 +37,7 @@ class TrueWordsTest : public QObject {
                   20);
     }
     void inspectPod(const char* name) {
-        Q_EMIT stage_.canvas()->activated(
-            {.kind = views::Part::Kind::Pod, .ns = "default", .name = name});
+        Q_EMIT stage_.canvas()->activated(views::objectPart({"Pod", "default", name}));
     }
     QString inspectorText() const {
         QString all;

@@ -16,7 +16,8 @@ QAccessible::Role roleOf(Part::Kind kind) {
     case Part::Kind::Process: return QAccessible::Indicator;
     case Part::Kind::Pod:
     case Part::Kind::Snapshot:
-    case Part::Kind::Workload: return QAccessible::ListItem;
+    case Part::Kind::Visitors:
+    case Part::Kind::Object: return QAccessible::ListItem;
     case Part::Kind::Tray:
     case Part::Kind::Shelf: return QAccessible::List;
     case Part::Kind::Fault: return QAccessible::AlertMessage;

@@ -31,7 +31,8 @@ void CanvasView::dragSnapshot() {
 
 // It stays where it is: what is dragged is its question.
 void CanvasView::dragPod() {
-    dragPart(QStringLiteral("asks:%1/%2").arg(pressedPart_.ns, pressedPart_.name), [](Drawing& d) {
+    const ObjectReference& pod = pressedPart_.object;
+    dragPart(QStringLiteral("asks:%1/%2").arg(pod.ns, pod.name), [](Drawing& d) {
         d.fill(hexagon({20, 16}, 13), d(Tone::Canvas));
         d.stroke(hexagon({20, 16}, 13), d(Tone::Ink), 1.8);
         d.text({20, 20.5}, QStringLiteral("?"),

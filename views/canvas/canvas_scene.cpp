@@ -204,7 +204,7 @@ bool CanvasScene::shows(const Part& part) const {
     // The machine that it is on, or sits on.
     QString home = part.machine;
     if (part.kind == Part::Kind::Pod) {
-        const std::string ns = part.ns.toStdString(), name = part.name.toStdString();
+        const std::string ns = part.object.ns.toStdString(), name = part.object.name.toStdString();
         for (const cluster::PodPicture& pod : picture().pods)
             if (pod.machine >= 0 && pod.ns == ns && pod.name == name)
                 home = nameOf(static_cast<std::uint32_t>(pod.machine));

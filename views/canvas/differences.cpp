@@ -64,11 +64,7 @@ void pods(const Picture& here, const Picture& there, QVector<Part>& out) {
         const bool same = other != there.pods.end() && key(*other) == key(pod) &&
                           other->look == pod.look &&
                           machineOf(there, *other) == machineOf(here, pod);
-        if (same) continue;
-        Part part{.kind = Part::Kind::Pod};
-        part.ns = q(pod.ns);
-        part.name = q(pod.name);
-        out.push_back(part);
+        if (!same) out.push_back(objectPart("Pod", pod.ns, pod.name));
     }
 }
 

@@ -129,7 +129,10 @@ private:
         for (std::size_t i = 0; i < s_.layout_.plates.size(); ++i) {
             const diagram::WorkloadPlate& plate = s_.layout_.plates[i];
             Part part;
-            if (plate.kind != "Pod") part = workloadPart(plate.kind, plate.ns, plate.name);
+            if (plate.kind == "Visitors")
+                part = visitorsPart(plate.name);
+            else if (plate.kind != "Pod")
+                part = objectPart(plate.kind, plate.ns, plate.name);
             const QString key =
                 QStringLiteral("plate:%1:%2/%3")
                     .arg(toQString(plate.kind), toQString(plate.ns), toQString(plate.name));
@@ -223,7 +226,7 @@ private:
     void gauge() {
         if (!s_.gauge_ || s_.layout_.gauge.empty()) return;
         const cluster::DeploymentPicture& d = s_.picture().deployments[s_.gauge_->deployment];
-        const Part part = workloadPart("Deployment", d.ns, d.name);
+        const Part part = objectPart("Deployment", d.ns, d.name);
         auto* item = keep<GaugeItem>(gaugeKey(s_), [&] { return new GaugeItem(s_, part); });
         item->setGauge(*s_.gauge_);
         item->place(s_.layout_.gauge);
@@ -273,10 +276,8 @@ private:
         // Another cluster, or another branch, gives the same uids to other pods.
         const QString key = (inTray ? QStringLiteral("tray:") : QStringLiteral("pod:")) +
                             toQString(p.ns + "/" + p.name + "/" + p.uid);
-        auto* item = keep<PodItem>(key, [&] {
-            return new PodItem(
-                s_, {.kind = Part::Kind::Pod, .ns = toQString(p.ns), .name = toQString(p.name)});
-        });
+        auto* item =
+            keep<PodItem>(key, [&] { return new PodItem(s_, objectPart("Pod", p.ns, p.name)); });
         item->setSlot(slot, inTray);
         if (!inTray && p.machine >= 0)
             stack(item, Level::Pod, static_cast<std::uint32_t>(p.machine));

@@ -213,7 +213,8 @@ std::string outlinePattern(const char* pattern) {
 
 // As an outline is asked for it: a process by its machine.
 std::string outlineName(const Part& part) {
-    if (part.kind == Part::Kind::Pod) return (part.ns + '/' + part.name).toStdString();
+    if (part.kind == Part::Kind::Pod)
+        return (part.object.ns + '/' + part.object.name).toStdString();
     return part.machine.toStdString();
 }
 

@@ -191,19 +191,19 @@ std::optional<Word> wordOf(cluster::Role role) {
 }
 
 // Kinds without an entry, such as ReplicationController, explain nothing.
-std::optional<Word> wordOfWorkload(const QString& kind) {
-    constexpr std::pair<const char*, Word> words[] = {{"Deployment", Word::Deployment},
-                                                      {"ReplicaSet", Word::ReplicaSet},
-                                                      {"StatefulSet", Word::StatefulSet},
-                                                      {"DaemonSet", Word::DaemonSet},
-                                                      {"Job", Word::Job},
-                                                      {"CronJob", Word::CronJob},
-                                                      {"Service", Word::Service},
-                                                      {"Ingress", Word::Ingress},
-                                                      {"Visitors", Word::Visitors}};
-    for (const auto& [name, word] : words)
-        if (kind == QLatin1String(name)) return word;
-    return {};
+std::optional<Word> wordOf(api::Kind kind) {
+    switch (kind) {
+    case api::Kind::Pod: return Word::Pod;
+    case api::Kind::Deployment: return Word::Deployment;
+    case api::Kind::ReplicaSet: return Word::ReplicaSet;
+    case api::Kind::StatefulSet: return Word::StatefulSet;
+    case api::Kind::DaemonSet: return Word::DaemonSet;
+    case api::Kind::Job: return Word::Job;
+    case api::Kind::CronJob: return Word::CronJob;
+    case api::Kind::Service: return Word::Service;
+    case api::Kind::Ingress: return Word::Ingress;
+    default: return {};
+    }
 }
 std::optional<Word> wordOf(const Part& part, const cluster::Picture& picture) {
     switch (part.kind) {
@@ -212,8 +212,9 @@ std::optional<Word> wordOf(const Part& part, const cluster::Picture& picture) {
         return machine ? wordOf(machine->spec.role) : std::nullopt;
     }
     case Part::Kind::Process: return wordOf(part.process);
-    case Part::Kind::Pod: return Word::Pod;
-    case Part::Kind::Workload: return wordOfWorkload(part.workload);
+    case Part::Kind::Pod:
+    case Part::Kind::Object: return wordOf(part.object.apiKind());
+    case Part::Kind::Visitors: return Word::Visitors;
     case Part::Kind::Network: return Word::Network;
     case Part::Kind::Tray: return Word::Tray;
     case Part::Kind::Shelf:
@@ -243,21 +244,21 @@ QVector<Part> partsOf(Word word, const cluster::Picture& picture) {
     }
     if (word == Word::Pod || word == Word::Request)
         for (const cluster::PodPicture& pod : picture.pods)
-            parts.append(
-                {.kind = Part::Kind::Pod, .ns = toQString(pod.ns), .name = toQString(pod.name)});
-    const auto add = [&](const std::string& kind, const auto& all) {
-        if (wordOfWorkload(toQString(kind)) == word)
-            for (const auto& each : all) parts.append(workloadPart(kind, each.ns, each.name));
+            parts.append(objectPart("Pod", pod.ns, pod.name));
+    const auto add = [&](api::Kind kind, const auto& all) {
+        if (wordOf(kind) == word)
+            for (const auto& each : all)
+                parts.append(objectPart(std::string(api::info(kind).name), each.ns, each.name));
     };
-    add("Deployment", picture.deployments);
-    add("Service", picture.services);
-    add("Ingress", picture.ingresses);
+    add(api::Kind::Deployment, picture.deployments);
+    add(api::Kind::Service, picture.services);
+    add(api::Kind::Ingress, picture.ingresses);
     for (const cluster::WorkloadPicture& w : picture.workloads)
-        if (wordOfWorkload(toQString(w.kind)) == word)
-            parts.append(workloadPart(w.kind, w.ns, w.name));
+        if (wordOf(api::findKindByWord(w.kind)) == word)
+            parts.append(objectPart(w.kind, w.ns, w.name));
     if (word == Word::Visitors)
         for (const cluster::VisitorsPicture& v : picture.visitors)
-            parts.append(workloadPart("Visitors", {}, v.name));
+            parts.append(visitorsPart(v.name));
     if (word == Word::Network) parts.append({.kind = Part::Kind::Network});
     if (word == Word::Tray) parts.append({.kind = Part::Kind::Tray});
     if (word == Word::Shelf) parts.append({.kind = Part::Kind::Shelf});

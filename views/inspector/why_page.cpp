@@ -305,7 +305,7 @@ void WhyPage::addRoom(const std::vector<RoomOnNode>& room) {
     addHeading(room.front().happened ? tr("Who made room") : tr("Who could make room"));
     for (const RoomOnNode& each : room) {
         QStringList names;
-        for (const Part& victim : each.victims) names << victim.name.toHtmlEscaped();
+        for (const Part& victim : each.victims) names << victim.object.name.toHtmlEscaped();
         QString text = QStringLiteral("<span style=\"color:%1\">✕</span> <b>%2</b> %3")
                            .arg(colour(Tone::Failed, theme_).name(), each.node.toHtmlEscaped(),
                                 names.join(QStringLiteral(", ")));

@@ -34,14 +34,11 @@ Part partNamed(const std::string& text) {
     if (kind == QLatin1String("process"))
         if (const auto process = processNamed(words.value(2)))
             return {.kind = Part::Kind::Process, .machine = words.value(1), .process = *process};
-    if (kind == QLatin1String("pod"))
-        return {.kind = Part::Kind::Pod,
-                .ns = words.value(1).section('/', 0, 0),
-                .name = words.value(1).section('/', 1)};
-    if (kind == QLatin1String("workload"))
-        return workloadPart(words.value(1).toStdString(),
-                            words.value(2).section('/', 0, 0).toStdString(),
-                            words.value(2).section('/', 1).toStdString());
+    const auto object = [](const QString& ofKind, const QString& path) {
+        return objectPart({ofKind, path.section('/', 0, 0), path.section('/', 1)});
+    };
+    if (kind == QLatin1String("pod")) return object(QStringLiteral("Pod"), words.value(1));
+    if (kind == QLatin1String("workload")) return object(words.value(1), words.value(2));
     if (kind == QLatin1String("rail"))
         return {.kind = Part::Kind::Process, .process = ProcessKind::Etcd};
     if (kind == QLatin1String("tray")) return {.kind = Part::Kind::Tray};

@@ -39,9 +39,7 @@ void QueueModel::setQueue(const cluster::QueuePicture& queue, sim::Time now) {
 Part QueueModel::partAt(int row) const {
     if (row < 0 || row >= rowCount()) return {};
     const QueuedPicture& pod = queue_.pods[static_cast<std::size_t>(row)];
-    return {.kind = Part::Kind::Pod,
-            .ns = QString::fromStdString(pod.ns),
-            .name = QString::fromStdString(pod.name)};
+    return objectPart("Pod", pod.ns, pod.name);
 }
 
 void QueueModel::languageChanged() {

@@ -68,9 +68,9 @@ bool belongsTo(const cluster::Picture& now, const cluster::PodPicture& pod, cons
         return pod.machine >= 0 &&
                part.machine ==
                    toQString(now.machines[static_cast<std::size_t>(pod.machine)].spec.name);
-    if (part.workload != QLatin1String("Service"))
-        return part == workloadPart(pod.workloadKind, pod.ns, pod.workload);
-    const auto* service = now.service(part.ns.toStdString(), part.name.toStdString());
+    if (!part.object.is(api::Kind::Service))
+        return part == objectPart(pod.workloadKind, pod.ns, pod.workload);
+    const auto* service = now.service(part.object.ns.toStdString(), part.object.name.toStdString());
     return service && service->leadsTo(pod.ns, pod.workload);
 }
 
