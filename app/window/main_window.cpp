@@ -41,7 +41,7 @@ MainWindow::MainWindow(Preferences& preferences, const QString& file)
     setStatusBar(status_);
     files_ = new DocumentFiles(session_, preferences_, recovery_, this);
     pictures_ = new PictureSaver(session_, preferences_, canvas_, this);
-    makeMenus();
+    makeTopBar();
     connectSession();
     connectViews();
     connectTime();
@@ -139,7 +139,7 @@ void MainWindow::connectFiles() {
         select({});
     });
     connect(files_, &DocumentFiles::pathChanged, this, [this] {
-        makeMenus();
+        showMoment(); // The status line says whether the document has a file.
         setTitle();
     });
     // As if it were dropped: a manifest is applied to the cluster, a snapshot comes to the shelf.
@@ -157,7 +157,7 @@ void MainWindow::connectFiles() {
 
 void MainWindow::connectDock() {
     connect(dock_, &views::BottomDock::pageChanged, this, [this] {
-        if (isPresenting() && dock_->openPage()) closeInspector();
+        if (presenting_ && dock_->openPage()) closeInspector();
         showLessons();
         showMoment();
     });
@@ -195,7 +195,7 @@ void MainWindow::connectViews() {
     connect(request_, &views::RequestPanel::closeWanted, &session_, &Session::closeRequest);
     connect(inspector_, &views::Inspector::beatWanted, this, &MainWindow::jumpTo);
     connect(inspector_, &views::Inspector::shown, this, [this](bool shown) {
-        if (isPresenting() && shown) dock_->close(); // there is room for one
+        if (presenting_ && shown) dock_->close(); // there is room for one
         showLessons();
     });
     connect(canvas_, &views::CanvasView::keptHeightChanged, this, &MainWindow::makeRoomForPanel);
@@ -203,7 +203,7 @@ void MainWindow::connectViews() {
 }
 
 void MainWindow::closeInspector() {
-    inspectorShown_->setChecked(false);
+    inspectorDocked_ = false;
     inspector_->hide();
 }
 
@@ -240,7 +240,7 @@ void MainWindow::showMoment() {
 // A request that somebody has just begun to follow brings traffic forward, once.
 void MainWindow::showRequest(const cluster::Picture& picture) {
     request_->setPicture(picture);
-    if (isPresenting()) makeRoomForPanel(); // a request that is followed takes room, too
+    if (presenting_) makeRoomForPanel(); // a request that is followed takes room, too
     if (picture.request.empty() || picture.request.front().began == followed_) return;
     followed_ = picture.request.front().began;
     canvas_->setSubject(diagram::Subject::Traffic);
@@ -272,11 +272,10 @@ void MainWindow::select(const QVector<views::Part>& parts) {
     acts_->setSelection(parts);
     inspect(parts.size() == 1 ? part : views::Part{});
     if (!inspected_) inspector_->setSelection(parts);
-    const bool docked = inspectorShown_ && inspectorShown_->isChecked();
-    inspector_->setVisible(docked || (part && inspector_->isVisible()));
+    inspector_->setVisible(inspectorDocked_ || (part && inspector_->isVisible()));
     // It opens on a wide screen, or beside a picture that keeps its size, once a double click
     // cannot follow any more; where there is less room Enter, a double click or Ctrl+I opens it.
-    if (inspected_ && answer < 0 && !present_->isChecked() && !inspector_->isVisible())
+    if (inspected_ && answer < 0 && !presenting_ && !inspector_->isVisible())
         inspectSoon_.start(QApplication::doubleClickInterval());
     else
         inspectSoon_.stop();
@@ -326,14 +325,13 @@ void MainWindow::jumpTo(quint64 seq) {
 }
 
 void MainWindow::applyTheme() {
-    const bool presenting = isPresenting();
     const views::Theme theme =
-        presenting ? preferences_.presentingThemeNow() : preferences_.themeNow();
+        presenting_ ? preferences_.presentingThemeNow() : preferences_.themeNow();
     qApp->setPalette(views::chromePalette(theme));
     qApp->setStyleSheet(views::chromeStyleSheet(theme));
     for (QWidget* panel : {static_cast<QWidget*>(dock_), static_cast<QWidget*>(inspector_)})
-        panel->setStyleSheet(presenting ? views::chromeStyleSheet(theme, panelsEnlarge)
-                                        : QString());
+        panel->setStyleSheet(presenting_ ? views::chromeStyleSheet(theme, panelsEnlarge)
+                                         : QString());
     canvas_->setTheme(theme);
     subjects_->setTheme(theme);
     request_->setTheme(theme);
@@ -376,8 +374,10 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
 }
 
 void MainWindow::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange && top_) {
-        makeMenus();
+    if (event->type() == QEvent::LanguageChange && registry_) {
+        registry_->retranslate(actionTable());
+        top_->fit();
+        makeLessonCards();
         setTitle();
         canvas_->setAccessibleName(tr("The cluster"));
         session_.languageChanged();
@@ -389,7 +389,7 @@ void MainWindow::changeEvent(QEvent* event) {
 // What nobody else wanted.
 void MainWindow::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Escape) {
-        if (present_->isChecked()) return present_->trigger();
+        if (presenting_) return registry_->action("present")->trigger();
         if (canvas_->selection().isEmpty()) session_.closeRequest();
         canvas_->select({});
     }

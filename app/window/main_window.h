@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/session/session.h"
+#include "app/window/actions/action_registry.h"
 #include "app/window/actions/acts.h"
 #include "app/window/actions/time_acts.h"
 #include "app/window/files/document_files.h"
@@ -39,6 +40,7 @@ public:
     ~MainWindow() override;
 
     Session& session() { return session_; }
+    const ActionRegistry& registry() const { return *registry_; }
     views::CanvasView* canvas() { return canvas_; }
     views::TimelineBar* timeline() { return timeline_; }
     views::PaletteView* palette() { return palette_; }
@@ -60,21 +62,18 @@ private:
     void connectTime();
     void connectCanvas();
     void connectDock();
-    // Menus and tool bar, in the person's language; made again when that changes.
-    void makeMenus();
-    void makeFileMenu();
-    void makeEditMenu();
-    void makeViewMenu();
-    void makeClusterMenu();
-    void makeTimeMenu();
-    void letClientsIn();
-    void makeHelpMenu();
-    QAction* add(QMenu* menu, const QString& text, const QKeySequence& key,
-                 std::function<void()> run);
+    void makeTopBar();
+    // Returns every fixed action of the window, in the language of this moment.
+    std::vector<Action> actionTable();
+    // These providers add the entries that change to a menu or to the search.
+    void fillRecentFiles(QMenu& menu);
+    void fillNamespaces(QMenu& menu);
+    void fillLabels(QMenu& menu);
+    void fillSelected(QMenu& menu);
+    void fillLessons(QMenu& menu);
 
     void showMoment();
     void showRequest(const cluster::Picture& picture);
-    void makeLessonMenu();
     void makeLessonCards();
     void showLessons();
     void startLesson(const QString& id);
@@ -92,12 +91,10 @@ private:
     void applyTextSize();
     void showSubject(diagram::Subject subject);
     void showScope();
-    void fillNamespaceMenu(QMenu* menu);
+    void letClientsIn();
     void showGlossary();
     void setTitle();
     void connectFiles();
-    void newCluster();
-    bool isPresenting() const;
     void setPresenting(bool presenting);
     bool makeRoomForPanel();
     void showPreferences();
@@ -106,8 +103,6 @@ private:
     void copySelected();
     void rename(const views::Part& part);
     void arrange(views::Arrangement how, const QString& label = {});
-    void fillLabelMenu(QMenu* menu);
-    void fillArrangeMenu(QMenu* menu);
     void resetLayout();
     // "at 00:18, starts branch 2; main is kept"; empty at the newest moment.
     static QString forkNote(const Moment& moment);
@@ -142,13 +137,7 @@ private:
     PictureSaver* pictures_ = nullptr;
     StatusLine* status_ = nullptr;
     views::TopBar* top_ = nullptr;
-    QAction* fit_ = nullptr;
-    QAction* snapshot_ = nullptr;
-    QAction* export_ = nullptr;
-    QAction* undo_ = nullptr;
-    QAction* redo_ = nullptr;
-    QAction* present_ = nullptr;
-    QAction* inspectorShown_ = nullptr;
+    ActionRegistry* registry_ = nullptr;
     cluster::PictureScope scope_;             // what the picture has
     sim::Time followed_ = sim::Time::never(); // the beginning of the request that was shown last
     bool wasChanged_ = false;
@@ -159,6 +148,8 @@ private:
     views::Part inspected_; // none while nothing or several are selected
     QString inspectedYaml_; // of the selected part; empty = it is no object
     bool reducedMotion_ = false;
+    bool inspectorDocked_ = false; // The inspector stays open while nothing is selected.
+    bool presenting_ = false;
     bool wasMaximized_ = false; // before presenting
 };
 

@@ -1,6 +1,5 @@
 // What the canvas and the palette ask for, and who does it.
 #include "app/window/main_window.h"
-#include "views/style/as_is.h"
 
 namespace maqueta::app {
 
@@ -114,39 +113,6 @@ void MainWindow::arrange(views::Arrangement how, const QString& label) {
     caption_->notify({}, false);
     session_.moveCards(std::move(all));
     canvas_->fit();
-}
-
-// Those that tell the workers of this moment apart.
-void MainWindow::fillLabelMenu(QMenu* menu) {
-    menu->clear();
-    const QStringList keys = canvas_->labelKeys();
-    for (const QString& key : keys)
-        menu->addAction(views::menuAsIs(key), this,
-                        [this, key] { arrange(views::Arrangement::ByLabel, key); });
-    menu->setEnabled(!keys.isEmpty());
-}
-
-void MainWindow::fillArrangeMenu(QMenu* menu) {
-    const auto arrangement = [&](const QString& name, views::Arrangement how) {
-        menu->addAction(name, this, [this, how] { arrange(how); });
-    };
-    arrangement(tr("As the architecture"), views::Arrangement::Architecture);
-    arrangement(tr("Workers by zone"), views::Arrangement::ByZone);
-    QMenu* byLabel = menu->addMenu(tr("Workers by label"));
-    connect(menu, &QMenu::aboutToShow, byLabel, [this, byLabel] { fillLabelMenu(byLabel); });
-    arrangement(tr("Workers in a grid"), views::Arrangement::Grid);
-    menu->addSeparator();
-    const auto alignment = [&](const QString& name, views::Alignment how) {
-        menu->addAction(name, this, [this, how] { canvas_->align(how); });
-    };
-    alignment(tr("Align left edges"), views::Alignment::Left);
-    alignment(tr("Align middles across"), views::Alignment::Centre);
-    alignment(tr("Align right edges"), views::Alignment::Right);
-    alignment(tr("Align upper edges"), views::Alignment::Top);
-    alignment(tr("Align middles down"), views::Alignment::Middle);
-    alignment(tr("Align lower edges"), views::Alignment::Bottom);
-    alignment(tr("Spread across"), views::Alignment::Across);
-    alignment(tr("Spread down"), views::Alignment::Down);
 }
 
 } // namespace maqueta::app

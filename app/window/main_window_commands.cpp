@@ -1,47 +1,23 @@
-// Commands of the window itself: finding, copying, preferences, keys.
+// These are the commands of the window itself: finding, copying, preferences and lessons.
+#include "app/session/lesson_catalog.h"
+#include "app/window/dialogs/clients_box.h"
 #include "app/window/dialogs/find_action.h"
 #include "app/window/dialogs/glossary_box.h"
 #include "app/window/main_window.h"
 #include "app/window/panels/panels.h"
 #include "app/window/preferences/preferences_dialog.h"
 #include "views/canvas/words.h"
-#include "views/style/as_is.h"
+#include "views/lessons/lesson_words.h"
+#include "views/style/fonts.h"
 
 #include <QApplication>
 #include <QClipboard>
 #include <QScreen>
 
 namespace maqueta::app {
-namespace {
-
-QString plain(const QString& text) {
-    QString out = text.section('\t', 0, 0);
-    return out.remove('&');
-}
-
-// Every entry of a menu and of those below it.
-void collect(const QMenu* menu, const QString& where, std::vector<Findable>& out) {
-    for (QAction* action : menu->actions()) {
-        const QString name = plain(action->text());
-        if (const QMenu* below = action->menu()) {
-            collect(below, where.isEmpty() ? name : where + " › " + name, out);
-        } else if (!action->isSeparator() && action->isEnabled() && !name.isEmpty()) {
-            const QString key = action->shortcut().toString(QKeySequence::NativeText);
-            out.push_back({name, key.isEmpty() ? where : where + " · " + key,
-                           [action] { action->trigger(); }});
-        }
-    }
-}
-
-} // namespace
 
 void MainWindow::findAction() {
-    std::vector<Findable> all;
-    for (const QMenu* menu : top_->findChildren<QMenu*>(QString(), Qt::FindChildrenRecursively)) {
-        if (qobject_cast<QMenu*>(menu->parent())) continue; // comes with the one above it
-        Q_EMIT const_cast<QMenu*>(menu)->aboutToShow();     // some are filled when they open
-        collect(menu, {}, all);
-    }
+    std::vector<Findable> all = registry_->findables();
     for (const views::Part& part : canvas_->parts()) {
         const QString name = views::partName(part);
         all.push_back({name, tr("on the canvas"), [this, part] {
@@ -82,14 +58,9 @@ void MainWindow::copySelected() {
 
 void MainWindow::showPreferences() {
     auto* dialog = new PreferencesDialog(preferences_, this);
-    connect(dialog, &PreferencesDialog::themeChosen, this, [this] {
-        applyTheme();
-        makeMenus();
-    });
-    connect(dialog, &PreferencesDialog::textSizeChosen, this, [this] {
-        applyTextSize();
-        makeMenus();
-    });
+    connect(dialog, &PreferencesDialog::themeChosen, this, &MainWindow::applyTheme);
+    connect(dialog, &PreferencesDialog::textSizeChosen, this, &MainWindow::applyTextSize);
+    connect(dialog, &PreferencesDialog::motionChosen, this, &MainWindow::applyMotion);
     connect(dialog, &PreferencesDialog::memoryBudgetChosen, this,
             [this] { session_.setMemoryBudget(std::size_t(preferences_.memoryBudget()) << 20); });
     const auto showUse = [this, dialog] {
@@ -97,10 +68,6 @@ void MainWindow::showPreferences() {
     };
     connect(&session_, &Session::changed, dialog, showUse);
     showUse();
-    connect(dialog, &PreferencesDialog::motionChosen, this, [this] {
-        applyMotion();
-        makeMenus();
-    });
     dialog->show();
 }
 
@@ -116,8 +83,9 @@ void MainWindow::applyTextSize() {
     canvas_->setTextScale(scale);
     qApp->setFont(views::panelFont(13));
     applyTheme();
+    top_->fit();
     dock_->fitInto(height());
-    showLessons();
+    makeLessonCards();
 }
 
 void MainWindow::showSubject(diagram::Subject subject) {
@@ -134,21 +102,12 @@ void MainWindow::showScope() {
     session_.setScope(scope_);
 }
 
-void MainWindow::fillNamespaceMenu(QMenu* menu) {
-    menu->clear();
-    const auto entry = [&](const QString& text, const std::string& ns) {
-        QAction* action = menu->addAction(text, this, [this, ns] {
-            scope_.ns = ns;
-            showScope();
-        });
-        action->setCheckable(true);
-        action->setChecked(scope_.ns == ns);
-    };
-    entry(tr("All"), {});
-    menu->addSeparator();
-    if (const auto moment = session_.latest())
-        for (const std::string& ns : moment->frame.picture->namespaces)
-            entry(views::menuAsIs(QString::fromStdString(ns)), ns);
+void MainWindow::letClientsIn() {
+    auto* box = findChild<ClientsBox*>();
+    if (!box) box = new ClientsBox(session_, this);
+    box->show();
+    box->raise();
+    box->activateWindow();
 }
 
 void MainWindow::showGlossary() {
@@ -169,10 +128,43 @@ void MainWindow::resetLayout() {
     showNormal();
     resize(QSize(1600, 1000).boundedTo(screen()->availableSize()));
     palette_->setOpen(width() >= roomyWidth);
-    inspectorShown_->setChecked(false);
-    inspector_->hide();
+    closeInspector();
     dock_->close();
     canvas_->fit();
+}
+
+void MainWindow::startLesson(const QString& id) {
+    files_->leave([this, id] {
+        const auto lesson = loadLesson(id);
+        using Of = lessons::Lesson::Subject;
+        const Of subject = lesson ? lesson->subject : Of::ControlPlane;
+        showSubject(subject == Of::Workloads ? diagram::Subject::Workloads
+                    : subject == Of::Traffic ? diagram::Subject::Traffic
+                                             : diagram::Subject::ControlPlane);
+        session_.openLesson(id);
+    });
+}
+
+void MainWindow::makeLessonCards() {
+    QVector<views::LessonCard> cards;
+    for (const QString& id : welcomeLessons())
+        if (const auto lesson = loadLesson(id))
+            cards.append(
+                {id, views::inLanguage(lesson->title), views::inLanguage(lesson->subtitle)});
+    lessons_->setCards(cards);
+    dock_->setLessonCards(cards);
+    showLessons();
+}
+
+// Not while presenting; and where there is little room, not beside the dock. The same holds for the
+// subjects' tabs, whose keys go on working.
+void MainWindow::showLessons() {
+    const bool panel = makeRoomForPanel();
+    const bool room = height() >= (dock_->openPage() ? roomyHeight : smallHeight);
+    subjects_->setVisible(room && height() >= lowHeight && !panel);
+    const bool crowded = views::panelScale() > 1 && height() < views::scaled(lowHeight);
+    lessons_->setVisible(preferences_.settings().value("lessons", !crowded).toBool() &&
+                         !presenting_ && room);
 }
 
 } // namespace maqueta::app

@@ -12,12 +12,9 @@ constexpr int leastPanel = 150;
 
 } // namespace
 
-bool MainWindow::isPresenting() const {
-    return present_ && present_->isChecked();
-}
-
 // Everything larger, nothing beside the picture, the presenter's own theme.
 void MainWindow::setPresenting(bool presenting) {
+    presenting_ = presenting;
     canvas_->setPresenting(presenting);
     subjects_->setPresenting(presenting);
     request_->setPresenting(presenting);
@@ -56,8 +53,7 @@ void MainWindow::setPresenting(bool presenting) {
 // what the picture leaves. So the picture stays as large as it was, with every name on it. False
 // when there is none.
 bool MainWindow::makeRoomForPanel() {
-    const bool presenting = isPresenting();
-    const bool open = presenting && (dock_->openPage() || !inspector_->isHidden());
+    const bool open = presenting_ && (dock_->openPage() || !inspector_->isHidden());
     timeline_->setVisible(!open);
     if (!open) {
         dock_->setMost(0);

@@ -1,14 +1,14 @@
-// The part of the window that has to do with time: its menu, the timeline, branches, undo.
+// This part of the window has to do with time: the timeline, branches and undo.
 #include "app/window/main_window.h"
 #include "views/style/as_is.h"
-
-#include <QActionGroup>
 
 namespace maqueta::app {
 
 using views::TimelineBar;
 
 void MainWindow::connectTime() {
+    timeline_->setLanes(
+        static_cast<TimelineBar::Lanes>(preferences_.settings().value("timelineLanes").toInt()));
     connect(timeline_, &TimelineBar::playToggled, &session_, &Session::togglePlay);
     connect(timeline_, &TimelineBar::stepForward, &session_, &Session::stepForward);
     connect(timeline_, &TimelineBar::stepBack, &session_, &Session::stepBack);
@@ -38,68 +38,6 @@ void MainWindow::connectTime() {
     status_->branch()->setMenu(branches);
 }
 
-void MainWindow::makeTimeMenu() {
-    QMenu* time = top_->addMenu(tr("&Time"));
-    add(time, tr("Play or pause"), {}, [this] {
-        session_.togglePlay();
-    })->setText(tr("Play or pause") + "\t" + tr("Space"));
-    add(time, tr("One beat forward"), QKeySequence(Qt::Key_Right),
-        [this] { session_.stepForward(); });
-    add(time, tr("One beat back"), QKeySequence(Qt::Key_Left), [this] { session_.stepBack(); });
-    add(time, tr("One event forward"), QKeySequence(Qt::SHIFT | Qt::Key_Right),
-        [this] { session_.stepEvent(); });
-    add(time, tr("One event back"), QKeySequence(Qt::SHIFT | Qt::Key_Left),
-        [this] { session_.stepEventBack(); });
-    add(time, tr("To the beginning"), QKeySequence(Qt::Key_Home), [this] { session_.scrub(0); });
-    add(time, tr("To the newest moment"), QKeySequence(Qt::Key_End), [this] {
-        if (const auto moment = session_.latest()) session_.scrub(moment->shown);
-    });
-    add(time, tr("Slower"), QKeySequence(Qt::Key_BracketLeft),
-        [this] { session_.changeSpeed(false); });
-    add(time, tr("Faster"), QKeySequence(Qt::Key_BracketRight),
-        [this] { session_.changeSpeed(true); });
-    // A presenter's remote.
-    const auto remote = [this](const QString& name, std::initializer_list<QKeySequence> keys,
-                               void (Session::*step)()) {
-        auto* action = new QAction(name, top_);
-        action->setShortcuts(keys);
-        connect(action, &QAction::triggered, this, [this, step] { (session_.*step)(); });
-        addAction(action);
-    };
-    remote(tr("One beat forward"), {QKeySequence(Qt::Key_PageDown), QKeySequence(Qt::Key_Period)},
-           &Session::stepForward);
-    remote(tr("One beat back"), {QKeySequence(Qt::Key_PageUp)}, &Session::stepBack);
-    for (QAction* action : time->actions()) addAction(action);
-    time->addSeparator();
-    const auto filled = [&](const QString& name, auto fill) {
-        QMenu* menu = time->addMenu(name);
-        connect(menu, &QMenu::aboutToShow, this, [menu, fill] {
-            menu->clear();
-            fill(*menu);
-        });
-    };
-    filled(tr("Run until"), [this](QMenu& menu) { timeActs_->fillRunUntil(menu, selected()); });
-    filled(tr("Branches"), [this](QMenu& menu) { timeActs_->fillBranches(menu); });
-    QMenu* lanes = time->addMenu(tr("Timeline"));
-    auto* group = new QActionGroup(lanes);
-    const auto addLanes = [&](const QString& name, TimelineBar::Lanes choice) {
-        QAction* action = add(lanes, name, {}, [this, choice] {
-            timeline_->setLanes(choice);
-            preferences_.settings().setValue("timelineLanes", int(choice));
-        });
-        action->setCheckable(true);
-        action->setChecked(timeline_->lanes() == choice);
-        group->addAction(action);
-    };
-    timeline_->setLanes(
-        static_cast<TimelineBar::Lanes>(preferences_.settings().value("timelineLanes").toInt()));
-    addLanes(tr("Five lanes when there is room"), TimelineBar::Lanes::AsRoomAllows);
-    addLanes(tr("One lane"), TimelineBar::Lanes::One);
-    addLanes(tr("Five lanes"), TimelineBar::Lanes::Five);
-    lanes->addSeparator();
-    add(lanes, tr("The whole run"), {}, [this] { timeline_->lane()->showWhole(); });
-}
-
 void MainWindow::showTime(const Moment& moment) {
     views::TimelineState state{.film = moment.frame.film,
                                .beats = moment.beats,
@@ -114,12 +52,13 @@ void MainWindow::showTime(const Moment& moment) {
                 {branch.id, QString::fromStdString(branch.name), *branch.parting});
     timeline_->setState(state);
     compare_->setMoment(moment);
-    undo_->setEnabled(!moment.undoText.empty());
-    undo_->setToolTip(
-        views::shownAsIs(tr("Undo: %1").arg(QString::fromStdString(moment.undoText))));
-    redo_->setEnabled(!moment.redoText.empty());
-    redo_->setToolTip(
-        views::shownAsIs(tr("Redo: %1").arg(QString::fromStdString(moment.redoText))));
+    const auto offer = [this](std::string_view id, const QString& tip, const std::string& edit) {
+        QAction* action = registry_->action(id);
+        action->setEnabled(!edit.empty());
+        action->setToolTip(views::shownAsIs(tip.arg(QString::fromStdString(edit))));
+    };
+    offer("undo", tr("Undo: %1"), moment.undoText);
+    offer("redo", tr("Redo: %1"), moment.redoText);
     if (moment.run) {
         const auto clock = [](sim::Time at) {
             return QString::fromStdString(sim::clockText(at, 0));

@@ -6,6 +6,8 @@
 
 #include <QApplication>
 #include <QClipboard>
+#include <QPointer>
+#include <QSignalSpy>
 #include <QTest>
 
 using namespace maqueta;
@@ -108,6 +110,67 @@ private Q_SLOTS:
         QCOMPARE(stage_.canvas()->theme(), views::Theme::Light);
         QCOMPARE(app::Preferences().theme(), app::ThemeChoice::Light);
         dialog->close();
+    }
+
+    void everyActionIsFound_data() {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<QStringList>("some"); // The last two come from providers.
+        QTest::newRow("es") << "es" << QStringList{"Tráfico", "Fallo de un nodo", "kube-system"};
+        QTest::newRow("en") << "en" << QStringList{"Traffic", "Node failure", "kube-system"};
+    }
+    void everyActionIsFound() {
+        QFETCH(QString, language);
+        QFETCH(QStringList, some);
+        const app::ActionRegistry& registry = stage_.window().registry();
+        const QPointer<QMenu> view = registry.action("view")->menu();
+        const QSignalSpy opened(view.data(), &QMenu::aboutToShow);
+        stage_.preferences().setLanguage(language);
+        // Undo and Redo are offered only when they have something to do.
+        key(Qt::Key_End);
+        stage_.session().act(cluster::PullCable{"worker-1"});
+        stage_.session().act(cluster::PlugCable{"worker-1"});
+        stage_.session().undo();
+        QTRY_VERIFY_WITH_TIMEOUT(registry.action("undo")->isEnabled() &&
+                                     registry.action("redo")->isEnabled(),
+                                 tests::waitMs);
+        key(Qt::Key_K, Qt::ControlModifier);
+        auto* box = stage_.window().findChild<app::FindAction*>();
+        QVERIFY(box);
+        for (const app::Action& row : registry.table())
+            if (row.run) some << registry.action(row.id)->text().section('\t', 0, 0);
+        QVERIFY(some.size() > 70);
+        for (const QString& name : some) {
+            box->findChild<QLineEdit*>()->setText(name);
+            const QString first = box->findChild<QListWidget*>()->item(0)->text();
+            QCOMPARE(first.section("    ", 0, 0), name);
+        }
+        box->close();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        QVERIFY(view && opened.isEmpty()); // The menus were neither made again nor opened.
+    }
+
+    // A provider's entries stand between the fixed ones, once, however often the menu opens.
+    void aMenuShowsTheStateOfTheMoment() {
+        const auto entries = [this](const char* id) {
+            auto* menu = stage_.window().findChild<QMenu*>(id);
+            menu->popup({});
+            menu->close();
+            QStringList texts;
+            for (const QAction* entry : menu->actions())
+                if (entry->isEnabled()) texts << (entry->isChecked() ? "✓" : "") + entry->text();
+            return texts;
+        };
+        stage_.canvas()->select({});
+        const QStringList plain = entries("cluster");
+        QCOMPARE(plain.constFirst(), "Deploy…");
+        QCOMPARE(plain.constLast(), "Let kubectl in…");
+        stage_.canvas()->select({{.kind = Part::Kind::Machine, .machine = "worker-2"}});
+        QCOMPARE(entries("cluster"), plain + QStringList({"", "What is selected"}));
+        QVERIFY(!entries("file").contains("Open recent"));
+        stage_.preferences().addRecentFile("shop.maqueta");
+        QVERIFY(entries("file").contains("Open recent"));
+        stage_.preferences().setTheme(app::ThemeChoice::Dark);
+        QCOMPARE(entries("theme"), QStringList({"As the desktop", "Light", "✓Dark"}));
     }
 };
 

@@ -198,9 +198,11 @@ private Q_SLOTS:
         const QString path = file("R&D.maqueta");
         save(path);
         const auto entries = [&] {
+            auto* recent = stage_.window().findChild<QMenu*>("recent");
+            recent->popup({});
+            recent->close();
             QStringList out;
-            for (const QAction* action : stage_.window().findChildren<QAction*>())
-                out << action->text();
+            for (const QAction* action : recent->actions()) out << action->text();
             return out.filter("R&&D.maqueta");
         };
         QTRY_VERIFY_WITH_TIMEOUT(!entries().isEmpty(), tests::waitMs);

@@ -11,7 +11,6 @@ TopBar::TopBar(QWidget* parent)
     : QWidget(parent), row_(new QHBoxLayout(this)), menus_(new QMenuBar(this)) {
     setObjectName(QStringLiteral("topBar"));
     setAttribute(Qt::WA_StyledBackground);
-    setFixedHeight(scaled(42));
     row_->setContentsMargins(12, 0, 12, 0);
     row_->setSpacing(2);
     auto* brand = new QLabel(QStringLiteral("Maqueta"), this);
@@ -34,6 +33,7 @@ QToolButton* TopBar::addAction(QAction* action) {
     trigger->setFocusPolicy(Qt::TabFocus);
     row_->addWidget(trigger);
     trigger->setDefaultAction(action);
+    trigger->setObjectName(action->objectName()); // The style sheet names some buttons.
     spare_.append(trigger);
     return trigger;
 }
@@ -48,9 +48,15 @@ void TopBar::addSeparator() {
     spare_.append(line);
 }
 
-// What is hidden first stands first.
 void TopBar::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
+    fit();
+}
+
+// What is hidden first stands first.
+void TopBar::fit() {
+    setFixedHeight(scaled(42));
+    menus_->updateGeometry();
     int wanted = row_->contentsMargins().left() + row_->contentsMargins().right();
     for (int i = 0; i < row_->count(); ++i) {
         const QLayoutItem* item = row_->itemAt(i);

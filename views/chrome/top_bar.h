@@ -1,5 +1,5 @@
-// The one row above everything: the name, the menus, the actions that are always at hand. Filled by
-// whoever owns the actions; filled anew when the language changes.
+// The one row above everything: the name, the menus, the actions that are always at hand. Whoever
+// owns the actions fills it.
 #pragma once
 
 #include <QHBoxLayout>
@@ -20,10 +20,10 @@ public:
     QToolButton* addAction(QAction* action);
     void addSeparator();
     void addStretch() { row_->addStretch(1); }
-    void addWidget(QWidget* widget) { row_->addWidget(widget); }
-    // The menus, and what was added by addWidget().
-    QSize minimumSizeHint() const override { return {200, 42}; }
+    // Hides the buttons that have no room. Call it when the texts or their size have changed.
+    void fit();
 
+    QSize minimumSizeHint() const override { return {200, 42}; }
     QSize sizeHint() const override { return {600, 42}; }
 
 protected:

@@ -19,6 +19,9 @@ class Acts : public QObject {
 public:
     Acts(Session& session, QWidget* window) : QObject(window), session_(session), window_(window) {}
 
+    // The window's table binds this key, and the menu of a Deployment shows it.
+    static constexpr QKeyCombination undoRolloutKey = Qt::CTRL | Qt::SHIFT | Qt::Key_U;
+
     // Adds what can be done with the part to the menu.
     void fillMenu(QMenu& menu, const views::Part& part, QPoint at);
     // A palette item or a file arrived at a part; pinned: its pods go to that node and no other.

@@ -75,11 +75,9 @@ void Acts::fillWorkloadMenu(QMenu& menu, const Part& part, QPoint at) {
         });
     }
     if (kind == QLatin1String("Deployment"))
-        menu.addAction(
-            kubectl(
-                tr("Undo the rollout") + QLatin1Char('\t') +
-                QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_U).toString(QKeySequence::NativeText)),
-            this, [=, this] { undoRollout(part); });
+        menu.addAction(kubectl(tr("Undo the rollout") + QLatin1Char('\t') +
+                               QKeySequence(undoRolloutKey).toString(QKeySequence::NativeText)),
+                       this, [=, this] { undoRollout(part); });
     fillRequests(menu, part);
     fillPrograms(menu, part, at);
     menu.addAction(kubectl(tr("Delete the %1").arg(kind)), this, [=, this] { remove(part, at); });

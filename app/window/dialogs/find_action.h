@@ -2,20 +2,15 @@
 // its name, and does it or goes there. Closes itself when it is left.
 #pragma once
 
+#include "app/window/actions/action_registry.h"
+
 #include <QFrame>
 #include <QLineEdit>
 #include <QListWidget>
 
-#include <functional>
 #include <vector>
 
 namespace maqueta::app {
-
-struct Findable {
-    QString name;
-    QString detail; // where it is, or its key
-    std::function<void()> run;
-};
 
 // How well the letters fit a name: the smaller the better; -1 = they do not. Words may stand in any
 // order; the beginning of a word counts more than its middle.

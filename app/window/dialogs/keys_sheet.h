@@ -1,5 +1,7 @@
-// The window's keys and what they do.
+// The sheet lists every key in the window's table of actions, menu by menu.
 #pragma once
+
+#include "app/window/actions/action_registry.h"
 
 #include <QDialog>
 
@@ -9,7 +11,7 @@ class KeysSheet : public QDialog {
     Q_OBJECT
 
 public:
-    explicit KeysSheet(QWidget* parent);
+    KeysSheet(const ActionRegistry& registry, QWidget* parent);
 };
 
 } // namespace maqueta::app

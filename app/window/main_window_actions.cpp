@@ -1,0 +1,364 @@
+// This file holds the table of the window's actions, and the providers of the entries that change.
+#include "app/desktop/menu_entry.h"
+#include "app/session/lesson_catalog.h"
+#include "app/window/dialogs/keys_sheet.h"
+#include "app/window/dialogs/signs_sheet.h"
+#include "app/window/main_window.h"
+#include "views/lessons/lesson_words.h"
+#include "views/style/as_is.h"
+#include "views/style/trace_words.h"
+
+#include <QApplication>
+#include <QFileInfo>
+#include <QMessageBox>
+#include <QThread>
+
+#include <memory>
+
+namespace maqueta::app {
+namespace {
+
+// Adds the entry when it is missing and removes it otherwise, without making the window wait.
+void changeMenuEntry(QAction* action, QWidget* window) {
+    action->setEnabled(false);
+    const auto done = std::make_shared<base::Status>();
+    QThread* thread = QThread::create([done, wanted = menuEntry() != MenuEntry::Added] {
+        *done = wanted ? addMenuEntry() : removeMenuEntry();
+    });
+    QObject::connect(thread, &QThread::finished, thread, &QObject::deleteLater);
+    QObject::connect(qApp, &QCoreApplication::aboutToQuit, thread, [thread] { thread->wait(); });
+    QObject::connect(thread, &QThread::finished, action, [action, window, done] {
+        action->setEnabled(true);
+        action->setChecked(menuEntry() == MenuEntry::Added);
+        if (done->ok()) return;
+        auto* box = new QMessageBox(QMessageBox::Warning, action->text(),
+                                    views::errorText(done->error()), QMessageBox::Ok, window);
+        box->setTextFormat(Qt::PlainText);
+        box->setAttribute(Qt::WA_DeleteOnClose);
+        box->open();
+    });
+    thread->start();
+}
+
+} // namespace
+
+std::vector<Action> MainWindow::actionTable() {
+    using diagram::Subject;
+    using views::Alignment;
+    using views::Arrangement;
+    using Lanes = views::TimelineBar::Lanes;
+    using Page = DockPages::Page;
+    using Id = std::string_view;
+    const auto submenu = Action::submenu;
+    const auto separator = Action::separator;
+    const auto provider = Action::provider;
+    const auto handledByView = Action::handledByView;
+    constexpr auto ctrl = Qt::CTRL;
+    constexpr auto ctrlShift = Qt::CTRL | Qt::SHIFT;
+    constexpr auto ctrlAlt = Qt::CTRL | Qt::ALT;
+
+    // These functions make what several rows do with different arguments.
+    const auto powerOn = [this](int controlPlanes, int workers, int etcd = 0) {
+        return [=, this] {
+            files_->leave([=, this] {
+                session_.openNew(cluster::makeTopology(controlPlanes, workers, etcd));
+            });
+        };
+    };
+    const auto subject = [this](Subject which) { return [=, this] { showSubject(which); }; };
+    const auto page = [this](Page which) { return [=, this] { dock_->togglePage(which); }; };
+    const auto arranged = [this](Arrangement how) { return [=, this] { arrange(how); }; };
+    const auto aligned = [this](Alignment how) { return [=, this] { canvas_->align(how); }; };
+    const auto theme = [this](Id id, const QString& text, ThemeChoice choice) {
+        const auto choose = [=, this] {
+            preferences_.setTheme(choice);
+            applyTheme();
+        };
+        return Action::choice(id, "theme", text, choose,
+                              [=, this] { return preferences_.theme() == choice; });
+    };
+    const auto motion = [this](Id id, const QString& text, MotionChoice choice) {
+        const auto choose = [=, this] {
+            preferences_.setMotion(choice);
+            applyMotion();
+        };
+        return Action::choice(id, "motion", text, choose,
+                              [=, this] { return preferences_.motion() == choice; });
+    };
+    const auto language = [this](Id id, const QString& text, const QString& code) {
+        return Action::choice(
+            id, "language", text, [=, this] { preferences_.setLanguage(code); },
+            [=, this] { return preferences_.language() == code; });
+    };
+    const auto lanes = [this](Id id, const QString& text, Lanes choice) {
+        const auto choose = [=, this] {
+            timeline_->setLanes(choice);
+            preferences_.settings().setValue("timelineLanes", int(choice));
+        };
+        return Action::choice(id, "lanes", text, choose,
+                              [=, this] { return timeline_->lanes() == choice; });
+    };
+
+    // clang-format off
+    return {
+        submenu("file", "", tr("&File")),
+        submenu("new", "file", tr("New")),
+        {"newShop", "new", tr("Running cluster with a shop"), {QKeySequence::New},
+         [this] { files_->leave([this] { session_.openDefault(); }); }},
+        {"newUsual", "new", tr("From power-on: 3 control planes, 4 workers"), {}, powerOn(3, 4)},
+        {"newSmall", "new", tr("From power-on: 1 control plane, 2 workers"), {}, powerOn(1, 2)},
+        {"newLarge", "new", tr("From power-on: 5 control planes, 10 workers"), {}, powerOn(5, 10)},
+        {"newWide", "new", tr("From power-on: 3 control planes, 30 workers"), {}, powerOn(3, 30)},
+        {"newExternalEtcd", "new",
+         tr("From power-on: 3 control planes, 4 workers, etcd on 3 machines of its own"), {},
+         powerOn(3, 4, 3)},
+        {"open", "file", tr("Open…"), {QKeySequence::Open}, [this] { files_->chooseAndOpen(); }},
+        submenu("recent", "file", tr("Open recent")),
+        provider("recent", [this](QMenu& menu) { fillRecentFiles(menu); }),
+        separator("file"),
+        {"save", "file", tr("Save"), {QKeySequence::Save}, [this] { files_->save(); }},
+        {"saveAs", "file", tr("Save as…"), {ctrlShift | Qt::Key_S}, [this] { files_->saveAs(); }},
+        {.id = "export", .menu = "file", .text = tr("Export the picture…"),
+         .keys = {ctrl | Qt::Key_E}, .run = [this] { session_.askPicture(); },
+         .buttonText = tr("Export")},
+        separator("file"),
+        {"saveSnapshot", "file", tr("Save a snapshot as a file…"), {ctrlAlt | Qt::Key_S}, [this] {
+             const views::Part part = selected();
+             acts_->saveSnapshotAs(part.kind == views::Part::Kind::Snapshot ? part.snapshot : 0);
+         }},
+        {"loadSnapshot", "file", tr("Load a snapshot from a file…"), {ctrlAlt | Qt::Key_O},
+         [this] { acts_->askSnapshotFile(); }},
+        separator("file"),
+        {"menuEntry", "file", tr("Show Maqueta in the applications menu"), {},
+         [this] { changeMenuEntry(registry_->action("menuEntry"), this); },
+         [] { return menuEntry() == MenuEntry::Added; }},
+        separator("file"),
+        {"quit", "file", tr("Quit"), {QKeySequence::Quit}, [this] { close(); }},
+
+        submenu("edit", "", tr("&Edit")),
+        {.id = "undo", .menu = "edit", .text = tr("Undo"), .keys = {QKeySequence::Undo},
+         .run = [this] { session_.undo(); }, .buttonText = "↶ " + tr("Undo")},
+        {.id = "redo", .menu = "edit", .text = tr("Redo"), .keys = {ctrlShift | Qt::Key_Z},
+         .run = [this] { session_.redo(); }, .buttonText = "↷ " + tr("Redo")},
+        submenu("history", "edit", tr("History")),
+        provider("history", [this](QMenu& menu) { timeActs_->fillHistory(menu); }),
+        separator("edit"),
+        {"copy", "edit", tr("Copy"), {QKeySequence::Copy}, [this] { copySelected(); }},
+        {"copyPicture", "edit", tr("Copy the picture"), {ctrlShift | Qt::Key_C},
+         [this] { pictures_->copy(); }},
+        {"selectAll", "edit", tr("Select all machines"), {QKeySequence::SelectAll},
+         [this] { canvas_->selectAll(); }},
+        {"delete", "edit", tr("Delete…"), {},
+         [this] { if (selected()) acts_->remove(selected(), centreOfCanvas()); }},
+        separator("edit"),
+        {.id = "find", .menu = "edit", .text = tr("Find an action…"), .keys = {ctrl | Qt::Key_K},
+         .run = [this] { findAction(); }, .buttonText = tr("Find action…") + "   Ctrl+K"},
+        {"preferences", "edit", tr("Preferences…"), {ctrl | Qt::Key_Comma},
+         [this] { showPreferences(); }},
+
+        submenu("view", "", tr("&View")),
+        {"fit", "view", tr("Fit"), {ctrl | Qt::Key_0}, [this] { canvas_->fit(); }},
+        {"actualSize", "view", tr("Actual size"), {ctrl | Qt::Key_1},
+         [this] { canvas_->actualSize(); }},
+        {"zoomIn", "view", tr("Larger"), {QKeySequence::ZoomIn}, [this] { canvas_->zoomBy(1.25); }},
+        {"zoomOut", "view", tr("Smaller"), {QKeySequence::ZoomOut},
+         [this] { canvas_->zoomBy(0.8); }},
+        separator("view"),
+        {"controlPlane", "view", tr("Control plane"), {Qt::Key_1}, subject(Subject::ControlPlane)},
+        {"workloads", "view", tr("Workloads"), {Qt::Key_2}, subject(Subject::Workloads)},
+        {"traffic", "view", tr("Traffic"), {Qt::Key_3}, subject(Subject::Traffic)},
+        separator("view"),
+        submenu("namespace", "view", tr("Namespace")),
+        provider("namespace", [this](QMenu& menu) { fillNamespaces(menu); }),
+        {"systemPods", "view", tr("System pods"), {},
+         [this] { scope_.system = !scope_.system; showScope(); }, [this] { return scope_.system; }},
+        separator("view"),
+        {"paletteNames", "view", tr("Palette with names"), {},
+         [this] { palette_->setOpen(!palette_->isOpen()); }, [this] { return palette_->isOpen(); }},
+        {"inspector", "view", tr("Inspector"), {ctrl | Qt::Key_I},
+         [this] { inspectorDocked_ = !inspectorDocked_; inspector_->setVisible(inspectorDocked_); },
+         [this] { return inspectorDocked_; }},
+        {"events", "view", tr("Events"), {ctrlShift | Qt::Key_E}, page(Page::Events)},
+        {"queue", "view", tr("Scheduling queue"), {ctrlShift | Qt::Key_Q}, page(Page::Queue)},
+        {"lesson", "view", tr("Lesson"), {}, page(Page::Lesson)},
+        {"charts", "view", tr("Charts"), {}, page(Page::Charts)},
+        {"terminal", "view", tr("Terminal"), {ctrl | Qt::Key_QuoteLeft}, page(Page::Terminal)},
+        {"nextPanel", "view", tr("Next panel"), {Qt::Key_F6}, [this] { focusPanel(true); }},
+        {"previousPanel", "view", tr("Previous panel"), {Qt::SHIFT | Qt::Key_F6},
+         [this] { focusPanel(false); }},
+        {"present", "view", tr("Present"), {Qt::Key_F11}, [this] { setPresenting(!presenting_); },
+         [this] { return presenting_; }},
+        submenu("arrange", "view", tr("Arrange")),
+        {"byRole", "arrange", tr("As the architecture"), {}, arranged(Arrangement::Architecture)},
+        {"byZone", "arrange", tr("Workers by zone"), {}, arranged(Arrangement::ByZone)},
+        submenu("byLabel", "arrange", tr("Workers by label")),
+        provider("byLabel", [this](QMenu& menu) { fillLabels(menu); }),
+        {"inGrid", "arrange", tr("Workers in a grid"), {}, arranged(Arrangement::Grid)},
+        separator("arrange"),
+        {"alignLeft", "arrange", tr("Align left edges"), {}, aligned(Alignment::Left)},
+        {"alignCentre", "arrange", tr("Align middles across"), {}, aligned(Alignment::Centre)},
+        {"alignRight", "arrange", tr("Align right edges"), {}, aligned(Alignment::Right)},
+        {"alignTop", "arrange", tr("Align upper edges"), {}, aligned(Alignment::Top)},
+        {"alignMiddle", "arrange", tr("Align middles down"), {}, aligned(Alignment::Middle)},
+        {"alignBottom", "arrange", tr("Align lower edges"), {}, aligned(Alignment::Bottom)},
+        {"spreadAcross", "arrange", tr("Spread across"), {}, aligned(Alignment::Across)},
+        {"spreadDown", "arrange", tr("Spread down"), {}, aligned(Alignment::Down)},
+        {"resetLayout", "view", tr("Reset layout"), {}, [this] { resetLayout(); }},
+        separator("view"),
+        submenu("theme", "view", tr("Theme")),
+        theme("systemTheme", tr("As the desktop"), ThemeChoice::System),
+        theme("lightTheme", tr("Light"), ThemeChoice::Light),
+        theme("darkTheme", tr("Dark"), ThemeChoice::Dark),
+        submenu("motion", "view", tr("Motion")),
+        motion("systemMotion", tr("As the desktop"), MotionChoice::System),
+        motion("fullMotion", tr("Everything moves"), MotionChoice::Full),
+        motion("reducedMotion", tr("Reduced: short fades"), MotionChoice::Reduced),
+        submenu("language", "view", tr("Language")),
+        language("english", "English", "en"),
+        language("spanish", "Español", "es"),
+
+        submenu("cluster", "", tr("&Cluster")),
+        provider("cluster", [this](QMenu& menu) { acts_->fillMenu(menu, {}, centreOfCanvas()); }),
+        separator("cluster"),
+        {"letClientsIn", "cluster", tr("Let kubectl in…"), {}, [this] { letClientsIn(); }},
+        provider("cluster", [this](QMenu& menu) { fillSelected(menu); }),
+
+        submenu("time", "", tr("&Time")),
+        // Space is no shortcut, because holding it on the canvas pans.
+        {.id = "play", .menu = "time", .text = tr("Play or pause"),
+         .run = [this] { session_.togglePlay(); }, .viewKeys = tr("Space")},
+        // A presenter's remote sends Page Down, Page Up and the period.
+        {"nextBeat", "time", tr("One beat forward"),
+         {Qt::Key_Right, Qt::Key_PageDown, Qt::Key_Period}, [this] { session_.stepForward(); }},
+        {"previousBeat", "time", tr("One beat back"), {Qt::Key_Left, Qt::Key_PageUp},
+         [this] { session_.stepBack(); }},
+        {"nextEvent", "time", tr("One event forward"), {Qt::SHIFT | Qt::Key_Right},
+         [this] { session_.stepEvent(); }},
+        {"previousEvent", "time", tr("One event back"), {Qt::SHIFT | Qt::Key_Left},
+         [this] { session_.stepEventBack(); }},
+        {"toBeginning", "time", tr("To the beginning"), {Qt::Key_Home},
+         [this] { session_.scrub(0); }},
+        {"toNewest", "time", tr("To the newest moment"), {Qt::Key_End},
+         [this] { if (const auto moment = session_.latest()) session_.scrub(moment->shown); }},
+        {"slower", "time", tr("Slower"), {Qt::Key_BracketLeft},
+         [this] { session_.changeSpeed(false); }},
+        {"faster", "time", tr("Faster"), {Qt::Key_BracketRight},
+         [this] { session_.changeSpeed(true); }},
+        separator("time"),
+        submenu("runUntil", "time", tr("Run until")),
+        provider("runUntil", [this](QMenu& menu) { timeActs_->fillRunUntil(menu, selected()); }),
+        submenu("branches", "time", tr("Branches")),
+        provider("branches", [this](QMenu& menu) { timeActs_->fillBranches(menu); }),
+        submenu("lanes", "time", tr("Timeline")),
+        lanes("lanesAsRoomAllows", tr("Five lanes when there is room"), Lanes::AsRoomAllows),
+        lanes("oneLane", tr("One lane"), Lanes::One),
+        lanes("fiveLanes", tr("Five lanes"), Lanes::Five),
+        separator("lanes"),
+        {"wholeRun", "lanes", tr("The whole run"), {}, [this] { timeline_->lane()->showWhole(); }},
+
+        submenu("lessons", "", tr("&Lessons")),
+        provider("lessons", [this](QMenu& menu) { fillLessons(menu); }),
+        {"startUp", "lessons", tr("Start-up: from power-on"), {},
+         [this] { startLesson("start-up"); }},
+        separator("lessons"),
+        {"lessonStrip", "lessons", tr("Show the lessons under the menus"), {}, [this] {
+             preferences_.settings().setValue("lessons", !lessons_->isVisible());
+             showLessons();
+         }, [this] { return lessons_->isVisible(); }},
+
+        submenu("help", "", tr("&Help")),
+        {"keys", "help", tr("Keys"), {QKeySequence::HelpContents},
+         [this] { (new KeysSheet(*registry_, this))->show(); }},
+        {"signs", "help", tr("All signs"), {},
+         [this] { (new SignsSheet(canvas_->theme(), this))->show(); }},
+        {"glossary", "help", tr("Glossary"), {}, [this] { showGlossary(); }},
+        {"about", "help", tr("About Maqueta"), {}, [this] {
+             QMessageBox::about(this, tr("About Maqueta"),
+                                tr("Maqueta %1\nA working scale model of a Kubernetes cluster.\n"
+                                   "GPL-3.0-or-later").arg(QStringLiteral(MAQUETA_VERSION)));
+         }},
+
+        // The rest is in no menu.
+        {"takeSnapshot", "", tr("Take snapshot"), {}, [this] { acts_->takeSnapshot(); }},
+        {"undoRollout", "", tr("Undo the rollout"), {Acts::undoRolloutKey},
+         [this] { acts_->undoRollout(selected()); }},
+        handledByView(tr("Tab, Enter"), tr("Walk through the parts, open one")),
+        handledByView(tr("Menu"), tr("What can be done with the part")),
+        handledByView(tr("Del"), tr("Delete the part, heal the fault")),
+        handledByView("F2", tr("Rename the branch")),
+        handledByView("Esc", tr("Cancel, deselect, stop presenting")),
+        handledByView(tr("Ctrl + arrows"), tr("Move the selected cards")),
+        handledByView(tr("Drag"), tr("Select several machines")),
+        handledByView(tr("Alt + drag"), tr("Move a card without snapping")),
+        handledByView(tr("Shift + drop"), tr("Pin the pod to that node")),
+        handledByView(tr("Space + drag"), tr("Move the picture (or middle drag)")),
+        handledByView(tr("Wheel"), tr("Zoom in and out")),
+        handledByView(tr("← →, Tab and S"), tr("Drawing a cut: its line, its sides")),
+        handledByView(tr("O, Enter"), tr("Drawing a cut: one way, apply")),
+        handledByView("+, -, 0", tr("Timeline: zoom in, out, show all")),
+    };
+    // clang-format on
+}
+
+void MainWindow::makeTopBar() {
+    top_ = new views::TopBar(this);
+    setMenuWidget(top_);
+    registry_ = new ActionRegistry(actionTable(), top_, this);
+    registry_->action("menuEntry")->setVisible(menuEntry() != MenuEntry::OfSystem);
+    for (const char* id : {"undo", "redo"}) registry_->action(id)->setEnabled(false);
+    top_->addSeparator();
+    for (const char* id : {"undo", "redo", "fit", "takeSnapshot", "export", "present"})
+        top_->addAction(registry_->action(id));
+    top_->addStretch();
+    top_->addAction(registry_->action("find"));
+}
+
+void MainWindow::fillRecentFiles(QMenu& menu) {
+    for (const QString& path : preferences_.recentFiles()) {
+        const QFileInfo file(path);
+        menu.addAction(views::menuAsIs(file.fileName() + "  –  " + file.path()), this,
+                       [this, path] { files_->leave([this, path] { session_.open(path); }); });
+    }
+}
+
+void MainWindow::fillNamespaces(QMenu& menu) {
+    const auto entry = [&](const QString& text, const std::string& ns) {
+        QAction* action = menu.addAction(text, this, [this, ns] {
+            scope_.ns = ns;
+            showScope();
+        });
+        action->setCheckable(true);
+        action->setChecked(scope_.ns == ns);
+    };
+    entry(tr("All"), {});
+    menu.addSeparator();
+    if (const auto moment = session_.latest())
+        for (const std::string& ns : moment->frame.picture->namespaces)
+            entry(views::menuAsIs(QString::fromStdString(ns)), ns);
+}
+
+// Offers the labels that tell the workers of this moment apart.
+void MainWindow::fillLabels(QMenu& menu) {
+    for (const QString& key : canvas_->labelKeys())
+        menu.addAction(views::menuAsIs(key), this,
+                       [this, key] { arrange(views::Arrangement::ByLabel, key); });
+}
+
+void MainWindow::fillSelected(QMenu& menu) {
+    const views::Part part = selected();
+    if (!part) return;
+    menu.addSeparator();
+    acts_->fillMenu(*menu.addMenu(tr("What is selected")), part, centreOfCanvas());
+}
+
+void MainWindow::fillLessons(QMenu& menu) {
+    for (const QStringList& ids : {welcomeLessons(), nodeLessons(), workloadLessons()}) {
+        for (const QString& id : ids)
+            if (const auto lesson = loadLesson(id))
+                menu.addAction(views::inLanguage(lesson->title), this,
+                               [this, id] { startLesson(id); });
+        menu.addSeparator();
+    }
+}
+
+} // namespace maqueta::app
