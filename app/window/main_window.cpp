@@ -219,7 +219,7 @@ void MainWindow::showMoment() {
         showRequest(*frame.picture);
     }
     // The invitation at the power switch is not on this board, so the sentence invites.
-    if (canvas_->subject() == diagram::Subject::Traffic && !frame.invitation.machine.isEmpty() &&
+    if (canvas_->subject() == cluster::Subject::Traffic && !frame.invitation.machine.isEmpty() &&
         !frame.picture->services.empty() && frame.caption.beat == 0)
         frame.caption = {tr("How does a request find its way?"),
                          tr("Right-click a sign, or drag a pod to one.")};
@@ -243,8 +243,8 @@ void MainWindow::showRequest(const cluster::Picture& picture) {
     if (presenting_) makeRoomForPanel(); // a request that is followed takes room, too
     if (picture.request.empty() || picture.request.front().began == followed_) return;
     followed_ = picture.request.front().began;
-    canvas_->setSubject(diagram::Subject::Traffic);
-    subjects_->setSubject(diagram::Subject::Traffic);
+    canvas_->setSubject(cluster::Subject::Traffic);
+    subjects_->setSubject(cluster::Subject::Traffic);
 }
 
 // Another version made the document: what it ran can be read, and is not run again.

@@ -89,7 +89,7 @@ private:
     void applyTheme();
     void applyMotion();
     void applyTextSize();
-    void showSubject(diagram::Subject subject);
+    void showSubject(cluster::Subject subject);
     void showScope();
     void letClientsIn();
     void showGlossary();

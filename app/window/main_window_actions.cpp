@@ -43,7 +43,7 @@ void changeMenuEntry(QAction* action, QWidget* window) {
 } // namespace
 
 std::vector<Action> MainWindow::actionTable() {
-    using diagram::Subject;
+    using cluster::Subject;
     using views::Alignment;
     using views::Arrangement;
     using Lanes = views::TimelineBar::Lanes;

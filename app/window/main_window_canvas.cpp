@@ -1,5 +1,6 @@
 // What the canvas and the palette ask for, and who does it.
 #include "app/window/main_window.h"
+#include "views/canvas/words.h"
 
 namespace maqueta::app {
 
@@ -7,7 +8,7 @@ using views::CanvasView;
 
 void MainWindow::connectCanvas() {
     connect(subjects_, &views::SubjectTabs::chosen, this,
-            [this](diagram::Subject subject) { showSubject(subject); });
+            [this](cluster::Subject subject) { showSubject(subject); });
     connect(canvas_, &CanvasView::selectionChanged, this, &MainWindow::select);
     connect(canvas_, &CanvasView::powerToggled, acts_, &Acts::power);
     connect(canvas_, &CanvasView::contextMenuWanted, this, &MainWindow::contextMenu);
@@ -83,9 +84,10 @@ void MainWindow::rename(const views::Part& part) {
         }
         [[fallthrough]];
     case Kind::Pod:
-    case Kind::Workload:
+    case Kind::Object:
+    case Kind::Visitors:
         why = tr("Kubernetes knows %1 by this name for life: delete it, and make one with another.")
-                  .arg(part.name.isEmpty() ? part.machine : part.name);
+                  .arg(views::partName(part));
         break;
     case Kind::Process: why = tr("A process is called after its program."); break;
     case Kind::Snapshot:

@@ -88,7 +88,7 @@ void MainWindow::applyTextSize() {
     makeLessonCards();
 }
 
-void MainWindow::showSubject(diagram::Subject subject) {
+void MainWindow::showSubject(cluster::Subject subject) {
     canvas_->setSubject(subject);
     subjects_->setSubject(subject);
     showMoment();
@@ -138,9 +138,9 @@ void MainWindow::startLesson(const QString& id) {
         const auto lesson = loadLesson(id);
         using Of = lessons::Lesson::Subject;
         const Of subject = lesson ? lesson->subject : Of::ControlPlane;
-        showSubject(subject == Of::Workloads ? diagram::Subject::Workloads
-                    : subject == Of::Traffic ? diagram::Subject::Traffic
-                                             : diagram::Subject::ControlPlane);
+        showSubject(subject == Of::Workloads ? cluster::Subject::Workloads
+                    : subject == Of::Traffic ? cluster::Subject::Traffic
+                                             : cluster::Subject::ControlPlane);
         session_.openLesson(id);
     });
 }

@@ -121,7 +121,8 @@ void Acts::fillMenu(QMenu& menu, const Part& part, QPoint at) {
     case Part::Kind::Machine: fillMachineMenu(menu, part, at); break;
     case Part::Kind::Process: fillProcessMenu(menu, part); break;
     case Part::Kind::Pod: fillPodMenu(menu, part, at); break;
-    case Part::Kind::Workload: fillWorkloadMenu(menu, part, at); break;
+    case Part::Kind::Object: fillWorkloadMenu(menu, part, at); break;
+    case Part::Kind::Visitors: fillTrafficMenu(menu, part, at); break;
     case Part::Kind::Snapshot: fillSnapshotMenu(menu, part, at); break;
     case Part::Kind::Shelf: fillShelfMenu(menu); break;
     default: fillGroundMenu(menu, at); break;
@@ -279,12 +280,12 @@ void Acts::takeAway(const QString& machine, QPoint at) {
 }
 
 void Acts::remove(const Part& part, QPoint at) {
-    const std::string name = part.name.toStdString();
-    const std::string ns = part.ns.toStdString();
+    const std::string name = part.object.name.toStdString();
+    const std::string ns = part.object.ns.toStdString();
     switch (part.kind) {
-    case Part::Kind::Pod: act(cluster::DeleteObject{"Pod", ns, name, {}}); break;
-    case Part::Kind::Workload:
-        act(cluster::DeleteObject{part.workload.toStdString(), ns, name, {}});
+    case Part::Kind::Pod:
+    case Part::Kind::Object:
+        act(cluster::DeleteObject{part.object.kind.toStdString(), ns, name, {}});
         break;
     case Part::Kind::Machine: {
         const std::string node = part.machine.toStdString();
@@ -319,8 +320,8 @@ void Acts::use(const views::DragItem& item, const Part& target, QPoint at, bool 
         return misbehave(target, trouble->how);
     if (std::holds_alternative<views::NewVisitors>(item)) return askVisitors(target, at);
     if (const auto* pod = std::get_if<views::AskingPod>(&item))
-        return request({.kind = Part::Kind::Pod, .ns = pod->ns, .name = pod->name},
-                       target.ns.toStdString(), target.name.toStdString());
+        return request(views::objectPart({"Pod", pod->ns, pod->name}),
+                       target.object.ns.toStdString(), target.object.name.toStdString());
     if (const auto* example = std::get_if<views::Example>(&item))
         return applyExample(example->name);
     if (const auto* file = std::get_if<views::DroppedFile>(&item)) return useFile(*file);

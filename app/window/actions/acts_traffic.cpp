@@ -16,8 +16,8 @@ using views::Part;
 
 // What visitors of a sign ask for (cluster::readAim).
 std::string Acts::aimOf(const Part& sign) const {
-    const std::string ns = sign.ns.toStdString(), name = sign.name.toStdString();
-    if (sign.workload != QLatin1String("Ingress")) return "service/" + ns + "/" + name;
+    const std::string ns = sign.object.ns.toStdString(), name = sign.object.name.toStdString();
+    if (!sign.object.is(api::Kind::Ingress)) return "service/" + ns + "/" + name;
     const auto now = picture();
     const cluster::IngressPicture* ingress = now ? now->ingress(ns, name) : nullptr;
     if (!ingress || ingress->rules.empty()) return "ingress/*";
@@ -29,9 +29,9 @@ std::string Acts::aimOf(const Part& sign) const {
 }
 
 void Acts::fillTrafficMenu(QMenu& menu, const Part& part, QPoint at) {
-    if (part.workload == QLatin1String("Visitors")) {
+    if (part.kind == Part::Kind::Visitors) {
         const auto now = picture();
-        const std::string name = part.name.toStdString();
+        const std::string name = part.visitors.toStdString();
         if (now)
             for (const cluster::VisitorsPicture& each : now->visitors)
                 if (each.name == name)
@@ -47,7 +47,7 @@ void Acts::fillTrafficMenu(QMenu& menu, const Part& part, QPoint at) {
     menu.addAction(hands(tr("Follow a visitor's request")), this, [=, this] {
         act(cluster::SendRequest{.pod = {}, .workload = {}, .to = aimOf(part)});
     });
-    menu.addAction(kubectl(tr("Delete the %1").arg(part.workload)), this,
+    menu.addAction(kubectl(tr("Delete the %1").arg(part.object.kind)), this,
                    [=, this] { remove(part, at); });
 }
 
@@ -69,8 +69,9 @@ void Acts::fillRequests(QMenu& menu, const Part& part) {
     if (!now || now->services.empty()) return;
     QMenu* below = menu.addMenu(hands(tr("Follow a request to…")));
     for (const cluster::ServicePicture& service : now->services) {
-        const QString host = QString::fromStdString(
-            service.ns == part.ns.toStdString() ? service.name : service.name + "." + service.ns);
+        const QString host = QString::fromStdString(service.ns == part.object.ns.toStdString()
+                                                        ? service.name
+                                                        : service.name + "." + service.ns);
         below->addAction(views::menuAsIs(host), this,
                          [=, this] { request(part, service.ns, service.name); });
     }
@@ -79,27 +80,29 @@ void Acts::fillRequests(QMenu& menu, const Part& part) {
 void Acts::request(const Part& from, const std::string& ns, const std::string& service) {
     const auto now = picture();
     if (!now) return;
-    std::string to = ns == from.ns.toStdString() ? service : service + "." + ns;
+    std::string to = ns == from.object.ns.toStdString() ? service : service + "." + ns;
     const cluster::ServicePicture* asked = now->service(ns, service);
     if (asked && !asked->ports.empty())
         to += ":" + asked->ports.front().substr(0, asked->ports.front().find('/'));
-    cluster::SendRequest what{.ns = from.ns.toStdString(), .pod = {}, .workload = {}, .to = to};
-    (from.kind == Part::Kind::Workload ? what.workload : what.pod) = from.name.toStdString();
+    cluster::SendRequest what{
+        .ns = from.object.ns.toStdString(), .pod = {}, .workload = {}, .to = to};
+    (from.kind == Part::Kind::Object ? what.workload : what.pod) = from.object.name.toStdString();
     act(std::move(what));
 }
 
 // Those of a sign are called after it: its menu and a drop change the same ones.
 void Acts::askVisitors(const Part& part, QPoint at) {
-    if (part.workload != QLatin1String("Service") && part.workload != QLatin1String("Ingress")) {
+    if (!part.object.is(api::Kind::Service) && !part.object.is(api::Kind::Ingress)) {
         Q_EMIT refused(tr("Visitors go to a Service: drop them on its sign, under Traffic."));
         return;
     }
-    auto* form = new Popover(tr("Visitors of %1").arg(part.name), tr("Let them come"), window_);
+    auto* form =
+        new Popover(tr("Visitors of %1").arg(part.object.name), tr("Let them come"), window_);
     auto* rate = form->number(0, 100'000, 10, tr(" per s"));
     form->form()->addRow(tr("Visits"), rate);
     form->onDone([=, this]() -> QString {
         act(cluster::SetVisitors{
-            .name = part.name.toStdString(), .to = aimOf(part), .perSecond = rate->value()});
+            .name = part.object.name.toStdString(), .to = aimOf(part), .perSecond = rate->value()});
         return {};
     });
     form->openAt(at);

@@ -28,12 +28,12 @@ struct Present {
 };
 Present presentOf(const cluster::Picture* now, const Part& part) {
     if (!now) return {};
-    const std::string ns = part.ns.toStdString(), name = part.name.toStdString();
-    if (part.workload == QLatin1String("Deployment"))
+    const std::string ns = part.object.ns.toStdString(), name = part.object.name.toStdString();
+    if (part.object.is(api::Kind::Deployment))
         for (const auto& d : now->deployments)
             if (d.ns == ns && d.name == name) return {d.replicas, QString::fromStdString(d.image)};
     for (const auto& w : now->workloads)
-        if (w.ns == ns && w.name == name && w.kind == part.workload.toStdString())
+        if (w.ns == ns && w.name == name && w.kind == part.object.kind.toStdString())
             return {w.wanted, QString::fromStdString(w.image)};
     return {};
 }
@@ -41,8 +41,8 @@ Present presentOf(const cluster::Picture* now, const Part& part) {
 } // namespace
 
 void Acts::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
-    const std::string ns = part.ns.toStdString();
-    const std::string name = part.name.toStdString();
+    const std::string ns = part.object.ns.toStdString();
+    const std::string name = part.object.name.toStdString();
     menu.addAction(kubectl(tr("Delete the pod")), this, [=, this] {
         act(cluster::DeleteObject{"Pod", ns, name, {}});
     });
@@ -54,22 +54,23 @@ void Acts::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
     const auto now = picture();
     const cluster::PodPicture* pod = now ? now->pod(ns, name) : nullptr;
     if (!pod || pod->workloadKind == "Pod") return;
-    const Part owner = views::workloadPart(pod->workloadKind, pod->ns, pod->workload);
-    views::addHeading(menu, QStringLiteral("%1 %2").arg(owner.workload, owner.name));
+    const Part owner = views::objectPart(pod->workloadKind, pod->ns, pod->workload);
+    views::addHeading(menu, QStringLiteral("%1 %2").arg(owner.object.kind, owner.object.name));
     fillWorkloadMenu(menu, owner, at);
 }
 
 void Acts::fillWorkloadMenu(QMenu& menu, const Part& part, QPoint at) {
-    const QString& kind = part.workload;
-    if (isOneOf(kind, {"Visitors", "Service", "Ingress"})) return fillTrafficMenu(menu, part, at);
+    const QString& kind = part.object.kind;
+    if (part.object.is(api::Kind::Service) || part.object.is(api::Kind::Ingress))
+        return fillTrafficMenu(menu, part, at);
     if (isOneOf(kind, {"Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"}))
         menu.addAction(kubectl(tr("Scale…")), this, [=, this] { askScale(part, at); });
     if (isOneOf(kind, {"Deployment", "StatefulSet", "DaemonSet"})) {
         menu.addAction(kubectl(tr("Set image…")), this, [=, this] { askImage(part, at); });
         menu.addAction(kubectl(tr("Set an image that does not exist")), this, [=, this] {
             act(cluster::SetImage{.kind = kind.toStdString(),
-                                  .ns = part.ns.toStdString(),
-                                  .name = part.name.toStdString(),
+                                  .ns = part.object.ns.toStdString(),
+                                  .name = part.object.name.toStdString(),
                                   .container = {},
                                   .image = "missing.example/none:1"});
         });
@@ -84,7 +85,7 @@ void Acts::fillWorkloadMenu(QMenu& menu, const Part& part, QPoint at) {
 }
 
 void Acts::fillPrograms(QMenu& menu, const Part& part, QPoint at) {
-    const bool whole = part.kind == Part::Kind::Workload;
+    const bool whole = part.kind == Part::Kind::Object;
     menu.addAction(hands(whole ? tr("Load of all its pods…") : tr("Load of its container…")), this,
                    [=, this] { askUsage(part, at); });
     QMenu* below = menu.addMenu(hands(whole ? tr("Its programs…") : tr("Its program…")));
@@ -100,16 +101,16 @@ void Acts::fillPrograms(QMenu& menu, const Part& part, QPoint at) {
 
 void Acts::misbehave(const Part& part, cluster::Misbehave::How how) {
     cluster::Misbehave what{
-        .ns = part.ns.toStdString(), .pod = {}, .workload = {}, .container = {}, .how = how};
-    (part.kind == Part::Kind::Workload ? what.workload : what.pod) = part.name.toStdString();
+        .ns = part.object.ns.toStdString(), .pod = {}, .workload = {}, .container = {}, .how = how};
+    (part.kind == Part::Kind::Object ? what.workload : what.pod) = part.object.name.toStdString();
     act(std::move(what));
 }
 
 void Acts::undoRollout(const Part& part) {
     const auto now = picture();
     if (!now) return;
-    const std::string ns = part.ns.toStdString();
-    std::string name = part.name.toStdString();
+    const std::string ns = part.object.ns.toStdString();
+    std::string name = part.object.name.toStdString();
     if (part.kind == Part::Kind::Pod)
         if (const cluster::PodPicture* pod = now->pod(ns, name)) name = pod->workload;
     for (const auto& d : now->deployments)
@@ -119,13 +120,13 @@ void Acts::undoRollout(const Part& part) {
 }
 
 void Acts::askScale(const Part& part, QPoint at) {
-    auto* form = new Popover(tr("Scale %1").arg(part.name), tr("Scale"), window_);
+    auto* form = new Popover(tr("Scale %1").arg(part.object.name), tr("Scale"), window_);
     auto* replicas = form->number(0, 10'000, presentOf(picture().get(), part).replicas);
     form->form()->addRow(tr("Replicas"), replicas);
     form->onDone([=, this]() -> QString {
-        act(cluster::ScaleObject{.kind = part.workload.toStdString(),
-                                 .ns = part.ns.toStdString(),
-                                 .name = part.name.toStdString(),
+        act(cluster::ScaleObject{.kind = part.object.kind.toStdString(),
+                                 .ns = part.object.ns.toStdString(),
+                                 .name = part.object.name.toStdString(),
                                  .replicas = replicas->value()});
         return {};
     });
@@ -133,14 +134,15 @@ void Acts::askScale(const Part& part, QPoint at) {
 }
 
 void Acts::askImage(const Part& part, QPoint at) {
-    auto* form = new Popover(tr("Another image for %1").arg(part.name), tr("Set image"), window_);
+    auto* form =
+        new Popover(tr("Another image for %1").arg(part.object.name), tr("Set image"), window_);
     auto* image = new QLineEdit(presentOf(picture().get(), part).image, form);
     form->form()->addRow(tr("Image"), image);
     form->onDone([=, this]() -> QString {
         if (image->text().trimmed().isEmpty()) return tr("Which image?");
-        act(cluster::SetImage{.kind = part.workload.toStdString(),
-                              .ns = part.ns.toStdString(),
-                              .name = part.name.toStdString(),
+        act(cluster::SetImage{.kind = part.object.kind.toStdString(),
+                              .ns = part.object.ns.toStdString(),
+                              .name = part.object.name.toStdString(),
                               .container = {},
                               .image = image->text().trimmed().toStdString()});
         return {};
@@ -149,19 +151,19 @@ void Acts::askImage(const Part& part, QPoint at) {
 }
 
 void Acts::askUsage(const Part& part, QPoint at) {
-    const bool whole = part.kind == Part::Kind::Workload;
-    auto* form = new Popover(tr("Load of %1").arg(part.name), tr("Set load"), window_);
+    const bool whole = part.kind == Part::Kind::Object;
+    auto* form = new Popover(tr("Load of %1").arg(part.object.name), tr("Set load"), window_);
     auto* cpu = form->number(0, 256'000, whole ? 1000 : 500, QStringLiteral(" m"));
     auto* memory = form->number(0, 4'000'000, 256, QStringLiteral(" Mi"));
     form->form()->addRow(whole ? tr("CPU used by all together") : tr("CPU used"), cpu);
     form->form()->addRow(whole ? tr("Memory used by each") : tr("Memory used"), memory);
     form->onDone([=, this]() -> QString {
-        cluster::SetUsage load{.ns = part.ns.toStdString(),
+        cluster::SetUsage load{.ns = part.object.ns.toStdString(),
                                .pod = {},
                                .container = {},
                                .cpuMilli = cpu->value(),
                                .memoryBytes = std::int64_t{memory->value()} << 20};
-        (whole ? load.workload : load.pod) = part.name.toStdString();
+        (whole ? load.workload : load.pod) = part.object.name.toStdString();
         act(std::move(load));
         return {};
     });

@@ -30,7 +30,7 @@ struct ExportScene {
     double wider = 1; // LayoutOptions::wider of that view
     double zoom = 1;  // of the view
     views::Theme theme = views::Theme::Light;
-    diagram::Subject subject = diagram::Subject::ControlPlane;
+    cluster::Subject subject = cluster::Subject::ControlPlane;
 };
 
 class ExportDialog : public QDialog {
