@@ -59,9 +59,7 @@ std::int64_t points(const NodeVerdict& node, const std::string& plugin) {
 
 views::Part podPart(const std::string& victim) {
     const std::size_t slash = victim.find('/');
-    return {.kind = views::Part::Kind::Pod,
-            .ns = QString::fromStdString(victim.substr(0, slash)),
-            .name = QString::fromStdString(victim.substr(slash + 1))};
+    return views::objectPart("Pod", victim.substr(0, slash), victim.substr(slash + 1));
 }
 
 // What preemption could do for a pod that fits nowhere, the nodes it would take first.
