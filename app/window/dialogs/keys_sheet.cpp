@@ -4,17 +4,20 @@
 #include <QLabel>
 #include <QVBoxLayout>
 
+#include <algorithm>
+
 namespace maqueta::app {
 
 KeysSheet::KeysSheet(const ActionRegistry& registry, QWidget* parent) : QDialog(parent) {
-    // Three columns let a small screen show every key. A column ends only where a menu does.
+    // Short columns let a small screen show every key. A column ends only where a menu does.
+    constexpr qsizetype maxRows = 25;
     const std::vector<ActionRegistry::KeyHelp> lines = registry.keyHelp();
-    const qsizetype rowsWanted = std::ssize(lines) / 3;
     std::vector<QStringList> columns(1);
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const auto& [menu, keys, does] = lines[i];
         if (i == 0 || menu != lines[i - 1].menu) {
-            if (columns.back().size() >= rowsWanted && columns.size() < 3) columns.emplace_back();
+            const auto count = std::ranges::count(lines, menu, &ActionRegistry::KeyHelp::menu);
+            if (columns.back().size() + 1 + count > maxRows) columns.emplace_back();
             columns.back() << QStringLiteral("<td colspan=2><big><b>%1</b></big></td>")
                                   .arg(menu.isEmpty() ? tr("Canvas and timeline") : menu);
         }
