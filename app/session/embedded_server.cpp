@@ -42,27 +42,11 @@ EmbeddedServer::~EmbeddedServer() {
     handler_.reset();
 }
 
-EmbeddedServer::Seen EmbeddedServer::here() const {
-    const history::History& history = player_->history();
-    const std::size_t acts = history.actsDone();
-    const history::Act* last = acts > 0 ? history.journal().pathAct(acts - 1) : nullptr;
-    return {history.now(), acts, last ? last->number : 0};
-}
-
-// What they know of is still a part of what has happened.
-bool EmbeddedServer::wentOn() const {
-    const history::History& history = player_->history();
-    if (!seen_ || history.now() < seen_->now || history.actsDone() < seen_->acts) return false;
-    const history::Act* last =
-        seen_->acts > 0 ? history.journal().pathAct(seen_->acts - 1) : nullptr;
-    return (last ? last->number : 0) == seen_->lastAct;
-}
-
 void EmbeddedServer::attend(Player& player) {
     player_ = &player;
-    wentOn() ? handler_->movedOn() : handler_->jumped();
+    seen_ && !seen_->jumped(history()) ? handler_->movedOn() : handler_->jumped();
     requests_.deliverTo(*handler_);
-    seen_ = here();
+    seen_.emplace(history());
     pace(player);
 }
 

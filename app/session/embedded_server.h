@@ -6,6 +6,7 @@
 
 #include "app/playback/player.h"
 #include "app/server/handler/api_handler.h"
+#include "app/server/handler/jump_detector.h"
 #include "app/server/transport/kubeconfig.h"
 #include "app/server/transport/listener.h"
 #include "app/server/transport/request_queue.h"
@@ -36,22 +37,14 @@ public:
     Time time() const override;
 
 private:
-    // How far the clients know the cluster.
-    struct Seen {
-        sim::Time now;
-        std::size_t acts = 0;
-        std::uint64_t lastAct = 0;
-    };
     using Clock = std::chrono::steady_clock;
 
     EmbeddedServer(Player& player, std::function<void()> wake);
     void pace(Player& player);
-    Seen here() const;
-    bool wentOn() const; // since then, and did not jump
 
     Player* player_;
     RequestQueue requests_;
-    std::optional<Seen> seen_;
+    std::optional<JumpDetector> seen_;
     Clock::time_point paced_ = Clock::now();
     Clock::duration story_; // that clients wait yet for the film to tell of their requests
     std::unique_ptr<Listener> listener_;

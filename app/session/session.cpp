@@ -1,6 +1,7 @@
 #include "app/session/session.h"
 
 #include "app/input/built_in_files.h"
+#include "app/kubectl/prompt.h"
 #include "app/session/embedded_server.h"
 #include "app/session/lesson_catalog.h"
 #include "base/recover.h"
@@ -107,6 +108,7 @@ void Session::guarded(const Command& command) {
     // The next frame must not do the same again.
     if (player_) player_->pause();
     inspected_ = {};
+    if (prompt_) prompt_->interrupt();
     Q_EMIT refused(views::errorText(base::internalError(*thrown)));
 }
 
@@ -115,6 +117,7 @@ void Session::tick(double ms) {
     if (const auto news = player_->takeNews()) answer(*news);
     if (player_->history().refusedActs().size() > toldRefused_) tellRefusedActs();
     if (player_->history().replacedPods() > toldReplaced_) tellReplacedPods();
+    if (prompt_) prompt_->movedOn();
     if (dirty_) publish();
     if (++sinceInspection_ >= framesBetweenInspections) inspectAgain();
 }
@@ -170,13 +173,14 @@ void Session::setScope(const cluster::PictureScope& scope) {
 
 void Session::take(std::unique_ptr<Player> player) {
     dropCopy(); // of what was left
+    if (prompt_) prompt_->interrupt();
+    prompt_.reset();
     if (server_) server_->clusterGoes();
     file_ = {};
     toldRefused_ = toldReplaced_ = 0;
     player_ = std::move(player);
     player_->setMemoryBudget(memoryBudget_);
     player_->setScope(scope_);
-    terminal_.reset();
 }
 
 void Session::openDefault() {

@@ -27,8 +27,11 @@
 namespace maqueta::app {
 
 class EmbeddedServer;
+namespace kubectl {
+class Prompt;
+}
 
-// What the person was asked about, and wants all the same.
+// The person has confirmed these overwrites.
 struct Saving {
     bool overOthers = false;
     bool overReadOnly = false;
@@ -46,7 +49,7 @@ public:
 
     // The default cluster, with a small shop running on it, at a calm moment.
     void openDefault();
-    // `bare` = from power-on, nothing deployed.
+    // The cluster begins at power-on, and nothing is deployed.
     void openNew(cluster::Topology topology);
     // A file of resources/lessons by its name without .json, performed and shown from its
     // beginning.
@@ -82,6 +85,7 @@ public:
     void moveCards(std::vector<CardPlace> cards);
     // A line at the terminal's prompt; answered by printed(), then commandEnded().
     void command(const QString& line);
+    void interruptCommand(); // It ends a command that follows the film.
     // Lets kubectl and other clients in; answered by serverOpened() or serverClosed().
     void openServer();
     void closeServer();
@@ -162,8 +166,6 @@ private:
     void answer(const Reply& answer);
     void publish();
     void inspectAgain();
-    const cluster::World& terminalWorld() const;
-    void carryOut(const QString& line, const std::optional<Player::Displayed>& at);
     void take(std::unique_ptr<Player> player);
     std::unique_ptr<Player> read(const QString& path); // null: a signal tells why
     base::Status writeCopy();
@@ -192,15 +194,14 @@ private:
     bool dirty_ = false;
     std::size_t memoryBudget_ = history::HistoryOptions{}.memoryBudget;
     cluster::PictureScope scope_;
-    std::optional<cluster::World> terminal_; // where the last answer at the prompt was given
-    std::uint64_t terminalAct_ = 0;          // in the journal, that it answered
-    QString copy_;                           // see keepCopyAt()
-    std::uint64_t autosaved_ = 0;            // Player::changes() of the last copy
-    SeenFile file_;                          // the document's
-    std::size_t toldRefused_ = 0;            // of History::refusedActs()
-    std::size_t toldReplaced_ = 0;           // how many replaced pods the person was told of
+    QString copy_;                 // see keepCopyAt()
+    std::uint64_t autosaved_ = 0;  // Player::changes() of the last copy
+    SeenFile file_;                // the document's
+    std::size_t toldRefused_ = 0;  // of History::refusedActs()
+    std::size_t toldReplaced_ = 0; // how many replaced pods the person was told of
 
-    std::unique_ptr<EmbeddedServer> server_; // for clients; null = closed
+    std::unique_ptr<EmbeddedServer> server_;  // for clients; null = closed
+    std::unique_ptr<kubectl::Prompt> prompt_; // It reads the history of player_.
 
     std::thread thread_;
     std::jthread reading_; // manifests to be reviewed

@@ -125,6 +125,7 @@ private Q_SLOTS:
 
     void thePromptReadsAtOnce() {
         stage_.window().dock()->open(child<views::TerminalPage>());
+        QVERIFY(output().startsWith("This prompt stands in for kubectl."));
         type("kubectl get nodes");
         QTRY_VERIFY_WITH_TIMEOUT(output().contains("control-plane-3   Ready"), waitMs);
         type("clear");
@@ -159,6 +160,17 @@ private Q_SLOTS:
                                                 stage_.session().latest()->edits.end(),
                                                 [](const auto& e) { return !e.undone; }),
                                   std::ptrdiff_t(before), waitMs);
+    }
+
+    void tabCompletesACommandAndCtrlCEndsIt() {
+        auto* terminal = child<views::TerminalPage>();
+        QTest::keyClicks(terminal, "kubectl lo\t");
+        QCOMPARE(terminal->typed(), QString("kubectl logs "));
+        type("-f deploy/web");
+        QTRY_VERIFY_WITH_TIMEOUT(output().contains("Ctrl+C ends it"), waitMs);
+        QTest::keyClick(terminal, Qt::Key_C, Qt::ControlModifier);
+        type("get deploy web -o name");
+        QTRY_VERIFY_WITH_TIMEOUT(output().endsWith("\ndeployment.apps/web\n"), waitMs);
     }
 
     void chartsShowWhatThePictureShows() {

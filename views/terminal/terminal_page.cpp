@@ -3,6 +3,7 @@
 #include <QEvent>
 #include <QKeyEvent>
 #include <QMimeData>
+#include <QRegularExpression>
 #include <QScrollBar>
 #include <QTextBlock>
 
@@ -25,12 +26,18 @@ TerminalPage::TerminalPage(QWidget* parent) : QPlainTextEdit(parent) {
     setTabChangesFocus(true);
     setCursorWidth(2);
     retranslate();
+    append(greeting_ + QLatin1Char('\n'));
     prompt();
 }
 
 void TerminalPage::retranslate() {
     setAccessibleName(tr("Terminal"));
-    setPlaceholderText(tr("kubectl get pods -o wide, or help"));
+    const QString before = std::exchange(
+        greeting_, tr("This prompt stands in for kubectl. \"help\" lists its commands."));
+    if (before.isEmpty() || document()->firstBlock().text() != before) return;
+    QTextCursor first(document());
+    first.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
+    first.insertText(greeting_);
 }
 
 void TerminalPage::changeEvent(QEvent* event) {
@@ -128,6 +135,28 @@ void TerminalPage::enter() {
     Q_EMIT entered(line);
 }
 
+// Extends the line as far as the commands that begin with it agree, or lists them. Returns false
+// when none does.
+bool TerminalPage::complete() {
+    const QString line = typed();
+    const QString begun =
+        QString(line).remove(QRegularExpression(QStringLiteral("^(kubectl|k) +")));
+    QStringList fitting = commands_;
+    fitting.removeIf([&](const QString& command) { return !command.startsWith(begun); });
+    if (begun.isEmpty() || fitting.isEmpty()) return false;
+    QString common = fitting.first() + QLatin1Char(' ');
+    for (const QString& command : fitting)
+        while (!QString(command + QLatin1Char(' ')).startsWith(common)) common.chop(1);
+    if (common == begun) print(fitting.join(QStringLiteral("   ")));
+    setTyped(line + common.mid(begun.size()));
+    return true;
+}
+
+// Tab moves the focus on whenever there is nothing to complete.
+bool TerminalPage::focusNextPrevChild(bool next) {
+    return (next && complete()) || QPlainTextEdit::focusNextPrevChild(next);
+}
+
 void TerminalPage::recall(int step) {
     at_ = std::clamp<qsizetype>(at_ + step, 0, entered_.size());
     setTyped(at_ < entered_.size() ? entered_[at_] : QString());
@@ -148,6 +177,10 @@ bool TerminalPage::staysBehindPrompt(const QKeyEvent& event) {
 }
 
 void TerminalPage::keyPressEvent(QKeyEvent* event) {
+    if (waiting_ && event->matches(QKeySequence::Copy) && !textCursor().hasSelection()) {
+        ahead_.clear();
+        return Q_EMIT interrupted();
+    }
     const bool copies =
         event->matches(QKeySequence::Copy) || event->matches(QKeySequence::SelectAll);
     const bool held = event->modifiers() & (Qt::ControlModifier | Qt::AltModifier);

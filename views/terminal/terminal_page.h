@@ -16,14 +16,18 @@ public:
 
     void print(const QString& text);
     void endCommand();
+    // Tab completes these at the beginning of a line.
+    void setCommands(const QStringList& commands) { commands_ = commands; }
     QString typed() const;  // behind the prompt
     QString output() const; // all above the prompt
 
 Q_SIGNALS:
     void entered(const QString& line);
+    void interrupted(); // Ctrl+C was pressed while a command ran.
 
 protected:
     void changeEvent(QEvent* event) override;
+    bool focusNextPrevChild(bool next) override;
     void showEvent(QShowEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void inputMethodEvent(QInputMethodEvent* event) override;
@@ -35,6 +39,7 @@ private:
     void append(const QString& text);
     void type(const QString& text); // a line's end enters what stands there
     void enter();
+    bool complete();
     void recall(int step);
     void setTyped(const QString& line);
     QTextCursor typedAt() const; // where it begins
@@ -42,6 +47,8 @@ private:
 
     bool waiting_ = false; // for the end of a command
     QString ahead_;        // typed while it ran
+    QString greeting_;
+    QStringList commands_;
     QStringList entered_;
     qsizetype at_ = 0; // among entered_, of what the prompt shows; its size = something new
 };

@@ -111,7 +111,7 @@ private:
         RequestInfo asked;
     };
 
-    const cluster::World& world() const { return cluster_.history().world(); }
+    const cluster::World& world() const { return cluster_.world(); }
 
     ShownMoment shown() const {
         const sim::Time now = world().now();
@@ -198,7 +198,7 @@ private:
         for (auto next = writes_.begin(); next != writes_.end();) {
             const RequestNumber number = next->first;
             const Write& write = next->second;
-            const api::Response* answer = cluster_.history().answerTo(write.act);
+            const api::Response* answer = cluster_.answerTo(write.act);
             if (!answer) {
                 ++next;
                 continue;

@@ -19,6 +19,12 @@ class ServedCluster {
 public:
     virtual ~ServedCluster() = default;
     virtual const history::History& history() const = 0;
+    // Clients read this world, and wait for these answers. The built-in prompt has them earlier
+    // than the history does.
+    virtual const cluster::World& world() const { return history().world(); }
+    virtual const api::Response* answerTo(std::uint64_t number) const {
+        return history().answerTo(number);
+    }
     // Does it at the shown moment, as if a person had.
     virtual base::Status act(cluster::Intervention what) = 0;
     // What the clients' clocks show, in seconds since 1970: the shown moment is their now. The

@@ -60,7 +60,7 @@ ProgramOutput runCommand(const RequestInfo& asked, ServedCluster& cluster) {
     if (program->acts())
         if (const base::Status sent = cluster.act(program->request); !sent)
             return {{}, sent.error().message + "\n", 1};
-    return outputOf(*program, cluster.history().world());
+    return outputOf(*program, cluster.world());
 }
 
 // A terminal has one channel, and returns to the beginning of each line.

@@ -1,13 +1,12 @@
 #include "app/server/kubelet/programs.h"
 
+#include "app/server/kubelet/shell_words.h"
 #include "cluster/load/visitors.h"
 #include "cluster/load/world_dataplane.h"
 #include "traffic/names.h"
 
 #include <algorithm>
 #include <charconv>
-#include <iomanip>
-#include <sstream>
 
 namespace maqueta::app {
 namespace {
@@ -18,7 +17,7 @@ using ProgramName = PodProgram::Name;
 // Options that are followed by a value, or that change what is printed. Others are passed over.
 struct ProgramOption {
     ProgramName program;
-    char entry;
+    char letter;
     std::string_view word;
     bool hasValue = true;
 };
@@ -51,32 +50,21 @@ std::pair<const ProgramOption*, std::string> optionIn(ProgramName program,
     }
     for (std::size_t i = 1; i < word.size(); ++i)
         for (const ProgramOption& option : programOptions)
-            if (option.program == program && option.entry == word[i])
+            if (option.program == program && option.letter == word[i])
                 return {&option, word.substr(i + 1)};
     return {};
 }
 
-void takeOption(PodProgram& program, char entry, const std::string& value) {
-    if (entry == 'o' || entry == 'O') program.body = value == "-";
-    if (entry == 'i' || entry == 'I') program.head = true;
-    if (entry == 'I') program.body = false;
-    if (entry == 'w') program.writeOut = value;
-    if (entry != 'm' && entry != 'T') return;
+void takeOption(PodProgram& program, char letter, const std::string& value) {
+    if (letter == 'o' || letter == 'O') program.body = value == "-";
+    if (letter == 'i' || letter == 'I') program.head = true;
+    if (letter == 'I') program.body = false;
+    if (letter == 'w') program.writeOut = value;
+    if (letter != 'm' && letter != 'T') return;
     double seconds = 0;
     std::from_chars(value.data(), value.data() + value.size(), seconds);
     if (seconds > 0 && seconds < 3600)
         program.timeLimit = sim::milliseconds(static_cast<std::int64_t>(seconds * 1000));
-}
-
-// The words of one simple command; none when it needs a real shell.
-std::vector<std::string> simpleCommand(const std::string& line) {
-    std::vector<std::string> words;
-    if (line.find_first_of(";|&<>$`") != line.npos) return words;
-    std::istringstream in(line);
-    for (std::string word;
-         in >> std::ws >> std::quoted(word, in.peek() == '\'' ? '\'' : '"', '\0');)
-        words.push_back(word);
-    return words;
 }
 
 std::string whyOf(const cluster::RequestAnswer& answer) {
@@ -163,8 +151,10 @@ ProgramOutput requestOutput(const PodProgram& program, const cluster::RequestLeg
 std::optional<PodProgram> readProgram(const std::vector<std::string>& command) {
     if (command.empty()) return std::nullopt;
     const std::string file = command[0].substr(command[0].rfind('/') + 1);
-    if ((file == "sh" || file == "bash") && command.size() == 3 && command[1] == "-c")
-        return readProgram(simpleCommand(command[2]));
+    if ((file == "sh" || file == "bash") && command.size() == 3 && command[1] == "-c") {
+        const ShellWords line = splitShellLine(command[2]);
+        return line.needsShell || line.openQuote ? std::nullopt : readProgram(line.words);
+    }
     PodProgram program;
     if (file == "wget")
         program.name = ProgramName::Wget;
@@ -181,7 +171,7 @@ std::optional<PodProgram> readProgram(const std::vector<std::string>& command) {
         auto [option, value] = optionIn(program.name, command[i]);
         if (!option) continue;
         if (option->hasValue && value.empty() && i + 1 < command.size()) value = command[++i];
-        takeOption(program, option->entry, value);
+        takeOption(program, option->letter, value);
     }
     // It enters the journal, which holds text.
     if (to.empty() || std::any_of(to.begin(), to.end(), [](char c) { return c <= ' ' || c > '~'; }))

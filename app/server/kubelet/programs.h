@@ -1,5 +1,5 @@
 // The programs that `kubectl exec` finds in every container: curl, wget and nslookup. The model
-// answers for them. Real clients and the built-in terminal both use this.
+// answers for them.
 #pragma once
 
 #include "cluster/world.h"

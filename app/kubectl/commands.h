@@ -1,0 +1,43 @@
+// The commands of the built-in prompt, and what it says of those that only the real kubectl has.
+#pragma once
+
+#include <QCoreApplication>
+#include <QStringList>
+
+namespace maqueta::app::kubectl {
+
+class Client;
+
+// kubectl's own words stay English. What the prompt adds to them is translated in this context.
+class Kubectl {
+    Q_DECLARE_TR_FUNCTIONS(Kubectl)
+};
+
+// Carries out the client's command line, or refuses it.
+void runCommand(Client& client);
+QStringList commandNames();
+
+// Returns the refusal of a command that the prompt lacks, or an empty text for any other words.
+QString refusalOf(const QStringList& args);
+QString unsupported(const QString& what, const QString& instead = {});
+
+void get(Client& client);
+void describe(Client& client);
+void top(Client& client);
+void logs(Client& client);
+void exec(Client& client);
+void create(Client& client);
+void run(Client& client);
+void expose(Client& client);
+void apply(Client& client);
+void remove(Client& client);
+void scale(Client& client);
+void setImage(Client& client);
+void label(Client& client);
+void cordon(Client& client);
+void uncordon(Client& client);
+void drain(Client& client);
+void rolloutStatus(Client& client);
+void rolloutUndo(Client& client);
+
+} // namespace maqueta::app::kubectl

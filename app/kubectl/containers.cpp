@@ -1,0 +1,152 @@
+// These commands reach into a container: logs and exec.
+#include "api/codec/parts.h"
+#include "app/kubectl/builder.h"
+#include "app/kubectl/commands.h"
+
+#include <algorithm>
+
+namespace maqueta::app::kubectl {
+namespace {
+
+// Finds the pod that POD or KIND/NAME stands for. Of several pods it takes a ready one, and returns
+// how many there are in `among`. `cannot` begins the refusal of a kind without pods.
+std::optional<Object> podOf(Client& client, Builder& builder, const char* cannot,
+                            std::size_t& among) {
+    const QString name = client.line.args[0];
+    const auto named =
+        builder.find({name.contains('/') ? name : "pods/" + name}, Builder::Fetch::Objects);
+    if (named.empty()) return std::nullopt;
+    const Object& owner = named[0];
+    if (owner.type() == "pod") return owner;
+    const Json& spec = at(owner.json, "/spec");
+    api::LabelSelector selector;
+    if (owner.type() == "service" || owner.type() == "replicationcontroller")
+        selector.matchLabels = api::codec::stringMapAt(spec, "selector");
+    else if (owner.resource.group == "apps" || owner.resource.group == "batch")
+        selector = api::codec::selectorAt(spec, "selector");
+    if (selector.empty()) {
+        client.fail(QString("cannot %1 *%2.%3: selector for *%2.%3 not implemented")
+                        .arg(cannot, owner.resource.version, owner.resource.kind));
+        return std::nullopt;
+    }
+    client.line.flags["selector"] = {textOf(selector.text())};
+    std::vector<Object> pods = builder.find({"pods"}, Builder::Fetch::Objects);
+    among = pods.size();
+    if (pods.empty()) return std::nullopt;
+    const auto rank = [](const Object& pod) {
+        return std::tuple(at(pod.json, "/metadata/deletionTimestamp").is_null(),
+                          at(pod.json, "/status/phase") == "Running",
+                          at(pod.json, "/status/containerStatuses/0/ready") == true);
+    };
+    return *std::max_element(pods.begin(), pods.end(),
+                             [&](const Object& a, const Object& b) { return rank(a) < rank(b); });
+}
+
+// Returns the container that was asked for, or else the first one. It is empty when there is none.
+QString containerOf(Client& client, const Object& pod, const QString& wanted) {
+    QStringList names;
+    for (const Json& each : at(pod.json, "/spec/containers")) names << textOf(at(each, "/name"));
+    for (const Json& each : at(pod.json, "/spec/initContainers"))
+        names << textOf(at(each, "/name")) + " (init)";
+    if (names.contains(wanted) || names.contains(wanted + " (init)")) return wanted;
+    if (!wanted.isEmpty()) {
+        client.fail(QString("container %1 is not valid for pod %2").arg(wanted, pod.name));
+        return {};
+    }
+    const QString marked =
+        textOf(at(pod.json, "/metadata/annotations/kubectl.kubernetes.io~1default-container"));
+    if (names.contains(marked)) return marked;
+    if (names.size() > 1)
+        client.print(
+            QString("Defaulted container \"%1\" out of: %2").arg(names[0], names.join(", ")));
+    return names.value(0);
+}
+
+// Prints the WebSocket frames that app/server/kubelet/exec.cpp writes. Each begins with a channel.
+void printFrames(Client& client, std::string_view frames) {
+    constexpr std::size_t twoByteLength = 126;
+    constexpr char binary = '\x82', statusChannel = 3;
+    const auto byte = [&](std::size_t i) {
+        return std::size_t{static_cast<unsigned char>(frames[i])};
+    };
+    std::string text;
+    while (frames.starts_with(binary)) {
+        const std::size_t head = byte(1) == twoByteLength ? 4 : 2;
+        const std::size_t size = head == 4 ? byte(2) << 8 | byte(3) : byte(1);
+        const std::string_view bytes = frames.substr(head + 1, size - 1);
+        if (frames[head] != statusChannel)
+            text += bytes;
+        else if (const Json status = Json::parse(bytes); status.contains("details"))
+            text.append("command terminated with exit code ")
+                .append(at(status, "/details/causes/0/message").get<std::string>());
+        frames.remove_prefix(head + size);
+    }
+    if (!text.empty()) client.print(QString::fromStdString(text).trimmed());
+}
+
+} // namespace
+
+void logs(Client& client) {
+    const CommandLine& line = client.line;
+    const bool selected = line.has("selector");
+    if (selected && !line.args.isEmpty())
+        return client.fail("only a selector (-l) or a POD name is allowed");
+    if (!selected && (line.args.isEmpty() || line.args.size() > 2))
+        return client.fail("expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\n"
+                           "POD or TYPE/NAME is a required argument for the logs command");
+    if (line.args.size() == 2 && line.has("container"))
+        return client.fail("only one of -c or an inline [CONTAINER] arg is allowed");
+    const std::int64_t tail = line.number("tail").value_or(selected ? 10 : -1);
+    if (tail < -1) return client.fail("--tail must be greater than or equal to -1");
+    if (const QString name = line.args.value(0);
+        !selected && !name.contains('/') &&
+        !client.read("/api/v1/namespaces/" + escaped(line.ns()) + "/pods/" + escaped(name), {},
+                     Client::IfMissing::Ignore)) {
+        if (client.failed()) return;
+        return client.fail(
+            QString("error from server (NotFound): pods \"%1\" not found in namespace \"%2\"")
+                .arg(name, line.ns()));
+    }
+    Builder builder(client);
+    std::vector<Object> pods;
+    std::size_t among = 1;
+    if (selected)
+        pods = builder.find({"pods"}, Builder::Fetch::Objects, Builder::Unnamed::All);
+    else if (auto pod = podOf(client, builder, "get the logs from", among))
+        pods.push_back(*std::move(pod));
+    if (selected && pods.empty() && !client.failed()) client.print(builder.noneFound());
+    if (among > 1) client.print(QString("Found %1 pods, using %2").arg(among).arg(pods[0].title()));
+    for (const Object& pod : pods) {
+        const QString container =
+            containerOf(client, pod, line.args.value(1, line.value("container")));
+        if (container.isEmpty()) return;
+        QString target = pod.path() + "/log?container=" + escaped(container);
+        if (tail >= 0) target += "&tailLines=" + QString::number(tail);
+        for (const char* flag : {"follow", "previous", "timestamps"})
+            if (line.has(flag)) target += QString("&%1=true").arg(flag);
+        client.follow(target, [&client](const std::string& lines) {
+            client.print(QString::fromStdString(lines).trimmed());
+            return true;
+        });
+    }
+}
+
+void exec(Client& client) {
+    const QStringList& args = client.line.args;
+    if (args.isEmpty()) return client.fail("pod or type/name must be specified");
+    if (args.size() < 2)
+        return client.fail("you must specify at least one command for the container");
+    Builder builder(client);
+    std::size_t among = 1;
+    const auto pod = podOf(client, builder, "attach to", among);
+    if (!pod) return;
+    const QString container = containerOf(client, *pod, client.line.value("container"));
+    if (container.isEmpty()) return;
+    QString target = pod->path() + "/exec?stdout=true&stderr=true&container=" + escaped(container);
+    for (const QString& word : args.mid(1)) target += "&command=" + escaped(word);
+    if (const auto frames = client.read(target, {{"Sec-WebSocket-Key", "prompt"},
+                                                 {"Sec-WebSocket-Protocol", "v5.channel.k8s.io"}}))
+        printFrames(client, *frames);
+}
+
+} // namespace maqueta::app::kubectl

@@ -1,0 +1,17 @@
+// Splits a line into words as a POSIX shell does, for `sh -c` in a pod and for the built-in prompt.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace maqueta::app {
+
+struct ShellWords {
+    std::vector<std::string> words;
+    char needsShell = 0; // This is the first sign that only a real shell can carry out, such as |.
+    bool openQuote = false;
+};
+ShellWords splitShellLine(std::string_view line);
+
+} // namespace maqueta::app
