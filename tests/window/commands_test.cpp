@@ -6,9 +6,14 @@
 
 #include <QApplication>
 #include <QClipboard>
+#include <QLabel>
 #include <QPointer>
+#include <QRegularExpression>
 #include <QSignalSpy>
 #include <QTest>
+#include <QTextDocument>
+
+#include <set>
 
 using namespace maqueta;
 using views::Part;
@@ -112,11 +117,64 @@ private Q_SLOTS:
         dialog->close();
     }
 
+    // Qt runs neither of two actions that have the same key.
+    void noTwoActionsShareAKeyOrAnId() {
+        std::set<std::string_view> ids;
+        for (const app::Action& row : stage_.window().registry().table())
+            if (row.run || row.kind == app::Action::Kind::Menu)
+                QVERIFY2(!row.id.empty() && ids.insert(row.id).second, qPrintable(row.text));
+        std::set<QKeySequence> keys;
+        for (const QAction* action : stage_.window().findChildren<QAction*>())
+            for (const QKeySequence& one : action->shortcuts())
+                QVERIFY2(one.isEmpty() || keys.insert(one).second, qPrintable(one.toString()));
+        QVERIFY(keys.size() > 40);
+    }
+
+    void f1TellsEveryKey_data() {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<QStringList>("some");
+        QTest::newRow("es") << "es" << QStringList{"3 Tráfico", "Espacio Reproducir"};
+        QTest::newRow("en") << "en" << QStringList{"1 Control plane", "2 Workloads",
+                                                   "3 Traffic",       "Space Play or pause",
+                                                   "F2 Rename",       "+, -, 0 Timeline"};
+    }
+    void f1TellsEveryKey() {
+        QFETCH(QString, language);
+        QFETCH(QStringList, some);
+        stage_.preferences().setLanguage(language);
+        QTRY_COMPARE(stage_.canvas()->accessibleName() == "The cluster", language == "en");
+        key(Qt::Key_F1);
+        auto* sheet = stage_.window().findChild<QDialog*>("keys");
+        QVERIFY(sheet && sheet->isVisible());
+        const auto* text = sheet->findChild<QLabel*>();
+        QTextDocument page;
+        page.setHtml(text->text());
+        const QString shown = page.toPlainText().simplified();
+        for (const QString& line : some) QVERIFY2(shown.contains(line), qPrintable(line));
+        // The window is asked and not the table, so a key that bypasses the table fails here.
+        for (const QAction* action : stage_.window().findChildren<QAction*>()) {
+            if (action->shortcut().isEmpty()) continue;
+            QStringList keys;
+            for (const QKeySequence& one : action->shortcuts())
+                keys << one.toString(QKeySequence::NativeText);
+            const QRegularExpression line(" " + QRegularExpression::escape(keys.join(", ")) +
+                                          " (\\w+ › )?" +
+                                          QRegularExpression::escape(action->text()));
+            QVERIFY2(shown.contains(line), qPrintable(action->text()));
+        }
+        // All of it is seen, on a small screen too.
+        QVERIFY(text->width() >= text->sizeHint().width());
+        QVERIFY2(sheet->width() <= 1366 && sheet->height() <= 728,
+                 qPrintable(QString("%1x%2").arg(sheet->width()).arg(sheet->height())));
+        sheet->close();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    }
+
     void everyActionIsFound_data() {
         QTest::addColumn<QString>("language");
         QTest::addColumn<QStringList>("some"); // The last two come from providers.
-        QTest::newRow("es") << "es" << QStringList{"Tráfico", "Fallo de un nodo", "kube-system"};
-        QTest::newRow("en") << "en" << QStringList{"Traffic", "Node failure", "kube-system"};
+        QTest::newRow("es") << "es" << QStringList{"Tráfico", "Fallo de un nodo", "default"};
+        QTest::newRow("en") << "en" << QStringList{"Traffic", "Node failure", "default"};
     }
     void everyActionIsFound() {
         QFETCH(QString, language);
