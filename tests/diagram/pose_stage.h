@@ -106,7 +106,7 @@ struct PoseStage {
                                 .settled = settled});
     }
     Point chip(std::size_t card, diagram::Chip which) const {
-        return layout.controlPlanes[card].chips[static_cast<std::size_t>(which)].centre();
+        return layout.controlPlanes()[card].chips[static_cast<std::size_t>(which)].centre();
     }
 };
 

@@ -101,7 +101,7 @@ private Q_SLOTS:
         QVERIFY(gap.ramps.empty());
         const auto ramp = [&](const auto& card) { return card.ramp.points.back().x; };
         for (const std::size_t i : {0U, 1U}) {
-            QVERIFY((ramp(set.layout.controlPlanes[i]) < *gap.x) == (i == 0));
+            QVERIFY((ramp(set.layout.controlPlanes()[i]) < *gap.x) == (i == 0));
             QVERIFY((ramp(set.layout.workers[i]) < *gap.x) == (i == 0));
         }
         set.send(0, 2, 1.0, 1.5).loss = network::Loss::Partition; // from cp-1 to cp-2
@@ -268,7 +268,7 @@ private Q_SLOTS:
             worker.on = on;
             worker.plugged = plugged;
             const diagram::Layout layout = diagram::layoutOf(set.picture);
-            QCOMPARE(layout.waiting.size(), on && plugged ? 1U : 0U);
+            QCOMPARE(layout.tray()->waiting.size(), on && plugged ? 1U : 0U);
             QCOMPARE(layout.worker(2)->pods.size(), 1U);
         }
     }

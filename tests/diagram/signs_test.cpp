@@ -69,8 +69,8 @@ private Q_SLOTS:
         };
         const Point rest = crown(3.0).at;
         const Point before = crown(2.0).at;
-        const diagram::Box etcd1 = set.layout.controlPlanes[0].chips[1];
-        const diagram::Box etcd2 = set.layout.controlPlanes[1].chips[1];
+        const diagram::Box etcd1 = set.layout.controlPlanes()[0].chips[1];
+        const diagram::Box etcd2 = set.layout.controlPlanes()[1].chips[1];
         QVERIFY(etcd1.contains(rest));
         QVERIFY(etcd2.contains(before));
         const Point past = crown(2.4).at; // 80 %: beyond its head
@@ -98,7 +98,7 @@ private Q_SLOTS:
             return found;
         };
         const auto chip = [&](std::size_t plane) {
-            return set.layout.controlPlanes[plane]
+            return set.layout.controlPlanes()[plane]
                 .chips[static_cast<std::size_t>(diagram::Chip::Etcd)];
         };
         auto two = crowns();
@@ -121,7 +121,7 @@ private Q_SLOTS:
         const Pose pose = set.at_(1);
         QCOMPARE(pose.hourglasses.size(), 1U);
         QCOMPARE(pose.hourglasses[0].left, 0.25);
-        QVERIFY(set.layout.controlPlanes[1]
+        QVERIFY(set.layout.controlPlanes()[1]
                     .chips[static_cast<std::size_t>(diagram::Chip::Scheduler)]
                     .contains(pose.hourglasses[0].at));
         set.picture.processes.back().repeats = 0;
@@ -157,7 +157,7 @@ private Q_SLOTS:
         QCOMPARE(pose.hourglasses.size(), 1U);
         QCOMPARE(pose.hourglasses[0].left, 0.5); // of seven seconds
         const diagram::Box chip =
-            set.layout.controlPlanes[1].chips[static_cast<std::size_t>(diagram::Chip::Etcd)];
+            set.layout.controlPlanes()[1].chips[static_cast<std::size_t>(diagram::Chip::Etcd)];
         for (const Point at : {pose.timers[0].at, pose.hourglasses[0].at})
             QVERIFY2(at.x > chip.centre().x && at.x < chip.right() && at.y > chip.y &&
                          at.y < chip.bottom(),

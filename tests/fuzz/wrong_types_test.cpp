@@ -171,9 +171,9 @@ class WrongTypesTest : public QObject {
             QVERIFY2(manifest::readManifestText(manifest::writeYaml(object), "export.yaml").ok(),
                      object.dump().c_str());
         const cluster::Picture picture = again.world().picture();
-        for (const diagram::Subject subject :
-             {diagram::Subject::ControlPlane, diagram::Subject::Workloads,
-              diagram::Subject::Traffic}) {
+        for (const cluster::Subject subject :
+             {cluster::Subject::ControlPlane, cluster::Subject::Workloads,
+              cluster::Subject::Traffic}) {
             diagram::LayoutOptions options;
             options.subject = subject;
             const auto outline = diagram::outlineOf(picture, diagram::layoutOf(picture, options));

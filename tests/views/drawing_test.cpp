@@ -296,8 +296,8 @@ private Q_SLOTS:
             canvas_->fit();
             const auto& scene = *static_cast<const views::CanvasScene*>(canvas_->scene());
             QVERIFY(scene.pose().progress.has_value());
-            const QRectF gauge =
-                canvas_->viewportTransform().mapRect(views::toQt(scene.layout().gauge));
+            const QRectF gauge = canvas_->viewportTransform().mapRect(
+                views::toQt(scene.layout().as<diagram::ControlPlaneLayout>()->gauge));
             const auto words = wordsSeen();
             QStringList there;
             for (const views::Written& w : words)

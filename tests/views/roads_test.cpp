@@ -59,9 +59,9 @@ class RoadsTest : public QObject {
         return canvas_->viewportTransform().inverted().mapRect(device);
     }
     bool onBridge(const QRectF& word) const {
-        const diagram::Layout& layout = scene().layout();
+        const auto& plane = std::get<diagram::ControlPlaneLayout>(scene().layout().subject);
         const views::NetworkSign sign = views::networkSign(scene(), scene().look());
-        QVector<QRectF> bridges{views::toQt(layout.rail), views::toQt(layout.tray)};
+        QVector<QRectF> bridges{views::toQt(plane.rail), views::toQt(plane.tray.box)};
         if (sign.onRoad) bridges << sign.box;
         return std::any_of(bridges.cbegin(), bridges.cend(), [&](const QRectF& b) {
             return b.contains(word.center()) && word.left() > b.left() && word.right() < b.right();

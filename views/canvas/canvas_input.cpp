@@ -175,7 +175,7 @@ void CanvasView::beginDrag(QPoint globalPosition) {
     switch (pressedPart_.kind) {
     case Part::Kind::Snapshot: dragSnapshot(); break;
     case Part::Kind::Pod:
-        if (subject_ == cluster::Subject::Traffic) return dragPod();
+        if (scene_->layout().as<diagram::TrafficLayout>()) return dragPod();
         gesture_ = Gesture::None;
         QToolTip::showText(globalPosition,
                            tr("Pods never move; delete it and its ReplicaSet makes another."),

@@ -20,7 +20,8 @@ CardMoves narrowed(CardMoves moves, double wider) {
 
 QVector<std::pair<QString, QRectF>> CanvasView::movable() const {
     QVector<std::pair<QString, QRectF>> cards;
-    if (subject_ != cluster::Subject::ControlPlane) return cards; // they stand in their rows
+    if (!scene_->layout().as<diagram::ControlPlaneLayout>())
+        return cards; // they stand in their rows
     QVector<Part> parts = selection();
     const Part now = gesture_ == Gesture::None ? current() : pressedPart_;
     const Part card{.kind = Part::Kind::Machine, .machine = now.machine};

@@ -1,7 +1,6 @@
 #include "views/canvas/canvas_scene.h"
 
 #include "diagram/layout/card_words.h"
-#include "diagram/layout/plates.h"
 #include "views/canvas/scene_sync.h"
 
 #include <QPainter>
@@ -44,7 +43,7 @@ void CanvasScene::setFrame(const Frame& frame) {
 
 void CanvasScene::followRequest() {
     requestPath_.reset();
-    if (layout_.subject != cluster::Subject::Traffic) return;
+    if (!layout_.as<diagram::TrafficLayout>()) return;
     const auto leg = diagram::legNow(picture());
     if (!leg) return;
     followed_ = *leg;
@@ -54,17 +53,15 @@ void CanvasScene::followRequest() {
 void CanvasScene::follow(const cluster::Picture* before) {
     const auto gaugeBefore = gauge_;
     gauge_ = diagram::gaugeOf(picture());
-    auto standing = before && isNothing(marks_.dragged) ? diagram::standingOf(*before, picture())
-                                                        : diagram::Standing::Other;
-    // The band of workloads is as high as they are many.
-    if (layout_.subject != cluster::Subject::ControlPlane &&
-        (standing != diagram::Standing::Same || !diagram::sameWorkloads(*before, picture())))
-        standing = diagram::Standing::Other;
-    if (standing == diagram::Standing::Other) return relayout();
-    if (standing == diagram::Standing::Ground) placePods();
+    using diagram::LayoutReuse;
+    const LayoutReuse reuse = before && isNothing(marks_.dragged)
+                                  ? diagram::reuseOf(layout_, *before, picture())
+                                  : LayoutReuse::None;
+    if (reuse == LayoutReuse::None) return relayout();
+    if (reuse == LayoutReuse::AllButPods) placePods();
     const bool sameGauge = gauge_.has_value() == gaugeBefore.has_value() &&
                            (!gauge_ || nameOf(*before, *gaugeBefore) == nameOf(picture(), *gauge_));
-    if (standing == diagram::Standing::Same && sameGauge) {
+    if (reuse == LayoutReuse::All && sameGauge) {
         // Items read from the picture what they show; only these two have something of it.
         if (gauge_) Sync::showGauge(*this);
         placeLegend();
@@ -146,7 +143,8 @@ void CanvasScene::makeRoomFor(cluster::Role role) {
     layout_ = diagram::layoutOf(then, layoutOptions());
     newcomer_ = toQt(layout_.boxOf(index));
     // It has a place, but is not there yet.
-    std::erase_if(layout_.controlPlanes, [&](const auto& card) { return card.machine == index; });
+    if (auto* plane = std::get_if<diagram::ControlPlaneLayout>(&layout_.subject))
+        std::erase_if(plane->cards, [&](const auto& card) { return card.machine == index; });
     std::erase_if(layout_.workers, [&](const auto& card) { return card.machine == index; });
     for (diagram::ZoneArea& zone : layout_.zones) std::erase(zone.machines, index);
 }
@@ -305,7 +303,7 @@ QString CanvasScene::powerSwitchAt(QPointF at) const {
         const double growY = std::max(0.0, smallestTarget - box.h) / 2;
         return toQt(box).adjusted(-growX, -growY, growX, growY).contains(at);
     };
-    for (const auto& card : layout_.controlPlanes)
+    for (const auto& card : layout_.controlPlanes())
         if (hit(card.power)) return toQString(picture().machines[card.machine].spec.name);
     for (const auto& card : layout_.workers)
         if (!card.power.empty() && hit(card.power))
@@ -314,7 +312,8 @@ QString CanvasScene::powerSwitchAt(QPointF at) const {
 }
 
 bool CanvasScene::cameraAt(QPointF at) const {
-    return !empty() && toQt(layout_.camera).contains(at);
+    const auto* plane = layout_.as<diagram::ControlPlaneLayout>();
+    return !empty() && plane && toQt(plane->camera).contains(at);
 }
 
 QVector<Part> CanvasScene::zoneAt(QPointF at) const {

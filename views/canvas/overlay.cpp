@@ -46,7 +46,8 @@ void drawNewcomer(Drawing& d, const QRectF& box, const DragItem& item) {
 void drawNewPods(Drawing& d, const CanvasScene& scene, int count) {
     const Marks& marks = scene.marks();
     const diagram::Layout& layout = scene.layout();
-    QPointF at = toQt(diagram::placeInTray(layout, layout.waiting.size()));
+    const diagram::Tray* tray = layout.tray();
+    QPointF at = tray ? toQt(tray->placeOf(tray->waiting.size())) : QPointF();
     double radius = 11, step = 30;
     const std::int32_t machine =
         marks.context.pinned ? indexOf(scene.picture(), marks.dropTarget.machine) : -1;
@@ -59,7 +60,7 @@ void drawNewPods(Drawing& d, const CanvasScene& scene, int count) {
         step = podStep;
     }
     for (int i = 0; i < count; ++i, at += QPointF(step, 0)) {
-        if (machine < 0 && at.x() > layout.tray.right() - radius) break;
+        if (machine < 0 && (!tray || at.x() > tray->box.right() - radius)) break;
         d.fill(hexagon(at, radius), d.look()(Tone::Leader, 0.16));
         d.stroke(hexagon(at, radius), d(Tone::Leader), d.look().stroke(2), {4, 3});
     }

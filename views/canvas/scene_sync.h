@@ -31,28 +31,14 @@ public:
     }
 
     void run() {
-        single<ZonesItem>("zones", s_.layout_.bounds);
-        single<RoadsItem>("roads", s_.layout_.bounds);
-        single<HighwayItem>("highway", s_.layout_.highway);
-        single<NetworkSignItem>("sign", s_.layout_.highway);
-        single<WaysItem>("ways", s_.layout_.bounds);
-        if (!s_.layout_.rail.empty()) single<RailItem>("rail", s_.layout_.rail);
-        if (!s_.layout_.tray.empty()) single<TrayItem>("tray", s_.layout_.tray);
-        if (!s_.layout_.shelf.empty()) single<ShelfItem>("shelf", s_.layout_.shelf);
-        single<FleetItem>("fleet", s_.layout_.bounds);
-        single<TokensItem>("tokens", s_.layout_.bounds);
-        if (s_.layout_.subject == cluster::Subject::Traffic)
-            single<RequestItem>("request", s_.layout_.bounds);
-        if (!s_.layout_.plates.empty()) single<AsksItem>("asks", s_.layout_.bounds);
-        single<GlyphsItem>("glyphs", s_.layout_.bounds);
-        single<InvitationItem>("invitation", s_.layout_.bounds);
-        pills();
-        plates();
-        gauge();
-        photos();
+        std::visit([this](const auto& subject) { add(subject); }, s_.layout_.subject);
+        const diagram::SignBand* band = s_.layout_.signs();
+        if (band || !s_.layout_.more.empty()) single<AsksItem>("asks", s_.layout_.bounds);
+        if (band) signs(*band);
         controlPlanes();
         workers();
-        for (const diagram::PodSlot& slot : s_.layout_.waiting) pod(slot, true);
+        if (const diagram::Tray* tray = s_.layout_.tray())
+            for (const diagram::PodSlot& slot : tray->waiting) pod(slot, true);
         faults();
         single<LegendItem>("legend", s_.layout_.legend);
         qDeleteAll(old_);
@@ -117,36 +103,63 @@ private:
         item->stack(level, machine + (moved ? all.size() : 0), 2 * all.size());
     }
 
-    void pills() {
-        const auto& layout = s_.layout_;
-        if (layout.clientMachine >= 0)
-            machine<PillItem>(static_cast<std::uint32_t>(layout.clientMachine), layout.client);
-        if (layout.loadBalancerMachine >= 0)
-            machine<PillItem>(static_cast<std::uint32_t>(layout.loadBalancerMachine),
-                              layout.loadBalancer);
+    // Each subject has one of these. Items of one level are drawn in the order in which they come.
+    void add(const diagram::ControlPlaneLayout& plane) {
+        network();
+        single<RailItem>("rail", plane.rail);
+        single<TrayItem>("tray", plane.tray.box);
+        single<ShelfItem>("shelf", plane.shelf);
+        single<InvitationItem>("invitation", s_.layout_.bounds);
+        if (plane.clientMachine >= 0)
+            machine<PillItem>(static_cast<std::uint32_t>(plane.clientMachine), plane.client);
+        if (plane.loadBalancerMachine >= 0)
+            machine<PillItem>(static_cast<std::uint32_t>(plane.loadBalancerMachine),
+                              plane.loadBalancer);
+        gauge(plane.gauge);
+        photos(plane);
     }
-    void plates() {
-        for (std::size_t i = 0; i < s_.layout_.plates.size(); ++i) {
-            const diagram::WorkloadPlate& plate = s_.layout_.plates[i];
-            Part part;
-            if (plate.kind == "Visitors")
-                part = visitorsPart(plate.name);
-            else if (plate.kind != "Pod")
-                part = objectPart(plate.kind, plate.ns, plate.name);
-            const QString key =
-                QStringLiteral("plate:%1:%2/%3")
-                    .arg(toQString(plate.kind), toQString(plate.ns), toQString(plate.name));
-            if (plate.isSign())
-                putPlate<SignItem>(key, part, i, plate.box);
-            else
-                putPlate<PlateItem>(key, part, i, plate.box);
+    void add(const diagram::WorkloadsLayout& workloads) {
+        network();
+        single<TrayItem>("tray", workloads.tray.box);
+        for (std::size_t i = 0; i < workloads.plates.size(); ++i) {
+            const diagram::WorkloadPlate& plate = workloads.plates[i];
+            // A pod that nobody owns is selected on its worker's card.
+            const Part part =
+                plate.kind == "Pod" ? Part{} : objectPart(plate.kind, plate.ns, plate.name);
+            placeNth<PlateItem>("plate:" + plate.kind + ":" + plate.ns + "/" + plate.name, part, i,
+                                plate.box);
+        }
+    }
+    void add(const diagram::TrafficLayout&) {
+        network();
+        single<RequestItem>("request", s_.layout_.bounds);
+    }
+
+    void network() {
+        single<ZonesItem>("zones", s_.layout_.bounds);
+        single<RoadsItem>("roads", s_.layout_.bounds);
+        single<HighwayItem>("highway", s_.layout_.highway);
+        single<NetworkSignItem>("sign", s_.layout_.highway);
+        single<WaysItem>("ways", s_.layout_.bounds);
+        single<FleetItem>("fleet", s_.layout_.bounds);
+        single<TokensItem>("tokens", s_.layout_.bounds);
+        single<GlyphsItem>("glyphs", s_.layout_.bounds);
+    }
+    void signs(const diagram::SignBand& band) {
+        for (std::size_t i = 0; i < band.signs.size(); ++i) {
+            const diagram::Sign& sign = band.signs[i];
+            const Part part = sign.kind == diagram::Sign::Kind::Visitors
+                                  ? visitorsPart(sign.name)
+                                  : objectPart(sign.kindName(), sign.ns, sign.name);
+            placeNth<SignItem>("sign:" + sign.kindName() + ":" + sign.ns + "/" + sign.name, part, i,
+                               sign.box);
         }
     }
     template <class Item>
-    void putPlate(const QString& key, const Part& part, std::size_t index,
+    void placeNth(const std::string& key, const Part& part, std::size_t index,
                   const diagram::Box& box) {
-        auto* item = keep<Item>(key, [&] { return new Item(s_, part); });
-        item->setPlate(index);
+        auto* item = keep<Item>(toQString(key), [&] { return new Item(s_, part); });
+        item->setIndex(index);
         item->place(box);
     }
     void faultItem(std::size_t index, const diagram::Box& box) {
@@ -223,24 +236,24 @@ private:
         for (std::size_t i = 0; i < all.size(); ++i)
             if (all[i].isWay()) faultOfWay(i);
     }
-    void gauge() {
-        if (!s_.gauge_ || s_.layout_.gauge.empty()) return;
+    void gauge(const diagram::Box& box) {
+        if (!s_.gauge_) return;
         const cluster::DeploymentPicture& d = s_.picture().deployments[s_.gauge_->deployment];
         const Part part = objectPart("Deployment", d.ns, d.name);
         auto* item = keep<GaugeItem>(gaugeKey(s_), [&] { return new GaugeItem(s_, part); });
         item->setGauge(*s_.gauge_);
-        item->place(s_.layout_.gauge);
+        item->place(box);
     }
-    void photos() {
-        for (std::size_t i = 0; i < s_.layout_.photos.size(); ++i) {
-            const quint32 number = s_.picture().snapshots[s_.layout_.firstPhoto + i].number;
+    void photos(const diagram::ControlPlaneLayout& plane) {
+        for (std::size_t i = 0; i < plane.photos.size(); ++i) {
+            const quint32 number = s_.picture().snapshots[plane.firstPhoto + i].number;
             keep<PhotoItem>(QStringLiteral("photo:%1").arg(number), [&] {
                 return new PhotoItem(s_, {.kind = Part::Kind::Snapshot, .snapshot = number});
-            })->place(s_.layout_.photos[i]);
+            })->place(plane.photos[i]);
         }
     }
     void controlPlanes() {
-        for (const diagram::ControlPlaneCard& card : s_.layout_.controlPlanes) {
+        for (const diagram::ControlPlaneCard& card : s_.layout_.controlPlanes()) {
             machine<ControlPlaneItem>(card.machine, card.box);
             for (std::size_t k = 0; k < diagram::chipCount; ++k) {
                 if (card.chips[k].empty()) continue;

@@ -371,13 +371,14 @@ QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFo
                      .arg(kinds.join(QStringLiteral(", ")));
     const diagram::Layout layout = diagram::layoutOf(*frame.picture, layoutFor(frame, options));
     std::size_t plates = 0;
-    for (const diagram::MorePlates& more : layout.more) plates += more.count;
+    for (const diagram::MoreNote& more : layout.more) plates += more.count;
     if (plates > 0)
         lines << ExportText::tr("Workloads and Services that have no room: %1").arg(plates);
-    if (layout.asksUnseen > 0 && infoOf(format).nature != Nature::Outline)
+    const diagram::SignBand* band = layout.signs();
+    if (band && band->callEdgesUnseen > 0 && infoOf(format).nature != Nature::Outline)
         lines << ExportText::tr("Calls between Services that have no room: %1. draw.io, Mermaid "
                                 "and DOT show them.")
-                     .arg(layout.asksUnseen);
+                     .arg(band->callEdgesUnseen);
     return lines.join('\n');
 }
 

@@ -8,7 +8,6 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <tuple>
 #include <utility>
 
 namespace maqueta::diagram {
@@ -43,10 +42,10 @@ public:
                             .name = say({MAQUETA_TEXT("Outline", "Virtual network")}),
                             .box = layout_.highway});
         }
-        pills();
-        if (only_.empty()) plates();
-        for (const ControlPlaneCard& card : layout_.controlPlanes) controlPlane(card);
-        if (!layout_.tray.empty()) tray();
+        std::visit([this](const auto& subject) { outline(subject); }, layout_.subject);
+        if (only_.empty()) signsAndNotes();
+        for (const ControlPlaneCard& card : layout_.controlPlanes()) controlPlane(card);
+        if (const Tray* shown = layout_.tray()) tray(*shown);
         for (const WorkerCard& card : layout_.workers) worker(card);
         return std::move(out_);
     }
@@ -92,11 +91,13 @@ private:
     }
 
     void zones() {
-        for (const NamespaceArea& area : layout_.namespaces)
-            add({.id = "namespace/" + area.name,
-                 .kind = ShapeKind::Zone,
-                 .name = say({MAQUETA_TEXT("Outline", "namespace {name}"), {{"name", area.name}}}),
-                 .box = area.box});
+        if (const auto* workloads = layout_.as<WorkloadsLayout>())
+            for (const NamespaceArea& area : workloads->namespaces)
+                add({.id = "namespace/" + area.name,
+                     .kind = ShapeKind::Zone,
+                     .name =
+                         say({MAQUETA_TEXT("Outline", "namespace {name}"), {{"name", area.name}}}),
+                     .box = area.box});
         for (const ZoneArea& zone : layout_.zones) {
             std::string name = zone.name;
             if (zone.label.empty())
@@ -149,80 +150,91 @@ private:
         return add(std::move(shape));
     }
 
-    void pills() {
+    void outline(const ControlPlaneLayout& plane) {
         const auto client =
-            pill(layout_.clientMachine, layout_.client, {MAQUETA_TEXT("Outline", "You · kubectl")});
-        balancer_ = pill(layout_.loadBalancerMachine, layout_.loadBalancer,
+            pill(plane.clientMachine, plane.client, {MAQUETA_TEXT("Outline", "You · kubectl")});
+        balancer_ = pill(plane.loadBalancerMachine, plane.loadBalancer,
                          {MAQUETA_TEXT("Outline", "Load balancer :6443")});
-        line("road/client", client, balancer_, layout_.clientRoad);
-        line("road/bypass", balancer_, network_, layout_.bypass);
+        line("road/client", client, balancer_, plane.clientRoad);
+        line("road/bypass", balancer_, network_, plane.bypass);
     }
-
-    // What stands above the network: workloads, or Services with those who ask them.
-    void plates() {
-        std::map<std::tuple<std::string, std::string, std::string>, std::size_t> signs;
-        std::vector<std::pair<std::size_t, const WorkloadPlate*>> visitors;
-        const std::size_t first = out_.shapes.size();
-        for (const WorkloadPlate& plate : layout_.plates) {
-            Shape shape{.id = "plate/" + plate.kind + "/" + plate.ns + "/" + plate.name,
-                        .kind = ShapeKind::Plate,
-                        .name = plate.kind + " " + plate.name,
-                        .box = plate.box};
-            if (plate.kind == "Visitors") {
-                shape.kind = ShapeKind::Pill;
-                shape.name =
-                    say({MAQUETA_TEXT("Outline", "Visitors {name}"), {{"name", plate.name}}});
-                visitors.emplace_back(add(std::move(shape)), &plate);
-            } else if (plate.kind == "Service") {
-                tellService(plate, shape);
-                signs[{plate.kind, plate.ns, plate.name}] = add(std::move(shape));
-            } else if (plate.kind == "Ingress") {
-                if (const auto* ingress = picture_.ingress(plate.ns, plate.name))
-                    shape.detail = ingress->hosts();
-                signs[{plate.kind, plate.ns, plate.name}] = add(std::move(shape));
-            } else {
-                const auto ready =
-                    std::count_if(plate.pods.begin(), plate.pods.end(), [&](std::uint32_t pod) {
-                        return stateOf(picture_.pods[pod]) == ShapeState::Good;
-                    });
-                shape.detail = readiness(ready, static_cast<std::int64_t>(plate.pods.size()));
-                add(std::move(shape));
-            }
+    void outline(const WorkloadsLayout& workloads) {
+        if (!only_.empty()) return;
+        for (const WorkloadPlate& plate : workloads.plates) {
+            Shape shape = plateShape(plate.kind, plate.ns, plate.name, plate.box);
+            const auto ready =
+                std::count_if(plate.pods.begin(), plate.pods.end(), [&](std::uint32_t index) {
+                    return stateOf(picture_.pods[index]) == ShapeState::Good;
+                });
+            shape.detail = readiness(ready, std::ssize(plate.pods));
+            add(std::move(shape));
         }
-        for (const MorePlates& more : layout_.more)
+    }
+    void outline(const TrafficLayout&) {} // It has only signs, which other subjects have on paper.
+
+    static Shape plateShape(const std::string& kind, const std::string& ns, const std::string& name,
+                            const Box& box) {
+        return {.id = "plate/" + kind + "/" + ns + "/" + name,
+                .kind = ShapeKind::Plate,
+                .name = kind + " " + name,
+                .box = box};
+    }
+    Shape signShape(const Sign& sign) const {
+        Shape shape = plateShape(sign.kindName(), sign.ns, sign.name, sign.box);
+        switch (sign.kind) {
+        case Sign::Kind::Visitors:
+            shape.kind = ShapeKind::Pill;
+            shape.name = say({MAQUETA_TEXT("Outline", "Visitors {name}"), {{"name", sign.name}}});
+            break;
+        case Sign::Kind::Service: tellService(sign, shape); break;
+        case Sign::Kind::Ingress:
+            if (const auto* ingress = picture_.ingress(sign.ns, sign.name))
+                shape.detail = ingress->hosts();
+            break;
+        }
+        return shape;
+    }
+    void signsAndNotes() {
+        if (const SignBand* band = layout_.signs()) {
+            const std::size_t first = out_.shapes.size();
+            for (const Sign& sign : band->signs) add(signShape(sign));
+            calls(*band, first);
+        }
+        for (const MoreNote& more : layout_.more)
             add({.id = "more/plates",
                  .kind = ShapeKind::Note,
                  .name = say({MAQUETA_TEXT("Outline", "{count} more"),
                               {{"count", std::to_string(more.count)}}}),
                  .box = more.box});
+    }
+    // Every call gets a line, also where the band has no room for its arrow. The shapes of the
+    // signs begin at `first`.
+    void calls(const SignBand& band, std::size_t first) {
         const std::string asks = say({MAQUETA_TEXT("Outline", "asks")});
         const Asking asking = whoAsks(picture_);
-        const auto shapeOf = [&](std::size_t sign) {
-            const cluster::IngressPicture* ingress = ingressAt(picture_, sign);
-            return ingress ? signs.find({"Ingress", ingress->ns, ingress->name})
-                           : signs.find({"Service", picture_.services[sign].ns,
-                                         picture_.services[sign].name});
+        std::map<std::size_t, std::size_t> places; // It maps a number of Asking to its sign.
+        for (std::size_t i = 0; i < band.signs.size(); ++i)
+            if (band.signs[i].kind != Sign::Kind::Visitors) places[band.signs[i].number] = i;
+        const auto arrow = [&](std::size_t from, std::size_t number) {
+            const auto to = places.find(number);
+            if (to == places.end()) return;
+            out_.lines.push_back({.id = ownId("asks/" + out_.shapes[first + from].id + "/" +
+                                              band.signs[to->second].name),
+                                  .from = first + from,
+                                  .to = first + to->second,
+                                  .road = roadOf(band, from, to->second),
+                                  .says = asks});
         };
-        const auto arrow = [&](std::size_t from, std::size_t sign) {
-            if (const auto found = shapeOf(sign); found != signs.end())
-                out_.lines.push_back(
-                    {.id = ownId("asks/" + out_.shapes[from].id + "/" + std::get<2>(found->first)),
-                     .from = from,
-                     .to = found->second,
-                     .road = roadOf(from - first, found->second - first),
-                     .says = asks});
-        };
-        for (const auto& [shape, plate] : visitors)
-            for (std::size_t i = 0; i < asking.visitors.size(); ++i)
-                if (picture_.visitors[i].name == plate->name && asking.visitors[i])
-                    arrow(shape, *asking.visitors[i]);
-        if (signs.empty()) return;
+        for (std::size_t i = 0; i < std::min(band.signs.size(), asking.visitors.size()); ++i)
+            if (band.signs[i].kind == Sign::Kind::Visitors && asking.visitors[i])
+                arrow(i, *asking.visitors[i]);
         for (const auto& [from, to] : asking.asks)
-            if (const auto found = shapeOf(from); found != signs.end()) arrow(found->second, to);
+            if (const auto found = places.find(from); found != places.end())
+                arrow(found->second, to);
     }
-    Road roadOf(std::size_t from, std::size_t to) const {
-        for (const AskArrow& arrow : layout_.asks)
-            if (arrow.from == from && arrow.to == to) return arrow.road;
+    static Road roadOf(const SignBand& band, std::size_t from, std::size_t to) {
+        for (const CallEdge& edge : band.callEdges)
+            if (edge.from == from && edge.to == to) return edge.road;
         return {};
     }
     std::string readiness(std::int64_t ready, std::int64_t all) const {
@@ -230,8 +242,8 @@ private:
                     {{"ready", std::to_string(ready)}, {"all", std::to_string(all)}}});
     }
     // Its address, its pods, and the policies that judge them.
-    void tellService(const WorkloadPlate& plate, Shape& shape) const {
-        const cluster::ServicePicture* service = picture_.service(plate.ns, plate.name);
+    void tellService(const Sign& sign, Shape& shape) const {
+        const cluster::ServicePicture* service = picture_.service(sign.ns, sign.name);
         if (!service) return;
         shape.detail = service->address + " · " + readiness(service->ready, service->all);
         if (service->ready == 0 && service->type != "ExternalName")
@@ -336,15 +348,15 @@ private:
              .parent = parent});
     }
 
-    void tray() {
+    void tray(const Tray& shown) {
         std::optional<std::size_t> at;
         if (only_.empty())
             at = add({.id = "tray",
                       .kind = ShapeKind::Tray,
                       .name = say({MAQUETA_TEXT("Outline", "Waiting for a node")}),
-                      .box = layout_.tray});
-        for (const PodSlot& slot : layout_.waiting) pod(picture_.pods[slot.pod], slot, at);
-        if (at) unseen(layout_.waitingUnseen, "tray", *at, layout_.tray);
+                      .box = shown.box});
+        for (const PodSlot& slot : shown.waiting) pod(picture_.pods[slot.pod], slot, at);
+        if (at) unseen(shown.unseen, "tray", *at, shown.box);
     }
 
     void worker(const WorkerCard& card) {

@@ -16,7 +16,7 @@ inline constexpr double largestPodWords = 32;
 inline constexpr double barsApart = 17;
 inline constexpr double belowBars = 19;
 
-// As placePodsAnew(), for small words of that size; it moves the bars apart, too.
+// Gives all pods their places, and moves the bars apart, for small words of that size.
 void placeCardsFor(const cluster::Picture& picture, double words, Layout& layout);
 
 // As placePods(), for small words of that size.

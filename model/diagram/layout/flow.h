@@ -14,6 +14,12 @@ struct Band {
     bool onPaper = false;
 };
 
+// The note "23 more" stands for plates or signs that found no room.
+struct MoreNote {
+    std::size_t count = 0;
+    Box box;
+};
+
 struct Flow {
     Box firstRow;
     double pitch = 0; // from row to row

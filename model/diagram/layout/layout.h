@@ -1,20 +1,23 @@
-// Where everything stands on the canvas: a pure function of a Picture, as plain numbers.
+// A layout says where everything stands on the canvas. It is a pure function of a Picture, made of
+// plain numbers.
 //
-// The picture is the cluster's first diagram: client, load balancer and snapshot shelf on top, then
-// the control plane, machines of external etcd below it, the etcd rail and the tray of waiting
-// pods, the virtual network as a highway across the middle, and the workers below. Rows wrap; from
-// compactFrom workers on cards shrink to a name and cells, from tilesFrom on to heat tiles.
-// Positions that a person gave win.
+// It has a frame, which the subjects have in common, and the struct of its one subject (subjects/).
+// The frame is the virtual network as a highway across the middle, and the workers below it. Rows
+// wrap; from compactFrom workers on cards shrink to a name and cells, from tilesFrom on to heat
+// tiles. Positions that a person gave win.
 #pragma once
 
 #include "cluster/picture/picture.h"
 #include "cluster/picture/subject.h"
-#include "diagram/layout/geometry.h"
+#include "diagram/layout/subjects/control_plane_layout.h"
+#include "diagram/layout/subjects/traffic_layout.h"
+#include "diagram/layout/subjects/workloads_layout.h"
 
-#include <array>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
+#include <variant>
 #include <vector>
 
 namespace maqueta::diagram {
@@ -28,45 +31,15 @@ struct LayoutOptions {
     std::size_t compactFrom = 31;
     std::size_t tilesFrom = 1000;
     bool legend = true;
-    Subject subject = Subject::ControlPlane;
+    cluster::Subject subject = cluster::Subject::ControlPlane;
     // Paper has no tabs and more room: it shows more plates, and Services whatever the subject is.
     bool onPaper = false;
     // Cards, and the x of `positions`, times this: a low, wide window has room for names that way.
     double wider = 1;
 };
 
-// The four chips of a control-plane card, in their order.
-enum class Chip : std::uint8_t { ApiServer, Etcd, Scheduler, ControllerManager };
-inline constexpr std::size_t chipCount = 4;
-
-// A control-plane machine, or one that hosts a member of external etcd and nothing else.
-struct ControlPlaneCard {
-    std::uint32_t machine = 0; // index into Picture::machines
-    Box box;
-    bool slim = false;  // four or more machines: chips in one column, a line each
-    bool store = false; // of external etcd: its one chip; no road leads there from the balancer
-    std::array<Box, chipCount> chips; // empty where the machine has no such process
-    Box power;                        // the switch and its lamp
-    Point entry;                      // where the road from the load balancer ends
-    Point exit;                       // where the ramp to the highway begins
-    Road ramp;                        // from exit to the highway
-    Road feeder;                      // from the load balancer to entry
-};
-
-// Of the row of a worker's kube-proxy: for the pod of the cluster's DNS.
+// The row of kube-proxy keeps this width free for the CoreDNS pod.
 inline constexpr double dnsRoom = 66;
-
-// Where the name of its workload stands beside a pod.
-enum class PodName : std::uint8_t { None, Below, Behind };
-
-struct PodSlot {
-    std::uint32_t pod = 0; // index into Picture::pods
-    Point at;
-    double radius = 0;
-    PodName name = PodName::None; // of a row only the last pod has it
-    double nameRoom = 0;          // how wide it may be
-    std::size_t standsFor = 1;    // pods of its workload: "web × 7"
-};
 
 struct WorkerCard {
     std::uint32_t machine = 0;
@@ -84,35 +57,6 @@ struct WorkerCard {
     Road ramp;   // from entry to the highway
     std::vector<PodSlot> pods;
     std::size_t podsUnseen = 0; // that found no room
-};
-
-// What keeps pods running, and those pods.
-struct WorkloadPlate {
-    std::string ns;
-    std::string name;
-    std::string kind; // "Deployment"; of a pod that nobody owns "Pod"
-    Box box;
-    std::vector<std::uint32_t> pods; // indices into Picture::pods
-
-    bool isSign() const { return kind == "Service" || kind == "Ingress" || kind == "Visitors"; }
-};
-
-// Behind the plates of one namespace that stand in one row.
-struct NamespaceArea {
-    std::string name;
-    Box box;
-};
-
-// "23 more": plates or signs that found no room.
-struct MorePlates {
-    std::size_t count = 0;
-    Box box;
-};
-
-// One sign asks another: straight where they stand side by side, else over those between them.
-struct AskArrow {
-    std::size_t from = 0, to = 0; // indices into Layout::plates
-    Road road;
 };
 
 // Where a cut of the network is seen: a gap in the highway between the two sides, or where they
@@ -134,56 +78,42 @@ struct ZoneArea {
 };
 
 struct Layout {
-    Subject subject = Subject::ControlPlane; // all parts of the other one are empty
-    Box bounds;                              // of everything, with a margin
-    Box client;
-    std::int32_t clientMachine = -1;
-    Box loadBalancer;
-    std::int32_t loadBalancerMachine = -1;
-    Box shelf;
-    Box camera;
-    std::vector<Box> photos;    // of the newest snapshots, oldest first
-    std::size_t firstPhoto = 0; // index into Picture::snapshots of the first photo
-    std::vector<ControlPlaneCard> controlPlanes;
-    Box rail;
-    Box tray;
-    std::vector<PodSlot> waiting; // in the tray
-    std::size_t waitingUnseen = 0;
-    Box highway;
-    double machineLane = 0; // y of node addresses' lane
-    double podLane = 0;     // y of the overlay's lane
-    std::vector<Gap> gaps;
-    std::vector<WorkloadPlate> plates;     // or signs of Services and Ingresses, and visitors
-    std::vector<NamespaceArea> namespaces; // behind the plates; two at least, or none
-    std::vector<AskArrow> asks;
-    std::size_t asksUnseen = 0; // signs in several rows have no arrows
-    std::vector<MorePlates> more;
-    Box gauge; // of a Deployment that is on its way, between the rail and the tray
-    std::vector<WorkerCard> workers;
-    std::vector<ZoneArea> zones; // two at least, or none
-    Box legend;                  // two rows of it; below everything else; may be empty
-    Road clientRoad;             // client to load balancer; or visitors to the network
-    Road bypass; // load balancer to the highway's end: the way of kubelets to the API
+    std::variant<ControlPlaneLayout, WorkloadsLayout, TrafficLayout> subject;
 
+    Box bounds; // It holds everything, with a margin.
+    Box highway;
+    double machineLane = 0; // This is the y of the lane of node addresses.
+    double podLane = 0;     // This is the y of the overlay's lane.
+    std::vector<Gap> gaps;
+    std::vector<WorkerCard> workers;
+    std::vector<ZoneArea> zones;        // There are two at least, or none.
+    std::optional<SignBand> paperSigns; // Paper shows them below a subject that has no signs.
+    std::vector<MoreNote> more;
+    Box legend; // It stands below everything else, and may be empty.
+
+    // Returns null when the layout has another subject.
+    template <class SubjectLayout>
+    const SubjectLayout* as() const {
+        return std::get_if<SubjectLayout>(&subject);
+    }
+    // These return null, or no cards, when the layout has no such thing.
+    Tray* tray();
+    const Tray* tray() const;
+    const SignBand* signs() const;
+    std::span<const ControlPlaneCard> controlPlanes() const;
     const ControlPlaneCard* controlPlane(std::uint32_t machine) const;
     const WorkerCard* worker(std::uint32_t machine) const;
-    // The card, pill or tile of a machine; an empty box when it has none.
+    // Returns the card, pill or tile of a machine, or an empty box when it has none.
     Box boxOf(std::uint32_t machine) const;
 };
 
 Layout layoutOf(const cluster::Picture& picture, const LayoutOptions& options = {});
 
-// Where the nth pod stands that waits for a node.
-Point placeInTray(const Layout& layout, std::size_t nth);
-
-// How much of a layout serves another picture, too; indices into the pictures are the same then.
-enum class Standing : std::uint8_t {
-    Other,  // machines, processes, snapshots or faults are others
-    Ground, // all but the pods stands as it did
-    Same
-};
-Standing standingOf(const cluster::Picture& before, const cluster::Picture& now);
-// Gives the pods their places in a layout whose ground stands.
-void placePodsAnew(const cluster::Picture& picture, Layout& layout);
+// This says how much of a layout can be reused for another picture. What is reused has the same
+// indices in both pictures.
+enum class LayoutReuse : std::uint8_t { None, AllButPods, All };
+// The layout was made of `before`.
+LayoutReuse reuseOf(const Layout& layout, const cluster::Picture& before,
+                    const cluster::Picture& now);
 
 } // namespace maqueta::diagram

@@ -19,17 +19,14 @@ bool isOver(const PodPicture& pod) {
     return pod.look == PodLook::Succeeded || pod.look == PodLook::Failed;
 }
 
-void fillTray(const std::vector<std::uint32_t>& waiting, Layout& layout) {
-    const Box& tray = layout.tray;
-    layout.waiting.clear();
-    layout.waitingUnseen = 0;
-    if (tray.empty()) return; // the board's subject has none
-    const double first = placeInTray(layout, 0).x;
-    const auto room = static_cast<std::size_t>((tray.right() - 14 - first) / traySlot) + 1;
+void fillTray(const std::vector<std::uint32_t>& waiting, Tray& tray) {
+    const double first = tray.placeOf(0).x;
+    const auto room = static_cast<std::size_t>((tray.box.right() - 14 - first) / traySlot) + 1;
     const std::size_t seen = waiting.size() <= room ? waiting.size() : room - 1;
+    tray.waiting.clear();
     for (std::size_t i = 0; i < seen; ++i)
-        layout.waiting.push_back({.pod = waiting[i], .at = placeInTray(layout, i), .radius = 12});
-    layout.waitingUnseen = waiting.size() - seen;
+        tray.waiting.push_back({.pod = waiting[i], .at = tray.placeOf(i), .radius = 12});
+    tray.unseen = waiting.size() - seen;
 }
 
 void moveBarsApart(double words, WorkerCard& card) {
@@ -74,26 +71,44 @@ bool allStand(const std::vector<T>& a, const std::vector<T>& b) {
                       [](const T& x, const T& y) { return stands(x, y); });
 }
 
-} // namespace
-
-Point placeInTray(const Layout& layout, std::size_t nth) {
-    return {layout.tray.x + trayName + traySlot * static_cast<double>(nth), layout.tray.centre().y};
+bool sameWorkloads(const Picture& before, const Picture& now) {
+    const auto same = [](const auto& a, const auto& b) { return a.ns == b.ns && a.name == b.name; };
+    return std::equal(before.deployments.begin(), before.deployments.end(), now.deployments.begin(),
+                      now.deployments.end(), same) &&
+           std::equal(before.services.begin(), before.services.end(), now.services.begin(),
+                      now.services.end(),
+                      [&](const auto& a, const auto& b) {
+                          return same(a, b) && a.workloads == b.workloads;
+                      }) &&
+           before.ingresses == now.ingresses && before.request.empty() == now.request.empty() &&
+           std::equal(
+               before.visitors.begin(), before.visitors.end(), now.visitors.begin(),
+               now.visitors.end(),
+               [](const auto& a, const auto& b) { return a.name == b.name && a.to == b.to; }) &&
+           std::equal(before.workloads.begin(), before.workloads.end(), now.workloads.begin(),
+                      now.workloads.end(),
+                      [&](const auto& a, const auto& b) { return a.kind == b.kind && same(a, b); });
 }
 
-Standing standingOf(const Picture& before, const Picture& now) {
+} // namespace
+
+Point Tray::placeOf(std::size_t nth) const {
+    return {box.x + trayName + traySlot * static_cast<double>(nth), box.centre().y};
+}
+
+LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& now) {
     if (before.etcdRole != now.etcdRole || !allStand(before.machines, now.machines) ||
         !allStand(before.processes, now.processes) || !allStand(before.snapshots, now.snapshots) ||
         !allStand(before.faults, now.faults) || haveFloor(before) != haveFloor(now))
-        return Standing::Other;
+        return LayoutReuse::None;
     bool same = true;
     const bool asMany = now.pods.compare(
         before.pods, [&](std::size_t i) { same = same && stands(before.pods[i], now.pods[i]); });
-    if (same && asMany) return Standing::Same;
-    return rowDemandOf(before) == rowDemandOf(now) ? Standing::Ground : Standing::Other;
-}
-
-void placePodsAnew(const Picture& picture, Layout& layout) {
-    placeCardsFor(picture, smallWords, layout);
+    // Plates and signs depend on the pods and their workloads. The control plane does not.
+    if (!layout.as<ControlPlaneLayout>())
+        return same && asMany && sameWorkloads(before, now) ? LayoutReuse::All : LayoutReuse::None;
+    if (same && asMany) return LayoutReuse::All;
+    return rowDemandOf(before) == rowDemandOf(now) ? LayoutReuse::AllButPods : LayoutReuse::None;
 }
 
 void placeCardsFor(const Picture& picture, double words, Layout& layout) {
@@ -137,7 +152,7 @@ void placeCardsFor(const Picture& picture, double words, Layout& layout) {
         card.podsUnseen += below;
     }
     byAge(waiting);
-    fillTray(waiting, layout);
+    if (Tray* tray = layout.tray()) fillTray(waiting, *tray);
 }
 
 } // namespace maqueta::diagram

@@ -110,10 +110,10 @@ Road Router::inner(const ProcessPicture& from, const ProcessPicture& to) const {
 }
 
 // From a process to the load balancer: control planes straight up, workers by the highway's end.
-Road Router::toBalancer(const ProcessPicture& process, double& leaves) const {
+Road Router::toBalancer(const ControlPlaneLayout& plane, const ProcessPicture& process,
+                        double& leaves) const {
     Road road;
-    if (static_cast<std::int32_t>(process.machine) == layout_.clientMachine)
-        return layout_.clientRoad;
+    if (static_cast<std::int32_t>(process.machine) == plane.clientMachine) return plane.clientRoad;
     if (const ControlPlaneCard* card = layout_.controlPlane(process.machine)) {
         road.to(wayOut(process, true));
         leaves = road.length();
@@ -125,8 +125,8 @@ Road Router::toBalancer(const ProcessPicture& process, double& leaves) const {
     leaves = road.length();
     if (road.points.empty()) return road;
     road.to({road.points.back().x, layout_.machineLane + besideLane});
-    road.to({layout_.bypass.points.back().x, layout_.machineLane + besideLane});
-    road.to(layout_.bypass.reversed());
+    road.to({plane.bypass.points.back().x, layout_.machineLane + besideLane});
+    road.to(plane.bypass.reversed());
     return road;
 }
 
@@ -134,7 +134,8 @@ Route Router::route(network::ProcessId fromId, network::ProcessId toId) const {
     Route out;
     const ProcessPicture* from = process(fromId);
     const ProcessPicture* to = process(toId);
-    if (!from || !to || layout_.subject != Subject::ControlPlane) return out;
+    const auto* plane = layout_.as<ControlPlaneLayout>();
+    if (!from || !to || !plane) return out;
     const auto balancer = [&](const ProcessPicture& p) {
         return p.kind == ProcessKind::LoadBalancer;
     };
@@ -147,15 +148,15 @@ Route Router::route(network::ProcessId fromId, network::ProcessId toId) const {
     double leaves = 0;
     double other = 0;
     if (balancer(*to)) {
-        out.road = toBalancer(*from, leaves);
+        out.road = toBalancer(*plane, *from, leaves);
         other = 0;
     } else if (balancer(*from)) {
-        out.road = toBalancer(*to, other).reversed();
+        out.road = toBalancer(*plane, *to, other).reversed();
     } else if (client(*from) || client(*to)) {
         // Without a load balancer between them: past its place.
         const ProcessPicture& machine = client(*from) ? *to : *from;
-        Road road = layout_.clientRoad;
-        road.to(toBalancer(machine, other).reversed());
+        Road road = plane->clientRoad;
+        road.to(toBalancer(*plane, machine, other).reversed());
         out.road = client(*from) ? road : road.reversed();
         if (!client(*from)) std::swap(leaves, other);
     } else {

@@ -44,7 +44,8 @@ private:
     // From the process to the edge of its machine, towards the highway or the load balancer.
     Road wayOut(const cluster::ProcessPicture& process, bool up) const;
     Road inner(const cluster::ProcessPicture& from, const cluster::ProcessPicture& to) const;
-    Road toBalancer(const cluster::ProcessPicture& process, double& leaves) const;
+    Road toBalancer(const ControlPlaneLayout& plane, const cluster::ProcessPicture& process,
+                    double& leaves) const;
 
     const cluster::Picture& picture_;
     const Layout& layout_;

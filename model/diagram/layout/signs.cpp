@@ -83,28 +83,25 @@ std::vector<std::size_t> mostImportant(const cluster::Picture& picture,
     return signs;
 }
 
-// Its plate, still without a place.
-WorkloadPlate plateOf(const cluster::Picture& picture, std::size_t sign) {
+// The sign has no place yet.
+Sign signAt(const cluster::Picture& picture, std::size_t sign) {
     if (const cluster::IngressPicture* ingress = ingressAt(picture, sign))
-        return {.ns = ingress->ns, .name = ingress->name, .kind = "Ingress", .box = {}, .pods = {}};
-    const cluster::ServicePicture& service = picture.services[sign];
-    return {.ns = service.ns, .name = service.name, .kind = "Service", .box = {}, .pods = {}};
+        return {Sign::Kind::Ingress, ingress->ns, ingress->name, sign};
+    return {Sign::Kind::Service, picture.services[sign].ns, picture.services[sign].name, sign};
 }
 
-// Between the plates that visitors and these signs get, from `firstPill` on; still without roads.
-std::vector<AskArrow> arrowsOf(const Asking& asking, const std::vector<std::size_t>& signs,
-                               std::size_t firstPill, std::size_t pills) {
-    const std::size_t firstSign = firstPill + pills;
-    std::vector<AskArrow> arrows;
+// The edges have no roads yet. The pills of visitors are counted before the signs.
+std::vector<CallEdge> callEdgesOf(const Asking& asking, const std::vector<std::size_t>& signs,
+                                  std::size_t pills) {
+    std::vector<CallEdge> edges;
     for (std::size_t to = 0; to < signs.size(); ++to) {
         for (std::size_t i = 0; i < std::min(pills, asking.visitors.size()); ++i)
-            if (asking.visitors[i] == signs[to])
-                arrows.push_back({firstPill + i, firstSign + to, {}});
+            if (asking.visitors[i] == signs[to]) edges.push_back({i, pills + to, {}});
         for (std::size_t from = 0; from < signs.size(); ++from)
             if (from != to && asking.between(signs[from], signs[to]))
-                arrows.push_back({firstSign + from, firstSign + to, {}});
+                edges.push_back({pills + from, pills + to, {}});
     }
-    return arrows;
+    return edges;
 }
 
 // Each has a lane of its own, and its own places on the upper edges of the two signs.
@@ -118,7 +115,12 @@ Road roadOver(const Box& from, const Box& to, double top, double lane) {
 
 } // namespace
 
-double placeSigns(const cluster::Picture& picture, const Band& band, Layout& out) {
+std::string Sign::kindName() const {
+    return kind == Kind::Visitors ? "Visitors" : kind == Kind::Service ? "Service" : "Ingress";
+}
+
+SignBand placeSigns(const cluster::Picture& picture, const Band& band,
+                    std::vector<MoreNote>& more) {
     const Asking asking = whoAsks(picture);
     const std::vector<std::size_t> signs = mostImportant(
         picture, Order(picture, asking).signs(), band.onPaper ? mostSignsOnPaper : mostOnScreen);
@@ -133,7 +135,7 @@ double placeSigns(const cluster::Picture& picture, const Band& band, Layout& out
         std::vector<double> widths;
         for (const std::size_t i : signs)
             widths.push_back(
-                std::max(pill, aroundName + titleWidth(plateOf(picture, i).name, px, band.words)));
+                std::max(pill, aroundName + titleWidth(signAt(picture, i).name, px, band.words)));
         if (unseen > 0) widths.push_back(pill);
         return widths;
     };
@@ -144,46 +146,46 @@ double placeSigns(const cluster::Picture& picture, const Band& band, Layout& out
               .mostGrowth = signGrowth};
     const bool oneRow = signs.size() <= mostInOneRow && flow.rowsFor(widthsAt(15)) <= 1;
 
-    const std::size_t firstSign = out.plates.size() + pills;
-    const auto goesOver = [&](const AskArrow& arrow) {
-        return arrow.to != std::max(arrow.from + 1, firstSign);
+    SignBand out;
+    const auto goesOver = [&](const CallEdge& edge) {
+        return edge.to != std::max(edge.from + 1, pills);
     };
-    out.asks = arrowsOf(asking, signs, out.plates.size(), pills);
+    out.callEdges = callEdgesOf(asking, signs, pills);
     if (!oneRow) {
-        out.asksUnseen = std::exchange(out.asks, {}).size();
+        out.callEdgesUnseen = std::exchange(out.callEdges, {}).size();
         if (!band.onPaper) flow.firstRow.h = std::max(narrowSign, 1.3 * band.words);
         flow.pitch = flow.firstRow.h + rowGap;
         flow.gap = besides;
     }
     flow.firstRow.y +=
-        arrowLane * static_cast<double>(std::count_if(out.asks.begin(), out.asks.end(), goesOver));
+        arrowLane *
+        static_cast<double>(std::count_if(out.callEdges.begin(), out.callEdges.end(), goesOver));
     const double top = flow.firstRow.y;
     const std::vector<Box> boxes = flow.place(widthsAt(oneRow || band.onPaper ? 15 : 13));
     const double ofPills = oneRow ? flow.firstRow.h : flow.pitch + flow.firstRow.h;
-    const double bottom = std::max(top + ofPills, boxes.empty() ? 0 : boxes.back().bottom());
+    out.bottom = std::max(top + ofPills, boxes.empty() ? 0 : boxes.back().bottom());
 
     for (std::size_t i = 0; i < pills; ++i) {
         const double pitch = (ofPills + rowGap) / static_cast<double>(pills);
-        out.plates.push_back(
-            {.ns = {},
+        out.signs.push_back(
+            {.kind = Sign::Kind::Visitors,
+             .ns = {},
              .name = i < picture.visitors.size() ? picture.visitors[i].name : std::string(),
-             .kind = "Visitors",
-             .box = {band.x, bottom - ofPills + pitch * static_cast<double>(i), pill,
-                     pitch - rowGap},
-             .pods = {}});
+             .box = {band.x, out.bottom - ofPills + pitch * static_cast<double>(i), pill,
+                     pitch - rowGap}});
     }
     for (std::size_t i = 0; i < signs.size(); ++i)
-        out.plates.emplace_back(plateOf(picture, signs[i])).box = boxes[i];
-    if (unseen > 0) out.more.push_back({unseen, boxes.back()});
+        out.signs.emplace_back(signAt(picture, signs[i])).box = boxes[i];
+    if (unseen > 0) more.push_back({unseen, boxes.back()});
     double lane = 0;
-    for (AskArrow& arrow : out.asks) {
-        const Box& from = out.plates[arrow.from].box;
-        const Box& to = out.plates[arrow.to].box;
+    for (CallEdge& edge : out.callEdges) {
+        const Box& from = out.signs[edge.from].box;
+        const Box& to = out.signs[edge.to].box;
         const double y = from.centre().y;
-        arrow.road = goesOver(arrow) ? roadOver(from, to, top, ++lane)
-                                     : Road{{{from.right() + 4, y}, {to.x - 4, y}}};
+        edge.road = goesOver(edge) ? roadOver(from, to, top, ++lane)
+                                   : Road{{{from.right() + 4, y}, {to.x - 4, y}}};
     }
-    return bottom;
+    return out;
 }
 
 } // namespace maqueta::diagram

@@ -23,13 +23,12 @@ std::size_t columnsFor(std::size_t n, double w, double h, double space, double a
     return std::max<std::size_t>(4, static_cast<std::size_t>(std::lround(ideal)));
 }
 
-// Cards have more room where the band above the network is low. Traffic needs a row for kube-proxy.
-double workerCardHeight(const cluster::Picture& picture, Subject subject, double forRows,
+double workerCardHeight(const cluster::Picture& picture, WorkerRows extra, double forRows,
                         bool oneRow) {
     const double height = workerHeight + (haveFloor(picture) ? floorHeight : 0);
     const double lacking = forRows - usualPodArea;
-    if (subject == Subject::Traffic) return height + proxyRow + std::max(0.0, lacking + 5);
-    return height + std::max(subject == Subject::Workloads && oneRow ? secondPodRow : 0, lacking);
+    if (extra.proxyRow) return height + proxyRow + std::max(0.0, lacking + 5);
+    return height + std::max(extra.secondPodRow && oneRow ? secondPodRow : 0, lacking);
 }
 
 } // namespace
@@ -40,15 +39,15 @@ WorkerLook lookFor(std::size_t workers, const LayoutOptions& options) {
 }
 
 CardGrid workerGridOf(const cluster::Picture& picture, const std::vector<std::uint32_t>& workers,
-                      const LayoutOptions& options, double words) {
+                      WorkerLook look, WorkerRows extra, double words) {
     const std::size_t n = workers.size();
-    if (lookFor(n, options) == WorkerLook::Tiles)
+    if (look == WorkerLook::Tiles)
         return {.columns = columnsFor(n, 14, 14, 2, 2.4),
                 .cellW = 14,
                 .cellH = 14,
                 .rowGap = 2,
                 .columnGap = 2};
-    if (lookFor(n, options) == WorkerLook::Compact)
+    if (look == WorkerLook::Compact)
         return {.columns = std::max<std::size_t>(8, columnsFor(n, 124, 78, 12, 2.4)),
                 .cellW = 124,
                 .cellH = 78,
@@ -64,7 +63,7 @@ CardGrid workerGridOf(const cluster::Picture& picture, const std::vector<std::ui
     // Up to six in a row: a second row would cost a small window more of its scale.
     if (n == 5 || n == 6) grid.columns = grid.width(n) <= widestRowOfWorkers ? n : 3;
     if (n > 8) grid.columns = columnsFor(n, grid.cellW, workerHeight, cardGap, 2);
-    grid.cellH = workerCardHeight(picture, options.subject, rows.height(words), n <= grid.columns);
+    grid.cellH = workerCardHeight(picture, extra, rows.height(words), n <= grid.columns);
     return grid;
 }
 

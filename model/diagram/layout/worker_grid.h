@@ -12,9 +12,15 @@ inline constexpr double nameAt = 52;      // behind switch and lamp
 inline constexpr double earInside = 79;   // from the right edge: "kubelet" has room behind it
 inline constexpr double floorHeight = 26; // for DaemonSets' pods
 
+// A subject may ask for more rows on each card.
+struct WorkerRows {
+    bool proxyRow = false;     // It says what the worker's kube-proxy knows.
+    bool secondPodRow = false; // Cards get it only while they all stand side by side.
+};
+
 WorkerLook lookFor(std::size_t workers, const LayoutOptions& options);
 // `workers`: indices into Picture::machines. Small words are drawn as large as `words` at most.
 CardGrid workerGridOf(const cluster::Picture& picture, const std::vector<std::uint32_t>& workers,
-                      const LayoutOptions& options, double words);
+                      WorkerLook look, WorkerRows extra, double words);
 
 } // namespace maqueta::diagram

@@ -133,10 +133,12 @@ private:
         });
         if (again || picture.look == PodLook::Unknown || picture.restarts > 0) return;
         // Where the board has no tray, a pod comes by the road.
-        Point from = m_.layout.tray.empty() ? Point{card->entry.x, m_.layout.machineLane}
-                                            : placeInTray(m_.layout, 0);
-        for (const PodSlot& s : m_.layout.waiting)
-            if (s.pod == pod) from = s.at;
+        Point from{card->entry.x, m_.layout.machineLane};
+        if (const Tray* tray = m_.layout.tray()) {
+            from = tray->placeOf(0);
+            for (const PodSlot& s : tray->waiting)
+                if (s.pod == pod) from = s.at;
+        }
         const double part = inOutCubic(ms / podFlightMs);
         out_.pods.push_back({pod, router_.toSlot(from, card->machine, slot->at).at(part),
                              12 + (slot->radius - 12) * part});
@@ -144,7 +146,9 @@ private:
 
     // Bound pods stay in the tray, with their node's name, until their kubelet hears of them.
     void waitingPods() {
-        for (const PodSlot& s : m_.layout.waiting) {
+        const Tray* tray = m_.layout.tray();
+        if (!tray) return;
+        for (const PodSlot& s : tray->waiting) {
             const cluster::PodPicture& pod = m_.picture.pods[s.pod];
             if (pod.look != PodLook::Assigned || trayKnows(pod)) continue;
             out_.heard.push_back(s.pod);
@@ -179,14 +183,15 @@ private:
         const auto started = std::find_if(past_.rbegin(), past_.rend(), [](const Beat& b) {
             return b.kind == BeatKind::RestoreStarted;
         });
-        if (started == past_.rend() || m_.layout.photos.empty() || m_.stillLife) return;
+        const auto* plane = m_.layout.as<ControlPlaneLayout>();
+        if (started == past_.rend() || !plane || plane->photos.empty() || m_.stillLife) return;
         const auto number = static_cast<std::uint32_t>(started->get(field::number).value_or(0));
-        Point from = m_.layout.photos.back().centre();
-        for (std::size_t i = 0; i < m_.layout.photos.size(); ++i)
-            if (m_.picture.snapshots[m_.layout.firstPhoto + i].number == number)
-                from = m_.layout.photos[i].centre();
+        Point from = plane->photos.back().centre();
+        for (std::size_t i = 0; i < plane->photos.size(); ++i)
+            if (m_.picture.snapshots[plane->firstPhoto + i].number == number)
+                from = plane->photos[i].centre();
         double delay = 0;
-        for (const ControlPlaneCard& card : m_.layout.controlPlanes) {
+        for (const ControlPlaneCard& card : plane->cards) {
             const Box& chip = card.chips[static_cast<std::size_t>(Chip::Etcd)];
             if (chip.empty()) continue;
             const double t = (ms - delay) / photoFlightMs;

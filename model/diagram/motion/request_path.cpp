@@ -52,7 +52,10 @@ class Pathfinder {
 public:
     Pathfinder(const cluster::Picture& picture, const Layout& layout,
                const cluster::RequestLeg& leg)
-        : picture_(picture), layout_(layout), leg_(leg) {}
+        : picture_(picture)
+        , layout_(layout)
+        , traffic_(std::get<TrafficLayout>(layout.subject))
+        , leg_(leg) {}
 
     RequestPath find() {
         out_.deciding = picture_.machineIndex(leg_.node);
@@ -80,7 +83,7 @@ private:
     // From who asks to the rules of the node.
     void begin(const WorkerCard& node) {
         if (out_.from < 0) {
-            first_.to(layout_.clientRoad);
+            first_.to(traffic_.visitorsRoad);
             const double x = node.entry.x - besideMiddle;
             first_.to({x, lane()});
             first_.to({x, node.proxy.y});
@@ -121,15 +124,15 @@ private:
     }
 
     void marks(const WorkerCard& node) {
+        const std::vector<Sign>& signs = traffic_.band.signs;
         // Who answers for the cluster's DNS; or the name that visitors know.
         if (const WorkerCard* home = cardOf(dnsMachine()))
             mark(Question::Where, {home->proxy.right() - 3, home->proxy.centre().y});
         else if (!leg_.dnsNode.empty())
             mark(Question::Where,
                  *(out_.dns = Point{layout_.highway.right() - fromRoadEnd, lane()}));
-        else if (leg_.pod.empty() && !layout_.plates.empty())
-            mark(Question::Where,
-                 {layout_.plates.front().box.right() - 6, layout_.plates.front().box.y + 3});
+        else if (leg_.pod.empty() && !signs.empty())
+            mark(Question::Where, {signs.front().box.right() - 6, signs.front().box.y + 3});
         mark(Question::Which, {node.proxy.right() - (node.dns ? dnsRoom : 0), node.proxy.y + 2});
         const WorkerCard* card = cardOf(out_.towards);
         if (const PodSlot* slot = card ? slotOf(*card, out_.to) : nullptr)
@@ -162,6 +165,7 @@ private:
 
     const cluster::Picture& picture_;
     const Layout& layout_;
+    const TrafficLayout& traffic_;
     const cluster::RequestLeg& leg_;
     RequestPath out_;
     Road first_;        // to the rules of the node

@@ -33,6 +33,7 @@ struct RequestPath {
     std::int32_t towards = -1;  // its machine
 };
 
+// The subject of the layout has to be traffic.
 RequestPath pathOf(const cluster::Picture& picture, const Layout& layout,
                    const cluster::RequestLeg& leg);
 

@@ -34,7 +34,8 @@ QVector<CutEditor::Stop> CutEditor::stops(const CanvasScene& scene) {
             {toQString(shown.spec.name), ramp.points.empty() ? fallback : ramp.points.back().x});
     };
     const diagram::Layout& layout = scene.layout();
-    for (const auto& card : layout.controlPlanes) add(card.machine, card.ramp, card.box.centre().x);
+    for (const auto& card : layout.controlPlanes())
+        add(card.machine, card.ramp, card.box.centre().x);
     for (const auto& card : layout.workers) add(card.machine, card.ramp, card.box.centre().x);
     std::sort(out.begin(), out.end(), [](const Stop& a, const Stop& b) {
         return a.x != b.x ? a.x < b.x : a.machine < b.machine;

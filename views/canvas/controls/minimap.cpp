@@ -73,7 +73,7 @@ void Minimap::paintEvent(QPaintEvent*) {
         d.box(map.mapRect(toQt(box)), 1.5, d(bad ? Tone::DarkMachine : Tone::Canvas),
               d(bad ? Tone::NotReady : Tone::Border), bad ? 1.4 : 0.8);
     };
-    for (const auto& c : layout.controlPlanes) card(c.machine, c.box);
+    for (const auto& c : layout.controlPlanes()) card(c.machine, c.box);
     for (const auto& c : layout.workers) card(c.machine, c.box);
     d.box(map.mapRect(seen_) & QRectF(rect()).adjusted(1, 1, -1, -1), 2, look(Tone::Leader, 0.10),
           d(Tone::Leader), 1.8);

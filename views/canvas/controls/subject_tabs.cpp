@@ -1,6 +1,6 @@
 #include "views/canvas/controls/subject_tabs.h"
 
-#include "diagram/layout/plates.h"
+#include "diagram/layout/subjects/workloads_layout.h"
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"

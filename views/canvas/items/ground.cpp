@@ -39,14 +39,15 @@ QString ZonesItem::areaName(const diagram::ZoneArea& area) {
 
 void ZonesItem::draw(Drawing& d) {
     const Look& look = d.look();
-    for (const diagram::NamespaceArea& area : canvas().layout().namespaces) {
-        const QRectF b = toQt(area.box);
-        d.box(b, 12, look(Tone::Road), look(Tone::Line), look.stroke(1.2));
-        const Words words{
-            .px = 13, .weight = semiBold, .ink = look(Tone::InkSoft), .widest = b.width() - 20};
-        d.text({b.x() + 10, b.y() + 16}, CanvasText::tr("namespace %1").arg(toQString(area.name)),
-               words);
-    }
+    if (const auto* workloads = canvas().layout().as<diagram::WorkloadsLayout>())
+        for (const diagram::NamespaceArea& area : workloads->namespaces) {
+            const QRectF b = toQt(area.box);
+            d.box(b, 12, look(Tone::Road), look(Tone::Line), look.stroke(1.2));
+            const Words words{
+                .px = 13, .weight = semiBold, .ink = look(Tone::InkSoft), .widest = b.width() - 20};
+            d.text({b.x() + 10, b.y() + 16},
+                   CanvasText::tr("namespace %1").arg(toQString(area.name)), words);
+        }
     for (const diagram::ZoneArea& zone : canvas().layout().zones) {
         const QRectF b = toQt(zone.box);
         d.box(b, 16, look(Tone::Road), look(Tone::Line), look.stroke(1.2));
@@ -100,17 +101,21 @@ void RoadsItem::draw(Drawing& d) {
             drawRoad(d, card.ramp, 6, broken(card.machine) || cutOff(card.machine));
     }
     // The posts of signs: Services and Ingresses are rules beside the road.
-    if (layout.subject == cluster::Subject::Traffic)
-        for (const diagram::WorkloadPlate& sign : layout.plates) {
-            if (sign.kind == "Visitors") continue;
+    if (const auto* shown = layout.as<diagram::TrafficLayout>()) {
+        for (const diagram::Sign& sign : shown->band.signs) {
+            if (sign.kind == diagram::Sign::Kind::Visitors) continue;
             const double x = sign.box.x + 22;
             QPainterPath post(QPointF(x, sign.box.bottom()));
             post.lineTo(x, layout.highway.y);
             d.stroke(post, d(Tone::Ramp), d.look().stroke(2));
         }
-    drawRoad(d, layout.bypass, 4, false);
-    drawRoad(d, layout.clientRoad, 4, false);
-    for (const auto& card : layout.controlPlanes) {
+        drawRoad(d, shown->visitorsRoad, 4, false);
+    }
+    const auto* plane = layout.as<diagram::ControlPlaneLayout>();
+    if (!plane) return;
+    drawRoad(d, plane->bypass, 4, false);
+    drawRoad(d, plane->clientRoad, 4, false);
+    for (const auto& card : plane->cards) {
         drawRoad(d, card.ramp, 6, broken(card.machine) || cutOff(card.machine));
         if (card.store) continue;
         drawRoad(d, card.feeder, 4, false);
@@ -204,7 +209,7 @@ NetworkSign networkSign(const CanvasScene& scene, const Look& look) {
     const auto ramp = [&](const diagram::Road& road) {
         if (!road.points.empty()) firstRamp = std::min(firstRamp, road.points.back().x);
     };
-    for (const auto& card : layout.controlPlanes) ramp(card.ramp);
+    for (const auto& card : layout.controlPlanes()) ramp(card.ramp);
     for (const auto& card : layout.workers) ramp(card.ramp);
     NetworkSign two{.lines = {CanvasText::tr("Virtual"), CanvasText::tr("network")}};
     NetworkSign one{.lines = {CanvasText::tr("Virtual network")}};
@@ -215,9 +220,8 @@ NetworkSign networkSign(const CanvasScene& scene, const Look& look) {
             w = std::max(w, textWidth(look, text, signWords(look)));
         const double h = line * double(sign->lines.size()) + 4;
         // Where requests come in at the left it stands at the right.
-        const double x = layout.subject == cluster::Subject::Traffic
-                             ? b.right() - 18 - w - 2 * aroundSign
-                             : b.x() + 18;
+        const double x =
+            layout.as<diagram::TrafficLayout>() ? b.right() - 18 - w - 2 * aroundSign : b.x() + 18;
         sign->box = {x, b.center().y() - h / 2, w + 2 * aroundSign, h};
         sign->onRoad = sign->box.right() > firstRamp - rampRoom;
     }
@@ -252,7 +256,7 @@ double HighwayItem::writeLane(Drawing& d, const QStringList& names, const QVecto
         if (!road.points.empty() && (road.points.back().y < layout.highway.centre().y) == above)
             crossing(road.points.back().x, rampRoom);
     };
-    for (const auto& card : layout.controlPlanes) ramp(card.ramp);
+    for (const auto& card : layout.controlPlanes()) ramp(card.ramp);
     for (const auto& card : layout.workers) ramp(card.ramp);
     for (const diagram::Gap& gap : layout.gaps)
         if (gap.x) crossing(*gap.x, gapRoom);
@@ -443,9 +447,8 @@ void RailItem::draw(Drawing& d) {
 // --- tray
 
 QString TrayItem::spoken() const {
-    const auto& layout = canvas().layout();
-    return CanvasText::tr("Waiting for a node: %1 pods")
-        .arg(layout.waiting.size() + layout.waitingUnseen);
+    const diagram::Tray& tray = *canvas().layout().tray();
+    return CanvasText::tr("Waiting for a node: %1 pods").arg(tray.waiting.size() + tray.unseen);
 }
 
 void TrayItem::draw(Drawing& d) {
@@ -456,7 +459,7 @@ void TrayItem::draw(Drawing& d) {
     // A pod that is leaving begins beside the name, too.
     const auto& flights = canvas().pose().pods;
     const bool empty =
-        canvas().layout().waiting.empty() &&
+        canvas().layout().tray()->waiting.empty() &&
         std::none_of(flights.begin(), flights.end(),
                      [&](const diagram::PodFlight& flight) { return b.contains(toQt(flight.at)); });
     const double room = empty ? b.width() - 32 : firstWaiting;
@@ -464,7 +467,7 @@ void TrayItem::draw(Drawing& d) {
            d.firstThatFits({CanvasText::tr("Waiting for a node"), CanvasText::tr("Waiting")}, name,
                            room),
            name);
-    if (const std::size_t more = canvas().layout().waitingUnseen; more > 0)
+    if (const std::size_t more = canvas().layout().tray()->unseen; more > 0)
         d.text({b.right() - 12, b.center().y() + look.px(12) * 0.36},
                QStringLiteral("+%1").arg(more),
                {.px = 12, .weight = semiBold, .ink = look(Tone::Ink), .align = Qt::AlignRight});

@@ -15,8 +15,9 @@ std::optional<QRectF> freePlace(const CanvasScene& scene, const QRectF& card, QS
     const diagram::Layout& layout = scene.layout();
     std::vector<std::pair<double, double>> free{
         {layout.highway.x, layout.highway.right()}}; // from, to
-    std::vector<diagram::Box> taken{layout.rail, layout.tray};
-    if (scene.gauge()) taken.push_back(layout.gauge);
+    const auto& plane = std::get<diagram::ControlPlaneLayout>(layout.subject);
+    std::vector<diagram::Box> taken{plane.rail, plane.tray.box};
+    if (scene.gauge()) taken.push_back(plane.gauge);
     for (const diagram::Box& there : taken) {
         std::vector<std::pair<double, double>> left;
         for (const auto& [from, to] : free) {
@@ -72,7 +73,7 @@ Note noteFor(const CanvasScene& scene, Drawing& d, const QRectF& card) {
 
 const diagram::ControlPlaneCard* invitedCard(const CanvasScene& scene) {
     const std::string name = scene.frame().invitation.machine.toStdString();
-    for (const diagram::ControlPlaneCard& card : scene.layout().controlPlanes)
+    for (const diagram::ControlPlaneCard& card : scene.layout().controlPlanes())
         if (!name.empty() && scene.picture().machines[card.machine].spec.name == name) return &card;
     return nullptr;
 }

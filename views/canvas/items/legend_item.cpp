@@ -64,8 +64,7 @@ QVector<LegendItem::Entry> LegendItem::entries(const CanvasScene& scene, const L
     QVector<Entry> out;
     addMissed(out, scene);
     addFaults(out, scene, look);
-    if (scene.legendIsShort() || scene.layout().subject != cluster::Subject::ControlPlane)
-        return out;
+    if (scene.legendIsShort() || !scene.layout().as<diagram::ControlPlaneLayout>()) return out;
     // What waits now comes before what is always there.
     const diagram::Pose& pose = scene.pose();
     QVector<Entry> signs;

@@ -116,7 +116,7 @@ constexpr double diamondHalf = 9; // of the sign of missed heartbeats
 } // namespace
 
 const diagram::ControlPlaneCard* TokensItem::cardAt(QPointF at) const {
-    for (const diagram::ControlPlaneCard& card : canvas().layout().controlPlanes)
+    for (const diagram::ControlPlaneCard& card : canvas().layout().controlPlanes())
         if (toQt(card.box).contains(at)) return &card;
     return nullptr;
 }
@@ -196,7 +196,7 @@ bool TokensItem::isFree(const QRectF& place) const {
     const auto across = [&](const diagram::Box& box) { // its edge
         return toQt(box).intersects(place) && !toQt(box).contains(place);
     };
-    for (const diagram::ControlPlaneCard& card : layout.controlPlanes)
+    for (const diagram::ControlPlaneCard& card : layout.controlPlanes())
         if (across(card.box) || std::any_of(card.chips.begin(), card.chips.end(), across))
             return false;
     return std::none_of(layout.workers.begin(), layout.workers.end(),
@@ -298,9 +298,12 @@ void TokensItem::draw(Drawing& d) {
     const QVector<QRectF> badges = badgesOf(canvas());
     glyphs_ += badges;
     const diagram::Layout& layout = canvas().layout();
-    glyphs_ << toQt(layout.rail) << toQt(layout.tray);
+    if (const diagram::Tray* tray = layout.tray()) glyphs_ << toQt(tray->box);
+    if (const auto* plane = layout.as<diagram::ControlPlaneLayout>()) {
+        glyphs_ << toQt(plane->rail);
+        if (canvas().gauge()) glyphs_ << toQt(plane->gauge);
+    }
     if (const NetworkSign sign = networkSign(canvas(), d.look()); sign.onRoad) glyphs_ << sign.box;
-    if (canvas().gauge()) glyphs_ << toQt(layout.gauge);
     for (const diagram::Token& token : pose.tokens) {
         drawToken(d, token);
         const double r = token.quiet ? 6 : 9;
@@ -409,7 +412,7 @@ bool headsOnCorners(const CanvasScene& scene, cluster::ProcessKind kind) {
     // The cards of external etcd have one line, and so have all where control planes are many.
     if (kind == cluster::ProcessKind::Etcd && scene.picture().etcdRole == cluster::Role::Etcd)
         return false;
-    const auto& cards = scene.layout().controlPlanes;
+    const auto cards = scene.layout().controlPlanes();
     return scene.look().detail() != Detail::Full && !cards.empty() && !cards.front().slim;
 }
 

@@ -26,13 +26,14 @@ void ShelfItem::draw(Drawing& d) {
     d.box(b, 10, look(Tone::Panel), border(look, Tone::Border));
     d.strokeAt({b.x() + 23, b.center().y()}, cameraGlyph(), look(Tone::InkSoft), look.stroke(1.8));
     // Up to the first photo; the camera speaks for itself where its name has no room.
-    const auto& photos = canvas().layout().photos;
+    const auto& plane = std::get<diagram::ControlPlaneLayout>(canvas().layout().subject);
+    const auto& photos = plane.photos;
     const double room = (photos.empty() ? b.right() : photos.front().x) - 6 - (b.x() + 44);
     const Words name{.px = 13, .weight = semiBold, .ink = look(Tone::Ink)};
     const QString text = CanvasText::tr("Snapshots");
     if (d.fits(text, name, room))
         d.text({b.x() + 44, b.center().y() + look.px(13) * 0.36}, text, name);
-    const std::size_t unseen = canvas().layout().firstPhoto;
+    const std::size_t unseen = plane.firstPhoto;
     if (unseen > 0 && look.detail() == Detail::Full && b.width() > 340)
         d.text({b.right() - 8, b.center().y() + look.px(12) * 0.36},
                QStringLiteral("+%1").arg(unseen),

@@ -29,7 +29,7 @@ void WorkerItem::drawHeader(Drawing& d) {
     const bool full = look.detail() == Detail::Full;
     if (m.exists) drawSwitch(d, {b.x() + 22, b.y() + 24});
     // Where the control plane is not the subject, only a kubelet that is ill is.
-    const bool aside = canvas().layout().subject != cluster::Subject::ControlPlane;
+    const bool aside = !canvas().layout().as<diagram::ControlPlaneLayout>();
     Tone tone = Tone::Running;
     const double nameX = b.x() + (m.exists ? 52 : 14);
     Words name{.px = 16, .weight = semiBold, .ink = look(Tone::Ink)};

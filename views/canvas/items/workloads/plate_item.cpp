@@ -41,7 +41,7 @@ QString briefImage(const std::string& image) {
 } // namespace
 
 const diagram::WorkloadPlate& PlateItem::plate() const {
-    return canvas().layout().plates[plate_];
+    return std::get<diagram::WorkloadsLayout>(canvas().layout().subject).plates[plate_];
 }
 
 const cluster::WorkloadPicture* PlateItem::workload() const {

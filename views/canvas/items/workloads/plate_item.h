@@ -9,7 +9,7 @@ namespace maqueta::views {
 class PlateItem final : public PartItem {
 public:
     PlateItem(const CanvasScene& scene, Part part) : PartItem(scene, part, Level::Card) {}
-    void setPlate(std::size_t index) { plate_ = index; } // of Layout::plates
+    void setIndex(std::size_t index) { plate_ = index; } // It counts WorkloadsLayout::plates.
     QString spoken() const override;
 
 protected:

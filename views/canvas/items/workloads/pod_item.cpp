@@ -272,8 +272,8 @@ void PodItem::draw(Drawing& d) {
     } else {
         drawStill(d, pod, style);
     }
-    const diagram::LayoutOptions& options = canvas().frame().options();
-    if ((options.subject == cluster::Subject::Traffic || options.onPaper) && !inTray_)
+    const bool onPaper = canvas().frame().options().onPaper;
+    if ((canvas().layout().as<diagram::TrafficLayout>() || onPaper) && !inTray_)
         drawTraffic(d, pod);
     if (!d.look().podNamesFit() || slot_.name == diagram::PodName::None) return;
     const bool below = slot_.name == diagram::PodName::Below;

@@ -23,23 +23,23 @@ QString addressText(const cluster::ServicePicture& service) {
 
 } // namespace
 
-const diagram::WorkloadPlate& SignItem::plate() const {
-    return canvas().layout().plates[plate_];
+const diagram::Sign& SignItem::sign() const {
+    return canvas().layout().signs()->signs[sign_];
 }
 
 const cluster::ServicePicture* SignItem::service() const {
-    return plate().kind == "Service" ? canvas().picture().service(plate().ns, plate().name)
-                                     : nullptr;
+    return sign().kind == Kind::Service ? canvas().picture().service(sign().ns, sign().name)
+                                        : nullptr;
 }
 
 const cluster::IngressPicture* SignItem::ingress() const {
-    return plate().kind == "Ingress" ? canvas().picture().ingress(plate().ns, plate().name)
-                                     : nullptr;
+    return sign().kind == Kind::Ingress ? canvas().picture().ingress(sign().ns, sign().name)
+                                        : nullptr;
 }
 
 // "40 per s", "100 % answered"; of all of them together where one pill stands for several.
 QStringList SignItem::visitorLines() const {
-    const cluster::VisitsPicture visits = canvas().picture().visits(plate().name);
+    const cluster::VisitsPicture visits = canvas().picture().visits(sign().name);
     if (visits.perSecond == 0) return {CanvasText::tr("one request")};
     const QString rate = CanvasText::tr("%1 per s").arg(visits.perSecond);
     const QString share = CanvasText::tr("%1 answered").arg(shareText(visits.answeredOfThousand));
@@ -56,7 +56,7 @@ QString SignItem::spoken() const {
     if (const cluster::IngressPicture* i = ingress())
         return QStringLiteral("Ingress %1: %2").arg(toQString(i->name), toQString(i->hosts()));
     return QStringLiteral("%1 %2: %3")
-        .arg(CanvasText::tr("Visitors"), toQString(plate().name),
+        .arg(CanvasText::tr("Visitors"), toQString(sign().name),
              visitorLines().join(QStringLiteral(", ")))
         .simplified();
 }
@@ -71,11 +71,11 @@ bool SignItem::inFocus() const {
 }
 
 double SignItem::corner() const {
-    return plate().kind == "Visitors" ? box().height() / 2 : 5;
+    return sign().kind == Kind::Visitors ? box().height() / 2 : 5;
 }
 
 QPainterPath SignItem::outline(const QRectF& box, double /*round*/) const {
-    if (plate().kind == "Visitors") return PartItem::outline(box, box.height() / 2);
+    if (sign().kind == Kind::Visitors) return PartItem::outline(box, box.height() / 2);
     QPainterPath path(box.topLeft());
     for (const QPointF& p :
          {QPointF(box.right() - signTip, box.top()), QPointF(box.right(), box.center().y()),
@@ -156,7 +156,7 @@ void SignItem::drawVisitors(Drawing& d) {
     const double room = b.width() - 16;
     const QStringList says = visitorLines();
     const bool several = canvas().picture().visitors.size() > 1;
-    const QString called = several ? toQString(plate().name) : CanvasText::tr("Visitors");
+    const QString called = several ? toQString(sign().name) : CanvasText::tr("Visitors");
     if (b.height() <= twoLines) {
         const QString fits =
             d.firstThatFits({called + QStringLiteral(" · ") + says.first(), called}, title, room);
@@ -178,8 +178,8 @@ void SignItem::draw(Drawing& d) {
     const cluster::IngressPicture* gate = ingress();
     const cluster::RequestLeg* leg = canvas().followed();
     const bool asked = s && leg && s->ns == leg->serviceNs && s->name == leg->service;
-    const bool troubled = plate().kind == "Visitors" &&
-                          canvas().picture().visits(plate().name).answeredOfThousand < 1000;
+    const bool troubled = sign().kind == Kind::Visitors &&
+                          canvas().picture().visits(sign().name).answeredOfThousand < 1000;
     const QPainterPath shape = outline(box(), corner());
     d.fill(shape, look(Tone::Panel));
     d.stroke(shape,
@@ -199,20 +199,21 @@ void AsksItem::draw(Drawing& d) {
     const Look& look = d.look();
     const Words word{.px = 12, .ink = look(Tone::InkSoft), .align = Qt::AlignHCenter};
     const QString asks = CanvasText::tr("asks");
-    for (const diagram::AskArrow& arrow : canvas().layout().asks) {
-        const std::vector<diagram::Point>& points = arrow.road.points;
-        const QPointF from = toQt(points.front()), to = toQt(points.back());
-        const bool straight = points.size() == 2;
-        QPainterPath line = toQt(arrow.road, 4);
-        line.moveTo(to + QPointF(-5, -4.5));
-        line.lineTo(to);
-        line.lineTo(to + (straight ? QPointF(-5, 4.5) : QPointF(5, -4.5)));
-        d.stroke(line, look(straight ? Tone::Ink : Tone::InkSoft),
-                 look.stroke(straight ? 1.6 : 1.2));
-        if (straight && d.fits(asks, word, to.x() - from.x() + 8))
-            d.text({(from.x() + to.x()) / 2, from.y() - 7}, asks, word);
-    }
-    for (const diagram::MorePlates& more : canvas().layout().more)
+    if (const diagram::SignBand* band = canvas().layout().signs())
+        for (const diagram::CallEdge& edge : band->callEdges) {
+            const std::vector<diagram::Point>& points = edge.road.points;
+            const QPointF from = toQt(points.front()), to = toQt(points.back());
+            const bool straight = points.size() == 2;
+            QPainterPath line = toQt(edge.road, 4);
+            line.moveTo(to + QPointF(-5, -4.5));
+            line.lineTo(to);
+            line.lineTo(to + (straight ? QPointF(-5, 4.5) : QPointF(5, -4.5)));
+            d.stroke(line, look(straight ? Tone::Ink : Tone::InkSoft),
+                     look.stroke(straight ? 1.6 : 1.2));
+            if (straight && d.fits(asks, word, to.x() - from.x() + 8))
+                d.text({(from.x() + to.x()) / 2, from.y() - 7}, asks, word);
+        }
+    for (const diagram::MoreNote& more : canvas().layout().more)
         d.text(toQt(more.box.centre()) + QPointF(0, 0.36 * look.px(12)),
                CanvasText::tr("%1 more").arg(more.count), word);
 }

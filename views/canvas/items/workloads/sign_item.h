@@ -11,7 +11,7 @@ namespace maqueta::views {
 class SignItem final : public PartItem {
 public:
     SignItem(const CanvasScene& scene, Part part) : PartItem(scene, part, Level::Card) {}
-    void setPlate(std::size_t plate) { plate_ = plate; }
+    void setIndex(std::size_t index) { sign_ = index; } // It counts SignBand::signs.
     QString spoken() const override;
     bool inFocus() const override;
 
@@ -21,7 +21,9 @@ protected:
     QPainterPath outline(const QRectF& box, double round) const override;
 
 private:
-    const diagram::WorkloadPlate& plate() const;
+    using Kind = diagram::Sign::Kind;
+
+    const diagram::Sign& sign() const;
     const cluster::ServicePicture* service() const;
     void drawService(Drawing& d, const cluster::ServicePicture& service);
     const cluster::IngressPicture* ingress() const;
@@ -29,7 +31,7 @@ private:
     void drawVisitors(Drawing& d);
     QStringList visitorLines() const;
 
-    std::size_t plate_ = 0; // index into Layout::plates
+    std::size_t sign_ = 0;
 };
 
 // "asks", between two signs, and "23 more" behind the last plate or sign.

@@ -1,5 +1,6 @@
-#include "diagram/layout/plates.h"
-#include "diagram/layout/card_grid.h"
+#include "diagram/layout/subjects/workloads_layout.h"
+
+#include "diagram/layout/frame_builder.h"
 #include "diagram/layout/word_width.h"
 
 #include <algorithm>
@@ -16,6 +17,7 @@ constexpr std::size_t mostPlateRows = 3;
 constexpr std::size_t mostPlatesOnPaper = 60;
 constexpr double namespaceLine = 22; // for its name, above its plates
 constexpr double aroundPlates = 6;
+constexpr double thinHighway = 30; // No message of the control plane is drawn on it.
 
 // One for each row that a namespace has plates in.
 std::vector<NamespaceArea> areasAround(const std::vector<WorkloadPlate>& plates) {
@@ -48,34 +50,7 @@ std::vector<double> plateWidths(const std::vector<WorkloadPlate>& plates, double
     return widths;
 }
 
-} // namespace
-
-std::vector<WorkloadPlate> platesOf(const cluster::Picture& picture) {
-    std::vector<WorkloadPlate> out;
-    std::map<std::tuple<std::string_view, std::string_view, std::string_view>, std::size_t> known;
-    for (const cluster::DeploymentPicture& d : picture.deployments) {
-        known[{"Deployment", d.ns, d.name}] = out.size();
-        out.push_back({.ns = d.ns, .name = d.name, .kind = "Deployment", .box = {}, .pods = {}});
-    }
-    for (const cluster::WorkloadPicture& w : picture.workloads) {
-        known[{w.kind, w.ns, w.name}] = out.size();
-        out.push_back({.ns = w.ns, .name = w.name, .kind = w.kind, .box = {}, .pods = {}});
-    }
-    for (std::uint32_t i = 0; i < picture.pods.size(); ++i) {
-        const cluster::PodPicture& pod = picture.pods[i];
-        const auto [at, first] =
-            known.try_emplace({pod.workloadKind, pod.ns, pod.workload}, out.size());
-        if (first)
-            out.push_back({.ns = pod.ns,
-                           .name = pod.workload,
-                           .kind = pod.workloadKind,
-                           .box = {},
-                           .pods = {}});
-        out[at->second].pods.push_back(i);
-    }
-    return out;
-}
-
+// A wider picture costs less of a screen's scale than one more row does.
 double widthForPlates(const cluster::Picture& picture, double words) {
     constexpr double widest = 1600, step = 16;
     const std::vector<double> widths = plateWidths(byNamespace(platesOf(picture)), words);
@@ -88,7 +63,9 @@ double widthForPlates(const cluster::Picture& picture, double words) {
     return width;
 }
 
-double placePlates(const cluster::Picture& picture, const Band& band, Layout& layout) {
+// Places the plates in rows, each namespace in an area of its own. Returns the y below them.
+double placePlates(const cluster::Picture& picture, const Band& band, WorkloadsLayout& layout,
+                   std::vector<MoreNote>& more) {
     std::vector<WorkloadPlate> plates = byNamespace(platesOf(picture));
     if (plates.empty()) return band.y;
     const bool areas = plates.front().ns != plates.back().ns;
@@ -102,7 +79,7 @@ double placePlates(const cluster::Picture& picture, const Band& band, Layout& la
     const std::vector<Box> boxes = flow.place(widths);
     const double below = boxes.back().bottom() + cardGap;
     if (plates.size() > boxes.size())
-        layout.more.push_back({plates.size() - boxes.size(), {band.x, below, leastPlate, 32}});
+        more.push_back({plates.size() - boxes.size(), {band.x, below, leastPlate, 32}});
     plates.resize(boxes.size());
     double right = 0;
     for (const Box& box : boxes) right = std::max(right, box.right());
@@ -115,23 +92,38 @@ double placePlates(const cluster::Picture& picture, const Band& band, Layout& la
     return below;
 }
 
-bool sameWorkloads(const cluster::Picture& before, const cluster::Picture& now) {
-    const auto same = [](const auto& a, const auto& b) { return a.ns == b.ns && a.name == b.name; };
-    return std::equal(before.deployments.begin(), before.deployments.end(), now.deployments.begin(),
-                      now.deployments.end(), same) &&
-           std::equal(before.services.begin(), before.services.end(), now.services.begin(),
-                      now.services.end(),
-                      [&](const auto& a, const auto& b) {
-                          return same(a, b) && a.workloads == b.workloads;
-                      }) &&
-           before.ingresses == now.ingresses && before.request.empty() == now.request.empty() &&
-           std::equal(
-               before.visitors.begin(), before.visitors.end(), now.visitors.begin(),
-               now.visitors.end(),
-               [](const auto& a, const auto& b) { return a.name == b.name && a.to == b.to; }) &&
-           std::equal(before.workloads.begin(), before.workloads.end(), now.workloads.begin(),
-                      now.workloads.end(),
-                      [&](const auto& a, const auto& b) { return a.kind == b.kind && same(a, b); });
+} // namespace
+
+std::vector<WorkloadPlate> platesOf(const cluster::Picture& picture) {
+    std::vector<WorkloadPlate> out;
+    std::map<std::tuple<std::string_view, std::string_view, std::string_view>, std::size_t> known;
+    for (const cluster::DeploymentPicture& d : picture.deployments) {
+        known[{"Deployment", d.ns, d.name}] = out.size();
+        out.push_back({.ns = d.ns, .name = d.name, .kind = "Deployment"});
+    }
+    for (const cluster::WorkloadPicture& w : picture.workloads) {
+        known[{w.kind, w.ns, w.name}] = out.size();
+        out.push_back({.ns = w.ns, .name = w.name, .kind = w.kind});
+    }
+    for (std::uint32_t i = 0; i < picture.pods.size(); ++i) {
+        const cluster::PodPicture& pod = picture.pods[i];
+        const auto [at, first] =
+            known.try_emplace({pod.workloadKind, pod.ns, pod.workload}, out.size());
+        if (first) out.push_back({.ns = pod.ns, .name = pod.workload, .kind = pod.workloadKind});
+        out[at->second].pods.push_back(i);
+    }
+    return out;
+}
+
+void layOutWorkloads(FrameBuilder& frame) {
+    frame.sizeWorkers({.secondPodRow = true});
+    frame.widenTo(widthForPlates(frame.picture, frame.words));
+    auto& workloads = frame.layout.subject.emplace<WorkloadsLayout>();
+    const double y = placePlates(frame.picture, frame.bandAt(14), workloads, frame.layout.more);
+    workloads.tray.box = {frame.centre() - 155, y, 310, 32};
+    frame.placeHighway(frame.across(workloads.tray.box.bottom() + cardGap, thinHighway));
+    frame.placeWorkers();
+    frame.finish();
 }
 
 } // namespace maqueta::diagram

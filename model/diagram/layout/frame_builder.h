@@ -1,0 +1,60 @@
+// The frame builder places what subjects have in common: the network, the workers and the legend.
+// A subject's function calls its steps in the order in which they stand here, and places its own
+// things between them.
+#pragma once
+
+#include "diagram/layout/card_grid.h"
+#include "diagram/layout/layout.h"
+#include "diagram/layout/worker_grid.h"
+
+namespace maqueta::diagram {
+
+class FrameBuilder {
+public:
+    static constexpr double left = 16;
+    static constexpr double highwayEnd = 20; // The road from the load balancer needs this room.
+
+    FrameBuilder(const cluster::Picture& of, const LayoutOptions& with, double wordSize);
+
+    void sizeWorkers(WorkerRows rows);
+    void widenTo(double least) { width_ = std::max(width_, least); }
+    // Both lanes lie in the middle of the box.
+    void placeHighway(const Box& box);
+    // Places the cards, their ramps and the legend. Ramps pass beside the cards that are there.
+    void placeWorkers();
+    // Adds gaps, pods, zones and the signs of a picture on paper, and measures the bounds.
+    void finish();
+
+    double width() const { return width_; }
+    double centre() const { return left + width_ / 2; }
+    double wide(double length) const { return length * options.wider; }
+    Band bandAt(double y) const { return {left, y, width_, words, options.onPaper}; }
+    // Returns the box of a highway that reaches beyond the cards at both ends.
+    Box across(double y, double height) const {
+        return {left - highwayEnd, y, width_ + 2 * highwayEnd, height};
+    }
+    // Returns the boxes of n cells, with each row centred.
+    std::vector<Box> block(const CardGrid& grid, std::size_t n, double y) const;
+    // Moves the box to where a person has put that machine.
+    Box placed(Box box, std::uint32_t machine) const;
+    // The road is straight where nothing stands in its way. Else it takes the nearest free gutter,
+    // beside the card `own` or beside another one.
+    Road vertical(Point from, double toY, const Box& own) const;
+
+    const cluster::Picture& picture;
+    const LayoutOptions& options;
+    const double words; // Small words are drawn this large at most.
+    Layout layout;
+
+private:
+    WorkerCard workerCard(std::uint32_t machine, const Box& cell) const;
+    bool free(double x, double y0, double y1, const Box& own) const;
+
+    std::vector<std::uint32_t> workers_;
+    WorkerRows rows_;
+    CardGrid workerGrid_;
+    WorkerLook look_ = WorkerLook::Cards;
+    double width_;
+};
+
+} // namespace maqueta::diagram

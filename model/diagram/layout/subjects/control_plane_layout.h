@@ -1,0 +1,51 @@
+// The layout of the control plane has client, load balancer and snapshot shelf on top, then the
+// control-plane machines, those of external etcd below them, the etcd rail and the tray of waiting
+// pods. The network and the workers follow.
+#pragma once
+
+#include "diagram/layout/pod_slot.h"
+
+#include <array>
+
+namespace maqueta::diagram {
+
+class FrameBuilder;
+
+// The four chips of a control-plane card, in their order.
+enum class Chip : std::uint8_t { ApiServer, Etcd, Scheduler, ControllerManager };
+inline constexpr std::size_t chipCount = 4;
+
+// A control-plane machine, or one that hosts a member of external etcd and nothing else.
+struct ControlPlaneCard {
+    std::uint32_t machine = 0; // index into Picture::machines
+    Box box;
+    bool slim = false;  // four or more machines: chips in one column, a line each
+    bool store = false; // of external etcd: its one chip; no road leads there from the balancer
+    std::array<Box, chipCount> chips; // empty where the machine has no such process
+    Box power;                        // the switch and its lamp
+    Point entry;                      // where the road from the load balancer ends
+    Point exit;                       // where the ramp to the highway begins
+    Road ramp;                        // from exit to the highway
+    Road feeder;                      // from the load balancer to entry
+};
+
+struct ControlPlaneLayout {
+    Box client;
+    std::int32_t clientMachine = -1;
+    Box loadBalancer;
+    std::int32_t loadBalancerMachine = -1;
+    Box shelf;
+    Box camera;
+    std::vector<Box> photos;    // They show the newest snapshots, the oldest of them first.
+    std::size_t firstPhoto = 0; // This is an index into Picture::snapshots.
+    std::vector<ControlPlaneCard> cards;
+    Box rail;
+    Box gauge; // A Deployment that is on its way has it, between the rail and the tray.
+    Tray tray;
+    Road clientRoad; // It leads from the client to the load balancer.
+    Road bypass;     // Kubelets reach the load balancer by it, from the end of the highway.
+};
+
+void layOutControlPlane(FrameBuilder& frame);
+
+} // namespace maqueta::diagram

@@ -1,0 +1,30 @@
+#include "diagram/layout/subjects/traffic_layout.h"
+
+#include "diagram/layout/frame_builder.h"
+
+namespace maqueta::diagram {
+
+void layOutTraffic(FrameBuilder& frame) {
+    constexpr double postHeight = 12;
+    constexpr double roadHeight = 44; // A followed request needs so much.
+    frame.sizeWorkers({.proxyRow = true});
+    auto& out = frame.layout.subject.emplace<TrafficLayout>();
+    out.band = placeSigns(frame.picture, frame.bandAt(12), frame.layout.more);
+    const double y = out.band.bottom;
+    Box highway{FrameBuilder::left, y + postHeight, frame.width(), roadHeight};
+    if (!out.band.signs.empty() && out.band.signs.front().kind == Sign::Kind::Visitors) {
+        const Box& pill = out.band.signs.front().box;
+        highway.x += pill.w;
+        highway.w -= pill.w;
+        const double lane = highway.centre().y;
+        out.visitorsRoad.points = {
+            {pill.centre().x, y}, {pill.centre().x, lane}, {highway.x, lane}};
+    }
+    frame.placeHighway(highway);
+    frame.placeWorkers();
+    // Only what is broken needs to be explained here.
+    if (frame.picture.faults.empty()) frame.layout.legend = {};
+    frame.finish();
+}
+
+} // namespace maqueta::diagram
