@@ -1,15 +1,13 @@
 // Whoever applies something that the model only keeps is told so: at the prompt, in events and
 // captions, by describe and by the inspector.
-#include "app/kubectl/kubectl.h"
 #include "app/session/inspection.h"
 #include "diagram/text/captions.h"
-#include "stories/story.h"
+#include "session/prompt_stage.h"
 #include "test_program.h"
 
 #include <QTemporaryDir>
 
 using namespace maqueta;
-using app::kubectl;
 using tests::Story;
 
 class RemarksTest : public QObject {
@@ -18,21 +16,14 @@ class RemarksTest : public QObject {
     Story story_;
     QTemporaryDir folder_;
 
-    QString said(const QString& line) const { return kubectl(line, story_.world()).text; }
+    QString said(const QString& line) { return tests::PromptStage(story_).type(line); }
     // What the prompt says when the API has answered, object by object.
     QStringList apply(const QByteArray& text) {
         QFile file(folder_.filePath("a.yaml"));
         if (!file.open(QIODevice::WriteOnly) || file.write(text) != text.size()) qFatal("no file");
         file.close();
-        const auto meant = kubectl("apply -f " + file.fileName(), story_.world());
-        QStringList lines = meant.text.split('\n', Qt::SkipEmptyParts);
-        if (meant.acts.empty()) return lines;
-        const std::size_t before = story_.beats().size();
-        story_.act(meant.acts.front());
+        QStringList lines = said("apply -f " + file.fileName()).split('\n');
         story_.run(sim::seconds(3));
-        for (std::size_t i = before; i < story_.beats().size(); ++i)
-            if (story_.beats()[i].kind == cluster::BeatKind::RequestAnswered)
-                lines << app::kubectlOutcome(meant.acts.front(), story_.beats()[i]);
         return lines;
     }
     const cluster::Beat& lastAnswer() const {
