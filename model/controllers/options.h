@@ -3,7 +3,6 @@
 #pragma once
 
 #include "api/meta.h"
-#include "controllers/autoscaling/replica_count.h"
 #include "sim/time.h"
 
 namespace maqueta::controllers {
@@ -20,6 +19,15 @@ struct NodeLifecycleOptions {
     double secondaryEvictionRate = 0.01;
     double unhealthyZoneThreshold = 0.55;
     std::int32_t largeClusterSizeThreshold = 50;
+};
+
+// pkg/controller/podautoscaler/config/v1alpha1/defaults.go
+struct HorizontalOptions {
+    sim::Duration syncPeriod = sim::seconds(15);
+    sim::Duration downscaleStabilization = sim::seconds(300);
+    sim::Duration cpuInitializationPeriod = sim::seconds(300);
+    sim::Duration initialReadinessDelay = sim::seconds(30);
+    double tolerance = 0.1;
 };
 
 struct Options {

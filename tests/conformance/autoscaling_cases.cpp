@@ -110,7 +110,8 @@ std::string scaleDifference(const Json& line) {
     Json object{{"metadata", {{"name", "web"}}}, {"spec", line["hpa"]}};
     api::applyDefaults(Kind::HorizontalPodAutoscaler, object);
     controllers::ScaleMemory memory;
-    Json status = Json::object();
+    const auto spec = api::Unparsed<api::HpaSpec>{&object["spec"]}.parse();
+    api::HpaStatus status;
     for (std::size_t i = 0; i < line["steps"].size(); ++i) {
         const Json& step = line["steps"][i];
         const double at = step["at"].get<double>();
@@ -122,14 +123,13 @@ std::string scaleDifference(const Json& line) {
             if (auto usage = usageFrom(pod, at)) target.measured.push_back(std::move(*usage));
         }
         for (const api::Pod& pod : pods) target.pods.push_back(&pod);
-        const controllers::ScaleLook look{object["spec"], status, target,
-                                          sim::Time() + secondsOf(at)};
+        const controllers::ScaleLook look{spec, status, target, sim::Time() + secondsOf(at)};
         controllers::ScaleDecision decision = controllers::decideScale(look, options, memory);
         if (decision.rescale) controllers::takeScaled(look, decision, memory);
         Json conditions = Json::object();
-        for (const Json& each : decision.conditions)
-            conditions[each["type"].get<std::string>()] = {each["status"], each["reason"]};
-        status = {{"conditions", decision.conditions}};
+        for (const api::Condition& each : *decision.conditions)
+            conditions[each.type.str()] = {api::text(each.status), each.reason.view()};
+        status.conditions = decision.conditions;
         const std::string place = "sync " + std::to_string(i + 1) + ": ";
         if (auto d = differ(place + "desired", step["answer"]["desired"], decision.replicas);
             !d.empty())
@@ -148,13 +148,18 @@ controllers::CronChild childNamed(const std::string& name) {
     return {Text(name), Text(name), {}, {}, {}};
 }
 
+api::ObjectReference jobNamed(const std::string& name) {
+    return {"Job", {}, name, name, {}, {}, {}};
+}
+
 std::string lookDifference(const Json& line) {
     const Json& cronJob = line["cronjob"];
     Json object{{"metadata", {{"name", cronJob["name"]}}}, {"spec", cronJob["spec"]}};
     api::applyDefaults(Kind::CronJob, object);
-    controllers::CronStatus status;
-    status.lastSchedule = maybeTime(cronJob["status"], "lastScheduleTime");
-    for (const Json& name : cronJob["status"]["active"]) status.active.push_back(childNamed(name));
+    const auto spec = api::Unparsed<api::CronJobSpec>{&object["spec"]}.parse();
+    api::CronJobStatus status;
+    status.lastScheduleTime = maybeTime(cronJob["status"], "lastScheduleTime");
+    for (const Json& name : cronJob["status"]["active"]) status.active.push_back(jobNamed(name));
     std::vector<controllers::CronChild> jobs;
     for (const Json& job : line["jobs"]) {
         controllers::CronChild child = childNamed(job["name"]);
@@ -166,7 +171,7 @@ std::string lookDifference(const Json& line) {
     const controllers::CronInput input{Text(cronJob["name"].get<std::string>()),
                                        timeOf(cronJob["creationTimestamp"]),
                                        cronJob.contains("deletionTimestamp"),
-                                       object["spec"],
+                                       spec,
                                        status,
                                        jobs,
                                        timeOf(line["now"])};
@@ -178,12 +183,12 @@ std::string lookDifference(const Json& line) {
         events.push_back(step.reason.str());
         if (step.act == Act::Delete) {
             deletes.insert(step.job.name.str());
-            look.status.drop(step.job.uid);
+            look.status.deleteFromActiveList(step.job.uid);
         } else if (step.act == Act::Create) {
             const std::string name = controllers::cronJobName(input.name, step.scheduled);
             creates.push_back({sim::rfc3339(step.scheduled), name.substr(input.name.size() + 1)});
-            look.status.active.push_back(childNamed(name));
-            look.status.lastSchedule = step.scheduled;
+            look.status.active.push_back(jobNamed(name));
+            look.status.lastScheduleTime = step.scheduled;
         }
     }
     const Json& answer = line["answer"];
@@ -198,7 +203,7 @@ std::string lookDifference(const Json& line) {
          {differ("creates", answer["creates"], creates), differ("deletes", wanted, deletes),
           differ("events", answer["events"], events),
           differ("next", answer["next"], told(look.again)),
-          differ("lastScheduleTime", after["lastScheduleTime"], told(look.status.lastSchedule)),
+          differ("lastScheduleTime", after["lastScheduleTime"], told(look.status.lastScheduleTime)),
           differ("active", after["active"], active)})
         if (!d.empty()) return d;
     return {};

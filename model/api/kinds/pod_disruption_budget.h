@@ -11,6 +11,14 @@
 
 namespace maqueta::api {
 
+// A budget has one condition, "DisruptionAllowed".
+struct BudgetCondition {
+    ConditionStatus status = ConditionStatus::Unknown;
+    Text reason, message;
+    std::int64_t observedGeneration = 0;
+    sim::Time lastTransitionTime;
+};
+
 struct BudgetStatus {
     std::int64_t observedGeneration = 0;
     std::int32_t disruptionsAllowed = 0;
@@ -19,6 +27,11 @@ struct BudgetStatus {
     std::int32_t expectedPods = 0;
     std::map<Text, sim::Time> disruptedPods; // whose eviction was granted, with when
     base::JsonRef rest;                      // the conditions
+
+    BudgetCondition disruptionAllowed() const;
+    // The time of the last transition stays while the condition's status does.
+    void setDisruptionAllowed(bool allowed, std::string_view reason, std::string_view message,
+                              sim::Time now);
 
     friend bool operator==(const BudgetStatus& a, const BudgetStatus& b) {
         const auto numbers = [](const BudgetStatus& s) {

@@ -1,7 +1,6 @@
 #include "api/serving/budgets.h"
 
 #include "api/kinds/pod_disruption_budget.h"
-#include "api/selectors/selector_json.h"
 #include "api/walk.h"
 
 #include <algorithm>
@@ -46,53 +45,19 @@ Failure forbidden(const Object& budget, const std::string& why) {
                              {"kind", "poddisruptionbudget"}})};
 }
 
-// Conditions of a budget are kept as JSON.
-const Json* allowance(const Budget::Status& status) {
-    const Json* conditions = status.rest ? member(&status.rest->value, "conditions") : nullptr;
-    if (!conditions || !conditions->is_array()) return nullptr;
-    for (const Json& each : *conditions)
-        if (textMember(&each, "type") == "DisruptionAllowed") return &each;
-    return nullptr;
-}
-
 Failure exhausted(const Budget& budget, const Budget::Status& status) {
     const std::string name = budget.meta.name.str();
-    const Json* condition = allowance(status);
-    if (condition && textMember(condition, "status") == "False" &&
-        textMember(condition, "reason") == "SyncFailed")
+    const BudgetCondition condition = status.disruptionAllowed();
+    if (condition.status == ConditionStatus::False && condition.reason == "SyncFailed")
         return tooManyRequests("The disruption budget " + name +
                                    " does not allow evicting pods currently because it "
                                    "failed sync: " +
-                                   textMember(condition, "message").str(),
+                                   condition.message.str(),
                                0);
     return tooManyRequests("The disruption budget " + name + " needs " +
                                std::to_string(status.desiredHealthy) + " healthy pods and has " +
                                std::to_string(status.currentHealthy) + " currently",
                            0);
-}
-
-// The last one is spent: the condition says so (apimachinery/pkg/api/meta/conditions.go,
-// SetStatusCondition).
-void allowNoMore(Budget::Status& status, sim::Time now) {
-    Json condition{{"type", "DisruptionAllowed"},
-                   {"status", "False"},
-                   {"reason", "InsufficientPods"},
-                   {"message", ""},
-                   {"observedGeneration", status.observedGeneration},
-                   {"lastTransitionTime", sim::rfc3339(now)}};
-    Json rest = status.rest ? status.rest->value : Json::object();
-    Json& conditions = rest["conditions"];
-    if (!conditions.is_array()) conditions = Json::array();
-    Json* old = nullptr;
-    for (Json& each : conditions)
-        if (textMember(&each, "type") == "DisruptionAllowed") old = &each;
-    if (old && textMember(old, "status") == "False")
-        condition["lastTransitionTime"] = textMember(old, "lastTransitionTime").view();
-    if (old)
-        *old = std::move(condition);
-    else
-        conditions.push_back(std::move(condition));
-    status.rest = base::shareJson(std::move(rest));
 }
 
 } // namespace
@@ -137,7 +102,8 @@ BudgetVerdict spendBudget(const Versioned& versioned, const Pod& pod, sim::Time 
     if (status.disruptionsAllowed == 0) return {exhausted(budget, status)};
     const base::Ref<Budget> next = mutableCopy(budget);
     next->status = status;
-    if (--next->status->disruptionsAllowed == 0) allowNoMore(*next->status, now);
+    if (--next->status->disruptionsAllowed == 0)
+        next->status->setDisruptionAllowed(false, "InsufficientPods", "", now);
     // As the API keeps times.
     next->status->disruptedPods[pod.meta.name] = sim::Time{now.ns - now.ns % 1'000'000'000};
     return {std::nullopt, versioned, next};

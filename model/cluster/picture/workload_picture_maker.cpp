@@ -2,11 +2,12 @@
 
 #include "api/kinds/deployment.h"
 #include "api/kinds/replica_set.h"
+#include "api/kinds/workloads/apps.h"
+#include "api/kinds/workloads/autoscaling.h"
+#include "api/kinds/workloads/batch.h"
 #include "api/names.h"
 #include "api/schedule.h"
-#include "api/selectors/selector_json.h"
 #include "api/walk.h"
-#include "controllers/batch/job_status.h"
 
 #include <algorithm>
 #include <map>
@@ -15,44 +16,17 @@ namespace maqueta::cluster {
 namespace {
 
 using api::Kind;
-using api::member;
-using api::numberMember;
-using api::textMember;
-using base::Json;
 
 constexpr const char* revisionNumber = "deployment.kubernetes.io/revision";
 
-struct Content {
-    const Json* spec = nullptr;
-    const Json* status = nullptr;
-
-    explicit Content(const api::Object& object)
-        : spec(object.rest ? member(&object.rest->value, "spec") : nullptr)
-        , status(object.rest ? member(&object.rest->value, "status") : nullptr) {}
-    std::int32_t wants(const char* name, std::int64_t otherwise) const {
-        return static_cast<std::int32_t>(numberMember(spec, name, otherwise));
-    }
-    std::int32_t has(const char* name) const {
-        return static_cast<std::int32_t>(numberMember(status, name, 0));
-    }
-};
+// The API keeps these numbers in 32 bits; the readers widen them for the sums of controllers.
+std::int32_t toInt32(std::int64_t number) {
+    return static_cast<std::int32_t>(number);
+}
 
 std::int64_t numberIn(const api::Object& object, std::string_view note) {
     const api::Text* text = object.meta.annotations.find(note);
     return text ? std::atoll(text->str().c_str()) : 0;
-}
-
-std::string imageOfTemplate(const Json* podTemplate) {
-    const Json* containers = member(member(podTemplate, "spec"), "containers");
-    return containers && containers->is_array() && !containers->empty()
-               ? textMember(&containers->front(), "image").str()
-               : std::string();
-}
-
-std::optional<sim::Time> timeMember(const Json* json, const char* name) {
-    sim::Time time;
-    const std::string text = textMember(json, name).str();
-    return !text.empty() && sim::parseRfc3339(text, time) ? std::optional(time) : std::nullopt;
 }
 
 // One number of a metric, as people read it, and as one can compare it.
@@ -60,11 +34,10 @@ struct Measure {
     std::string text;
     double amount = 0;
 };
-Measure measureIn(const Json* value) {
-    if (const Json* percent = member(value, "averageUtilization"))
-        if (percent->is_number())
-            return {std::to_string(percent->get<std::int64_t>()) + " %", percent->get<double>()};
-    const std::string text = textMember(value, "averageValue").str();
+Measure measureIn(const api::MetricValue& value) {
+    if (const auto percent = value.averageUtilization)
+        return {std::to_string(*percent) + " %", static_cast<double>(*percent)};
+    const std::string text = value.averageValue.str();
     const auto amount = base::Quantity::parse(text);
     if (text.empty() || !amount) return {};
     return {text, static_cast<double>(amount->milliValue())};
@@ -155,26 +128,29 @@ private:
         out.ns = object.meta.ns.str();
         out.name = object.meta.name.str();
         out.kind = std::string(api::info(kind).name);
-        const Content content(object);
-        out.image = imageOfTemplate(member(content.spec, "template"));
         if (const auto* set = api::objectCast<api::ReplicaSet>(&object)) {
             out.image = firstImage(*set->podTemplate->spec);
             out.wanted = set->replicas;
             out.ready = set->status.readyReplicas;
         } else if (kind == Kind::DaemonSet) {
-            out.wanted = content.has("desiredNumberScheduled");
-            out.ready = content.has("numberReady");
-            if (content.has("updatedNumberScheduled") < content.has("currentNumberScheduled"))
+            const auto [spec, status] = api::readDaemonSet(object);
+            out.image = spec.podTemplate.firstImage().str();
+            out.wanted = status.desiredNumberScheduled;
+            out.ready = status.numberReady;
+            if (status.updatedNumberScheduled < status.currentNumberScheduled)
                 rollout(out, newestHash(object));
         } else if (kind == Kind::Job) {
-            job(object, content, out);
+            job(api::readJob(object), out);
         } else if (kind == Kind::CronJob) {
-            cronJob(content, out);
+            cronJob(api::readCronJob(object), out);
         } else {
-            out.wanted = content.wants("replicas", 1);
-            out.ready = content.has("readyReplicas");
-            const std::string newest = textMember(content.status, "updateRevision").str();
-            if (newest != textMember(content.status, "currentRevision")) rollout(out, newest);
+            // A ReplicationController has these fields, too, and no revisions.
+            const auto [spec, status] = api::readStatefulSet(object);
+            out.image = spec.podTemplate.firstImage().str();
+            out.wanted = toInt32(spec.replicas);
+            out.ready = status.readyReplicas;
+            if (status.updateRevision != status.currentRevision)
+                rollout(out, status.updateRevision.str());
         }
         picture_.workloads.push_back(std::move(out));
     }
@@ -190,8 +166,8 @@ private:
         api::forEach(
             root_.table, Kind::ControllerRevision, set.meta.ns, [&](const api::Versioned& v) {
                 const api::OwnerReference* owner = v->meta.controller();
-                if (!owner || owner->uid != set.meta.uid || !v->rest) return;
-                const std::int64_t number = numberMember(&v->rest->value, "revision", 0);
+                if (!owner || owner->uid != set.meta.uid) return;
+                const std::int64_t number = api::readControllerRevision(*v.object).revision;
                 const api::Text* label = v->meta.labels.find(api::names::labelRevisionHash);
                 if (number <= most || !label) return;
                 most = number;
@@ -200,63 +176,55 @@ private:
         return hash;
     }
 
-    static void job(const api::Object& object, const Content& content, WorkloadPicture& out) {
-        out.wanted = content.wants("completions", content.wants("parallelism", 1));
-        out.running = content.has("active");
-        out.succeeded = content.has("succeeded");
-        out.failed = content.has("failed");
-        out.ready = content.has("ready");
-        const Json* suspend = member(content.spec, "suspend");
-        out.suspended = suspend && suspend->is_boolean() && suspend->get<bool>();
-        out.ended = controllers::endOf(object) != nullptr;
+    static void job(const api::Job& found, WorkloadPicture& out) {
+        const auto& [spec, status] = found;
+        out.image = spec.podTemplate.firstImage().str();
+        out.wanted = toInt32(spec.completions.value_or(spec.parallelism));
+        out.running = toInt32(status.active);
+        out.succeeded = toInt32(status.succeeded);
+        out.failed = toInt32(status.failed);
+        out.ready = toInt32(status.ready);
+        out.suspended = spec.suspend;
+        out.ended = status.finished() != nullptr;
     }
 
-    void cronJob(const Content& content, WorkloadPicture& out) {
-        out.image = imageOfTemplate(
-            member(member(member(content.spec, "jobTemplate"), "spec"), "template"));
-        out.schedule = textMember(content.spec, "schedule").str();
-        const Json* active = member(content.status, "active");
-        out.running = active && active->is_array() ? static_cast<std::int32_t>(active->size()) : 0;
-        out.last = timeMember(content.status, "lastScheduleTime");
-        const Json* suspend = member(content.spec, "suspend");
-        out.suspended = suspend && suspend->is_boolean() && suspend->get<bool>();
+    void cronJob(const api::CronJob& found, WorkloadPicture& out) {
+        const auto& [spec, status] = found;
+        out.image = spec.jobSpec.parse().podTemplate.firstImage().str();
+        out.schedule = spec.schedule.str();
+        out.running = toInt32(std::ssize(status.active));
+        out.last = status.lastScheduleTime;
+        out.suspended = spec.suspend;
         const auto schedule = api::Schedule::parse(out.schedule);
         if (out.suspended || !schedule) return;
-        const sim::Time next =
-            schedule->next(picture_.now, textMember(content.spec, "timeZone").str());
+        const sim::Time next = schedule->next(picture_.now, spec.timeZone.str());
         if (next != sim::Time::never()) out.next = next;
     }
 
     void autoscaler(const api::Object& object) {
-        const Content content(object);
-        const Json* target = member(content.spec, "scaleTargetRef");
+        const auto [spec, status] = api::readHorizontalPodAutoscaler(object);
         AutoscalerPicture out;
         out.ns = object.meta.ns.str();
         out.name = object.meta.name.str();
-        out.kind = textMember(target, "kind").str();
-        out.target = textMember(target, "name").str();
-        out.replicas = content.has("currentReplicas");
-        out.wanted = content.has("desiredReplicas");
-        out.least = content.wants("minReplicas", 1);
-        out.most = content.wants("maxReplicas", 1);
-        out.scaled = timeMember(content.status, "lastScaleTime");
-        const Json* asked = member(content.spec, "metrics");
-        const Json* measured = member(content.status, "currentMetrics");
-        const std::size_t count = asked && asked->is_array() ? asked->size() : 0;
-        for (std::size_t i = 0; i < count; ++i) {
-            const Json* now = measured && measured->is_array() && i < measured->size()
-                                  ? &(*measured)[i]
-                                  : nullptr;
-            for (const char* type : {"resource", "containerResource"}) {
-                const Measure aim = measureIn(member(member(&(*asked)[i], type), "target"));
-                if (aim.text.empty()) continue;
-                const Measure use = measureIn(member(member(now, type), "current"));
-                const double share = aim.amount > 0 ? use.amount / aim.amount : 0;
-                if (!out.aim.empty() && share <= out.share) continue;
-                out.aim = aim.text;
-                out.use = use.text;
-                out.share = share;
-            }
+        out.kind = spec.scaleTargetRef.kind.str();
+        out.target = spec.scaleTargetRef.name.str();
+        out.replicas = toInt32(status.currentReplicas);
+        out.wanted = toInt32(status.desiredReplicas);
+        out.least = spec.minReplicas;
+        out.most = spec.maxReplicas;
+        out.scaled = status.lastScaleTime;
+        const auto& measured = status.currentMetrics;
+        for (std::size_t i = 0; i < spec.metrics.size(); ++i) {
+            const Measure aim = measureIn(spec.metrics[i].target);
+            if (aim.text.empty()) continue;
+            const bool known =
+                measured && i < measured->size() && (*measured)[i].type == spec.metrics[i].type;
+            const Measure use = known ? measureIn((*measured)[i].current) : Measure();
+            const double share = aim.amount > 0 ? use.amount / aim.amount : 0;
+            if (!out.aim.empty() && share <= out.share) continue;
+            out.aim = aim.text;
+            out.use = use.text;
+            out.share = share;
         }
         picture_.autoscalers.push_back(std::move(out));
     }

@@ -2,14 +2,14 @@
 #include "cluster/picture/workload_picture_maker.h"
 #include "cluster/trace/beat_text.h"
 #include "cluster/trace/reporter.h"
-#include "controllers/batch/job_status.h"
 
 #include "api/kinds/deployment.h"
 #include "api/kinds/lease.h"
 #include "api/kinds/node.h"
 #include "api/kinds/pod.h"
+#include "api/kinds/workloads/apps.h"
+#include "api/kinds/workloads/batch.h"
 #include "api/names.h"
-#include "api/selectors/selector_json.h"
 
 #include <algorithm>
 #include <array>
@@ -148,28 +148,21 @@ bool isQuiet(const api::Object& object) {
     return std::find(quiet.begin(), quiet.end(), object.kind) != quiet.end();
 }
 
-const base::Json* partOf(const api::Object& object, const char* name) {
-    return object.rest ? api::member(&object.rest->value, name) : nullptr;
-}
-
 Change jobChange(const api::Object& before, const api::Object& now) {
-    const base::Json* end = controllers::endOf(before) ? nullptr : controllers::endOf(now);
-    if (!end) return {};
-    const bool ok = api::textMember(end, "type") == "Complete";
-    const std::string message = api::textMember(end, "message").str();
+    const api::JobStatus status = api::readJob(now).status;
+    const api::JobCondition* end = status.finished();
+    if (!end || api::readJob(before).status.finished()) return {};
+    const bool ok = end->type == "Complete";
+    const std::string message = end->message.str();
     return {BeatKind::JobEnded,
             ok ? "is complete" : "has failed: " + message,
-            {{field::ok, ok},
-             {field::reason, api::textMember(end, "reason").str()},
-             {field::message, message}},
+            {{field::ok, ok}, {field::reason, end->reason.str()}, {field::message, message}},
             true};
 }
 
 Change replicasChange(const api::Object& before, const api::Object& now) {
-    const auto wanted = [](const api::Object& object) {
-        return api::numberMember(partOf(object, "spec"), "replicas", 1);
-    };
-    const std::int64_t from = wanted(before), to = wanted(now);
+    const std::int64_t from = api::readWorkload(before).replicas,
+                       to = api::readWorkload(now).replicas;
     if (from == to) return {};
     return {BeatKind::ReplicasChanged,
             "wants " + std::to_string(to) + " pods instead of " + std::to_string(from),

@@ -1,8 +1,9 @@
 #include "controllers/autoscaling/horizontal.h"
 
-#include "api/selectors/selector_json.h"
+#include "api/kinds/workloads/apps.h"
+#include "controllers/loop/condition_of.h"
+#include "controllers/loop/kept.h"
 #include "controllers/loop/step.h"
-#include "controllers/workload/kept_workload.h"
 
 #include <array>
 
@@ -10,41 +11,27 @@ namespace maqueta::controllers {
 namespace {
 
 using api::Kind;
-using api::member;
-using api::numberMember;
 using api::Pod;
-using api::textMember;
 using api::Versioned;
-using base::Json;
 
 constexpr const char* ableToScale = "AbleToScale";
 constexpr const char* scalingActive = "ScalingActive";
 
-void setScaleCondition(Json& conditions, const char* type, bool status, std::string_view reason,
-                       std::string_view message, sim::Time now) {
-    if (!conditions.is_array()) conditions = Json::array();
-    const char* word = status ? "True" : "False";
-    Json* found = nullptr;
-    for (Json& each : conditions)
-        if (textMember(&each, "type") == type) found = &each;
-    if (!found) found = &conditions.emplace_back(Json{{"type", type}});
-    if (textMember(found, "status") != word) (*found)["lastTransitionTime"] = sim::rfc3339(now);
-    (*found)["status"] = word;
-    (*found)["reason"] = reason;
-    (*found)["message"] = message;
+void setScaleCondition(api::Conditions& conditions, const char* type, bool status,
+                       std::string_view reason, std::string_view message, sim::Time now) {
+    const auto state = status ? api::ConditionStatus::True : api::ConditionStatus::False;
+    api::setCondition(conditions, conditionOf(type, state, reason, message, now));
 }
 
 // computeReplicasForMetrics: the largest number wins; where a metric fails, the others may only
 // add.
 std::optional<std::int64_t> byMetrics(const ScaleLook& look, const HorizontalOptions& options,
                                       ScaleDecision& decision, std::string& name) {
-    const Json* metrics = member(&look.spec, "metrics");
     std::int64_t wanted = 0, failures = 0, count = 0;
     std::string firstError, firstReason;
-    decision.metrics = Json::array();
-    for (const Json& metric : metrics ? *metrics : Json::array()) {
+    for (const api::MetricSpec& metric : look.spec.metrics) {
         ++count;
-        const Text type = textMember(&metric, "type");
+        const Text& type = metric.type;
         Proposal proposal;
         if (type == "Resource" || type == "ContainerResource")
             proposal = proposeReplicas(metric, look.target, options, look.now);
@@ -58,7 +45,7 @@ std::optional<std::int64_t> byMetrics(const ScaleLook& look, const HorizontalOpt
             }
             continue;
         }
-        decision.metrics.push_back({{"type", ""}});
+        decision.metrics.emplace_back();
         const std::string reason = "FailedGet" + type + "Metric";
         decision.events.push_back({"Warning", reason, proposal.error});
         if (failures++ > 0) continue;
@@ -83,19 +70,14 @@ std::optional<std::int64_t> byMetrics(const ScaleLook& look, const HorizontalOpt
 
 } // namespace
 
-bool needsMetrics(const Json& spec, std::int64_t replicas) {
-    return replicas != 0 && replicas <= numberMember(&spec, "maxReplicas", 1) &&
-           replicas >= numberMember(&spec, "minReplicas", 1);
-}
-
 ScaleDecision decideScale(const ScaleLook& look, const HorizontalOptions& options,
                           ScaleMemory& memory) {
     const std::int64_t current = look.target.replicas;
-    const std::int64_t least = numberMember(&look.spec, "minReplicas", 1);
-    const std::int64_t most = numberMember(&look.spec, "maxReplicas", 1);
+    const std::int64_t least = look.spec.minReplicas;
+    const std::int64_t most = look.spec.maxReplicas;
     ScaleDecision decision;
     decision.replicas = current;
-    if (const Json* known = member(&look.status, "conditions")) decision.conditions = *known;
+    decision.conditions = look.status.conditions;
     setScaleCondition(decision.conditions, ableToScale, true, "SucceededGetScale",
                       "the HPA controller was able to get the target's current scale", look.now);
     if (memory.recommendations.empty()) memory.recommendations.push_back({current, look.now});
@@ -118,8 +100,8 @@ ScaleDecision decideScale(const ScaleLook& look, const HorizontalOptions& option
     if (!wanted) return decision;
     if (*wanted != current)
         decision.reason = *wanted > current ? metric + " above target" : "All metrics below target";
-    const ScaleLimits limits = limitScale(
-        member(&look.spec, "behavior"), {current, *wanted, least, most, look.now}, options, memory);
+    const ScaleLimits limits =
+        limitScale(look.spec, {current, *wanted, least, most, look.now}, options, memory);
     setScaleCondition(decision.conditions, ableToScale, true, limits.able.reason,
                       limits.able.message, look.now);
     setScaleCondition(decision.conditions, "ScalingLimited", limits.limited, limits.limit.reason,
@@ -136,8 +118,7 @@ void takeScaled(const ScaleLook& look, ScaleDecision& decision, ScaleMemory& mem
                       look.now);
     decision.events.push_back(
         {"Normal", "SuccessfulRescale", "New size: " + count + "; reason: " + decision.reason});
-    rememberScale(member(&look.spec, "behavior"), look.target.replicas, decision.replicas, look.now,
-                  memory);
+    rememberScale(look.spec, look.target.replicas, decision.replicas, look.now, memory);
 }
 
 namespace {
@@ -147,9 +128,7 @@ struct Scalable {
     std::string unknown; // why there is no such kind
 };
 
-Scalable targetKind(const Json* target) {
-    const Text version = textMember(target, "apiVersion");
-    const Text name = textMember(target, "kind");
+Scalable targetKind(const Text& version, const Text& name) {
     constexpr std::array<Kind, 4> known{Kind::Deployment, Kind::ReplicaSet, Kind::StatefulSet,
                                         Kind::ReplicationController};
     const Kind kind = api::findKind(version, name);
@@ -162,49 +141,37 @@ Scalable targetKind(const Json* target) {
     return {Kind::Other, "no matches for kind \"" + name + "\" in group \"" + group + "\""};
 }
 
-std::int64_t replicasOf(const api::Object& object) {
-    if (const auto* deployment = api::objectCast<api::Deployment>(&object))
-        return deployment->replicas;
-    if (const auto* set = api::objectCast<api::ReplicaSet>(&object)) return set->replicas;
-    return numberMember(&specOf(object), "replicas", 1);
-}
-
-api::LabelSelector selectorOfTarget(const api::Object& object) {
-    if (const auto* deployment = api::objectCast<api::Deployment>(&object))
-        return deployment->selector;
-    if (const auto* set = api::objectCast<api::ReplicaSet>(&object)) return set->selector;
-    return selectorOf(object).value_or(api::LabelSelector());
-}
-
 class ScaleSync {
 public:
-    ScaleSync(Sync& sync, const Versioned& object)
-        : sync_(sync), object_(object), spec_(specOf(*object.object)) {}
+    ScaleSync(Sync& sync, const Versioned& object, const api::HorizontalPodAutoscaler& hpa)
+        : sync_(sync), object_(object), spec_(hpa.spec), before_(hpa.status) {}
 
     Outcome run() {
-        const Json* ref = member(&spec_, "scaleTargetRef");
-        const Scalable scalable = targetKind(ref);
+        const api::ObjectReference& ref = spec_.scaleTargetRef;
+        const Scalable scalable = targetKind(ref.apiVersion, ref.kind);
         if (!scalable.unknown.empty()) return noScale(scalable.unknown);
         const Answer* answer = sync_.ask([&] {
-            RequestDraft request =
-                getRequest(scalable.kind, object_->meta.ns, textMember(ref, "name"));
+            RequestDraft request = getRequest(scalable.kind, object_->meta.ns, ref.name);
             request->sub = api::Subresource::Scale;
             return request;
         });
         if (!answer) return Outcome::Waiting;
         if (!answer->ok()) return noScale(answer->failure.message.str());
         const api::Object& found = *answer->object.object;
-        const api::LabelSelector selector = selectorOfTarget(found);
-        target_.replicas = replicasOf(found);
+        const api::Workload workload = api::readWorkload(found);
+        target_.replicas = workload.replicas;
         sync_.seen().forEach(Kind::Pod, object_->meta.ns, [&](const Versioned& pod) {
-            if (selector.matches(pod->meta.labels)) target_.pods.push_back(&pod.as<Pod>());
+            if (workload.selector.matches(pod->meta.labels)) target_.pods.push_back(&pod.as<Pod>());
         });
-        if (needsMetrics(spec_, target_.replicas) && !measure(selector)) return Outcome::Waiting;
+        const bool needsMetrics = workload.replicas != 0 &&
+                                  workload.replicas <= spec_.maxReplicas &&
+                                  workload.replicas >= spec_.minReplicas;
+        if (needsMetrics && !measure(workload.selector)) return Outcome::Waiting;
 
         const HorizontalOptions& options = sync_.step().state().options.horizontal;
         const ScaleMemory* known = sync_.step().state().scales.find(sync_.key());
         ScaleMemory memory = known ? *known : ScaleMemory();
-        const ScaleLook look{spec_, statusOf(*object_.object), target_, sync_.now()};
+        const ScaleLook look{spec_, before_, target_, sync_.now()};
         ScaleDecision decision = decideScale(look, options, memory);
         if (decision.rescale) {
             const Answer* scaled = sync_.ask([&] {
@@ -242,11 +209,14 @@ private:
 
     Outcome noScale(const std::string& why) {
         sync_.event(*object_.object, "Warning", "FailedGetScale", why);
-        Json status = statusOf(*object_.object);
-        setScaleCondition(status["conditions"], ableToScale, false, "FailedGetScale",
+        api::Conditions conditions = before_.conditions;
+        setScaleCondition(conditions, ableToScale, false, "FailedGetScale",
                           "the HPA controller was unable to get the target's current scale: " + why,
                           sync_.now());
-        return writeStatus(sync_, object_, std::move(status)).outcome;
+        const auto edit = [&](api::ObjectMeta&, base::Json& content) {
+            content["status"]["conditions"] = api::codec::treeOf(conditions);
+        };
+        return writeKept(sync_, object_, api::Subresource::Status, edit).outcome;
     }
 
     Outcome notScaled(ScaleDecision& decision, const std::string& why) {
@@ -262,26 +232,19 @@ private:
     }
 
     Outcome write(const ScaleDecision& decision) {
-        const Json& before = statusOf(*object_.object);
-        Json status = Json::object();
-        putNumber(status, "currentReplicas", target_.replicas);
-        status["desiredReplicas"] =
-            decision.failed ? numberMember(&before, "desiredReplicas", 0) : decision.replicas;
-        if (decision.metrics.is_array() && !decision.metrics.empty())
-            status["currentMetrics"] = decision.metrics;
-        else
-            status["currentMetrics"] = nullptr;
-        if (decision.rescale)
-            status["lastScaleTime"] = sim::rfc3339(sync_.now());
-        else if (const Json* last = member(&before, "lastScaleTime"))
-            status["lastScaleTime"] = *last;
-        status["conditions"] = decision.conditions;
-        return writeStatus(sync_, object_, std::move(status)).outcome;
+        api::HpaStatus status;
+        status.currentReplicas = target_.replicas;
+        status.desiredReplicas = decision.failed ? before_.desiredReplicas : decision.replicas;
+        if (!decision.metrics.empty()) status.currentMetrics = decision.metrics;
+        status.lastScaleTime = decision.rescale ? sync_.now() : before_.lastScaleTime;
+        status.conditions = decision.conditions;
+        return writeStatus(sync_, object_, api::codec::structToJson(status)).outcome;
     }
 
     Sync& sync_;
     const Versioned& object_;
-    const Json& spec_;
+    const api::HpaSpec& spec_;
+    const api::HpaStatus& before_;
     ScaleTarget target_;
 };
 
@@ -302,7 +265,8 @@ Outcome reconcileAutoscaler(Sync& sync) {
     const Versioned object =
         sync.seen().find(Kind::HorizontalPodAutoscaler, sync.key().ns, sync.key().name);
     if (!object) return Outcome::Done;
-    const Outcome outcome = ScaleSync(sync, object).run();
+    const Outcome outcome =
+        ScaleSync(sync, object, api::readHorizontalPodAutoscaler(*object.object)).run();
     if (outcome == Outcome::Waiting) return outcome;
     if (sync.live())
         sync.step().addAfter(Loop::Autoscaler, sync.key(),

@@ -1,14 +1,12 @@
 #include "controllers/autoscaling/node_groups.h"
 
-#include "api/selectors/selector_json.h"
+#include "api/codec/parts.h"
 
 #include <algorithm>
 #include <charconv>
 
 namespace maqueta::controllers {
 namespace {
-
-using base::Json;
 
 template <class T>
 bool readNumber(std::string_view& text, T& out) {
@@ -93,11 +91,10 @@ std::optional<ScalingFlags> scalingFlagsOf(const api::Deployment& deployment) {
     for (const api::Container& container : deployment.podTemplate->spec->containers) {
         if (!isAutoscaler(container.image)) continue;
         ScalingFlags flags;
-        const Json* rest = container.rest ? &container.rest->value : nullptr;
+        if (!container.rest) return flags;
         for (const char* list : {"command", "args"})
-            if (const Json* words = api::member(rest, list); words && words->is_array())
-                for (const Json& word : *words)
-                    if (word.is_string()) readFlag(word.get_ref<const std::string&>(), flags);
+            for (const Text& word : api::codec::textsAt(container.rest->value, list))
+                readFlag(word.str(), flags);
         return flags;
     }
     return std::nullopt;

@@ -1,7 +1,6 @@
 #include "controllers/autoscaling/replica_count.h"
 
 #include "api/names.h"
-#include "api/selectors/selector_json.h"
 
 #include <algorithm>
 #include <cmath>
@@ -12,11 +11,9 @@
 namespace maqueta::controllers {
 namespace {
 
-using api::member;
 using api::Pod;
 using api::PodUsage;
 using api::Text;
-using base::Json;
 
 // Amounts in thousandths, of cpu and of bytes alike, by pod.
 using Amounts = std::map<Text, std::int64_t>;
@@ -29,19 +26,13 @@ struct Use {
 
 class Calculation {
 public:
-    Calculation(const Json& metric, const ScaleTarget& target, const HorizontalOptions& options,
-                sim::Time now)
-        : target_(target), options_(options), now_(now) {
-        const bool one = api::textMember(&metric, "type") == "ContainerResource";
-        const Json* source = member(&metric, one ? "containerResource" : "resource");
-        resource_ = api::textMember(source, "name");
-        if (one) container_ = api::textMember(source, "container");
-        const Json* wanted = member(source, "target");
-        const auto value = base::Quantity::parse(api::textMember(wanted, "averageValue"));
-        if (value)
+    Calculation(const api::MetricSpec& metric, const ScaleTarget& target,
+                const HorizontalOptions& options, sim::Time now)
+        : metric_(metric), target_(target), options_(options), now_(now) {
+        if (const auto value = base::Quantity::parse(metric.target.averageValue))
             averageValue_ = value->milliValue();
-        else if (const Json* percent = member(wanted, "averageUtilization"))
-            utilization_ = percent->get<std::int64_t>();
+        else
+            utilization_ = metric.target.averageUtilization;
     }
 
     Proposal run() {
@@ -62,21 +53,13 @@ public:
         proposal.name =
             container_.empty() ? resource_ + " resource" : resource_ + " container resource";
         if (!averageValue_) proposal.name += " utilization (percentage of request)";
-        proposal.status = status();
+        const Text average = base::Quantity::fromMilli(first_.average).text();
+        proposal.status = {metric_.type, resource_, container_, {average, {}}};
+        if (!averageValue_) proposal.status.current.averageUtilization = first_.percentage;
         return proposal;
     }
 
 private:
-    Json status() const {
-        const auto average = base::Quantity::fromMilli(first_.average).text();
-        Json current{{"averageValue", average}};
-        if (!averageValue_) current["averageUtilization"] = first_.percentage;
-        Json source{{"name", resource_.view()}, {"current", std::move(current)}};
-        if (container_.empty()) return {{"type", "Resource"}, {"resource", std::move(source)}};
-        source["container"] = container_.view();
-        return {{"type", "ContainerResource"}, {"containerResource", std::move(source)}};
-    }
-
     std::int64_t amountOf(const api::ContainerUsage& container) const {
         return resource_ == api::names::cpu ? container.cpuMilli : container.memoryBytes * 1000;
     }
@@ -230,11 +213,12 @@ private:
         return turns ? target_.replicas : wanted;
     }
 
+    const api::MetricSpec& metric_;
     const ScaleTarget& target_;
     const HorizontalOptions& options_;
     const sim::Time now_;
-    Text resource_;
-    Text container_; // empty = the whole pod
+    const Text& resource_ = metric_.name;
+    const Text& container_ = metric_.container; // It is empty for the whole pod.
     std::optional<std::int64_t> averageValue_;
     std::optional<std::int64_t> utilization_;
 
@@ -248,7 +232,7 @@ private:
 
 } // namespace
 
-Proposal proposeReplicas(const Json& metric, const ScaleTarget& target,
+Proposal proposeReplicas(const api::MetricSpec& metric, const ScaleTarget& target,
                          const HorizontalOptions& options, sim::Time now) {
     return Calculation(metric, target, options, now).run();
 }

@@ -1,7 +1,5 @@
 #include "controllers/autoscaling/scale_rules.h"
 
-#include "api/selectors/selector_json.h"
-
 #include <algorithm>
 #include <cmath>
 #include <limits>
@@ -9,9 +7,6 @@
 namespace maqueta::controllers {
 namespace {
 
-using api::member;
-using api::numberMember;
-using base::Json;
 using Reason = ScaleLimits::Reason;
 
 constexpr Reason readyForNew{"ReadyForNewScale", "recommended size matches current size"};
@@ -46,30 +41,6 @@ void keep(std::vector<T>& list, T entry, F&& isOld) {
         list.push_back(entry);
 }
 
-// One direction of spec.behavior, with the API's defaults filled in.
-class Rules {
-public:
-    Rules(const Json* behavior, const char* direction) : rules_(member(behavior, direction)) {}
-
-    sim::Duration window(sim::Duration otherwise) const {
-        return sim::seconds(
-            numberMember(rules_, "stabilizationWindowSeconds", otherwise.wholeSeconds()));
-    }
-    bool isDisabled() const { return api::textMember(rules_, "selectPolicy") == "Disabled"; }
-    bool takesSmallest() const { return api::textMember(rules_, "selectPolicy") == "Min"; }
-    template <class F>
-    void forEachPolicy(F&& f) const {
-        const Json* policies = member(rules_, "policies");
-        if (!policies || !policies->is_array()) return;
-        for (const Json& policy : *policies)
-            f(api::textMember(&policy, "type") == "Percent", numberMember(&policy, "value", 0),
-              sim::seconds(numberMember(&policy, "periodSeconds", 0)));
-    }
-
-private:
-    const Json* rules_;
-};
-
 std::int64_t changedSince(const std::vector<ScaleMemory::Change>& changes, sim::Time since) {
     std::int64_t sum = 0;
     for (const ScaleMemory::Change& change : changes)
@@ -78,34 +49,36 @@ std::int64_t changedSince(const std::vector<ScaleMemory::Change>& changes, sim::
 }
 
 // How many replicas the policies of one direction allow now.
-std::int64_t allowed(const Rules& rules, bool up, const ScaleRequest& request,
+std::int64_t allowed(const api::HpaScalingRules& rules, bool up, const ScaleRequest& request,
                      const ScaleMemory& memory) {
-    if (rules.isDisabled()) return request.current;
+    if (rules.selectPolicy == "Disabled") return request.current;
     // The largest change is the largest count on the way up, and the smallest on the way down.
-    const bool largest = up != rules.takesSmallest();
+    const bool largest = up != (rules.selectPolicy == "Min");
     std::int64_t result = largest ? std::numeric_limits<std::int32_t>::min()
                                   : std::numeric_limits<std::int32_t>::max();
-    rules.forEachPolicy([&](bool percent, std::int64_t value, sim::Duration period) {
-        const sim::Time since = request.now - period;
+    for (const auto& [type, value, periodSeconds] : rules.policies) {
+        const sim::Time since = request.now - sim::seconds(periodSeconds);
         const std::int64_t start = request.current - changedSince(memory.added, since) +
                                    changedSince(memory.removed, since);
         std::int64_t count = up ? start + value : start - value;
-        if (percent) {
+        if (type == "Percent") {
             const double share = static_cast<double>(value) / 100;
             const auto from = static_cast<double>(start);
             count =
                 static_cast<std::int64_t>(up ? std::ceil(from * (1 + share)) : from * (1 - share));
         }
         result = largest ? std::max(result, count) : std::min(result, count);
-    });
+    }
     return up ? std::max(result, request.current) : std::min(result, request.current);
 }
 
-ScaleLimits limitByBehavior(const Json& behavior, const ScaleRequest& request,
+ScaleLimits limitByBehavior(const api::HpaSpec::Behavior& behavior, const ScaleRequest& request,
                             const HorizontalOptions& options, ScaleMemory& memory) {
-    const Rules up(&behavior, "scaleUp"), down(&behavior, "scaleDown");
-    const sim::Time upSince = request.now - up.window({});
-    const sim::Time downSince = request.now - down.window(options.downscaleStabilization);
+    const api::HpaScalingRules &up = behavior.scaleUp, &down = behavior.scaleDown;
+    const std::int64_t downWindow =
+        down.stabilizationWindowSeconds.value_or(options.downscaleStabilization.wholeSeconds());
+    const sim::Time upSince = request.now - sim::seconds(up.stabilizationWindowSeconds.value_or(0));
+    const sim::Time downSince = request.now - sim::seconds(downWindow);
     std::int64_t lowest = request.wanted, highest = request.wanted;
     for (const ScaleMemory::Recommendation& r : memory.recommendations) {
         if (r.at > upSince) lowest = std::min(lowest, r.replicas);
@@ -154,20 +127,19 @@ ScaleLimits limitByOldRules(const ScaleRequest& request, const HorizontalOptions
 
 } // namespace
 
-ScaleLimits limitScale(const Json* behavior, const ScaleRequest& request,
+ScaleLimits limitScale(const api::HpaSpec& spec, const ScaleRequest& request,
                        const HorizontalOptions& options, ScaleMemory& memory) {
-    return behavior ? limitByBehavior(*behavior, request, options, memory)
-                    : limitByOldRules(request, options, memory);
+    return spec.behavior ? limitByBehavior(*spec.behavior, request, options, memory)
+                         : limitByOldRules(request, options, memory);
 }
 
-void rememberScale(const Json* behavior, std::int64_t before, std::int64_t after, sim::Time now,
+void rememberScale(const api::HpaSpec& spec, std::int64_t before, std::int64_t after, sim::Time now,
                    ScaleMemory& memory) {
-    if (!behavior) return;
+    if (!spec.behavior) return;
     const bool up = after > before;
     sim::Duration longest;
-    Rules(behavior, up ? "scaleUp" : "scaleDown")
-        .forEachPolicy(
-            [&](bool, std::int64_t, sim::Duration period) { longest = std::max(longest, period); });
+    for (const auto& policy : (up ? spec.behavior->scaleUp : spec.behavior->scaleDown).policies)
+        longest = std::max(longest, sim::seconds(policy.periodSeconds));
     keep(up ? memory.added : memory.removed, {std::abs(after - before), now},
          [&](const ScaleMemory::Change& change) { return change.at < now - longest; });
 }

@@ -1,23 +1,11 @@
-// How far a HorizontalPodAutoscaler may go at once, and what it remembers for that
+// How far a HorizontalPodAutoscaler may go at once
 // (pkg/controller/podautoscaler/horizontal.go, normalizeDesiredReplicas and what it calls).
 #pragma once
 
 #include "controllers/autoscaling/replica_count.h"
+#include "controllers/autoscaling/scale_memory.h"
 
 namespace maqueta::controllers {
-
-struct ScaleMemory {
-    struct Recommendation {
-        std::int64_t replicas = 0;
-        sim::Time at;
-    };
-    struct Change {
-        std::int64_t by = 0;
-        sim::Time at;
-    };
-    std::vector<Recommendation> recommendations;
-    std::vector<Change> added, removed;
-};
 
 struct ScaleRequest {
     std::int64_t current = 0;
@@ -39,11 +27,11 @@ struct ScaleLimits {
     Reason limit;
 };
 
-// `behavior` is spec.behavior, or nullptr: then the older rules hold.
-ScaleLimits limitScale(const base::Json* behavior, const ScaleRequest& request,
+// Without a behavior in the spec the older rules hold.
+ScaleLimits limitScale(const api::HpaSpec& spec, const ScaleRequest& request,
                        const HorizontalOptions& options, ScaleMemory& memory);
 // Remembers that the target was scaled.
-void rememberScale(const base::Json* behavior, std::int64_t before, std::int64_t after,
-                   sim::Time now, ScaleMemory& memory);
+void rememberScale(const api::HpaSpec& spec, std::int64_t before, std::int64_t after, sim::Time now,
+                   ScaleMemory& memory);
 
 } // namespace maqueta::controllers

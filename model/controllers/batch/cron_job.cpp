@@ -1,11 +1,9 @@
 #include "controllers/batch/cron_job.h"
 
 #include "api/schedule.h"
-#include "api/selectors/selector_json.h"
 #include "controllers/batch/cron_look.h"
-#include "controllers/batch/job_status.h"
+#include "controllers/loop/kept.h"
 #include "controllers/loop/step.h"
-#include "controllers/workload/kept_workload.h"
 
 #include <algorithm>
 
@@ -13,86 +11,44 @@ namespace maqueta::controllers {
 namespace {
 
 using api::Kind;
-using api::member;
 using api::Versioned;
 using base::Json;
 
 // nextScheduleDelta: a little late, so that the time has surely come.
 constexpr sim::Duration afterDue = sim::milliseconds(100);
 
-std::optional<sim::Time> timeIn(const Json& json) {
-    sim::Time time;
-    if (!json.is_string() || !sim::parseRfc3339(json.get_ref<const std::string&>(), time))
-        return std::nullopt;
-    return time;
-}
-
-std::optional<sim::Time> timeIn(const Json& status, const char* field) {
-    const Json* time = member(&status, field);
-    return time ? timeIn(*time) : std::nullopt;
-}
-
-CronStatus readCronStatus(const api::Object& cronJob) {
-    const Json& status = statusOf(cronJob);
-    CronStatus read;
-    read.lastSchedule = timeIn(status, "lastScheduleTime");
-    read.lastSuccess = timeIn(status, "lastSuccessfulTime");
-    if (const Json* active = member(&status, "active"); active && active->is_array())
-        for (const Json& job : *active)
-            read.active.push_back(
-                {api::textMember(&job, "name"), api::textMember(&job, "uid"), {}, {}, {}});
-    return read;
-}
-
-Json cronStatusJson(const CronStatus& status, const Text& ns) {
-    Json json = Json::object();
-    for (const CronChild& job : status.active)
-        json["active"].push_back({{"apiVersion", "batch/v1"},
-                                  {"kind", "Job"},
-                                  {"namespace", ns.view()},
-                                  {"name", job.name.view()},
-                                  {"uid", job.uid.view()}});
-    if (status.lastSchedule) json["lastScheduleTime"] = sim::rfc3339(*status.lastSchedule);
-    if (status.lastSuccess) json["lastSuccessfulTime"] = sim::rfc3339(*status.lastSuccess);
-    return json;
-}
-
 CronChild childOf(const api::Object& job) {
-    const JobStatus status(job);
-    CronChild child{
-        job.meta.name, job.meta.uid, timeIn(status.startTime), timeIn(status.completionTime), {}};
-    child.finished = api::textMember(endOf(job), "type");
-    return child;
+    const api::JobStatus status = api::readJob(job).status;
+    const api::JobCondition* end = status.finished();
+    return {job.meta.name, job.meta.uid, status.startTime, status.completionTime,
+            end ? end->type : Text()};
 }
 
 // getJobFromTemplate2. As JSON: the API server fills in what the template leaves out.
-Json jobFrom(const api::Object& cronJob, sim::Time scheduled) {
-    const Json& spec = specOf(cronJob);
-    const Json* podTemplate = member(&spec, "jobTemplate");
+Json jobFrom(const api::Object& cronJob, const api::CronJobSpec& spec, sim::Time scheduled) {
     Json meta = Json::object();
-    const Json* given = member(podTemplate, "metadata");
-    for (const char* field : {"labels", "annotations"})
-        if (const Json* values = member(given, field)) meta[field] = *values;
+    if (spec.jobLabels.json) meta["labels"] = *spec.jobLabels.json;
+    if (spec.jobAnnotations.json) meta["annotations"] = *spec.jobAnnotations.json;
     meta["name"] = cronJobName(cronJob.meta.name, scheduled);
     meta["namespace"] = cronJob.meta.ns.view();
     meta["annotations"]["batch.kubernetes.io/cronjob-scheduled-timestamp"] =
-        api::textInZone(scheduled, api::textMember(&spec, "timeZone").str());
+        api::textInZone(scheduled, spec.timeZone.str());
     meta["ownerReferences"] = {{{"apiVersion", "batch/v1"},
                                 {"kind", "CronJob"},
                                 {"name", cronJob.meta.name.view()},
                                 {"uid", cronJob.meta.uid.view()},
                                 {"controller", true},
                                 {"blockOwnerDeletion", true}}};
-    const Json* jobSpec = member(podTemplate, "spec");
     return {{"apiVersion", "batch/v1"},
             {"kind", "Job"},
             {"metadata", std::move(meta)},
-            {"spec", jobSpec ? *jobSpec : Json::object()}};
+            {"spec", spec.jobSpec.json ? *spec.jobSpec.json : Json::object()}};
 }
 
 class CronSync {
 public:
-    CronSync(Sync& sync, const Versioned& object) : sync_(sync), object_(object) {}
+    CronSync(Sync& sync, const Versioned& object)
+        : sync_(sync), object_(object), cron_(api::readCronJob(*object.object)) {}
 
     Outcome run() {
         std::vector<CronChild> jobs;
@@ -101,8 +57,12 @@ public:
             [&](const Owned& job) { jobs.push_back(childOf(*job.object.object)); });
         if (const Outcome o = lookCloser(jobs); o != Outcome::Done) return o;
         const api::Object& cronJob = *object_.object;
-        CronInput input{cronJob.meta.name, cronJob.meta.creationTime, cronJob.meta.terminating(),
-                        specOf(cronJob),   readCronStatus(cronJob),   std::move(jobs),
+        CronInput input{cronJob.meta.name,
+                        cronJob.meta.creationTime,
+                        cronJob.meta.terminating(),
+                        cron_.spec,
+                        cron_.status,
+                        std::move(jobs),
                         sync_.now()};
         CronLook look = lookAtCronJob(input);
         status_ = std::move(look.status);
@@ -112,8 +72,7 @@ public:
             if (outcome != Outcome::Done) break;
         }
         if (outcome == Outcome::Waiting) return outcome;
-        const Written written =
-            writeStatus(sync_, object_, cronStatusJson(status_, cronJob.meta.ns));
+        const Written written = writeStatus(sync_, object_, api::codec::structToJson(status_));
         if (written.outcome != Outcome::Done) return written.outcome;
         if (outcome == Outcome::Done && look.again && sync_.live())
             sync_.step().addAfter(Loop::CronJob, sync_.key(),
@@ -125,9 +84,8 @@ private:
     // The pictures of the CronJob and of its Jobs may be of two moments: what is only in one of
     // them is asked for.
     Outcome lookCloser(std::vector<CronChild>& jobs) {
-        CronStatus status = readCronStatus(*object_.object);
         const bool news = std::any_of(jobs.begin(), jobs.end(), [&](const CronChild& job) {
-            return job.finished.empty() && !status.has(job.uid);
+            return job.finished.empty() && !cron_.status.inActiveList(job.uid);
         });
         if (news) {
             const Answer* now = sync_.ask(
@@ -135,9 +93,9 @@ private:
             if (!now) return Outcome::Waiting;
             if (!now->ok()) return now->notFound() ? Outcome::Done : Outcome::Failed;
             object_ = now->object;
-            status = readCronStatus(*object_.object);
+            cron_ = api::readCronJob(*object_.object);
         }
-        for (const CronChild& job : status.active) {
+        for (const api::ObjectReference& job : cron_.status.active) {
             const auto same = [&](const CronChild& other) { return other.uid == job.uid; };
             if (std::any_of(jobs.begin(), jobs.end(), same)) continue;
             const Answer* there =
@@ -174,7 +132,7 @@ private:
             // An old Job can wait; a new one may not start beside the one that it replaces.
             return step.job.finished.empty() ? Outcome::Failed : Outcome::Done;
         }
-        status_.drop(step.job.uid);
+        status_.deleteFromActiveList(step.job.uid);
         event(step.type, step.reason, step.message);
         return Outcome::Done;
     }
@@ -182,7 +140,8 @@ private:
     Outcome create(const CronStep& step) {
         const api::Object& cronJob = *object_.object;
         const Answer* answer = sync_.ask([&] {
-            return createRequest(Kind::Job, cronJob.meta.ns, jobFrom(cronJob, step.scheduled));
+            return createRequest(Kind::Job, cronJob.meta.ns,
+                                 jobFrom(cronJob, cron_.spec, step.scheduled));
         });
         if (!answer) return Outcome::Waiting;
         Versioned job = answer->object;
@@ -196,7 +155,7 @@ private:
             if (!there->ok()) return Outcome::Failed;
             job = there->object;
             const api::OwnerReference* owner = job->meta.controller();
-            if (!owner || owner->uid != cronJob.meta.uid || status_.has(job->meta.uid))
+            if (!owner || owner->uid != cronJob.meta.uid || status_.inActiveList(job->meta.uid))
                 return Outcome::Done;
         } else if (!answer->ok()) {
             if (!answer->namespaceTerminating())
@@ -205,14 +164,16 @@ private:
         } else {
             event(step.type, step.reason, step.message);
         }
-        status_.active.push_back({job->meta.name, job->meta.uid, {}, {}, {}});
-        status_.lastSchedule = step.scheduled;
+        status_.active.push_back(
+            {"Job", cronJob.meta.ns, job->meta.name, job->meta.uid, "batch/v1", {}, {}});
+        status_.lastScheduleTime = step.scheduled;
         return Outcome::Done;
     }
 
     Sync& sync_;
     Versioned object_;
-    CronStatus status_;
+    api::CronJob cron_; // It points into object_.
+    api::CronJobStatus status_;
 };
 
 } // namespace

@@ -1,7 +1,6 @@
 #include "controllers/batch/cron_look.h"
 
 #include "api/schedule.h"
-#include "api/selectors/selector_json.h"
 #include "api/validation/name_rules.h"
 
 #include <algorithm>
@@ -9,11 +8,7 @@
 namespace maqueta::controllers {
 namespace {
 
-using api::member;
-using api::numberMember;
 using api::Schedule;
-using api::textMember;
-using base::Json;
 
 constexpr std::int64_t manyMissed = 100;
 
@@ -34,12 +29,12 @@ class Look {
 public:
     explicit Look(const CronInput& input) : in_(input), spec_(input.spec), after_(input.status) {
         look_.status = input.status;
-        zone_ = textMember(&spec_, "timeZone").str();
+        zone_ = spec_.timeZone.str();
     }
 
     CronLook run() {
-        removeOld("Complete", "successfulJobsHistoryLimit");
-        removeOld("Failed", "failedJobsHistoryLimit");
+        removeOld("Complete", spec_.successfulJobsHistoryLimit);
+        removeOld("Failed", spec_.failedJobsHistoryLimit);
         bringUpToDate();
         if (!in_.terminating) judge();
         return std::move(look_);
@@ -57,24 +52,22 @@ private:
                                "Deleted job " + job.name,
                                job,
                                {}});
-        after_.drop(job.uid);
+        after_.deleteFromActiveList(job.uid);
     }
 
-    void removeOld(const char* finished, const char* limit) {
-        const Json* most = member(&spec_, limit);
-        if (!most || !most->is_number_integer()) return;
+    void removeOld(const char* finished, std::optional<std::int64_t> limit) {
+        if (!limit) return;
         std::vector<CronChild> jobs;
         for (const CronChild& job : in_.jobs)
             if (job.finished == finished) jobs.push_back(job);
-        const auto keep = most->get<std::int64_t>();
         const auto all = static_cast<std::int64_t>(jobs.size());
         std::sort(jobs.begin(), jobs.end(), startedBefore);
-        for (std::int64_t i = 0; i < all - keep; ++i) remove(jobs[static_cast<std::size_t>(i)]);
+        for (std::int64_t i = 0; i < all - *limit; ++i) remove(jobs[static_cast<std::size_t>(i)]);
     }
 
     void bringUpToDate() {
         for (const CronChild& job : in_.jobs) {
-            const bool active = after_.has(job.uid);
+            const bool active = after_.inActiveList(job.uid);
             if (job.finished.empty()) {
                 if (!active)
                     event("Warning", "UnexpectedJob",
@@ -86,12 +79,12 @@ private:
                       "Saw completed job: " + job.name + ", condition: " + job.finished);
                 forget(job.uid);
             }
-            const auto last = look_.status.lastSuccess;
+            const auto last = look_.status.lastSuccessfulTime;
             if (job.finished == "Complete" && job.completed && (!last || *job.completed > *last))
-                look_.status.lastSuccess = job.completed;
+                look_.status.lastSuccessfulTime = job.completed;
         }
-        const std::vector<CronChild> active = after_.active;
-        for (const CronChild& job : active) {
+        const std::vector<api::ObjectReference> active = after_.active;
+        for (const api::ObjectReference& job : active) {
             const bool there = std::any_of(in_.jobs.begin(), in_.jobs.end(),
                                            [&](const CronChild& c) { return c.uid == job.uid; });
             if (there) continue;
@@ -101,8 +94,8 @@ private:
     }
 
     void forget(const Text& uid) {
-        after_.drop(uid);
-        look_.status.drop(uid);
+        after_.deleteFromActiveList(uid);
+        look_.status.deleteFromActiveList(uid);
     }
 
     void judge() {
@@ -110,14 +103,14 @@ private:
             return event("Warning", "UnknownTimeZone",
                          "invalid timeZone: " + api::goQuoted(zone_) + ": unknown time zone " +
                              zone_);
-        if (const Json* suspend = member(&spec_, "suspend"); suspend && *suspend == true) return;
-        const Text text = textMember(&spec_, "schedule");
+        if (spec_.suspend) return;
+        const Text& text = spec_.schedule;
         const auto schedule = Schedule::parse(text);
         if (!schedule)
             return event("Warning", "UnparseableSchedule",
                          "unparseable schedule: " + api::goQuoted(text) + " : " +
                              schedule.error().message);
-        const std::int64_t deadline = numberMember(&spec_, "startingDeadlineSeconds", -1);
+        const std::int64_t deadline = spec_.startingDeadlineSeconds.value_or(-1);
         const Missed missed = missedTimes(*schedule, deadline);
         if (missed.never)
             return event("Warning", "InvalidSchedule",
@@ -137,27 +130,27 @@ private:
                          "Missed scheduled time to start a job: " + sim::rfc3339(due));
         const std::string name = cronJobName(in_.name, due);
         const bool known = std::any_of(after_.active.begin(), after_.active.end(),
-                                       [&](const CronChild& job) { return job.name == name; });
-        if (known || after_.lastSchedule == due) return;
-        const Text policy = textMember(&spec_, "concurrencyPolicy");
+                                       [&](const auto& job) { return job.name == name; });
+        if (known || after_.lastScheduleTime == due) return;
+        const Text& policy = spec_.concurrencyPolicy;
         if (policy == "Forbid" && !after_.active.empty())
             return event("Normal", "JobAlreadyActive",
                          "Not starting job because prior execution is running and concurrency "
                          "policy is Forbid");
         if (policy == "Replace") {
-            const std::vector<CronChild> active = after_.active;
-            for (const CronChild& job : active) remove(job);
+            const std::vector<api::ObjectReference> active = after_.active;
+            for (const api::ObjectReference& job : active) remove({job.name, job.uid, {}, {}, {}});
         }
         look_.steps.push_back(
             {CronStep::Act::Create, "Normal", "SuccessfulCreate", "Created job " + name, {}, due});
-        after_.lastSchedule = due;
+        after_.lastScheduleTime = due;
     }
 
     // Counts roughly, by the gap between the first two times. A schedule whose gaps differ can so
     // lose a time that was missed; the real controller loses the same.
     Missed missedTimes(const Schedule& schedule, std::int64_t deadline) const {
         Missed missed;
-        sim::Time from = after_.lastSchedule.value_or(in_.created);
+        sim::Time from = after_.lastScheduleTime.value_or(in_.created);
         if (deadline >= 0) from = std::max(from, in_.now - sim::seconds(deadline));
         const sim::Time first = schedule.next(from, zone_);
         missed.never = first == sim::Time::never();
@@ -178,29 +171,20 @@ private:
 
     std::optional<sim::Time> nextLook(const Schedule& schedule) const {
         const Missed missed = missedTimes(schedule, -1);
-        sim::Time from = missed.any ? in_.now : after_.lastSchedule.value_or(in_.created);
+        sim::Time from = missed.any ? in_.now : after_.lastScheduleTime.value_or(in_.created);
         if (missed.latest) from = *missed.latest;
         const sim::Time next = schedule.next(from, zone_);
         return next == sim::Time::never() ? std::nullopt : std::optional(next);
     }
 
     const CronInput& in_;
-    const Json& spec_;
+    const api::CronJobSpec& spec_;
     std::string zone_;
-    CronStatus after_; // with what the steps so far do
+    api::CronJobStatus after_; // with what the steps so far do
     CronLook look_;
 };
 
 } // namespace
-
-bool CronStatus::has(const Text& uid) const {
-    return std::any_of(active.begin(), active.end(),
-                       [&](const CronChild& job) { return job.uid == uid; });
-}
-
-void CronStatus::drop(const Text& uid) {
-    std::erase_if(active, [&](const CronChild& job) { return job.uid == uid; });
-}
 
 CronLook lookAtCronJob(const CronInput& input) {
     return Look(input).run();

@@ -3,8 +3,7 @@
 // the caller carries the steps out in order and keeps the status in step with those that did.
 #pragma once
 
-#include "api/meta.h"
-#include "base/json.h"
+#include "api/kinds/workloads/batch.h"
 
 #include <optional>
 #include <string>
@@ -23,15 +22,6 @@ struct CronChild {
     Text finished; // "Complete", "Failed" or "" while it runs
 };
 
-struct CronStatus {
-    std::vector<CronChild> active; // name and uid alone
-    std::optional<sim::Time> lastSchedule;
-    std::optional<sim::Time> lastSuccess;
-
-    bool has(const Text& uid) const;
-    void drop(const Text& uid);
-};
-
 struct CronStep {
     enum class Act { Event, Delete, Create };
     Act act = Act::Event;
@@ -43,7 +33,7 @@ struct CronStep {
 
 struct CronLook {
     std::vector<CronStep> steps;
-    CronStatus status;              // brought up to date, without the deletions and the creation
+    api::CronJobStatus status;      // brought up to date, without the deletions and the creation
     std::optional<sim::Time> again; // absent = only when something changes
 };
 
@@ -51,8 +41,8 @@ struct CronInput {
     Text name;
     sim::Time created;
     bool terminating = false;
-    const base::Json& spec;
-    CronStatus status;
+    const api::CronJobSpec& spec;
+    api::CronJobStatus status;
     std::vector<CronChild> jobs;
     sim::Time now;
 };

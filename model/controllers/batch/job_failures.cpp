@@ -1,6 +1,5 @@
 #include "controllers/batch/job_failures.h"
 
-#include "api/selectors/selector_json.h"
 #include "controllers/workload/pods.h"
 
 #include <algorithm>
@@ -8,66 +7,51 @@
 namespace maqueta::controllers {
 namespace {
 
-using api::member;
 using api::Pod;
-using api::textMember;
-using base::Json;
+using FailureRule = api::PodFailurePolicyRule;
 
 constexpr sim::Duration firstWait = sim::seconds(10);
 constexpr sim::Duration longestWait = sim::minutes(10);
 
-bool hasNumber(const Json* list, std::int64_t number) {
-    return list && list->is_array() && std::find(list->begin(), list->end(), number) != list->end();
-}
-
-const api::ContainerStatus* matchesExit(const Json& rule, const Pod& pod) {
-    const api::Text only = textMember(&rule, "containerName");
-    const bool in = textMember(&rule, "operator") == "In";
+const api::ContainerStatus* matchOnExitCodes(const FailureRule::OnExitCodes& rule, const Pod& pod) {
+    const api::Text& only = rule.containerName;
     for (const auto* list : {&pod.status.containerStatuses, &pod.status.initContainerStatuses})
         for (const api::ContainerStatus& container : **list) {
             if (container.state.type != api::ContainerState::Type::Terminated) continue;
             if (container.state.exitCode == 0 || (!only.empty() && only != container.name))
                 continue;
-            if (hasNumber(member(&rule, "values"), container.state.exitCode) == in)
-                return &container;
+            const bool listed = std::ranges::count(rule.values, container.state.exitCode) > 0;
+            if (listed == (rule.op == "In")) return &container;
         }
     return nullptr;
 }
 
-const api::Condition* matchesCondition(const Json& patterns, const Pod& pod) {
-    if (!patterns.is_array()) return nullptr;
-    for (const Json& pattern : patterns) {
-        const api::Condition* condition =
-            api::findCondition(pod.status.conditions, textMember(&pattern, "type"));
-        const api::Text status = textMember(&pattern, "status");
-        if (condition && api::text(condition->status) == (status.empty() ? "True" : status.view()))
-            return condition;
+const api::Condition* matchOnPodConditions(const FailureRule& rule, const Pod& pod) {
+    for (const FailureRule::OnPodCondition& pattern : rule.onPodConditions) {
+        const api::Condition* condition = api::findCondition(pod.status.conditions, pattern.type);
+        if (condition && condition->status == pattern.status) return condition;
     }
     return nullptr;
 }
 
 } // namespace
 
-FailureVerdict judgeFailure(const Json* policy, const Pod& pod) {
-    const Json* rules = member(policy, "rules");
-    if (!rules || !rules->is_array()) return {};
-    for (std::size_t i = 0; i < rules->size(); ++i) {
-        const Json& rule = (*rules)[i];
+FailureVerdict matchPodFailurePolicy(const api::JobSpec& job, const Pod& pod) {
+    for (std::size_t i = 0; i < job.podFailurePolicy.size(); ++i) {
+        const FailureRule& rule = job.podFailurePolicy[i];
         std::string what;
-        if (const Json* exit = member(&rule, "onExitCodes")) {
-            if (const auto* container = matchesExit(*exit, pod))
+        if (rule.onExitCodes) {
+            if (const auto* container = matchOnExitCodes(*rule.onExitCodes, pod))
                 what = "Container " + container->name + " for pod " + pod.meta.ns + "/" +
                        pod.meta.name + " failed with exit code " +
                        std::to_string(container->state.exitCode);
-        } else if (const Json* patterns = member(&rule, "onPodConditions")) {
-            if (const auto* condition = matchesCondition(*patterns, pod))
-                what = "Pod " + pod.meta.ns + "/" + pod.meta.name + " has condition " +
-                       condition->type.str();
+        } else if (const auto* condition = matchOnPodConditions(rule, pod)) {
+            what = "Pod " + pod.meta.ns + "/" + pod.meta.name + " has condition " +
+                   condition->type.str();
         }
         if (what.empty()) continue;
-        const api::Text action = textMember(&rule, "action");
-        if (action == "Ignore") return {false, {}};
-        if (action != "FailJob") return {};
+        if (rule.action == "Ignore") return {false, {}};
+        if (rule.action != "FailJob") return {};
         return {true, what + " matching FailJob rule at index " + std::to_string(i)};
     }
     return {};
@@ -85,8 +69,8 @@ sim::Time finishedAt(const Pod& pod) {
     return wholeSeconds(last.value_or(pod.meta.creationTime));
 }
 
-sim::Duration backoffLeft(const std::vector<const Pod*>& succeeded,
-                          const std::vector<const Pod*>& failed, sim::Time now) {
+sim::Duration remainingBackoff(const std::vector<const Pod*>& succeeded,
+                               const std::vector<const Pod*>& failed, sim::Time now) {
     sim::Time success{INT64_MIN};
     for (const Pod* pod : succeeded) success = std::max(success, finishedAt(*pod));
     int failures = 0;

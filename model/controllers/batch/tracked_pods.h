@@ -6,9 +6,9 @@
 
 namespace maqueta::controllers {
 
-// Under which key the watch is awaited that shows pods without it.
-Key letGoKey(const Key& job);
-RequestDraft letGo(const api::Object& pod);
+// Under this key the controller expects to see the Job's pods without the finalizer.
+Key finalizerExpectationsKey(const Key& job);
+RequestDraft removeTrackingFinalizer(const api::Object& pod);
 // The pod has succeeded, its Job has counted it, and it has the label by which the Job selects. So
 // the Job has nothing more to do with it.
 bool isCountedSuccess(const api::Pod& pod);

@@ -26,4 +26,10 @@ Written writeKept(Sync& sync, const api::Versioned& current, api::Subresource su
     return {Outcome::Done, answer->object};
 }
 
+Written writeStatus(Sync& sync, const api::Versioned& current, base::Json status) {
+    return writeKept(
+        sync, current, api::Subresource::Status,
+        [&](api::ObjectMeta&, base::Json& content) { content["status"] = std::move(status); });
+}
+
 } // namespace maqueta::controllers

@@ -1,4 +1,4 @@
-// Writing to objects that are kept as JSON: budgets, claims, volumes.
+// These functions write objects that are stored as JSON, such as Jobs, claims and volumes.
 #pragma once
 
 #include "api/kinds/kept.h"
@@ -19,6 +19,8 @@ struct Written {
 using Edit = std::function<void(api::ObjectMeta& meta, base::Json& content)>;
 Written writeKept(Sync& sync, const api::Versioned& current, api::Subresource sub,
                   const Edit& edit);
+// Writes the status, unless it is that already.
+Written writeStatus(Sync& sync, const api::Versioned& current, base::Json status);
 
 // The content of a kept object; an empty object when it has none.
 const base::Json& contentOf(const api::Object& object);

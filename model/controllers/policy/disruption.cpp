@@ -1,8 +1,7 @@
 #include "controllers/policy/disruption.h"
 
 #include "api/kinds/pod_disruption_budget.h"
-#include "api/selectors/selector_json.h"
-#include "controllers/loop/kept.h"
+#include "api/kinds/workloads/apps.h"
 #include "controllers/loop/requests.h"
 #include "controllers/loop/step.h"
 #include "controllers/workload/claim.h"
@@ -14,10 +13,8 @@ namespace maqueta::controllers {
 namespace {
 
 using api::Kind;
-using api::member;
 using api::Pod;
 using api::Versioned;
-using base::Json;
 using Budget = api::PodDisruptionBudget;
 
 // How long a pod that was let go counts as gone although it is still there.
@@ -51,8 +48,7 @@ std::optional<Scale> scaleOf(const Seen& seen, const api::OwnerReference& owner,
     if (kind != Kind::StatefulSet && kind != Kind::ReplicationController) return std::nullopt;
     const Versioned found = seen.find(kind, ns, owner.name);
     if (!found || found->meta.uid != owner.uid) return std::nullopt;
-    const Json* spec = member(&contentOf(*found.object), "spec");
-    return Scale{owner.uid, api::numberMember(spec, "replicas", 1)};
+    return Scale{owner.uid, api::readWorkload(*found.object).replicas};
 }
 
 struct Wanted {
@@ -115,28 +111,6 @@ std::map<Text, sim::Time> disrupted(Sync& sync, const Budget& budget,
     return still;
 }
 
-// The only condition that a budget has.
-base::JsonRef disruptionAllowed(const Budget& budget, bool allowed, std::string_view reason,
-                                const std::string& message, sim::Time now) {
-    const std::string status = allowed ? "True" : "False";
-    std::string since = sim::rfc3339(now);
-    const Json* before = budget.status && budget.status->rest
-                             ? member(&budget.status->rest->value, "conditions")
-                             : nullptr;
-    if (before && before->is_array())
-        for (const Json& each : *before)
-            if (api::textMember(&each, "type") == "DisruptionAllowed" &&
-                api::textMember(&each, "status") == status)
-                since = api::textMember(&each, "lastTransitionTime").str();
-    return base::shareJson(
-        {{"conditions", Json::array({{{"type", "DisruptionAllowed"},
-                                      {"status", status},
-                                      {"reason", reason},
-                                      {"message", message},
-                                      {"observedGeneration", budget.meta.generation},
-                                      {"lastTransitionTime", since}}})}});
-}
-
 Outcome writeStatus(Sync& sync, const Versioned& versioned, Budget::Status status) {
     const auto& budget = versioned.as<Budget>();
     if (budget.status == status) return Outcome::Done;
@@ -154,7 +128,7 @@ Outcome failSync(Sync& sync, const Versioned& versioned, const std::string& why)
     Budget::Status status = budget.status.value_or(Budget::Status());
     status.disruptionsAllowed = 0;
     status.observedGeneration = budget.meta.generation;
-    status.rest = disruptionAllowed(budget, false, "SyncFailed", why, sync.now());
+    status.setDisruptionAllowed(false, "SyncFailed", why, sync.now());
     const Outcome outcome = writeStatus(sync, versioned, std::move(status));
     return outcome == Outcome::Done ? Outcome::Failed : outcome;
 }
@@ -199,8 +173,9 @@ Outcome reconcileDisruption(Sync& sync) {
     status.expectedPods = static_cast<std::int32_t>(wanted.expected);
     status.disruptionsAllowed = wanted.expected <= 0 ? 0 : static_cast<std::int32_t>(spare);
     const bool allowed = status.disruptionsAllowed > 0;
-    status.rest = disruptionAllowed(
-        budget, allowed, allowed ? "SufficientPods" : "InsufficientPods", "", sync.now());
+    if (budget.status) status.rest = budget.status->rest;
+    status.setDisruptionAllowed(allowed, allowed ? "SufficientPods" : "InsufficientPods", "",
+                                sync.now());
     sim::Time next = sim::Time::never();
     for (const auto& [name, since] : status.disruptedPods)
         next = std::min(next, since + deletionTimeout);

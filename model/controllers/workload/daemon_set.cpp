@@ -1,12 +1,10 @@
 #include "controllers/workload/daemon_set.h"
 
-#include "api/codec/typed.h"
 #include "api/names.h"
-#include "api/selectors/selector_json.h"
+#include "controllers/loop/kept.h"
 #include "controllers/loop/step.h"
 #include "controllers/workload/claim.h"
 #include "controllers/workload/daemon_nodes.h"
-#include "controllers/workload/kept_workload.h"
 #include "controllers/workload/pod_changes.h"
 #include "controllers/workload/pod_control.h"
 #include "controllers/workload/pods.h"
@@ -21,26 +19,16 @@ namespace maqueta::controllers {
 namespace {
 
 using api::Kind;
-using api::member;
-using api::numberMember;
 using api::Pod;
 using api::PodPhase;
-using api::textMember;
 using api::Versioned;
-using base::Json;
 
 constexpr std::size_t mostAtOnce = 250;
 // How long a node waits for its next pod after one failed: doubled each time.
 constexpr sim::Duration firstBackoff = sim::seconds(1);
 constexpr sim::Duration longestBackoff = sim::minutes(15);
 
-constexpr PodOwners daemonSets{Kind::DaemonSet, Loop::DaemonSet, selects, minReadySecondsOf};
-
-api::IntOrPercent shareAt(const Json* json, const char* name, std::int32_t otherwise) {
-    api::IntOrPercent share{otherwise, false};
-    if (const Json* value = member(json, name)) api::codec::readInto(*value, share);
-    return share;
-}
+constexpr PodOwners daemonSets{Kind::DaemonSet, Loop::DaemonSet};
 
 // The oldest first; those without a node last.
 void sortByAge(std::vector<const Pod*>& pods) {
@@ -55,19 +43,19 @@ void sortByAge(std::vector<const Pod*>& pods) {
 // One reconcile (daemon_controller.go, update.go).
 class DaemonSync {
 public:
-    DaemonSync(Sync& sync, const Versioned& object)
+    DaemonSync(Sync& sync, const Versioned& object, const api::DaemonSet& set)
         : sync_(sync)
         , object_(object)
         , set_(*object.object)
-        , spec_(specOf(set_))
+        , spec_(set.spec)
+        , before_(set.status)
         , awaited_(awaitedKey(Kind::DaemonSet, sync.key()))
-        , podTemplate_(templateOf(set_))
-        , wishes_(*podTemplate_)
-        , history_(sync, object, api::names::labelRevisionHash)
-        , minReady_(minReadySecondsOf(set_)) {}
+        , wishes_(*spec_.podTemplate.parse())
+        , history_(sync, object, spec_.podTemplate, before_.collisionCount,
+                   api::names::labelRevisionHash) {}
 
     Outcome run() {
-        const auto selector = selectorOf(set_);
+        const auto& selector = spec_.selector;
         if (!selector || set_.meta.terminating()) return Outcome::Done;
         if (selector->empty()) {
             sync_.event(set_, "Warning", "SelectingAll",
@@ -99,7 +87,9 @@ private:
         return hash ? *hash : Text();
     }
     bool isUpdated(const Pod& pod) const { return hashIn(pod.meta.labels) == hash_; }
-    bool available(const Pod& pod) const { return isAvailable(pod, minReady_, sync_.now()); }
+    bool available(const Pod& pod) const {
+        return isAvailable(pod, spec_.minReadySeconds, sync_.now());
+    }
 
     void findPods() {
         for (const Owned* owned : claimed_.all()) {
@@ -155,7 +145,7 @@ private:
             }
         }
         if (running.size() <= 1) return;
-        if (surge(1) == 0) {
+        if (spec_.maxSurge.scaled(1, true) == 0) {
             gone.insert(gone.end(), running.begin() + 1, running.end());
             return;
         }
@@ -223,13 +213,6 @@ private:
         return pod;
     }
 
-    std::int32_t surge(std::int32_t nodes) const {
-        return shareAt(rolling(), "maxSurge", 0).scaled(nodes, true);
-    }
-    const Json* rolling() const {
-        return member(member(&spec_, "updateStrategy"), "rollingUpdate");
-    }
-
     // The pods of a node by template; false when there is more than one of a sort.
     struct Pair {
         const Pod* fresh = nullptr;
@@ -248,8 +231,7 @@ private:
     }
 
     Outcome rollOut() {
-        if (textMember(member(&spec_, "updateStrategy"), "type") != "RollingUpdate")
-            return Outcome::Done;
+        if (spec_.updateStrategy != "RollingUpdate") return Outcome::Done;
         std::int32_t wanted = 0;
         std::map<Text, std::vector<const Pod*>> pods = byNode_;
         for (const auto& [node, wish] : nodes_)
@@ -257,8 +239,8 @@ private:
                 ++wanted;
                 pods.try_emplace(node);
             }
-        const std::int32_t above = surge(wanted);
-        std::int32_t missing = shareAt(rolling(), "maxUnavailable", 1).scaled(wanted, true);
+        const std::int32_t above = spec_.maxSurge.scaled(wanted, true);
+        std::int32_t missing = spec_.maxUnavailable.scaled(wanted, true);
         if (above == 0 && missing == 0) missing = 1;
         return above == 0 ? replaceOld(pods, missing) : surgeBesideOld(pods, above);
     }
@@ -320,58 +302,49 @@ private:
         for (const auto& [node, pods] : byNode_)
             for (const Pod* pod : pods) used.insert(hashIn(pod->meta.labels));
         const auto old = static_cast<std::int64_t>(history_.all().size()) - 1;
-        return history_.deleteOldest(
-            old - numberMember(&spec_, "revisionHistoryLimit", 10),
-            [&](const Versioned& r) { return used.contains(hashIn(r->meta.labels)); });
+        return history_.deleteOldest(old - spec_.revisionHistoryLimit, [&](const Versioned& r) {
+            return used.contains(hashIn(r->meta.labels));
+        });
     }
 
     Outcome writeStatus(bool observed) {
-        std::int64_t desired = 0, current = 0, misplaced = 0, ready = 0, availables = 0,
-                     updated = 0;
+        api::DaemonSetStatus status;
+        status.observedGeneration = observed ? set_.meta.generation : before_.observedGeneration;
+        status.collisionCount = history_.collisions();
+        status.conditions = before_.conditions;
         for (const auto& [node, wish] : nodes_) {
             const auto there = byNode_.find(node);
             const bool has = there != byNode_.end();
             if (!wish.run) {
-                misplaced += has;
+                status.numberMisscheduled += has;
                 continue;
             }
-            ++desired;
+            ++status.desiredNumberScheduled;
             if (!has) continue;
-            ++current;
+            ++status.currentNumberScheduled;
             const Pod& pod = *there->second.front();
-            ready += pod.ready();
-            availables += pod.ready() && available(pod);
-            updated += isUpdated(pod);
+            status.numberReady += pod.ready();
+            status.numberAvailable += pod.ready() && available(pod);
+            status.updatedNumberScheduled += isUpdated(pod);
         }
-        Json status{{"currentNumberScheduled", current},
-                    {"numberMisscheduled", misplaced},
-                    {"desiredNumberScheduled", desired},
-                    {"numberReady", ready}};
-        const Json& before = statusOf(set_);
-        putNumber(status, "observedGeneration",
-                  observed ? set_.meta.generation : numberMember(&before, "observedGeneration", 0));
-        putNumber(status, "updatedNumberScheduled", updated);
-        putNumber(status, "numberAvailable", availables);
-        putNumber(status, "numberUnavailable", desired - availables);
-        if (history_.collisions() > 0) status["collisionCount"] = history_.collisions();
-        if (const Json* conditions = member(&before, "conditions"))
-            status["conditions"] = *conditions;
-        const Written written = controllers::writeStatus(sync_, object_, std::move(status));
-        if (written.outcome == Outcome::Done && minReady_ > 0 && ready != availables &&
-            sync_.live())
-            sync_.step().addAfter(Loop::DaemonSet, sync_.key(), sim::seconds(minReady_));
+        status.numberUnavailable = status.desiredNumberScheduled - status.numberAvailable;
+        const Written written =
+            controllers::writeStatus(sync_, object_, api::codec::structToJson(status));
+        if (written.outcome == Outcome::Done && spec_.minReadySeconds > 0 &&
+            status.numberReady != status.numberAvailable && sync_.live())
+            sync_.step().addAfter(Loop::DaemonSet, sync_.key(),
+                                  sim::seconds(spec_.minReadySeconds));
         return written.outcome;
     }
 
     Sync& sync_;
     const Versioned& object_;
     const api::Object& set_;
-    const Json& spec_;
+    const api::DaemonSetSpec& spec_;
+    const api::DaemonSetStatus& before_;
     const Key awaited_;
-    const sim::Cow<api::PodTemplate> podTemplate_;
     const DaemonNodes wishes_;
     RevisionHistory history_;
-    const std::int32_t minReady_;
     Text hash_;
     Claimed claimed_;
     std::map<Text, Wish> nodes_;
@@ -401,7 +374,7 @@ void onChangeForDaemonSets(Step& step, Kind kind, const Versioned& before, const
 
 Outcome reconcileDaemonSet(Sync& sync) {
     const Versioned found = sync.seen().find(Kind::DaemonSet, sync.key().ns, sync.key().name);
-    if (found) return DaemonSync(sync, found).run();
+    if (found) return DaemonSync(sync, found, api::readDaemonSet(*found.object)).run();
     if (sync.live()) sync.step().expectations().forget(awaitedKey(Kind::DaemonSet, sync.key()));
     return Outcome::Done;
 }

@@ -1,6 +1,6 @@
 #include "controllers/workload/pod_changes.h"
 
-#include "api/kinds/pod.h"
+#include "api/kinds/workloads/apps.h"
 #include "controllers/loop/step.h"
 #include "controllers/workload/pod_control.h"
 
@@ -50,10 +50,11 @@ public:
             const Versioned owner = resolve(now.meta.ns, is);
             if (!owner) return;
             add(owner);
+            if (before.ready() || !now.ready()) return;
             // A pod becomes available without an event: look again then.
-            const std::int64_t least = owners_.minReadySeconds(*owner.object);
-            if (!before.ready() && now.ready() && least > 0)
-                step_.addAfter(owners_.loop, keyOf(*owner.object), sim::seconds(least + 1));
+            if (const std::int64_t wait = api::readWorkload(*owner.object).minReadySeconds;
+                wait > 0)
+                step_.addAfter(owners_.loop, keyOf(*owner.object), sim::seconds(wait + 1));
             return;
         }
         if (labelsChanged || ownerChanged) addMatching(now);
@@ -69,7 +70,8 @@ private:
     void addMatching(const Pod& pod) {
         if (pod.meta.labels.empty()) return;
         step_.seen().forEach(owners_.kind, pod.meta.ns, [&](const Versioned& owner) {
-            if (owners_.selects(*owner.object, pod.meta.labels)) add(owner);
+            const api::LabelSelector selector = api::readWorkload(*owner.object).selector;
+            if (!selector.empty() && selector.matches(pod.meta.labels)) add(owner);
         });
     }
     void add(const Versioned& owner) {

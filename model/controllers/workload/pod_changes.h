@@ -9,9 +9,6 @@ namespace maqueta::controllers {
 struct PodOwners {
     api::Kind kind = api::Kind::Other;
     Loop loop = Loop::Count;
-    // Whether the selector of a workload matches these labels; an empty selector matches none.
-    bool (*selects)(const api::Object& owner, const api::StringMap& labels) = nullptr;
-    std::int32_t (*minReadySeconds)(const api::Object& owner) = nullptr;
     // How long changes of pods and of the status wait, to be looked at together.
     sim::Duration delay{};
 };

@@ -1,13 +1,10 @@
 #include "controllers/workload/replica_set.h"
 
-#include "api/codec/typed.h"
-#include "api/kinds/replica_set.h"
-#include "api/selectors/selector_json.h"
+#include "api/kinds/workloads/apps.h"
 #include "controllers/loop/condition_of.h"
 #include "controllers/loop/requests.h"
 #include "controllers/loop/step.h"
 #include "controllers/workload/claim.h"
-#include "controllers/workload/kept_workload.h"
 #include "controllers/workload/pod_changes.h"
 #include "controllers/workload/pod_control.h"
 #include "controllers/workload/pods.h"
@@ -40,48 +37,15 @@ Replicated readReplicated(const Versioned& object) {
     if (const auto* rs = api::objectCast<ReplicaSet>(object.object))
         return {object,       rs->replicas,    rs->minReadySeconds,
                 rs->selector, rs->podTemplate, rs->status};
-    const base::Json& spec = specOf(*object.object);
-    const base::Json& status = controllers::statusOf(*object.object);
-    const auto number = [&status](const char* name) {
-        return static_cast<std::int32_t>(api::numberMember(&status, name, 0));
-    };
-    Replicated set{object,
-                   static_cast<std::int32_t>(api::numberMember(&spec, "replicas", 1)),
-                   minReadySecondsOf(*object.object),
-                   selectorOf(*object.object).value_or(api::LabelSelector()),
-                   templateOf(*object.object),
-                   {}};
-    set.status.replicas = number("replicas");
-    set.status.fullyLabeledReplicas = number("fullyLabeledReplicas");
-    set.status.readyReplicas = number("readyReplicas");
-    set.status.availableReplicas = number("availableReplicas");
-    set.status.observedGeneration = api::numberMember(&status, "observedGeneration", 0);
-    if (const base::Json* conditions = api::member(&status, "conditions"))
-        api::codec::readInto(*conditions, set.status.conditions);
-    return set;
+    const auto [spec, status] = api::readReplicationController(*object.object);
+    return {
+        object, spec.replicas, spec.minReadySeconds, {spec.selector, {}}, spec.podTemplate.parse(),
+        status};
 }
 
-base::Json toJson(const SetStatus& status) {
-    base::Json json{{"replicas", status.replicas}};
-    putNumber(json, "fullyLabeledReplicas", status.fullyLabeledReplicas);
-    putNumber(json, "readyReplicas", status.readyReplicas);
-    putNumber(json, "availableReplicas", status.availableReplicas);
-    putNumber(json, "observedGeneration", status.observedGeneration);
-    if (!status.conditions->empty()) json["conditions"] = api::codec::treeOf(status.conditions);
-    return json;
-}
-
-bool selectsPods(const api::Object& object, const api::StringMap& labels) {
-    const api::LabelSelector& selector = static_cast<const ReplicaSet&>(object).selector;
-    return !selector.empty() && selector.matches(labels);
-}
-std::int32_t readySeconds(const api::Object& object) {
-    return static_cast<const ReplicaSet&>(object).minReadySeconds;
-}
-
-constexpr PodOwners replicaSets{Kind::ReplicaSet, Loop::ReplicaSet, selectsPods, readySeconds};
-constexpr PodOwners replicationControllers{Kind::ReplicationController, Loop::ReplicationController,
-                                           selects, minReadySecondsOf};
+constexpr PodOwners replicaSets{Kind::ReplicaSet, Loop::ReplicaSet};
+constexpr PodOwners replicationControllers{Kind::ReplicationController,
+                                           Loop::ReplicationController};
 
 // What was done about the number of pods, and of which sort it was.
 struct Managed {
@@ -189,8 +153,9 @@ base::Ref<api::Object> withStatus(const api::Object& object, const SetStatus& st
         static_cast<ReplicaSet&>(*next).status = status;
         return next;
     }
-    base::Json content = contentOf(object);
-    content["status"] = toJson(status);
+    base::Json content = object.rest ? object.rest->value : base::Json::object();
+    content["status"] = api::codec::structToJson(status);
+    content["status"]["replicas"] = status.replicas; // Go prints it also when it is 0.
     next->rest = base::shareJson(std::move(content));
     return next;
 }

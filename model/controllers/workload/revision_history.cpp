@@ -2,11 +2,9 @@
 
 #include "api/kinds/kept.h"
 #include "api/schema/tree.h"
-#include "api/selectors/selector_json.h"
 #include "base/hash.h"
 #include "controllers/loop/requests.h"
 #include "controllers/workload/claim.h"
-#include "controllers/workload/kept_workload.h"
 #include "controllers/workload/pods.h"
 #include "controllers/workload/rollout.h"
 
@@ -20,19 +18,18 @@ using api::Versioned;
 using base::Json;
 
 std::int64_t numberOf(const Versioned& revision) {
-    return api::numberMember(&contentOf(*revision.object), "revision", 0);
+    return api::readControllerRevision(*revision.object).revision;
 }
 
 const Json& dataOf(const Versioned& revision) {
     static const Json nothing;
-    const Json* data = api::member(&contentOf(*revision.object), "data");
+    const Json* data = api::readControllerRevision(*revision.object).data.json;
     return data ? *data : nothing;
 }
 
 // A patch that puts this template in the place of another.
-Json dataFor(const api::Object& owner) {
-    const Json* podTemplate = api::member(&specOf(owner), "template");
-    Json data = podTemplate ? *podTemplate : Json::object();
+Json dataFor(api::UnparsedTemplate podTemplate) {
+    Json data = podTemplate.json ? *podTemplate.json : Json::object();
     data["$patch"] = "replace";
     return {{"spec", {{"template", std::move(data)}}}};
 }
@@ -45,13 +42,11 @@ std::string hashOf(const Json& data, std::int64_t collisions) {
 
 } // namespace
 
-sim::Cow<api::PodTemplate> templateOfRevision(const api::Object& revision) {
-    const Json* data = api::member(&contentOf(revision), "data");
-    const Json* podTemplate = api::member(api::member(data, "spec"), "template");
-    if (!podTemplate) return {};
-    Json plain = *podTemplate;
+sim::Cow<api::PodTemplate> templateOfRevision(const Versioned& revision) {
+    Json plain = api::codec::follow(dataOf(revision), "spec.template");
+    if (!plain.is_object()) return {};
     plain.erase("$patch");
-    return readTemplate(plain);
+    return api::UnparsedTemplate{{&plain}}.parse();
 }
 
 Versioned RevisionHistory::named(std::string_view name) const {
@@ -61,7 +56,6 @@ Versioned RevisionHistory::named(std::string_view name) const {
 }
 
 Outcome RevisionHistory::find(const api::LabelSelector& selector) {
-    collisions_ = api::numberMember(&statusOf(*owner_.object), "collisionCount", 0);
     Claimed claimed;
     if (const Outcome o = claim(sync_, *owner_.object, selector, Kind::ControllerRevision, claimed);
         o != Outcome::Done)
@@ -72,7 +66,7 @@ Outcome RevisionHistory::find(const api::LabelSelector& selector) {
         return wholeSeconds(a->meta.creationTime) < wholeSeconds(b->meta.creationTime);
     });
     const std::int64_t next = all_.empty() ? 1 : numberOf(all_.back()) + 1;
-    const Json data = dataFor(*owner_.object);
+    const Json data = dataFor(template_);
     auto equal = std::find_if(all_.rbegin(), all_.rend(),
                               [&](const Versioned& r) { return dataOf(r) == data; });
     // Older versions of this program stored a template as it was spelled. It is the same one.
@@ -92,7 +86,7 @@ Outcome RevisionHistory::find(const api::LabelSelector& selector) {
 
 Outcome RevisionHistory::create(std::int64_t number, const Json& data) {
     const api::Object& owner = *owner_.object;
-    const sim::Cow<api::PodTemplate> podTemplate = templateOf(owner);
+    const sim::Cow<api::PodTemplate> podTemplate = template_.parse();
     while (true) {
         const std::string hash = hashOf(data, collisions_);
         base::Ref<api::Kept> revision(new api::Kept(Kind::ControllerRevision));

@@ -2,7 +2,7 @@
 // (pkg/controller/history/controller_history.go).
 #pragma once
 
-#include "api/kinds/pod.h"
+#include "api/kinds/workloads/apps.h"
 #include "controllers/loop/kept.h"
 
 #include <vector>
@@ -12,8 +12,13 @@ namespace maqueta::controllers {
 class RevisionHistory {
 public:
     // `hashLabel`: where a revision says its hash.
-    RevisionHistory(Sync& sync, const api::Versioned& owner, std::string_view hashLabel)
-        : sync_(sync), owner_(owner), hashLabel_(hashLabel) {}
+    RevisionHistory(Sync& sync, const api::Versioned& owner, api::UnparsedTemplate podTemplate,
+                    std::int64_t collisionCount, std::string_view hashLabel)
+        : sync_(sync)
+        , owner_(owner)
+        , template_(podTemplate)
+        , collisions_(collisionCount)
+        , hashLabel_(hashLabel) {}
 
     // Finds the owner's revisions, and the one of its template: made when there is none, and with
     // the highest number when an older template came back.
@@ -43,13 +48,14 @@ private:
 
     Sync& sync_;
     const api::Versioned& owner_;
+    api::UnparsedTemplate template_;
+    std::int64_t collisions_;
     std::string_view hashLabel_;
     std::vector<api::Versioned> all_;
     api::Versioned newest_;
-    std::int64_t collisions_ = 0;
 };
 
 // The template that a revision holds.
-sim::Cow<api::PodTemplate> templateOfRevision(const api::Object& revision);
+sim::Cow<api::PodTemplate> templateOfRevision(const api::Versioned& revision);
 
 } // namespace maqueta::controllers

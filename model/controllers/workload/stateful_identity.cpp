@@ -2,8 +2,6 @@
 
 #include "api/codec/codec.h"
 #include "api/names.h"
-#include "api/selectors/selector_json.h"
-#include "controllers/workload/kept_workload.h"
 #include "controllers/workload/pods.h"
 
 #include <algorithm>
@@ -12,38 +10,27 @@
 namespace maqueta::controllers {
 namespace {
 
+using api::ClaimTemplate;
 using api::Text;
 using base::Json;
 
-const Json& claimTemplates(const api::Object& set) {
-    static const Json none = Json::array();
-    const Json* list = api::member(&specOf(set), "volumeClaimTemplates");
-    return list && list->is_array() ? *list : none;
-}
-
-Text templateName(const Json& claim) {
-    return api::textMember(api::member(&claim, "metadata"), "name");
-}
-
-Text claimName(const api::Object& set, const Json& claim, std::int64_t ordinal) {
-    return templateName(claim) + "-" + podName(set, ordinal);
-}
-
-Json volumeOf(const api::Object& set, const Json& claim, std::int64_t ordinal) {
-    return {{"name", templateName(claim).view()},
-            {"persistentVolumeClaim", {{"claimName", claimName(set, claim, ordinal).view()}}}};
+Json volumeOf(const api::Object& set, const ClaimTemplate& claim, std::int64_t ordinal) {
+    return {{"name", claim.name.view()},
+            {"persistentVolumeClaim", {{"claimName", claim.name + "-" + podName(set, ordinal)}}}};
 }
 
 // Volumes of the template that a claim's name hides are left out.
-Json volumesOf(const api::Object& set, const Json& before, std::int64_t ordinal) {
+Json volumesOf(const api::Object& set, const api::StatefulSetSpec& spec, const Json& before,
+               std::int64_t ordinal) {
     Json volumes = Json::array();
-    for (const Json& claim : claimTemplates(set)) volumes.push_back(volumeOf(set, claim, ordinal));
+    for (const ClaimTemplate& claim : spec.volumeClaimTemplates)
+        volumes.push_back(volumeOf(set, claim, ordinal));
     if (!before.is_array()) return volumes;
     for (const Json& volume : before) {
-        const Text name = api::textMember(&volume, "name");
+        const Text name = api::codec::textAt(volume, "name");
         const bool hidden =
-            std::any_of(claimTemplates(set).begin(), claimTemplates(set).end(),
-                        [&](const Json& claim) { return templateName(claim) == name; });
+            std::ranges::any_of(spec.volumeClaimTemplates,
+                                [&](const ClaimTemplate& claim) { return claim.name == name; });
         if (!hidden) volumes.push_back(volume);
     }
     return volumes;
@@ -71,57 +58,60 @@ Text podName(const api::Object& set, std::int64_t ordinal) {
     return set.meta.name + "-" + std::to_string(ordinal);
 }
 
-void giveIdentity(const api::Object& set, api::Pod& pod, std::int64_t ordinal) {
+void giveIdentity(const api::Object& set, const api::StatefulSetSpec& spec, api::Pod& pod,
+                  std::int64_t ordinal) {
     pod.meta.name = podName(set, ordinal);
     pod.meta.labels.set(podNameLabel, pod.meta.name);
     pod.meta.labels.set(podIndexLabel, std::to_string(ordinal));
-    if (claimTemplates(set).empty()) return;
-    api::PodSpec spec = *pod.spec;
-    Json rest = spec.rest ? spec.rest->value : Json::object();
-    rest["volumes"] = volumesOf(set, rest.value("volumes", Json()), ordinal);
-    spec.rest = base::shareJson(std::move(rest));
-    pod.spec = sim::Cow<api::PodSpec>(std::move(spec));
+    if (spec.volumeClaimTemplates.empty()) return;
+    api::PodSpec podSpec = *pod.spec;
+    Json rest = podSpec.rest ? podSpec.rest->value : Json::object();
+    rest["volumes"] = volumesOf(set, spec, rest.value("volumes", Json()), ordinal);
+    podSpec.rest = base::shareJson(std::move(rest));
+    pod.spec = sim::Cow<api::PodSpec>(std::move(podSpec));
 }
 
-bool hasIdentity(const api::Object& set, const api::Pod& pod, std::int64_t ordinal) {
+bool hasIdentity(const api::Object& set, const api::StatefulSetSpec& spec, const api::Pod& pod,
+                 std::int64_t ordinal) {
     const Text* name = pod.meta.labels.find(podNameLabel);
     const Text* index = pod.meta.labels.find(podIndexLabel);
     if (!name || *name != podName(set, ordinal) || !index || *index != std::to_string(ordinal))
         return false;
-    const Json* rest = pod.spec->rest ? &pod.spec->rest->value : nullptr;
-    const Json* volumes = api::member(rest, "volumes");
-    const auto mounts = [&](const Json& claim) {
+    const auto mounts = [&](const ClaimTemplate& claim) {
+        if (!pod.spec->rest) return false;
+        const Json& volumes = api::codec::at(pod.spec->rest->value, "volumes");
         const Json wanted = volumeOf(set, claim, ordinal);
-        return volumes && std::find(volumes->begin(), volumes->end(), wanted) != volumes->end();
+        return std::find(volumes.begin(), volumes.end(), wanted) != volumes.end();
     };
-    return std::all_of(claimTemplates(set).begin(), claimTemplates(set).end(), mounts);
+    return std::ranges::all_of(spec.volumeClaimTemplates, mounts);
 }
 
-base::Ref<api::Pod> statefulPod(const api::Object& set, const api::PodTemplate& podTemplate,
-                                std::int64_t ordinal, std::string_view revision) {
+base::Ref<api::Pod> statefulPod(const api::Object& set, const api::StatefulSetSpec& spec,
+                                const api::PodTemplate& podTemplate, std::int64_t ordinal,
+                                std::string_view revision) {
     base::Ref<api::Pod> pod = podFromTemplate(podTemplate, set);
-    api::PodSpec spec = *pod->spec;
-    Json rest = spec.rest ? spec.rest->value : Json::object();
+    api::PodSpec podSpec = *pod->spec;
+    Json rest = podSpec.rest ? podSpec.rest->value : Json::object();
     rest["hostname"] = podName(set, ordinal).view();
-    if (const Text service = api::textMember(&specOf(set), "serviceName"); !service.empty())
-        rest["subdomain"] = service.view();
-    spec.rest = base::shareJson(std::move(rest));
-    pod->spec = sim::Cow<api::PodSpec>(std::move(spec));
-    giveIdentity(set, *pod, ordinal);
+    if (!spec.serviceName.empty()) rest["subdomain"] = spec.serviceName.view();
+    podSpec.rest = base::shareJson(std::move(rest));
+    pod->spec = sim::Cow<api::PodSpec>(std::move(podSpec));
+    giveIdentity(set, spec, *pod, ordinal);
     pod->meta.labels.set(api::names::labelRevisionHash, revision);
     return pod;
 }
 
-std::vector<Text> claimPrefixes(const api::Object& set) {
+std::vector<Text> claimPrefixes(const api::Object& set, const api::StatefulSetSpec& spec) {
     std::vector<Text> prefixes;
-    for (const Json& claim : claimTemplates(set))
+    for (const ClaimTemplate& claim : spec.volumeClaimTemplates)
         prefixes.emplace_back(
-            templateName(claim).str().append("-").append(set.meta.name.view()).append("-"));
+            claim.name.str().append("-").append(set.meta.name.view()).append("-"));
     return prefixes;
 }
 
-base::Ref<api::Object> claimFromTemplate(const api::Object& set, std::size_t nth) {
-    Json json = claimTemplates(set)[nth];
+base::Ref<api::Object> claimFromTemplate(const api::Object& set, const api::StatefulSetSpec& spec,
+                                         std::size_t nth) {
+    Json json = *spec.volumeClaimTemplates[nth].json;
     if (!json.is_object()) return nullptr;
     json["apiVersion"] = "v1";
     json["kind"] = "PersistentVolumeClaim";
@@ -130,8 +120,9 @@ base::Ref<api::Object> claimFromTemplate(const api::Object& set, std::size_t nth
     if (!decoded) return nullptr;
     base::Ref<api::Object> claim = (*decoded)->copy();
     claim->meta.ns = set.meta.ns;
-    if (const auto selector = selectorOf(set))
-        for (const auto& [name, value] : selector->matchLabels) claim->meta.labels.set(name, value);
+    if (spec.selector)
+        for (const auto& [name, value] : spec.selector->matchLabels)
+            claim->meta.labels.set(name, value);
     return claim;
 }
 

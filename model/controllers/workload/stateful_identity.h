@@ -2,8 +2,7 @@
 // its claims (pkg/controller/statefulset/stateful_set_utils.go).
 #pragma once
 
-#include "api/kinds/pod.h"
-#include "base/json.h"
+#include "api/kinds/workloads/apps.h"
 
 #include <optional>
 #include <vector>
@@ -20,15 +19,19 @@ bool isNamedAfter(const api::Object& set, const api::Object& pod);
 api::Text podName(const api::Object& set, std::int64_t ordinal);
 
 // The pod of that place, from this revision's template.
-base::Ref<api::Pod> statefulPod(const api::Object& set, const api::PodTemplate& podTemplate,
-                                std::int64_t ordinal, std::string_view revision);
+base::Ref<api::Pod> statefulPod(const api::Object& set, const api::StatefulSetSpec& spec,
+                                const api::PodTemplate& podTemplate, std::int64_t ordinal,
+                                std::string_view revision);
 // Name, labels and claims are as the set gives them.
-bool hasIdentity(const api::Object& set, const api::Pod& pod, std::int64_t ordinal);
-void giveIdentity(const api::Object& set, api::Pod& pod, std::int64_t ordinal);
+bool hasIdentity(const api::Object& set, const api::StatefulSetSpec& spec, const api::Pod& pod,
+                 std::int64_t ordinal);
+void giveIdentity(const api::Object& set, const api::StatefulSetSpec& spec, api::Pod& pod,
+                  std::int64_t ordinal);
 
 // "data-db-" for each claim template: with an ordinal that is the name of a claim.
-std::vector<api::Text> claimPrefixes(const api::Object& set);
+std::vector<api::Text> claimPrefixes(const api::Object& set, const api::StatefulSetSpec& spec);
 // A claim from the nth template, still without its name; nullptr when the template is no claim.
-base::Ref<api::Object> claimFromTemplate(const api::Object& set, std::size_t nth);
+base::Ref<api::Object> claimFromTemplate(const api::Object& set, const api::StatefulSetSpec& spec,
+                                         std::size_t nth);
 
 } // namespace maqueta::controllers

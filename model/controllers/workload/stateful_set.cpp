@@ -1,11 +1,10 @@
 #include "controllers/workload/stateful_set.h"
 
-#include "api/selectors/selector_json.h"
 #include "base/hash.h"
+#include "controllers/loop/kept.h"
 #include "controllers/loop/requests.h"
 #include "controllers/loop/step.h"
 #include "controllers/workload/claim.h"
-#include "controllers/workload/kept_workload.h"
 #include "controllers/workload/pod_changes.h"
 #include "controllers/workload/pods.h"
 #include "controllers/workload/revision_history.h"
@@ -18,15 +17,11 @@ namespace maqueta::controllers {
 namespace {
 
 using api::Kind;
-using api::member;
-using api::numberMember;
 using api::Pod;
 using api::PodPhase;
-using api::textMember;
 using api::Versioned;
-using base::Json;
 
-constexpr PodOwners statefulSets{Kind::StatefulSet, Loop::StatefulSet, selects, minReadySecondsOf};
+constexpr PodOwners statefulSets{Kind::StatefulSet, Loop::StatefulSet};
 
 // stateful_set_control.go, MaxBatchSize
 constexpr std::size_t largestBatch = 500;
@@ -52,34 +47,30 @@ struct Replica {
 // replicas are asked for, and reads no pod that needs nothing.
 class StatefulSync {
 public:
-    StatefulSync(Sync& sync, const Versioned& object)
+    StatefulSync(Sync& sync, const Versioned& object, const api::StatefulSet& set)
         : sync_(sync)
         , object_(object)
         , set_(*object.object)
-        , spec_(specOf(set_))
-        , history_(sync, object, "controller.kubernetes.io/hash") {
-        replicas_ = numberMember(&spec_, "replicas", 1);
-        start_ = numberMember(member(&spec_, "ordinals"), "start", 0);
-        minReady_ = minReadySecondsOf(set_);
-        ordered_ = textMember(&spec_, "podManagementPolicy") != "Parallel";
-        const Json* retention = member(&spec_, "persistentVolumeClaimRetentionPolicy");
-        if (textMember(retention, "whenDeleted") == "Delete")
-            setAsOwner_ = controllerReference(set_);
-        deleteWhenScaled_ = textMember(retention, "whenScaled") == "Delete";
-        claimPrefixes_ = claimPrefixes(set_);
+        , spec_(set.spec)
+        , before_(set.status)
+        , history_(sync, object, spec_.podTemplate, before_.collisionCount,
+                   "controller.kubernetes.io/hash")
+        , ordered_(spec_.podManagementPolicy != "Parallel")
+        , claimPrefixes_(claimPrefixes(set_, spec_)) {
+        if (spec_.whenDeleted == "Delete") setAsOwner_ = controllerReference(set_);
         identity_ = base::hashBytes(set_.meta.name);
         for (const Text& prefix : claimPrefixes_) identity_ = base::hashBytes(prefix, identity_);
     }
 
     Outcome run() {
-        const auto selector = selectorOf(set_);
+        const auto& selector = spec_.selector;
         if (!selector || selector->empty()) return Outcome::Done;
         const ClaimRules rules{.finishedToo = true, .fits = isNamedAfter};
         if (const Outcome o = claim(sync_, set_, *selector, Kind::Pod, claimed_, rules);
             o != Outcome::Done)
             return o;
         if (const Outcome o = history_.find(*selector); o != Outcome::Done) return o;
-        current_ = history_.named(textMember(&statusOf(set_), "currentRevision"));
+        current_ = history_.named(before_.currentRevision);
         if (!current_) current_ = history_.newest();
         sortPods();
 
@@ -102,11 +93,13 @@ private:
 
     bool available(const Owned& pod) const {
         return isReady(pod) &&
-               (minReady_ == 0 || isAvailable(pod.object.as<Pod>(), minReady_, sync_.now()));
+               (spec_.minReadySeconds == 0 ||
+                isAvailable(pod.object.as<Pod>(), spec_.minReadySeconds, sync_.now()));
     }
     const Text& newest() const { return history_.newest()->meta.name; }
     bool isCondemned(const Replica& replica) const {
-        return replica.ordinal < start_ || replica.ordinal >= start_ + replicas_;
+        return replica.ordinal < spec_.ordinalsStart ||
+               replica.ordinal >= spec_.ordinalsStart + spec_.replicas;
     }
 
     void sortPods() {
@@ -163,11 +156,12 @@ private:
     }
 
     Outcome work() {
-        Next next = inBatches(static_cast<std::size_t>(std::max<std::int64_t>(replicas_, 0)),
-                              [&](std::size_t first, std::size_t count) {
-                                  return tend(start_ + static_cast<std::int64_t>(first),
-                                              static_cast<std::int64_t>(count));
-                              });
+        Next next =
+            inBatches(static_cast<std::size_t>(std::max<std::int64_t>(spec_.replicas, 0)),
+                      [&](std::size_t first, std::size_t count) {
+                          return tend(spec_.ordinalsStart + static_cast<std::int64_t>(first),
+                                      static_cast<std::int64_t>(count));
+                      });
         for (const Replica& replica : condemned_)
             if (next == Next::Go) next = keepClaims(replica);
         if (next == Next::Go)
@@ -219,7 +213,7 @@ private:
     Next create(const std::vector<std::int64_t>& ordinals) {
         const auto answers = sync_.askAll(ordinals.size(), [&](std::size_t i) {
             const Versioned& revision = isOfCurrent(ordinals[i]) ? current_ : history_.newest();
-            return createRequest(statefulPod(set_, *templateOfRevision(*revision.object),
+            return createRequest(statefulPod(set_, spec_, *templateOfRevision(revision),
                                              ordinals[i], revision->meta.name));
         });
         if (!answers) return Next::Waiting;
@@ -239,11 +233,10 @@ private:
 
     // While templates change, the places that were not reached yet get pods of the old one.
     bool isOfCurrent(std::int64_t ordinal) const {
-        const Json* strategy = member(&spec_, "updateStrategy");
-        if (const Json* rolling = member(strategy, "rollingUpdate"))
-            return ordinal < start_ + numberMember(rolling, "partition", 0);
-        return textMember(strategy, "type") != "OnDelete" &&
-               ordinal < start_ + numberMember(&statusOf(set_), "currentReplicas", 0);
+        if (spec_.rollingUpdate)
+            return ordinal < spec_.ordinalsStart + spec_.rollingUpdate->partition;
+        return spec_.updateStrategy != "OnDelete" &&
+               ordinal < spec_.ordinalsStart + before_.currentReplicas;
     }
 
     Next remove(const std::vector<const Owned*>& pods) {
@@ -293,7 +286,7 @@ private:
             std::vector<std::int64_t> missing;
             for (const std::int64_t ordinal : ordinals)
                 if (!findClaim(nth, ordinal)) missing.push_back(ordinal);
-            const auto pattern = missing.empty() ? nullptr : claimFromTemplate(set_, nth);
+            const auto pattern = missing.empty() ? nullptr : claimFromTemplate(set_, spec_, nth);
             if (!pattern) continue;
             if (setAsOwner_) pattern->meta.owners.write().push_back(*setAsOwner_);
             const auto answers = sync_.askAll(missing.size(), [&](std::size_t i) {
@@ -326,7 +319,8 @@ private:
     }
 
     bool isIdentified(const Owned& pod) const {
-        if (pod.identifiedBy != identity_ && hasIdentity(set_, pod.object.as<Pod>(), pod.ordinal))
+        if (pod.identifiedBy != identity_ &&
+            hasIdentity(set_, spec_, pod.object.as<Pod>(), pod.ordinal))
             pod.identifiedBy = identity_;
         return pod.identifiedBy == identity_;
     }
@@ -336,7 +330,7 @@ private:
         const Versioned& there = replica.pod->object;
         const Answer* answer = sync_.ask([&] {
             base::Ref<Pod> pod = api::mutableCopy(there.as<Pod>());
-            giveIdentity(set_, *pod, replica.ordinal);
+            giveIdentity(set_, spec_, *pod, replica.ordinal);
             return updateRequest(pod, there.resourceVersion);
         });
         if (!answer) return Next::Waiting;
@@ -349,7 +343,7 @@ private:
     std::vector<api::OwnerReference> ownersWanted(const api::Object& claim,
                                                   const Replica& replica) const {
         std::vector<api::OwnerReference> owners;
-        if (deleteWhenScaled_ && isCondemned(replica))
+        if (spec_.whenScaled == "Delete" && isCondemned(replica))
             owners.push_back(controllerReference(*replica.pod->object.object));
         else if (setAsOwner_)
             owners.push_back(*setAsOwner_);
@@ -388,12 +382,11 @@ private:
 
     // Replaces the last pod that is of another template, once all behind it are healthy.
     Outcome rollOut() {
-        const Json* strategy = member(&spec_, "updateStrategy");
-        if (textMember(strategy, "type") == "OnDelete") return Outcome::Done;
-        const std::int64_t least = numberMember(member(strategy, "rollingUpdate"), "partition", 0);
+        if (spec_.updateStrategy == "OnDelete") return Outcome::Done;
+        const std::int64_t partition = spec_.rollingUpdate ? spec_.rollingUpdate->partition : 0;
         auto replica = wanted_.rbegin();
-        for (std::int64_t place = replicas_ - 1; place >= least; --place, ++replica) {
-            if (replica == wanted_.rend() || replica->ordinal != start_ + place) break;
+        for (std::int64_t place = spec_.replicas - 1; place >= partition; --place, ++replica) {
+            if (replica == wanted_.rend() || replica->ordinal != spec_.ordinalsStart + place) break;
             const Owned& pod = *replica->pod;
             if (pod.revision != newest() && !pod.terminating) {
                 deleted_ = &pod;
@@ -405,43 +398,39 @@ private:
     }
 
     Outcome writeStatus() {
-        std::int64_t all = 0, ready = 0, availables = 0, current = 0, updated = 0;
+        api::StatefulSetStatus status;
+        status.observedGeneration = set_.meta.generation;
+        status.collisionCount = history_.collisions();
+        status.currentRevision = current_->meta.name;
+        status.updateRevision = newest();
+        status.conditions = before_.conditions;
         for (const auto* list : {&wanted_, &condemned_})
             for (const Replica& replica : *list) {
                 const Owned& pod = *replica.pod;
-                ++all;
-                ready += isReady(pod);
-                availables += available(pod);
+                ++status.replicas;
+                status.readyReplicas += isReady(pod);
+                status.availableReplicas += available(pod);
                 if (pod.terminating) continue;
-                current += pod.revision == current_->meta.name && &pod != deleted_;
-                updated += pod.revision == newest();
+                status.currentReplicas += pod.revision == current_->meta.name && &pod != deleted_;
+                status.updatedReplicas += pod.revision == newest();
             }
-        Text currentRevision = current_->meta.name;
-        const bool rolling = textMember(member(&spec_, "updateStrategy"), "type") != "OnDelete";
-        if (rolling && updated == replicas_ && ready == replicas_ && all == replicas_) {
-            current = updated;
-            currentRevision = newest();
+        if (spec_.updateStrategy != "OnDelete" && status.updatedReplicas == spec_.replicas &&
+            status.readyReplicas == spec_.replicas && status.replicas == spec_.replicas) {
+            status.currentReplicas = status.updatedReplicas;
+            status.currentRevision = newest();
         }
-        Json status{{"replicas", all}, {"availableReplicas", availables}};
-        status["observedGeneration"] = set_.meta.generation;
-        putNumber(status, "readyReplicas", ready);
-        putNumber(status, "currentReplicas", current);
-        putNumber(status, "updatedReplicas", updated);
-        status["currentRevision"] = currentRevision.view();
-        status["updateRevision"] = newest().view();
-        status["collisionCount"] = history_.collisions();
-        if (const Json* conditions = member(&statusOf(set_), "conditions"))
-            status["conditions"] = *conditions;
-        const Written written = controllers::writeStatus(sync_, object_, std::move(status));
+        const Written written =
+            controllers::writeStatus(sync_, object_, api::codec::structToJson(status));
         // A pod becomes available without an event: look again then.
-        if (written.outcome == Outcome::Done && minReady_ > 0 && availables != replicas_ &&
-            sync_.live())
-            sync_.step().addAfter(Loop::StatefulSet, sync_.key(), sim::seconds(minReady_));
+        if (written.outcome == Outcome::Done && spec_.minReadySeconds > 0 &&
+            status.availableReplicas != spec_.replicas && sync_.live())
+            sync_.step().addAfter(Loop::StatefulSet, sync_.key(),
+                                  sim::seconds(spec_.minReadySeconds));
         return written.outcome;
     }
 
     Outcome forgetRevisions() {
-        const std::int64_t limit = numberMember(&spec_, "revisionHistoryLimit", 10);
+        const std::int64_t limit = spec_.revisionHistoryLimit;
         if (std::ssize(history_.all()) <= limit) return Outcome::Done;
         std::set<Text> used{current_->meta.name, newest()};
         for (const Owned* pod : claimed_.all()) used.insert(pod->revision);
@@ -454,15 +443,12 @@ private:
     Sync& sync_;
     const Versioned& object_;
     const api::Object& set_;
-    const Json& spec_;
+    const api::StatefulSetSpec& spec_;
+    const api::StatefulSetStatus& before_;
     RevisionHistory history_;
     Versioned current_;
-    std::int64_t replicas_ = 1;
-    std::int64_t start_ = 0;
-    std::int32_t minReady_ = 0;
-    bool ordered_ = true;
+    const bool ordered_;
     std::optional<api::OwnerReference> setAsOwner_; // when its claims go with it
-    bool deleteWhenScaled_ = false;
     std::vector<Text> claimPrefixes_;
     std::uint64_t identity_ = 0; // the digest of all that hasIdentity() reads from the set
     Claimed claimed_;
@@ -481,7 +467,8 @@ void onChangeForStatefulSets(Step& step, Kind kind, const Versioned& before, con
 
 Outcome reconcileStatefulSet(Sync& sync) {
     const Versioned found = sync.seen().find(Kind::StatefulSet, sync.key().ns, sync.key().name);
-    return found ? StatefulSync(sync, found).run() : Outcome::Done;
+    return found ? StatefulSync(sync, found, api::readStatefulSet(*found.object)).run()
+                 : Outcome::Done;
 }
 
 } // namespace maqueta::controllers
