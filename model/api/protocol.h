@@ -66,7 +66,7 @@ struct Request : base::RefCounted {
     Text userAgent; // "kube-scheduler", "kubelet", "kubectl", "deployment-controller"
     FieldValidation fieldValidation = FieldValidation::Warn;
     // Who is to own the fields that are written. Without one nobody notes whose they are, unless
-    // somebody did so before (managed_fields.h).
+    // somebody did so before (managed_fields/managers.h).
     Text fieldManager;
     bool force = false; // Apply: takes fields that others own
     // Kind::Other: the custom resource's apiVersion and kind. The server adds the plural that its

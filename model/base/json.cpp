@@ -466,7 +466,7 @@ std::string excerpt(std::string_view text) {
     return out;
 }
 
-Result<Json> parseJson(std::string_view text, const std::string& file, LineTable* lines) {
+Result<Json> parseJson(std::string_view text, const std::string& file, Places* lines) {
     std::string storage;
     text = asUtf8(text, storage);
     if (const Status readable = checkText(text, file); !readable) return readable.error();
@@ -475,7 +475,7 @@ Result<Json> parseJson(std::string_view text, const std::string& file, LineTable
     if (lines) reader.setPlaces(&builder);
     Json out;
     if (!reader.readAll(out)) return reader.error();
-    if (lines) *lines = std::move(builder).finish().toLineTable();
+    if (lines) *lines = std::move(builder).finish();
     return out;
 }
 

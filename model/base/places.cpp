@@ -116,26 +116,6 @@ TextPlace Places::find(std::string_view pointer) const {
     return below.node == part.root_ ? node.place : part.data_->nodes[below.node].place;
 }
 
-LineTable Places::toLineTable() const {
-    LineTable::Builder builder;
-    std::vector<std::uint32_t> open; // the nodes around the next one
-    const std::vector<Node>& nodes = data_->nodes;
-    const auto closeUpTo = [&](std::uint32_t next) {
-        for (; !open.empty() && nodes[open.back()].end <= next; open.pop_back())
-            builder.end(open.back());
-    };
-    for (std::uint32_t i = 0; i < nodes.size(); ++i) {
-        closeUpTo(i);
-        const Node& node = nodes[i];
-        const std::string_view key = std::string_view(data_->keys).substr(node.keyAt, node.keySize);
-        open.push_back(node.inList    ? builder.beginItem(node.place)
-                       : open.empty() ? builder.beginRoot(node.place)
-                                      : builder.beginMember(key, node.place));
-    }
-    closeUpTo(static_cast<std::uint32_t>(nodes.size()));
-    return std::move(builder).finish();
-}
-
 Places Places::under(std::string_view pointer) const {
     if (!data_) return {};
     const Found found = locate(pointer);

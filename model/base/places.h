@@ -5,7 +5,6 @@
 // thread. Finding an item of a long list takes no longer than finding one of a short one.
 #pragma once
 
-#include "base/line_table.h"
 #include "base/utf8.h"
 
 #include <cstdint>
@@ -35,9 +34,6 @@ public:
     Places under(std::string_view pointer) const;
 
     bool empty() const { return !data_; }
-
-    // The same as parseJson() gives it. Of a table without closed parts.
-    LineTable toLineTable() const;
 
 private:
     // In the order of the text. The parts of a node follow it, up to end.

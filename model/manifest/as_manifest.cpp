@@ -1,6 +1,6 @@
 #include "manifest/as_manifest.h"
 
-#include "api/admission/admission.h"
+#include "api/admission/options.h"
 #include "api/codec/codec.h"
 #include "api/codec/parts.h"
 #include "api/names.h"
@@ -48,7 +48,7 @@ std::optional<Json> askedSpec(const Json& object) {
     return (*said)["spec"];
 }
 
-// Without what the Scheduler and admission (api/admission/admission.h) wrote into a pod's spec and
+// Without what the Scheduler and admission (api/admission/) wrote into a pod's spec and
 // nobody had asked for. Where nobody knows what was asked for, what looks like theirs is.
 void forgetAdmission(Json& spec, const std::optional<Json>& asked) {
     const auto wanted = [&](const char* field) { return asked && asked->contains(field); };
@@ -63,7 +63,7 @@ void forgetAdmission(Json& spec, const std::optional<Json>& asked) {
         spec.erase("preemptionPolicy");
     const auto tolerations = spec.find("tolerations");
     if (tolerations == spec.end() || !tolerations->is_array()) return;
-    const api::AdmissionConfig config;
+    const api::admission::Options config;
     const std::pair<std::string_view, std::int64_t> added[] = {
         {api::names::taintNotReady, config.notReadyTolerationSeconds},
         {api::names::taintUnreachable, config.unreachableTolerationSeconds}};

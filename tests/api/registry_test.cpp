@@ -19,13 +19,13 @@ constexpr std::int64_t someVersion = 100;
 
 struct Room {
     sim::Rng rng{1};
-    AdmissionMemo memo;
+    admission::PodSpecCache cache;
     RequestContext context;
 
     explicit Room(const char* name = "") {
         context.now = sim::Time{10'000'000'000};
         context.rng = &rng;
-        context.memo = &memo;
+        context.podSpecCache = &cache;
         context.ns = "default";
         context.name = name;
     }

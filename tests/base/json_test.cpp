@@ -117,7 +117,7 @@ private Q_SLOTS:
         QVERIFY(!parseJson(nested(201), "").ok());
     }
     void remembersWhereThingsStood() {
-        LineTable lines;
+        Places lines;
         QVERIFY(parseJson("{\n  \"a/b\": {\n    \"x\": [10,\n      {\"é\": 1, \"y\": 2}]\n  }\n}",
                           "", &lines)
                     .ok());
@@ -133,11 +133,11 @@ private Q_SLOTS:
         // What is missing has the place of what it is missing from.
         QCOMPARE(at(lines, "/a~1b/x/1/z/deeper"), QString("4:7"));
         QCOMPARE(at(lines, "/a~1b/x/7"), QString("3:5"));
-        const LineTable part = lines.under("/a~1b/x/1");
+        const Places part = lines.under("/a~1b/x/1");
         QCOMPARE(at(part, "/y"), QString("4:21"));
         QCOMPARE(at(part, ""), QString("4:7"));
         QCOMPARE(at(lines.under("/a~1b/none"), "/y"), QString("2:3"));
-        QCOMPARE(at(LineTable(), "/y"), QString("0:0"));
+        QCOMPARE(at(Places(), "/y"), QString("0:0"));
     }
     void aTextMayHoldSeveralValues() {
         const std::string text = "{\"a\": 1}\n{\n  \"b\": {\"c\": {\"d\": [5, 6]}}} [7]";

@@ -29,7 +29,7 @@ void require(bool holds, const char* what) {
 bool fuzzJson(std::string_view bytes) {
     base::Warnings warnings;
     static_cast<void>(base::parseJsonStream(std::make_shared<std::string>(bytes), "f", warnings));
-    base::LineTable lines;
+    base::Places lines;
     const auto tree = base::parseJson(bytes, "f", &lines);
     if (!tree) return false;
     const auto again = base::parseJson(tree->dump(), "f");

@@ -1,7 +1,7 @@
 #include "app/server/handler/leases.h"
 
+#include "api/codec/parts.h"
 #include "api/http/route.h"
-#include "api/selectors/selector_json.h"
 
 #include <algorithm>
 
@@ -11,19 +11,20 @@ namespace {
 constexpr std::int64_t usualLeaseSeconds = 15; // client-go's leader election uses it.
 constexpr std::int64_t longestLeaseSeconds = 3600;
 
-const base::Json* leaseSpecOf(const cluster::ClientRequest& write) {
-    return api::member(write.body.get(), "spec");
+const base::Json& inLease(const cluster::ClientRequest& write, const char* part) {
+    static const base::Json absent;
+    return write.body ? api::codec::at(*write.body, part) : absent;
 }
 
 std::string leaseHolderOf(const cluster::ClientRequest& write) {
-    return api::textMember(leaseSpecOf(write), "holderIdentity").str();
+    return api::codec::textAt(inLease(write, "spec"), "holderIdentity").str();
 }
 
 // "namespace/name"; empty when the request is about no Lease.
 std::string leaseNameOf(const cluster::ClientRequest& write) {
     const auto route = api::http::routeOf(api::http::parseUrl(write.path));
     if (!route || route->group != "coordination.k8s.io" || route->plural != "leases") return {};
-    const base::Text inBody = api::textMember(api::member(write.body.get(), "metadata"), "name");
+    const base::Text inBody = api::codec::textAt(inLease(write, "metadata"), "name");
     return route->ns + "/" + (route->name.empty() ? inBody.str() : route->name);
 }
 
@@ -32,14 +33,15 @@ std::string leaseNameOf(const cluster::ClientRequest& write) {
 // Whoever takes a Lease or gives it up sets acquireTime and renewTime to the same moment
 // (client-go/tools/leaderelection). A request with a session is a command that somebody typed.
 LeaseWrite leaseWriteOf(const cluster::ClientRequest& request) {
-    const base::Json* spec = leaseSpecOf(request);
-    const base::Text renewed = api::textMember(spec, "renewTime");
+    const base::Json& spec = inLease(request, "spec");
+    const base::Text renewed = api::codec::textAt(spec, "renewTime");
     if (renewed.empty() || leaseNameOf(request).empty()) return LeaseWrite::None;
     if (!request.session.empty())
-        return request.method == "PATCH" && request.body->size() == 1 && spec->size() == 1
+        return request.method == "PATCH" && request.body->size() == 1 && spec.size() == 1
                    ? LeaseWrite::Renewal
                    : LeaseWrite::None;
-    const bool claims = request.method == "POST" || renewed == api::textMember(spec, "acquireTime");
+    const bool claims =
+        request.method == "POST" || renewed == api::codec::textAt(spec, "acquireTime");
     return claims ? LeaseWrite::Claim : LeaseWrite::Renewal;
 }
 
@@ -50,7 +52,7 @@ bool renewsLease(const cluster::Intervention& act) {
 
 void UnstoredLeases::hold(const cluster::ClientRequest& write, std::int64_t now) {
     const std::int64_t seconds =
-        api::numberMember(leaseSpecOf(write), "leaseDurationSeconds", usualLeaseSeconds);
+        api::codec::numberAt(inLease(write, "spec"), "leaseDurationSeconds", usualLeaseSeconds);
     holders_[leaseNameOf(write)] = {leaseHolderOf(write),
                                     now + std::min(seconds, longestLeaseSeconds)};
 }

@@ -1,11 +1,11 @@
 #include "api/registry/registry.h"
 
-#include "api/admission/quota.h"
-#include "api/admission/service_address.h"
+#include "api/admission/chain.h"
 #include "api/codec/parts.h"
 #include "api/kinds/all.h"
 #include "api/registry/body.h"
 #include "api/registry/refusals.h"
+#include "api/registry/service_address.h"
 #include "api/registry/strategy.h"
 #include "api/validation/validation.h"
 
@@ -29,43 +29,15 @@ bool isRaw(const Object& object) {
     }
 }
 
-// What the LimitRanges of the namespace set by default. Returns whether that was anything.
-bool setLimits(const RequestContext& context, Object& object) {
-    if (!context.source || object.kind != Kind::Pod) return false;
-    bool changed = false;
-    context.source->forEach(Kind::LimitRange, object.meta.ns, [&](const Versioned& range) {
-        changed = setLimitDefaults(*range.object, static_cast<Pod&>(object)) || changed;
-    });
-    return changed;
-}
-
-std::optional<Failure> refuseBeyondLimits(const RequestContext& context, const Object& object) {
-    if (!context.source || (object.kind != Kind::Pod && object.kind != Kind::PersistentVolumeClaim))
-        return std::nullopt;
-    std::string why;
-    context.source->forEach(Kind::LimitRange, object.meta.ns, [&](const Versioned& range) {
-        if (why.empty()) why = judgeLimits(*range.object, object);
-    });
-    if (why.empty()) return std::nullopt;
-    return forbid(object, why);
-}
-
 // From the decoded and defaulted object on; `tree` is what it was read from, or nullptr.
-Outcome create(const RequestContext& context, base::Ref<Object> object, const base::Json* tree) {
+Outcome create(const RequestContext& context, base::Ref<Object> object, base::Json* tree) {
     ObjectMeta& meta = object->meta;
     if (auto failure = placeInNamespace(context, *object)) return *failure;
     if (meta.name.empty() && !meta.generateName.empty())
         meta.name = generateName(meta.generateName, *context.rng);
-    const bool limited = setLimits(context, *object);
-    if (object->kind == Kind::Pod) {
-        auto& pod = static_cast<Pod&>(*object);
-        const std::string volume = context.admission.tokenVolume
-                                       ? generateName("kube-api-access-", *context.rng)
-                                       : std::string();
-        if (auto failure = admitPod(pod, context.admission, context.source, context.memo, volume))
-            return *failure;
-    }
-    if (object->kind == Kind::PersistentVolumeClaim) admitClaim(*object, context.source);
+    if (auto failure = admission::mutate(
+            {.operation = Verb::Create, .object = *object, .body = tree, .context = context}))
+        return *failure;
     meta.creationTime = context.now;
     meta.uid = newUid(*context.rng);
     prepareNew(*object);
@@ -73,11 +45,11 @@ Outcome create(const RequestContext& context, base::Ref<Object> object, const ba
     if (object->kind == Kind::Service)
         if (auto failure = giveAddress(*object, nullptr, context.source, *context.rng))
             return *failure;
-    const base::Json withLimits = limited && tree ? encode(*object, 0) : base::Json();
-    if (!withLimits.is_null()) tree = &withLimits;
     if (const FieldErrors errors = validateCreate(*object, tree); !errors.empty())
         return refuseInvalid(*object, errors);
-    if (auto failure = refuseBeyondLimits(context, *object)) return *failure;
+    if (auto failure =
+            admission::validate({.operation = Verb::Create, .object = *object, .context = context}))
+        return *failure;
     return ObjectRef(object);
 }
 
@@ -89,8 +61,8 @@ Outcome prepareCreate(const RequestContext& context, Kind kind, const base::Json
     base::Json& tree = body.tree();
     const base::Ref<Object> object = codec::fromTree(body.kind(), tree)->copy();
     if (object->kind == Kind::Other) static_cast<Kept&>(*object).plural = context.plural;
-    Outcome created = create(context, object, &tree);
     const Text version = codec::textAt(codec::at(tree, "metadata"), "resourceVersion");
+    Outcome created = create(context, object, &tree);
     if (created && !version.empty() && version != "0")
         return refuse(500, "", "resourceVersion should not be set on objects to be created");
     return created;

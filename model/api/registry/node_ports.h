@@ -2,7 +2,7 @@
 // (pkg/registry/core/service/storage/alloc.go).
 #pragma once
 
-#include "api/admission/admission.h"
+#include "api/protocol.h"
 #include "sim/rng.h"
 
 #include <set>

@@ -8,8 +8,9 @@
 // checked, the spec behind it is trusted, and no JSON is made.
 #pragma once
 
-#include "api/admission/admission.h"
+#include "api/admission/options.h"
 #include "api/protocol.h"
+#include "api/registry/object_source.h"
 #include "sim/rng.h"
 
 #include <string>
@@ -21,8 +22,8 @@ namespace maqueta::api {
 struct RequestContext {
     sim::Time now;
     sim::Rng* rng = nullptr; // of the server: uids, suffixes of generated names
-    AdmissionConfig admission = {};
-    AdmissionMemo* memo = nullptr;        // of the server; nullptr = none
+    admission::Options admissionOptions = {};
+    admission::PodSpecCache* podSpecCache = nullptr; // of the server; nullptr = none
     const ObjectSource* source = nullptr; // for admission; nullptr = what is referred to exists
     Text ns;                              // of the URL
     Text name;                            // of the URL; empty on create

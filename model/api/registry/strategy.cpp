@@ -3,7 +3,6 @@
 #include "api/codec/typed.h"
 #include "api/defaulting/defaults.h"
 #include "api/digest.h"
-#include "api/kinds/volumes.h"
 #include "api/names.h"
 
 #include <algorithm>
@@ -99,6 +98,7 @@ template <class T>
 void prepare(T& object) {
     object.status = {};
 }
+void prepare(Node&) {}
 void prepare(Lease&) {}
 void prepare(Event&) {}
 void prepare(Kept&) {}
@@ -106,21 +106,6 @@ void prepare(Pod& pod) {
     pod.status = {};
     pod.status.qosClass = qosClassOf(*pod.spec);
     if (!pod.spec->schedulingGates.empty()) setCondition(pod.status.conditions, gated());
-}
-
-// Admission (NodeTaint) marks every new node, until its kubelet has reported.
-void prepare(Node& node) {
-    const auto& taints = *node.taints;
-    const bool marked = std::any_of(taints.begin(), taints.end(), [](const Taint& t) {
-        return t.key == names::taintNotReady && t.effect == "NoSchedule";
-    });
-    if (!marked)
-        node.taints.write().push_back({names::taintNotReady, {}, "NoSchedule", std::nullopt});
-}
-
-// Admission (StorageObjectInUseProtection) keeps claims and volumes while they are used.
-void protect(ObjectMeta& meta, std::string_view finalizer) {
-    if (!meta.hasFinalizer(finalizer)) meta.finalizers.write().emplace_back(finalizer);
 }
 
 // The API server's own controllers accept the names of a definition within a moment
@@ -270,7 +255,6 @@ void prepareNew(Object& object) {
         Json status = {{"phase", "Pending"}};
         if (!claim) status["lastPhaseTransitionTime"] = sim::rfc3339(object.meta.creationTime);
         setPart(object.rest, "status", status);
-        protect(object.meta, claim ? names::claimProtection : names::volumeProtection);
     }
 }
 

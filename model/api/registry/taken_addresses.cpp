@@ -1,8 +1,8 @@
 #include "api/registry/taken_addresses.h"
 
-#include "api/admission/admission.h"
+#include "api/codec/parts.h"
 #include "api/registry/node_ports.h"
-#include "api/selectors/selector_json.h"
+#include "api/registry/object_source.h"
 #include "api/walk.h"
 
 namespace maqueta::api {
@@ -17,8 +17,8 @@ void TakenAddresses::count(const Object& service, int change) {
     const auto countIn = [change](auto& counts, const auto& key) {
         if ((counts.write(key) += change) == 0) counts.erase(key);
     };
-    const base::Json* spec = member(service.rest ? &service.rest->value : nullptr, "spec");
-    countIn(addresses_, textMember(spec, "clusterIP"));
+    if (service.rest)
+        countIn(addresses_, codec::textAt(codec::at(service.rest->value, "spec"), "clusterIP"));
     for (const std::int64_t port : nodePortsOf(service)) countIn(nodePorts_, port);
 }
 

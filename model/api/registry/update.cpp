@@ -1,6 +1,6 @@
 #include "api/registry/registry.h"
 
-#include "api/admission/service_address.h"
+#include "api/admission/chain.h"
 #include "api/codec/parts.h"
 #include "api/defaulting/defaults.h"
 #include "api/kinds/all.h"
@@ -8,6 +8,7 @@
 #include "api/registry/body.h"
 #include "api/registry/limits.h"
 #include "api/registry/refusals.h"
+#include "api/registry/service_address.h"
 #include "api/registry/strategy.h"
 #include "api/registry/update.h"
 #include "api/schema/tree.h"
@@ -71,13 +72,10 @@ Json storedTree(const Versioned& object) {
 }
 
 Outcome settle(const RequestContext& context, const Versioned& current, base::Ref<Object> now,
-               Subresource sub, const Json* treeBefore, const Json* tree) {
+               Subresource sub, const Json* treeBefore, Json* tree) {
     const Object& before = *current.object;
-    if (now->kind == Kind::Pod && sub == Subresource::None &&
-        !static_cast<Pod&>(*now).spec.shares(static_cast<const Pod&>(before).spec)) {
-        auto& pod = static_cast<Pod&>(*now);
-        addDefaultTolerations(pod.spec.write(), context.admission);
-    }
+    if (auto failure = admission::mutate({Verb::Update, sub, *now, &before, tree, context}))
+        return *failure;
     prepareChanged(before, now, sub);
     if (context.customVersion) prepareChangedCustom(before, *now, *context.customVersion, sub);
     if (now->kind == Kind::Service && sub == Subresource::None && context.rng)
@@ -87,6 +85,8 @@ Outcome settle(const RequestContext& context, const Versioned& current, base::Re
                                    ? validateStatusUpdate(before, *now)
                                    : validateUpdate(before, *now, treeBefore, tree);
     if (!errors.empty()) return refuseInvalid(*now, errors);
+    if (auto failure = admission::validate({Verb::Update, sub, *now, &before, nullptr, context}))
+        return *failure;
     // With a tree the comparison is that of what is printed: finer times are no change.
     const bool same =
         tree ? encode(*now, 0) == encode(before, 0) : now->digest() == before.digest();
@@ -94,18 +94,10 @@ Outcome settle(const RequestContext& context, const Versioned& current, base::Re
     return ObjectRef(now);
 }
 
-// Admission puts back what it computed when the pod was made.
-void keepPriority(const Json& before, Json& tree) {
-    for (const char* field : {"priority", "preemptionPolicy"})
-        if (const Json& value = codec::at(codec::at(before, "spec"), field); !value.is_null())
-            if (!tree["spec"].contains(field)) tree["spec"][field] = value;
-}
-
 // From a body as a tree on: a PUT, or what a patch made.
 Outcome updateFromTree(const RequestContext& context, const Versioned& current, Kind kind,
                        Json& tree, Subresource sub, bool patched) {
     const Json treeBefore = storedTree(current);
-    if (kind == Kind::Pod) keepPriority(treeBefore, tree);
     base::Ref<Object> now = codec::fromTree(kind, tree)->copy();
     if (now->kind == Kind::Other)
         static_cast<Kept&>(*now).plural = objectAs<Kept>(*current.object).plural;

@@ -87,6 +87,12 @@ Failure preconditionFailed(const Object& object, std::string_view field, std::st
     return {409, "Conflict", message, base::shareJson(std::move(details))};
 }
 
+Failure namespaceNotFound(std::string_view name) {
+    Request wanted;
+    wanted.kind = Kind::Namespace;
+    return notFound(wanted, name);
+}
+
 Failure namespaceTerminating(const Request& request, std::string_view name) {
     const std::string ns = request.ns.str();
     std::string message = resourceName(request);

@@ -22,6 +22,7 @@ Failure modifiedMeanwhile(const Request& request, std::string_view name);
 // A DELETE's precondition on uid or resourceVersion does not hold.
 Failure preconditionFailed(const Object& object, std::string_view field, std::string_view wanted,
                            std::string_view found);
+Failure namespaceNotFound(std::string_view name);
 Failure namespaceTerminating(const Request& request, std::string_view name);
 Failure namespaceImmortal(std::string_view name);
 // Of a URL that leads nowhere.

@@ -1,6 +1,14 @@
 #include "api/serving/operation.h"
 
+#include "api/codec/parts.h"
+
 namespace maqueta::api {
+
+Text bodyName(const Request& request) {
+    if (request.body) return request.body->meta.name;
+    return request.json ? codec::textAt(codec::at(request.json->value, "metadata"), "name")
+                        : Text();
+}
 
 Text storageKey(const Request& request, std::string_view name) {
     if (request.kind != Kind::Other) return keyOf(request.kind, request.ns, name);

@@ -78,6 +78,15 @@ struct WritePlan {
     }
 };
 
+inline bool isCreate(const Request& request) {
+    return request.verb == Verb::Create && request.sub == Subresource::None;
+}
+inline bool isApply(const Request& request) {
+    return request.verb == Verb::Patch && request.patchType == PatchType::Apply;
+}
+// Returns the name in the body of a request. It is empty when a name is to be generated.
+Text bodyName(const Request& request);
+
 // The key of an object in the store; of a custom resource with its group and plural
 // ("/registry/example.com/widgets/default/w1").
 Text storageKey(const Request& request, std::string_view name);

@@ -114,7 +114,7 @@ void ApiServer::finish(const Operation& op, base::Ref<Response> response, Server
     (op.mutating ? mutating_ : reading_) -= 1;
     const bool paying =
         op.stage == Operation::Stage::SpendBudget || op.stage == Operation::Stage::FetchBudget;
-    if (paying && op.budget && op.budget->kind == Kind::ResourceQuota)
+    if (paying && op.budget && op.request->sub != Subresource::Eviction)
         releaseQuotaLine(op.budget->meta.ns, {}, out);
     if (!op.client.valid()) return;
     if (response->code >= 400) out.record(RequestRefused{op.request, response->failure, op.client});

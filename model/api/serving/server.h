@@ -1,4 +1,4 @@
-// One kube-apiserver: the only door to the store.
+// One kube-apiserver: the only way to the store.
 //
 // Keeps a picture of the store (its watch cache), moved forward only by watch messages of its etcd
 // member. Reads at resourceVersion 0 come from the picture; up-to-date reads and every write go
@@ -63,7 +63,7 @@ struct ServerOptions {
     bool defaultStorageClass = true;
     // And what kubeadm puts into kube-system: CoreDNS and kube-proxy (system_objects.h).
     bool addOns = true;
-    AdmissionConfig admission = {};
+    admission::Options admissionOptions = {};
 };
 
 class ApiServer {
@@ -179,7 +179,6 @@ private:
 
     // serving/server_writes.cpp
     void write(Operation op, ServerOutbox& out);
-    void create(Operation op, ServerOutbox& out);
     void takeNamespace(Operation op, const store::Response& response, ServerOutbox& out);
     void advance(Operation op, bool verified, ServerOutbox& out);
     void commit(Operation op, ServerOutbox& out);
@@ -199,7 +198,6 @@ private:
     void takeSpent(Operation op, const store::Response& response, ServerOutbox& out);
     void retryEvictions(ServerOutbox& out);
     void fetchBudget(Operation op, ServerOutbox& out);
-    WritePlan chargeQuotas(const Operation& op, const ObjectRef& object) const;
     void charge(Operation op, WritePlan made, ServerOutbox& out);
     void releaseQuotaLine(const Text& ns, const Versioned& latest, ServerOutbox& out);
     void takeBudget(Operation op, const store::Response& response, ServerOutbox& out);
@@ -216,7 +214,7 @@ private:
     ServerOptions options_;
     sim::Rng rng_;
 
-    AdmissionMemo admissionMemo_;
+    admission::PodSpecCache podSpecCache_;
 
     store::Root picture_;
     bool filled_ = false;

@@ -69,7 +69,7 @@ void ApiServer::takeSpent(Operation op, const store::Response& response, ServerO
     if (response.succeeded) {
         out.record(ObjectWritten{op.budget, Versioned{op.budgetNext, response.revision}, false,
                                  op.request->userAgent, op.client});
-        if (op.budget->kind == Kind::ResourceQuota) {
+        if (op.request->sub != Subresource::Eviction) {
             const Versioned latest{op.budgetNext, response.revision};
             op.paid.write().push_back(latest->meta.name);
             const Text ns = latest->meta.ns;
@@ -83,7 +83,7 @@ void ApiServer::takeSpent(Operation op, const store::Response& response, ServerO
         const Object& budget = *op.budget.object;
         return finish(op, refusal(modifiedMeanwhile(aboutBudget(budget), budget.meta.name)), out);
     }
-    if (op.budget->kind == Kind::ResourceQuota) return fetchBudget(std::move(op), out);
+    if (op.request->sub != Subresource::Eviction) return fetchBudget(std::move(op), out);
     const std::int64_t jitter = evictionWait.ns / 100 * evictionJitter;
     op.retryAt =
         out.now() + evictionWait +
@@ -113,7 +113,7 @@ void ApiServer::fetchBudget(Operation op, ServerOutbox& out) {
 }
 
 void ApiServer::takeBudget(Operation op, const store::Response& response, ServerOutbox& out) {
-    const bool quota = op.budget->kind == Kind::ResourceQuota;
+    const bool quota = op.request->sub != Subresource::Eviction;
     if (!response.current && !quota) {
         const Object& budget = *op.budget.object;
         return finish(op, refusal(notFound(aboutBudget(budget), budget.meta.name)), out);

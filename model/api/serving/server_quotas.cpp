@@ -1,36 +1,8 @@
-// Quotas pay before an object is created: their status says how much is used, and of two creations
-// at one moment only one finds it as it was (apiserver/pkg/admission/plugin/resourcequota).
-//
-// Creations of one namespace pay one after the other, so that they do not try again and again.
-#include "api/admission/quota.h"
-#include "api/registry/refusals.h"
+// Admission can ask that a quota is written before a new object (admission::charge). The creations
+// of one namespace then pay one after the other, so that they do not try again and again.
 #include "api/serving/server.h"
-#include "api/walk.h"
-
-#include <algorithm>
 
 namespace maqueta::api {
-
-WritePlan ApiServer::chargeQuotas(const Operation& op, const ObjectRef& object) const {
-    if (op.request->dryRun) return WritePlan::put(object);
-    WritePlan plan = WritePlan::put(object);
-    forEach(picture_.table, Kind::ResourceQuota, object->meta.ns, [&](const Versioned& seen) {
-        // One that refuses speaks before any has paid.
-        if (plan.act == WritePlan::Act::Refuse) return;
-        const Text& name = seen->meta.name;
-        const std::vector<Text>& paid = *op.paid;
-        if (std::find(paid.begin(), paid.end(), name) != paid.end()) return;
-        const bool newer = op.budget && op.budget->meta.name == name &&
-                           op.budget.resourceVersion > seen.resourceVersion;
-        const Versioned& quota = newer ? op.budget : seen;
-        const QuotaVerdict verdict = judgeQuota(quota.object, *object);
-        if (!verdict.refused.empty())
-            plan = WritePlan::refuse(registering::forbid(*object, verdict.refused));
-        else if (plan.act == WritePlan::Act::Put && verdict.spent && verdict.spent != quota.object)
-            plan = WritePlan::spend(quota, verdict.spent);
-    });
-    return plan;
-}
 
 void ApiServer::charge(Operation op, WritePlan made, ServerOutbox& out) {
     const Text ns = made.budget->meta.ns;

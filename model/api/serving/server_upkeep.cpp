@@ -158,7 +158,7 @@ void ApiServer::ensureSystemObjects(ServerOutbox& out) {
         op.request = std::move(request);
         op.deadline = out.now() + options_.requestTimeout;
         ++mutating_;
-        create(std::move(op), out);
+        write(std::move(op), out);
     };
     // Once, with the cluster: who deletes it does not want it.
     if (options_.defaultStorageClass && !cached(keyOf(Kind::Namespace, {}, names::systemNamespace)))

@@ -3,18 +3,17 @@
 // GuaranteedUpdate).
 #include "api/serving/server.h"
 
+#include "api/admission/chain.h"
 #include "api/codec/codec.h"
 #include "api/discovery.h"
 #include "api/kinds/event.h"
 #include "api/kinds/kept.h"
-#include "api/kinds/namespace.h"
-#include "api/kinds/volumes.h"
 #include "api/managed_fields/managers.h"
 #include "api/registry/limits.h"
 #include "api/registry/node_ports.h"
-#include "api/selectors/selector_json.h"
 #include "api/serving/deletion.h"
 #include "api/serving/failures.h"
+#include "api/walk.h"
 #include "base/recover.h"
 
 #include <algorithm>
@@ -27,10 +26,10 @@ constexpr std::uint32_t generatedNameAttempts = 8; // registry/generic/registry/
 // So of two such writes at one moment the second is planned again, and sees the first.
 constexpr std::string_view nodePortsKey = "ranges/servicenodeports";
 
-// Admission looks things up in the server's picture.
-class PictureSource final : public ObjectSource {
+// Admission looks things up in the server's watch cache.
+class CacheSource final : public ObjectSource {
 public:
-    PictureSource(const store::Table& table, TakenAddresses& addresses)
+    CacheSource(const store::Table& table, TakenAddresses& addresses)
         : table_(table), addresses_(addresses) {}
     TakenAddresses takenAddresses() const override {
         addresses_.follow(table_);
@@ -46,39 +45,12 @@ public:
                  const std::function<void(const Versioned&)>& f) const override {
         api::forEach(table_, kind, ns, f);
     }
-    Versioned defaultPriorityClass() const override {
-        Versioned least;
-        std::int64_t value = 0;
-        api::forEach(table_, Kind::PriorityClass, {}, [&](const Versioned& each) {
-            const base::Json* content = each->rest ? &each->rest->value : nullptr;
-            const base::Json* flag = member(content, "globalDefault");
-            if (!flag || !flag->is_boolean() || !flag->get<bool>()) return;
-            const std::int64_t its = numberMember(content, "value", 0);
-            if (least && its >= value) return;
-            least = each;
-            value = its;
-        });
-        return least;
-    }
-    Versioned defaultStorageClass() const override {
-        const Object* best = nullptr;
-        api::forEach(table_, Kind::StorageClass, {},
-                     [&](const Versioned& each) { best = betterDefault(best, *each.object); });
-        return best ? Versioned{ObjectRef(best), 0} : Versioned{};
-    }
 
 private:
     const store::Table& table_;
     TakenAddresses& addresses_;
 };
 
-bool isCreate(const Request& request) {
-    return request.verb == Verb::Create && request.sub == Subresource::None;
-}
-
-bool isApply(const Request& request) {
-    return request.verb == Verb::Patch && request.patchType == PatchType::Apply;
-}
 // Server-side apply makes an object that is not there.
 bool makesNew(const Operation& op) {
     const Request& request = *op.request;
@@ -101,20 +73,6 @@ std::string managerOf(const Request& request) {
     return ownProgram ? std::string(part) : "kube-controller-manager";
 }
 
-// namespace/lifecycle/admission.go: namespaces that may not be deleted.
-bool isImmortal(std::string_view ns) {
-    return ns == "default" || ns == "kube-system" || ns == "kube-public";
-}
-
-Text bodyName(const Request& request) {
-    if (request.body) return request.body->meta.name;
-    if (!request.json || !request.json->value.is_object()) return {};
-    const auto meta = request.json->value.find("metadata");
-    if (meta == request.json->value.end() || !meta->is_object()) return {};
-    const auto name = meta->find("name");
-    return name != meta->end() && name->is_string() ? Text(name->get<std::string>()) : Text();
-}
-
 // Notes who wrote which field, on objects where somebody wants to know.
 ObjectRef noteManager(const Operation& op, const ObjectRef& now, sim::Time at) {
     const Request& request = *op.request;
@@ -133,10 +91,18 @@ ObjectRef noteManager(const Operation& op, const ObjectRef& now, sim::Time at) {
 
 void ApiServer::write(Operation op, ServerOutbox& out) {
     const Request& request = *op.request;
-    if (isCreate(request)) return create(std::move(op), out);
+    // An apply is checked when it is known to make a new object: see planBody().
+    if (auto failure =
+            isApply(request) ? std::nullopt : admission::checkRequest(request, picture_.table)) {
+        if (failure->code != 404) return finish(op, refusal(*failure), out);
+        // The namespace may have been created a moment ago through another server.
+        op.stage = Operation::Stage::CheckNamespace;
+        const base::Ref<store::Request> ask(new store::Request);
+        ask->as<store::RangeRequest>().key = keyOf(Kind::Namespace, {}, request.ns);
+        return send(std::move(op), ask, out);
+    }
+    if (isCreate(request)) return advance(std::move(op), true, out);
     if (request.verb == Verb::DeleteCollection) return startCollection(std::move(op), out);
-    if (request.verb == Verb::Delete && request.kind == Kind::Namespace && isImmortal(request.name))
-        return finish(op, refusal(namespaceImmortal(request.name)), out);
     op.key = storageKey(request, request.name);
     op.before = cached(op.key);
     // The key that stands in the picture already serves every later version, too.
@@ -146,32 +112,8 @@ void ApiServer::write(Operation op, ServerOutbox& out) {
     advance(std::move(op), false, out);
 }
 
-void ApiServer::create(Operation op, ServerOutbox& out) {
-    const Request& request = *op.request;
-    const bool inNamespace =
-        request.kind == Kind::Other ? !request.ns.empty() : info(request.kind).namespaced;
-    if (inNamespace) {
-        const Text key = keyOf(Kind::Namespace, {}, request.ns);
-        const Versioned ns = cached(key);
-        if (!ns) {
-            // It may have been created a moment ago through another server.
-            op.stage = Operation::Stage::CheckNamespace;
-            const base::Ref<store::Request> ask(new store::Request);
-            ask->as<store::RangeRequest>().key = key;
-            return send(std::move(op), ask, out);
-        }
-        if (ns->meta.terminating())
-            return finish(op, refusal(namespaceTerminating(request, bodyName(request))), out);
-    }
-    advance(std::move(op), true, out);
-}
-
 void ApiServer::takeNamespace(Operation op, const store::Response& response, ServerOutbox& out) {
-    if (!response.current) {
-        const base::Ref<Request> wanted(new Request);
-        wanted->kind = Kind::Namespace;
-        return finish(op, refusal(notFound(*wanted, op.request->ns)), out);
-    }
+    if (!response.current) return finish(op, refusal(namespaceNotFound(op.request->ns)), out);
     --mutating_;
     const CallMessage call{op.call, op.request};
     if (response.revision > picture_.revision)
@@ -298,8 +240,8 @@ RequestContext ApiServer::context(const Operation& op, sim::Time now) {
     RequestContext context;
     context.now = now;
     context.rng = &rng_;
-    context.admission = options_.admission;
-    context.memo = &admissionMemo_;
+    context.admissionOptions = options_.admissionOptions;
+    context.podSpecCache = &podSpecCache_;
     context.ns = op.request->ns;
     context.name = op.request->name;
     context.plural = op.request->plural;
@@ -331,7 +273,7 @@ WritePlan ApiServer::plan(const Operation& op, sim::Time now) {
 
 // Create, update, patch and binding: what the registry makes of the request's body.
 WritePlan ApiServer::planChange(const Operation& op, sim::Time now) {
-    const PictureSource source(picture_.table, addresses_);
+    const CacheSource source(picture_.table, addresses_);
     std::vector<std::string> warnings;
     RequestContext about = context(op, now);
     about.source = &source;
@@ -354,7 +296,8 @@ WritePlan ApiServer::planBody(const Operation& op, const RequestContext& about) 
         const ObjectRef object = noteManager(op, outcome.object(), about.now);
         const bool measured = request.json && request.sub != Subresource::Binding;
         if (auto failure = checkLimits(*object, measured)) return WritePlan::refuse(*failure);
-        return makesNew(op) ? chargeQuotas(op, object) : WritePlan::put(object);
+        return makesNew(op) ? admission::charge(op, object, picture_.table)
+                            : WritePlan::put(object);
     };
     if (request.verb == Verb::Create && request.sub == Subresource::Binding) {
         Text node = request.node;
@@ -373,12 +316,9 @@ WritePlan ApiServer::planBody(const Operation& op, const RequestContext& about) 
     const base::Json& json = request.json->value;
     const bool scale = request.sub == Subresource::Scale;
     if (isApply(request) && !scale) {
-        const Text ns = info(request.kind).namespaced ? request.ns : Text();
-        if (!op.before && !ns.empty() && !cached(keyOf(Kind::Namespace, {}, ns))) {
-            Request wanted;
-            wanted.kind = Kind::Namespace;
-            return WritePlan::refuse(notFound(wanted, ns));
-        }
+        if (!op.before)
+            if (auto failure = admission::checkRequest(request, picture_.table))
+                return WritePlan::refuse(*failure);
         return planned(prepareApply(about, request.kind, op.before, json, request.sub));
     }
     switch (request.verb) {

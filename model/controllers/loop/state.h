@@ -3,7 +3,7 @@
 
 #include "api/client/leader_election.h"
 #include "controllers/autoscaling/cluster_autoscaler.h"
-#include "controllers/autoscaling/horizontal.h"
+#include "controllers/autoscaling/scale_memory.h"
 #include "controllers/loop/recorder.h"
 #include "controllers/loop/sync.h"
 #include "controllers/loop/work_queue.h"

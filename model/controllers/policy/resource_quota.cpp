@@ -1,6 +1,6 @@
 #include "controllers/policy/resource_quota.h"
 
-#include "api/admission/quota.h"
+#include "api/admission/quota_evaluator.h"
 #include "api/kinds/pod.h"
 #include "controllers/loop/requests.h"
 #include "controllers/loop/step.h"
@@ -18,17 +18,16 @@ bool frees(Kind kind, const Versioned& before, const Versioned& now) {
            now.as<api::Pod>().finished();
 }
 
-api::ResourceList usedIn(const Seen& seen, const api::Object& quota,
-                         const api::ResourceList& hard) {
+api::ResourceList usedIn(const Seen& seen, const Text& ns, const api::ResourceQuota& quota) {
     api::ResourceList used;
-    for (const auto& [name, limit] : hard) used.set(name, {});
+    for (const auto& [name, limit] : quota.hard) used.set(name, {});
     for (const api::KindInfo& kind : api::allKinds()) {
         if (!kind.namespaced || !isWatched(kind.kind)) continue;
         // Whether this kind can be counted at all is seen at the first object.
         bool counted = true;
-        seen.forEach(kind.kind, quota.meta.ns, [&](const Versioned& object) {
-            if (!counted || !api::quotaCovers(quota, *object.object)) return;
-            const api::ResourceList use = api::usageOf(*object.object);
+        seen.forEach(kind.kind, ns, [&](const Versioned& object) {
+            if (!counted || !api::admission::matchesScopes(quota, *object.object)) return;
+            const api::ResourceList use = api::admission::usageOf(*object.object);
             bool any = use.empty();
             for (const auto& [name, amount] : use) {
                 const base::Quantity* known = used.find(name);
@@ -49,7 +48,8 @@ void onChangeForQuotas(Step& step, Kind kind, const Versioned& before, const Ver
     const api::Object& object = now ? *now.object : *before.object;
     if (kind == Kind::ResourceQuota) {
         // Not for each payment: pods that were paid for a moment ago may not be seen yet.
-        if (now && (!before || api::hardOf(*before.object) != api::hardOf(*now.object)))
+        if (now && (!before || api::readResourceQuota(*before.object).hard !=
+                                   api::readResourceQuota(*now.object).hard))
             step.add(Loop::ResourceQuota, {object.meta.ns, object.meta.name});
         return;
     }
@@ -62,9 +62,9 @@ void onChangeForQuotas(Step& step, Kind kind, const Versioned& before, const Ver
 Outcome reconcileQuota(Sync& sync) {
     const Versioned quota = sync.seen().find(Kind::ResourceQuota, sync.key().ns, sync.key().name);
     if (!quota) return Outcome::Done;
-    const api::ResourceList hard = api::hardOf(*quota.object);
+    const api::ResourceQuota read = api::readResourceQuota(*quota.object);
     const api::ObjectRef counted =
-        api::withUse(quota.object, usedIn(sync.seen(), *quota.object, hard));
+        api::withQuotaStatus(quota.object, read.hard, usedIn(sync.seen(), quota->meta.ns, read));
     if (counted == quota.object) return Outcome::Done;
     const Answer* answer = sync.ask(
         [&] { return updateRequest(counted, quota.resourceVersion, api::Subresource::Status); });

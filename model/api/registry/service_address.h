@@ -2,7 +2,8 @@
 // (pkg/registry/core/service/storage/alloc.go).
 #pragma once
 
-#include "api/admission/admission.h"
+#include "api/protocol.h"
+#include "api/registry/object_source.h"
 #include "sim/rng.h"
 
 namespace maqueta::api {

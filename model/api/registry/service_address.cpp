@@ -1,11 +1,10 @@
-#include "api/admission/service_address.h"
+#include "api/registry/service_address.h"
 
 #include "api/codec/parts.h"
 #include "api/kinds/kept.h"
 #include "api/registry/node_ports.h"
 #include "api/registry/refusals.h"
 #include "api/registry/taken_addresses.h"
-#include "api/selectors/selector_json.h"
 
 #include <string>
 
@@ -37,8 +36,8 @@ bool isInRange(std::string_view ip) {
 }
 
 bool isExternal(const Json& spec) {
-    return needsNodePorts(spec) ||
-           (textMember(&spec, "type") == "ClusterIP" && member(&spec, "externalIPs"));
+    return needsNodePorts(spec) || (codec::textAt(spec, "type") == "ClusterIP" &&
+                                    !codec::at(spec, "externalIPs").is_null());
 }
 
 // A change of type drops the fields that only the old type has, unless the update changes them too
@@ -48,7 +47,7 @@ void dropTypeDependentFields(Json& spec, const Json& old) {
         for (const char* field : fields)
             if (codec::at(spec, field) == codec::at(old, field)) spec.erase(field);
     };
-    const Text was = textMember(&old, "type"), is = textMember(&spec, "type");
+    const Text was = codec::textAt(old, "type"), is = codec::textAt(spec, "type");
     if (was != "ExternalName" && is == "ExternalName")
         dropUnchanged(
             {"clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy", "internalTrafficPolicy"});
@@ -61,10 +60,10 @@ void dropTypeDependentFields(Json& spec, const Json& old) {
 
 std::optional<Failure> allocateAddress(const Object& service, Json& spec, const Json& old,
                                        const TakenAddresses& taken, sim::Rng& rng) {
-    if (textMember(&spec, "type") == "ExternalName") return std::nullopt;
-    Text address = textMember(&spec, "clusterIP");
-    if (address.empty()) address = textMember(&old, "clusterIP");
-    const bool same = !address.empty() && address == textMember(&old, "clusterIP");
+    if (codec::textAt(spec, "type") == "ExternalName") return std::nullopt;
+    Text address = codec::textAt(spec, "clusterIP");
+    if (address.empty()) address = codec::textAt(old, "clusterIP");
+    const bool same = !address.empty() && address == codec::textAt(old, "clusterIP");
     // What is no address is validation's business.
     if (address != "None" &&
         address.view().find_first_not_of("0123456789.") != std::string_view::npos)

@@ -1,0 +1,138 @@
+// LimitRanger gives containers the default amounts of their namespace's LimitRanges, and refuses
+// pods and claims that ask for too little or too much (plugin/pkg/admission/limitranger).
+#include "api/admission/plugins.h"
+#include "api/admission/quota_evaluator.h"
+#include "api/codec/codec.h"
+#include "api/kinds/limit_range.h"
+#include "api/registry/refusals.h"
+
+namespace maqueta::api::admission {
+namespace {
+
+// Holds one entry of spec.limits against what a container, a pod or a claim asks for.
+void checkLimit(std::vector<std::string>& wrong, const LimitRangeItem& limit,
+                const ResourceList& requests, const ResourceList& limits) {
+    const std::string type = limit.type.str();
+    const bool claims = type == "PersistentVolumeClaim";
+    for (const auto& [name, least] : limit.min) {
+        const Quantity* request = requests.find(name);
+        const Quantity* most = limits.find(name);
+        const std::string rule = "minimum " + name + " usage per " + type + " is " + least.text();
+        if (!request)
+            wrong.push_back(rule + ".  No request is specified");
+        else if (*request < least)
+            wrong.push_back(rule + ", but request is " + request->text());
+        else if (most && *most < least)
+            wrong.push_back(rule + ", but limit is " + most->text());
+    }
+    for (const auto& [name, top] : limit.max) {
+        const Quantity* request = requests.find(name);
+        const Quantity* most = limits.find(name);
+        const std::string rule = "maximum " + name + " usage per " + type + " is " + top.text();
+        if (claims ? !request : !most)
+            wrong.push_back(rule +
+                            (claims ? ".  No request is specified" : ".  No limit is specified"));
+        else if (!claims && *most > top)
+            wrong.push_back(rule + ", but limit is " + most->text());
+        else if (request && *request > top)
+            wrong.push_back(rule + ", but request is " + request->text());
+    }
+    for (const auto& [name, ratio] : limit.maxLimitRequestRatio) {
+        const Quantity* request = requests.find(name);
+        const Quantity* most = limits.find(name);
+        const std::string rule =
+            name + " max limit to request ratio per " + type + " is " + ratio.text();
+        if (!request || request->isZero()) {
+            wrong.push_back(rule + ", but no request is specified or request is 0");
+        } else if (!most || most->isZero()) {
+            wrong.push_back(rule + ", but no limit is specified or limit is 0");
+        } else {
+            const double its = static_cast<double>(most->milliValue()) /
+                               static_cast<double>(request->milliValue());
+            if (its * 1000 > static_cast<double>(ratio.milliValue()))
+                wrong.push_back(rule + ", but provided ratio is " + std::to_string(its));
+        }
+    }
+}
+
+// Returns why the range refuses a pod or a claim, or nothing.
+std::string violationsOf(const LimitRange& range, const Object& object) {
+    std::vector<std::string> wrong;
+    const auto* pod = objectCast<Pod>(&object);
+    for (const LimitRangeItem& limit : range.limits) {
+        if (!pod && limit.type == "PersistentVolumeClaim")
+            checkLimit(wrong, limit, claimRequests(object), {});
+        if (pod && limit.type == "Pod")
+            checkLimit(wrong, limit, podRequests(*pod->spec), podLimits(*pod->spec));
+        if (pod && limit.type == "Container")
+            for (const auto* list : {&pod->spec->containers, &pod->spec->initContainers})
+                for (const Container& container : *list)
+                    checkLimit(wrong, limit, container.requests, container.limits);
+    }
+    std::string joined;
+    for (const std::string& one : wrong) joined += (joined.empty() ? "" : ", ") + one;
+    return wrong.size() < 2 ? joined : "[" + joined + "]";
+}
+
+// Fills in what a container does not say, and notes it for the annotation.
+void defaultAmounts(ResourceList& amounts, const ResourceList& defaults, const char* what,
+                    const Container& container, std::vector<std::string>& notes) {
+    std::string set;
+    for (const auto& [name, amount] : defaults) {
+        if (amounts.find(name)) continue;
+        amounts.set(name, amount);
+        set += (set.empty() ? "" : ", ") + name.str();
+    }
+    if (!set.empty()) notes.push_back(set + " " + what + " for container " + container.name);
+}
+
+// Returns whether the pod got a default.
+bool mergePodResourceRequirements(const LimitRangeItem& limit, Pod& pod) {
+    if (limit.defaultRequest.empty() && limit.defaultLimit.empty()) return false;
+    std::vector<std::string> notes;
+    PodSpec spec = *pod.spec;
+    for (auto* list : {&spec.containers, &spec.initContainers})
+        for (Container& container : *list) {
+            defaultAmounts(container.requests, limit.defaultRequest, "request", container, notes);
+            defaultAmounts(container.limits, limit.defaultLimit, "limit", container, notes);
+        }
+    if (notes.empty()) return false;
+    pod.spec = sim::Cow<PodSpec>(std::move(spec));
+    std::string text = "LimitRanger plugin set: ";
+    for (const std::string& note : notes) text += (&note == &notes.front() ? "" : "; ") + note;
+    pod.meta.annotations.set("kubernetes.io/limit-ranger", text);
+    return true;
+}
+
+} // namespace
+
+std::optional<Failure> setDefaultLimits(const MutableAttributes& attributes, PodSpecEdits&) {
+    const ObjectSource* source = attributes.context.source;
+    if (!source || !attributes.creates(Kind::Pod)) return std::nullopt;
+    auto& pod = static_cast<Pod&>(attributes.object);
+    bool changed = false;
+    source->forEach(Kind::LimitRange, pod.meta.ns, [&](const Versioned& range) {
+        for (const LimitRangeItem& limit : readLimitRange(*range.object).limits)
+            if (limit.type == "Container" && mergePodResourceRequirements(limit, pod))
+                changed = true;
+    });
+    // A default limit can lie below the pod's own request, and validation has to see that.
+    if (changed && attributes.body) *attributes.body = encode(pod, 0);
+    return std::nullopt;
+}
+
+std::optional<Failure> validateLimits(const Attributes& attributes) {
+    const ObjectSource* source = attributes.context.source;
+    if (!source ||
+        !(attributes.creates(Kind::Pod) || attributes.creates(Kind::PersistentVolumeClaim)))
+        return std::nullopt;
+    const Object& object = attributes.object;
+    std::string why;
+    source->forEach(Kind::LimitRange, object.meta.ns, [&](const Versioned& range) {
+        if (why.empty()) why = violationsOf(readLimitRange(*range.object), object);
+    });
+    if (why.empty()) return std::nullopt;
+    return registering::forbid(object, why);
+}
+
+} // namespace maqueta::api::admission

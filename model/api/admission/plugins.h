@@ -1,0 +1,43 @@
+// This table lists the admission plugins in the order in which they are asked. Each has a file of
+// its own and the name that it has in Kubernetes (pkg/kubeapiserver/options/plugins.go).
+#pragma once
+
+#include "api/admission/chain.h"
+
+#include <array>
+
+namespace maqueta::api::admission {
+
+// A plugin has a function for each pass of chain.h in which it takes part.
+using CheckRequest = std::optional<Failure>(const Request&, const store::Table& cache);
+using Mutate = std::optional<Failure>(const MutableAttributes&, PodSpecEdits&);
+using Validate = std::optional<Failure>(const Attributes&);
+using Charge = WritePlan(const Operation&, const ObjectRef&, const store::Table& cache);
+
+struct Plugin {
+    std::string_view name;
+    CheckRequest* checkRequest = nullptr;
+    Mutate* mutate = nullptr;
+    Validate* validate = nullptr;
+    Charge* charge = nullptr;
+};
+
+CheckRequest checkNamespace;
+Mutate setDefaultLimits, setServiceAccount, taintNewNode, setPriority, addDefaultTolerations,
+    setDefaultStorageClass, addProtectionFinalizer;
+Validate validateLimits;
+Charge chargeQuotas;
+
+inline constexpr std::array plugins{
+    Plugin{.name = "NamespaceLifecycle", .checkRequest = checkNamespace},
+    Plugin{.name = "LimitRanger", .mutate = setDefaultLimits, .validate = validateLimits},
+    Plugin{.name = "ServiceAccount", .mutate = setServiceAccount},
+    Plugin{.name = "TaintNodesByCondition", .mutate = taintNewNode},
+    Plugin{.name = "Priority", .mutate = setPriority},
+    Plugin{.name = "DefaultTolerationSeconds", .mutate = addDefaultTolerations},
+    Plugin{.name = "DefaultStorageClass", .mutate = setDefaultStorageClass},
+    Plugin{.name = "StorageObjectInUseProtection", .mutate = addProtectionFinalizer},
+    Plugin{.name = "ResourceQuota", .charge = chargeQuotas},
+};
+
+} // namespace maqueta::api::admission

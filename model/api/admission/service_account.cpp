@@ -1,0 +1,55 @@
+// ServiceAccount gives a new pod its account and the volume with the account's token
+// (plugin/pkg/admission/serviceaccount).
+#include "api/admission/plugins.h"
+#include "api/codec/parts.h"
+#include "api/registry/refusals.h"
+
+namespace maqueta::api::admission {
+namespace {
+
+const base::Json& fieldOf(const base::JsonRef& rest, const char* field) {
+    static const base::Json absent;
+    return rest ? codec::at(rest->value, field) : absent;
+}
+
+// The pod decides, or else its account. When neither says anything, the token is mounted.
+bool shouldAutomount(const PodSpec& spec, const Versioned& account) {
+    constexpr const char* field = "automountServiceAccountToken";
+    if (const base::Json& own = fieldOf(spec.rest, field); own.is_boolean()) return own.get<bool>();
+    return !account || fieldOf(account->rest, field) != false;
+}
+
+} // namespace
+
+std::optional<Failure> setServiceAccount(const MutableAttributes& attributes, PodSpecEdits& edits) {
+    if (!attributes.creates(Kind::Pod)) return std::nullopt;
+    auto& pod = static_cast<Pod&>(attributes.object);
+    const ObjectSource* source = attributes.context.source;
+    // Every pod draws a name, whether it mounts the token or not. Later draws depend on that.
+    const std::string volume = generateName("kube-api-access-", *attributes.context.rng);
+    const bool mirror = pod.meta.annotations.contains("kubernetes.io/config.mirror");
+    const base::Json& named = fieldOf(pod.spec->rest, "serviceAccountName");
+    std::string_view name;
+    if (named.is_string()) name = named.get_ref<const std::string&>();
+    if (!mirror) {
+        if (name.empty()) name = "default";
+        const Versioned account =
+            source ? source->find(Kind::ServiceAccount, pod.meta.ns, name) : Versioned{};
+        // Every namespace has "default", though the model keeps no object for it.
+        if (source && !account && name != "default")
+            return registering::forbid(pod, "error looking up service account " + pod.meta.ns +
+                                                "/" + std::string(name) + ": serviceaccount \"" +
+                                                std::string(name) + "\" not found");
+        if (pod.tokenVolume.empty() && shouldAutomount(*pod.spec, account))
+            pod.tokenVolume = volume;
+    }
+    // `name` stays valid: the chain holds the spec as it came in while it edits a copy.
+    edits.add(mirror, [name](PodSpec&, base::Json& rest) {
+        if (name.empty()) return;
+        rest["serviceAccountName"] = name;
+        rest["serviceAccount"] = name;
+    });
+    return std::nullopt;
+}
+
+} // namespace maqueta::api::admission

@@ -1,0 +1,24 @@
+// A PriorityClass gives a name to a priority of pods
+// (staging/src/k8s.io/api/scheduling/v1/types.go). It is stored as JSON; this is its typed reader.
+#pragma once
+
+#include "api/object.h"
+
+namespace maqueta::api {
+
+struct PriorityClass {
+    Text name;
+    std::int32_t value = 0;
+    bool globalDefault = false;
+    Text preemptionPolicy = "PreemptLowerPriority";
+};
+template <class A>
+void fields(A& a, PriorityClass& c) {
+    a("value", c.value);
+    a("globalDefault", c.globalDefault);
+    a("preemptionPolicy", c.preemptionPolicy);
+}
+
+PriorityClass readPriorityClass(const Object& object);
+
+} // namespace maqueta::api

@@ -1,0 +1,24 @@
+#include "api/kinds/resource_quota.h"
+
+#include "api/codec/typed.h"
+
+namespace maqueta::api {
+
+ResourceQuota readResourceQuota(const Object& object) {
+    ResourceQuota quota;
+    if (object.rest) codec::readStruct(object.rest->value, quota);
+    return quota;
+}
+
+ObjectRef withQuotaStatus(const ObjectRef& quota, const ResourceList& hard,
+                          const ResourceList& used) {
+    base::Json content = quota->rest ? quota->rest->value : base::Json::object();
+    content["status"]["hard"] = codec::treeOf(hard);
+    content["status"]["used"] = codec::treeOf(used);
+    if (quota->rest && content == quota->rest->value) return quota;
+    base::Ref<Object> next = quota->copy();
+    next->rest = base::shareJson(std::move(content));
+    return next;
+}
+
+} // namespace maqueta::api
