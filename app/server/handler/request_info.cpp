@@ -98,7 +98,45 @@ RequestInfo forKubelet(RequestInfo asked, const store::Table& objects) {
     return asked;
 }
 
+std::string verbOf(const std::string& method, const api::http::Url& url,
+                   const api::http::Route& route) {
+    if (method == "POST") return "create";
+    if (method == "PUT") return "update";
+    if (method == "PATCH") return "patch";
+    if (method == "DELETE") return route.name.empty() ? "deletecollection" : "delete";
+    if (route.watch || url.flag("watch")) return "watch";
+    return route.name.empty() ? "list" : "get";
+}
+
+api::authorization::Attributes attributesOf(const HttpRequest& request, const api::http::Url& url,
+                                            const api::http::Route* route) {
+    api::authorization::Attributes attributes;
+    if (!route || route->plural.empty()) {
+        attributes.verb = api::lowerCase(request.method);
+        attributes.path = request.target.substr(0, request.target.find('?'));
+        return attributes;
+    }
+    attributes.verb = verbOf(request.method, url, *route);
+    attributes.group = route->group;
+    attributes.resource = route->plural;
+    attributes.subresource = route->sub;
+    attributes.ns = route->plural == "namespaces" ? route->name : route->ns;
+    attributes.name = route->name;
+    return attributes;
+}
+
 } // namespace
+
+api::authorization::UserInfo userOf(const HttpRequest& request) {
+    const std::string* name = headerOf(request.headers, "Impersonate-User");
+    if (!name) return api::authorization::administrator();
+    std::vector<std::string> groups;
+    for (const auto& [header, value] : request.headers)
+        if (headerOf({{header, value}}, "Impersonate-Group")) groups.push_back(value);
+    auto user = api::authorization::UserInfo::named(*name, std::move(groups));
+    if (const std::string* uid = headerOf(request.headers, "Impersonate-Uid")) user.uid = *uid;
+    return user;
+}
 
 RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
                          std::int64_t unixNow) {
@@ -107,10 +145,10 @@ RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
     const auto accepted = acceptedBy(headerText(http, "Accept"));
     if (!accepted) return page(failureResponse(notAcceptable()));
     const auto route = api::http::routeOf(asked.url);
-    const User user = userOf(http);
-    const Wish wish = wishOf(http, asked.url, route ? &*route : nullptr);
-    if (!user.isMaster() && !mayDo(objects, user, wish))
-        return page(failureResponse(forbidden(user, wish)));
+    const auto user = userOf(http);
+    const auto attributes = attributesOf(http, asked.url, route ? &*route : nullptr);
+    if (!api::authorization::authorize(objects, user, attributes))
+        return page(failureResponse(api::authorization::forbidden(user, attributes)));
     if (http.method == "GET" || http.method == "HEAD") {
         if (auto found = discoveryPage(asked.url, *accepted, objects))
             return page(*std::move(found));

@@ -1,5 +1,6 @@
 #include "app/server/handler/reviews.h"
 
+#include "api/authorization/reviews.h"
 #include "api/codec/parts.h"
 #include "api/serving/failures.h"
 #include "base/base64.h"
@@ -30,43 +31,7 @@ constexpr std::array reviews{
 constexpr std::string_view tokenRequest = "TokenRequest";
 constexpr const char* issuer = "https://kubernetes.default.svc.cluster.local";
 
-Wish wishIn(const Json& spec) {
-    Wish wish;
-    const Json& path = at(spec, "nonResourceAttributes");
-    if (path.is_object()) {
-        wish.verb = textAt(path, "verb").str();
-        wish.path = textAt(path, "path").str();
-        return wish;
-    }
-    const Json& about = at(spec, "resourceAttributes");
-    wish.verb = textAt(about, "verb").str();
-    wish.group = textAt(about, "group").str();
-    wish.resource = textAt(about, "resource").str();
-    wish.sub = textAt(about, "subresource").str();
-    wish.ns = textAt(about, "namespace").str();
-    wish.name = textAt(about, "name").str();
-    return wish;
-}
-
-Json accessStatus(const Review& about, const User& user, const Json& spec) {
-    return {{"allowed", mayDo(about.objects, user, wishIn(spec))}};
-}
-
-Json rulesStatus(const Review& about, const std::string& ns) {
-    Json resources = Json::array(), paths = Json::array();
-    for (const AccessRule& rule : rulesOf(about.objects, about.user, ns)) {
-        if (!rule.paths.empty()) {
-            paths.push_back({{"verbs", rule.verbs}, {"nonResourceURLs", rule.paths}});
-            continue;
-        }
-        resources.push_back(
-            {{"verbs", rule.verbs}, {"apiGroups", rule.groups}, {"resources", rule.resources}});
-        if (!rule.names.empty()) resources.back()["resourceNames"] = rule.names;
-    }
-    return {{"resourceRules", resources}, {"nonResourceRules", paths}, {"incomplete", false}};
-}
-
-Json userInfo(const User& user) {
+Json userInfo(const api::authorization::UserInfo& user) {
     Json info = {{"username", user.name}, {"groups", user.groups}};
     if (!user.uid.empty()) info["uid"] = user.uid;
     return info;
@@ -153,9 +118,10 @@ Json reviewedToken(const Review& about, const std::string& token) {
     const bool good =
         claims && claims->is_object() && api::codec::numberAt(*claims, "exp") > about.unixNow;
     if (!good) return {{"user", Json::object()}, {"error", "invalid bearer token"}};
-    return {{"authenticated", true},
-            {"user", userInfo(User::named(textAt(*claims, "sub").str(), {}))},
-            {"audiences", at(*claims, "aud")}};
+    return {
+        {"authenticated", true},
+        {"user", userInfo(api::authorization::UserInfo::named(textAt(*claims, "sub").str(), {}))},
+        {"audiences", at(*claims, "aud")}};
 }
 
 } // namespace
@@ -179,19 +145,16 @@ std::variant<Json, api::Failure> answerReview(const api::http::Route& route, Jso
     const Json spec = at(body, "spec");
     if (!body.contains("metadata")) body["metadata"] = {{"creationTimestamp", nullptr}};
     if (kind == "SelfSubjectAccessReview") {
-        body["status"] = accessStatus(about, about.user, spec);
+        body["status"] = api::authorization::accessReviewStatus(about.objects, about.user, spec);
     } else if (kind == "SelfSubjectRulesReview") {
-        body["status"] = rulesStatus(about, textAt(spec, "namespace").str());
+        body["status"] = api::authorization::rulesReviewStatus(about.objects, about.user, spec);
     } else if (kind == "SelfSubjectReview") {
         body["status"] = {{"userInfo", userInfo(about.user)}};
     } else if (kind == "TokenReview") {
         body["status"] = reviewedToken(about, textAt(spec, "token").str());
     } else {
-        std::vector<std::string> groups;
-        for (const base::Text& group : api::codec::textsAt(spec, "groups"))
-            groups.push_back(group.str());
-        body["status"] =
-            accessStatus(about, User::named(textAt(spec, "user").str(), std::move(groups)), spec);
+        body["status"] = api::authorization::accessReviewStatus(
+            about.objects, api::authorization::subjectOf(spec), spec);
     }
     return body;
 }

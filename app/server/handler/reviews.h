@@ -2,9 +2,9 @@
 // token.
 #pragma once
 
+#include "api/authorization/rbac.h"
 #include "api/http/route.h"
 #include "api/protocol.h"
-#include "app/server/access.h"
 
 #include <optional>
 #include <variant>
@@ -12,8 +12,8 @@
 namespace maqueta::app {
 
 struct Review {
-    User user;                // who asks
-    std::int64_t unixNow = 0; // by the client's clock
+    api::authorization::UserInfo user; // who asks
+    std::int64_t unixNow = 0;          // by the client's clock
     const store::Table& objects;
 };
 

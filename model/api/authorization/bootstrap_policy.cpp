@@ -1,22 +1,19 @@
-#include "app/server/usual_roles.h"
+#include "api/authorization/bootstrap_policy.h"
 
 #include "api/kind.h"
 
-#include <algorithm>
-
-namespace maqueta::app {
+namespace maqueta::api::authorization {
 namespace {
 
-using api::Kind;
-using Names = std::vector<std::string>;
+using Verbs = std::initializer_list<std::string_view>;
 
-const Names readVerbs{"get", "list", "watch"};
-const Names writeVerbs{"create", "delete", "deletecollection", "patch", "update"};
+const Verbs readVerbs{"get", "list", "watch"};
+const Verbs writeVerbs{"create", "delete", "deletecollection", "patch", "update"};
 
 enum class Access { None, Read, Write };
 
 // What the role "edit" lets people do with a kind of their namespace.
-Access editOf(const api::KindInfo& kind) {
+Access editOf(const KindInfo& kind) {
     if (!kind.namespaced || kind.kind == Kind::Other) return Access::None;
     switch (kind.kind) {
     case Kind::Role:
@@ -33,23 +30,23 @@ Access editOf(const api::KindInfo& kind) {
     }
 }
 
-void add(std::vector<AccessRule>& rules, const Names& verbs, std::string_view group,
-         std::string resource) {
-    for (AccessRule& rule : rules)
-        if (rule.verbs == verbs && rule.groups == Names{std::string(group)}) {
-            rule.resources.push_back(std::move(resource));
+void add(std::vector<PolicyRule>& rules, Verbs allowed, const Text& group, const Text& resource) {
+    const std::vector<Text> verbs(allowed.begin(), allowed.end());
+    for (PolicyRule& rule : rules)
+        if (rule.verbs == verbs && rule.apiGroups.front() == group) {
+            rule.resources.push_back(resource);
             return;
         }
-    rules.push_back({verbs, {std::string(group)}, {std::move(resource)}, {}, {}});
+    rules.push_back({verbs, {group}, {resource}, {}, {}});
 }
 
-std::vector<AccessRule> rulesOfView() {
-    std::vector<AccessRule> rules;
-    for (const api::KindInfo& kind : api::allKinds()) {
-        const bool hidden = kind.kind == Kind::Secret || kind.kind == Kind::Lease;
-        if (editOf(kind) == Access::None || hidden) continue;
-        add(rules, readVerbs, kind.group, std::string(kind.plural));
-        if (kind.has(api::Trait::Status))
+std::vector<PolicyRule> rulesOfView() {
+    std::vector<PolicyRule> rules;
+    for (const KindInfo& kind : allKinds()) {
+        const bool secret = kind.kind == Kind::Secret || kind.kind == Kind::Lease;
+        if (editOf(kind) == Access::None || secret) continue;
+        add(rules, readVerbs, kind.group, kind.plural);
+        if (kind.has(Trait::Status))
             add(rules, readVerbs, kind.group, std::string(kind.plural) + "/status");
     }
     add(rules, readVerbs, "", "namespaces");
@@ -60,11 +57,10 @@ std::vector<AccessRule> rulesOfView() {
     return rules;
 }
 
-std::vector<AccessRule> rulesOfEdit() {
-    std::vector<AccessRule> rules = rulesOfView();
-    for (const api::KindInfo& kind : api::allKinds())
-        if (editOf(kind) == Access::Write)
-            add(rules, writeVerbs, kind.group, std::string(kind.plural));
+std::vector<PolicyRule> rulesOfEdit() {
+    std::vector<PolicyRule> rules = rulesOfView();
+    for (const KindInfo& kind : allKinds())
+        if (editOf(kind) == Access::Write) add(rules, writeVerbs, kind.group, kind.plural);
     add(rules, readVerbs, "", "secrets");
     add(rules, readVerbs, "coordination.k8s.io", "leases");
     for (const char* sub : {"attach", "exec", "portforward", "proxy"}) {
@@ -78,18 +74,18 @@ std::vector<AccessRule> rulesOfEdit() {
     return rules;
 }
 
-std::vector<AccessRule> rulesOfAdmin() {
-    std::vector<AccessRule> rules = rulesOfEdit();
+std::vector<PolicyRule> rulesOfAdmin() {
+    std::vector<PolicyRule> rules = rulesOfEdit();
     for (const char* resource : {"roles", "rolebindings"})
-        for (const Names* verbs : {&readVerbs, &writeVerbs})
-            add(rules, *verbs, "rbac.authorization.k8s.io", resource);
+        for (const Verbs verbs : {readVerbs, writeVerbs})
+            add(rules, verbs, "rbac.authorization.k8s.io", resource);
     add(rules, {"create"}, "authorization.k8s.io", "localsubjectaccessreviews");
     return rules;
 }
 
 } // namespace
 
-std::vector<AccessRule> usualRole(const std::string& name) {
+std::vector<PolicyRule> bootstrapRole(std::string_view name) {
     if (name == "cluster-admin") return {{{"*"}, {"*"}, {"*"}, {}, {}}, {{"*"}, {}, {}, {}, {"*"}}};
     if (name == "admin") return rulesOfAdmin();
     if (name == "edit") return rulesOfEdit();
@@ -97,7 +93,7 @@ std::vector<AccessRule> usualRole(const std::string& name) {
     return {};
 }
 
-std::vector<AccessRule> rulesOfEverybody() {
+std::vector<PolicyRule> rulesOfEverybody() {
     return {{{"create"}, {"authentication.k8s.io"}, {"selfsubjectreviews"}, {}, {}},
             {{"create"},
              {"authorization.k8s.io"},
@@ -112,4 +108,4 @@ std::vector<AccessRule> rulesOfEverybody() {
               "/readyz", "/version", "/version/"}}};
 }
 
-} // namespace maqueta::app
+} // namespace maqueta::api::authorization

@@ -1,0 +1,42 @@
+// Role-based access control decides who may do what, by the roles and bindings of the cluster
+// (plugin/pkg/auth/authorizer/rbac). The cluster's own parts are not asked.
+#pragma once
+
+#include "api/kinds/rbac.h"
+#include "api/protocol.h"
+
+#include <string>
+#include <vector>
+
+namespace maqueta::api::authorization {
+
+struct UserInfo {
+    std::string name;
+    std::string uid;
+    std::vector<std::string> groups;
+
+    // Adds the groups that follow from the name: a service account has groups of its own.
+    static UserInfo named(std::string name, std::vector<std::string> groups);
+};
+UserInfo administrator();
+
+// The Attributes say what somebody wants to do: a verb on a resource, or on another path.
+struct Attributes {
+    std::string verb; // "get", "list", "create", ...
+    std::string group;
+    std::string resource;
+    std::string subresource;
+    std::string ns;
+    std::string name;
+    std::string path; // It is empty when the request is about a resource.
+};
+
+// Returns the rules that hold for the user in a namespace, or everywhere when `ns` is empty.
+std::vector<PolicyRule> rulesFor(const store::Table& objects, const UserInfo& user,
+                                 std::string_view ns);
+bool authorize(const store::Table& objects, const UserInfo& user, const Attributes& asked);
+
+// `pods is forbidden: User "bob" cannot list resource "pods" in API group "" in the namespace "x"`
+Failure forbidden(const UserInfo& user, const Attributes& asked);
+
+} // namespace maqueta::api::authorization
