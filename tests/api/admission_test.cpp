@@ -56,10 +56,12 @@ private Q_SLOTS:
                     .ok());
         // The default limit is 1, which lies below this request.
         const Outcome invalid = cluster.create(Kind::Pod, R"({"metadata": {"name": "a"}, "spec":
-            {"containers": [{"name": "c", "image": "i", "resources": {"requests": {"cpu": "2"}}}]}})");
+            {"containers": [{"name": "c", "image": "i",
+            "resources": {"requests": {"cpu": "2"}}}]}})");
         QCOMPARE(invalid.failure().code, 422);
         const Outcome forbidden = cluster.create(Kind::Pod, R"({"metadata": {"name": "b"}, "spec":
-            {"containers": [{"name": "c", "image": "i", "resources": {"limits": {"cpu": "2"}}}]}})");
+            {"containers": [{"name": "c", "image": "i",
+            "resources": {"limits": {"cpu": "2"}}}]}})");
         QCOMPARE(forbidden.failure().message.str(),
                  "pods \"b\" is forbidden: maximum cpu usage per Container is 1, but limit is 2");
     }
