@@ -170,9 +170,6 @@ void MainWindow::connectDock() {
     connect(dock_, &DockPages::timeWanted, this, [this](double seconds) {
         session_.seek(sim::Time{static_cast<std::int64_t>(seconds * 1e9)});
     });
-    connect(dock_, &DockPages::entered, &session_, &Session::command);
-    connect(&session_, &Session::printed, dock_, &DockPages::print);
-    connect(&session_, &Session::commandEnded, dock_, &DockPages::endCommand);
     connect(dock_, &views::BottomDock::heightChosen, this,
             [this](int height) { preferences_.settings().setValue("dockHeight", height); });
 }

@@ -1,5 +1,6 @@
 #include "app/window/panels/dock_pages.h"
 
+#include "app/kubectl/commands.h"
 #include "cluster/load/visitors.h"
 
 #include <QEvent>
@@ -60,7 +61,11 @@ DockPages::DockPages(Session& session, QWidget* parent)
     connect(lesson_, &views::LessonPage::beatWanted, this, &DockPages::beatWanted);
     connect(lesson_, &views::LessonPage::lessonWanted, this, &DockPages::lessonWanted);
     connect(charts_, &views::ChartsPage::momentChosen, this, &DockPages::timeWanted);
-    connect(terminal_, &views::TerminalPage::entered, this, &DockPages::entered);
+    terminal_->setCommands(kubectl::commandNames());
+    connect(terminal_, &views::TerminalPage::entered, &session, &Session::command);
+    connect(terminal_, &views::TerminalPage::interrupted, &session, &Session::interruptCommand);
+    connect(&session, &Session::printed, terminal_, &views::TerminalPage::print);
+    connect(&session, &Session::commandEnded, terminal_, &views::TerminalPage::endCommand);
 }
 
 QWidget* DockPages::widgetOf(Page page) const {

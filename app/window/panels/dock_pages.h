@@ -26,16 +26,12 @@ public:
     void setTheme(views::Theme theme);
     // Shows it on the open page alone: the others are filled when they are opened.
     void setMoment(const Moment& moment);
-    // Of the built-in terminal.
-    void print(const QString& text) { terminal_->print(text); }
-    void endCommand() { terminal_->endCommand(); }
 
 Q_SIGNALS:
     void beatWanted(quint64 seq);
     void podChosen(const maqueta::views::Part& pod);
     void lessonWanted(const QString& id);
     void timeWanted(double seconds);
-    void entered(const QString& line);
 
 protected:
     void changeEvent(QEvent* event) override;
