@@ -184,6 +184,8 @@ private Q_SLOTS:
         const QSignalSpy opened(view.data(), &QMenu::aboutToShow);
         stage_.preferences().setLanguage(language);
         QTRY_COMPARE(registry.action("traffic")->text(), some.constFirst());
+        key(Qt::Key_End); // The cluster has no namespaces at its beginning.
+        QTRY_VERIFY_WITH_TIMEOUT(picture().namespaces.size() >= 4, tests::waitMs);
         // The search offers Undo and Redo because the tests above left an edit for each.
         key(Qt::Key_K, Qt::ControlModifier);
         auto* box = stage_.window().findChild<app::FindAction*>();
