@@ -59,9 +59,7 @@ GoalWatch::GoalWatch(const Goal& goal, const cluster::Picture& now) : kind_(goal
     if (kind_ != Goal::Kind::PartChanges) return;
     const Part& part = goal.part;
     const std::string machine = part.machine.toStdString();
-    const std::string named = part.ns.toStdString() + "/" + part.name.toStdString();
-    if (part.kind == Part::Kind::Pod) object_ = "Pod " + named;
-    if (part.kind == Part::Kind::Workload) object_ = part.workload.toStdString() + " " + named;
+    if (!part.object.name.isEmpty()) object_ = part.object.text();
     if (part.kind == Part::Kind::Machine) {
         object_ = "Node " + machine;
         if (const auto* m = now.machine(machine)) machine_ = m->id;

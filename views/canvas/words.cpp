@@ -13,7 +13,8 @@ QString partName(const Part& part) {
     case Part::Kind::Process:
         return CanvasText::tr("%1 on %2").arg(processName(part.process), part.machine);
     case Part::Kind::Pod:
-    case Part::Kind::Workload: return part.name;
+    case Part::Kind::Object: return part.object.name;
+    case Part::Kind::Visitors: return part.visitors;
     case Part::Kind::Network: return CanvasText::tr("Virtual network");
     case Part::Kind::Tray: return CanvasText::tr("Waiting for a node");
     case Part::Kind::Shelf: return CanvasText::tr("Snapshots");

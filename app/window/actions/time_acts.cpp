@@ -41,7 +41,7 @@ void TimeActs::fillRunUntil(QMenu& menu, const views::Part& selected) {
         add({.kind = kind});
     using Kind = views::Part::Kind;
     const bool changes = selected.kind == Kind::Machine || selected.kind == Kind::Process ||
-                         selected.kind == Kind::Pod || selected.kind == Kind::Workload;
+                         selected.kind == Kind::Pod || selected.kind == Kind::Object;
     if (changes)
         add({.kind = Goal::Kind::PartChanges, .part = selected});
     else

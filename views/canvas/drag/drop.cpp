@@ -90,14 +90,14 @@ DropVerdict crash(const Part& target, const cluster::Picture& picture) {
 
 // What a program does wrong: of one pod, or of all pods of a workload.
 DropVerdict program(const Trouble& trouble, const Part& target, const cluster::Picture& picture) {
-    const std::string ns = target.ns.toStdString(), name = target.name.toStdString();
-    const bool whole = target.kind == Part::Kind::Workload;
+    const std::string ns = target.object.ns.toStdString(), name = target.object.name.toStdString();
+    const bool whole = target.kind == Part::Kind::Object;
     if (!whole && target.kind != Part::Kind::Pod)
         return {false, DropText::tr("Drop it on a pod, or on a workload")};
     const bool runs = std::any_of(picture.pods.begin(), picture.pods.end(), [&](const auto& pod) {
         return pod.running && pod.ns == ns && (whole ? pod.workload : pod.name) == name;
     });
-    if (!runs) return {false, DropText::tr("No program of %1 runs").arg(target.name)};
+    if (!runs) return {false, DropText::tr("No program of %1 runs").arg(target.object.name)};
     cluster::Misbehave act{
         .ns = ns, .pod = {}, .workload = {}, .container = {}, .how = trouble.how};
     (whole ? act.workload : act.pod) = name;
@@ -223,18 +223,16 @@ DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::P
                         std::holds_alternative<NewWorkload>(item) ? context : DropContext{});
     if (const auto* trouble = std::get_if<Trouble>(&item))
         return program(*trouble, target, picture);
-    const bool onService =
-        target.kind == Part::Kind::Workload && target.workload == QLatin1String("Service");
-    const bool onIngress =
-        target.kind == Part::Kind::Workload && target.workload == QLatin1String("Ingress");
+    const bool onService = target.object.is(api::Kind::Service);
+    const bool onIngress = target.object.is(api::Kind::Ingress);
     if (std::holds_alternative<NewVisitors>(item))
         return onService || onIngress
-                   ? DropVerdict{true, DropText::tr("Visitors come to %1").arg(target.name)}
+                   ? DropVerdict{true, DropText::tr("Visitors come to %1").arg(target.object.name)}
                    : DropVerdict{false,
                                  DropText::tr("Visitors go to a Service: drop them on its sign")};
     if (const auto* pod = std::get_if<AskingPod>(&item))
         return onService ? DropVerdict{true, DropText::tr("%1 asks %2: follow the request")
-                                                 .arg(pod->name, target.name)}
+                                                 .arg(pod->name, target.object.name)}
                          : DropVerdict{false, DropText::tr("Pods never move. To follow a request, "
                                                            "drop it on the sign of a Service")};
     if (!tool) return {false, DropText::tr("This cannot be dropped here")};
