@@ -101,4 +101,13 @@ void Supervisor::clientPart(network::ProcessId id, F&& f) {
     }
 }
 
+template <class F>
+void Supervisor::withKubelet(network::MachineId machine, F&& f) {
+    const network::ProcessId id = w_.findProcess(machine, ProcessKind::Kubelet);
+    if (!id.valid() || !w_.process(id).running) return;
+    KubeletOutbox out(step_, id);
+    f(w_.kubelets_.write(w_.process(id).index).write(), w_.runtimes_.write(machine.value).write(),
+      out);
+}
+
 } // namespace maqueta::cluster

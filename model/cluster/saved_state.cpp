@@ -79,6 +79,12 @@ World::World(const SavedState& state, Configuration configuration, std::uint64_t
     for (const ShelfSnapshot& snapshot : state.shelf) shelf_.push_back(snapshot);
     BlindObserver blind;
     Step step(*this, blind, 0);
+    for (Fault& f : faults_.write()) {
+        // A member gets a new log, which has no damaged entry. So a member whose log was damaged
+        // starts with a lost disk instead: a person heals both the same way.
+        if (info(f.kind).destroysData) f.kind = FaultKind::LostDisk;
+        if (!info(f.kind).appliedAtStart) (void)step.hands().applyFault(f, true);
+    }
     restoreMembers(state.store, step);
     step.hands().troubleWays();
     bool leaving = false;
@@ -104,32 +110,17 @@ void World::addMachine(const SavedMachine& saved) {
     m.life = 1;
     m.clock = saved.clock;
     m.diskBusyUntil = now_;
-    for (const Fault& f : *faults_) {
-        if (f.machine != m.spec.name || !m.exists) continue;
-        if (f.kind == FaultKind::SlowDisk) m.syncTrouble = sim::milliseconds(f.amount);
-        if (f.kind == FaultKind::FullDisk) m.diskFull = true;
-        if (f.kind == FaultKind::FullStore) m.storeFull = true;
-    }
     anyClockTrouble_ = anyClockTrouble_ || !m.clock.isTrue(now_);
     fabric_.plug(id, saved.plugged);
     runtimes_.write(id.value) = sim::Cow<node::Runtime>(saved.runtime);
     if (!saved.exists) byName_.erase(saved.spec.name);
 }
 
-// Every member that has its data gets the saved store and a log that begins there. The new log has
-// no damaged entry. So a member whose log was damaged starts with a lost disk instead: a person
-// heals both the same way.
+// Every member that has its data gets the saved store and a log that begins there.
 void World::restoreMembers(const store::Snapshot& content, Step& step) {
     for (std::uint32_t i = 0; i < machines_.size(); ++i)
         if (machines_[i].exists && machines_[i].spec.role == etcdRole_)
             initialMembers_.write().push_back(raftIdOf(network::MachineId{i}));
-    for (std::size_t i = 0; i < faults_->size(); ++i) {
-        if ((*faults_)[i].kind == FaultKind::CorruptLog)
-            faults_.write()[i].kind = FaultKind::LostDisk;
-        const network::MachineId machine = findMachine((*faults_)[i].machine);
-        if ((*faults_)[i].kind == FaultKind::LostDisk && machine.valid())
-            machines_.write(machine.value).diskLost = true;
-    }
     for (std::uint32_t i = 0; i < processes_.size(); ++i) {
         const Process& p = processes_[i];
         if (p.kind != ProcessKind::Etcd || !machine(p.machine).exists) continue;

@@ -1,9 +1,9 @@
 // One step of a world: everything that happens because of one event or one act.
 //
-// Knows the world, whoever watches, and the record that began it. The work is done by five classes,
-// each for one job: Carrier, Supervisor, Hands, EtcdOperator and Reporter. They live only as long
-// as the call; all that they know is the world's. They are friends of World, so that parts and
-// pictures need not see its inside.
+// A step knows the world, whoever watches, and the record that began it. Its work is done by the
+// classes that derive from StepPart, each for one job. They live only as long as the call, and all
+// their state is the world's. They are friends of World, so that parts and pictures need not see
+// its inside.
 #pragma once
 
 #include "cluster/trace/beat_text.h"
@@ -53,7 +53,7 @@ private:
     RecordSeq cause_;
 };
 
-// What the five classes have in common.
+// The classes that do the work of a step reach the world and each other through this base.
 class StepPart {
 public:
     explicit StepPart(Step& step) : step_(step), w_(step.world()) {}

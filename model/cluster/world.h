@@ -105,7 +105,6 @@ public:
         const Process& p = process(id);
         return p.kind == ProcessKind::Client && findProcess(p.machine, p.kind) != id;
     }
-    // Everything asked for was answered and no restore is running.
     Timeouts timeouts() const { return timeoutsOf(configuration_); }
     bool restoring() const { return restore_.stage != Restore::Stage::None; }
 
@@ -208,6 +207,7 @@ private:
     friend class Carrier;
     friend class Supervisor;
     friend class Hands;
+    friend class FaultEffect;
     friend class EtcdOperator;
     friend class Reporter;
     friend class Visits;

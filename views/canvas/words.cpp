@@ -168,8 +168,11 @@ Tone sideTone(bool a) {
     return a ? Tone::Partitioned : Tone::Leader;
 }
 
+QString faultText(const char* text) {
+    return QCoreApplication::translate("Faults", text);
+}
+
 QString faultName(const cluster::FaultPicture& fault) {
-    using cluster::FaultKind;
     if (!fault.kind) {
         if (fault.isCut()) return CanvasText::tr("cut");
         if (std::holds_alternative<cluster::PowerOn>(fault.heal)) return CanvasText::tr("no power");
@@ -177,27 +180,11 @@ QString faultName(const cluster::FaultPicture& fault) {
             return CanvasText::tr("cable out");
         return CanvasText::tr("stopped");
     }
-    switch (*fault.kind) {
-    case FaultKind::Pause: return CanvasText::tr("paused");
-    case FaultKind::CrashLoop: return CanvasText::tr("crashes");
-    case FaultKind::ClockSkew: return CanvasText::tr("clock");
-    case FaultKind::SlowDisk: return CanvasText::tr("slow disk");
-    case FaultKind::FullDisk: return CanvasText::tr("disk full");
-    case FaultKind::FullStore: return CanvasText::tr("database full");
-    case FaultKind::LostDisk: return CanvasText::tr("disk lost");
-    case FaultKind::CorruptLog: return CanvasText::tr("log damaged");
-    case FaultKind::Latency: return CanvasText::tr("slow link");
-    case FaultKind::Loss: return CanvasText::tr("loses");
-    case FaultKind::Duplication: return CanvasText::tr("twice");
-    case FaultKind::Reordering: return CanvasText::tr("disorder");
-    case FaultKind::Bandwidth: return CanvasText::tr("narrow");
-    }
-    return {};
+    return faultText(cluster::info(*fault.kind).texts.badge);
 }
 
 // What comes of it, in the words of the legend.
 QString faultMeaning(const cluster::FaultPicture& fault) {
-    using cluster::FaultKind;
     if (!fault.kind) {
         if (fault.isCut()) return CanvasText::tr("nothing gets across");
         if (std::holds_alternative<cluster::PowerOn>(fault.heal))
@@ -206,22 +193,7 @@ QString faultMeaning(const cluster::FaultPicture& fault) {
             return CanvasText::tr("runs, but nobody hears it");
         return CanvasText::tr("ended for good");
     }
-    switch (*fault.kind) {
-    case FaultKind::Pause: return CanvasText::tr("stands still");
-    case FaultKind::CrashLoop: return CanvasText::tr("ends again and again");
-    case FaultKind::ClockSkew: return CanvasText::tr("time runs wrong");
-    case FaultKind::SlowDisk: return CanvasText::tr("each write waits");
-    case FaultKind::FullDisk: return CanvasText::tr("etcd ends at each write");
-    case FaultKind::FullStore: return CanvasText::tr("etcd takes no writes");
-    case FaultKind::LostDisk: return CanvasText::tr("etcd's data is gone");
-    case FaultKind::CorruptLog: return CanvasText::tr("etcd cannot start");
-    case FaultKind::Latency: return CanvasText::tr("messages take longer");
-    case FaultKind::Loss: return CanvasText::tr("messages get lost");
-    case FaultKind::Duplication: return CanvasText::tr("messages come twice");
-    case FaultKind::Reordering: return CanvasText::tr("messages overtake others");
-    case FaultKind::Bandwidth: return CanvasText::tr("little fits through");
-    }
-    return {};
+    return faultText(cluster::info(*fault.kind).texts.legend);
 }
 
 QString ringTime(const diagram::Ring& ring) {

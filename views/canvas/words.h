@@ -38,6 +38,8 @@ QString podsAndWhy(const cluster::Picture& picture);
 QString podState(const cluster::Picture& picture, const cluster::PodPicture& pod);
 // The colour of a cut's sides.
 Tone sideTone(bool a);
+// Translates a text of the table of faults.
+QString faultText(const char* text);
 QString faultName(const cluster::FaultPicture& fault);    // "slow disk"
 QString faultMeaning(const cluster::FaultPicture& fault); // "each write waits"
 QString ringTime(const diagram::Ring& ring);              // "5:03"

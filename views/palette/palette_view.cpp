@@ -1,6 +1,7 @@
 #include "views/palette/palette_view.h"
 
 #include "views/canvas/drag/drag_item.h"
+#include "views/canvas/words.h"
 #include "views/palette/fly_back.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
@@ -18,6 +19,8 @@
 
 namespace maqueta::views {
 namespace {
+
+using cluster::FaultCategory;
 
 constexpr int stripWidth = 52;
 constexpr int listWidth = 176;
@@ -46,7 +49,13 @@ struct PaletteItem {
     const char* tip;
     Icon icon;
     bool strip = false; // also in the narrow strip
+    std::optional<FaultCategory> faults = {};
 };
+
+// Such a line stands for all faults of the category, whose texts are in the table of faults.
+constexpr PaletteItem faultsOf(FaultCategory category, const char* group, Icon icon) {
+    return {group, "", "", "", icon, false, category};
+}
 
 // One line an item; its name is what the canvas gets.
 constexpr PaletteItem items[] = {
@@ -64,12 +73,8 @@ constexpr PaletteItem items[] = {
     {"Break it", "crash", QT_TRANSLATE_NOOP("Palette", "Crash a process"),
      QT_TRANSLATE_NOOP("Palette", "Drop it on a process: it ends, and is started again"),
      Icon::Crash},
-    {"Break it", "fault:crash-loop", QT_TRANSLATE_NOOP("Palette", "Crash loop"),
-     QT_TRANSLATE_NOOP("Palette", "Drop it on a process: it ends again a while after each start"),
-     Icon::Loop},
-    {"Break it", "fault:pause", QT_TRANSLATE_NOOP("Palette", "Pause a process"),
-     QT_TRANSLATE_NOOP("Palette", "Drop it on a process: it stands still, and nobody is told"),
-     Icon::Pause},
+    faultsOf(FaultCategory::Crash, "Break it", Icon::Loop),
+    faultsOf(FaultCategory::Pause, "Break it", Icon::Pause),
     {"Break it", "cable", QT_TRANSLATE_NOOP("Palette", "Pull the cable"),
      QT_TRANSLATE_NOOP("Palette", "Drop it on a machine: it runs on, and nobody hears it"),
      Icon::Cable, true},
@@ -121,50 +126,35 @@ constexpr PaletteItem items[] = {
      Icon::Hexagons},
     {"Examples", "file", QT_TRANSLATE_NOOP("Palette", "Open a file…"),
      QT_TRANSLATE_NOOP("Palette", "Apply manifests in YAML or JSON"), Icon::File, true},
-    {QT_TRANSLATE_NOOP("Palette", "Links"), "fault:latency",
-     QT_TRANSLATE_NOOP("Palette", "Slow link"),
-     QT_TRANSLATE_NOOP("Palette",
-                       "Drop it on a machine, or on the network between two: messages take longer"),
-     Icon::Slow},
-    {"Links", "fault:bandwidth", QT_TRANSLATE_NOOP("Palette", "Narrow link"),
-     QT_TRANSLATE_NOOP(
-         "Palette", "Drop it on a machine, or on the network between two: few bytes fit through"),
-     Icon::Slow},
-    {"Links", "fault:loss", QT_TRANSLATE_NOOP("Palette", "Lost messages"),
-     QT_TRANSLATE_NOOP("Palette",
-                       "Drop it on a machine, or on the network between two: messages are lost"),
-     Icon::Lossy},
-    {"Links", "fault:duplication", QT_TRANSLATE_NOOP("Palette", "Duplication"),
-     QT_TRANSLATE_NOOP(
-         "Palette", "Drop it on a machine, or on the network between two: messages arrive twice"),
-     Icon::Lossy},
-    {"Links", "fault:reordering", QT_TRANSLATE_NOOP("Palette", "Disorder"),
-     QT_TRANSLATE_NOOP(
-         "Palette",
-         "Drop it on a machine, or on the network between two: messages overtake one another"),
-     Icon::Lossy},
-    {QT_TRANSLATE_NOOP("Palette", "Disks and clocks"), "fault:slow-disk",
-     QT_TRANSLATE_NOOP("Palette", "Slow disk"),
-     QT_TRANSLATE_NOOP("Palette", "Drop it on a control plane: etcd waits for each sync"),
-     Icon::Disk},
-    {"Disks and clocks", "fault:full-disk", QT_TRANSLATE_NOOP("Palette", "Full disk"),
-     QT_TRANSLATE_NOOP("Palette", "Drop it on a control plane: its etcd ends at the next write"),
-     Icon::Disk},
-    {"Disks and clocks", "fault:full-store", QT_TRANSLATE_NOOP("Palette", "Full database"),
-     QT_TRANSLATE_NOOP("Palette", "Drop it on a control plane: etcd's quota is used up, and nobody "
-                                  "can write"),
-     Icon::Disk},
-    {"Disks and clocks", "fault:lost-disk", QT_TRANSLATE_NOOP("Palette", "Lost disk"),
-     QT_TRANSLATE_NOOP("Palette", "Drop it on a control plane: etcd's data is gone"), Icon::Disk},
-    {"Disks and clocks", "fault:corrupt-log", QT_TRANSLATE_NOOP("Palette", "Damaged log"),
-     QT_TRANSLATE_NOOP("Palette", "Drop it on a control plane: an entry of etcd's log is spoilt"),
-     Icon::Disk},
-    {"Disks and clocks", "fault:clock-skew", QT_TRANSLATE_NOOP("Palette", "Skew a clock"),
-     QT_TRANSLATE_NOOP("Palette", "Drop it on a machine: its clock runs too fast"), Icon::Clock},
+    faultsOf(FaultCategory::Delay, QT_TRANSLATE_NOOP("Palette", "Links"), Icon::Slow),
+    faultsOf(FaultCategory::Loss, "Links", Icon::Lossy),
+    faultsOf(FaultCategory::Disk, QT_TRANSLATE_NOOP("Palette", "Disks and clocks"), Icon::Disk),
+    faultsOf(FaultCategory::Clock, "Disks and clocks", Icon::Clock),
 };
 
 QString local(const char* text) {
     return QCoreApplication::translate("Palette", text);
+}
+
+// An entry is what the palette shows, in the person's language.
+struct PaletteEntry {
+    const PaletteItem& line;
+    QString item;
+    QString name;
+    QString tip;
+};
+
+std::vector<PaletteEntry> paletteEntries() {
+    std::vector<PaletteEntry> all;
+    for (const PaletteItem& line : items) {
+        if (!line.faults)
+            all.push_back({line, toQString(line.item), local(line.name), local(line.tip)});
+        for (const cluster::FaultInfo& fault : cluster::allFaults())
+            if (fault.category == line.faults)
+                all.push_back({line, QStringLiteral("fault:") + toQString(fault.name),
+                               faultText(fault.texts.palette), faultText(fault.texts.toolTip)});
+    }
+    return all;
 }
 
 QIcon iconOf(Icon icon, Theme theme) {
@@ -339,8 +329,7 @@ PaletteView::PaletteView(QWidget* parent)
 
 QVector<std::pair<QString, QString>> PaletteView::namedItems() {
     QVector<std::pair<QString, QString>> all;
-    for (const PaletteItem& entry : items)
-        all.append({QString::fromLatin1(entry.item), local(entry.name)});
+    for (const PaletteEntry& entry : paletteEntries()) all.append({entry.item, entry.name});
     return all;
 }
 
@@ -394,25 +383,24 @@ void PaletteView::fill() {
     fold_->setAccessibleName(fold_->toolTip());
     list_->clear();
     QString group;
-    for (const PaletteItem& entry : items) {
-        if (!open_ && !entry.strip) continue;
-        if (open_ && group != QLatin1String(entry.group)) {
-            auto* heading = new QListWidgetItem(local(entry.group), list_);
+    for (const PaletteEntry& entry : paletteEntries()) {
+        if (!open_ && !entry.line.strip) continue;
+        if (open_ && group != QLatin1String(entry.line.group)) {
+            auto* heading = new QListWidgetItem(local(entry.line.group), list_);
             heading->setFlags(Qt::NoItemFlags);
             heading->setFont(panelFont(11.5, semiBold));
             heading->setForeground(colour(Tone::InkSoft, theme_));
             heading->setSizeHint({0, scaled(group.isEmpty() ? 24 : 32)});
             heading->setTextAlignment(Qt::AlignLeft | Qt::AlignBottom);
-            group = QLatin1String(entry.group);
+            group = QLatin1String(entry.line.group);
         }
         auto* item = new QListWidgetItem(list_);
-        item->setIcon(iconOf(entry.icon, theme_));
-        item->setData(Qt::UserRole, QString::fromLatin1(entry.item));
-        item->setData(Qt::AccessibleTextRole, local(entry.name));
+        item->setIcon(iconOf(entry.line.icon, theme_));
+        item->setData(Qt::UserRole, entry.item);
+        item->setData(Qt::AccessibleTextRole, entry.name);
         item->setSizeHint({0, open_ ? scaled(32) : 44});
-        if (open_) item->setText(local(entry.name));
-        item->setToolTip(
-            shownAsIs(open_ ? local(entry.tip) : local(entry.name) + "\n" + local(entry.tip)));
+        if (open_) item->setText(entry.name);
+        item->setToolTip(shownAsIs(open_ ? entry.tip : entry.name + "\n" + entry.tip));
     }
 }
 

@@ -4,6 +4,7 @@
 
 #include "app/input/built_in_files.h"
 #include "manifest/manifest.h"
+#include "views/canvas/words.h"
 #include "views/chrome/chrome.h"
 #include "views/style/trace_words.h"
 
@@ -20,23 +21,7 @@ QString fromModel(std::string_view text) {
 } // namespace
 
 QString faultName(cluster::FaultKind kind) {
-    using cluster::FaultKind;
-    switch (kind) {
-    case FaultKind::Pause: return Acts::tr("Pause it");
-    case FaultKind::CrashLoop: return Acts::tr("Let it crash again and again");
-    case FaultKind::ClockSkew: return Acts::tr("Skew its clock");
-    case FaultKind::SlowDisk: return Acts::tr("Slow disk");
-    case FaultKind::FullDisk: return Acts::tr("Full disk");
-    case FaultKind::FullStore: return Acts::tr("Fill etcd's database");
-    case FaultKind::LostDisk: return Acts::tr("Lose the disk");
-    case FaultKind::CorruptLog: return Acts::tr("Damage etcd's log");
-    case FaultKind::Latency: return Acts::tr("Slow link");
-    case FaultKind::Loss: return Acts::tr("Lose messages");
-    case FaultKind::Duplication: return Acts::tr("Deliver messages twice");
-    case FaultKind::Reordering: return Acts::tr("Messages overtake one another");
-    case FaultKind::Bandwidth: return Acts::tr("Narrow link");
-    }
-    return {};
+    return views::faultText(cluster::info(kind).texts.menu);
 }
 
 QString unitOf(std::string_view unit) {

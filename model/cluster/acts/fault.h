@@ -1,13 +1,15 @@
-// What can be broken in a cluster and healed again: the closed list of faults that last. What
-// happens at once (a power cut, a crash, a pulled cable, a cut network) are interventions of their
-// own.
+// The table of faults lists what can be broken in a cluster and healed again. What happens at once
+// (a power cut, a crash, a pulled cable, a cut network) is an act of its own.
 //
-// Plain data: a fault is journalled, saved in documents, and told in pictures.
+// A Fault is plain data: it is journalled, saved in documents, and told in pictures.
 #pragma once
 
+#include "base/result.h"
 #include "base/sentence.h"
+#include "network/fabric.h"
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -15,6 +17,7 @@
 namespace maqueta::cluster {
 
 enum class ProcessKind : std::uint8_t;
+class FaultEffect;
 
 enum class FaultKind : std::uint8_t {
     Pause,       // a process stands still, as after SIGSTOP: it answers nobody, and nobody is told
@@ -35,15 +38,39 @@ enum class FaultKind : std::uint8_t {
 // Where it sits.
 enum class FaultPlace : std::uint8_t { Process, Machine, Link };
 
-// One row of the table of faults. Everything that shows or asks for a fault reads it here.
+// The palette shows the faults of a category side by side, with one icon.
+enum class FaultCategory : std::uint8_t { Crash, Pause, Clock, Disk, Delay, Loss };
+
+struct FaultTexts {
+    const char* sentence; // It may hold {machine}, {process}, {way} and {amount}.
+    const char* menu;
+    const char* palette;
+    const char* toolTip; // The palette shows it.
+    const char* badge;
+    const char* legend; // It says what comes of the fault.
+};
+
+// A row holds all that tells one fault from another. Whatever offers, checks, applies, saves or
+// tells a fault reads it here.
 struct FaultInfo {
     FaultKind kind;
     std::string_view name; // in documents and scripts: "slow-disk"
     FaultPlace place;
-    std::string_view unit;  // of the amount; empty = it has none
-    std::int64_t least = 0; // the amounts that make sense
-    std::int64_t usual = 0; // what is offered first
+    FaultCategory category;
+    // A fault of a machine is refused where this process is missing. Its effect works on it.
+    std::optional<ProcessKind> needs = {};
+    std::string_view unit = {}; // of the amount; empty = it has none
+    std::int64_t least = 0;     // the amounts that make sense
+    std::int64_t usual = 0;     // what is offered first
     std::int64_t most = 0;
+    FaultTexts texts;
+    // A fault of a link has a trouble, which the fabric applies. Every other one has an effect.
+    void (*trouble)(network::Trouble&, int amount) = nullptr;
+    base::Status (FaultEffect::*effect)() = nullptr;
+    // Its process forgets the effect when it ends, so each start of the process applies it again.
+    bool appliedAtStart = false;
+    // The etcd member has lost its data. The fault ends when it is replaced or restored.
+    bool destroysData = false;
 };
 std::span<const FaultInfo> allFaults();
 const FaultInfo& info(FaultKind kind);
@@ -58,6 +85,8 @@ struct Fault {
     bool oneWay = false;     // place Link: only what the machine sends
     friend bool operator==(const Fault&, const Fault&) = default;
 };
+// Returns the process that the fault works on, if it works on one.
+std::optional<ProcessKind> targetProcess(const Fault& fault);
 // The same kind at the same place, whatever the amount.
 bool samePlace(const Fault& a, const Fault& b);
 // "the etcd of control-plane-1 is paused", "worker-1 loses 20 % of its messages"

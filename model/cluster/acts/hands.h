@@ -20,7 +20,7 @@ public:
     void cut(const CutNetwork& cut);
     bool networkBroken() const; // a cut, a pulled cable, a link with trouble
     void healNetwork();
-    // applications.cpp
+    // hands_applications.cpp
     struct RunningPod {
         network::MachineId machine;
         base::Text uid;
@@ -32,10 +32,13 @@ public:
     base::Status setUsage(const SetUsage& act);
     base::Status misbehave(const Misbehave& act);
     void shareLoads();
-    base::Status ask(std::vector<Errand> errands); // in a terminal (terminals.cpp)
+    base::Status ask(std::vector<Errand> errands); // in a terminal (hands_terminals.cpp)
     void goOnBehindDrain(network::ProcessId terminal);
     base::Status injectFault(Fault fault);
     base::Status healFault(const Fault& fault);
+    // Runs the fault's effect, or undoes it. troubleWays() applies the faults of links.
+    base::Status applyFault(const Fault& fault, bool active);
+    void applyFaultsAtStart(network::ProcessId id);
     base::Status healCut(const CutNetwork& cut);
     base::Status healEverything();
     void troubleWays(); // tells the fabric of all cuts and troubles anew
@@ -47,8 +50,6 @@ private:
     network::ProcessId openTerminal(network::MachineId machine);
     void forgetFaultsOf(std::string_view machine);
     base::Status checkFault(const Fault& fault) const;
-    base::Status beginFault(const Fault& fault);
-    base::Status endFault(const Fault& fault);
 };
 
 inline Hands Step::hands() {

@@ -46,13 +46,9 @@ bool Hands::changeContainer(
             name = c.name;
     if (name.empty()) return false;
     change(w_.runtimes_.write(i).write(), name, now);
-    const network::ProcessId kubelet = w_.findProcess(pod.machine, ProcessKind::Kubelet);
-    if (kubelet.valid() && w_.process(kubelet).running) {
-        KubeletOutbox out(step_, kubelet);
-        w_.kubelets_.write(w_.process(kubelet).index)
-            .write()
-            .onRuntimeChanged(pod.uid, w_.runtimes_.write(i).write(), out);
-    }
+    supervisor().withKubelet(pod.machine, [&](auto& kubelet, auto& runtime, auto& out) {
+        kubelet.onRuntimeChanged(pod.uid, runtime, out);
+    });
     return true;
 }
 

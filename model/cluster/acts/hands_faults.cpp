@@ -1,36 +1,11 @@
-// Faults that last: what each does to the world, and how it is healed.
-#include "cluster/parts.h"
+// Hands checks, injects and heals the faults of the table (fault.h) and the cuts of the network.
+#include "cluster/acts/fault_effect.h"
 
 #include <algorithm>
 
 namespace maqueta::cluster {
-namespace {
 
 using base::Status;
-
-constexpr sim::Duration heldUpTo = sim::milliseconds(50);
-
-network::Trouble troubleOf(const Fault& f) {
-    network::Trouble t;
-    const int perMillion = static_cast<int>(f.amount) * 10'000;
-    switch (f.kind) {
-    case FaultKind::Latency: t.latency = sim::milliseconds(f.amount); break;
-    case FaultKind::Loss: t.lossPerMillion = perMillion; break;
-    case FaultKind::Duplication:
-        t.duplicatePerMillion = perMillion;
-        t.heldUpTo = heldUpTo;
-        break;
-    case FaultKind::Reordering:
-        t.heldPerMillion = perMillion;
-        t.heldUpTo = heldUpTo;
-        break;
-    case FaultKind::Bandwidth: t.bytesPerSecond = f.amount * 1000; break;
-    default: break;
-    }
-    return t;
-}
-
-} // namespace
 
 Status Hands::checkFault(const Fault& f) const {
     const FaultInfo& row = info(f.kind);
@@ -68,25 +43,16 @@ Status Hands::checkFault(const Fault& f) const {
             return base::refusal({MAQUETA_TEXT("Refusals", "it is so already: {fault}"),
                                   {},
                                   {{"fault", sentenceOf(there)}}});
-    if (row.place == FaultPlace::Process) {
-        const network::ProcessId p = w_.findProcess(machine, f.process);
-        if (!p.valid())
-            return refuse(MAQUETA_TEXT("Refusals", "{machine} has no {what}"),
-                          {{"what", std::string(text(f.process))}});
-        if (!w_.process(p).running)
-            return refuse(MAQUETA_TEXT("Refusals", "the {what} of {machine} does not run"),
-                          {{"what", std::string(text(f.process))}});
-    }
-    const bool ofEtcd = row.place == FaultPlace::Machine && f.kind != FaultKind::ClockSkew;
-    if (ofEtcd && !w_.findProcess(machine, ProcessKind::Etcd).valid())
+    const std::optional<ProcessKind> target = targetProcess(f);
+    if (!target) return {};
+    const network::ProcessId p = w_.findProcess(machine, *target);
+    const base::SentenceFields what{{"what", std::string(text(*target))}};
+    if (!p.valid() && row.needs == ProcessKind::Etcd)
         return refuse(MAQUETA_TEXT(
             "Refusals", "{machine} has no etcd member: nothing of the cluster is on its disk"));
-    if (f.kind == FaultKind::CorruptLog) {
-        const World::Process& p = w_.process(w_.findProcess(machine, ProcessKind::Etcd));
-        const store::Disk& disk = w_.restingDisk(p);
-        if (p.running ? w_.member(p).disk().log.empty() : disk.log.empty())
-            return refuse(MAQUETA_TEXT("Refusals", "etcd's log on {machine} is empty"));
-    }
+    if (!p.valid()) return refuse(MAQUETA_TEXT("Refusals", "{machine} has no {what}"), what);
+    if (row.place == FaultPlace::Process && !w_.process(p).running)
+        return refuse(MAQUETA_TEXT("Refusals", "the {what} of {machine} does not run"), what);
     return {};
 }
 
@@ -103,52 +69,29 @@ Status Hands::injectFault(Fault f) {
     b.setSentence(sentenceOf(f));
     b.fields.emplace_back(field::fault, info(f.kind).name);
     beat(std::move(b));
-    return beginFault(f);
+    if (info(f.kind).place == FaultPlace::Link) troubleWays();
+    return applyFault(f, true);
 }
 
-Status Hands::beginFault(const Fault& f) {
+Status Hands::applyFault(const Fault& f, bool active) {
+    const auto effect = info(f.kind).effect;
     const network::MachineId machine = w_.findMachine(f.machine);
-    World::Machine& m = w_.machines_.write(machine.value);
-    const network::ProcessId process = w_.findProcess(
-        machine, info(f.kind).place == FaultPlace::Process ? f.process : ProcessKind::Etcd);
-    switch (f.kind) {
-    case FaultKind::Pause: supervisor().pause(process, true); break;
-    case FaultKind::CrashLoop: supervisor().beginFaultsOf(process); break;
-    case FaultKind::ClockSkew:
-        w_.anyClockTrouble_ = true;
-        m.clock.skew(static_cast<int>(f.amount), now());
-        break;
-    case FaultKind::SlowDisk: m.syncTrouble = sim::milliseconds(f.amount); break;
-    case FaultKind::FullDisk:
-        m.diskFull = true;
-        if (w_.process(process).running)
-            w_.members_.write(w_.process(process).index).write().setDiskFull(true);
-        break;
-    case FaultKind::FullStore:
-        m.storeFull = true;
-        if (w_.process(process).running) {
-            MemberOutbox out(step_, process);
-            w_.members_.write(w_.process(process).index).write().setStoreFull(true, out);
-        }
-        break;
-    case FaultKind::LostDisk:
-        m.diskLost = true;
-        if (w_.process(process).running) supervisor().crash(process, false);
-        w_.memberDisks_.write(w_.process(process).index) = store::Disk{};
-        break;
-    case FaultKind::CorruptLog:
-        if (w_.process(process).running)
-            w_.members_.write(w_.process(process).index).write().damageLog();
-        else
-            w_.memberDisks_.write(w_.process(process).index).damage();
-        break;
-    case FaultKind::Latency:
-    case FaultKind::Loss:
-    case FaultKind::Duplication:
-    case FaultKind::Reordering:
-    case FaultKind::Bandwidth: troubleWays(); break;
-    }
-    return {};
+    // A saved state comes from a file, so it may name a machine or a process that is not there.
+    if (!effect || !machine.valid()) return {};
+    const std::optional<ProcessKind> target = targetProcess(f);
+    const network::ProcessId p = target ? w_.findProcess(machine, *target) : network::ProcessId{};
+    if (target && !p.valid()) return {};
+    return (FaultEffect(step_, machine, p, f.amount, active).*effect)();
+}
+
+void Hands::applyFaultsAtStart(network::ProcessId id) {
+    const ProcessKind kind = w_.process(id).kind;
+    const network::MachineId machine = w_.process(id).machine;
+    const std::vector<Fault> present = *w_.faults_; // An effect may change the list.
+    for (const Fault& f : present)
+        if (info(f.kind).appliedAtStart && targetProcess(f) == kind &&
+            f.machine == w_.machine(machine).spec.name)
+            (void)applyFault(f, true);
 }
 
 Status Hands::healFault(const Fault& wanted) {
@@ -160,7 +103,7 @@ Status Hands::healFault(const Fault& wanted) {
             {MAQUETA_TEXT("Refusals", "there is no such fault to heal: {fault} on {machine}"),
              {{"fault", std::string(info(wanted.kind).name)}, {"machine", wanted.machine}}});
     const Fault fault(*found); // it goes from the list
-    if (Status status = endFault(fault); !status) return status;
+    if (Status status = applyFault(fault, false); !status) return status;
     std::erase_if(w_.faults_.write(), [&](const Fault& f) { return samePlace(f, fault); });
     if (info(fault.kind).place == FaultPlace::Link) troubleWays();
     Beat b;
@@ -172,45 +115,6 @@ Status Hands::healFault(const Fault& wanted) {
                    {{"sentence", sentenceOf(fault)}}});
     b.fields.emplace_back(field::fault, info(fault.kind).name);
     beat(std::move(b));
-    return {};
-}
-
-Status Hands::endFault(const Fault& f) {
-    const network::MachineId machine = w_.findMachine(f.machine);
-    World::Machine& m = w_.machines_.write(machine.value);
-    const network::ProcessId process = w_.findProcess(
-        machine, info(f.kind).place == FaultPlace::Process ? f.process : ProcessKind::Etcd);
-    switch (f.kind) {
-    case FaultKind::Pause: supervisor().pause(process, false); break;
-    case FaultKind::CrashLoop:
-        w_.processes_.write(process.value).crashes = 0;
-        if (!w_.process(process).running) supervisor().startWanted(process);
-        break;
-    case FaultKind::ClockSkew: m.clock.heal(now()); break;
-    case FaultKind::SlowDisk: m.syncTrouble = {}; break;
-    case FaultKind::FullDisk:
-        m.diskFull = false;
-        w_.processes_.write(process.value).crashes = 0;
-        if (w_.process(process).running)
-            w_.members_.write(w_.process(process).index).write().setDiskFull(false);
-        else if (w_.process(process).wanted)
-            supervisor().startWanted(process);
-        break;
-    case FaultKind::FullStore:
-        m.storeFull = false;
-        if (w_.process(process).running) {
-            MemberOutbox out(step_, process);
-            w_.members_.write(w_.process(process).index).write().setStoreFull(false, out);
-        }
-        break;
-    case FaultKind::LostDisk:
-    case FaultKind::CorruptLog: return etcdOperator().replaceMember(machine);
-    case FaultKind::Latency:
-    case FaultKind::Loss:
-    case FaultKind::Duplication:
-    case FaultKind::Reordering:
-    case FaultKind::Bandwidth: break;
-    }
     return {};
 }
 
@@ -293,11 +197,11 @@ void Hands::troubleWays() {
         const network::MachineId a = w_.findMachine(f.machine);
         const network::MachineId b =
             f.other.empty() ? network::MachineId{} : w_.findMachine(f.other);
-        w_.fabric_.trouble(a, b, troubleOf(f));
-        if (!f.oneWay) w_.fabric_.trouble(b, a, troubleOf(f));
+        network::Trouble trouble;
+        info(f.kind).trouble(trouble, static_cast<int>(f.amount));
+        w_.fabric_.trouble(a, b, trouble);
+        if (!f.oneWay) w_.fabric_.trouble(b, a, trouble);
     }
 }
-
-// --- processes that stand still or keep ending ---------------------------------------------------
 
 } // namespace maqueta::cluster

@@ -232,8 +232,7 @@ base::Status EtcdOperator::moveLeader(network::ProcessId to) {
 base::Status EtcdOperator::replaceMember(network::MachineId id) {
     const auto damaged = [&](const std::string& name) {
         return std::any_of(w_.faults_->begin(), w_.faults_->end(), [&](const Fault& f) {
-            return f.machine == name &&
-                   (f.kind == FaultKind::LostDisk || f.kind == FaultKind::CorruptLog);
+            return f.machine == name && info(f.kind).destroysData;
         });
     };
     bool another = false;
@@ -272,8 +271,7 @@ void EtcdOperator::startEmptyMember(network::MachineId id) {
     if (m.parting == World::Parting::MemberIsReplaced) m.parting = World::Parting::None;
     w_.memberDisks_.write(w_.process(process).index) = store::Disk{};
     std::erase_if(w_.faults_.write(), [&](const Fault& f) {
-        return f.machine == m.spec.name &&
-               (f.kind == FaultKind::LostDisk || f.kind == FaultKind::CorruptLog);
+        return f.machine == m.spec.name && info(f.kind).destroysData;
     });
     w_.processes_.write(process.value).crashes = 0;
     if (m.on) supervisor().startWanted(process);

@@ -155,9 +155,7 @@ void EtcdOperator::rebuildMembers() {
     w_.initialMembers_ = sim::Cow<std::vector<std::uint64_t>>(voters);
     w_.etcdClusterIds_.write().push_back(w_.rng_.next());
     // Every member's data is new: what was lost or damaged before is of no concern any more.
-    std::erase_if(w_.faults_.write(), [](const Fault& f) {
-        return f.kind == FaultKind::LostDisk || f.kind == FaultKind::CorruptLog;
-    });
+    std::erase_if(w_.faults_.write(), [](const Fault& f) { return info(f.kind).destroysData; });
     for (std::uint32_t i = 0; i < w_.machines_.size(); ++i)
         if (w_.machines_[i].diskLost) w_.machines_.write(i).diskLost = false;
     for (std::uint32_t i = 0; i < w_.processes_.size(); ++i) {

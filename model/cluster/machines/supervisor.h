@@ -16,7 +16,7 @@ public:
     void powerOn(network::MachineId machine);
     void powerOff(network::MachineId machine);
     void startProcesses(network::MachineId machine); // as its system does once it is up
-    void buildPart(network::ProcessId id); // a fresh part, knowing only its disk (build.cpp)
+    void buildPart(network::ProcessId id);           // a fresh part, knowing only its disk
     void startProcess(network::ProcessId id);
     void tellStaticPods(network::MachineId machine);
     void stopProcess(network::ProcessId id, Ending ending);
@@ -26,11 +26,11 @@ public:
     // does that panics, so that nothing goes on from a state that is half changed.
     void panic(const sim::Event& event);
     void loopCrash(network::ProcessId id);
-    // Lasting faults act on a process as soon as it has started: a crash loop ends it again, and
-    // one that was paused when the state of a run was saved is paused again.
-    void beginFaultsOf(network::ProcessId id);
     template <class F>
     void clientPart(network::ProcessId id, F&& f); // parts.h
+    // Calls f(kubelet, runtime, outbox) when a kubelet runs on the machine (parts.h).
+    template <class F>
+    void withKubelet(network::MachineId machine, F&& f);
     // After a part has run: it may have asked to be ended.
     void afterPart(network::ProcessId id);
     store::MemberOptions memberOptions(network::ProcessId id) const;

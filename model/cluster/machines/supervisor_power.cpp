@@ -101,7 +101,7 @@ void Supervisor::startProcess(network::ProcessId id) {
     case ProcessKind::Kubelet:
     case ProcessKind::Client: clientPart(id, [](auto& part, auto& out) { part.start(out); }); break;
     }
-    beginFaultsOf(id);
+    hands().applyFaultsAtStart(id);
     tellStaticPods(w_.process(id).machine);
     if (isOfWrites(id)) reporter().watchWrites();
 }
@@ -110,8 +110,6 @@ void Supervisor::startProcess(network::ProcessId id) {
 void Supervisor::tellStaticPods(network::MachineId id) {
     const World::Machine& machine = w_.machine(id);
     if (machine.spec.role != Role::ControlPlane || !w_.configuration_.apiServer.addOns) return;
-    const network::ProcessId kubelet = w_.findProcess(id, ProcessKind::Kubelet);
-    if (!kubelet.valid() || !w_.process(kubelet).running) return;
     std::vector<node::StaticPod> pods;
     for (const network::ProcessId each : machine.processes) {
         const World::Process& p = w_.process(each);
@@ -119,10 +117,9 @@ void Supervisor::tellStaticPods(network::MachineId id) {
         pods.push_back(
             {base::Text(text(p.kind)), p.running, p.running ? p.startedAt : now(), p.crashes});
     }
-    KubeletOutbox out(step_, kubelet);
-    w_.kubelets_.write(w_.process(kubelet).index)
-        .write()
-        .onStaticPods(std::move(pods), w_.runtimes_.write(id.value).write(), out);
+    withKubelet(id, [&](node::Kubelet& kubelet, node::Runtime& runtime, node::Outbox& out) {
+        kubelet.onStaticPods(std::move(pods), runtime, out);
+    });
 }
 
 bool Supervisor::isOfWrites(network::ProcessId id) const {

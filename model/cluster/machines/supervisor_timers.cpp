@@ -85,22 +85,6 @@ void Supervisor::dropHeld(network::ProcessId id) {
     w_.held_.erase(id.value);
 }
 
-void Supervisor::beginFaultsOf(network::ProcessId id) {
-    if (w_.faults_->empty()) return;
-    const World::Process& p = w_.process(id);
-    const std::string& machine = w_.machine(p.machine).spec.name;
-    const std::vector<Fault> present = *w_.faults_;
-    for (const Fault& f : present) {
-        if (f.machine != machine || f.process != p.kind) continue;
-        if (f.kind == FaultKind::Pause && !w_.process(id).paused) pause(id, true);
-        if (f.kind == FaultKind::CrashLoop)
-            w_.queue_.push({.at = now() + sim::milliseconds(f.amount),
-                            .target = id.value,
-                            .kind = static_cast<std::uint16_t>(World::EventKind::LoopCrash),
-                            .epoch = p.epoch});
-    }
-}
-
 void Supervisor::loopCrash(network::ProcessId id) {
     const World::Process& p = w_.process(id);
     const std::string machine = w_.machine(p.machine).spec.name;

@@ -36,16 +36,22 @@ bool onMachine(const Part& target) {
     return target.kind == Part::Kind::Machine || target.kind == Part::Kind::Process;
 }
 
+const cluster::ProcessPicture* processOn(const QString& machine, cluster::ProcessKind kind,
+                                         const cluster::Picture& picture) {
+    const std::string name = machine.toStdString();
+    const cluster::ProcessPicture* found = nullptr;
+    for (const auto& p : picture.processes)
+        if (p.kind == kind && picture.machines[p.machine].spec.name == name &&
+            (!found || p.running))
+            found = &p;
+    return found;
+}
+
 // Why a hand finds nothing to do with the process that it is laid on; empty = it runs.
 QString stopped(const Part& target, const cluster::Picture& picture) {
     if (target.kind != Part::Kind::Process) return {};
-    const std::string machine = target.machine.toStdString();
-    const bool runs =
-        std::any_of(picture.processes.begin(), picture.processes.end(), [&](const auto& p) {
-            return p.kind == target.process && p.running &&
-                   picture.machines[p.machine].spec.name == machine;
-        });
-    if (runs) return {};
+    const auto* process = processOn(target.machine, target.process, picture);
+    if (process && process->running) return {};
     return DropText::tr("%1 does not run on %2").arg(processName(target.process), target.machine);
 }
 
@@ -135,11 +141,13 @@ DropVerdict fault(cluster::FaultKind kind, const Part& target, const cluster::Pi
         return {
             false,
             DropText::tr("The disk of %1 is lost: there is no log to damage").arg(target.machine)};
-    const bool etcdOnly =
-        info.place == cluster::FaultPlace::Machine && info.kind != cluster::FaultKind::ClockSkew;
-    if (etcdOnly && !hostsEtcd(target, picture))
-        return {false,
-                DropText::tr("It is etcd's disk that matters: drop it on a machine with a member")};
+    if (info.needs && !processOn(target.machine, *info.needs, picture))
+        return {
+            false,
+            info.needs == cluster::ProcessKind::Etcd
+                ? DropText::tr("It is etcd's disk that matters: drop it on a machine with a member")
+                : DropText::tr("%1 does not run on %2")
+                      .arg(processName(*info.needs), target.machine)};
     QString says = sentenceText(cluster::sentenceOf(cluster::Fault{.kind = info.kind,
                                                                    .machine = machine->spec.name,
                                                                    .process = target.process,
