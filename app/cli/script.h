@@ -3,7 +3,7 @@
 
 #include "app/console/arguments.h"
 #include "cluster/acts/intervention.h"
-#include "cluster/query/expectation.h"
+#include "cluster/query/predicate.h"
 
 #include <string>
 #include <variant>
@@ -12,7 +12,7 @@
 namespace maqueta::app {
 
 struct Expected {
-    cluster::Expectation what;
+    cluster::PredicateRef what;
     sim::Duration within{}; // it may become true until so much later; zero: it must be true then
 };
 

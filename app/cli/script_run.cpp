@@ -34,7 +34,7 @@ base::Status ScriptRun::act(const ScriptEntry& entry, const cluster::Interventio
 }
 
 void ScriptRun::expect(std::size_t entry, const Expected& expected) {
-    if (expected.within.ns == 0 || cluster::holds(expected.what, history_.world()))
+    if (expected.within.ns == 0 || expected.what->holds({.world = &history_.world()}))
         judge(entry);
     else
         open_.push_back({entry, history_.now() + expected.within});
@@ -43,7 +43,7 @@ void ScriptRun::expect(std::size_t entry, const Expected& expected) {
 void ScriptRun::judge(std::size_t entry) {
     const ScriptEntry& e = script_.entries[entry];
     const cluster::Judgement judgement =
-        cluster::judge(std::get<Expected>(e.what).what, history_.world());
+        cluster::judge(*std::get<Expected>(e.what).what, history_.world());
     verdicts_.push_back({e.number, {e.line, judgement.ok, judgement.message.text()}});
 }
 
@@ -60,15 +60,15 @@ void ScriptRun::advance(sim::Time until) {
     history_.advance(until);
 }
 
-// Who leads is asked each time; all else changes with the store, or with a beat.
+// Most answers change only with the store or with a beat, so they are not asked after each event.
 void ScriptRun::lookAgain() {
     const std::pair now{history_.world().storeRoot().revision, history_.beats().size()};
     const bool same = std::exchange(seen_, now) == now;
     std::erase_if(open_, [&](const Open& o) {
-        const cluster::Expectation& what = std::get<Expected>(script_.entries[o.entry].what).what;
-        const bool asked = !same || what.about == cluster::Expectation::About::Leader;
+        const cluster::Predicate& what = *std::get<Expected>(script_.entries[o.entry].what).what;
+        const bool asked = !same || what.changesSilently();
         const bool over =
-            history_.now() >= o.until || (asked && cluster::holds(what, history_.world()));
+            history_.now() >= o.until || (asked && what.holds({.world = &history_.world()}));
         if (over) judge(o.entry);
         return over;
     });

@@ -1,5 +1,6 @@
 #include "app/playback/goal.h"
 
+#include "cluster/query/beat_pattern.h"
 #include "views/canvas/words.h"
 
 #include <QCoreApplication>
@@ -11,77 +12,72 @@ using views::Part;
 
 namespace {
 
-QString inGoalWords(const char* text) {
-    return QCoreApplication::translate("Goal", text);
+struct GoalInfo {
+    const char* text;
+    const char* missed;
+    std::vector<BeatKind> beats = {};
+};
+
+// The rows stand in the order of Goal::Kind.
+const GoalInfo& goalInfo(const Goal& goal) {
+    static const GoalInfo rows[] = {
+        {QT_TRANSLATE_NOOP("Goal", "a pod is Ready"),
+         QT_TRANSLATE_NOOP("Goal", "For the next hour, no pod becomes Ready."),
+         {BeatKind::PodReady}},
+        {QT_TRANSLATE_NOOP("Goal", "a leader is elected"),
+         QT_TRANSLATE_NOOP("Goal", "For the next hour, no leader is elected."),
+         {BeatKind::LeaderElected}},
+        {QT_TRANSLATE_NOOP("Goal", "a node is NotReady"),
+         QT_TRANSLATE_NOOP("Goal", "For the next hour, no node becomes NotReady."),
+         {BeatKind::NodeNotReady}},
+        {QT_TRANSLATE_NOOP("Goal", "a rollout is done"),
+         QT_TRANSLATE_NOOP("Goal", "For the next hour, no rollout ends."),
+         {BeatKind::RolloutComplete, BeatKind::RolloutFailed}},
+        {QT_TRANSLATE_NOOP("Goal", "the clock shows %1"), ""},
+        {QT_TRANSLATE_NOOP("Goal", "%1 changes"),
+         QT_TRANSLATE_NOOP("Goal", "For the next hour, nothing changes about %1.")},
+    };
+    return rows[static_cast<std::size_t>(goal.kind)];
+}
+
+QString inGoalWords(const char* text, const Goal& goal) {
+    return QCoreApplication::translate("Goal", text)
+        .replace(QLatin1String("%1"), goal.kind == Goal::Kind::Moment
+                                          ? QString::fromStdString(sim::clockText(goal.at, 0))
+                                          : views::partName(goal.part));
 }
 
 } // namespace
 
 QString goalText(const Goal& goal) {
-    switch (goal.kind) {
-    case Goal::Kind::PodReady: return inGoalWords(QT_TRANSLATE_NOOP("Goal", "a pod is Ready"));
-    case Goal::Kind::LeaderElected:
-        return inGoalWords(QT_TRANSLATE_NOOP("Goal", "a leader is elected"));
-    case Goal::Kind::NodeNotReady:
-        return inGoalWords(QT_TRANSLATE_NOOP("Goal", "a node is NotReady"));
-    case Goal::Kind::RolloutDone:
-        return inGoalWords(QT_TRANSLATE_NOOP("Goal", "a rollout is done"));
-    case Goal::Kind::Moment:
-        return inGoalWords(QT_TRANSLATE_NOOP("Goal", "the clock shows %1"))
-            .arg(QString::fromStdString(sim::clockText(goal.at, 0)));
-    case Goal::Kind::PartChanges:
-        return inGoalWords(QT_TRANSLATE_NOOP("Goal", "%1 changes")).arg(views::partName(goal.part));
-    }
-    return {};
+    return inGoalWords(goalInfo(goal).text, goal);
 }
 
 QString goalMissed(const Goal& goal) {
-    switch (goal.kind) {
-    case Goal::Kind::PodReady:
-        return inGoalWords(QT_TRANSLATE_NOOP("Goal", "For the next hour, no pod becomes Ready."));
-    case Goal::Kind::LeaderElected:
-        return inGoalWords(QT_TRANSLATE_NOOP("Goal", "For the next hour, no leader is elected."));
-    case Goal::Kind::NodeNotReady:
-        return inGoalWords(
-            QT_TRANSLATE_NOOP("Goal", "For the next hour, no node becomes NotReady."));
-    case Goal::Kind::RolloutDone:
-        return inGoalWords(QT_TRANSLATE_NOOP("Goal", "For the next hour, no rollout ends."));
-    case Goal::Kind::PartChanges:
-        return inGoalWords(
-                   QT_TRANSLATE_NOOP("Goal", "For the next hour, nothing changes about %1."))
-            .arg(views::partName(goal.part));
-    case Goal::Kind::Moment: break;
-    }
-    return {};
+    return inGoalWords(goalInfo(goal).missed, goal);
 }
 
-GoalWatch::GoalWatch(const Goal& goal, const cluster::Picture& now) : kind_(goal.kind) {
-    if (kind_ != Goal::Kind::PartChanges) return;
+cluster::PredicateRef predicateOf(const Goal& goal, const cluster::Picture& now) {
+    const auto any = std::make_shared<cluster::AnyOf>();
+    const auto alternative = [&]() -> cluster::BeatPattern& {
+        const auto pattern = std::make_shared<cluster::BeatPattern>();
+        any->alternatives.push_back(pattern);
+        return *pattern;
+    };
+    if (!goalInfo(goal).beats.empty()) alternative().kinds = goalInfo(goal).beats;
+    if (goal.kind != Goal::Kind::PartChanges) return any;
     const Part& part = goal.part;
     const std::string machine = part.machine.toStdString();
-    if (!part.object.name.isEmpty()) object_ = part.object.text();
+    if (!part.object.name.isEmpty()) alternative().fields = {{"object", part.object.text()}};
     if (part.kind == Part::Kind::Machine) {
-        object_ = "Node " + machine;
-        if (const auto* m = now.machine(machine)) machine_ = m->id;
+        alternative().fields = {{"object", "Node " + machine}};
+        if (const auto* m = now.machine(machine); m && m->id.valid()) alternative().machine = m->id;
     }
-    if (part.kind != Part::Kind::Process) return;
-    for (const cluster::ProcessPicture& p : now.processes)
-        if (p.kind == part.process && now.machines[p.machine].spec.name == machine) process_ = p.id;
-}
-
-bool GoalWatch::sees(const cluster::Beat& beat) const {
-    switch (kind_) {
-    case Goal::Kind::PodReady: return beat.kind == BeatKind::PodReady;
-    case Goal::Kind::LeaderElected: return beat.kind == BeatKind::LeaderElected;
-    case Goal::Kind::NodeNotReady: return beat.kind == BeatKind::NodeNotReady;
-    case Goal::Kind::RolloutDone:
-        return beat.kind == BeatKind::RolloutComplete || beat.kind == BeatKind::RolloutFailed;
-    case Goal::Kind::Moment: return false;
-    case Goal::Kind::PartChanges: break;
-    }
-    if (process_.valid()) return beat.process == process_;
-    if (machine_.valid() && beat.machine == machine_) return true;
-    return !object_.empty() && beat.object == object_;
+    if (part.kind == Part::Kind::Process)
+        for (const cluster::ProcessPicture& p : now.processes)
+            if (p.kind == part.process && now.machines[p.machine].spec.name == machine)
+                alternative().process = p.id;
+    return any;
 }
 
 } // namespace maqueta::app

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cluster/picture/picture.h"
-#include "cluster/trace/trace.h"
+#include "cluster/query/predicate.h"
 #include "views/canvas/part.h"
 
 #include <QString>
@@ -28,17 +28,8 @@ QString goalText(const Goal& goal);
 // What is said when it did not come true in that hour; of a moment, nothing: it always comes.
 QString goalMissed(const Goal& goal);
 
-// Recognises the beat. What a part is called in the trace is looked up once, in a picture of now.
-class GoalWatch {
-public:
-    GoalWatch(const Goal& goal, const cluster::Picture& now);
-    bool sees(const cluster::Beat& beat) const;
-
-private:
-    Goal::Kind kind_;
-    std::string object_; // as beats name it; empty = none
-    network::MachineId machine_;
-    network::ProcessId process_;
-};
+// Returns the predicate that recognises the goal's beat. What a part is called in the trace is
+// looked up once, in a picture of now. No beat ends the wait for a moment.
+cluster::PredicateRef predicateOf(const Goal& goal, const cluster::Picture& now);
 
 } // namespace maqueta::app

@@ -15,7 +15,7 @@ constexpr auto workATick = std::chrono::milliseconds(20);
 
 GoalRun::GoalRun(const Goal& goal, const history::History& history)
     : goal_(goal)
-    , watch_(goal, history.world().picture())
+    , predicate_(predicateOf(goal, history.world().picture()))
     , from_(history.now())
     , limit_(goal.kind == Goal::Kind::Moment ? goal.at : from_ + longestWait) {}
 
@@ -23,7 +23,7 @@ GoalRun::State GoalRun::work(Lookahead& lookahead, history::History& history) {
     const auto until = std::chrono::steady_clock::now() + workATick;
     const auto inTime = [&] { return std::chrono::steady_clock::now() < until; };
     const auto look = [this](const cluster::Beat& beat) {
-        if (found_ || !watch_.sees(beat)) return;
+        if (found_ || !sees(beat)) return;
         found_ = beat.at;
         beat_ = beat.seq;
     };

@@ -13,7 +13,7 @@ public:
     GoalRun(const Goal& goal, const history::History& history);
 
     const Goal& goal() const { return goal_; }
-    bool sees(const cluster::Beat& beat) const { return watch_.sees(beat); }
+    bool sees(const cluster::Beat& beat) const { return predicate_->holds({.beat = &beat}); }
 
     enum class State { Runs, Arrived, Missed };
     // A tick's work.
@@ -27,7 +27,7 @@ public:
 
 private:
     Goal goal_;
-    GoalWatch watch_;
+    cluster::PredicateRef predicate_;
     sim::Time from_;
     sim::Time limit_;
     std::optional<sim::Time> found_;

@@ -6,8 +6,9 @@
 #pragma once
 
 #include "base/json.h"
+#include "cluster/picture/subject.h"
+#include "cluster/query/beat_pattern.h"
 #include "cluster/topology.h"
-#include "cluster/trace/trace.h"
 
 #include <optional>
 #include <string>
@@ -20,13 +21,6 @@ struct Words {
     std::string en;
     std::string es;
     friend bool operator==(const Words&, const Words&) = default;
-};
-
-// A predicate over the trace. Values may hold * for any text, begin with ! for "not", and hold
-// {fields} of beats told before: "{created.object}".
-struct Pattern {
-    cluster::BeatKind kind = cluster::BeatKind::Acted;
-    std::vector<std::pair<std::string, std::string>> fields;
 };
 
 // A moment of the lesson: so long after one of its beats; without a beat, after its beginning.
@@ -49,8 +43,10 @@ struct Question {
 
 struct ScriptBeat {
     std::string id;
-    std::optional<Pattern> when;  // the first such record after the beat before; or else
-    Timing at;                    // the first message at that moment
+    // The first such beat after the one before is told. Its globs may hold {fields} of beats that
+    // were told before: "{created.object}".
+    std::optional<cluster::BeatPattern> when;
+    Timing at;                    // Without `when`, the first message at this moment is told.
     std::vector<std::string> eye; // parts of the canvas: "machine worker-4", "pod default/web-1"
     Words bold;
     Words rest;
@@ -86,11 +82,8 @@ struct Lesson {
     Words introRest;
     Words note; // said once beside the film
     // What its film is seen best with in front.
-    enum class Subject : std::uint8_t {
-        ControlPlane,
-        Workloads,
-        Traffic
-    } subject = Subject::ControlPlane;
+    using Subject = cluster::Subject; // OLD
+    cluster::Subject subject = cluster::Subject::ControlPlane;
     Stage stage;
     std::vector<ScriptAct> acts;
     std::vector<ScriptBeat> beats;

@@ -1,6 +1,5 @@
 #include "lessons/performance.h"
 
-#include "cluster/trace/beat_object.h"
 #include "cluster/world.h"
 #include "lessons/values.h"
 
@@ -71,6 +70,7 @@ private:
         if (!lesson_.stage.fromPowerOn)
             if (Status status = setStage(); !status) return status;
         playing_ = true;
+        awaitNextBeat();
         Status status = fill(lesson_.introBold, out_.introBold, "introBold");
         return status.ok() ? fill(lesson_.introRest, out_.introRest, "introRest") : status;
     }
@@ -200,14 +200,13 @@ private:
             const auto at = timeOf(awaited.at);
             return !record.beat && at && record.at >= *at;
         }
-        if (!record.beat || record.beat->kind != awaited.when->kind) return false;
-        return std::all_of(
-            awaited.when->fields.begin(), awaited.when->fields.end(), [&](const auto& field) {
-                return values_.fits(field.second, fieldOf(*record.beat, field.first));
-            });
+        return record.beat && pattern_ && pattern_->holds({.beat = &*record.beat});
     }
-    static std::string fieldOf(const cluster::Beat& beat, const std::string& name) {
-        return name == "object" ? beat.object : cluster::valueOf(name, beat);
+    // The values change only when a beat is found, so the next pattern is filled once.
+    void awaitNextBeat() {
+        const std::size_t next = out_.beats.size();
+        if (next < lesson_.beats.size() && lesson_.beats[next].when)
+            pattern_ = values_.fill(*lesson_.beats[next].when);
     }
 
     Status found(const Record& record) {
@@ -245,6 +244,7 @@ private:
             }
         }
         if (status.ok()) out_.beats.push_back(std::move(beat));
+        awaitNextBeat();
         return status;
     }
 
@@ -263,6 +263,7 @@ private:
     std::vector<bool> done_; // of the acts
     std::deque<Record> records_;
     Values values_;
+    std::optional<cluster::BeatPattern> pattern_; // It recognises the awaited beat.
     Performance out_;
     bool playing_ = false;
 };

@@ -4,7 +4,6 @@
 #include "lessons/lesson.h"
 
 #include <algorithm>
-#include <array>
 
 namespace maqueta::lessons {
 namespace {
@@ -13,12 +12,6 @@ using base::Fields;
 using base::Json;
 
 constexpr std::int64_t longestMs = 24LL * 3600 * 1000;
-
-constexpr std::array beatKinds{
-#define MAQUETA_KIND(name) cluster::BeatKind::name,
-    MAQUETA_BEAT_KINDS(MAQUETA_KIND)
-#undef MAQUETA_KIND
-};
 
 class Reader {
 public:
@@ -33,10 +26,9 @@ public:
         lesson.introBold = words(f, "introBold");
         lesson.introRest = words(f, "introRest");
         if (f.has("note")) lesson.note = words(f, "note");
-        if (const std::string subject = f.text("subject"); subject == "workloads")
-            lesson.subject = Lesson::Subject::Workloads;
-        else if (subject == "traffic")
-            lesson.subject = Lesson::Subject::Traffic;
+        const std::string subject = f.text("subject");
+        if (const auto known = cluster::subjectNamed(subject))
+            lesson.subject = *known;
         else if (!subject.empty())
             f.fail(base::verbatim("there is no subject called \"" + subject + "\""));
         lesson.stage = stage(f);
@@ -119,23 +111,20 @@ private:
         return out;
     }
 
-    Pattern pattern(Fields& f, const Json& value) {
-        Pattern out;
+    cluster::BeatPattern pattern(Fields& f, const Json& value) {
+        cluster::BeatPattern out;
         Fields p(value, in(f, "when"));
         const std::string kind = p.needText("kind");
-        const auto known = std::find_if(beatKinds.begin(), beatKinds.end(),
-                                        [&](cluster::BeatKind k) { return text(k) == kind; });
-        if (known == beatKinds.end())
-            p.fail(base::verbatim("there is no beat called \"" + kind + "\""));
+        if (const auto known = cluster::beatKindNamed(kind))
+            out.kinds = {*known};
         else
-            out.kind = *known;
+            p.fail(base::verbatim("there is no beat called \"" + kind + "\""));
         if (value.is_object())
-            for (const auto& [name, wanted] : value.items()) {
-                if (name == "kind") continue;
-                if (!wanted.is_string())
-                    p.fail(base::verbatim(name + " is not a text"));
-                else
-                    out.fields.emplace_back(name, wanted.get<std::string>());
+            for (const auto& item : value.items()) {
+                if (item.key() == "kind") continue;
+                const std::string glob = p.text(item.key().c_str());
+                const bool negated = glob.starts_with('!');
+                out.fields.push_back({item.key(), glob.substr(negated ? 1 : 0), negated});
             }
         take(p);
         return out;

@@ -30,16 +30,6 @@ bool ending(const PodPicture& pod) {
            pod.look == PodLook::Failed;
 }
 
-bool fitsGlob(std::string_view pattern, std::string_view text) {
-    const std::size_t star = pattern.find('*');
-    if (star == std::string_view::npos) return pattern == text;
-    if (!text.starts_with(pattern.substr(0, star))) return false;
-    const std::string_view rest = pattern.substr(star + 1);
-    for (std::size_t at = star; at <= text.size(); ++at)
-        if (fitsGlob(rest, text.substr(at))) return true;
-    return false;
-}
-
 } // namespace
 
 void Values::setStage(const cluster::Picture& picture) {
@@ -135,12 +125,14 @@ std::optional<std::string> Values::fill(std::string_view pattern, Language langu
     return out;
 }
 
-bool Values::fits(const std::string& pattern, std::string_view text) const {
-    const bool wanted = !pattern.starts_with('!');
+std::optional<cluster::BeatPattern> Values::fill(cluster::BeatPattern pattern) const {
     std::string missing;
-    const auto filled =
-        fill(std::string_view(pattern).substr(wanted ? 0 : 1), Language::English, missing);
-    return filled && fitsGlob(*filled, text) == wanted;
+    for (cluster::BeatPattern::FieldMatch& field : pattern.fields) {
+        auto glob = fill(field.glob, Language::English, missing);
+        if (!glob) return std::nullopt;
+        field.glob = *std::move(glob);
+    }
+    return pattern;
 }
 
 } // namespace maqueta::lessons

@@ -30,8 +30,8 @@ public:
     // nullopt when one of the fields has no value; `missing` is its name then.
     std::optional<std::string> fill(std::string_view pattern, Language language,
                                     std::string& missing) const;
-    // Whether the text fits the pattern: * for any text, ! for "not", {fields} filled.
-    bool fits(const std::string& pattern, std::string_view text) const;
+    // Fills the {fields} in the pattern's globs; nullopt when one of them has no value.
+    std::optional<cluster::BeatPattern> fill(cluster::BeatPattern pattern) const;
 
 private:
     struct Found {

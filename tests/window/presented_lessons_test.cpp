@@ -73,11 +73,7 @@ private Q_SLOTS:
         QVERIFY(performance.ok());
         app::Player player(app::lessonDocument(*lesson, *performance), {});
         player.startLesson(*lesson, *performance);
-        using Of = lessons::Lesson::Subject;
-        stage_.canvas()->setSubject(lesson->subject == Of::Workloads ? diagram::Subject::Workloads
-                                    : lesson->subject == Of::Traffic
-                                        ? diagram::Subject::Traffic
-                                        : diagram::Subject::ControlPlane);
+        stage_.canvas()->setSubject(lesson->subject);
         for (int steps = 0; steps < 40 && !player.moment()->lesson.finished; ++steps) {
             player.stepForward();
             for (int ticks = 1; ticks < 5000 && !player.moment()->rests; ++ticks) {
