@@ -145,7 +145,7 @@ base::Result<Script> readScript(const std::string& path) {
     Reader reader(path);
     const std::size_t first = text->find_first_not_of(" \t\r\n");
     if (first != std::string::npos && (*text)[first] == '[') {
-        base::LineTable lines;
+        base::Places lines;
         auto json = base::parseJson(*text, path, &lines);
         if (!json) return json.error();
         for (std::size_t i = 0; i < json->size(); ++i)
