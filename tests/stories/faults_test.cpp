@@ -1,4 +1,5 @@
 // Faults that last: what each does, how it shows, and that healing it brings the cluster back.
+#include "cluster/saved_state.h"
 #include "stories/story.h"
 #include "test_program.h"
 
@@ -371,6 +372,35 @@ private Q_SLOTS:
             story.run(sim::seconds(8));
             story.act(cluster::HealNetwork{});
             everyKubeletHears(story);
+        }
+    }
+
+    // A saved state holds the faults and none of their effects.
+    void faultsOfDisksActAgainAfterLoading() {
+        Story story(cluster::makeTopology(3, 1));
+        story.boot();
+        story.act(cluster::InjectFault{onMachine(FaultKind::SlowDisk, "control-plane-1", 70)});
+        story.act(cluster::InjectFault{onMachine(FaultKind::FullStore, "control-plane-1")});
+        story.act(cluster::InjectFault{onMachine(FaultKind::FullDisk, "control-plane-2")});
+        story.act(cluster::InjectFault{onMachine(FaultKind::CorruptLog, "control-plane-3")});
+        const cluster::World loaded(story.world().save(), {}, 1);
+        const auto machine = [&](const char* name) {
+            return loaded.machine(loaded.findMachine(name));
+        };
+        QVERIFY(machine("control-plane-1").syncTrouble == sim::milliseconds(70));
+        QVERIFY(machine("control-plane-1").storeFull);
+        QVERIFY(!machine("control-plane-1").diskFull);
+        QVERIFY(machine("control-plane-2").diskFull);
+        QVERIFY(machine("control-plane-3").diskLost);
+        QVERIFY(loaded.faults().back().kind == FaultKind::LostDisk);
+    }
+
+    void everyRowOfTheTableStandsAtItsKindAndDoesSomething() {
+        for (const cluster::FaultInfo& row : cluster::allFaults()) {
+            QVERIFY2(&cluster::info(row.kind) == &row, row.name.data());
+            const bool link = row.place == cluster::FaultPlace::Link;
+            QVERIFY2((row.trouble != nullptr) == link, row.name.data());
+            QVERIFY2((row.effect != nullptr) != link, row.name.data());
         }
     }
 
