@@ -103,6 +103,14 @@ bool enforcesSecurity(const Json& value) {
     return value.is_object() && value.contains("pod-security.kubernetes.io/enforce");
 }
 
+bool isForeignManager(const Json& value) {
+    return value != "kubernetes.io/job-controller";
+}
+// The scheduler reads such a volume, and nothing mounts it.
+bool isVolume(const Json& value) {
+    return value.is_object();
+}
+
 constexpr char noHook[] =
     MAQUETA_TEXT("Treatment", "what the hook does is taken to be done at once; only a sleep takes "
                               "its time");
@@ -114,8 +122,7 @@ constexpr char noServer[] =
     MAQUETA_TEXT("Treatment", "the pod starts without this volume: no storage is mounted");
 
 constexpr FieldTreatment fieldTable[] = {
-    {"Lifecycle", "postStart", noHook, Kind::Other, works},
-    {"Lifecycle", "preStop", noHook, Kind::Other, works},
+    {"Lifecycle", "postStart preStop", noHook, Kind::Other, works},
     {"ResourceRequirements", "limits",
      MAQUETA_TEXT("Treatment", "no container writes files: the limit of ephemeral-storage is never "
                                "reached"),
@@ -130,9 +137,7 @@ constexpr FieldTreatment fieldTable[] = {
     {"PodOS", "name",
      MAQUETA_TEXT("Treatment", "every node runs Linux: a real kubelet refuses this pod"),
      Kind::Other, isWindows},
-    {"Volume", "csi", noServer},
-    {"Volume", "nfs", noServer},
-    {"Volume", "iscsi", noServer},
+    {"Volume", "csi nfs iscsi", noServer, Kind::Other, isVolume},
     {"SecretVolumeSource", "secretName", noVolume, Kind::Secret},
     {"SecretProjection", "name", noVolume, Kind::Secret},
     {"ConfigMapVolumeSource", "name", noVolume, Kind::ConfigMap},
@@ -154,6 +159,100 @@ constexpr FieldTreatment fieldTable[] = {
     // A label that means something on namespaces alone.
     {"ObjectMeta", "labels", MAQUETA_TEXT("Treatment", "no pod is refused for its security level"),
      Kind::Other, enforcesSecurity},
+    {"JobSpec", "backoffLimitPerIndex maxFailedIndexes",
+     MAQUETA_TEXT("Treatment", "failures are counted for the whole Job, against backoffLimit")},
+    {"JobSpec", "managedBy",
+     MAQUETA_TEXT("Treatment", "the Job controller runs this Job all the same"), Kind::Other,
+     isForeignManager},
+    {"PodSpec", "ephemeralContainers", MAQUETA_TEXT("Treatment", "these containers do not run")},
+    {"PodSpec", "hostAliases", MAQUETA_TEXT("Treatment", "the pod does not know these names")},
+    {"Probe", "terminationGracePeriodSeconds",
+     MAQUETA_TEXT("Treatment", "the container gets the grace period of its pod")},
+    {"ServiceSpec", "externalIPs loadBalancerIP",
+     MAQUETA_TEXT("Treatment", "the Service is not reached at this address")},
+    {"ServiceSpec", "loadBalancerSourceRanges",
+     MAQUETA_TEXT("Treatment", "the load balancer lets every client in")},
+    {"ServiceSpec", "trafficDistribution",
+     MAQUETA_TEXT("Treatment", "endpoints are chosen whatever their zone")},
+    {"IngressSpec", "tls",
+     MAQUETA_TEXT("Treatment", "no connection is encrypted, and no certificate is needed")},
+    {"IngressBackend", "resource", MAQUETA_TEXT("Treatment", "only a Service can be a backend")},
+    {"PersistentVolumeClaimSpec", "dataSource dataSourceRef",
+     MAQUETA_TEXT(
+         "Treatment",
+         "volumes hold no data: nothing is copied, and the claim does not wait for its source")},
+
+    // The rows from here on give no remark. Only defaulting, validation or the registry reads
+    // these.
+    {"JobSpec", "manualSelector"},
+    {"MetricTarget", "type"},
+    {"ServiceSpec", "clusterIPs ipFamilies ipFamilyPolicy allocateLoadBalancerNodePorts "
+                    "healthCheckNodePort loadBalancerClass sessionAffinityConfig"},
+    // Another row, or the kind that is named, has the remark.
+    {"MetricSpec", "object pods external"},
+    {"MetricTarget", "value"},
+    {"LifecycleHandler", "httpGet tcpSocket"},
+    {"IngressSpec", "ingressClassName"},
+    {"ResourceRequirements", "claims"},
+    {"PodSpec", "os"},
+    // Kubernetes 1.32 has these behind feature gates that are off.
+    {"RollingUpdateStatefulSetStrategy", "maxUnavailable"},
+    {"PodSpec", "resources"},
+    {"Container", "resizePolicy"},
+    {"LeaseSpec", "strategy preferredHolder"},
+    {"PersistentVolumeSpec", "volumeAttributesClassName"},
+    {"PersistentVolumeClaimSpec", "volumeAttributesClassName"},
+    // No program runs in a container, and no registry asks for a password.
+    {"PodSpec", "securityContext hostPID hostIPC hostUsers shareProcessNamespace setHostnameAsFQDN "
+                "enableServiceLinks imagePullSecrets"},
+    {"Container", "workingDir securityContext stdin stdinOnce tty volumeMounts volumeDevices "
+                  "terminationMessagePath terminationMessagePolicy"},
+    {"EnvVar", "name value"},
+    {"EnvVarSource", "fieldRef resourceFieldRef"},
+    {"EnvFromSource", "prefix"},
+    {"Probe", "exec"},
+    {"HTTPGetAction", "host scheme httpHeaders"},
+    {"TCPSocketAction", "host"},
+    {"GRPCAction", "service"},
+    // Volumes hold no files, and no driver talks to a storage system.
+    {"Volume", "emptyDir hostPath downwardAPI image gitRepo glusterfs flexVolume cephfs flocker fc "
+               "azureFile vsphereVolume quobyte photonPersistentDisk scaleIO storageos"},
+    {"PersistentVolumeSpec",
+     "mountOptions hostPath local nfs iscsi rbd glusterfs flexVolume cephfs flocker fc azureFile "
+     "vsphereVolume quobyte photonPersistentDisk scaleIO storageos"},
+    {"SecretVolumeSource", "items defaultMode"},
+    {"ConfigMapVolumeSource", "items defaultMode"},
+    {"ProjectedVolumeSource", "defaultMode"},
+    {"VolumeProjection", "downwardAPI serviceAccountToken clusterTrustBundle"},
+    {"SecretProjection", "items"},
+    {"ConfigMapProjection", "items"},
+    {"PersistentVolumeClaimVolumeSource", "readOnly"},
+    {"VolumeResourceRequirements", "limits"},
+    {"CSIVolumeSource", "readOnly fsType volumeAttributes nodePublishSecretRef"},
+    {"CSIPersistentVolumeSource",
+     "readOnly fsType volumeAttributes controllerPublishSecretRef controllerExpandSecretRef "
+     "nodeStageSecretRef nodePublishSecretRef nodeExpandSecretRef"},
+    {"GCEPersistentDiskVolumeSource", "fsType partition"},
+    {"AWSElasticBlockStoreVolumeSource", "fsType partition readOnly"},
+    {"AzureDiskVolumeSource", "diskName cachingMode fsType readOnly kind"},
+    {"CinderVolumeSource", "fsType readOnly secretRef"},
+    {"CinderPersistentVolumeSource", "fsType readOnly secretRef"},
+    {"PortworxVolumeSource", "fsType readOnly"},
+    {"RBDVolumeSource", "fsType user keyring secretRef"},
+    {"ISCSIVolumeSource", "targetPortal portals lun iscsiInterface initiatorName fsType secretRef "
+                          "chapAuthDiscovery chapAuthSession"},
+    {"CSIDriverSpec", "podInfoOnMount volumeLifecycleModes storageCapacity fsGroupPolicy "
+                      "tokenRequests requiresRepublish seLinuxMount"},
+    {"CSINodeDriver", "nodeID topologyKeys"},
+    {"VolumeAttachmentSpec", "attacher"},
+    {"VolumeAttachmentSource", "inlineVolumeSpec"},
+    // A volume finds its claim by namespace, name and uid.
+    {"ObjectReference", "apiVersion kind resourceVersion fieldPath"},
+    // No cloud knows the nodes, and custom objects are stored as they come.
+    {"NodeSpec", "providerID externalID configSource"},
+    {"CustomResourceDefinitionSpec", "conversion preserveUnknownFields"},
+    {"CustomResourceDefinitionVersion", "deprecated deprecationWarning selectableFields"},
+    {"CustomResourceSubresources", "scale"},
 };
 
 // The publisher of root certificates gives every namespace this ConfigMap; pods mount it with the
@@ -202,7 +301,7 @@ private:
                const std::string& path) {
         if (value.is_null()) return;
         for (const FieldTreatment& entry : fieldTable) {
-            if (entry.record != record || entry.field != name) continue;
+            if (!entry.lacks || entry.record != record || !entry.lists(name)) continue;
             if (entry.matters && !entry.matters(value)) continue;
             base::Sentence says{entry.lacks};
             if (entry.names != Kind::Other) {
@@ -242,6 +341,15 @@ base::Sentence remarkOnKind(Kind kind) {
     return {MAQUETA_TEXT("Treatment", "stored; nothing acts on it in this model: {why}"),
             {},
             {{"why", {treatment.lacks}}}};
+}
+
+bool FieldTreatment::lists(std::string_view field) const {
+    for (std::size_t at = 0; at < fields.size();) {
+        const std::size_t end = std::min(fields.find(' ', at), fields.size());
+        if (fields.substr(at, end - at) == field) return true;
+        at = end + 1;
+    }
+    return false;
 }
 
 std::span<const FieldTreatment> ignoredFields() {

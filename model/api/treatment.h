@@ -5,7 +5,8 @@
 // its entry out of the table (treatment.cpp), and every mark goes with it.
 //
 // Every kind of allKinds() has one entry, and entries name only kinds and fields that exist;
-// tests/api/treatment_test.cpp checks both.
+// tests/api/treatment_test.cpp and spec_fields_test.cpp check that. The latter also fails for a
+// field of a spec that is neither read nor listed here.
 #pragma once
 
 #include "api/kind.h"
@@ -41,12 +42,16 @@ base::Sentence remarkOnKind(Kind kind);
 
 struct FieldTreatment {
     std::string_view record; // the struct of the schema that has the field: "Lifecycle"
-    std::string_view field;  // "preStop"
-    const char* lacks;       // {name}: the value, when it names an object
+    std::string_view fields; // Spaces part their names: "postStart preStop".
+    // The user gets this remark; {name} is the value, when it names an object. It is null when
+    // nothing that the model shows would differ if the field were acted on.
+    const char* lacks = nullptr;
     // The field names an object of this kind, and is remarked on only when there is none.
     Kind names = Kind::Other;
-    // Whether the value is one that matters; null = every value is.
+    // Only such a value gets the remark, and a reader may read the field. Null stands for all.
     bool (*matters)(const base::Json& value) = nullptr;
+
+    bool lists(std::string_view field) const;
 };
 std::span<const FieldTreatment> ignoredFields();
 

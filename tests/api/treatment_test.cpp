@@ -1,6 +1,5 @@
 // What the model says of itself: the table names everything there is and nothing else, and objects
 // get the remarks that fit them.
-#include "api/schema/schema.h"
 #include "api/treatment.h"
 #include "test_program.h"
 
@@ -66,16 +65,17 @@ private Q_SLOTS:
             if (entry.treatment == Treatment::Stored) QVERIFY(entry.lacks && *entry.lacks);
     }
 
-    void everyFieldExists() {
-        for (const FieldTreatment& entry : ignoredFields()) {
-            const Kind kind = findKindByWord(entry.record);
-            const schema::Struct* record =
-                kind == Kind::Other ? &schema::structNamed(entry.record) : schema::structOf(kind);
-            if (!record) continue; // a kind whose fields the schema does not spell out
-            QVERIFY2(
-                record->find(entry.field),
-                (std::string(entry.record) + " has no field " + std::string(entry.field)).c_str());
-        }
+    void aJobSaysThatItHasNoLimitForEachIndex() {
+        Json job = {
+            {"apiVersion", "batch/v1"},
+            {"kind", "Job"},
+            {"metadata", {{"name", "render"}}},
+            {"spec", {{"manualSelector", false}, {"managedBy", "kubernetes.io/job-controller"}}}};
+        QVERIFY(remarksOn(job).empty());
+        job["spec"]["backoffLimitPerIndex"] = 0;
+        job["spec"]["managedBy"] = "example.org/queue";
+        QCOMPARE(fieldsOf(remarksOn(job)),
+                 QStringList({"spec.backoffLimitPerIndex", "spec.managedBy"}));
     }
 
     void aRoleSaysWhomItJudges() {
