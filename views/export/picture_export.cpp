@@ -1,7 +1,5 @@
 #include "views/export/picture_export.h"
 
-#include "diagram/export/outline.h"
-#include "diagram/export/write_text.h"
 #include "document/document.h"
 #include "document/files.h"
 #include "document/picture_file.h"
@@ -193,20 +191,6 @@ QByteArray render(const Frame& frame, const PictureOptions& options, const Progr
     return bytes;
 }
 
-// Empty when it was left, and when `why` says what is wrong.
-QByteArray pngOf(const Frame& frame, const PictureOptions& options, const Progress& progress,
-                 QString& why) {
-    why = whyNoPixels(frame, options);
-    if (!why.isEmpty()) return {};
-    const QImage image = renderImage(frame, options, progress);
-    if (image.isNull()) return {};
-    QByteArray bytes;
-    QBuffer buffer(&bytes);
-    buffer.open(QIODevice::WriteOnly);
-    if (!image.save(&buffer, "PNG")) why = tooManyPixels(image.size());
-    return bytes;
-}
-
 std::string outlinePattern(const char* pattern) {
     return QCoreApplication::translate("Outline", pattern).toStdString();
 }
@@ -294,22 +278,28 @@ QByteArray renderPdf(const Frame& frame, const PictureOptions& options, const Pr
     });
 }
 
-QByteArray writeText(const ExportSource& source, const PictureOptions& options,
-                     PictureFormat format) {
-    if (infoOf(format).nature == Nature::Objects) return QByteArray::fromStdString(source.objects);
-    if (!source.frame.picture) return {};
-    const diagram::Layout layout =
-        diagram::layoutOf(*source.frame.picture, layoutFor(source.frame, options));
+Encoded renderPng(const Frame& frame, const PictureOptions& options, const Progress& progress) {
+    if (const QString why = whyNoPixels(frame, options); !why.isEmpty()) return {.why = why};
+    const QImage image = renderImage(frame, options, progress);
+    if (image.isNull()) return {};
+    QByteArray bytes;
+    QBuffer buffer(&bytes);
+    buffer.open(QIODevice::WriteOnly);
+    if (!image.save(&buffer, "PNG")) return {.why = tooManyPixels(image.size())};
+    return {bytes};
+}
+
+diagram::Outline renderOutline(const Frame& frame, const PictureOptions& options) {
+    if (!frame.picture) return {};
+    const diagram::Layout layout = diagram::layoutOf(*frame.picture, layoutFor(frame, options));
     diagram::OutlineOptions wanted{.only = {}, .local = outlinePattern};
     for (const Part& part : options.only) wanted.only.push_back(outlineName(part));
-    const diagram::Outline outline = diagram::outlineOf(*source.frame.picture, layout, wanted);
-    if (outline.shapes.empty()) return {};
-    switch (format) {
-    case PictureFormat::DrawIo: return QByteArray::fromStdString(diagram::writeDrawIo(outline));
-    case PictureFormat::Mermaid: return QByteArray::fromStdString(diagram::writeMermaid(outline));
-    case PictureFormat::Dot: return QByteArray::fromStdString(diagram::writeDot(outline));
-    default: return {};
-    }
+    return diagram::outlineOf(*frame.picture, layout, wanted);
+}
+
+QByteArray writeText(const ExportSource& source, const PictureOptions& options,
+                     PictureFormat format) {
+    return infoOf(format).write(source, options, {}).bytes;
 }
 
 ExportOutcome exportPicture(const ExportSource& source, const PictureOptions& options,
@@ -320,24 +310,9 @@ ExportOutcome exportPicture(const ExportSource& source, const PictureOptions& op
         left = left || (progress && !progress(part));
         return !left;
     };
-    QByteArray bytes;
-    QString why;
-    switch (format) {
-    case PictureFormat::Svg: bytes = renderSvg(source.frame, options, asked); break;
-    case PictureFormat::Pdf: bytes = renderPdf(source.frame, options, asked); break;
-    case PictureFormat::Png: bytes = pngOf(source.frame, options, asked, why); break;
-    case PictureFormat::Gif:
-    case PictureFormat::Webm:
-    case PictureFormat::Mp4: why = ExportText::tr("a film is not one picture"); break;
-    case PictureFormat::DrawIo:
-    case PictureFormat::Mermaid:
-    case PictureFormat::Dot:
-    case PictureFormat::Yaml: bytes = writeText(source, options, format); break;
-    }
+    auto [bytes, why] = infoOf(format).write(source, options, asked);
     if (left) return {Kind::Cancelled};
-    if (bytes.isEmpty() && why.isEmpty())
-        why = format == PictureFormat::Yaml ? ExportText::tr("nothing was deployed at that moment")
-                                            : nothingChosen();
+    if (bytes.isEmpty() && why.isEmpty()) why = nothingChosen();
     if (!why.isEmpty())
         return {Kind::Failed, ExportText::tr("%1 is not written: %2").arg(path, why)};
     QString remark;

@@ -4,6 +4,7 @@
 // could not be completed.
 #pragma once
 
+#include "diagram/export/outline.h"
 #include "views/canvas/frame.h"
 #include "views/canvas/progress.h"
 #include "views/export/picture_format.h"
@@ -50,7 +51,9 @@ QByteArray renderSvg(const Frame& frame, const PictureOptions& options,
                      const Progress& progress = {});
 QByteArray renderPdf(const Frame& frame, const PictureOptions& options,
                      const Progress& progress = {});
-// Of the formats that are text. Empty when nothing of what was asked for is there.
+Encoded renderPng(const Frame& frame, const PictureOptions& options, const Progress& progress);
+diagram::Outline renderOutline(const Frame& frame, const PictureOptions& options);
+// Returns the file of a text format. It is empty when nothing of what was asked for is there.
 QByteArray writeText(const ExportSource& source, const PictureOptions& options,
                      PictureFormat format);
 // What is deployed and not in a picture, and why; empty = nothing.

@@ -1,6 +1,8 @@
 #include "views/export/picture_format.h"
 
+#include "diagram/export/write_text.h"
 #include "views/export/film_writer.h"
+#include "views/export/picture_export.h"
 #include "views/style/texts.h"
 
 #include <algorithm>
@@ -10,61 +12,105 @@ namespace {
 
 using enum PictureFormat;
 
+Encoded encodeSvg(const ExportSource& source, const PictureOptions& options,
+                  const Progress& progress) {
+    return {renderSvg(source.frame, options, progress)};
+}
+
+Encoded encodePdf(const ExportSource& source, const PictureOptions& options,
+                  const Progress& progress) {
+    return {renderPdf(source.frame, options, progress)};
+}
+
+Encoded encodePng(const ExportSource& source, const PictureOptions& options,
+                  const Progress& progress) {
+    return renderPng(source.frame, options, progress);
+}
+
+// A film is written frame by frame (film_writer.h).
+Encoded refuseFilm(const ExportSource&, const PictureOptions&, const Progress&) {
+    return {.why = ExportText::tr("a film is not one picture")};
+}
+
+template <std::string (*asText)(const diagram::Outline&)>
+Encoded encodeOutline(const ExportSource& source, const PictureOptions& options, const Progress&) {
+    const diagram::Outline outline = renderOutline(source.frame, options);
+    if (outline.shapes.empty()) return {};
+    return {QByteArray::fromStdString(asText(outline))};
+}
+
+Encoded encodeObjects(const ExportSource& source, const PictureOptions&, const Progress&) {
+    if (source.objects.empty())
+        return {.why = ExportText::tr("nothing was deployed at that moment")};
+    return {QByteArray::fromStdString(source.objects)};
+}
+
 constexpr FormatInfo formatTable[] = {
     {.format = Svg,
+     .write = encodeSvg,
      .name = "svg",
      .otherEnd = nullptr,
      .says = QT_TRANSLATE_NOOP("ExportText", "Vector picture (SVG)"),
      .opens = true},
     {.format = Pdf,
+     .write = encodePdf,
      .name = "pdf",
      .otherEnd = nullptr,
      .says = QT_TRANSLATE_NOOP("ExportText", "Page (PDF)")},
     {.format = Png,
+     .write = encodePng,
      .name = "png",
      .otherEnd = nullptr,
      .says = QT_TRANSLATE_NOOP("ExportText", "Pixel picture (PNG)"),
      .pixels = true,
      .opens = true},
     {.format = Gif,
+     .write = refuseFilm,
      .name = "gif",
      .otherEnd = nullptr,
      .says = QT_TRANSLATE_NOOP("ExportText", "Moving picture (GIF)"),
      .nature = Nature::Film,
      .pixels = true},
     {.format = Webm,
+     .write = refuseFilm,
      .name = "webm",
      .otherEnd = nullptr,
      .says = QT_TRANSLATE_NOOP("ExportText", "Video (WebM)"),
      .nature = Nature::Film,
      .pixels = true},
     {.format = Mp4,
+     .write = refuseFilm,
      .name = "mp4",
      .otherEnd = nullptr,
      .says = QT_TRANSLATE_NOOP("ExportText", "Video (MP4)"),
      .nature = Nature::Film,
      .pixels = true},
     {.format = DrawIo,
+     .write = encodeOutline<diagram::writeDrawIo>,
      .name = "drawio",
      .otherEnd = nullptr,
      .says = QT_TRANSLATE_NOOP("ExportText", "Shapes to edit (draw.io)"),
      .nature = Nature::Outline},
     {.format = Mermaid,
+     .write = encodeOutline<diagram::writeMermaid>,
      .name = "mmd",
      .otherEnd = "mermaid",
      .says = QT_TRANSLATE_NOOP("ExportText", "Diagram as text (Mermaid)"),
      .nature = Nature::Outline},
     {.format = Dot,
+     .write = encodeOutline<diagram::writeDot>,
      .name = "dot",
      .otherEnd = "gv",
      .says = QT_TRANSLATE_NOOP("ExportText", "Graph as text (DOT)"),
      .nature = Nature::Outline},
     {.format = Yaml,
+     .write = encodeObjects,
      .name = "yaml",
      .otherEnd = "yml",
      .says = QT_TRANSLATE_NOOP("ExportText", "What was deployed (YAML)"),
      .nature = Nature::Objects},
 };
+static_assert(std::size(formatTable) == static_cast<std::size_t>(Yaml) + 1);
 
 } // namespace
 

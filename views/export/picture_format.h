@@ -1,6 +1,9 @@
 // The formats that a picture leaves in: one table, read by the command line and by the window.
 #pragma once
 
+#include "views/canvas/progress.h"
+
+#include <QByteArray>
 #include <QString>
 #include <QStringList>
 
@@ -8,6 +11,10 @@
 
 namespace maqueta::views {
 
+struct ExportSource;
+struct PictureOptions;
+
+// Yaml stays the last one, so that the table can tell when it lacks a row.
 enum class PictureFormat : quint8 { Svg, Pdf, Png, Gif, Webm, Mp4, DrawIo, Mermaid, Dot, Yaml };
 
 // What a file of a format is made of.
@@ -18,8 +25,16 @@ enum class Nature : quint8 {
     Objects  // text: what was deployed
 };
 
+// Both members are empty when nothing of what was asked for is there, or the export was cancelled.
+struct Encoded {
+    QByteArray bytes = {};
+    QString why = {}; // It says what went wrong.
+};
+using FormatWriter = Encoded(const ExportSource&, const PictureOptions&, const Progress&);
+
 struct FormatInfo {
     PictureFormat format;
+    FormatWriter& write;  // It is a reference, so a row without it does not compile.
     const char* name;     // of the settings, and the ending that files get: "svg"
     const char* otherEnd; // that is understood, too; null = none
     const char* says;     // for people, to be translated in the context ExportText

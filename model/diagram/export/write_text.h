@@ -18,7 +18,16 @@ std::string writeMermaid(const Outline& outline);
 // The language of Graphviz (https://graphviz.org/doc/info/lang.html): a cluster a machine.
 std::string writeDot(const Outline& outline);
 
-// The line around what is in this state, in all three.
-const char* colourOf(ShapeState state);
+// All formats draw the line around a shape in this colour.
+constexpr const char* colourOf(ShapeState state) {
+    switch (state) {
+    case ShapeState::Good: return "#7A8699";
+    case ShapeState::Leads: return "#1D8FE8";
+    case ShapeState::Waiting: return "#B06A00";
+    case ShapeState::Trouble: return "#C0223B";
+    case ShapeState::Off: return "#9AA3AF";
+    }
+    return "";
+}
 
 } // namespace maqueta::diagram

@@ -1,0 +1,97 @@
+#include "diagram/export/graph_rows.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace maqueta::diagram {
+namespace {
+
+void inRows(const std::vector<std::size_t>& shapes, double columns, Below& out) {
+    const auto step = static_cast<std::size_t>(std::ceil(columns));
+    for (std::size_t i = step; i < shapes.size(); ++i)
+        out.emplace_back(shapes[i - step], shapes[i]);
+}
+
+// Of what stands in a machine: one up to ten, because a pod's box is much wider than high.
+double columnsWithin(const std::vector<std::size_t>& children) {
+    return std::ceil(std::max(1.0, std::sqrt(static_cast<double>(children.size()) / 10)));
+}
+
+// How many of these machines stand side by side on a page, where letters can still be read. Of very
+// many the picture is about as wide as high.
+double machinesInRow(const Outline& outline, const Family& family,
+                     const std::vector<std::size_t>& machines) {
+    constexpr double lettersOnPage = 150;
+    constexpr double aroundText = 10;   // letters
+    constexpr double ofAHexagon = 1.25; // its corners
+    double widest = 1;
+    for (const std::size_t machine : machines)
+        for (const std::size_t child : family.children[machine]) {
+            const Shape& shape = outline.shapes[child];
+            const auto letters =
+                static_cast<double>(std::max(shape.name.size(), shape.detail.size()));
+            widest = std::max(widest, (letters * ofAHexagon + aroundText) *
+                                          columnsWithin(family.children[machine]));
+        }
+    return std::max(
+        {2.0, std::floor(lettersOnPage / widest), std::sqrt(static_cast<double>(machines.size()))});
+}
+
+} // namespace
+
+Family::Family(const Outline& outline) : children(outline.shapes.size()) {
+    for (std::size_t i = 0; i < outline.shapes.size(); ++i) {
+        if (outline.shapes[i].kind == ShapeKind::Zone)
+            continue; // an area without anything of its own
+        if (const auto parent = outline.shapes[i].parent)
+            children[*parent].push_back(i);
+        else
+            roots.push_back(i);
+    }
+}
+
+bool isGroup(const Shape& shape) {
+    return shape.kind == ShapeKind::Machine || shape.kind == ShapeKind::Tray;
+}
+
+Below rowsWithin(const std::vector<std::size_t>& children) {
+    Below out;
+    inRows(children, columnsWithin(children), out);
+    return out;
+}
+
+Below rowsOfMachines(const Outline& outline, const Family& family) {
+    const auto isFull = [&](std::size_t shape) {
+        return isGroup(outline.shapes[shape]) && !family.children[shape].empty();
+    };
+    const auto topOf = [&](std::size_t s) { return isFull(s) ? family.children[s].front() : s; };
+    const auto bottomOf = [&](std::size_t s) { return isFull(s) ? family.children[s].back() : s; };
+    std::vector<std::size_t> above, below; // the network
+    Below out;
+    for (const Line& line : outline.lines) {
+        if (isFull(line.from)) out.emplace_back(bottomOf(line.from), topOf(line.to));
+        const bool fromNetwork = outline.shapes[line.from].kind == ShapeKind::Network;
+        const bool toNetwork = outline.shapes[line.to].kind == ShapeKind::Network;
+        if (fromNetwork && isGroup(outline.shapes[line.to])) below.push_back(line.to);
+        if (toNetwork && isGroup(outline.shapes[line.from])) above.push_back(line.from);
+    }
+    Below machines;
+    for (const auto& row : {above, below})
+        inRows(row, machinesInRow(outline, family, row), machines);
+    for (const auto& [upper, lower] : machines) out.emplace_back(bottomOf(upper), topOf(lower));
+    // Plates follow in rows of their own; those that are asked stand below whoever asks them.
+    constexpr std::size_t platesInRow = 5;
+    std::vector<std::size_t> plates;
+    for (const std::size_t root : family.roots) {
+        const auto leadsHere = [&](const Line& line) { return line.to == root; };
+        if (outline.shapes[root].id.starts_with("plate/") &&
+            std::none_of(outline.lines.begin(), outline.lines.end(), leadsHere))
+            plates.push_back(root);
+    }
+    for (std::size_t i = 0; !below.empty() && i < std::min(platesInRow, plates.size()); ++i)
+        out.emplace_back(bottomOf(below.back()), plates[i]);
+    inRows(plates, platesInRow, out);
+    return out;
+}
+
+} // namespace maqueta::diagram

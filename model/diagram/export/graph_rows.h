@@ -1,0 +1,30 @@
+// These functions arrange an outline in rows for Mermaid and DOT. Both lay out by themselves, and
+// put everything that no line orders side by side. Without invisible lines that make rows, a
+// picture would be many times wider than a page.
+#pragma once
+
+#include "diagram/export/outline.h"
+
+#include <utility>
+#include <vector>
+
+namespace maqueta::diagram {
+
+// A family knows what is on each shape, and which shapes stand alone.
+struct Family {
+    explicit Family(const Outline& outline);
+    std::vector<std::vector<std::size_t>> children;
+    std::vector<std::size_t> roots;
+};
+
+bool isGroup(const Shape& shape);
+
+// In each of these pairs the second shape has to stand below the first.
+using Below = std::vector<std::pair<std::size_t, std::size_t>>;
+
+Below rowsWithin(const std::vector<std::size_t>& children);
+// The machines stand in rows above and below the network. What a machine's line leads to stands
+// below all that is in the machine.
+Below rowsOfMachines(const Outline& outline, const Family& family);
+
+} // namespace maqueta::diagram
