@@ -9,6 +9,8 @@
 namespace maqueta::api::admission {
 namespace {
 
+using base::Quantity;
+
 // Holds one entry of spec.limits against what a container, a pod or a claim asks for.
 void checkLimit(std::vector<std::string>& wrong, const LimitRangeItem& limit,
                 const ResourceList& requests, const ResourceList& limits) {
