@@ -1,5 +1,5 @@
 # The program. Its headless commands need no GUI module; the window and the pictures join in when MAQUETA_GUI is on.
-set(headless console cli explain bench input desktop)
+set(headless console cli input desktop)
 set(gui playback kubectl session picture window window_bench)
 
 function(maqueta_app_part name)
@@ -13,9 +13,19 @@ function(maqueta_app_part name)
     target_link_libraries(${name} PUBLIC maqueta_options)
 endfunction()
 
+# Everything that needs the operating system is in this one library: see platform/README.md.
+maqueta_app_part(maqueta_platform platform)
+target_link_libraries(maqueta_platform PUBLIC maqueta_base)
+maqueta_precompiled(maqueta_platform maqueta_base)
+
+# It keeps documents and snapshots on a disk. Tests of the model link it without the rest of the program.
+maqueta_app_part(maqueta_storage storage)
+target_link_libraries(maqueta_storage PUBLIC maqueta_platform maqueta_document)
+maqueta_precompiled(maqueta_storage maqueta_base)
+
 # What answers real clients. Tests and `conformance` use it without the program.
 maqueta_app_part(maqueta_server server)
-target_link_libraries(maqueta_server PUBLIC maqueta_history maqueta_manifest maqueta_cluster maqueta_document
+target_link_libraries(maqueta_server PUBLIC maqueta_history maqueta_manifest maqueta_cluster maqueta_document maqueta_platform
     PRIVATE Boost::headers OpenSSL::SSL)
 maqueta_precompiled(maqueta_server maqueta_base)
 # Boost.Beast takes long to compile: only a change of this file pays for it.
@@ -23,21 +33,31 @@ set_source_files_properties(server/transport/listener.cpp PROPERTIES SKIP_UNITY_
 
 maqueta_app_part(maqueta_cli ${headless})
 target_compile_definitions(maqueta_cli PUBLIC MAQUETA_VERSION="${PROJECT_VERSION}")
-target_link_libraries(maqueta_cli PUBLIC maqueta_server maqueta_document maqueta_history maqueta_manifest maqueta_cluster)
+target_link_libraries(maqueta_cli PUBLIC maqueta_server maqueta_storage maqueta_history maqueta_manifest maqueta_cluster)
 maqueta_precompiled(maqueta_cli maqueta_base)
 file(GLOB examples CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/examples/*.yaml)
 maqueta_embed(maqueta_cli maqueta::app exampleFiles ${examples})
 maqueta_embed(maqueta_cli maqueta::app desktopFiles ${CMAKE_SOURCE_DIR}/resources/icons/org.maqueta.Maqueta.svg
     ${CMAKE_SOURCE_DIR}/packaging/org.maqueta.Maqueta.desktop ${CMAKE_SOURCE_DIR}/packaging/org.maqueta.Maqueta.mime.xml)
 
+# These libraries wait for the model most of the time, so more optimization would only take time to compile.
+foreach(part maqueta_platform maqueta_storage maqueta_server maqueta_cli)
+    target_compile_options(${part} PRIVATE $<$<CONFIG:Release>:-O1>)
+endforeach()
+
+# Rows of `maqueta bench` spend time in the loops of these two folders, so they are optimized as the model is.
+maqueta_app_part(maqueta_bench bench explain)
+target_link_libraries(maqueta_bench PUBLIC maqueta_cli)
+maqueta_precompiled(maqueta_bench maqueta_base)
+
 add_executable(maqueta main.cpp)
 maqueta_memory(maqueta)
-target_link_libraries(maqueta PRIVATE maqueta_cli)
+target_link_libraries(maqueta PRIVATE maqueta_bench)
 
 if(MAQUETA_GUI)
     maqueta_app_part(maqueta_app ${gui})
     set_target_properties(maqueta_app PROPERTIES AUTOMOC ON)
-    target_link_libraries(maqueta_app PUBLIC maqueta_cli maqueta_views)
+    target_link_libraries(maqueta_app PUBLIC maqueta_bench maqueta_views)
     maqueta_precompiled(maqueta_app maqueta_views)
     target_compile_definitions(maqueta PRIVATE MAQUETA_GUI)
     target_link_libraries(maqueta PRIVATE maqueta_app)

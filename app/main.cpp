@@ -1,13 +1,13 @@
 // The one binary: a subcommand of the table, or the window.
 #include "app/console/arguments.h"
 #include "app/console/commands.h"
-#include "app/desktop/own_folder.h"
+#include "app/platform/process.h"
+#include "app/platform/signals.h"
 #include "base/recover.h"
 #ifdef MAQUETA_GUI
 #include "app/window_bench/window_bench.h"
 #endif
 
-#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
@@ -94,8 +94,8 @@ int perform(const std::vector<std::string>& words) {
 } // namespace
 
 int main(int argc, char** argv) {
-    std::signal(SIGXFSZ, SIG_IGN); // a file that may not grow is told of, as a full disk is
-    addOwnFolderToPath();
+    maqueta::platform::ignoreFileSizeSignal();
+    maqueta::platform::addOwnFolderToPath();
     // Tests set this variable, so that they fail where a person would only get a message.
     if (!std::getenv("MAQUETA_ABORT_ON_INTERNAL_ERROR"))
         maqueta::base::exceptionHandler = [](const char* what) {

@@ -3,14 +3,14 @@
 
 #include "app/console/arguments.h"
 #include "app/console/commands.h"
-#include "document/snapshot_file.h"
+#include "app/platform/folders.h"
+#include "app/platform/process.h"
+#include "app/storage/snapshot_file.h"
 
 #include <algorithm>
 #include <array>
 #include <chrono>
 #include <cstdio>
-#include <filesystem>
-#include <unistd.h>
 
 namespace maqueta::app {
 namespace {
@@ -130,32 +130,10 @@ std::optional<Figure> seekFull(Lab& lab) {
     return Figure{seconds, "s"};
 }
 
-// Resident memory of this process, in MiB.
-double residentMiB() {
-    std::FILE* file = std::fopen("/proc/self/statm", "r");
-    long pages = 0;
-    long resident = 0;
-    if (!file) return 0;
-    const int read = std::fscanf(file, "%ld %ld", &pages, &resident);
-    std::fclose(file);
-    return read == 2 ? static_cast<double>(resident) * 4096 / (1 << 20) : 0;
-}
-
 std::optional<Figure> rssFull(Lab& lab) {
     if (!lab.full.steady()) return {};
-    return Figure{residentMiB(), "MiB"};
+    return Figure{platform::residentMiB(), "MiB"};
 }
-
-// Where the bench writes its file; gone with this.
-struct Scratch {
-    std::string path = (std::filesystem::temp_directory_path() /
-                        ("maqueta-bench-" + std::to_string(::getpid()) + ".snapshot"))
-                           .string();
-    ~Scratch() {
-        std::error_code none;
-        std::filesystem::remove(path, none);
-    }
-};
 
 std::optional<cluster::ShelfSnapshot> snapshotOfFull(Lab& lab) {
     const history::History* full = lab.full.filled();
@@ -175,21 +153,25 @@ std::optional<cluster::ShelfSnapshot> snapshotOfFull(Lab& lab) {
 std::optional<Figure> snapshotSaveFull(Lab& lab) {
     const auto snapshot = snapshotOfFull(lab);
     if (!snapshot) return {};
-    const Scratch file;
+    const platform::TemporaryFolder folder;
+    if (!folder.isValid()) return {};
+    const std::string file = folder.filePath("full.snapshot");
     bool saved = true;
     const double seconds =
-        secondsOf([&] { saved = saved && document::saveSnapshot(*snapshot, file.path).ok(); }, 5);
+        secondsOf([&] { saved = saved && saveSnapshotFile(*snapshot, file).ok(); }, 5);
     return saved ? std::optional(Figure{seconds, "s"}) : std::nullopt;
 }
 
 std::optional<Figure> snapshotRestoreFull(Lab& lab) {
     const auto snapshot = snapshotOfFull(lab);
-    const Scratch file;
-    if (!snapshot || !document::saveSnapshot(*snapshot, file.path)) return {};
+    const platform::TemporaryFolder folder;
+    if (!folder.isValid()) return {};
+    const std::string file = folder.filePath("full.snapshot");
+    if (!snapshot || !saveSnapshotFile(*snapshot, file)) return {};
     bool same = true;
     const double seconds = secondsOf(
         [&] {
-            const auto read = document::loadSnapshot(file.path);
+            const auto read = loadSnapshotFile(file);
             same = same && read.ok() && read->content.hash == snapshot->content.hash;
         },
         3);

@@ -1,16 +1,15 @@
 // How long `maqueta explain --cluster` takes: a dump as `kubectl get nodes,pods -A -o json` prints
 // it is read and one pod decided.
 #include "app/bench/bench.h"
+#include "app/platform/folders.h"
+#include "app/platform/process.h"
 
 #include "app/explain/explain.h"
 #include "base/json.h"
 
 #include <algorithm>
 #include <array>
-#include <ctime>
-#include <filesystem>
 #include <fstream>
-#include <unistd.h>
 
 namespace maqueta::app {
 namespace {
@@ -70,44 +69,31 @@ Json dumpedPod(int number) {
              {{"phase", "Running"}, {"conditions", std::move(conditions)}, {"podIP", "10.0.0.1"}}}};
 }
 
-// The two files that the command reads; gone with this.
-class DumpFolder {
-public:
-    DumpFolder() {
-        std::filesystem::create_directory(folder_);
-        Json items = Json::array();
-        for (int i = 0; i < dumpedNodes; ++i) items.push_back(dumpedNode(i));
-        for (int i = 0; i < dumpedPods; ++i) items.push_back(dumpedPod(i));
-        std::ofstream(dump())
-            << Json{{"apiVersion", "v1"}, {"kind", "List"}, {"items", std::move(items)}}.dump(4);
-        Json asked = dumpedPod(dumpedPods);
-        asked["spec"].erase("nodeName");
-        std::ofstream(pod()) << asked;
-    }
-    ~DumpFolder() {
-        std::error_code none;
-        std::filesystem::remove_all(folder_, none);
-    }
-    DumpFolder(const DumpFolder&) = delete;
-    DumpFolder& operator=(const DumpFolder&) = delete;
-
-    std::string dump() const { return folder_ / "dump.json"; }
-    std::string pod() const { return folder_ / "pod.json"; }
-
-private:
-    const std::filesystem::path folder_ =
-        std::filesystem::temp_directory_path() / ("maqueta-bench-" + std::to_string(::getpid()));
-};
+// Writes the two files that the command reads.
+void writeDump(const std::string& dump, const std::string& pod) {
+    Json items = Json::array();
+    for (int i = 0; i < dumpedNodes; ++i) items.push_back(dumpedNode(i));
+    for (int i = 0; i < dumpedPods; ++i) items.push_back(dumpedPod(i));
+    std::ofstream(dump, std::ios::binary)
+        << Json{{"apiVersion", "v1"}, {"kind", "List"}, {"items", std::move(items)}}.dump(4);
+    Json asked = dumpedPod(dumpedPods);
+    asked["spec"].erase("nodeName");
+    std::ofstream(pod, std::ios::binary) << asked;
+}
 
 } // namespace
 
 std::optional<Figure> explain500(Lab&) {
-    const DumpFolder folder;
+    const platform::TemporaryFolder folder;
+    if (!folder.isValid()) return {};
+    const std::string dump = folder.filePath("dump.json");
+    const std::string pod = folder.filePath("pod.json");
+    writeDump(dump, pod);
     std::array<double, 5> seconds{};
     for (double& each : seconds) {
-        const std::clock_t began = std::clock();
-        const auto answer = answerAbout({{folder.dump()}, folder.pod()});
-        each = static_cast<double>(std::clock() - began) / CLOCKS_PER_SEC;
+        const double began = platform::processSeconds();
+        const auto answer = answerAbout({{dump}, pod});
+        each = platform::processSeconds() - began;
         if (!answer || answer->verdict.feasible != dumpedNodes) return {};
     }
     std::nth_element(seconds.begin(), seconds.begin() + 2, seconds.end());

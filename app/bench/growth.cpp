@@ -1,17 +1,14 @@
 // How much longer `maqueta run` takes for ten times the work. Each run is a process of its own, so
 // that it has its own processor time and memory, as it has for somebody who types the command.
 #include "app/bench/bench.h"
+#include "app/platform/child.h"
+#include "app/platform/folders.h"
+#include "app/platform/process.h"
 
 #include <algorithm>
 #include <array>
-#include <cstdlib>
-#include <fcntl.h>
-#include <filesystem>
+#include <cstdio>
 #include <fstream>
-#include <spawn.h>
-#include <sys/resource.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
 namespace maqueta::app {
 namespace {
@@ -162,37 +159,15 @@ Work policiesWork(int times) {
 }
 
 struct Cost {
-    double seconds = 0; // It counts processor time, in the program and in the kernel.
+    double seconds = 0;
     double mebibytes = 0;
 };
 
-// Runs this program with its output in that file; nullopt when it fails.
-std::optional<Cost> runProgram(std::vector<std::string> words, const std::string& output) {
-    std::vector<char*> arguments;
-    for (std::string& word : words) arguments.push_back(word.data());
-    arguments.push_back(nullptr);
-    posix_spawn_file_actions_t files;
-    posix_spawn_file_actions_init(&files);
-    posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, output.c_str(),
-                                     O_WRONLY | O_CREAT | O_TRUNC, 0600);
-    pid_t child = 0;
-    const int error =
-        posix_spawn(&child, "/proc/self/exe", &files, nullptr, arguments.data(), environ);
-    posix_spawn_file_actions_destroy(&files);
-    int status = 0;
-    rusage used{};
-    if (error != 0 || wait4(child, &status, 0, &used) != child || status != 0) return {};
-    const auto seconds = [](const timeval& time) {
-        return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
-    };
-    return Cost{seconds(used.ru_utime) + seconds(used.ru_stime),
-                static_cast<double>(used.ru_maxrss) / 1024};
-}
-
 // The run with the median time; nullopt when one fails, or does not do the work.
-std::optional<Cost> costOf(const Work& work, const std::string& folder) {
-    std::vector<std::string> words{"maqueta", "run",   "--format",
-                                   "json",    "--for", std::to_string(work.seconds) + "s"};
+std::optional<Cost> costOf(const Work& work, const platform::TemporaryFolder& folder) {
+    std::vector<std::string> words{
+        platform::ownProgram().string(),   "run", "--format", "json", "--for",
+        std::to_string(work.seconds) + "s"};
     const auto give = [&](const char* option, const std::string& path, const char* between,
                           const std::vector<Json>& values) {
         if (values.empty()) return;
@@ -200,17 +175,20 @@ std::optional<Cost> costOf(const Work& work, const std::string& folder) {
         for (const Json& value : values) file << between << value.dump() << '\n';
         words.insert(words.end(), {option, path});
     };
-    give("--apply", folder + "/objects.yaml", "---\n", work.objects);
-    give("--script", folder + "/acts.jsonl", "", work.acts);
-    if (work.saved) words.insert(words.end(), {"--out", folder + "/run.maqueta"});
-    const std::string output = folder + "/summary.json";
+    give("--apply", folder.filePath("objects.yaml"), "---\n", work.objects);
+    give("--script", folder.filePath("acts.jsonl"), "", work.acts);
+    if (work.saved) words.insert(words.end(), {"--out", folder.filePath("run.maqueta")});
     std::array<Cost, growthRuns> costs;
     for (Cost& cost : costs) {
-        const std::optional<Cost> measured = runProgram(words, output);
-        const Json summary = Json::parse(std::ifstream(output), nullptr, false);
+        const auto run = platform::runChild(words, std::chrono::hours(1));
+        if (!run) return {};
+        const Json summary = Json::parse(run->out, nullptr, false);
         const Json::json_pointer shown(work.shownAt);
-        if (!measured || !summary.contains(shown) || summary[shown] < work.least) return {};
-        cost = *measured;
+        if (run->status != 0 || !summary.contains(shown) || summary[shown] < work.least) {
+            std::fputs(run->errors.c_str(), stderr);
+            return {};
+        }
+        cost = {run->seconds, run->peakMiB};
     }
     std::ranges::sort(costs, {}, &Cost::seconds);
     return costs[growthRuns / 2];
@@ -218,15 +196,13 @@ std::optional<Cost> costOf(const Work& work, const std::string& folder) {
 
 template <Work (*workOf)(int times)>
 std::optional<Figure> growth(Lab& lab) {
-    std::error_code none;
-    std::string folder = std::filesystem::temp_directory_path(none) / "maqueta-bench-XXXXXX";
-    if (!mkdtemp(folder.data())) {
+    const platform::TemporaryFolder folder;
+    if (!folder.isValid()) {
         lab.error = "no temporary folder can be made";
         return {};
     }
     const std::optional<Cost> small = costOf(workOf(1), folder);
     const std::optional<Cost> large = small ? costOf(workOf(10), folder) : std::nullopt;
-    std::filesystem::remove_all(folder, none);
     if (!large) {
         lab.error = "a run failed, or did not do all of its work";
         return {};

@@ -1,8 +1,7 @@
 // A script of many acts: hands on the hardware and requests in turn, faster than the requests are
 // answered.
 #include "app/bench/bench.h"
-
-#include <ctime>
+#include "app/platform/process.h"
 
 namespace maqueta::app {
 
@@ -10,7 +9,7 @@ std::optional<Figure> script10k(Lab&) {
     constexpr int acts = 10'000;
     history::History history(cluster::defaultTopology(), {}, 1);
     history.advance(sim::Time{} + sim::minutes(1));
-    const std::clock_t began = std::clock(); // other programs must not count
+    const double began = platform::processSeconds(); // other programs must not count
     for (int i = 0; i < acts; ++i) {
         history.advance(history.now() + sim::milliseconds(2));
         const bool even = i % 4 < 2;
@@ -20,7 +19,7 @@ std::optional<Figure> script10k(Lab&) {
                        : cluster::Intervention(cluster::PlugCable{"worker-2"});
         if (!history.act(act)) return {};
     }
-    return Figure{static_cast<double>(std::clock() - began) / CLOCKS_PER_SEC, "s"};
+    return Figure{platform::processSeconds() - began, "s"};
 }
 
 } // namespace maqueta::app

@@ -4,6 +4,7 @@
 #include "app/console/output.h"
 #include "app/console/progress_line.h"
 #include "app/input/manifests.h"
+#include "app/storage/document_file.h"
 #include "base/utf8.h"
 #include "cluster/defaults.h"
 #include "document/picture_file.h"
@@ -59,7 +60,7 @@ base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input) {
     if (input.file.empty()) {
         plan.document.topology = cluster::defaultTopology();
     } else {
-        auto document = document::load(input.file);
+        auto document = loadDocument(input.file);
         if (!document) return document.error();
         plan.document = *std::move(document);
     }
@@ -141,7 +142,7 @@ base::Result<history::History> beginHistory(HeadlessPlan& plan,
 }
 
 base::Status saveAndWarn(const document::Document& document, const std::string& path) {
-    if (base::Status saved = document::save(document, path); !saved) return saved;
+    if (base::Status saved = saveDocument(document, path); !saved) return saved;
     if (const auto warning = document::warningOfSave(document, path)) complain(*warning, success);
     return {};
 }
@@ -153,7 +154,7 @@ base::Status canBecomeDocument(const std::string& path) {
         return base::Error{.message = "there is no such folder to save it in", .file = path};
     if (std::filesystem::is_directory(path, none))
         return base::Error{.message = "is a folder", .file = path};
-    if (document::isPictureFile(path) || path.ends_with(".svg") || path.ends_with(".png"))
+    if (isPictureFile(path) || path.ends_with(".svg") || path.ends_with(".png"))
         return base::Error{.message = "it would be a document, not a picture: call it .maqueta",
                            .file = path};
     return {};

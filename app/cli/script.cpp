@@ -1,9 +1,9 @@
 #include "app/cli/script.h"
 
+#include "app/storage/snapshot_file.h"
 #include "base/base64.h"
 #include "base/fields.h"
 #include "document/document.h"
-#include "document/snapshot_file.h"
 #include "manifest/read_file.h"
 
 #include <algorithm>
@@ -25,7 +25,7 @@ bool namesSnapshot(const Json& act) {
 }
 std::optional<Error> loadSnapshotInto(Json& act, const std::filesystem::path& folder) {
     const std::filesystem::path file = act["file"].get<std::string>();
-    const auto bytes = document::readSnapshotFile((folder / file).string());
+    const auto bytes = readSnapshotFile((folder / file).string());
     if (!bytes) return bytes.error();
     act["file"] = file.filename().string();
     act["content"] = base::encodeBase64(*bytes);

@@ -86,8 +86,8 @@ int serveCommand(const std::vector<std::string>& words) {
     const auto credentials = makeCredentials();
     if (!credentials) return complain(credentials.error(), workFailed);
 
-    Wakeup wakeup;
-    const EndSignals signals(wakeup);
+    platform::Wakeup wakeup;
+    const platform::EndSignals signals(wakeup);
     RequestQueue requests([&wakeup] { wakeup.wake(); });
     // The port comes first: a long document need not run only to find it taken. Who comes early
     // waits.

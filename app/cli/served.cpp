@@ -3,7 +3,6 @@
 #include "app/console/arguments.h"
 
 #include <algorithm>
-#include <csignal>
 
 namespace maqueta::app {
 namespace {
@@ -19,15 +18,6 @@ constexpr double mostBehindSeconds = 0.25;
 // For manifests to be applied before the first client comes.
 constexpr sim::Duration longestApply = sim::seconds(60);
 
-// A signal handler reaches nothing but what is global.
-std::atomic<Wakeup*> wakeupOfSignals = nullptr;
-std::atomic<bool> signalCame = false;
-
-extern "C" void onEndSignal(int) {
-    signalCame = true;
-    if (Wakeup* wakeup = wakeupOfSignals) wakeup->wake();
-}
-
 std::size_t answersSince(const history::History& history, sim::Time since) {
     const auto& beats = history.beats();
     return static_cast<std::size_t>(
@@ -37,28 +27,6 @@ std::size_t answersSince(const history::History& history, sim::Time since) {
 }
 
 } // namespace
-
-EndSignals::EndSignals(Wakeup& wakeup) {
-    signalCame = false;
-    wakeupOfSignals = &wakeup;
-    std::signal(SIGINT, onEndSignal);
-    std::signal(SIGTERM, onEndSignal);
-    // Under nohup the cluster is meant to outlive its terminal.
-    if (std::signal(SIGHUP, onEndSignal) == SIG_IGN) std::signal(SIGHUP, SIG_IGN);
-    // Whoever reads the output may have gone with the terminal, and the work is still to be saved.
-    std::signal(SIGPIPE, SIG_IGN);
-}
-
-EndSignals::~EndSignals() {
-    std::signal(SIGINT, SIG_DFL);
-    std::signal(SIGTERM, SIG_DFL);
-    if (std::signal(SIGHUP, SIG_DFL) == SIG_IGN) std::signal(SIGHUP, SIG_IGN);
-    wakeupOfSignals = nullptr;
-}
-
-bool EndSignals::came() const {
-    return signalCame;
-}
 
 void ServedHistory::prepare(HeadlessPlan& plan) {
     tellReview(plan.review, history_.world());
@@ -79,8 +47,8 @@ void ServedHistory::prepare(HeadlessPlan& plan) {
         complain(answers.error(), workFailed);
 }
 
-void ServedHistory::run(ApiHandler& handler, RequestQueue& requests, Wakeup& wakeup,
-                        const EndSignals& signals, double speed, ServedFile* file) {
+void ServedHistory::run(ApiHandler& handler, RequestQueue& requests, platform::Wakeup& wakeup,
+                        const platform::EndSignals& signals, double speed, ServedFile* file) {
     constexpr sim::Time last = sim::Time{} + sim::longestRun;
     const auto length = [speed](double seconds) {
         return sim::nanoseconds(static_cast<std::int64_t>(seconds * speed * 1e9));

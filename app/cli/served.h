@@ -3,23 +3,11 @@
 
 #include "app/cli/headless.h"
 #include "app/cli/served_file.h"
+#include "app/platform/signals.h"
 #include "app/server/handler/api_handler.h"
 #include "app/server/transport/request_queue.h"
-#include "app/server/transport/wakeup.h"
 
 namespace maqueta::app {
-
-// While it exists, SIGINT, SIGTERM and SIGHUP ring that wakeup instead of ending the program. One
-// at a time.
-class EndSignals {
-public:
-    explicit EndSignals(Wakeup& wakeup);
-    ~EndSignals();
-    EndSignals(const EndSignals&) = delete;
-    EndSignals& operator=(const EndSignals&) = delete;
-
-    bool came() const;
-};
 
 class ServedHistory final : public ServedCluster {
 public:
@@ -36,8 +24,8 @@ public:
     void prepare(HeadlessPlan& plan);
     // Lets the clock go and the handler answer until a signal comes. Sleeps whenever nothing is to
     // do. `file` keeps its recovery copy meanwhile; null = there is none.
-    void run(ApiHandler& handler, RequestQueue& requests, Wakeup& wakeup, const EndSignals& signals,
-             double speed, ServedFile* file);
+    void run(ApiHandler& handler, RequestQueue& requests, platform::Wakeup& wakeup,
+             const platform::EndSignals& signals, double speed, ServedFile* file);
 
 private:
     history::History history_;

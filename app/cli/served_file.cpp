@@ -2,7 +2,8 @@
 
 #include "app/cli/headless.h"
 #include "app/console/arguments.h"
-#include "document/files.h"
+#include "app/platform/files.h"
+#include "app/platform/folders.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -20,11 +21,11 @@ void tellOfFile(const std::string& message) {
 } // namespace
 
 ServedFile::ServedFile(std::string path, const std::string& opened, document::Document document)
-    : path_(std::move(path)), document_(std::move(document)), copy_(recoveryFolder()) {
+    : path_(std::move(path)), document_(std::move(document)), copy_(platform::settingsFolder()) {
     std::error_code none;
     const std::string whole = std::filesystem::absolute(path_, none).lexically_normal().string();
     copy_.setDocument(whole);
-    for (const std::shared_ptr<CopyLock>& left : abandonedCopies(recoveryFolder())) {
+    for (const std::shared_ptr<CopyLock>& left : abandonedCopies(platform::settingsFolder())) {
         if (std::filesystem::equivalent(left->copy(), opened, none))
             recovered_ = left;
         else if (left->document() == whole)
@@ -72,10 +73,11 @@ int ServedFile::save(history::History& history) {
 void ServedFile::saveElsewhere(const document::Document& document) {
     std::error_code none;
     const std::string text = document::fileText(document);
-    for (const std::string& place :
-         {copy_.path(), newCopyPath(std::filesystem::temp_directory_path(none).string()),
-          newCopyPath("/var/tmp"), newCopyPath("/dev/shm")}) {
-        if (!document::replaceFile(place, text, {.secret = true})) continue;
+    std::vector<std::string> places{copy_.path()};
+    for (const std::string& folder : platform::spareFolders())
+        places.push_back(newCopyPath(folder));
+    for (const std::string& place : places) {
+        if (!platform::replaceFile(place, text, {.secret = true})) continue;
         if (place == copy_.path()) copy_.keep();
         return tellOfFile("the work is saved in " + place + " instead");
     }

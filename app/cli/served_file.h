@@ -2,7 +2,7 @@
 // runs, the file at the end, and another place when that file cannot be written.
 #pragma once
 
-#include "app/cli/recovery_copy.h"
+#include "app/storage/recovery_copy.h"
 #include "history/history.h"
 
 namespace maqueta::app {

@@ -4,10 +4,11 @@
 #include "app/console/arguments.h"
 #include "app/console/commands.h"
 #include "app/console/output.h"
+#include "app/storage/document_file.h"
+#include "app/storage/snapshot_file.h"
 #include "base/utf8.h"
 #include "cluster/etcd/snapshot_bytes.h"
 #include "document/picture_file.h"
-#include "document/snapshot_file.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -108,7 +109,7 @@ int saveToFile(const std::vector<std::string>& words) {
         return complain(status.error(), workFailed);
     const auto& shelf = history.world().shelf();
     const cluster::ShelfSnapshot& snapshot = shelf[shelf.size() - 1];
-    if (base::Status status = document::saveSnapshot(snapshot, *out); !status)
+    if (base::Status status = saveSnapshotFile(snapshot, *out); !status)
         return complain(status.error(), workFailed);
     print(stdout, "Snapshot saved at %s: revision %lld, %zu keys, from %s\n", out->c_str(),
           static_cast<long long>(snapshot.content.revision), snapshot.content.keys,
@@ -124,7 +125,7 @@ int showStatus(const std::vector<std::string>& words) {
     const std::string format = arguments->value("--format").value_or("text");
     if (format != "text" && format != "json")
         return wrongWay("--format is text or json, not \"" + format + "\"");
-    auto snapshot = document::loadSnapshot(files[0]);
+    auto snapshot = loadSnapshotFile(files[0]);
     if (!snapshot) return complain(snapshot.error(), workFailed);
     const store::Snapshot& content = snapshot->content;
     const Json facts = {{"hash", cluster::hexText(content.hash)},
@@ -161,12 +162,12 @@ int restoreIntoDocument(const std::vector<std::string>& words) {
     auto plan = planHeadless({.file = files[0], .manifests = {}, .script = {}, .seed = {}});
     if (!plan) return complain(plan.error(), workFailed);
     const std::string out = arguments->value("--out").value_or(files[0]);
-    if (document::isPictureFile(out))
+    if (isPictureFile(out))
         return complain({.message = "it is a picture, and would be a document then: say with --out "
                                     "where the document shall go",
                          .file = out},
                         workFailed);
-    auto bytes = document::readSnapshotFile(files[1]);
+    auto bytes = readSnapshotFile(files[1]);
     if (!bytes) return complain(bytes.error(), workFailed);
     history::History history = beginHistory(*plan).value();
     const cluster::LoadSnapshot load{

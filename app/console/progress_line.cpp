@@ -1,40 +1,33 @@
 #include "app/console/progress_line.h"
 
 #include "app/console/output.h"
-
-#include <ctime>
-
-#include <unistd.h>
+#include "app/platform/process.h"
 
 namespace maqueta::app {
 namespace {
 
-// In seconds. A terminal's line is written over; a log gets a new one each time.
+// These are seconds of processor time, so that a busy computer prints what an idle one does.
+// A terminal's line is written over; a log gets a new one each time.
 constexpr double firstOnTerminal = 1, nextOnTerminal = 0.25;
 constexpr double firstInLog = 2, nextInLog = 5;
 // An idle cluster runs a step in less time than the system needs to tell the processor time.
 constexpr unsigned stepsBetweenLooks = 8;
 constexpr const char* clearLine = "\r\x1b[K";
 
-// So a busy computer prints what an idle one does.
-double processorSeconds() {
-    return static_cast<double>(std::clock()) / CLOCKS_PER_SEC;
-}
-
 } // namespace
 
 ProgressLine::ProgressLine(const std::string& doing)
     : doing_(oneLine(doing))
-    , terminal_(::isatty(STDERR_FILENO) == 1)
-    , due_(processorSeconds() + (terminal_ ? firstOnTerminal : firstInLog)) {}
+    , terminal_(platform::stderrIsTerminal())
+    , due_(platform::processSeconds() + (terminal_ ? firstOnTerminal : firstInLog)) {}
 
 ProgressLine::~ProgressLine() {
     if (shown_ && terminal_) std::fputs(clearLine, stderr);
 }
 
 bool ProgressLine::operator()(sim::Duration done, sim::Duration all) {
-    if (++calls_ % stepsBetweenLooks != 0 || processorSeconds() < due_) return true;
-    due_ = processorSeconds() + (terminal_ ? nextOnTerminal : nextInLog);
+    if (++calls_ % stepsBetweenLooks != 0 || platform::processSeconds() < due_) return true;
+    due_ = platform::processSeconds() + (terminal_ ? nextOnTerminal : nextInLog);
     // Only a short line is written over: one that wraps would leave its beginning behind.
     if (!shown_) print(stderr, "maqueta: %s; Ctrl+C cancels\n", doing_.c_str());
     shown_ = true;

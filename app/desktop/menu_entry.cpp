@@ -1,9 +1,9 @@
 #include "app/desktop/menu_entry.h"
 
-#include "app/desktop/own_folder.h"
 #include "app/input/built_in_files.h"
-#include "app/input/child.h"
-#include "document/files.h"
+#include "app/platform/child.h"
+#include "app/platform/files.h"
+#include "app/platform/process.h"
 
 #include <array>
 #include <cstdlib>
@@ -49,7 +49,7 @@ std::string desktopValue(std::string_view text) {
 
 // TryExec hides the entry once the program's folder is deleted.
 std::string launcherText() {
-    const std::string program = ownProgram().string();
+    const std::string program = platform::ownProgram().string();
     // GLib looks for the first word before it turns %% into %, so env has to start such a path.
     std::string command = program.find('%') == std::string::npos ? "\"" : "env \"";
     for (const char c : program) {
@@ -70,7 +70,8 @@ base::Status renewDesktopCaches(const std::filesystem::path& data) {
                                        std::pair{"update-desktop-database", "applications"}}) {
         std::error_code unknown;
         if (!std::filesystem::is_directory(data / folder, unknown)) continue;
-        const auto child = runChild({tool, (data / folder).string()}, std::chrono::seconds(30));
+        const auto child =
+            platform::runChild({tool, (data / folder).string()}, std::chrono::seconds(30));
         if (!child) return child.error();
         if (child->status != 0)
             return base::refusal(
@@ -84,13 +85,13 @@ base::Status renewDesktopCaches(const std::filesystem::path& data) {
 
 MenuEntry menuEntry() {
     if (const auto data = dataFolder()) {
-        const auto text = document::readPlainFile((*data / launcherFile.place).string(), 1 << 16);
-        if (text && text->find("\nTryExec=" + desktopValue(ownProgram().string()) + '\n') !=
-                        std::string::npos)
+        const auto text = platform::readPlainFile((*data / launcherFile.place).string(), 1 << 16);
+        if (text && text->find("\nTryExec=" + desktopValue(platform::ownProgram().string()) +
+                               '\n') != std::string::npos)
             return MenuEntry::Added;
     }
     std::error_code unknown;
-    const std::filesystem::path prefix = ownProgram().parent_path().parent_path();
+    const std::filesystem::path prefix = platform::ownProgram().parent_path().parent_path();
     return std::filesystem::exists(prefix / "share" / launcherFile.place, unknown)
                ? MenuEntry::OfSystem
                : MenuEntry::Missing;
@@ -109,7 +110,7 @@ base::Status addMenuEntry() {
         const std::string text = file.source == launcherFile.source
                                      ? launcherText()
                                      : std::string(desktopFiles().at(file.source));
-        if (base::Status written = document::replaceFile(path.string(), text); !written)
+        if (base::Status written = platform::replaceFile(path.string(), text); !written)
             return written;
     }
     return renewDesktopCaches(*data);

@@ -2,7 +2,7 @@
 
 #include "app/console/output.h"
 #include "app/input/built_in_files.h"
-#include "app/input/child.h"
+#include "app/platform/child.h"
 #include "base/utf8.h"
 #include "manifest/folder.h"
 
@@ -68,20 +68,21 @@ base::Result<std::string> build(const fs::path& folder, FolderKind kind, std::st
     if (failed)
         return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot open")}, failed.value(),
                                  folder.string());
-    base::Result<ChildOutput> child = runChild(builder.words, longest, std::move(stop));
+    base::Result<platform::ChildOutput> child =
+        platform::runChild(builder.words, longest, std::move(stop));
     if (!child) return child.error();
     switch (child->end) {
-    case ChildOutput::End::NotInstalled: return refused(builder.missing);
-    case ChildOutput::End::TooLong:
+    case platform::ChildOutput::End::NotInstalled: return refused(builder.missing);
+    case platform::ChildOutput::End::TooLong:
         return refused(
             {MAQUETA_TEXT("Refusals", "{program} did not end within {seconds} s and was stopped"),
              {{"program", program}, {"seconds", std::to_string(longest.count() / 1000)}}});
-    case ChildOutput::End::TooMuch:
+    case platform::ChildOutput::End::TooMuch:
         return refused({MAQUETA_TEXT("Refusals", "{program} printed more than 256 MiB"),
                         {{"program", program}}});
-    case ChildOutput::End::Stopped:
+    case platform::ChildOutput::End::Stopped:
         return refused({MAQUETA_TEXT("Refusals", "{program} was stopped"), {{"program", program}}});
-    case ChildOutput::End::Ended: break;
+    case platform::ChildOutput::End::Ended: break;
     }
     if (child->status == 0) return std::move(child->out);
     const std::string said = inShort(child->errors);

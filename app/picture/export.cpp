@@ -5,6 +5,7 @@
 #include "app/console/progress_line.h"
 #include "app/picture/export_options.h"
 #include "app/picture/picture_document.h"
+#include "app/platform/files.h"
 #include "app/playback/player.h"
 #include "manifest/cluster_objects.h"
 #include "views/export/picture_export.h"
@@ -147,7 +148,8 @@ int exportCommand(const std::vector<std::string>& words) {
         if (!played) return complain(played.error(), workFailed);
         outcome = exportFilm(**played, wish->options, wish->film, wish->format, wish->path);
     } else {
-        outcome = views::exportPicture(source, wish->options, wish->format, wish->path);
+        outcome = views::exportPicture(source, wish->options, wish->format, wish->path,
+                                       platform::replaceFile);
     }
     if (outcome.kind == views::ExportOutcome::Kind::Failed)
         return complain(base::Error{.message = outcome.why.toStdString()}, workFailed);

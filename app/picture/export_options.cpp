@@ -103,11 +103,11 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
         return Error{.message = "--theme is light or dark, not \"" + theme + "\""};
     options.theme = theme == "dark" ? views::Theme::Dark : views::Theme::Light;
     const std::string subject = arguments.value("--subject").value_or("control-plane");
-    if (subject != "control-plane" && subject != "workloads" && subject != "traffic")
+    const auto named = cluster::subjectNamed(subject);
+    if (!named)
         return Error{.message = "--subject is control-plane, workloads or traffic, not \"" +
                                 subject + "\""};
-    if (subject == "workloads") options.subject = diagram::Subject::Workloads;
-    if (subject == "traffic") options.subject = diagram::Subject::Traffic;
+    options.subject = *named;
     options.transparent = arguments.has("--transparent");
     options.legend = !arguments.has("--no-legend");
     options.caption = !arguments.has("--no-caption");
@@ -177,7 +177,7 @@ base::Result<QVector<views::Part>> partsCalled(const std::vector<std::string>& n
         const auto same = [&](const cluster::PodPicture& p) { return p.ns == ns && p.name == pod; };
         if (std::none_of(picture.pods.begin(), picture.pods.end(), same))
             return Error{.message = "there is no pod called " + name + " at that moment"};
-        parts.append({.kind = Part::Kind::Pod, .ns = toQString(ns), .name = toQString(pod)});
+        parts.append(views::objectPart("Pod", ns, pod));
     }
     return parts;
 }

@@ -1,5 +1,6 @@
 #include "app/picture/film.h"
 
+#include "app/platform/files.h"
 #include "app/playback/open_player.h"
 #include "cluster/defaults.h"
 #include "views/export/film_writer.h"
@@ -72,7 +73,7 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
     }
     const QByteArray bytes = writer->finish();
     if (bytes.isEmpty()) return failed(ExportText::tr("the film cannot be made"));
-    return views::writeFile(path, bytes);
+    return views::writeFile(path, bytes, platform::replaceFile);
 }
 
 } // namespace maqueta::app

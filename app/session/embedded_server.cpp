@@ -1,9 +1,9 @@
 #include "app/session/embedded_server.h"
 
+#include "app/platform/process.h"
+
 #include <algorithm>
 #include <utility>
-
-#include <unistd.h>
 
 namespace maqueta::app {
 namespace {
@@ -29,7 +29,7 @@ base::Result<std::unique_ptr<EmbeddedServer>> EmbeddedServer::open(Player& playe
     server->handler_ = std::make_unique<ApiHandler>(*server, *server->listener_);
     const std::uint16_t port = server->listener_->port();
     // The same each time this program opens it, so that shells find the next one, too.
-    const auto path = ownKubeconfigPath("window-" + std::to_string(::getpid()));
+    const auto path = ownKubeconfigPath("window-" + std::to_string(platform::processId()));
     if (!path) return path.error();
     auto kubeconfig = Kubeconfig::write(*path, port, *credentials);
     if (!kubeconfig) return kubeconfig.error();

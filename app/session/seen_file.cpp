@@ -1,6 +1,6 @@
 #include "app/session/seen_file.h"
 
-#include "document/files.h"
+#include "app/platform/files.h"
 
 #include <QCryptographicHash>
 
@@ -14,7 +14,7 @@ QByteArray contentHash(std::string_view content) {
 
 // Of a file on a disk: a pipe can be read once only.
 base::Result<std::string> contentOf(const QString& path) {
-    return document::readPlainFile(path.toStdString(), std::string().max_size());
+    return platform::readPlainFile(path.toStdString(), std::string().max_size());
 }
 
 } // namespace

@@ -1,9 +1,10 @@
 // Documents as files: opened, saved, and copied for the case that the program ends unexpectedly.
-#include "app/cli/recovery_copy.h"
+#include "app/platform/files.h"
 #include "app/playback/open_player.h"
 #include "app/session/session.h"
+#include "app/storage/document_file.h"
+#include "app/storage/recovery_copy.h"
 #include "cluster/defaults.h"
-#include "document/files.h"
 #include "document/picture_file.h"
 #include "views/style/trace_words.h"
 
@@ -22,7 +23,7 @@ constexpr std::chrono::milliseconds openingToldEvery{100};
 } // namespace
 
 std::unique_ptr<Player> Session::read(const QString& path) {
-    auto document = document::load(path.toStdString());
+    auto document = loadDocument(path.toStdString());
     if (!document) {
         Q_EMIT openFailed(path, views::errorText(document.error()));
         return nullptr;
@@ -57,7 +58,7 @@ void Session::open(const QString& path) {
         player_->play();
         publish();
         // A picture stays one: what is saved goes to a document of its own.
-        const bool picture = document::isPictureFile(path.toStdString());
+        const bool picture = isPictureFile(path.toStdString());
         if (!picture) file_ = std::move(seen);
         Q_EMIT opened(picture ? QString() : path, false);
     });
@@ -68,7 +69,7 @@ void Session::openKept(const QString& path, const QString& before) {
         auto player = read(path);
         if (!player) return;
         if (player_ && !before.isEmpty()) {
-            const base::Status kept = document::replaceFile(
+            const base::Status kept = platform::replaceFile(
                 before.toStdString(), document::fileText(player_->document()));
             if (!kept) {
                 Q_EMIT openFailed(path, views::errorText(kept.error()));
@@ -102,14 +103,14 @@ void Session::save(const QString& path, const Saving& how) {
             Q_EMIT changedOnDisk(path);
             return;
         }
-        if (!how.overReadOnly && document::isReadOnly(file)) {
+        if (!how.overReadOnly && platform::isReadOnly(file)) {
             Q_EMIT readOnly(path);
             return;
         }
         // A program that is killed between the two never leaves a copy that is older than the file.
         if (autosaved_ != 0 && autosaved_ != player_->changes() && !writeCopy()) dropCopy();
         const base::Status status =
-            document::replaceFile(file, text, {.evenReadOnly = how.overReadOnly});
+            platform::replaceFile(file, text, {.evenReadOnly = how.overReadOnly});
         if (!status) {
             Q_EMIT saveFailed(path, views::errorText(status.error()));
             return;

@@ -1,7 +1,7 @@
 // Snapshots of the store: what a restore would cost, and files of them.
 #include "app/session/session.h"
+#include "app/storage/snapshot_file.h"
 #include "cluster/etcd/snapshot_bytes.h"
-#include "document/snapshot_file.h"
 #include "views/style/trace_words.h"
 
 #include <QDir>
@@ -24,7 +24,7 @@ void Session::saveSnapshot(std::uint32_t number, const QString& path) {
             Q_EMIT refused(tr("Snapshot %1 is not on the shelf at this moment.").arg(number));
             return;
         }
-        if (const auto done = document::saveSnapshot(shelf[number - 1], path.toStdString()); done)
+        if (const auto done = saveSnapshotFile(shelf[number - 1], path.toStdString()); done)
             Q_EMIT told(
                 tr("Snapshot %1 is in %2.").arg(number).arg(QDir::toNativeSeparators(path)));
         else
@@ -35,7 +35,7 @@ void Session::saveSnapshot(std::uint32_t number, const QString& path) {
 void Session::loadSnapshot(const QString& path, bool anyCluster) {
     post([this, path, anyCluster, at = displayed()] {
         if (!player_) return;
-        auto bytes = document::readSnapshotFile(path.toStdString());
+        auto bytes = readSnapshotFile(path.toStdString());
         if (!bytes) {
             Q_EMIT refused(views::errorText(bytes.error()));
             return;

@@ -1,6 +1,8 @@
 #include "app/window_bench/window_bench.h"
 
+#include "app/platform/process.h"
 #include "app/playback/player.h"
+#include "app/storage/document_file.h"
 #include "app/window/main_window.h"
 #include "app/window/window.h"
 #include "cluster/defaults.h"
@@ -18,7 +20,6 @@
 #include <array>
 #include <chrono>
 #include <cstdio>
-#include <ctime>
 #include <numeric>
 
 namespace maqueta::app {
@@ -42,11 +43,8 @@ double msSince(Clock::time_point begin) {
     return std::chrono::duration<double, std::milli>(Clock::now() - begin).count();
 }
 
-// Of the processor, that the calling thread had: others who use the machine do not change it.
 double busyMs() {
-    timespec t{};
-    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &t);
-    return static_cast<double>(t.tv_sec) * 1e3 + static_cast<double>(t.tv_nsec) / 1e6;
+    return platform::threadSeconds() * 1e3;
 }
 
 std::int64_t monotonicNs() {
@@ -197,7 +195,7 @@ std::optional<Figure> frameLarge(Lab&) {
     useSoftwareRendering();
     const QTemporaryDir folder;
     const QString file = folder.filePath(QStringLiteral("large.maqueta"));
-    if (!document::save(largeCluster(), file.toStdString())) return {};
+    if (!saveDocument(largeCluster(), file.toStdString())) return {};
     Stage stage(file);
     stage.window->show();
     const auto open = [&] { return stage.moment() && isFull(*stage.moment()->frame.picture); };
@@ -280,7 +278,7 @@ std::optional<Figure> start(Lab&) {
     std::vector<double> taken;
     for (int i = 0; i < starts; ++i) {
         QProcess program;
-        program.setProgram(QStringLiteral("/proc/self/exe"));
+        program.setProgram(QString::fromStdString(platform::ownProgram().string()));
         program.setArguments({QStringLiteral("bench"), QStringLiteral("--first-frame")});
         const std::int64_t begin = monotonicNs();
         program.start();

@@ -5,7 +5,6 @@
 #include "base/saved_json.h"
 #include "cluster/etcd/snapshot_bytes.h"
 #include "cluster/model_number.h"
-#include "document/files.h"
 #include "document/picture_file.h"
 #include "document/save_point_text.h"
 #include "document/saved_states.h"
@@ -171,15 +170,6 @@ std::optional<Error> readJournal(const Json* json, bool ofThisModel, history::Jo
     return {};
 }
 
-// Reading all of it is left to those files that may be one.
-bool looksLikeDocument(const std::string& text) {
-    const std::size_t first = text.find_first_not_of(" \t\r\n");
-    if (first == std::string::npos || text[first] != '{') return false;
-    if (text.find("\"maqueta\"") == std::string::npos) return false;
-    const Json json = Json::parse(text, nullptr, false);
-    return json.is_object() && json.value("format", Json()) == "maqueta";
-}
-
 } // namespace
 
 Json toJson(const Document& d) {
@@ -264,23 +254,19 @@ base::Result<Document> fromJson(const Json& json, const std::string& file) {
     return d;
 }
 
-base::Result<Document> load(const std::string& path) {
-    const bool named = path.ends_with(".svg") || path.ends_with(".png");
-    const auto text =
-        named || isPictureFile(path) ? readPlainFile(path, largestPictureFile) : readFile(path);
-    if (!text) return text.error();
-    if (cluster::looksLikeSnapshot(*text))
+base::Result<Document> fromFileContent(const std::string& content, const std::string& path) {
+    if (cluster::looksLikeSnapshot(content))
         return refusal(
             {MAQUETA_TEXT("Refusals", "this is a snapshot of etcd, not a Maqueta document: load it "
                                       "into a cluster")},
             path);
-    if (manifest::endsIn(path, {".yaml", ".yml"}) && !looksLikeDocument(*text))
+    if (manifest::endsIn(path, {".yaml", ".yml"}) && !looksLikeDocument(content))
         return refusal(
             {MAQUETA_TEXT("Refusals", "this is a manifest, not a Maqueta document: apply it "
                                       "to a cluster")},
             path);
-    const bool picture = looksLikePicture(*text);
-    auto inside = picture ? documentInPicture(*text) : base::Result<std::string>(*text);
+    const bool picture = looksLikePicture(content);
+    auto inside = picture ? documentInPicture(content) : base::Result<std::string>(content);
     if (!inside) {
         Error error = inside.error();
         error.file = path;
@@ -302,9 +288,13 @@ base::Result<Document> fromText(std::string_view text, const std::string& path) 
     return fromJson(*json, path);
 }
 
-bool isDocumentFile(const std::string& path) {
-    const auto text = readPlainFile(path, std::string().max_size());
-    return text && looksLikeDocument(*text);
+// Only a text that may be a document is parsed.
+bool looksLikeDocument(const std::string& text) {
+    const std::size_t first = text.find_first_not_of(" \t\r\n");
+    if (first == std::string::npos || text[first] != '{') return false;
+    if (text.find("\"maqueta\"") == std::string::npos) return false;
+    const Json json = Json::parse(text, nullptr, false);
+    return json.is_object() && json.value("format", Json()) == "maqueta";
 }
 
 std::string fileText(const Document& document) {
@@ -320,12 +310,6 @@ base::Result<std::string> checkedFileText(const Document& document, const std::s
                     {},
                     {{"why", why.sentence.empty() ? base::verbatim(why.message) : why.sentence}}},
                    path);
-}
-
-base::Status save(const Document& document, const std::string& path) {
-    const auto text = checkedFileText(document, path);
-    if (!text) return text.error();
-    return replaceFile(path, *text);
 }
 
 } // namespace maqueta::document

@@ -57,15 +57,14 @@ std::string toText(const Document& document);
 base::Result<Document> fromJson(const base::Json& json, const std::string& file);
 base::Result<Document> fromText(std::string_view text, const std::string& path);
 
-// Of a .maqueta file, or of a picture that holds a document (picture_file.h).
-base::Result<Document> load(const std::string& path);
-// Whether a file holds a document, whatever it is called: its content decides.
-bool isDocumentFile(const std::string& path);
+// Reads the bytes of a .maqueta file, or of a picture that holds a document (picture_file.h).
+base::Result<Document> fromFileContent(const std::string& content, const std::string& path);
+// Returns whether a text says that it is a document. It may still be damaged.
+bool looksLikeDocument(const std::string& text);
 // What a .maqueta file holds. Bytes that are not UTF-8 become U+FFFD.
 std::string fileText(const Document& document);
 // The same, after it was read back: a file that would not open must never replace one that does.
 base::Result<std::string> checkedFileText(const Document& document, const std::string& path);
-base::Status save(const Document& document, const std::string& path);
 
 // One intervention as it stands in documents and scripts: {"act": "power-off", "machine":
 // "worker-2"}.

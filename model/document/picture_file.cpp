@@ -4,10 +4,7 @@
 #include "document/packed.h"
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
-#include <cstdio>
-#include <filesystem>
 #include <memory>
 #include <new>
 #include <optional>
@@ -26,7 +23,6 @@ constexpr std::string_view pngSignature{"\x89PNG\r\n\x1a\n", 8};
 constexpr std::string_view keyword = "Maqueta document"; // of the text chunk
 constexpr std::string_view nameSpace = "urn:maqueta:document";
 constexpr std::size_t lineLength = 100;
-constexpr std::size_t beginning = 4096; // of a file, where an SVG's first element stands
 
 const char* const damaged = MAQUETA_TEXT("Refusals", "the document in this picture is damaged");
 const char* const noDocument =
@@ -228,19 +224,8 @@ std::string embedInPng(std::string_view png, std::string_view document) {
 bool looksLikePicture(std::string_view bytes) {
     if (bytes.starts_with(pngSignature)) return true;
     SvgReader reader(true);
-    reader.read(bytes.substr(0, beginning));
+    reader.read(bytes.substr(0, pictureBeginning));
     return reader.isSvg();
-}
-
-bool isPictureFile(const std::string& path) {
-    // Opening a pipe would wait for who writes, and take away what was written.
-    std::error_code ignored;
-    if (!std::filesystem::is_regular_file(path, ignored)) return false;
-    const std::unique_ptr<std::FILE, int (*)(std::FILE*)> file(std::fopen(path.c_str(), "rb"),
-                                                               &std::fclose);
-    if (!file) return false;
-    std::array<char, beginning> bytes;
-    return looksLikePicture({bytes.data(), std::fread(bytes.data(), 1, bytes.size(), file.get())});
 }
 
 Result<std::string> documentInPicture(std::string_view picture) {

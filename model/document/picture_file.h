@@ -14,6 +14,8 @@
 namespace maqueta::document {
 
 inline constexpr std::size_t largestPictureFile = std::size_t{1} << 29;
+// An SVG's first element must stand within this many bytes.
+inline constexpr std::size_t pictureBeginning = 4096;
 
 // The document is its JSON. The picture must be a whole SVG, a whole PNG.
 std::string embedInSvg(std::string_view svg, std::string_view document);
@@ -21,7 +23,6 @@ std::string embedInPng(std::string_view png, std::string_view document);
 
 // By how it begins: a PNG, or a text whose first element is an SVG's.
 bool looksLikePicture(std::string_view bytes);
-bool isPictureFile(const std::string& path); // it lies on a disk
 
 // The JSON of the document in a picture. Refused when there is none, when it is damaged, or when it
 // is out of all proportion to the picture: what is read takes a multiple of the picture's size.

@@ -1,9 +1,10 @@
 // A document inside a picture: it comes out as it went in, the picture stays a picture, and what is
 // foreign or damaged is refused in words.
+#include "app/storage/document_file.h"
 #include "document/picture_file.h"
 
+#include "app/platform/files.h"
 #include "document/document.h"
-#include "document/files.h"
 #include "test_program.h"
 
 #include <QTemporaryDir>
@@ -53,7 +54,7 @@ class PictureFileTest : public QObject {
 
     std::string file(const char* name, const std::string& bytes) const {
         const std::string path = folder_.filePath(QString::fromLatin1(name)).toStdString();
-        const base::Status status = document::replaceFile(path, bytes);
+        const base::Status status = platform::replaceFile(path, bytes);
         if (!status) qFatal("%s", status.error().text().c_str());
         return path;
     }
@@ -77,7 +78,7 @@ private Q_SLOTS:
         const auto text = document::documentInPicture(picture);
         QVERIFY2(text.ok(), text.ok() ? "" : text.error().message.c_str());
         QCOMPARE(*text, document::toText(d));
-        const auto loaded = document::load(file(png ? "a.png" : "a.svg", picture));
+        const auto loaded = app::loadDocument(file(png ? "a.png" : "a.svg", picture));
         QVERIFY2(loaded.ok(), loaded.ok() ? "" : loaded.error().text().c_str());
         QVERIFY(*loaded == d);
     }
@@ -112,7 +113,7 @@ private Q_SLOTS:
         QVERIFY(whyNot(tinySvg).contains("no Maqueta document"));
         QVERIFY(
             whyNot("<svg><text>urn:maqueta:document</text></svg>").contains("no Maqueta document"));
-        const auto loaded = document::load(file("foreign.png", tinyPng()));
+        const auto loaded = app::loadDocument(file("foreign.png", tinyPng()));
         QVERIFY(!loaded);
         QVERIFY(QString::fromStdString(loaded.error().text()).contains("foreign.png: there is no"));
     }
@@ -194,7 +195,7 @@ private Q_SLOTS:
         d.journal = history::Journal::restored({branch}, 0, 2);
         const std::string full = document::embedInPng(tinyPng(), document::toText(d));
         QVERIFY(document::toText(d).size() > 60 * full.size());
-        const auto loaded = document::load(file("full.png", full));
+        const auto loaded = app::loadDocument(file("full.png", full));
         QVERIFY2(loaded.ok(), loaded.ok() ? "" : loaded.error().text().c_str());
         QVERIFY(*loaded == d);
     }
@@ -203,15 +204,15 @@ private Q_SLOTS:
     void whatCannotBeAPictureIsNotReadToItsEnd() {
         const std::string pipe = folder_.filePath("pipe.png").toStdString();
         QCOMPARE(::mkfifo(pipe.c_str(), 0600), 0);
-        QVERIFY(!document::isPictureFile(pipe));
-        const auto fromPipe = document::load(pipe);
+        QVERIFY(!app::isPictureFile(pipe));
+        const auto fromPipe = app::loadDocument(pipe);
         QVERIFY(!fromPipe);
         QVERIFY2(fromPipe.error().message.find("is not a file on a disk") != std::string::npos,
                  fromPipe.error().text().c_str());
         for (const char* name : {"endless.png", "endless.data"}) { // its beginning says it
             const std::string endless = file(name, tinyPng());
             QCOMPARE(::truncate(endless.c_str(), off_t(document::largestPictureFile) + 1), 0);
-            const auto loaded = document::load(endless);
+            const auto loaded = app::loadDocument(endless);
             QVERIFY(!loaded);
             QVERIFY2(loaded.error().message.find("is too large") != std::string::npos,
                      loaded.error().text().c_str());
@@ -248,8 +249,8 @@ private Q_SLOTS:
     }
 
     void whatIsInsideIsCheckedAsAnyDocument() {
-        const auto loaded =
-            document::load(file("b.png", document::embedInPng(tinyPng(), "{\"format\": \"x\"}")));
+        const auto loaded = app::loadDocument(
+            file("b.png", document::embedInPng(tinyPng(), "{\"format\": \"x\"}")));
         QVERIFY(!loaded);
         QVERIFY(QString::fromStdString(loaded.error().text()).contains("not a Maqueta document"));
     }

@@ -1,8 +1,9 @@
 // What is saved opens again: a replay is held against the saved fingerprint, can be cancelled, and
 // no depth, size or byte of a text keeps a document from opening.
+#include "app/platform/files.h"
+#include "app/storage/document_file.h"
 #include "base/saved_json.h"
 #include "cluster/model_number.h"
-#include "document/files.h"
 #include "document/shown.h"
 #include "stories/story.h"
 
@@ -131,7 +132,7 @@ private Q_SLOTS:
 
     // The sample was saved with a fingerprint, and then its seed was changed.
     void theFingerprintOfASampleIsRead() {
-        Json json = Json::parse(*document::readFile(tests::documentPath("diverging.maqueta")));
+        Json json = Json::parse(*platform::readFile(tests::documentPath("diverging.maqueta")));
         QCOMPARE(json["version"].get<int>(), 2);
         json["model"] = cluster::modelNumber();
         document::Document document = readBack(json);
@@ -142,7 +143,7 @@ private Q_SLOTS:
     }
 
     void aSavePointWithoutAFingerprintIsNotChecked() {
-        Json json = Json::parse(*document::readFile(tests::documentPath("workloads.maqueta")));
+        Json json = Json::parse(*platform::readFile(tests::documentPath("workloads.maqueta")));
         json["model"] = cluster::modelNumber();
         json["seed"] = 99;
         document::Document document = readBack(json);
@@ -172,15 +173,15 @@ private Q_SLOTS:
         document.journal.add({}, createConfigMap("deep", nested(base::maxJsonDepth - 1)));
         const QTemporaryDir folder;
         const std::string path = folder.filePath("a.maqueta").toStdString();
-        QVERIFY(document::save(document, path).ok());
-        QVERIFY(*document::load(path) == document);
+        QVERIFY(app::saveDocument(document, path).ok());
+        QVERIFY(*app::loadDocument(path) == document);
 
         // What would not open does not take the place of what does.
         document::Document deeper = document;
         deeper.journal.add({}, createConfigMap("deeper", nested(base::maxSavedJsonDepth)));
-        const base::Status refused = document::save(deeper, path);
+        const base::Status refused = app::saveDocument(deeper, path);
         QVERIFY(!refused && refused.error().message.find("would not open") != std::string::npos);
-        QVERIFY(*document::load(path) == document);
+        QVERIFY(*app::loadDocument(path) == document);
         QVERIFY(!document::fromText(std::string(1'000'000, '['), {}));
     }
 

@@ -1,11 +1,12 @@
 // Documents outlive the model that made them: those of the first version, and those of a model that
 // behaves otherwise.
+#include "app/storage/document_file.h"
+#include "app/storage/snapshot_file.h"
 #include "base/base64.h"
 #include "cluster/model_number.h"
 #include "document/packed.h"
 #include "document/save_point_text.h"
 #include "document/shown.h"
-#include "document/snapshot_file.h"
 #include "stories/story.h"
 
 #include <QElapsedTimer>
@@ -20,7 +21,7 @@ class SavedWorkTest : public QObject {
     static constexpr sim::Duration aSecond = sim::seconds(1);
 
     static document::Document loaded(const std::string& name) {
-        auto document = document::load(tests::documentPath(name));
+        auto document = app::loadDocument(tests::documentPath(name));
         if (!document) qFatal("%s", document.error().text().c_str());
         return *std::move(document);
     }
@@ -60,7 +61,7 @@ private Q_SLOTS:
     }
 
     void aSnapshotOfTheFirstVersionIsRead() {
-        const auto snapshot = document::loadSnapshot(tests::documentPath("etcd.snapshot"));
+        const auto snapshot = app::loadSnapshotFile(tests::documentPath("etcd.snapshot"));
         QVERIFY2(snapshot.ok(), snapshot ? "" : snapshot.error().text().c_str());
         QCOMPARE(snapshot->content.revision, 174);
         QCOMPARE(snapshot->content.keys, std::size_t{67});

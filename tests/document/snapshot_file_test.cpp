@@ -1,6 +1,6 @@
 // A snapshot of the store as a file: read again it is the same to the last nanosecond, and a file
 // that is anything else is refused with the reason.
-#include "document/snapshot_file.h"
+#include "app/storage/snapshot_file.h"
 
 #include "api/packing/pack.h"
 #include "cluster/etcd/snapshot_bytes.h"
@@ -53,11 +53,11 @@ private Q_SLOTS:
     void onADiskToo() {
         const QTemporaryDir folder;
         const std::string path = folder.filePath("backup.snapshot").toStdString();
-        QVERIFY(document::saveSnapshot(saved(), path).ok());
-        const auto read = document::loadSnapshot(path);
+        QVERIFY(app::saveSnapshotFile(saved(), path).ok());
+        const auto read = app::loadSnapshotFile(path);
         QVERIFY(read.ok());
         QCOMPARE(read->content.hash, saved().content.hash);
-        const auto none = document::loadSnapshot(path + "x");
+        const auto none = app::loadSnapshotFile(path + "x");
         QVERIFY(!none.ok());
         QVERIFY(none.error().text().find("cannot read") != std::string::npos);
     }
@@ -109,7 +109,7 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         const std::string path = folder.filePath("backup.snapshot").toStdString();
         const auto refused = [](const std::string& from, const char* why) {
-            const auto read = document::loadSnapshot(from);
+            const auto read = app::loadSnapshotFile(from);
             QVERIFY(!read.ok());
             QVERIFY2(read.error().text().find(why) != std::string::npos,
                      read.error().text().c_str());
@@ -118,7 +118,7 @@ private Q_SLOTS:
         refused("/dev/zero", "is not a file on a disk");
         QFile huge(QString::fromStdString(path)); // of holes: it takes no room on the disk
         QVERIFY(huge.open(QIODevice::WriteOnly));
-        QVERIFY(huge.resize(static_cast<qint64>(document::largestSnapshotFile) + 1));
+        QVERIFY(huge.resize(static_cast<qint64>(app::largestSnapshotFile) + 1));
         refused(path, "is too large");
     }
 

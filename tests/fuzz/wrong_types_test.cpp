@@ -6,6 +6,7 @@
 #include "api/codec/codec.h"
 #include "api/codec/parts.h"
 #include "api/schema/schema.h"
+#include "app/storage/document_file.h"
 #include "diagram/export/write_text.h"
 #include "document/document.h"
 #include "manifest/cluster_objects.h"
@@ -159,8 +160,8 @@ class WrongTypesTest : public QObject {
         saved.journal = run.journal();
         const QTemporaryDir folder;
         const std::string file = folder.filePath("odd.maqueta").toStdString();
-        QVERIFY(document::save(document::kept(saved, run), file).ok());
-        const auto opened = document::load(file);
+        QVERIFY(app::saveDocument(document::kept(saved, run), file).ok());
+        const auto opened = app::loadDocument(file);
         QVERIFY2(opened.ok(), opened ? "" : opened.error().text().c_str());
         history::History again(opened->topology, {}, opened->seed);
         again.adopt(opened->journal);

@@ -1,7 +1,8 @@
 // After an update that changed the model: a document that the program has saved is opened by a
 // build with a higher number, whose clusters behave otherwise.
+#include "app/storage/document_file.h"
+#include "app/storage/snapshot_file.h"
 #include "document/shown.h"
-#include "document/snapshot_file.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -21,7 +22,7 @@ private Q_SLOTS:
                        "10s", "--out", path});
         QVERIFY(program.waitForFinished(60'000));
         QVERIFY2(program.exitCode() == 0, program.readAllStandardError());
-        const auto document = document::load(path.toStdString());
+        const auto document = app::loadDocument(path.toStdString());
         QVERIFY2(document.ok(), document ? "" : document.error().text().c_str());
         QVERIFY(document->journal.begin());
 
@@ -43,7 +44,8 @@ private Q_SLOTS:
     }
     void documentsOfFormat2OpenWhole() {
         QFETCH(QString, name);
-        const auto document = document::load(tests::documentPath(name.toStdString() + ".maqueta"));
+        const auto document =
+            app::loadDocument(tests::documentPath(name.toStdString() + ".maqueta"));
         QVERIFY2(document.ok(), document ? "" : document.error().text().c_str());
         QVERIFY(document->journal.begin());
         const base::Json expected = tests::expectedOf(name.toStdString());
@@ -63,7 +65,7 @@ private Q_SLOTS:
     }
 
     void aSnapshotOfFormat1IsRestored() {
-        const auto bytes = document::readSnapshotFile(tests::documentPath("library.snapshot"));
+        const auto bytes = app::readSnapshotFile(tests::documentPath("library.snapshot"));
         QVERIFY(bytes.ok());
         history::History history(cluster::defaultTopology(), {}, 1);
         history.advance(sim::Time{} + sim::minutes(1));
@@ -82,7 +84,7 @@ private Q_SLOTS:
     // An older version saved this and could not open it. One object was applied with 197 levels,
     // and patches took another to 452.
     void deepObjectsAreStillThere() {
-        const auto document = document::load(tests::documentPath("deep.maqueta"));
+        const auto document = app::loadDocument(tests::documentPath("deep.maqueta"));
         QVERIFY2(document.ok(), document ? "" : document.error().text().c_str());
         history::History history = tests::opened(*document);
         history.advance(history.now() + sim::seconds(30));

@@ -1,4 +1,5 @@
 // A cluster played like a film: what plays, stops, steps and seeks.
+#include "app/storage/document_file.h"
 #include "session/player_stage.h"
 #include "test_program.h"
 
@@ -118,8 +119,8 @@ private Q_SLOTS:
 
         const QTemporaryDir folder;
         const std::string path = folder.filePath("two.maqueta").toStdString();
-        QVERIFY(document::save(player.document(), path).ok());
-        auto document = document::load(path);
+        QVERIFY(app::saveDocument(player.document(), path).ok());
+        auto document = app::loadDocument(path);
         QVERIFY2(document.ok(), document.ok() ? "" : document.error().text().c_str());
         Player opened(*std::move(document), {});
         QCOMPARE(now(opened), now(player));

@@ -1,6 +1,8 @@
 // Documents as files, as the window's session has them: what somebody else wrote is not overwritten
 // unasked, and the copy for a crash is never older than what was saved.
+#include "app/platform/files.h"
 #include "app/session/session.h"
+#include "app/storage/document_file.h"
 #include "document/document.h"
 #include "test_program.h"
 
@@ -46,7 +48,7 @@ class SessionFilesTest : public QObject {
         return d;
     }
     static std::size_t actsIn(const QString& path) {
-        const auto document = document::load(path.toStdString());
+        const auto document = app::loadDocument(path.toStdString());
         return document ? document->journal.path().size() : 99;
     }
     static QByteArray read(const QString& path) {
@@ -54,7 +56,7 @@ class SessionFilesTest : public QObject {
         return in.open(QIODevice::ReadOnly) ? in.readAll() : QByteArray();
     }
     void write(const QString& path, std::uint64_t seed) const {
-        QVERIFY(document::save(small(seed), path.toStdString()).ok());
+        QVERIFY(app::saveDocument(small(seed), path.toStdString()).ok());
     }
     // Everything that was asked of the session so far is done when this returns.
     void settle() {
@@ -175,14 +177,14 @@ private Q_SLOTS:
         Heard opened(session_.get(), &app::Session::opened);
         session_->openKept(file("autosave-1.maqueta"));
         QVERIFY(opened.next());
-        QCOMPARE(document::load(copy.toStdString())->seed, std::uint64_t{11});
+        QCOMPARE(app::loadDocument(copy.toStdString())->seed, std::uint64_t{11});
         QVERIFY(!QFile::exists(file("autosave-1.maqueta")));
         QVERIFY(session_->latest()->changed);
         cutPower();
         session_->openKept(file("autosave-2.maqueta"), file("aside.maqueta"));
         QVERIFY(opened.next());
-        QCOMPARE(document::load(copy.toStdString())->seed, std::uint64_t{22});
-        QCOMPARE(document::load(file("aside.maqueta").toStdString())->seed, std::uint64_t{11});
+        QCOMPARE(app::loadDocument(copy.toStdString())->seed, std::uint64_t{22});
+        QCOMPARE(app::loadDocument(file("aside.maqueta").toStdString())->seed, std::uint64_t{11});
         QCOMPARE(actsIn(file("aside.maqueta")), std::size_t{1});
         // What cannot be put aside stays open.
         write(file("autosave-3.maqueta"), 33);
@@ -190,7 +192,7 @@ private Q_SLOTS:
         session_->openKept(file("autosave-3.maqueta"), file("nowhere/aside.maqueta"));
         QVERIFY(failed.next());
         QVERIFY(QFile::exists(file("autosave-3.maqueta")));
-        QCOMPARE(document::load(copy.toStdString())->seed, std::uint64_t{22});
+        QCOMPARE(app::loadDocument(copy.toStdString())->seed, std::uint64_t{22});
     }
 
     // A snapshot with one character changed cannot be loaded again: the rest is opened, and told.
@@ -202,7 +204,7 @@ private Q_SLOTS:
                                             .anyCluster = false});
         d.cursor = sim::Time{} + sim::seconds(2);
         const QString path = file("damaged.maqueta");
-        QVERIFY(document::save(d, path.toStdString()).ok());
+        QVERIFY(app::saveDocument(d, path.toStdString()).ok());
         QString why;
         const QObject here;
         connect(session_.get(), &app::Session::refused, &here, [&](const QString& w) { why = w; });
@@ -215,13 +217,13 @@ private Q_SLOTS:
         const QString path = file("saved-as.yaml");
         write(path, 7);
         open(path);
-        QCOMPARE(document::load(path.toStdString())->seed, std::uint64_t{7});
-        QVERIFY(document::isDocumentFile(path.toStdString()));
+        QCOMPARE(app::loadDocument(path.toStdString())->seed, std::uint64_t{7});
+        QVERIFY(document::looksLikeDocument(*platform::readFile(path.toStdString())));
         QFile manifest(file("web.yaml"));
         QVERIFY(manifest.open(QIODevice::WriteOnly));
         manifest.write("{\"kind\": \"ConfigMap\", \"metadata\": {\"name\": \"maqueta\"}}");
         manifest.close();
-        QVERIFY(!document::isDocumentFile(file("web.yaml").toStdString()));
+        QVERIFY(!document::looksLikeDocument(*platform::readFile(file("web.yaml").toStdString())));
         QString why;
         const QObject here;
         connect(session_.get(), &app::Session::openFailed, &here,

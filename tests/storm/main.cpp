@@ -8,6 +8,7 @@
 // A broken promise is told with its seed, and a document is written that opens just before it.
 // Exit status 0 when no promise was broken and every ride was the same twice, 1 otherwise, 2 for
 // wrong usage.
+#include "app/storage/document_file.h"
 #include "base/json.h"
 #include "storm/storm.h"
 
@@ -90,7 +91,7 @@ void tell(const storm::Outcome& outcome, const std::string& folder) {
         std::fprintf(stderr, "seed %llu, %s: %.*s: %s\n",
                      static_cast<unsigned long long>(outcome.seed), sim::clockText(v.at).c_str(),
                      static_cast<int>(v.promise.size()), v.promise.data(), v.what.c_str());
-    if (const auto status = maqueta::document::save(outcome.document, path); !status)
+    if (const auto status = maqueta::app::saveDocument(outcome.document, path); !status)
         std::fprintf(stderr, "%s\n", status.error().text().c_str());
     else
         std::fprintf(stderr, "seed %llu: %s opens just before it\n",

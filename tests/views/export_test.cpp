@@ -1,5 +1,6 @@
 // Pictures that leave the window: what is in the files, read back by other means than those that
 // wrote them.
+#include "app/platform/files.h"
 #include "stage.h"
 #include "test_program.h"
 #include "views/canvas/canvas_scene.h"
@@ -144,8 +145,9 @@ private Q_SLOTS:
     void aPictureHasThatManyPixels() {
         QFETCH(double, ratio);
         const QString path = folder_.filePath("many.png");
-        const auto outcome = views::exportPicture(
-            {frame_}, {.size = QSize(800, 500), .pixelRatio = ratio}, PictureFormat::Png, path);
+        const auto outcome =
+            views::exportPicture({frame_}, {.size = QSize(800, 500), .pixelRatio = ratio},
+                                 PictureFormat::Png, path, platform::replaceFile);
         QVERIFY2(outcome.kind == ExportOutcome::Kind::Done, qPrintable(outcome.why));
         const QImage image(path);
         QCOMPARE(image.size(), QSize(800, 500) * ratio);
@@ -215,7 +217,7 @@ private Q_SLOTS:
     void whatIsNotThereIsNotWritten() {
         const QString path = folder_.filePath("nobody.svg");
         const auto outcome = views::exportPicture({frame_}, {.only = {wholeMachine("worker-77")}},
-                                                  PictureFormat::Svg, path);
+                                                  PictureFormat::Svg, path, platform::replaceFile);
         QVERIFY(outcome.kind == ExportOutcome::Kind::Failed);
         QVERIFY2(outcome.why.contains("nothing of what was chosen"), qPrintable(outcome.why));
         QVERIFY(!QFile::exists(path));
@@ -223,8 +225,9 @@ private Q_SLOTS:
 
     void tooManyPixelsAreRefused() {
         const QString path = folder_.filePath("huge.png");
-        const auto outcome = views::exportPicture(
-            {frame_}, {.size = QSize(16'384, 16'384), .pixelRatio = 4}, PictureFormat::Png, path);
+        const auto outcome =
+            views::exportPicture({frame_}, {.size = QSize(16'384, 16'384), .pixelRatio = 4},
+                                 PictureFormat::Png, path, platform::replaceFile);
         QVERIFY(outcome.kind == ExportOutcome::Kind::Failed);
         QVERIFY2(outcome.why.contains("65536 × 65536 pixels"), qPrintable(outcome.why));
         QVERIFY(!QFile::exists(path));
@@ -232,7 +235,8 @@ private Q_SLOTS:
 
     void whatCannotBeWrittenSaysWhereAndWhy() {
         const QString path = folder_.filePath("no/such/folder/a.pdf");
-        const auto outcome = views::exportPicture({frame_}, {}, PictureFormat::Pdf, path);
+        const auto outcome =
+            views::exportPicture({frame_}, {}, PictureFormat::Pdf, path, platform::replaceFile);
         QVERIFY(outcome.kind == ExportOutcome::Kind::Failed);
         QVERIFY2(outcome.why.startsWith(path), qPrintable(outcome.why));
     }
@@ -245,8 +249,9 @@ private Q_SLOTS:
         old.close();
         for (const PictureFormat format :
              {PictureFormat::Svg, PictureFormat::Pdf, PictureFormat::Png}) {
-            const auto outcome = views::exportPicture({frame_}, {}, format, path,
-                                                      [](double part) { return part < 0.5; });
+            const auto outcome =
+                views::exportPicture({frame_}, {}, format, path, platform::replaceFile,
+                                     [](double part) { return part < 0.5; });
             QVERIFY(outcome.kind == ExportOutcome::Kind::Cancelled);
             QCOMPARE(contentOf(path), QByteArray("mine"));
         }

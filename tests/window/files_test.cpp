@@ -1,6 +1,7 @@
 // Documents in the window: a file that somebody else wrote to is asked about, with the mouse or by
 // keys; work of several runs that ended unexpectedly is looked at without losing any; names are
 // shown as they are.
+#include "app/storage/document_file.h"
 #include "app/window/files/document_files.h"
 #include "document/document.h"
 #include "test_program.h"
@@ -25,7 +26,7 @@ class WindowFilesTest : public QObject {
 
     QString file(const QString& name) const { return stage_.folder() + '/' + name; }
     static std::uint64_t seedOf(const QString& path) {
-        const auto document = document::load(path.toStdString());
+        const auto document = app::loadDocument(path.toStdString());
         return document ? document->seed : 0;
     }
     // Of a small cluster whose worker lost its power.
@@ -35,7 +36,7 @@ class WindowFilesTest : public QObject {
         d.seed = seed;
         d.journal.add(sim::Time{} + sim::seconds(1), cluster::PowerOff{"worker-1"});
         d.cursor = sim::Time{} + sim::seconds(2);
-        QVERIFY(document::save(d, path.toStdString()).ok());
+        QVERIFY(app::saveDocument(d, path.toStdString()).ok());
     }
     void save(const QString& path) {
         stage_.session().save(path);
@@ -161,7 +162,7 @@ private Q_SLOTS:
         document::Document d;
         d.topology = cluster::makeTopology(1, 1);
         d.cursor = sim::Time{} + sim::minutes(3 * 365 * 24 * 60);
-        QVERIFY(document::save(d, file("years.maqueta").toStdString()).ok());
+        QVERIFY(app::saveDocument(d, file("years.maqueta").toStdString()).ok());
         const auto box = [&] { return stage_.window().findChild<QProgressDialog*>("opening"); };
         for (const bool byKey : {false, true}) {
             stage_.session().open(file("years.maqueta"));
@@ -184,9 +185,9 @@ private Q_SLOTS:
         const QString path = file("edited.maqueta");
         save(path);
         const sim::Time saved = stage_.picture().now;
-        auto document = document::load(path.toStdString());
+        auto document = app::loadDocument(path.toStdString());
         ++document->seed;
-        QVERIFY(document::save(*document, path.toStdString()).ok());
+        QVERIFY(app::saveDocument(*document, path.toStdString()).ok());
         stage_.session().open(path);
         QTRY_VERIFY_WITH_TIMEOUT(stage_.now().runBegins, tests::waitMs);
         QCOMPARE(*stage_.now().runBegins, saved);

@@ -1,5 +1,6 @@
 // The language changes at once, everywhere: menus, cards, canvas, palette, captions, lists, tool
 // tips.
+#include "app/storage/document_file.h"
 #include "cluster/defaults.h"
 #include "manifest/manifest.h"
 #include "test_program.h"
@@ -243,7 +244,7 @@ private Q_SLOTS:
             QVERIFY2(!read.ok(), text);
             checkRefusal(read.error());
         }
-        checkRefusal(document::load("/nowhere/at-all.maqueta").error());
+        checkRefusal(app::loadDocument("/nowhere/at-all.maqueta").error());
         checkRefusal(manifest::readManifests(std::filesystem::path("/nowhere")).error());
         checkRefusal(cluster::configured({{"no.such", 1.0}}).error());
     }

@@ -1,5 +1,6 @@
 // Work that is not saved yet: leaving it asks, and saving goes on with what was wanted; what a
 // program that ended unexpectedly had kept is brought back or thrown away with a click.
+#include "app/storage/document_file.h"
 #include "app/window/files/recovery_bar.h"
 #include "document/document.h"
 #include "test_program.h"
@@ -30,7 +31,7 @@ private:
         QTRY_VERIFY_WITH_TIMEOUT(!stage_.window().isWindowModified(), tests::waitMs);
     }
     static std::size_t actsIn(const QString& path) {
-        const auto document = document::load(path.toStdString());
+        const auto document = app::loadDocument(path.toStdString());
         return document ? document->journal.path().size() : 0;
     }
     // Ctrl+N, and that answer to the question.

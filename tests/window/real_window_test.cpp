@@ -4,6 +4,7 @@
 // The pointer also rests on parts, Space follows a drop, and a Spanish keyboard types accents.
 //
 // Needs Xvfb and xdotool; without them it is skipped, and says so.
+#include "app/storage/document_file.h"
 #include "app/window/main_window.h"
 #include "document/document.h"
 #include "test_program.h"
@@ -90,7 +91,7 @@ private:
         [&] { QTRY_VERIFY_WITH_TIMEOUT(written, longestMs); }();
         disconnect(connection);
         QStringList acts;
-        const auto document = document::load(path.toStdString());
+        const auto document = app::loadDocument(path.toStdString());
         if (document)
             for (const history::Act* act : document->journal.path())
                 acts << QString::fromStdString(cluster::describe(act->what));
@@ -247,7 +248,7 @@ private Q_SLOTS:
         // The saved cursor is where the picture stands.
         saved();
         const auto document =
-            document::load(home_.filePath(QStringLiteral("work.maqueta")).toStdString());
+            app::loadDocument(home_.filePath(QStringLiteral("work.maqueta")).toStdString());
         QVERIFY(document);
         QCOMPARE(document->cursor, picture().now);
     }

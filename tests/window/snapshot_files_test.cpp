@@ -1,8 +1,8 @@
 // Snapshots as files in the window: saved by key and menu, loaded by key, menu and drop; what is
 // wrong with a file is said, and one of another cluster is taken only when a person insists.
+#include "app/storage/snapshot_file.h"
 #include "app/window/dialogs/popover.h"
 #include "cluster/etcd/snapshot_bytes.h"
-#include "document/snapshot_file.h"
 #include "test_program.h"
 #include "window/window_stage.h"
 
@@ -70,7 +70,7 @@ private Q_SLOTS:
                [&] { stage_.key(Qt::Key_S, Qt::ControlModifier | Qt::AltModifier); });
         QTRY_VERIFY_WITH_TIMEOUT(told.size() == 1 && told[0][0].toString().contains("Snapshot 1"),
                                  waitMs);
-        const auto saved = document::loadSnapshot(path("one.snapshot").toStdString());
+        const auto saved = app::loadSnapshotFile(path("one.snapshot").toStdString());
         QVERIFY(saved.ok());
         QCOMPARE(saved->content.revision, stage_.picture().snapshots[0].revision);
     }
@@ -129,10 +129,10 @@ private Q_SLOTS:
     }
 
     void anotherClustersIsLoadedOnlyOnPurpose() {
-        auto other = document::loadSnapshot(path("one.snapshot").toStdString());
+        auto other = app::loadSnapshotFile(path("one.snapshot").toStdString());
         QVERIFY(other.ok());
         other->content.clusterId ^= 1;
-        QVERIFY(document::saveSnapshot(*other, path("other.snapshot").toStdString()).ok());
+        QVERIFY(app::saveSnapshotFile(*other, path("other.snapshot").toStdString()).ok());
         for (const bool insist : {false, true}) {
             drop(path("other.snapshot"), stage_.centreOf({.kind = Part::Kind::Shelf}));
             app::Popover* asked = nullptr;

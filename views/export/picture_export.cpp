@@ -1,7 +1,6 @@
 #include "views/export/picture_export.h"
 
 #include "document/document.h"
-#include "document/files.h"
 #include "document/picture_file.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/style/texts.h"
@@ -202,7 +201,8 @@ std::string outlineName(const Part& part) {
     return part.machine.toStdString();
 }
 
-// As document::load() would open the picture: what is packed has limits, and so have documents.
+// As document::fromFileContent() would open the picture: what is packed has limits, and so have
+// documents.
 base::Status opensAgain(const std::string& picture, const std::string& path) {
     if (picture.size() > document::largestPictureFile)
         return base::refusal({MAQUETA_TEXT("Refusals", "the picture would be too large")}, path);
@@ -303,7 +303,8 @@ QByteArray writeText(const ExportSource& source, const PictureOptions& options,
 }
 
 ExportOutcome exportPicture(const ExportSource& source, const PictureOptions& options,
-                            PictureFormat format, const QString& path, const Progress& progress) {
+                            PictureFormat format, const QString& path, FileWriter replace,
+                            const Progress& progress) {
     using Kind = ExportOutcome::Kind;
     bool left = false;
     const Progress asked = [&](double part) {
@@ -330,7 +331,7 @@ ExportOutcome exportPicture(const ExportSource& source, const PictureOptions& op
                                     "again: %2")
                          .arg(path, reasonText(opens.error()));
     }
-    ExportOutcome outcome = writeFile(path, bytes);
+    ExportOutcome outcome = writeFile(path, bytes, replace);
     if (outcome.kind == Kind::Done) outcome.why = remark;
     return outcome;
 }
@@ -357,9 +358,9 @@ QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFo
     return lines.join('\n');
 }
 
-ExportOutcome writeFile(const QString& path, const QByteArray& bytes) {
+ExportOutcome writeFile(const QString& path, const QByteArray& bytes, FileWriter replace) {
     const base::Status written =
-        document::replaceFile(path.toStdString(), {bytes.constData(), std::size_t(bytes.size())});
+        replace(path.toStdString(), {bytes.constData(), std::size_t(bytes.size())});
     if (written) return {};
     return {ExportOutcome::Kind::Failed,
             ExportText::tr("%1 cannot be written: %2").arg(path, reasonText(written.error()))};

@@ -4,6 +4,7 @@
 // could not be completed.
 #pragma once
 
+#include "base/result.h"
 #include "diagram/export/outline.h"
 #include "views/canvas/frame.h"
 #include "views/canvas/progress.h"
@@ -34,9 +35,13 @@ struct ExportOutcome {
     QString why = {};
 };
 
-// Of every format but films (app/picture/film.h).
+// The views write no file themselves. They are given this function, which completes the file or
+// leaves what was there.
+using FileWriter = base::Status (*)(const std::string& path, std::string_view content);
+
+// Exports every format but films (app/picture/film.h).
 ExportOutcome exportPicture(const ExportSource& source, const PictureOptions& options,
-                            PictureFormat format, const QString& path,
+                            PictureFormat format, const QString& path, FileWriter replace,
                             const Progress& progress = {});
 
 // In pixels at a ratio of 1; empty when nothing of what was asked for is in the picture.
@@ -58,7 +63,7 @@ QByteArray writeText(const ExportSource& source, const PictureOptions& options,
                      PictureFormat format);
 // What is deployed and not in a picture, and why; empty = nothing.
 QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFormat format);
-// Completes the file or leaves what was there.
-ExportOutcome writeFile(const QString& path, const QByteArray& bytes);
+// Tells a failure in words for the person who asked.
+ExportOutcome writeFile(const QString& path, const QByteArray& bytes, FileWriter replace);
 
 } // namespace maqueta::views

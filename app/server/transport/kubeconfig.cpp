@@ -1,17 +1,14 @@
 #include "app/server/transport/kubeconfig.h"
 
+#include "app/platform/files.h"
+#include "app/platform/folders.h"
+#include "app/platform/shell.h"
 #include "base/base64.h"
 #include "base/json.h"
-#include "document/files.h"
 #include "manifest/write_yaml.h"
 #include "manifest/yaml.h"
 
-#include <sys/stat.h>
-#include <unistd.h>
-
 #include <algorithm>
-#include <cerrno>
-#include <cstdlib>
 #include <filesystem>
 #include <utility>
 
@@ -45,7 +42,7 @@ bool isOwnCluster(const Json& entry) {
     });
 }
 
-// Whether all clusters that it leads to are those of such a server.
+// Returns whether every cluster in it was written by this program.
 bool isOwnKubeconfig(const std::string& text) {
     const auto documents = manifest::parseYaml(text, {}, manifest::YamlRoot::Map);
     if (!documents || documents->size() != 1) return false;
@@ -58,46 +55,18 @@ bool isOwnKubeconfig(const std::string& text) {
     }
 }
 
-// What a shell reads as one word.
-std::string shellWord(const std::string& text) {
-    constexpr std::string_view plain = "/._-+:@%,";
-    const bool isPlain = std::all_of(text.begin(), text.end(), [&](char c) {
-        return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') ||
-               plain.find(c) != std::string_view::npos;
-    });
-    if (isPlain && !text.empty()) return text;
-    std::string out = "'";
-    for (const char c : text) c == '\'' ? out += "'\\''" : out += c;
-    return out + "'";
-}
-
-// A folder that only this user can write to, made when it is not there.
-base::Status makeOwnFolder(const std::string& path) {
-    if (::mkdir(path.c_str(), S_IRWXU) != 0 && errno != EEXIST)
-        return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot make a folder")}, errno, path);
-    struct stat info {};
-    if (::lstat(path.c_str(), &info) != 0 || !S_ISDIR(info.st_mode) || info.st_uid != ::geteuid() ||
-        (info.st_mode & (S_IWGRP | S_IWOTH)) != 0)
-        return base::refusal({MAQUETA_TEXT("Refusals", "it belongs to somebody else")}, path);
-    return {};
-}
-
 } // namespace
 
 base::Result<std::string> ownKubeconfigPath(const std::string& name) {
-    const char* runtime = std::getenv("XDG_RUNTIME_DIR");
-    std::error_code none;
-    std::string folder = runtime && std::filesystem::is_directory(runtime, none)
-                             ? std::string(runtime) + "/maqueta"
-                             : "/tmp/maqueta-" + std::to_string(::geteuid());
-    if (base::Status made = makeOwnFolder(folder); !made) return made.error();
-    return folder + "/kubeconfig-" + name;
+    const auto folder = platform::runtimeFolder();
+    if (!folder) return folder.error();
+    return *folder + "/kubeconfig-" + name;
 }
 
 base::Status mayReplaceKubeconfig(const std::string& path) {
     std::error_code none;
     if (!std::filesystem::exists(path, none)) return {};
-    const auto text = document::readPlainFile(path, largestKubeconfig);
+    const auto text = platform::readPlainFile(path, largestKubeconfig);
     if (!text) return text.error();
     if (text->empty() || isOwnKubeconfig(*text)) return {};
     return base::refusal(
@@ -108,11 +77,11 @@ base::Result<Kubeconfig> Kubeconfig::write(const std::string& path, std::uint16_
                                            const Credentials& credentials) {
     if (base::Status may = mayReplaceKubeconfig(path); !may) return may.error();
     std::error_code failed;
-    const std::filesystem::path whole = std::filesystem::absolute(path, failed);
+    const std::string whole = std::filesystem::absolute(path, failed).string();
     if (failed)
         return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot write")}, failed.value(), path);
     const std::string text = manifest::writeYaml(kubeconfigOf(port, credentials));
-    if (base::Status written = document::replaceFile(whole, text, {.secret = true}); !written)
+    if (base::Status written = platform::replaceFile(whole, text, {.secret = true}); !written)
         return written.error();
     return Kubeconfig(whole, credentials.token);
 }
@@ -126,13 +95,14 @@ Kubeconfig::Kubeconfig(Kubeconfig&& other) noexcept
 Kubeconfig::~Kubeconfig() {
     if (path_.empty()) return;
     // Somebody may have added clusters of their own, and another server may have taken the place.
-    const auto text = document::readPlainFile(path_, largestKubeconfig);
+    const auto text = platform::readPlainFile(path_, largestKubeconfig);
+    std::error_code none;
     if (text && text->find(token_) != std::string::npos && isOwnKubeconfig(*text))
-        ::unlink(path_.c_str());
+        std::filesystem::remove(path_, none);
 }
 
 std::string Kubeconfig::exportLine() const {
-    return "export KUBECONFIG=" + shellWord(path_);
+    return platform::exportLine("KUBECONFIG", path_);
 }
 
 } // namespace maqueta::app

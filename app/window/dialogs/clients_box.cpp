@@ -1,5 +1,6 @@
 #include "app/window/dialogs/clients_box.h"
 
+#include "app/platform/shell.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 
@@ -16,14 +17,10 @@ namespace {
 
 constexpr int clientsWidth = 700; // the line of a usual runtime folder fits
 
-// The person's own choice first, then what desktops bring. Empty when there is none.
+// Returns the first terminal program that is installed, or an empty text.
 QString terminalProgram() {
-    for (const QString& name :
-         {qEnvironmentVariable("TERMINAL"), QStringLiteral("x-terminal-emulator"),
-          QStringLiteral("gnome-terminal"), QStringLiteral("konsole"),
-          QStringLiteral("xfce4-terminal"), QStringLiteral("kitty"), QStringLiteral("alacritty"),
-          QStringLiteral("foot"), QStringLiteral("xterm")})
-        if (const QString path = name.isEmpty() ? name : QStandardPaths::findExecutable(name);
+    for (const std::string& name : platform::terminalPrograms())
+        if (const QString path = QStandardPaths::findExecutable(QString::fromStdString(name));
             !path.isEmpty())
             return path;
     return {};

@@ -1,5 +1,6 @@
 #include "app/window/files/autosave.h"
 
+#include "app/storage/document_file.h"
 #include "views/style/trace_words.h"
 
 #include <QFile>
@@ -12,7 +13,7 @@ namespace {
 
 // The act with the highest number, on whatever branch it stands.
 QString lastAct(const std::string& copy) {
-    const auto document = document::load(copy);
+    const auto document = loadDocument(copy);
     if (!document) return views::errorText(document.error());
     const history::Act* last = nullptr;
     for (const history::Branch& branch : document->journal.branches())

@@ -1,8 +1,8 @@
-// The window's recovery copy (app/cli/recovery_copy.h); and, at its start, the copies that other
-// runs left behind, of the window or of `maqueta serve`.
+// The window's recovery copy (app/storage/recovery_copy.h); and, at its start, the copies that
+// other runs left behind, of the window or of `maqueta serve`.
 #pragma once
 
-#include "app/cli/recovery_copy.h"
+#include "app/storage/recovery_copy.h"
 
 #include <QDateTime>
 #include <QString>

@@ -1,5 +1,6 @@
 #include "app/window/files/picture_saver.h"
 
+#include "app/platform/files.h"
 #include "app/playback/player.h"
 #include "app/window/dialogs/export_dialog.h"
 #include "views/style/texts.h"
@@ -164,10 +165,11 @@ void PictureSaver::write(const views::ExportSource& source, const ExportDialog& 
     }
     kept.setValue(QStringLiteral("export/folder"), QFileInfo(path).absolutePath());
     ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), window_);
-    const auto outcome = typed->nature == views::Nature::Film
-                             ? filmOf(source, options, film, typed->format, path, progress)
-                             : views::exportPicture(source, options, typed->format, path,
-                                                    [&](double part) { return progress(part); });
+    const auto outcome =
+        typed->nature == views::Nature::Film
+            ? filmOf(source, options, film, typed->format, path, progress)
+            : views::exportPicture(source, options, typed->format, path, platform::replaceFile,
+                                   [&](double part) { return progress(part); });
     using Kind = views::ExportOutcome::Kind;
     switch (outcome.kind) {
     case Kind::Done:

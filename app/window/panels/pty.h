@@ -1,15 +1,14 @@
-// A program on a terminal of its own (a pty), as a desktop's terminal starts it.
+// Pty connects a pseudo-terminal and its program to Qt's event loop.
 #pragma once
+
+#include "app/platform/pseudo_terminal.h"
 
 #include <QByteArray>
 #include <QObject>
 #include <QProcessEnvironment>
 #include <QSocketNotifier>
-#include <QStringList>
 
 #include <memory>
-
-#include <sys/types.h>
 
 namespace maqueta::app {
 
@@ -21,10 +20,10 @@ public:
     // The program hears that its terminal has gone.
     ~Pty() override;
 
-    // False when the system has no terminal or no process left.
-    bool start(const QStringList& words, const QProcessEnvironment& environment,
-               const QString& folder, int columns, int rows);
-    bool isRunning() const { return file_ >= 0; }
+    // Returns false when the system has no terminal or no process left.
+    bool start(const std::string& program, const QProcessEnvironment& environment, int columns,
+               int rows);
+    bool isRunning() const { return terminal_ != nullptr; }
     void write(const QByteArray& bytes);
     void resize(int columns, int rows);
 
@@ -37,9 +36,8 @@ private:
     void writeOn();
     void close();
 
-    int file_ = -1;
-    pid_t process_ = 0;
-    QByteArray waiting_; // to be written when the program reads on
+    std::unique_ptr<platform::PseudoTerminal> terminal_;
+    std::string waiting_; // to be written when the program reads on
     std::unique_ptr<QSocketNotifier> readable_, writable_;
 };
 

@@ -1,7 +1,7 @@
 #include "app/window/panels/shell_page.h"
 
-#include <QDir>
-#include <QFileInfo>
+#include "app/platform/shell.h"
+
 #include <QStandardPaths>
 
 namespace maqueta::app {
@@ -49,10 +49,8 @@ void ShellPage::start(const QString& kubeconfig) {
     // Sizes are the terminal's own business, and may have come from the one that started us.
     environment.remove(QStringLiteral("COLUMNS"));
     environment.remove(QStringLiteral("LINES"));
-    QString shell = environment.value(QStringLiteral("SHELL"));
-    if (!QFileInfo(shell).isExecutable()) shell = QStringLiteral("/bin/sh");
     const QSize size = cells();
-    if (!pty_.start({shell}, environment, QDir::currentPath(), size.width(), size.height()))
+    if (!pty_.start(platform::userShell(), environment, size.width(), size.height()))
         take(tr("The shell did not start.").toUtf8() + "\r\n");
 }
 

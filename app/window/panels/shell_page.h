@@ -14,7 +14,7 @@ class ShellPage : public views::ShellView {
 
 public:
     ShellPage(Session& session, QWidget* parent);
-    // Where kubectl is: without it the built-in words of the other terminal do more.
+    // Returns whether kubectl is on the PATH. Without it the built-in prompt can do more.
     static bool isUseful();
 
 protected:

@@ -1,8 +1,8 @@
 #include "conformance/kubectl/recording.h"
 
+#include "app/platform/wakeup.h"
 #include "app/server/transport/listener.h"
 #include "app/server/transport/request_queue.h"
-#include "app/server/transport/wakeup.h"
 #include "conformance/kubectl/recorded_cluster.h"
 #include "conformance/kubectl/shell.h"
 #include "conformance/kubectl/small_handler.h"
@@ -60,7 +60,7 @@ void replaceAll(std::string& text, const std::string& what, const std::string& b
 
 class Replay {
 public:
-    Replay(app::RequestQueue& requests, app::Wakeup& wakeup, app::Listener& listener,
+    Replay(app::RequestQueue& requests, platform::Wakeup& wakeup, app::Listener& listener,
            const app::Credentials& credentials)
         : requests_(requests)
         , wakeup_(wakeup)
@@ -216,7 +216,7 @@ private:
     }
 
     app::RequestQueue& requests_;
-    app::Wakeup& wakeup_;
+    platform::Wakeup& wakeup_;
     RecordedCluster cluster_;
     SmallHandler handler_;
     std::filesystem::path home_;
@@ -231,7 +231,7 @@ private:
 
 std::string replayKubectl(const KubectlRows& rows,
                           const std::function<void(const CaseResult&)>& tell) {
-    app::Wakeup wakeup;
+    platform::Wakeup wakeup;
     app::RequestQueue requests([&wakeup] { wakeup.wake(); });
     const auto credentials = app::makeCredentials();
     if (!credentials) return credentials.error().text();

@@ -52,8 +52,10 @@ bool isDocumentFile(const QString& path) {
     const auto ends = [&](const char* ending) {
         return path.endsWith(QLatin1String(ending), Qt::CaseInsensitive);
     };
-    return ends(".maqueta") || ends(".svg") || ends(".png") ||
-           document::isDocumentFile(path.toStdString());
+    if (ends(".maqueta") || ends(".svg") || ends(".png")) return true;
+    QFile file(path);
+    return QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) &&
+           document::looksLikeDocument(file.readAll().toStdString());
 }
 
 } // namespace

@@ -1,4 +1,4 @@
-// Whole files: read at once, replaced at once. Everything that leaves the program as a file goes
+// These functions read and replace whole files. Everything that leaves the program as a file goes
 // through replaceFile(): documents, pictures, films, manifests, snapshots, copies for a crash.
 #pragma once
 
@@ -7,10 +7,11 @@
 #include <string>
 #include <string_view>
 
-namespace maqueta::document {
+namespace maqueta::platform {
 
 base::Result<std::string> readFile(const std::string& path);
-// Of a file that lies on a disk and has no more than `most` bytes: no pipe that never ends.
+// Refuses a file with more than `most` bytes, and all that is no file on a disk: a pipe may not
+// end.
 base::Result<std::string> readPlainFile(const std::string& path, std::size_t most);
 
 struct Replacing {
@@ -24,10 +25,13 @@ struct Replacing {
 // the old one as it was. A link stays a link: the file that it leads to is replaced. Permissions
 // stay, and the owner where the system allows it. What is no file on a disk, such as a pipe, is
 // written to directly.
-base::Status replaceFile(const std::string& path, std::string_view content,
-                         const Replacing& how = {});
+base::Status replaceFile(const std::string& path, std::string_view content, const Replacing& how);
+// This is an overload, not a default argument, so that it can be handed over as a function.
+inline base::Status replaceFile(const std::string& path, std::string_view content) {
+    return replaceFile(path, content, {});
+}
 // There is a file, and it is protected from writing: ask before it is replaced. Its folder may
 // allow that all the same, and an administrator may always.
 bool isReadOnly(const std::string& path);
 
-} // namespace maqueta::document
+} // namespace maqueta::platform

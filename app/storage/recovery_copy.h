@@ -5,6 +5,7 @@
 // process says that the run still lives. Process numbers come again, in containers at once.
 #pragma once
 
+#include "app/platform/file_lock.h"
 #include "document/document.h"
 
 #include <chrono>
@@ -17,17 +18,11 @@ namespace maqueta::app {
 // So that a crash takes less than ten seconds of work.
 inline constexpr std::chrono::seconds recoveryCopyEvery{5};
 
-// Where the settings are: "maqueta" in $XDG_CONFIG_HOME, or in ~/.config.
-std::string recoveryFolder();
-
 // Whoever holds it owns the copy. Its file says which document the copy belongs to.
 class CopyLock {
 public:
     // Null while another run holds it, or when it cannot be made.
     static std::shared_ptr<CopyLock> take(const std::string& copy);
-    ~CopyLock();
-    CopyLock(const CopyLock&) = delete;
-    CopyLock& operator=(const CopyLock&) = delete;
 
     const std::string& copy() const { return copy_; }
     // An absolute path; empty = the work has no file yet.
@@ -37,10 +32,11 @@ public:
     void remove() const;
 
 private:
-    CopyLock(std::string copy, int file) : copy_(std::move(copy)), file_(file) {}
+    CopyLock(std::string copy, std::unique_ptr<platform::FileLock> file)
+        : copy_(std::move(copy)), file_(std::move(file)) {}
 
     std::string copy_;
-    int file_;
+    std::unique_ptr<platform::FileLock> file_;
 };
 
 // A name that no copy has.

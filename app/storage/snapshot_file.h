@@ -7,14 +7,14 @@
 
 #include <string>
 
-namespace maqueta::document {
+namespace maqueta::app {
 
-// Of the full cluster a snapshot has a tenth of it.
+// A snapshot of the full cluster has a tenth of this size.
 inline constexpr std::size_t largestSnapshotFile = std::size_t{1} << 29;
 
-base::Status saveSnapshot(const cluster::ShelfSnapshot& snapshot, const std::string& path);
-base::Result<cluster::ShelfSnapshot> loadSnapshot(const std::string& path);
-// Its bytes, not looked at but for the beginning: what LoadSnapshot takes.
+base::Status saveSnapshotFile(const cluster::ShelfSnapshot& snapshot, const std::string& path);
+base::Result<cluster::ShelfSnapshot> loadSnapshotFile(const std::string& path);
+// Returns the unchecked bytes, which the act LoadSnapshot takes.
 base::Result<std::string> readSnapshotFile(const std::string& path);
 
-} // namespace maqueta::document
+} // namespace maqueta::app

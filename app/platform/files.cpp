@@ -1,14 +1,14 @@
-#include "document/files.h"
+#include "app/platform/files.h"
 
 #include <cerrno>
 #include <cstdio>
-#include <sys/stat.h>
+#include <filesystem>
 
-namespace maqueta::document {
+namespace maqueta::platform {
 namespace {
 
-base::Error cannotRead(const std::string& path) {
-    return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot read")}, errno, path);
+base::Error cannotRead(const std::string& path, int reason) {
+    return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot read")}, reason, path);
 }
 
 base::Error tooLarge(const std::string& path, std::size_t most) {
@@ -19,7 +19,7 @@ base::Error tooLarge(const std::string& path, std::size_t most) {
 
 base::Result<std::string> readAll(const std::string& path, std::size_t most) {
     std::FILE* file = std::fopen(path.c_str(), "rb");
-    if (!file) return cannotRead(path);
+    if (!file) return cannotRead(path, errno);
     std::string text;
     char buffer[65536];
     while (text.size() <= most) {
@@ -37,20 +37,20 @@ base::Result<std::string> readAll(const std::string& path, std::size_t most) {
 } // namespace
 
 base::Result<std::string> readFile(const std::string& path) {
-    struct stat info {};
-    if (::stat(path.c_str(), &info) != 0) return cannotRead(path);
-    if (S_ISDIR(info.st_mode))
+    std::error_code toldByOpening;
+    if (std::filesystem::is_directory(path, toldByOpening))
         return base::refusal({MAQUETA_TEXT("Refusals", "is a folder, not a document")}, path);
     return readAll(path, std::string().max_size());
 }
 
 base::Result<std::string> readPlainFile(const std::string& path, std::size_t most) {
-    struct stat info {};
-    if (::stat(path.c_str(), &info) != 0) return cannotRead(path);
-    if (!S_ISREG(info.st_mode))
+    std::error_code failed;
+    if (!std::filesystem::is_regular_file(path, failed) && !failed)
         return base::refusal({MAQUETA_TEXT("Refusals", "is not a file on a disk")}, path);
-    if (static_cast<std::size_t>(info.st_size) > most) return tooLarge(path, most);
+    const std::uintmax_t size = std::filesystem::file_size(path, failed);
+    if (failed) return cannotRead(path, failed.value());
+    if (size > most) return tooLarge(path, most);
     return readAll(path, most);
 }
 
-} // namespace maqueta::document
+} // namespace maqueta::platform

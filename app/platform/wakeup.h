@@ -1,14 +1,12 @@
-// Lets the thread of the cluster sleep until a client asks.
+// A wakeup lets one thread sleep until another thread, or a signal, has work for it.
 #pragma once
 
 #include <atomic>
 #include <chrono>
+#include <memory>
 
-#include <semaphore.h>
+namespace maqueta::platform {
 
-namespace maqueta::app {
-
-// May be woken from any thread, and while a signal is handled.
 class Wakeup {
 public:
     Wakeup();
@@ -16,15 +14,18 @@ public:
     Wakeup(const Wakeup&) = delete;
     Wakeup& operator=(const Wakeup&) = delete;
 
+    // Any thread may call this, and so may a signal handler.
     void wake();
     // Returns when it was woken since the last wait, or after that time.
     void wait(std::chrono::milliseconds most);
-    // Whether it was woken since the last wait.
+    // The flag is set from wake() until the next wait returns.
     const std::atomic<bool>& woken() const { return woken_; }
 
 private:
-    sem_t semaphore_;
+    struct Semaphore;
+
+    std::unique_ptr<Semaphore> semaphore_;
     std::atomic<bool> woken_ = false;
 };
 
-} // namespace maqueta::app
+} // namespace maqueta::platform

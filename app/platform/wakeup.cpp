@@ -1,21 +1,27 @@
-#include "app/server/transport/wakeup.h"
+#include "app/platform/wakeup.h"
 
 #include <cerrno>
 #include <cstdint>
 #include <ctime>
 
-namespace maqueta::app {
+#include <semaphore.h>
 
-Wakeup::Wakeup() {
-    ::sem_init(&semaphore_, 0, 0);
+namespace maqueta::platform {
+
+struct Wakeup::Semaphore {
+    sem_t posix;
+};
+
+Wakeup::Wakeup() : semaphore_(std::make_unique<Semaphore>()) {
+    ::sem_init(&semaphore_->posix, 0, 0);
 }
 
 Wakeup::~Wakeup() {
-    ::sem_destroy(&semaphore_);
+    ::sem_destroy(&semaphore_->posix);
 }
 
 void Wakeup::wake() {
-    if (!woken_.exchange(true)) ::sem_post(&semaphore_);
+    if (!woken_.exchange(true)) ::sem_post(&semaphore_->posix);
 }
 
 void Wakeup::wait(std::chrono::milliseconds most) {
@@ -25,9 +31,9 @@ void Wakeup::wait(std::chrono::milliseconds most) {
     until.tv_sec += static_cast<std::time_t>(ns / 1'000'000'000);
     until.tv_nsec = static_cast<long>(ns % 1'000'000'000);
     int status = 0;
-    do status = ::sem_clockwait(&semaphore_, CLOCK_MONOTONIC, &until);
+    do status = ::sem_clockwait(&semaphore_->posix, CLOCK_MONOTONIC, &until);
     while (status != 0 && errno == EINTR);
     if (status == 0) woken_ = false;
 }
 
-} // namespace maqueta::app
+} // namespace maqueta::platform

@@ -1,21 +1,12 @@
-#include "app/cli/recovery_copy.h"
+#include "app/storage/recovery_copy.h"
 
+#include "app/platform/files.h"
 #include "cluster/etcd/snapshot_bytes.h"
-#include "document/files.h"
 
 #include <algorithm>
-#include <array>
-#include <climits>
-#include <cstdlib>
 #include <filesystem>
 #include <random>
 #include <set>
-
-#include <fcntl.h>
-#include <pwd.h>
-#include <sys/file.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 namespace maqueta::app {
 namespace {
@@ -30,51 +21,26 @@ std::string lockPathOf(const std::string& copy) {
 
 } // namespace
 
-std::string recoveryFolder() {
-    const char* config = std::getenv("XDG_CONFIG_HOME");
-    if (config && *config == '/') return std::string(config) + "/maqueta";
-    const char* home = std::getenv("HOME");
-    if (!home || !*home) {
-        const passwd* user = ::getpwuid(::geteuid());
-        home = user ? user->pw_dir : "";
-    }
-    return std::string(home) + "/.config/maqueta";
-}
-
 std::shared_ptr<CopyLock> CopyLock::take(const std::string& copy) {
-    for (;;) {
-        const int file =
-            ::open(lockPathOf(copy).c_str(), O_RDWR | O_CREAT | O_CLOEXEC, S_IRUSR | S_IWUSR);
-        if (file < 0) return nullptr;
-        std::shared_ptr<CopyLock> lock(new CopyLock(copy, file));
-        struct stat info {};
-        if (::flock(file, LOCK_EX | LOCK_NB) != 0 || ::fstat(file, &info) != 0) return nullptr;
-        if (info.st_nlink > 0) return lock;
-        // Another run removed it between the two: its lock would be seen by nobody.
-    }
-}
-
-CopyLock::~CopyLock() {
-    ::close(file_);
+    auto file = platform::FileLock::take(lockPathOf(copy));
+    return std::shared_ptr<CopyLock>(file ? new CopyLock(copy, std::move(file)) : nullptr);
 }
 
 std::string CopyLock::document() const {
-    std::array<char, PATH_MAX + 1> buffer{};
-    const ssize_t size = ::pread(file_, buffer.data(), buffer.size(), 0);
-    std::string path(buffer.data(), static_cast<std::size_t>(std::max<ssize_t>(size, 0)));
+    std::string path = file_->text();
     if (path.ends_with('\n')) path.pop_back();
-    return path.starts_with('/') ? path : std::string(); // older versions wrote other things
+    // Older versions wrote other things.
+    return std::filesystem::path(path).is_absolute() ? path : std::string();
 }
 
 // When this fails the copy is offered without the name of its document, which loses no work.
 void CopyLock::setDocument(const std::string& path) const {
-    const std::string line = path + '\n';
-    if (::ftruncate(file_, 0) != 0) return;
-    [[maybe_unused]] const ssize_t written = ::pwrite(file_, line.data(), line.size(), 0);
+    file_->setText(path + '\n');
 }
 
 void CopyLock::remove() const {
-    ::unlink(lockPathOf(copy_).c_str());
+    std::error_code none;
+    std::filesystem::remove(lockPathOf(copy_), none);
 }
 
 std::string newCopyPath(const std::string& folder) {
@@ -114,7 +80,7 @@ std::vector<std::shared_ptr<CopyLock>> abandonedCopies(const std::string& folder
 
 // It need not outlive a power cut: waiting for the disk would hold up the cluster.
 base::Status writeRecoveryCopy(const std::string& copy, const document::Document& document) {
-    return document::replaceFile(copy, document::fileText(document),
+    return platform::replaceFile(copy, document::fileText(document),
                                  {.sync = false, .secret = true});
 }
 
@@ -126,7 +92,8 @@ RecoveryCopy::RecoveryCopy(const std::string& folder) : path_(newCopyPath(folder
 
 RecoveryCopy::~RecoveryCopy() {
     if (kept_) return;
-    ::unlink(path_.c_str());
+    std::error_code none;
+    std::filesystem::remove(path_, none);
     if (lock_) lock_->remove();
 }
 

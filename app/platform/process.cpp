@@ -1,9 +1,38 @@
-#include "app/desktop/own_folder.h"
+#include "app/platform/process.h"
 
 #include <cstdlib>
+#include <ctime>
+#include <fstream>
 #include <string>
 
-namespace maqueta::app {
+#include <unistd.h>
+
+namespace maqueta::platform {
+
+std::int64_t processId() {
+    return ::getpid();
+}
+
+double residentMiB() {
+    double pages = 0;
+    double resident = 0;
+    std::ifstream("/proc/self/statm") >> pages >> resident;
+    return resident * static_cast<double>(::sysconf(_SC_PAGESIZE)) / (1 << 20);
+}
+
+double processSeconds() {
+    return static_cast<double>(std::clock()) / CLOCKS_PER_SEC;
+}
+
+double threadSeconds() {
+    timespec used{};
+    ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
+    return static_cast<double>(used.tv_sec) + static_cast<double>(used.tv_nsec) / 1e9;
+}
+
+bool stderrIsTerminal() {
+    return ::isatty(STDERR_FILENO) == 1;
+}
 
 std::filesystem::path ownProgram() {
     std::error_code unknown;
@@ -24,4 +53,4 @@ void addOwnFolderToPath() {
         ::setenv("PATH", (path + ':' + name).c_str(), 1);
 }
 
-} // namespace maqueta::app
+} // namespace maqueta::platform

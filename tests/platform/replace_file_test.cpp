@@ -1,6 +1,6 @@
 // A file that is replaced: it stays what it was for everybody else, and when that fails the old one
 // is whole and the reason is told.
-#include "document/files.h"
+#include "app/platform/files.h"
 #include "test_program.h"
 
 #include <QDir>
@@ -58,11 +58,11 @@ class ReplaceFileTest : public QObject {
     }
     std::string file(const char* name, std::string_view content) const {
         const std::string full = path(name);
-        if (!document::replaceFile(full, content)) qFatal("%s is not written", full.c_str());
+        if (!platform::replaceFile(full, content)) qFatal("%s is not written", full.c_str());
         return full;
     }
     static std::string read(const std::string& path) {
-        const auto text = document::readFile(path);
+        const auto text = platform::readFile(path);
         return text ? *text : text.error().text();
     }
     static struct stat infoOf(const std::string& path) {
@@ -82,15 +82,15 @@ private Q_SLOTS:
         const std::string real = file("real/work.maqueta", "old");
         QVERIFY(QFile::link("real/work.maqueta", QString::fromStdString(path("first"))));
         QVERIFY(QFile::link("first", QString::fromStdString(path("second"))));
-        QVERIFY(document::replaceFile(path("second"), "new").ok());
+        QVERIFY(platform::replaceFile(path("second"), "new").ok());
         QCOMPARE(read(real), std::string("new"));
         QVERIFY(S_ISLNK(infoOf(path("first")).st_mode));
         QVERIFY(S_ISLNK(infoOf(path("second")).st_mode));
         QVERIFY(QFile::link("real/later.maqueta", QString::fromStdString(path("early"))));
-        QVERIFY(document::replaceFile(path("early"), "made").ok());
+        QVERIFY(platform::replaceFile(path("early"), "made").ok());
         QCOMPARE(read(path("real/later.maqueta")), std::string("made"));
         QVERIFY(QFile::link("round", QString::fromStdString(path("round"))));
-        QVERIFY(!document::replaceFile(path("round"), "never").ok());
+        QVERIFY(!platform::replaceFile(path("round"), "never").ok());
     }
 
     void rightsStay() {
@@ -100,7 +100,7 @@ private Q_SLOTS:
         QCOMPARE(infoOf(plain).st_mode & 0777, 0666 & ~mask);
         QCOMPARE(::chmod(plain.c_str(), 0620), 0);
         const bool mayGive = ::chown(plain.c_str(), 4242, 4343) == 0;
-        QVERIFY(document::replaceFile(plain, "new").ok());
+        QVERIFY(platform::replaceFile(plain, "new").ok());
         QCOMPARE(infoOf(plain).st_mode & 07777, mode_t{0620});
         if (!mayGive) QSKIP("only an administrator can give a file to somebody else");
         QCOMPARE(infoOf(plain).st_uid, uid_t{4242});
@@ -109,22 +109,22 @@ private Q_SLOTS:
 
     void readOnlyIsAskedAbout() {
         const std::string kept = file("kept", "old");
-        QVERIFY(!document::isReadOnly(kept));
+        QVERIFY(!platform::isReadOnly(kept));
         QCOMPARE(::chmod(kept.c_str(), 0444), 0);
-        QVERIFY(document::isReadOnly(kept));
-        QCOMPARE(textOf(document::replaceFile(kept, "new")), std::string("it is read-only"));
+        QVERIFY(platform::isReadOnly(kept));
+        QCOMPARE(textOf(platform::replaceFile(kept, "new")), std::string("it is read-only"));
         QCOMPARE(read(kept), std::string("old"));
-        QVERIFY(document::replaceFile(kept, "new", {.evenReadOnly = true}).ok());
+        QVERIFY(platform::replaceFile(kept, "new", {.evenReadOnly = true}).ok());
         QCOMPARE(read(kept), std::string("new"));
         QCOMPARE(infoOf(kept).st_mode & 07777, mode_t{0444});
-        QVERIFY(!document::isReadOnly(path("nothing")));
+        QVERIFY(!platform::isReadOnly(path("nothing")));
     }
 
     void filesOfOthersAreLeftAlone() {
         const std::string work = file("work", "old");
         for (const char* name : {"work.part", ".maqueta-0.part", "work.tmp"}) file(name, "mine");
         const QStringList before = names();
-        QVERIFY(document::replaceFile(work, "new").ok());
+        QVERIFY(platform::replaceFile(work, "new").ok());
         QCOMPARE(names(), before);
         for (const char* name : {"work.part", ".maqueta-0.part", "work.tmp"})
             QCOMPARE(read(path(name)), std::string("mine"));
@@ -138,7 +138,7 @@ private Q_SLOTS:
                 std::signal(SIGXFSZ, SIG_IGN);
                 const rlimit most{size / 2, size / 2};
                 ::setrlimit(RLIMIT_FSIZE, &most);
-                return textOf(document::replaceFile(work, std::string(size, 'x')));
+                return textOf(platform::replaceFile(work, std::string(size, 'x')));
             });
             QCOMPARE(said, std::string("cannot write: File too large"));
             QCOMPARE(read(work), std::string("old"));
@@ -157,11 +157,11 @@ private Q_SLOTS:
                 ::mount("none", disk.c_str(), "tmpfs", 0, "size=64k") != 0)
                 return "no disk";
             const std::string work = disk + "/work";
-            std::string out = textOf(document::replaceFile(work, "old"));
-            for (int i = 0; document::replaceFile(disk + "/" + std::to_string(i), "x"); ++i) {
+            std::string out = textOf(platform::replaceFile(work, "old"));
+            for (int i = 0; platform::replaceFile(disk + "/" + std::to_string(i), "x"); ++i) {
             }
             for (const std::size_t size : {std::size_t{10}, std::size_t{100'000}})
-                out += "; " + textOf(document::replaceFile(work, std::string(size, 'n')));
+                out += "; " + textOf(platform::replaceFile(work, std::string(size, 'n')));
             return out + "; " + read(work);
         });
         if (said == "no disk") QSKIP("this machine lets nobody mount a small disk");
@@ -177,18 +177,18 @@ private Q_SLOTS:
         QCOMPARE(::chmod(folder_.path().toLocal8Bit().constData(), 0755), 0);
         const std::string said = elsewhere([&]() -> std::string {
             if (::geteuid() == 0 && ::setuid(65534) != 0) return "still an administrator";
-            return textOf(document::replaceFile(work, "new"));
+            return textOf(platform::replaceFile(work, "new"));
         });
         QCOMPARE(said, std::string("cannot make a file beside it: Permission denied"));
         QCOMPARE(read(work), std::string("old"));
-        QVERIFY(!document::replaceFile(path("nowhere/work"), "new").ok());
-        QCOMPARE(textOf(document::replaceFile(path("locked"), "new")),
+        QVERIFY(!platform::replaceFile(path("nowhere/work"), "new").ok());
+        QCOMPARE(textOf(platform::replaceFile(path("locked"), "new")),
                  std::string("it is a folder"));
     }
 
     void devicesAreWrittenTo() {
-        QVERIFY(document::replaceFile("/dev/null", "gone").ok());
-        QCOMPARE(textOf(document::replaceFile("/dev/full", "x")),
+        QVERIFY(platform::replaceFile("/dev/null", "gone").ok());
+        QCOMPARE(textOf(platform::replaceFile("/dev/full", "x")),
                  std::string("cannot write: No space left on device"));
         QVERIFY(S_ISCHR(infoOf("/dev/full").st_mode));
     }

@@ -1,16 +1,15 @@
-#include "document/files.h"
+#include "app/platform/files.h"
 
 #include <cerrno>
 #include <cstdio>
 #include <fcntl.h>
 #include <filesystem>
-#include <optional>
 #include <sys/stat.h>
 #include <sys/xattr.h>
 #include <unistd.h>
 #include <utility>
 
-namespace maqueta::document {
+namespace maqueta::platform {
 namespace {
 
 constexpr const char* ownOutput = "/dev/stdout";
@@ -170,4 +169,4 @@ bool isReadOnly(const std::string& path) {
     return (info.st_mode & anybody) == 0 || ::access(path.c_str(), W_OK) != 0;
 }
 
-} // namespace maqueta::document
+} // namespace maqueta::platform

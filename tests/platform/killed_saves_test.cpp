@@ -1,7 +1,6 @@
 // A program that saves again and again and is killed at any moment, on a disk that is full now and
 // then: what it said was saved is there, whole, and nothing older.
-#include "document/document.h"
-#include "document/files.h"
+#include "app/storage/document_file.h"
 #include "test_program.h"
 
 #include <QElapsedTimer>
@@ -54,7 +53,7 @@ class KilledSavesTest : public QObject {
                 ::setrlimit(RLIMIT_FSIZE, &most);
             }
             for (std::uint64_t number = first;; ++number) {
-                const std::uint64_t said = document::save(numbered(number), path) ? number : 0;
+                const std::uint64_t said = app::saveDocument(numbered(number), path) ? number : 0;
                 if (::write(ends[1], &said, sizeof said) != sizeof said) ::_exit(1);
             }
         }
@@ -86,7 +85,7 @@ class KilledSavesTest : public QObject {
 
     void killOften(const std::string& path, int kills) {
         std::uint64_t saved = 1;
-        QVERIFY(document::save(numbered(saved), path).ok());
+        QVERIFY(app::saveDocument(numbered(saved), path).ok());
         int saves = 0;
         int failures = 0;
         for (int i = 0; i < kills; ++i) {
@@ -94,7 +93,7 @@ class KilledSavesTest : public QObject {
             saves += outcome.saves;
             failures += outcome.failures;
             saved = std::max(saved, outcome.newest);
-            const auto there = document::load(path);
+            const auto there = app::loadDocument(path);
             QVERIFY2(there.ok(), there ? "" : there.error().text().c_str());
             // Newer is possible: it was killed between saving and telling.
             const QString lost = QStringLiteral("kill %1: %2 was saved, %3 is there");

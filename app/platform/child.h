@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace maqueta::app {
+namespace maqueta::platform {
 
 struct ChildOutput {
     enum class End { Ended, NotInstalled, TooLong, TooMuch, Stopped };
@@ -19,6 +19,8 @@ struct ChildOutput {
     int status = 0;     // of a program that ended; 128 and more: a signal ended it
     std::string out;    // standard output
     std::string errors; // the beginning of standard error
+    double seconds = 0; // It counts processor time, in the program and in the kernel.
+    double peakMiB = 0;
 };
 
 // Runs a program that is found by PATH, with nothing on its standard input. It is ended when it
@@ -26,4 +28,4 @@ struct ChildOutput {
 base::Result<ChildOutput> runChild(const std::vector<std::string>& words,
                                    std::chrono::milliseconds most, std::stop_token stop = {});
 
-} // namespace maqueta::app
+} // namespace maqueta::platform

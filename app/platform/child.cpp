@@ -1,4 +1,4 @@
-#include "app/input/child.h"
+#include "app/platform/child.h"
 
 #include <algorithm>
 #include <array>
@@ -9,12 +9,13 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <spawn.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 extern char** environ;
 
-namespace maqueta::app {
+namespace maqueta::platform {
 namespace {
 
 constexpr std::size_t mostOutput = std::size_t{256} << 20; // as much as of a file
@@ -92,11 +93,16 @@ private:
     posix_spawnattr_t attributes_{};
 };
 
-int exitStatusOf(pid_t child) {
+void awaitEnd(pid_t child, ChildOutput& result) {
     int state = 0;
-    while (::waitpid(child, &state, 0) < 0 && errno == EINTR) {
+    rusage used{};
+    while (::wait4(child, &state, 0, &used) < 0 && errno == EINTR) {
     }
-    return WIFSIGNALED(state) ? 128 + WTERMSIG(state) : WEXITSTATUS(state);
+    result.status = WIFSIGNALED(state) ? 128 + WTERMSIG(state) : WEXITSTATUS(state);
+    for (const timeval& part : {used.ru_utime, used.ru_stime})
+        result.seconds +=
+            static_cast<double>(part.tv_sec) + static_cast<double>(part.tv_usec) / 1e6;
+    result.peakMiB = static_cast<double>(used.ru_maxrss) / 1024;
 }
 
 } // namespace
@@ -136,8 +142,8 @@ base::Result<ChildOutput> runChild(const std::vector<std::string>& words,
         if (files[1].revents != 0) errors.take(result.errors, mostErrors);
     }
     if (result.end != ChildOutput::End::Ended) ::kill(-child, SIGKILL);
-    result.status = exitStatusOf(child);
+    awaitEnd(child, result);
     return result;
 }
 
-} // namespace maqueta::app
+} // namespace maqueta::platform

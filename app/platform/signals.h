@@ -1,0 +1,23 @@
+// These are the signals of the system that the program does not leave to their defaults.
+#pragma once
+
+#include "app/platform/wakeup.h"
+
+namespace maqueta::platform {
+
+// A file that may not grow then fails to be written, as on a full disk, and the program goes on.
+void ignoreFileSizeSignal();
+
+// While it exists, SIGINT, SIGTERM and SIGHUP wake that wakeup instead of ending the program. Only
+// one may exist at a time.
+class EndSignals {
+public:
+    explicit EndSignals(Wakeup& wakeup);
+    ~EndSignals();
+    EndSignals(const EndSignals&) = delete;
+    EndSignals& operator=(const EndSignals&) = delete;
+
+    bool came() const;
+};
+
+} // namespace maqueta::platform
