@@ -1,7 +1,7 @@
 // The house rules that a compiler cannot see: model/LAYERS is the only table of arrows between the
 // layers, every #include under model/, views/ and app/ follows one, and model/ knows neither Qt,
-// nor a clock, nor chance of its own, nor an order that depends on a hash. Each rule is itself
-// tested on a planted bad line.
+// nor a clock, nor chance of its own, nor an order that depends on a hash. Only app/platform/
+// knows the operating system, and it knows no Qt. Each rule is itself tested on a planted bad line.
 #include "source_tree.h"
 #include "test_program.h"
 
@@ -33,7 +33,10 @@ struct Table {
     }
     bool hasArrow(const std::string& from, const std::string& to) const {
         const auto& below = layers.at(from).below;
-        return std::find(below.begin(), below.end(), to) != below.end();
+        if (std::find(below.begin(), below.end(), to) != below.end()) return true;
+        // The folders of app/ share the arrows that lead from "app" into model/.
+        return from.starts_with("app/") && to != "views" && !to.starts_with("app") &&
+               hasArrow("app", to);
     }
     // What is wrong with an arrow that must not be; the caller knows that it must not.
     std::string describe(const std::string& from, const std::string& to) const {
@@ -101,14 +104,25 @@ Table readTable(std::string_view text) {
     return table;
 }
 
-// The folder under model/ that the file is in, or "views", or "app"; empty for a file of model/
-// itself.
+// Returns "api" for model/api/, "app/cli" for app/cli/, "app" for a file of app/ itself, and
+// "views" for all of views/. A file of model/ itself has no layer.
 std::string layerOf(const std::string& path) {
     const std::size_t first = path.find('/');
     const std::string top = path.substr(0, first);
-    if (top != "model") return top;
     const std::size_t second = path.find('/', first + 1);
+    if (top == "app" && second != std::string::npos) return path.substr(0, second);
+    if (top != "model") return top;
     return second == std::string::npos ? "" : path.substr(first + 1, second - first - 1);
+}
+
+constexpr const char* platformLayer = "app/platform";
+
+// No list of the headers of POSIX and Windows is complete. So every C header counts as the
+// system's, unless it belongs to one of the libraries that the project links.
+bool isSystemHeader(const QString& name) {
+    static const QRegularExpression library(
+        R"(^(?:openssl|re2|libav\w+|libswscale)/|^(?:expat|gif_lib|vterm|yaml|zlib)\.h$)");
+    return name == "csignal" || (name.endsWith(".h") && !library.match(name).hasMatch());
 }
 
 // What model/ keeps out, apart from Qt.
@@ -145,7 +159,7 @@ public:
         int read = 0;
         for (const SourceFile& file : files_) {
             const std::string layer = layerOf(file.path);
-            if (file.path.starts_with("model/") && !layer.empty() && !table_.layers.contains(layer))
+            if (!layer.empty() && !table_.layers.contains(layer))
                 findings_.push_back({file.path, 1, "folder is not in model/LAYERS"});
             if (!isCpp(file.path)) continue;
             ++read;
@@ -161,9 +175,13 @@ public:
 private:
     void check(const SourceFile& file, const std::string& layer) {
         static const QRegularExpression directive(R"(^\s*#\s*(?:include(?:_next)?|import)\b)");
+        static const QRegularExpression procPath(R"((?<![\w.])/proc\b)");
         for (const CodeLine& line : codeLines(file.text)) {
             const QString bare = QString::fromStdString(line.bare);
             if (directive.match(bare).hasMatch()) checkInclude(file, layer, line);
+            if (layer != platformLayer &&
+                procPath.match(QString::fromStdString(line.code)).hasMatch())
+                findings_.push_back({file.path, line.number, "/proc outside app/platform/"});
             if (!file.path.starts_with("model/")) continue;
             for (std::size_t i = 0; i < patterns_.size(); ++i)
                 if (patterns_[i].match(bare).hasMatch())
@@ -184,8 +202,10 @@ private:
         }
         const QString name = match.captured(1);
         const bool inModel = file.path.starts_with("model/");
-        if (inModel && qt.match(name).hasMatch()) {
-            findings_.push_back({file.path, line.number, "Qt in model/: " + name.toStdString()});
+        if (qt.match(name).hasMatch()) {
+            const std::string place = inModel ? "Qt in model/: " : "Qt in app/platform/: ";
+            if (inModel || layer == platformLayer)
+                findings_.push_back({file.path, line.number, place + name.toStdString()});
             return;
         }
         const std::string target = resolve(file.path, name);
@@ -194,6 +214,9 @@ private:
             if (quoted && (inModel || !generated.match(name).hasMatch()))
                 findings_.push_back(
                     {file.path, line.number, "no such file: " + name.toStdString()});
+            else if (!quoted && layer != platformLayer && isSystemHeader(name))
+                findings_.push_back(
+                    {file.path, line.number, "a header of the system outside app/platform/"});
             return;
         }
         const std::string to = layerOf(target);
@@ -236,14 +259,18 @@ constexpr const char* smallTable = "base:\n"
                                    "scheduler: base api\n"
                                    "node: api\n"
                                    "views: api\n"
-                                   "app: base api views\n"
+                                   "app/platform:\n"
+                                   "app/cli: app/platform\n"
+                                   "app/window: views app/cli\n"
+                                   "app: base api views app/platform\n"
                                    "peers scheduler node\n";
 
 std::vector<std::string> findingsIn(const std::string& path, const std::string& text) {
     std::vector<SourceFile> files;
-    for (const char* other : {"model/base/id.h", "model/api/pod.h", "model/api/kinds/lease.h",
-                              "model/scheduler/queue.h", "model/node/kubelet.h",
-                              "views/canvas/scene.h", "app/session.h"})
+    for (const char* other :
+         {"model/base/id.h", "model/api/pod.h", "model/api/kinds/lease.h",
+          "model/scheduler/queue.h", "model/node/kubelet.h", "views/canvas/scene.h",
+          "app/session.h", "app/platform/files.h", "app/cli/run.h", "app/window/panels/dock.h"})
         files.push_back({other, ""});
     files.push_back({path, text});
     const Table table = readTable(smallTable);
@@ -327,6 +354,26 @@ private Q_SLOTS:
         row("model/ghost/bad.cpp", "int ghost;", "folder is not in model/LAYERS");
         row("model/bad.cpp", "int homeless;", "belongs to no layer");
 
+        row("app/cli/bad.cpp", "#include \"app/window/panels/dock.h\"",
+            "upward arrow app/cli -> app/window");
+        row("app/window/panels/bad.cpp", "#include \"app/platform/files.h\"",
+            "missing arrow app/window -> app/platform");
+        row("app/cli/bad.cpp", "#include \"views/canvas/scene.h\"",
+            "missing arrow app/cli -> views");
+        row("app/cli/bad.cpp", "#include <scheduler/queue.h>",
+            "missing arrow app/cli -> scheduler");
+        row("views/bad.cpp", "#include <app/platform/files.h>",
+            "upward arrow views -> app/platform");
+        row("app/ghost/bad.cpp", "int phantom;", "folder is not in model/LAYERS");
+
+        const char* ofSystem = "a header of the system outside app/platform/";
+        row("app/cli/bad.cpp", "#include <unistd.h>", ofSystem);
+        row("app/bad.cpp", "#include <csignal>", ofSystem);
+        row("model/api/bad.cpp", "#include <sys/stat.h>", ofSystem);
+        row("views/bad.cpp", "#include <windows.h>", ofSystem);
+        row("app/cli/bad.cpp", "start(\"/proc/self/exe\");", "/proc outside app/platform/");
+        row("app/platform/bad.cpp", "#include <QFile>", "Qt in app/platform/: QFile");
+
         row("model/api/bad.h", "#include <QString>", "Qt in model/: QString");
         row("model/api/bad.h", "#include <QtCore/QString>", "Qt in model/: QtCore/QString");
         row("model/api/bad.h", "#include <qglobal.h>", "Qt in model/: qglobal.h");
@@ -399,6 +446,12 @@ private Q_SLOTS:
         row("views/good.cpp", "#include \"good.moc\"");
         row("views/good.cpp", "#include <QWidget>");
         row("app/good.cpp", "#include \"views/canvas/scene.h\"");
+        row("app/window/panels/good.cpp", "#include \"app/cli/run.h\"");
+        row("app/cli/good.cpp", "#include <base/id.h>");
+        row("app/cli/good.cpp", "#include <openssl/evp.h>");
+        row("app/cli/good.cpp", "auto path = \"/processes\"; // not /proc");
+        row("app/platform/good.cpp", "#include <unistd.h>");
+        row("app/platform/good.cpp", "start(\"/proc/self/exe\");");
         row("app/good.cpp", "auto now = std::chrono::steady_clock::now();");
     }
 

@@ -1,5 +1,6 @@
 // Small by habit, as a test: no source over 600 lines (the aim is 500), no line over 100 columns,
-// and no mark of unfinished work in what ships. Each rule is itself tested on a planted bad file.
+// no folder over 30 files, and no mark of unfinished work in what ships. Each rule is itself tested
+// on a planted bad file.
 #include "source_tree.h"
 #include "test_program.h"
 
@@ -7,11 +8,14 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <map>
+
 using namespace maqueta::tests;
 
 namespace {
 
 constexpr int mostLines = 600;
+constexpr int mostFilesInFolder = 30;
 constexpr std::ptrdiff_t mostColumns = 100;
 
 // A column is a code point: a byte that continues a UTF-8 sequence takes none.
@@ -56,12 +60,24 @@ void checkMarks(const SourceFile& file, std::vector<Finding>& findings) {
     });
 }
 
+// Nobody reads through the recordings and the golden pictures, so they do not count.
+void checkFolders(const std::vector<SourceFile>& files, std::vector<Finding>& findings) {
+    std::map<std::string, int> counts;
+    for (const SourceFile& file : files)
+        if (!file.path.starts_with("tests/data/") && !file.path.ends_with(".png"))
+            ++counts[file.path.substr(0, file.path.rfind('/'))];
+    for (const auto& [folder, count] : counts)
+        if (count > mostFilesInFolder)
+            findings.push_back({folder, 0, std::to_string(count) + " files"});
+}
+
 std::vector<Finding> check(const std::vector<SourceFile>& files) {
     std::vector<Finding> findings;
     for (const SourceFile& file : files) {
         if (isCpp(file.path)) checkSize(file, findings);
         if (!file.path.starts_with("tests/")) checkMarks(file, findings);
     }
+    checkFolders(files, findings);
     if (files.empty()) findings.push_back({".", 0, "no files found"});
     return findings;
 }
@@ -107,6 +123,20 @@ private Q_SLOTS:
         const auto findings = checkOne("tests/a.cpp", text + "int b;");
         QCOMPARE(findings.size(), std::size_t(1));
         QCOMPARE(findings.front().text(), std::string("tests/a.cpp:601: 601 lines"));
+    }
+
+    void aCrowdedFolderIsReported() {
+        std::vector<SourceFile> files{{"model/api/kinds/pod.h", ""}};
+        for (int i = 0; i < 30; ++i) files.push_back({"model/api/" + std::to_string(i) + ".h", ""});
+        for (int i = 0; i < 31; ++i) {
+            files.push_back({"tests/data/" + std::to_string(i) + ".json", ""});
+            files.push_back({"tests/window/" + std::to_string(i) + ".png", ""});
+        }
+        QVERIFY(check(files).empty());
+        files.push_back({"model/api/README.md", ""});
+        const auto findings = check(files);
+        QCOMPARE(findings.size(), std::size_t(1));
+        QCOMPARE(findings.front().text(), std::string("model/api:0: 31 files"));
     }
 
     void anUnfinishedMarkIsReported() {

@@ -22,8 +22,9 @@ public:
     // Runs until every node is Ready and the plan's manifests are applied. What was refused of them
     // is told on standard error.
     void prepare(HeadlessPlan& plan);
-    // Lets the clock go and the handler answer until a signal comes. Sleeps whenever nothing is to
-    // do. `file` keeps its recovery copy meanwhile; null = there is none.
+    // Advances the clock and hands queued requests to the handler until a signal comes. It sleeps
+    // on the wakeup whenever there is nothing to do. `file` keeps its recovery copy meanwhile; it
+    // may be null.
     void run(ApiHandler& handler, RequestQueue& requests, platform::Wakeup& wakeup,
              const platform::EndSignals& signals, double speed, ServedFile* file);
 

@@ -1,5 +1,6 @@
-// What lets a client in and lets it know whom it talks to: a certificate for 127.0.0.1 and a token,
-// both made anew for each server. They exist in memory; only the kubeconfig has the token, too.
+// The credentials are a certificate for 127.0.0.1, which identifies the server, and a token, which
+// identifies its clients. Each server makes its own in memory; only the kubeconfig has the token,
+// too.
 #pragma once
 
 #include "base/result.h"

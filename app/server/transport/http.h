@@ -1,5 +1,5 @@
-// What crosses between the server's two sides: bytes and numbers alone. The Listener owns the
-// sockets, on a thread of its own; whoever answers lives on the thread of the cluster, whose texts
+// Requests and responses cross between two threads as bytes and numbers alone. The Listener owns
+// the sockets, on a thread of its own; the handler lives on the thread of the cluster, whose texts
 // and counts may not leave it.
 #pragma once
 
@@ -39,7 +39,7 @@ struct HttpResponse {
 // Counts the requests of one Listener, from 1.
 using RequestNumber = std::uint64_t;
 
-// Who answers. Called by the Listener on its thread: passes on what it is told and returns at once.
+// The Listener calls this on its own thread, so it must pass the request on and return at once.
 class RequestHandler {
 public:
     virtual ~RequestHandler() = default;
@@ -48,8 +48,7 @@ public:
     virtual void forget(RequestNumber number) = 0;
 };
 
-// The way back to the client. May be called from any thread; what is said of a request that was
-// forgotten is dropped.
+// Sends responses to clients. Any thread may call it; a response to a forgotten request is dropped.
 class ResponseWriter {
 public:
     virtual ~ResponseWriter() = default;

@@ -10,7 +10,7 @@
 
 namespace maqueta::app {
 
-// A place of its own in the person's runtime folder, for a server of that name ("6443").
+// Returns a path in the person's runtime folder for the server of that name ("6443").
 base::Result<std::string> ownKubeconfigPath(const std::string& name);
 // Nothing of somebody else's is replaced: an error when there is a file that is neither empty nor
 // one of these.

@@ -1,8 +1,8 @@
-// The server's sockets: HTTPS on 127.0.0.1, for whoever has the token.
+// The Listener serves HTTPS on 127.0.0.1 to whoever has the token.
 //
-// Owns them on a thread of its own and knows nothing of Kubernetes but the form of a refusal. What
-// is no request of an invited client ends here and never reaches the handler: another Host, an
-// Origin (a web page), no token, more bytes than allowed, or bytes that come too slowly.
+// It owns the sockets on a thread of its own and knows nothing of Kubernetes but the form of a
+// refusal. These requests end here and never reach the handler: those with another Host, an Origin
+// (a web page), no token, more bytes than allowed, or bytes that come too slowly.
 #pragma once
 
 #include "app/server/transport/credentials.h"

@@ -1,5 +1,5 @@
-// What the server says to a request that it does not let in, in the form in which Kubernetes
-// refuses, so that clients print the message.
+// A refusal answers a request that the server does not accept. It has the form of Kubernetes'
+// Status, so that clients print the message.
 #pragma once
 
 #include "app/server/transport/http.h"

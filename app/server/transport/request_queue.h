@@ -1,4 +1,4 @@
-// Requests on their way from the listener's thread to the handler's.
+// The request queue carries requests from the listener's thread to the handler's.
 #pragma once
 
 #include "app/server/transport/http.h"
@@ -19,7 +19,7 @@ public:
     void ask(RequestNumber number, HttpRequest request) override;
     void forget(RequestNumber number) override;
 
-    // Hands over what has come until now, in its order. A handler has ask() and forget(), too.
+    // Empties the queue into the handler's ask() and forget(), in the order of arrival.
     template <class Handler>
     void deliverTo(Handler& handler) {
         for (Entry& entry : take())
