@@ -243,4 +243,4 @@ private Q_SLOTS:
 };
 
 MAQUETA_TEST(ApiHandlerTest)
-#include "desk_test.moc"
+#include "api_handler_test.moc"
