@@ -136,11 +136,7 @@ void MainWindow::resetLayout() {
 void MainWindow::startLesson(const QString& id) {
     files_->leave([this, id] {
         const auto lesson = loadLesson(id);
-        using Of = lessons::Lesson::Subject;
-        const Of subject = lesson ? lesson->subject : Of::ControlPlane;
-        showSubject(subject == Of::Workloads ? cluster::Subject::Workloads
-                    : subject == Of::Traffic ? cluster::Subject::Traffic
-                                             : cluster::Subject::ControlPlane);
+        showSubject(lesson ? lesson->subject : cluster::Subject::ControlPlane);
         session_.openLesson(id);
     });
 }
