@@ -2,12 +2,13 @@
 // immutable tree for objects to keep, and the one reader.
 #pragma once
 
-#include "base/line_table.h"
+#include "base/places.h"
 #include "base/ref.h"
 #include "base/result.h"
 
 #include <nlohmann/json.hpp>
 
+#include <memory>
 #include <string>
 #include <string_view>
 
@@ -20,6 +21,15 @@ using Json = nlohmann::json;
 struct JsonBox : RefCounted {
     explicit JsonBox(Json v) : value(std::move(v)) {}
     const Json value;
+
+    // The tree never changes, so a struct that was read from it stays valid, and is kept with it
+    // (api/codec/typed.h, readCached).
+    struct Cached {
+        virtual ~Cached() = default;
+        const void* type = nullptr;
+        std::unique_ptr<Cached> next;
+    };
+    mutable std::unique_ptr<Cached> cached;
 };
 using JsonRef = Ref<const JsonBox>;
 inline JsonRef shareJson(Json value) {
@@ -32,7 +42,7 @@ constexpr int maxJsonDepth = 200;
 // Reads exactly one JSON value. Stricter than many readers: keys that stand twice in one object are
 // refused, and so is what is not UTF-8. Whole numbers that fit 64 bits stay whole, others become
 // doubles. Errors carry `file`, line and column; `lines`, when given, is filled on success.
-Result<Json> parseJson(std::string_view text, const std::string& file, LineTable* lines = nullptr);
+Result<Json> parseJson(std::string_view text, const std::string& file, Places* lines = nullptr);
 
 // Why a text cannot be read in any format: nothing in it, a binary file, not UTF-8.
 Status checkText(std::string_view text, const std::string& file);

@@ -1,24 +1,23 @@
 #include "traffic/ingress.h"
 
+#include "api/codec/typed.h"
 #include "api/kinds/deployment.h"
-#include "api/selectors/selector_json.h"
+#include "api/kinds/network/networking.h"
+#include "api/kinds/network/service.h"
 #include "api/walk.h"
 
+#include <algorithm>
 #include <tuple>
 
 namespace maqueta::traffic {
 namespace {
-
-using api::member;
-using api::textMember;
-using base::Json;
 
 std::string_view withoutSlash(std::string_view path) {
     while (path.ends_with('/')) path.remove_suffix(1);
     return path;
 }
 
-// Element by element: "/a" fits "/a" and "/a/b", not "/ab".
+// Paths are compared element by element: "/a" fits "/a" and "/a/b", not "/ab".
 bool prefixFits(std::string_view prefix, std::string_view path) {
     prefix = withoutSlash(prefix);
     return path.starts_with(prefix) && (path.size() == prefix.size() || path[prefix.size()] == '/');
@@ -26,10 +25,10 @@ bool prefixFits(std::string_view prefix, std::string_view path) {
 
 struct Rule {
     int host = -1;
-    std::size_t length = 0; // of the path
+    std::size_t length = 0; // It counts the path without slashes at its end.
     bool exact = false;
-    std::size_t written = 0; // the same with its slashes at the end: "/a/" goes before "/a"
-    const Json* backend = nullptr;
+    std::size_t written = 0; // It counts them, so "/a/" goes before "/a"
+    const api::IngressBackend* backend = nullptr;
     Text ns;
     friend bool operator<(const Rule& a, const Rule& b) {
         return std::tuple(a.host, a.length, a.exact, a.written) <
@@ -37,26 +36,29 @@ struct Rule {
     }
 };
 
-HttpBackend read(const Rules& rules, const Text& ns, const Json* backend) {
-    const Json* service = member(backend, "service");
-    HttpBackend out{ns, textMember(service, "name"), 0};
-    const Json* port = member(service, "port");
-    out.port = static_cast<std::int32_t>(api::numberMember(port, "number", 0));
-    const Text name = textMember(port, "name");
-    if (const Service* found = name.empty() ? nullptr : rules.find(out.ns, out.service))
+HttpBackend withPortNumber(const Rules& rules, const Text& ns, const api::IngressBackend& backend) {
+    HttpBackend out{ns, backend.serviceName, backend.portNumber};
+    if (const Service* found = backend.portName.empty() ? nullptr : rules.find(ns, out.service))
         for (const ServicePort& each : found->ports)
-            if (each.name == name) out.port = each.port;
+            if (each.name == backend.portName) out.port = each.port;
     return out;
 }
 
-// "registry.k8s.io/ingress-nginx/controller:v1.12.0", "haproxytech/kubernetes-ingress", "traefik"
+// Every change of an endpoint asks for the controller again, so the template of a DaemonSet is
+// parsed once and cached, which readDaemonSet() does not do.
+struct DaemonPods {
+    api::PodTemplate podTemplate;
+};
+template <class A>
+void fields(A& a, DaemonPods& d) {
+    a("spec.template", d.podTemplate);
+}
+
+// It knows names such as "registry.k8s.io/ingress-nginx/controller:v1.12.0",
+// "haproxytech/kubernetes-ingress", "traefik"
 bool isController(std::string_view image) {
     return image.find("ingress") != std::string_view::npos ||
            image.find("traefik") != std::string_view::npos;
-}
-
-const Json* specOf(const api::Object& object) {
-    return member(object.rest ? &object.rest->value : nullptr, "spec");
 }
 
 } // namespace
@@ -73,18 +75,13 @@ std::vector<Ingress> ingressesOf(const store::Table& objects, const Rules& rules
     std::vector<Ingress> out;
     api::forEachObject(objects, api::Kind::Ingress, {}, [&](const api::Object& object) {
         Ingress one{object.meta.ns, object.meta.name, {}};
-        const auto add = [&](const Text& host, const Text& path, const Json* backend) {
-            one.rules.push_back({host, path, read(rules, one.ns, backend)});
-        };
-        const Json* spec = specOf(object);
-        if (const Json* list = member(spec, "rules"); list && list->is_array())
-            for (const Json& json : *list)
-                if (const Json* paths = member(member(&json, "http"), "paths");
-                    paths && paths->is_array())
-                    for (const Json& path : *paths)
-                        add(textMember(&json, "host"), textMember(&path, "path"),
-                            member(&path, "backend"));
-        if (const Json* backend = member(spec, "defaultBackend")) add({}, {}, backend);
+        const api::Ingress& ingress = api::readIngress(object);
+        for (const api::IngressRule& rule : ingress.rules)
+            for (const api::HttpIngressPath& path : rule.paths)
+                one.rules.push_back(
+                    {rule.host, path.path, withPortNumber(rules, one.ns, path.backend)});
+        if (ingress.defaultBackend)
+            one.rules.push_back({{}, {}, withPortNumber(rules, one.ns, *ingress.defaultBackend)});
         out.push_back(std::move(one));
     });
     return out;
@@ -92,29 +89,23 @@ std::vector<Ingress> ingressesOf(const store::Table& objects, const Rules& rules
 
 IngressController ingressControllerOf(const store::Table& objects) {
     IngressController ingress;
-    const auto look = [&](const Text& ns, const api::StringMap& labels) {
+    const auto look = [&](const Text& ns, const api::PodTemplate& pods) {
+        const std::vector<api::Container>& all = pods.spec->containers;
+        if (std::none_of(all.begin(), all.end(),
+                         [](const auto& c) { return isController(c.image); }))
+            return;
         api::forEachObject(objects, api::Kind::Service, ns, [&](const api::Object& object) {
-            const Json* spec = specOf(object);
-            const api::StringMap selector = api::readLabels(member(spec, "selector"));
-            const Text type = textMember(spec, "type");
-            if (ingress.service.empty() && !selector.empty() &&
-                (type == "LoadBalancer" || type == "NodePort") &&
-                api::LabelSelector{selector, {}}.matches(labels))
+            const api::Service& service = api::readService(object);
+            if (ingress.service.empty() && service.selects(pods.labels) &&
+                (service.type == "LoadBalancer" || service.type == "NodePort"))
                 ingress = {object.meta.ns, object.meta.name};
         });
     };
     api::forEachObject(objects, api::Kind::Deployment, {}, [&](const api::Object& object) {
-        const api::PodTemplate& pods = *static_cast<const api::Deployment&>(object).podTemplate;
-        for (const api::Container& each : pods.spec->containers)
-            if (isController(each.image)) look(object.meta.ns, pods.labels);
+        look(object.meta.ns, *static_cast<const api::Deployment&>(object).podTemplate);
     });
     api::forEachObject(objects, api::Kind::DaemonSet, {}, [&](const api::Object& object) {
-        const Json* pods = member(specOf(object), "template");
-        const Json* containers = member(member(pods, "spec"), "containers");
-        if (!containers || !containers->is_array()) return;
-        for (const Json& each : *containers)
-            if (isController(textMember(&each, "image")))
-                look(object.meta.ns, api::readLabels(member(member(pods, "metadata"), "labels")));
+        look(object.meta.ns, api::codec::readCached<DaemonPods>(object.rest).podTemplate);
     });
     return ingress;
 }
@@ -123,31 +114,25 @@ HttpBackend backendFor(const store::Table& objects, const Rules& rules, std::str
                        std::string_view path) {
     Rule best, byDefault;
     api::forEachObject(objects, api::Kind::Ingress, {}, [&](const api::Object& object) {
-        const Json* spec = specOf(object);
-        if (const Json* backend = member(spec, "defaultBackend"); backend && !byDefault.backend)
-            byDefault = {0, 0, false, 0, backend, object.meta.ns};
-        const Json* list = member(spec, "rules");
-        if (!list || !list->is_array()) return;
-        for (const Json& json : *list) {
-            const int fits = hostFits(textMember(&json, "host"), host);
-            const Json* paths = member(member(&json, "http"), "paths");
-            if (fits < 0 || !paths || !paths->is_array()) continue;
-            for (const Json& one : *paths) {
-                const Text wanted = textMember(&one, "path");
-                const bool exact = textMember(&one, "pathType") == "Exact";
+        const api::Ingress& ingress = api::readIngress(object);
+        if (ingress.defaultBackend && !byDefault.backend)
+            byDefault = {0, 0, false, 0, &*ingress.defaultBackend, object.meta.ns};
+        for (const api::IngressRule& given : ingress.rules) {
+            const int fits = hostFits(given.host, host);
+            if (fits < 0) continue;
+            for (const api::HttpIngressPath& one : given.paths) {
+                const Text& wanted = one.path;
+                const bool exact = one.pathType == "Exact";
                 if (exact ? !(wanted == path) : !prefixFits(wanted, path)) continue;
-                const Rule rule{fits,
-                                withoutSlash(wanted).size(),
-                                exact,
-                                wanted.view().size(),
-                                member(&one, "backend"),
-                                object.meta.ns};
+                const Rule rule{fits,         withoutSlash(wanted).size(),
+                                exact,        wanted.view().size(),
+                                &one.backend, object.meta.ns};
                 if (!best.backend || best < rule) best = rule;
             }
         }
     });
     if (!best.backend) best = byDefault;
-    return best.backend ? read(rules, best.ns, best.backend) : HttpBackend{};
+    return best.backend ? withPortNumber(rules, best.ns, *best.backend) : HttpBackend{};
 }
 
 } // namespace maqueta::traffic

@@ -1,4 +1,4 @@
-// Which Service gets an HTTP request: the rules of all Ingresses, as one controller serves them
+// These functions find the Service that gets an HTTP request. One controller serves all Ingresses
 // (concepts/services-networking/ingress).
 #pragma once
 
@@ -11,28 +11,28 @@ namespace maqueta::traffic {
 
 struct HttpBackend {
     Text ns;
-    Text service; // empty = nobody: the controller answers 404
+    Text service; // When it is empty, the controller answers 404.
     std::int32_t port = 0;
 };
 
-// The rules of one Ingress as they stand in it.
+// This is one path of an Ingress, with the number of its port looked up.
 struct IngressRule {
-    Text host; // empty = every host; "*.example.com" = one level below
+    Text host; // An empty one fits every host, and "*.example.com" fits one level below.
     Text path;
     HttpBackend backend;
 };
 struct Ingress {
     Text ns;
     Text name;
-    std::vector<IngressRule> rules; // the default backend last
+    std::vector<IngressRule> rules; // The default backend comes last.
 };
 std::vector<Ingress> ingressesOf(const store::Table& objects, const Rules& rules);
-// How precisely a rule's host names the one that is asked for: 2 that host, 1 "*.example.com", 0
-// any host; -1 another host.
+// Returns 2 when the rule names that host, 1 for "*.example.com", 0 for any host, and -1 for
+// another host.
 int hostFits(std::string_view rule, std::string_view host);
 
-// The Service by which requests come to the pods of an ingress controller, as ingress-nginx or
-// Traefik; empty names when none is deployed.
+// Requests reach the pods of an Ingress controller, such as ingress-nginx or Traefik, by this
+// Service. The names are empty when none is deployed.
 struct IngressController {
     Text ns;
     Text service;

@@ -1,5 +1,5 @@
-// What the API says about traffic, read together. Most moments change little of it: who reads it
-// again and again hands in what it has, and only what has changed is read.
+// Known holds all that the API says about traffic. Little of it changes from one moment to the
+// next, so a caller hands in what it has, and only the changes are read.
 #pragma once
 
 #include "traffic/ingress.h"
@@ -9,13 +9,13 @@
 namespace maqueta::traffic {
 
 struct Known : base::RefCounted {
-    store::Table from; // that the rest was made from
+    store::Table from; // The rest was read from this table.
     Rules rules;
     Policies policies{from};
-    IngressController ingress; // of Ingresses
+    IngressController ingress;
 };
 
-// `before` itself when none of its objects has changed.
+// Returns `before` itself when none of its objects has changed.
 base::Ref<const Known> known(const store::Table& objects, const base::Ref<const Known>& before);
 
 } // namespace maqueta::traffic

@@ -1,6 +1,6 @@
 #include "traffic/names.h"
 
-#include "api/selectors/selector_json.h"
+#include "api/kinds/pod_rest.h"
 
 #include <algorithm>
 #include <charconv>
@@ -8,10 +8,9 @@
 namespace maqueta::traffic {
 namespace {
 
-using base::Json;
 using Outcome = DnsAnswer::Outcome;
 
-constexpr int mostAliases = 8; // that are followed, one after the other
+constexpr int mostAliases = 8; // A lookup follows this many in a row.
 
 std::string lower(std::string_view text) {
     std::string out(text);
@@ -30,12 +29,12 @@ std::vector<std::string> labelsOf(std::string_view name) {
     return labels;
 }
 
-// What a name under svc.cluster.local asks for.
+// A name under svc.cluster.local asks for these.
 struct Question {
     std::string ns, service, endpoint, port, protocol;
 };
 
-// "[_port._protocol.][endpoint.]service.namespace"; false when it cannot name anything.
+// Reads "[_port._protocol.][endpoint.]service.namespace", and returns false for any other form.
 bool readQuestion(std::vector<std::string> labels, Question& q) {
     const auto takeLast = [&](std::string& into) {
         if (labels.empty()) return;
@@ -65,7 +64,7 @@ DnsAnswer found(std::vector<std::string> records) {
     return {Outcome::Found, std::move(records), {}};
 }
 
-// A name of the Service that exists, whatever type is asked for.
+// Answers for a Service that exists, whatever type is asked for.
 DnsAnswer recordsOf(const Service& service, const Question& q, RecordType type) {
     std::vector<std::string> addresses, services;
     const auto addPort = [&](const ServicePort& port, std::int32_t number, std::string_view host) {
@@ -151,10 +150,6 @@ DnsAnswer lookUpAfter(const Rules& rules, std::string_view asked, RecordType typ
     return aliases == 0 ? DnsAnswer{} : lookUpAfter(rules, other, type, aliases - 1);
 }
 
-const Json* settingsOf(const api::Pod& pod) {
-    return pod.spec->rest ? &pod.spec->rest->value : nullptr;
-}
-
 } // namespace
 
 DnsAnswer lookUp(const Rules& rules, std::string_view name, RecordType type) {
@@ -164,16 +159,14 @@ DnsAnswer lookUp(const Rules& rules, std::string_view name, RecordType type) {
 }
 
 bool hasUsualResolver(const api::Pod& pod) {
-    const Json* spec = settingsOf(pod);
-    const Text policy = api::textMember(spec, "dnsPolicy");
-    return !pod.spec->hostNetwork && (policy.empty() || policy == "ClusterFirst") &&
-           !api::member(spec, "dnsConfig");
+    const api::PodSpecRest& spec = api::readRest(*pod.spec);
+    return !pod.spec->hostNetwork && !spec.dnsConfig &&
+           (spec.dnsPolicy.empty() || spec.dnsPolicy == "ClusterFirst");
 }
 
 Resolver resolverOf(const api::Pod& pod) {
-    const Json* spec = settingsOf(pod);
-    const Json* own = api::member(spec, "dnsConfig");
-    const Text policy = api::textMember(spec, "dnsPolicy");
+    const api::PodSpecRest& spec = api::readRest(*pod.spec);
+    const Text& policy = spec.dnsPolicy;
     const bool ofCluster = policy == "ClusterFirstWithHostNet" ||
                            ((policy.empty() || policy == "ClusterFirst") && !pod.spec->hostNetwork);
     Resolver out;
@@ -184,20 +177,15 @@ Resolver resolverOf(const api::Pod& pod) {
     } else {
         out.dots = 1;
     }
-    if (policy == "None") { // only the first server counts: it always answers
-        const Json* servers = api::member(own, "nameservers");
-        out.asksCluster = servers && servers->is_array() && !servers->empty() &&
-                          servers->front() == dnsAddress.text();
-    }
-    if (const Json* more = api::member(own, "searches"); more && more->is_array())
-        for (const Json& one : *more)
-            if (one.is_string()) out.searches.push_back(one.get<std::string>());
-    if (const Json* options = api::member(own, "options"); options && options->is_array())
-        for (const Json& option : *options) {
-            if (api::textMember(&option, "name") != "ndots") continue;
-            const std::string value = api::textMember(&option, "value").str();
+    if (!spec.dnsConfig) return out;
+    const api::PodDnsConfig& own = *spec.dnsConfig;
+    // Only the first server counts, because it always answers.
+    if (policy == "None")
+        out.asksCluster = !own.nameservers.empty() && own.nameservers.front() == dnsAddress.text();
+    for (const Text& search : own.searches) out.searches.push_back(search.str());
+    for (const api::PodDnsConfigOption& option : own.options)
+        if (const std::string_view value = option.value; option.name == "ndots")
             std::from_chars(value.data(), value.data() + value.size(), out.dots);
-        }
     return out;
 }
 

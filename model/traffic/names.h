@@ -1,5 +1,6 @@
-// The cluster's DNS: what its server knows under a name (kubernetes/dns, docs/specification.md; the
-// kubernetes plugin of CoreDNS), and what a program in a pod is told, with its search list.
+// These functions are the cluster's DNS: they say what its server knows under a name
+// (kubernetes/dns, docs/specification.md; the kubernetes plugin of CoreDNS), and what a program in
+// a pod is told, with its search list.
 #pragma once
 
 #include "api/kinds/pod.h"
@@ -21,18 +22,18 @@ struct DnsAnswer {
         NoName, // NXDOMAIN: there is no such name
         NoData  // the name has no record of this type
     } outcome = Outcome::NoName;
-    // Sorted. An address; "PORT TARGET" of a service record; else the other name.
+    // The records are sorted. Each is an address, "PORT TARGET" for SRV, or another name.
     std::vector<std::string> records;
-    std::string name; // under which they were found
+    std::string name; // They were found under this name.
 };
 
-// The server's answer. Outside the cluster's own names nothing exists. `name` has no dot at its
-// end.
+// Returns the server's answer. Outside the cluster's own names nothing exists. `name` has no dot at
+// its end.
 DnsAnswer lookUp(const Rules& rules, std::string_view name, RecordType type);
 
-// A pod's /etc/resolv.conf.
+// This is a pod's /etc/resolv.conf.
 struct Resolver {
-    bool asksCluster = true; // else a server that does not know the cluster's names
+    bool asksCluster = true; // Another server does not know the cluster's names.
     std::vector<std::string> searches;
     int dots = 5; // a name with as many is tried as it stands first
 };
@@ -40,7 +41,7 @@ Resolver resolverOf(const api::Pod& pod);
 // The pod says nothing about DNS: it asks the cluster's, with the search list of its namespace.
 bool hasUsualResolver(const api::Pod& pod);
 
-// As a program in the pod asks: name after name of its search list, until one is found.
+// Asks as a program in the pod does: name after name of its search list, until one is found.
 DnsAnswer resolve(const Rules& rules, const Resolver& resolver, std::string_view name,
                   RecordType type);
 

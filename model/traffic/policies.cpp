@@ -1,127 +1,77 @@
 #include "traffic/policies.h"
 
-#include "api/selectors/selector_json.h"
 #include "api/walk.h"
-#include "traffic/rules.h"
 
 #include <algorithm>
 
 namespace maqueta::traffic {
+namespace {
 
-using api::Kind;
-using api::member;
-using api::numberMember;
-using api::textMember;
-using base::Json;
-
-Policies::Policies(const store::Table& objects) {
-    api::forEachObject(objects, Kind::Namespace, {}, [&](const api::Object& object) {
-        namespaces_[object.meta.name] = object.meta.labels;
-    });
-    api::forEachObject(objects, Kind::NetworkPolicy, {}, [&](const api::Object& object) {
-        byNamespace_[object.meta.ns].push_back(read(object));
-    });
+bool judges(const api::NetworkPolicy& policy, const api::Pod& pod, Policies::Way way) {
+    return policy.hasType(way == Policies::Way::In ? "Ingress" : "Egress") &&
+           policy.podSelector.matches(pod.meta.labels);
 }
 
-Policies::Policy Policies::read(const api::Object& object) {
-    const Json* spec = member(object.rest ? &object.rest->value : nullptr, "spec");
-    Policy policy;
-    policy.name = object.meta.name;
-    policy.pods = api::readSelector(member(spec, "podSelector")).value_or(api::LabelSelector());
-    const Json* types = member(spec, "policyTypes");
-    const auto says = [&](const char* type) {
-        return types && std::find(types->begin(), types->end(), type) != types->end();
-    };
-    const Json* out = member(spec, "egress");
-    // What the API fills in: always Ingress, and Egress when there is a rule for it.
-    if (!types || types->empty() || says("Ingress"))
-        policy.ingress = readRules(member(spec, "ingress"), "from");
-    if (says("Egress") || ((!types || types->empty()) && out && !out->empty()))
-        policy.egress = readRules(out, "to");
-    return policy;
-}
-
-std::vector<Policies::Rule> Policies::readRules(const Json* list, const char* peers) {
-    std::vector<Rule> rules;
-    if (!list || !list->is_array()) return rules;
-    for (const Json& json : *list) {
-        Rule& rule = rules.emplace_back();
-        if (const Json* ports = member(&json, "ports"); ports && ports->is_array())
-            for (const Json& port : *ports) {
-                PortRule& each = rule.ports.emplace_back();
-                each.protocol = protocolOf(port);
-                each.name = textMember(&port, "port");
-                each.first = static_cast<std::int32_t>(numberMember(&port, "port", 0));
-                each.last = static_cast<std::int32_t>(numberMember(&port, "endPort", each.first));
-            }
-        const Json* others = member(&json, peers);
-        if (!others || !others->is_array()) continue;
-        for (const Json& other : *others) {
-            Peer& peer = rule.peers.emplace_back();
-            if (const Json* pods = member(&other, "podSelector"))
-                peer.pods = api::readSelector(pods);
-            if (const Json* namespaces = member(&other, "namespaceSelector"))
-                peer.namespaces = api::readSelector(namespaces);
-            const Json* block = member(&other, "ipBlock");
-            peer.block = network::readIpRange(textMember(block, "cidr"));
-            if (const Json* except = member(block, "except"); except && except->is_array())
-                for (const Json& one : *except)
-                    if (one.is_string())
-                        if (const auto range = network::readIpRange(one.get<std::string>()))
-                            peer.except.push_back(*range);
-        }
-    }
-    return rules;
-}
-
-bool Policies::PortRule::matches(const Port& port, const api::Pod* receiver) const {
-    if (!(protocol == port.protocol)) return false;
-    if (name.empty()) return first == 0 || (first <= port.number && port.number <= last);
+// A port's name is the one that the receiving pod gives it.
+bool covers(const api::NetworkPolicyPort& rule, const Port& port, const api::Pod* receiver) {
+    if (rule.protocol != port.protocol) return false;
+    if (const std::int32_t first = rule.port.intVal; rule.port.strVal.empty())
+        return first == 0 || (first <= port.number && port.number <= rule.endPort.value_or(first));
     if (!receiver) return false;
     for (const api::Container& container : receiver->spec->containers)
         for (const api::ContainerPort& its : container.ports)
-            if (its.name == name && its.containerPort == port.number &&
-                (its.protocol.empty() ? protocol == "TCP" : its.protocol == protocol))
+            if (its.name == rule.port.strVal && its.containerPort == port.number &&
+                (its.protocol.empty() ? rule.protocol == "TCP" : its.protocol == rule.protocol))
                 return true;
     return false;
 }
 
-bool Policies::matches(const Peer& peer, const Party& party, const Text& ownNamespace) const {
-    if (peer.block)
-        return peer.block->contains(party.address) &&
-               std::none_of(peer.except.begin(), peer.except.end(),
-                            [&](const auto& range) { return range.contains(party.address); });
-    if (!party.pod || (!peer.pods && !peer.namespaces)) return false;
-    if (peer.pods && !peer.pods->matches(party.pod->meta.labels)) return false;
-    if (!peer.namespaces) return party.pod->meta.ns == ownNamespace;
-    const auto labels = namespaces_.find(party.pod->meta.ns);
-    return labels != namespaces_.end() && peer.namespaces->matches(labels->second);
+} // namespace
+
+Policies::Policies(const store::Table& objects) {
+    api::forEachObject(objects, api::Kind::Namespace, {}, [&](const api::Object& object) {
+        namespaces_[object.meta.name] = object.meta.labels;
+    });
+    api::forEachObject(objects, api::Kind::NetworkPolicy, {}, [&](const api::Object& object) {
+        byNamespace_[object.meta.ns].emplace_back(&object);
+    });
 }
 
-bool Policies::allows(const Party& self, const Party& other, const Port& port,
-                      const api::Pod* receiver,
-                      std::optional<std::vector<Rule>> Policy::*way) const {
+bool Policies::matches(const api::NetworkPolicyPeer& peer, const Party& party,
+                       const Text& ownNamespace) const {
+    if (peer.cidr.range)
+        return peer.cidr.contains(party.address) &&
+               std::none_of(peer.except.begin(), peer.except.end(),
+                            [&](const api::Cidr& range) { return range.contains(party.address); });
+    if (!party.pod || (!peer.podSelector && !peer.namespaceSelector)) return false;
+    if (peer.podSelector && !peer.podSelector->matches(party.pod->meta.labels)) return false;
+    if (!peer.namespaceSelector) return party.pod->meta.ns == ownNamespace;
+    const auto labels = namespaces_.find(party.pod->meta.ns);
+    return labels != namespaces_.end() && peer.namespaceSelector->matches(labels->second);
+}
+
+bool Policies::allows(const Party& caller, const Party& called, const Port& port, Way way) const {
+    const api::Pod* self = way == Way::In ? called.pod : caller.pod;
+    const Party& other = way == Way::In ? caller : called;
     // Pods on the network of their node are outside of what most network plugins judge.
-    if (!self.pod || self.pod->spec->hostNetwork) return true;
-    const auto found = byNamespace_.find(self.pod->meta.ns);
+    if (!self || self->spec->hostNetwork) return true;
+    const auto found = byNamespace_.find(self->meta.ns);
     if (found == byNamespace_.end()) return true;
+    const auto portFits = [&](const auto& each) { return covers(each, port, called.pod); };
+    const auto peerFits = [&](const auto& peer) { return matches(peer, other, self->meta.ns); };
+    const auto fits = [&](const api::NetworkPolicyRule& rule) {
+        return (rule.ports.empty() ||
+                std::any_of(rule.ports.begin(), rule.ports.end(), portFits)) &&
+               (rule.peers.empty() || std::any_of(rule.peers.begin(), rule.peers.end(), peerFits));
+    };
     bool isolated = false;
-    for (const Policy& policy : found->second) {
-        const auto& rules = policy.*way;
-        if (!rules || !policy.pods.matches(self.pod->meta.labels)) continue;
+    for (const api::ObjectRef& object : found->second) {
+        const api::NetworkPolicy& policy = api::readNetworkPolicy(*object);
+        if (!judges(policy, *self, way)) continue;
         isolated = true;
-        for (const Rule& rule : *rules) {
-            const bool portFits =
-                rule.ports.empty() ||
-                std::any_of(rule.ports.begin(), rule.ports.end(),
-                            [&](const PortRule& r) { return r.matches(port, receiver); });
-            const bool peerFits =
-                rule.peers.empty() ||
-                std::any_of(rule.peers.begin(), rule.peers.end(), [&](const Peer& peer) {
-                    return matches(peer, other, self.pod->meta.ns);
-                });
-            if (portFits && peerFits) return true;
-        }
+        if (way == Way::In ? std::any_of(policy.ingress.begin(), policy.ingress.end(), fits)
+                           : std::any_of(policy.egress.begin(), policy.egress.end(), fits))
+            return true;
     }
     return !isolated;
 }
@@ -130,10 +80,8 @@ std::vector<Text> Policies::judging(const api::Pod& pod, Way way) const {
     std::vector<Text> names;
     const auto found = byNamespace_.find(pod.meta.ns);
     if (found == byNamespace_.end() || pod.spec->hostNetwork) return names;
-    for (const Policy& policy : found->second)
-        if ((way == Way::In ? policy.ingress : policy.egress) &&
-            policy.pods.matches(pod.meta.labels))
-            names.push_back(policy.name);
+    for (const api::ObjectRef& policy : found->second)
+        if (judges(api::readNetworkPolicy(*policy), pod, way)) names.push_back(policy->meta.name);
     return names;
 }
 
@@ -143,11 +91,11 @@ Text Policies::firstJudging(const api::Pod* pod, Way way) const {
 }
 
 bool Policies::mayCall(const Party& caller, const Party& called, const Port& port) const {
-    return allows(caller, called, port, called.pod, &Policy::egress);
+    return allows(caller, called, port, Way::Out);
 }
 
 bool Policies::mayBeCalled(const Party& caller, const Party& called, const Port& port) const {
-    return allows(called, caller, port, called.pod, &Policy::ingress);
+    return allows(caller, called, port, Way::In);
 }
 
 } // namespace maqueta::traffic

@@ -3,10 +3,11 @@
 namespace maqueta::traffic {
 namespace {
 
-// pkg/proxy/topology.go: those that are ready, else those that end and still serve.
+// kube-proxy takes the ready endpoints, or else terminating ones that still serve
+// (pkg/proxy/topology.go).
 class UsableBackends {
 public:
-    // With a node: only those on it.
+    // When a node is given, only its endpoints count.
     UsableBackends(const Service& service, const ServicePort& port, const Text* node)
         : service_(service), node_(node) {
         for (const bool ending : {false, true}) {
@@ -108,8 +109,7 @@ private:
                  backend.port);
     }
 
-    // One end that may get it. What is said of a connection that no end gets is what the first one
-    // says.
+    // Judges one end that may get the packet. When no end gets it, the first one gives the reason.
     void consider(const api::Pod* pod, Ip address, std::int32_t number) {
         const Party caller{client_.pod, client_.address}, called{pod, address};
         const Port port{number, protocol_};
@@ -147,7 +147,7 @@ private:
     const Dataplane& dataplane_;
     const Client& client_;
     const Text protocol_;
-    const Draw* draw_; // nullptr: every end counts
+    const Draw* draw_; // Without a draw every end counts.
     Route route_;
     bool said_ = false;
 };

@@ -1,6 +1,6 @@
 #include "traffic/rules.h"
 
-#include "api/selectors/selector_json.h"
+#include "api/kinds/network/service.h"
 #include "api/walk.h"
 
 #include <algorithm>
@@ -9,97 +9,52 @@ namespace maqueta::traffic {
 namespace {
 
 using api::Kind;
-using api::member;
-using api::numberMember;
-using api::textMember;
-using base::Json;
 
-constexpr std::string_view serviceLabel = "kubernetes.io/service-name";
-
-const Json& contentOf(const api::Object& object) {
-    static const Json nothing = Json::object();
-    return object.rest ? object.rest->value : nothing;
-}
-
-template <class F>
-void forEachOf(const Json* list, F&& f) {
-    if (list && list->is_array())
-        for (const Json& one : *list) f(one);
-}
-
-// An endpoint's condition; what is not said has a meaning of its own.
-bool condition(const Json& endpoint, const char* name, bool otherwise) {
-    const Json* value = member(member(&endpoint, "conditions"), name);
-    return value && value->is_boolean() ? value->get<bool>() : otherwise;
-}
-
-Service readService(const api::Object& object) {
-    const Json* spec = member(&contentOf(object), "spec");
+Service withoutEndpoints(const api::Object& object) {
+    const api::Service& given = api::readService(object);
     Service service;
     service.ns = object.meta.ns;
     service.name = object.meta.name;
-    service.type = textMember(spec, "type");
-    if (service.type.empty()) service.type = "ClusterIP";
+    service.type = given.type;
     if (service.type == "ExternalName") {
-        service.externalName = textMember(spec, "externalName");
+        service.externalName = given.externalName;
         return service;
     }
-    service.address = network::readIp(textMember(spec, "clusterIP"));
-    service.localInside = textMember(spec, "internalTrafficPolicy") == "Local";
-    service.localOutside = textMember(spec, "externalTrafficPolicy") == "Local";
-    service.sticky = textMember(spec, "sessionAffinity") == "ClientIP";
-    forEachOf(member(spec, "ports"), [&](const Json& port) {
-        service.ports.push_back({textMember(&port, "name"),
-                                 protocolOf(port),
-                                 static_cast<std::int32_t>(numberMember(&port, "port", 0)),
-                                 static_cast<std::int32_t>(numberMember(&port, "nodePort", 0)),
-                                 {}});
-    });
-    const Json* balancer = member(member(&contentOf(object), "status"), "loadBalancer");
-    forEachOf(member(balancer, "ingress"), [&](const Json& one) {
-        if (const Ip ip = network::readIp(textMember(&one, "ip")); ip.valid())
+    service.address = network::readIp(given.clusterIP);
+    service.localInside = given.internalTrafficPolicy == "Local";
+    service.localOutside = given.externalTrafficPolicy == "Local";
+    service.sticky = given.sessionAffinity == "ClientIP";
+    for (const api::ServicePort& port : given.ports)
+        service.ports.push_back({port.name, port.protocol, port.port, port.nodePort, {}});
+    for (const api::LoadBalancerIngress& balancer : given.loadBalancerIngress)
+        if (const Ip ip = network::readIp(balancer.ip); ip.valid())
             service.balancerAddresses.push_back(ip);
-    });
     return service;
 }
 
 // Two slices may name one pod, each with other ports of it.
-void addSlice(const Json& slice, Service& service, std::map<Ip, std::uint32_t>& indexes) {
-    forEachOf(member(&slice, "endpoints"), [&](const Json& json) {
-        const Json* addresses = member(&json, "addresses");
-        if (!addresses || !addresses->is_array() || addresses->empty()) return;
-        Endpoint endpoint;
-        endpoint.address = network::readIp((*addresses)[0].is_string()
-                                               ? (*addresses)[0].get_ref<const std::string&>()
-                                               : std::string());
-        if (!endpoint.address.valid()) return;
-        endpoint.node = textMember(&json, "nodeName");
-        endpoint.hostname = textMember(&json, "hostname");
-        const Json* target = member(&json, "targetRef");
-        if (textMember(target, "kind") == "Pod")
-            endpoint.target =
-                textMember(target, "namespace").str() + '/' + textMember(target, "name").str();
-        endpoint.ready = condition(json, "ready", true);
-        endpoint.serving = condition(json, "serving", true);
-        endpoint.terminating = condition(json, "terminating", false);
+void addSlice(const api::EndpointSlice& slice, Service& service,
+              std::map<Ip, std::uint32_t>& indexes) {
+    for (const api::Endpoint& given : slice.endpoints) {
+        const Ip address =
+            given.addresses.empty() ? Ip() : network::readIp(given.addresses.front());
+        if (!address.valid()) continue;
         const auto next = static_cast<std::uint32_t>(service.endpoints.size());
-        const std::uint32_t index = indexes.try_emplace(endpoint.address, next).first->second;
-        if (index == next) service.endpoints.push_back(std::move(endpoint));
-        forEachOf(member(&slice, "ports"), [&](const Json& port) {
+        const std::uint32_t index = indexes.try_emplace(address, next).first->second;
+        const api::ObjectReference& target = given.targetRef;
+        if (index == next)
+            service.endpoints.push_back(
+                {address, given.nodeName,
+                 target.kind == "Pod" ? Text(target.ns + "/" + target.name) : Text(),
+                 given.hostname, given.ready, given.serving, given.terminating});
+        for (const api::EndpointPort& port : slice.ports)
             for (ServicePort& each : service.ports)
-                if (each.name == textMember(&port, "name") && each.protocol == protocolOf(port))
-                    each.backends.push_back(
-                        {index, static_cast<std::int32_t>(numberMember(&port, "port", 0))});
-        });
-    });
+                if (each.name == port.name && each.protocol == port.protocol)
+                    each.backends.push_back({index, port.port});
+    }
 }
 
 } // namespace
-
-Text protocolOf(const Json& port) {
-    const Text protocol = textMember(&port, "protocol");
-    return protocol.empty() ? Text("TCP") : protocol;
-}
 
 const ServicePort* Service::port(std::int32_t number, std::string_view protocol) const {
     for (const ServicePort& each : ports)
@@ -120,12 +75,13 @@ bool Rules::follow(const store::Table& before, const store::Table& now) {
     });
     api::forEachChanged(before, now, Kind::EndpointSlice, [&](const Object* was, const Object* is) {
         for (const Object* slice : {was, is}) {
-            const Text* of = slice ? slice->meta.labels.find(serviceLabel) : nullptr;
+            const Text* of =
+                slice ? slice->meta.labels.find(api::names::labelServiceName) : nullptr;
             if (!of) continue;
             const std::pair key{Name{slice->meta.ns, *of}, slice->meta.name};
             changed.insert(key.first);
-            if (slice == is && is->rest)
-                slices_.set(key, is->rest);
+            if (slice == is)
+                slices_.set(key, api::ObjectRef(is));
             else
                 slices_.erase(key);
         }
@@ -139,11 +95,11 @@ void Rules::readAnew(const Name& name, const store::Table& objects) {
         setListed(name, sim::Cow<Service>(*old), false);
     const store::KeyValue* entry = objects.find(api::keyOf(Kind::Service, name.first, name.second));
     if (!entry) return;
-    Service service = readService(static_cast<const api::Object&>(*entry->value));
+    Service service = withoutEndpoints(static_cast<const api::Object&>(*entry->value));
     std::map<Ip, std::uint32_t> indexes;
     for (auto slice = slices_.lowerBound(std::pair(name, Text()));
          !slice.atEnd() && slice.key().first == name; ++slice)
-        addSlice(slice.value()->value, service, indexes);
+        addSlice(api::readEndpointSlice(*slice.value()), service, indexes);
     setListed(name, sim::Cow<Service>(std::move(service)), true);
 }
 

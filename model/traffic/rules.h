@@ -1,9 +1,8 @@
-// Services with their endpoints, as kube-proxy and the cluster's DNS read them from the API: a
-// Service's ports, and for each the addresses that its EndpointSlices name.
+// Rules joins each Service with its EndpointSlices, as kube-proxy and the cluster's DNS do: each
+// port of a Service gets the addresses that the slices name for it.
 #pragma once
 
-#include "api/meta.h"
-#include "base/json.h"
+#include "api/object.h"
 #include "network/ip_range.h"
 #include "sim/cow.h"
 #include "store/value.h"
@@ -20,16 +19,16 @@ using network::Ip;
 
 struct Endpoint {
     Ip address;
-    Text node;     // empty = not said
-    Text target;   // "shop/db-1"; empty = it names no pod
-    Text hostname; // its name in DNS, when it has one
+    Text node;     // It is empty when the slice names none.
+    Text target;   // It names the pod, as "shop/db-1", or is empty.
+    Text hostname; // DNS knows it by this name, if any.
     bool ready = true;
     bool serving = true;
     bool terminating = false;
 };
 
 struct Backend {
-    std::uint32_t endpoint = 0; // of the Service
+    std::uint32_t endpoint = 0; // It is an index into Service::endpoints.
     std::int32_t port = 0;
 };
 
@@ -45,9 +44,9 @@ struct Service {
     Text ns;
     Text name;
     Text type;  // "ClusterIP", "NodePort", "LoadBalancer", "ExternalName"
-    Ip address; // none: headless, or another name
+    Ip address; // A headless Service and an ExternalName have none.
     std::vector<Ip> balancerAddresses;
-    Text externalName;         // another name for this one
+    Text externalName;         // DNS answers with this name.
     bool localInside = false;  // internalTrafficPolicy: Local
     bool localOutside = false; // externalTrafficPolicy: Local
     bool sticky = false;       // a client stays with its pod
@@ -73,7 +72,7 @@ public:
         for (const auto& [name, service] : services_) f(*service);
     }
     const Service* find(std::string_view ns, std::string_view name) const;
-    // Whose cluster IP it is, or that of its load balancer.
+    // Finds the Service that has this cluster IP, or this address at its load balancer.
     const Service* at(Ip address) const;
     struct NodePort {
         const Service* service = nullptr;
@@ -83,7 +82,7 @@ public:
     bool hasNamespace(std::string_view name) const { return namespaces_.contains(name); }
 
 private:
-    using Name = std::pair<Text, Text>; // with its namespace first
+    using Name = std::pair<Text, Text>; // The namespace comes first.
     struct ByName {
         using Views = std::pair<std::string_view, std::string_view>;
         bool operator()(const Views& a, const Views& b) const { return a < b; }
@@ -92,14 +91,11 @@ private:
     void setListed(const Name& name, const sim::Cow<Service>& service, bool listed);
 
     sim::PersistentMap<Name, sim::Cow<Service>, ByName> services_;
-    sim::PersistentMap<std::pair<Name, Text>, base::JsonRef> slices_; // by Service and own name
+    sim::PersistentMap<std::pair<Name, Text>, api::ObjectRef> slices_; // Keys are Service and name.
     // Where two Services have the same address or port, the first by name gets the traffic.
     sim::PersistentMap<std::pair<Ip, Name>, sim::Cow<Service>> byAddress_;
     sim::PersistentMap<std::pair<std::int32_t, Name>, sim::Cow<Service>> byNodePort_;
     sim::PersistentMap<Text, bool> namespaces_;
 };
-
-// "protocol" of a port, as the API's defaults have it.
-Text protocolOf(const base::Json& port);
 
 } // namespace maqueta::traffic

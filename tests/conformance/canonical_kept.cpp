@@ -43,7 +43,7 @@ Json stateOfMeta(const api::Object& object) {
 }
 
 Json stateOfClaim(const api::Versioned& object) {
-    const api::VolumeClaim claim = api::readClaim(*object.object);
+    const api::PersistentVolumeClaim claim = api::readClaim(*object.object);
     Json s = stateOfMeta(*object.object);
     s["status"] = contentOf(object, "status");
     s["volumeName"] = claim.volumeName.empty() ? Json() : Json(claim.volumeName.str());
@@ -52,12 +52,12 @@ Json stateOfClaim(const api::Versioned& object) {
 }
 
 Json stateOfVolume(const api::Versioned& object) {
-    const api::Volume volume = api::readVolume(*object.object);
+    const api::PersistentVolume volume = api::readVolume(*object.object);
     Json s = stateOfMeta(*object.object);
     s["status"] = contentOf(object, "status");
     s["status"].erase("lastPhaseTransitionTime"); // recorded states have no times
-    s["claimRef"] = volume.claim ? Json(volume.claim->name.str()) : Json();
-    s["reclaim"] = volume.reclaimPolicy.str();
+    s["claimRef"] = volume.claimRef ? Json(volume.claimRef->name.str()) : Json();
+    s["reclaim"] = volume.persistentVolumeReclaimPolicy.str();
     return s;
 }
 

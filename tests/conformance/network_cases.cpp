@@ -55,11 +55,11 @@ public:
         });
         std::vector<api::ObjectRef> slices;
         api::forEachObject(table_, Kind::Service, {}, [&](const api::Object& service) {
-            const auto selector = controllers::serviceSelector(service);
-            if (!selector) return;
+            const api::Service& its = api::readService(service);
+            if (its.selector.empty()) return;
             std::vector<const Pod*> behind;
             for (const Pod* pod : pods)
-                if (pod->meta.ns == service.meta.ns && controllers::isBehind(*selector, *pod))
+                if (pod->meta.ns == service.meta.ns && controllers::isBehind(its, *pod))
                     behind.push_back(pod);
             int number = 0;
             for (const auto& content :

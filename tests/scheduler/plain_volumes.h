@@ -39,7 +39,7 @@ struct PlainVolumes {
 
     std::string missing(const scheduler::PodFacts& facts) const {
         for (const auto& volume : facts.volumes)
-            if (!volume.source && !claims.contains(volume.claim.str())) return volume.claim.str();
+            if (!volume.disk && !claims.contains(volume.claim.str())) return volume.claim.str();
         return {};
     }
     bool mustBeBoundFirst(const scheduler::PodFacts& facts) const {
@@ -97,7 +97,7 @@ private:
     std::vector<PlainClaim> claimsOf(const scheduler::PodFacts& facts) const {
         std::vector<PlainClaim> all;
         for (const auto& volume : facts.volumes)
-            if (!volume.source) all.push_back(claims.at(volume.claim.str()));
+            if (!volume.disk) all.push_back(claims.at(volume.claim.str()));
         return all;
     }
     const PlainVolume& find(const std::string& name) const {
@@ -114,11 +114,11 @@ private:
 inline bool shareDisk(const scheduler::PodFacts& a, const scheduler::PodFacts& b) {
     for (const auto& mine : a.volumes)
         for (const auto& theirs : b.volumes) {
-            if (!mine.source || !theirs.source) continue;
-            const auto& one = mine.source->value["gcePersistentDisk"];
-            const auto& other = theirs.source->value["gcePersistentDisk"];
-            const bool read = one.value("readOnly", false) && other.value("readOnly", false);
-            if (one["pdName"] == other["pdName"] && !read) return true;
+            if (!mine.disk || !theirs.disk) continue;
+            const auto& one = mine.disk->gcePersistentDisk;
+            const auto& other = theirs.disk->gcePersistentDisk;
+            const bool read = one.readOnly && other.readOnly;
+            if (one.id == other.id && !read) return true;
         }
     return false;
 }

@@ -1,6 +1,5 @@
 // Workloads with many pods, or with the largest numbers that the API takes. They cost what their
 // pods cost, and behave as small ones do.
-#include "api/selectors/selector_json.h"
 #include "api/walk.h"
 #include "stories/story.h"
 #include "test_program.h"

@@ -125,7 +125,8 @@ QStringList attachedTo(const Story& story) {
     QStringList nodes;
     api::forEach(story.world().storeRoot().table, api::Kind::VolumeAttachment, {},
                  [&](const api::Versioned& each) {
-                     nodes << QString::fromStdString(api::readAttachment(*each.object).node.str());
+                     nodes << QString::fromStdString(
+                         api::readAttachment(*each.object).nodeName.str());
                  });
     return nodes;
 }

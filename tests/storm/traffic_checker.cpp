@@ -1,6 +1,6 @@
 #include "storm/traffic_checker.h"
 
-#include "api/selectors/selector_json.h"
+#include "api/codec/typed.h"
 #include "api/walk.h"
 
 #include <algorithm>
@@ -20,18 +20,16 @@ struct Wall {
     std::string letsIn; // empty = nobody
 };
 
-std::string appOf(const Json* selector) {
-    return api::textMember(api::member(selector, "matchLabels"), "app").str();
+std::string appOf(const Json& tree, const std::string& selector) {
+    return api::codec::textAt(api::codec::follow(tree, selector + ".matchLabels"), "app").str();
 }
 
 std::vector<Wall> wallsOf(const maqueta::store::Root& root) {
     std::vector<Wall> walls;
     api::forEachObject(root.table, api::Kind::NetworkPolicy, {}, [&](const api::Object& object) {
-        const Json* spec = api::member(&object.rest->value, "spec");
-        Wall wall{appOf(api::member(spec, "podSelector")), {}};
-        const Json* rules = api::member(spec, "ingress");
-        if (rules && !rules->empty())
-            wall.letsIn = appOf(api::member(&(*rules)[0]["from"][0], "podSelector"));
+        Wall wall{appOf(object.rest->value, "spec.podSelector"), {}};
+        const Json& rules = api::codec::follow(object.rest->value, "spec.ingress");
+        if (!rules.empty()) wall.letsIn = appOf(rules[0]["from"][0], "podSelector");
         walls.push_back(std::move(wall));
     });
     return walls;

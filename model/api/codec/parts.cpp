@@ -2,7 +2,14 @@
 
 #include "api/codec/typed.h"
 
+#include <algorithm>
+
 namespace maqueta::api::codec {
+
+const Json& valueOf(const base::JsonRef& shared) {
+    static const Json nothing;
+    return shared ? shared->value : nothing;
+}
 
 const Json& at(const Json& tree, const char* field) {
     static const Json nothing;
@@ -52,6 +59,14 @@ LabelSelector selectorAt(const Json& tree, const char* field) {
     LabelSelector selector;
     readStruct(at(tree, field), selector);
     return selector;
+}
+
+bool hasKnownOperators(const Json& requirements) {
+    return std::all_of(requirements.begin(), requirements.end(), [](const Json& requirement) {
+        SelectorOperator op = SelectorOperator::In;
+        read(at(requirement, "operator"), op);
+        return toJson(op) == at(requirement, "operator");
+    });
 }
 
 Json toJson(const LabelSelector& selector) {

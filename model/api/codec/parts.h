@@ -1,4 +1,5 @@
-// Fields of a tree that schema::read() has checked, and the way from a body to an object.
+// These functions read fields of arbitrary JSON, and turn a request's body into an object. Code
+// that acts on a kind does not use them: it asks the kind's reader in api/kinds/.
 #pragma once
 
 #include "api/codec/codec.h"
@@ -10,7 +11,10 @@ namespace maqueta::api::codec {
 
 using base::Json;
 
-// Fields of a checked tree; an absent one gives the default.
+// Returns the shared tree, or null when it is absent.
+const Json& valueOf(const base::JsonRef& shared);
+
+// A field that is absent, or has another type, gives the default.
 const Json& at(const Json& tree, const char* field); // null when absent
 Text textAt(const Json& tree, const char* field);
 std::int64_t numberAt(const Json& tree, const char* field, std::int64_t absent = 0);
@@ -20,6 +24,9 @@ std::optional<sim::Time> timeAt(const Json& tree, const char* field);
 std::vector<Text> textsAt(const Json& tree, const char* field);
 StringMap stringMapAt(const Json& tree, const char* field);
 LabelSelector selectorAt(const Json& tree, const char* field);
+// A Requirement cannot hold an operator that does not exist. Where nothing has refused such a one,
+// this tells whether a list of requirements has only known ones.
+bool hasKnownOperators(const Json& requirements);
 
 Json toJson(const LabelSelector& selector);
 // Empty when nothing is left.

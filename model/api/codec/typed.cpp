@@ -58,6 +58,12 @@ void readInto(const Json& json, sim::Time& out) {
     if (time) out = *time;
 }
 
+void readInto(const Json& json, base::Quantity& out) {
+    if (!json.is_string()) return;
+    if (const auto amount = base::Quantity::parse(json.get_ref<const std::string&>()))
+        out = *amount;
+}
+
 void readInto(const Json& json, StringMap& out) {
     if (!json.is_object()) return;
     for (const auto& [name, value] : json.items())

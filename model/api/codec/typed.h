@@ -8,6 +8,7 @@
 #include "api/schema/times.h"
 #include "api/schema/tree.h"
 
+#include <cassert>
 #include <map>
 #include <optional>
 #include <vector>
@@ -155,6 +156,7 @@ inline void readInto(const Json& json, bool& out) {
     out = json.is_boolean() && json.get<bool>();
 }
 void readInto(const Json& json, sim::Time& out);
+void readInto(const Json& json, base::Quantity& out);
 void readInto(const Json& json, StringMap& out);
 void readInto(const Json& json, ResourceList& out);
 void readInto(const Json& json, std::map<Text, sim::Time>& out);
@@ -249,14 +251,42 @@ void readStruct(const Json& tree, T& out) {
     TreeReader in(tree);
     fields(in, out);
     readMore(tree, out);
-    if (in.rests().empty()) return;
-    Json known = structToJson(out);
-    adjustKnown(out, tree, known);
-    for (const auto& [path, rest] : in.rests()) {
-        const Json& whole = *path ? follow(tree, path) : tree;
-        const Json& typed = *path ? follow(known, path) : known;
-        *rest = restOf(whole, typed.is_null() ? Json::object() : typed);
+    // Only a struct that keeps a rest has to be writable, too.
+    if constexpr (requires { out.rest; }) {
+        if (in.rests().empty()) return;
+        Json known = structToJson(out);
+        adjustKnown(out, tree, known);
+        for (const auto& [path, rest] : in.rests()) {
+            const Json& whole = *path ? follow(tree, path) : tree;
+            const Json& typed = *path ? follow(known, path) : known;
+            *rest = restOf(whole, typed.is_null() ? Json::object() : typed);
+        }
+    } else {
+        assert(in.rests().empty());
     }
+}
+
+// Reads a shared tree as a T the first time, and later returns the same struct. The reference is
+// valid as long as the tree lives. An absent tree gives a T with its defaults.
+template <class T>
+const T& readCached(const base::JsonRef& tree) {
+    struct Entry final : base::JsonBox::Cached {
+        T value;
+    };
+    static const char type = 0; // Its address tells a T from other structs.
+    if (!tree) {
+        thread_local const T defaults{};
+        return defaults;
+    }
+    for (const base::JsonBox::Cached* each = tree->cached.get(); each; each = each->next.get())
+        if (each->type == &type) return static_cast<const Entry*>(each)->value;
+    auto entry = std::make_unique<Entry>();
+    T& value = entry->value;
+    readStruct(tree->value, value);
+    entry->type = &type;
+    entry->next = std::move(tree->cached);
+    tree->cached = std::move(entry);
+    return value;
 }
 
 } // namespace maqueta::api::codec

@@ -1,35 +1,30 @@
 #include "api/kinds/attachments.h"
 
+#include "api/codec/typed.h"
 #include "api/kinds/volumes.h"
-#include "api/selectors/selector_json.h"
 #include "base/hash.h"
 
 #include <cinttypes>
 #include <cstdio>
 
 namespace maqueta::api {
-namespace {
-
-const base::Json* sectionOf(const Object* object, const char* name) {
-    return object && object->rest ? member(&object->rest->value, name) : nullptr;
-}
-
-} // namespace
 
 Text attacherOf(const Object& volume, const ObjectLookup& find) {
-    Text driver = textMember(member(sectionOf(&volume, "spec"), "csi"), "driver");
-    if (driver.empty()) return {};
-    const base::Json* required =
-        member(sectionOf(find(Kind::CSIDriver, {}, driver), "spec"), "attachRequired");
-    return required && *required == false ? Text() : driver;
+    const std::optional<CsiVolumeSource> csi = readVolume(volume).csi;
+    if (!csi || csi->driver.empty()) return {};
+    const Object* driver = find(Kind::CSIDriver, {}, csi->driver);
+    return !driver || codec::readCached<CsiDriver>(driver->rest).attachRequired ? csi->driver
+                                                                                : Text();
+}
+
+const CsiNode& readCsiNode(const Object& csiNode) {
+    return codec::readCached<CsiNode>(csiNode.rest);
 }
 
 VolumeAttachment readAttachment(const Object& attachment) {
-    const base::Json* spec = sectionOf(&attachment, "spec");
-    const base::Json* attached = member(sectionOf(&attachment, "status"), "attached");
-    return {.volume = textMember(member(spec, "source"), "persistentVolumeName"),
-            .node = textMember(spec, "nodeName"),
-            .attached = attached && *attached == true && !attachment.meta.terminating()};
+    VolumeAttachment result = codec::readCached<VolumeAttachment>(attachment.rest);
+    if (attachment.meta.terminating()) result.attached = false;
+    return result;
 }
 
 Text attachmentName(std::string_view volume, std::string_view node) {

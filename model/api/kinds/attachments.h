@@ -1,5 +1,6 @@
-// Which volumes must be attached to a node before a pod there can mount them, and whether they are
-// (pkg/volume/csi/csi_attacher.go). The controller, the kubelet and the picture all decide by this.
+// These structs hold the fields of VolumeAttachments, CSIDrivers and CSINodes that something acts
+// on. The controller, the kubelet and the picture all decide here which volumes must be attached to
+// a node before a pod there can mount them, and whether they are (pkg/volume/csi/csi_attacher.go).
 #pragma once
 
 #include "api/object.h"
@@ -15,10 +16,43 @@ using ObjectLookup = std::function<const Object*(Kind kind, const Text& ns, cons
 // of a node or a share, or its CSIDriver says `attachRequired: false`.
 Text attacherOf(const Object& volume, const ObjectLookup& find);
 
-struct VolumeAttachment {
-    Text volume, node;
-    bool attached = false; // and not being detached
+struct CsiDriver {
+    bool attachRequired = true;
 };
+template <class A>
+void fields(A& a, CsiDriver& d) {
+    a("spec.attachRequired", d.attachRequired);
+}
+
+struct CsiNodeDriver {
+    Text name;
+    std::optional<std::int64_t> allocatableCount;
+};
+template <class A>
+void fields(A& a, CsiNodeDriver& d) {
+    a("name", d.name);
+    a("allocatable.count", d.allocatableCount);
+}
+
+struct CsiNode {
+    std::vector<CsiNodeDriver> drivers;
+};
+template <class A>
+void fields(A& a, CsiNode& n) {
+    a("spec.drivers", n.drivers);
+}
+const CsiNode& readCsiNode(const Object& csiNode);
+
+struct VolumeAttachment {
+    Text persistentVolumeName, nodeName;
+    bool attached = false; // The reader makes it false while the volume is being detached.
+};
+template <class A>
+void fields(A& a, VolumeAttachment& v) {
+    a("spec.source.persistentVolumeName", v.persistentVolumeName);
+    a("spec.nodeName", v.nodeName);
+    a("status.attached", v.attached);
+}
 VolumeAttachment readAttachment(const Object& attachment);
 // "csi-" and 64 digits.
 Text attachmentName(std::string_view volume, std::string_view node);

@@ -1,5 +1,7 @@
 #include "api/kinds/pod.h"
 
+#include "api/codec/typed.h"
+#include "api/kinds/pod_rest.h"
 #include "api/names.h"
 
 #include <algorithm>
@@ -74,6 +76,30 @@ Text workloadName(const Pod& pod) {
             name.size() > tail.size() && name.ends_with(tail))
             return Text(name.substr(0, name.size() - tail.size()));
     return owner->name;
+}
+
+bool read(const base::Json& json, IntOrString& out) {
+    codec::readInto(json, out.intVal);
+    codec::readInto(json, out.strVal);
+    return true;
+}
+
+const Probe& readProbe(const base::JsonRef& probe) {
+    return codec::readCached<Probe>(probe);
+}
+
+const ContainerRest& readRest(const Container& container) {
+    return codec::readCached<ContainerRest>(container.rest);
+}
+
+std::optional<Text> Volume::claimIn(const Pod& pod) const {
+    if (persistentVolumeClaim) return persistentVolumeClaim->claimName;
+    if (ephemeral) return pod.meta.name + "-" + name;
+    return std::nullopt;
+}
+
+const PodSpecRest& readRest(const PodSpec& spec) {
+    return codec::readCached<PodSpecRest>(spec.rest);
 }
 
 } // namespace maqueta::api

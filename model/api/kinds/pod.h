@@ -28,8 +28,7 @@ struct Container {
     ResourceList requests;
     ResourceList limits;
     std::vector<ContainerPort> ports;
-    // Probes stay as JSON: their presence, delay, period and thresholds matter here, not what they
-    // call.
+    // Probes are stored as JSON; pod_rest.h reads them, and `rest`.
     base::JsonRef livenessProbe, readinessProbe, startupProbe;
     base::JsonRef rest;
 };
@@ -54,7 +53,7 @@ struct PreferredNodeTerm {
     friend bool operator==(const PreferredNodeTerm&, const PreferredNodeTerm&) = default;
 };
 // The part of spec.affinity that chooses nodes; the terms over other pods stay in `rest` of the
-// spec under "affinity" until the scheduler reads them.
+// spec under "affinity" (pod_rest.h).
 struct NodeAffinity {
     std::optional<std::vector<NodeSelectorTerm>> required;
     std::vector<PreferredNodeTerm> preferred;

@@ -1,15 +1,11 @@
-// What is read from PersistentVolumeClaims, PersistentVolumes and StorageClasses
-// (staging/src/k8s.io/api/{core,storage}/v1/types.go), and how a claim and a volume fit one another
-// (staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go).
-//
-// The objects are kept as JSON; these are plain copies of the fields that decide something, made
-// when somebody asks. Both the scheduler and the volume controller decide by them.
+// These structs hold the fields of PersistentVolumeClaims, PersistentVolumes and StorageClasses
+// that something acts on (staging/src/k8s.io/api/{core,storage}/v1/types.go). The objects are
+// stored as JSON. The scheduler and the volume controller both decide here how a claim and a volume
+// fit (staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go).
 #pragma once
 
 #include "api/kinds/node.h"
-#include "api/kinds/pod.h"
-#include "api/object.h"
-#include "api/selectors/selector.h"
+#include "api/kinds/pod_rest.h"
 #include "base/quantity.h"
 
 #include <optional>
@@ -32,24 +28,36 @@ inline constexpr std::string_view claimProtection = "kubernetes.io/pvc-protectio
 inline constexpr std::string_view volumeProtection = "kubernetes.io/pv-protection";
 } // namespace names
 
-struct VolumeClaim {
-    Text ns, name, uid;
-    Text className;        // of the annotation or of the spec; empty = none
-    bool hasClass = false; // it names one, be it the empty one: then it gets no other
+struct PersistentVolumeClaim {
+    std::optional<Text> storageClassName;
     Text volumeName;
     std::vector<Text> accessModes;
-    base::Quantity request; // of storage
-    Text volumeMode;        // "Filesystem" or "Block"
+    base::Quantity request;
+    Text volumeMode = "Filesystem";
     std::optional<LabelSelector> selector;
-    Text phase;        // "Pending", "Bound", "Lost"
-    Text selectedNode; // where the scheduler wants the volume; empty = it did not say
+    Text phase;
+    // The reader takes the following from the metadata.
+    Text ns, name, uid;
+    Text className;        // An old annotation goes before `storageClassName`.
+    bool hasClass = false; // It names a class, be it the empty one, and so gets no other.
+    Text selectedNode;     // The scheduler wants the volume there.
     bool bindCompleted = false;
     bool terminating = false;
 
     bool fullyBound() const { return !volumeName.empty() && bindCompleted; }
     bool hasMode(std::string_view mode) const;
 };
-VolumeClaim readClaim(const Object& claim);
+template <class A>
+void fields(A& a, PersistentVolumeClaim& c) {
+    a("spec.storageClassName", c.storageClassName);
+    a("spec.volumeName", c.volumeName);
+    a("spec.accessModes", c.accessModes);
+    a("spec.resources.requests.storage", c.request);
+    a("spec.volumeMode", c.volumeMode);
+    a("spec.selector", c.selector);
+    a("status.phase", c.phase);
+}
+PersistentVolumeClaim readClaim(const Object& claim);
 // The claims that a pod mounts, of generic ephemeral volumes too.
 std::vector<Text> claimsOf(const Pod& pod);
 bool mountsClaim(const Pod& pod, std::string_view claim);
@@ -57,41 +65,103 @@ bool mountsClaim(const Pod& pod, std::string_view claim);
 struct ClaimReference {
     Text ns, name, uid;
 };
-// The claim that a volume is bound to or kept for.
-std::optional<ClaimReference> claimOfVolume(const Object& volume);
-struct Volume {
-    Text name, uid;
-    Text className;
-    StringMap labels;
+template <class A>
+void fields(A& a, ClaimReference& r) {
+    a("namespace", r.ns);
+    a("name", r.name);
+    a("uid", r.uid);
+}
+
+struct CsiVolumeSource {
+    Text driver, volumeHandle;
+};
+template <class A>
+void fields(A& a, CsiVolumeSource& c) {
+    a("driver", c.driver);
+    a("volumeHandle", c.volumeHandle);
+}
+
+struct PersistentVolumeSpec {
+    Text storageClassName;
     std::vector<Text> accessModes;
     base::Quantity capacity;
-    Text volumeMode;
-    Text reclaimPolicy;
-    std::optional<ClaimReference> claim;
-    std::optional<std::vector<NodeSelectorTerm>> nodes; // required node affinity
-    Text phase; // "Available", "Bound", "Released", "Failed", "Pending"
+    Text volumeMode = "Filesystem";
+    Text persistentVolumeReclaimPolicy;
+    std::optional<ClaimReference> claimRef; // The volume is bound to this claim, or kept for it.
+    std::optional<std::vector<NodeSelectorTerm>> nodeAffinity;
+    std::optional<CsiVolumeSource> csi;
+    DiskSource disk;
+};
+template <class A>
+void fields(A& a, PersistentVolumeSpec& s) {
+    a("storageClassName", s.storageClassName);
+    a("accessModes", s.accessModes);
+    a("capacity.storage", s.capacity);
+    a("volumeMode", s.volumeMode);
+    a("persistentVolumeReclaimPolicy", s.persistentVolumeReclaimPolicy);
+    a("claimRef", s.claimRef);
+    a("nodeAffinity.required.nodeSelectorTerms", s.nodeAffinity);
+    a("csi", s.csi);
+    fields(a, s.disk);
+}
+
+struct PersistentVolume : PersistentVolumeSpec {
+    Text phase;
+    // The reader takes the following from the metadata.
+    Text name;
+    Text className; // An old annotation goes before `storageClassName`.
+    StringMap labels;
     bool terminating = false;
 
     // Whether it is bound to this claim already, by a person or by the controller.
-    bool belongsTo(const VolumeClaim& claim) const;
+    bool belongsTo(const PersistentVolumeClaim& claim) const;
     bool reachableFrom(const Node& node) const;
 };
-Volume readVolume(const Object& volume);
+template <class A>
+void fields(A& a, PersistentVolume& v) {
+    a("spec", static_cast<PersistentVolumeSpec&>(v));
+    a("status.phase", v.phase);
+}
+PersistentVolume readVolume(const Object& volume);
+// This is `claimRef` without a copy of the rest, for those who look at every volume.
+const std::optional<ClaimReference>& claimOfVolume(const Object& volume);
 
-struct TopologyTerm {
-    std::vector<Requirement> labels;
+struct TopologySelectorLabelRequirement {
+    Text key;
+    std::vector<Text> values;
 };
+template <class A>
+void fields(A& a, TopologySelectorLabelRequirement& r) {
+    a("key", r.key);
+    a("values", r.values);
+}
+
+struct TopologySelectorTerm {
+    std::vector<TopologySelectorLabelRequirement> matchLabelExpressions;
+};
+template <class A>
+void fields(A& a, TopologySelectorTerm& t) {
+    a("matchLabelExpressions", t.matchLabelExpressions);
+}
+
 struct StorageClass {
     Text provisioner;
-    Text bindingMode; // empty when it is not set
+    Text volumeBindingMode;
     Text reclaimPolicy;
-    std::vector<TopologyTerm> allowedTopologies;
+    std::vector<TopologySelectorTerm> allowedTopologies;
 
-    bool waitsForConsumer() const { return bindingMode == "WaitForFirstConsumer"; }
+    bool waitsForConsumer() const { return volumeBindingMode == "WaitForFirstConsumer"; }
     bool provisions() const { return !provisioner.empty() && provisioner != names::noProvisioner; }
     bool allows(const Node& node) const;
 };
-StorageClass readStorageClass(const Object& storageClass);
+template <class A>
+void fields(A& a, StorageClass& c) {
+    a("provisioner", c.provisioner);
+    a("volumeBindingMode", c.volumeBindingMode);
+    a("reclaimPolicy", c.reclaimPolicy);
+    a("allowedTopologies", c.allowedTopologies);
+}
+const StorageClass& readStorageClass(const Object& storageClass);
 // The class that claims get which name none: of those that are marked as default the newest, of
 // equally old ones the first by name (pkg/volume/util/storageclass.go). The better one of `best`,
 // which may be nullptr, and the candidate.
@@ -100,7 +170,8 @@ const Object* betterDefault(const Object* best, const Object& candidate);
 // FindMatchingVolume: the volume that is bound to the claim, or the smallest that would do; its
 // index in `volumes`. `node`: the scheduler's path, where the volume must be reachable from it.
 // Without one, a claim that waits for its first consumer takes only what is bound to it.
-std::optional<std::size_t> findMatchingVolume(const VolumeClaim& claim,
-                                              std::span<const Volume> volumes, const Node* node,
-                                              std::span<const Text> taken, bool delayed);
+std::optional<std::size_t> findMatchingVolume(const PersistentVolumeClaim& claim,
+                                              std::span<const PersistentVolume> volumes,
+                                              const Node* node, std::span<const Text> taken,
+                                              bool delayed);
 } // namespace maqueta::api

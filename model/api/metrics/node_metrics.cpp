@@ -1,7 +1,7 @@
 #include "api/metrics/node_metrics.h"
 
+#include "api/codec/parts.h"
 #include "api/kinds/kept.h"
-#include "api/selectors/selector_json.h"
 #include "base/quantity.h"
 
 namespace maqueta::api {
@@ -11,8 +11,8 @@ constexpr std::string_view nodeMetricsKind = "NodeMetrics";
 // metrics-server's resolution of cpu: over how long it is averaged.
 constexpr const char* metricsWindow = "15s";
 
-std::optional<base::Quantity> amountIn(const base::Json* usage, const char* name) {
-    const auto amount = base::Quantity::parse(textMember(usage, name));
+std::optional<base::Quantity> amountIn(const base::Json& usage, const char* name) {
+    const auto amount = base::Quantity::parse(codec::textAt(usage, name));
     return amount ? std::optional(*amount) : std::nullopt;
 }
 
@@ -52,13 +52,13 @@ std::optional<NodeUsage> nodeUsageIn(const Object& object) {
     const auto& kept = objectAs<Kept>(object);
     if (kept.kindName != nodeMetricsKind || !kept.apiVersion.view().starts_with("metrics.k8s.io/"))
         return std::nullopt;
-    const base::Json* usage = member(&object.rest->value, "usage");
+    const base::Json& usage = codec::at(object.rest->value, "usage");
     const auto cpu = amountIn(usage, "cpu");
     const auto memory = amountIn(usage, "memory");
     if (!cpu || cpu->sign() < 0) return std::nullopt;
     NodeUsage found{object.meta.name, cpu->milliValue(), memory ? memory->value() : 0,
                     sim::Time::never()}; // nothing is newer than what does not say its time
-    sim::parseRfc3339(textMember(&object.rest->value, "timestamp").str(), found.at);
+    sim::parseRfc3339(codec::textAt(object.rest->value, "timestamp").str(), found.at);
     return found;
 }
 

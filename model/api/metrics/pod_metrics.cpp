@@ -1,8 +1,8 @@
 #include "api/metrics/pod_metrics.h"
 
+#include "api/codec/parts.h"
 #include "api/kinds/kept.h"
 #include "api/metrics/node_metrics.h"
-#include "api/selectors/selector_json.h"
 #include "base/quantity.h"
 
 namespace maqueta::api {
@@ -10,8 +10,8 @@ namespace {
 
 constexpr std::string_view podMetricsKind = "PodMetrics";
 
-std::int64_t amountOf(const base::Json* usage, const char* name, bool milli) {
-    const auto amount = base::Quantity::parse(textMember(usage, name));
+std::int64_t amountOf(const base::Json& usage, const char* name, bool milli) {
+    const auto amount = base::Quantity::parse(codec::textAt(usage, name));
     if (!amount) return 0;
     return milli ? amount->milliValue() : amount->value();
 }
@@ -60,13 +60,15 @@ std::optional<PodUsage> podUsageIn(const Object& object) {
         return std::nullopt;
     const base::Json& content = object.rest->value;
     PodUsage usage{object.meta.ns, object.meta.name, {}, {}, {}};
-    if (!sim::parseRfc3339(textMember(&content, "timestamp").str(), usage.at)) return std::nullopt;
-    usage.window = sim::seconds(std::atoll(textMember(&content, "window").str().c_str()));
-    const base::Json* containers = member(&content, "containers");
-    if (!containers || !containers->is_array()) return std::nullopt;
-    for (const base::Json& container : *containers) {
-        const base::Json* amounts = member(&container, "usage");
-        usage.containers.push_back({textMember(&container, "name"), amountOf(amounts, "cpu", true),
+    if (!sim::parseRfc3339(codec::textAt(content, "timestamp").str(), usage.at))
+        return std::nullopt;
+    usage.window = sim::seconds(std::atoll(codec::textAt(content, "window").str().c_str()));
+    const base::Json& containers = codec::at(content, "containers");
+    if (!containers.is_array()) return std::nullopt;
+    for (const base::Json& container : containers) {
+        const base::Json& amounts = codec::at(container, "usage");
+        usage.containers.push_back({codec::textAt(container, "name"),
+                                    amountOf(amounts, "cpu", true),
                                     amountOf(amounts, "memory", false)});
     }
     return usage;

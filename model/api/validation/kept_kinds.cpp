@@ -3,7 +3,6 @@
 #include "api/codec/parts.h"
 #include "api/names.h"
 #include "api/schedule.h"
-#include "api/selectors/selector_json.h"
 #include "api/validation/custom_schema.h"
 #include "api/validation/kept_checks.h"
 #include "api/validation/kind_checks.h"
@@ -40,11 +39,19 @@ void checkSteadyTemplate(Checks& checks, const Json& spec, std::string_view kind
                          "activeDeadlineSeconds in " + std::string(kind) + " is not Supported");
 }
 
+// Returns nothing when the spec has no selector, or one with an operator that does not exist.
+std::optional<LabelSelector> validSelectorOf(const Json& spec) {
+    const Json& tree = at(spec, "selector");
+    if (!tree.is_object() || !codec::hasKnownOperators(at(tree, "matchExpressions")))
+        return std::nullopt;
+    return codec::selectorAt(spec, "selector");
+}
+
 // A workload whose pods run until they are deleted; `kind` as error texts have it: "statefulset".
 void checkSteady(Checks& checks, const Json& spec, std::string_view kind, std::string_view name) {
     const Path path("spec.selector");
     const Json& tree = at(spec, "selector");
-    const StringMap labels = readLabels(&at(at(at(spec, "template"), "metadata"), "labels"));
+    const StringMap labels = codec::stringMapAt(at(at(spec, "template"), "metadata"), "labels");
     if (tree.is_null()) {
         // A DaemonSet without one is told that it does not match.
         if (kind == "daemonset")
@@ -54,7 +61,7 @@ void checkSteady(Checks& checks, const Json& spec, std::string_view kind, std::s
             checks.required(path);
     } else {
         checkLabelSelector(checks, path, tree);
-        const auto selector = readSelector(&tree);
+        const auto selector = validSelectorOf(spec);
         if (selector && selector->empty())
             checks.invalid(path, goSelector(tree),
                            "empty selector is invalid for " + std::string(kind));
@@ -118,8 +125,8 @@ void checkDaemonStrategy(Checks& checks, const Json& strategy) {
 }
 
 void checkReplicationController(Checks& checks, const Json& spec) {
-    const StringMap selector = readLabels(&at(spec, "selector"));
-    const StringMap labels = readLabels(&at(at(at(spec, "template"), "metadata"), "labels"));
+    const StringMap selector = codec::stringMapAt(spec, "selector");
+    const StringMap labels = codec::stringMapAt(at(at(spec, "template"), "metadata"), "labels");
     if (selector.empty()) checks.required("spec.selector");
     if (at(spec, "template").is_null()) return checks.required("spec.template");
     LabelSelector wanted;
@@ -166,7 +173,7 @@ void checkJob(Checks& checks, const Path& path, const Json& spec) {
 // Unless it says that it has a selector of its own, a Job knows its pods by its uid.
 void checkJobSelector(Checks& checks, const Object& job, const Json& spec) {
     const Json& tree = at(spec, "selector");
-    const auto selector = readSelector(&tree);
+    const auto selector = validSelectorOf(spec);
     const StringMap expected{{"batch.kubernetes.io/controller-uid", job.meta.uid}};
     if (at(spec, "manualSelector") != true && selector && !selector->matches(expected))
         checks.invalid("spec.selector", goSelector(tree), "`selector` not auto-generated");
@@ -174,8 +181,8 @@ void checkJobSelector(Checks& checks, const Object& job, const Json& spec) {
 
 void checkWholeJob(Checks& checks, const Json& spec) {
     checkJob(checks, "spec", spec);
-    const auto selector = readSelector(&at(spec, "selector"));
-    const StringMap labels = readLabels(&at(at(at(spec, "template"), "metadata"), "labels"));
+    const auto selector = validSelectorOf(spec);
+    const StringMap labels = codec::stringMapAt(at(at(spec, "template"), "metadata"), "labels");
     if (selector && !selector->matches(labels))
         checks.invalid("spec.template.metadata.labels", goMap(labels),
                        "`selector` does not match template `labels`");
@@ -322,11 +329,6 @@ void checkQuota(Checks& checks, const Json& spec) {
     }
 }
 
-const Json& specOfKept(const Object& object) {
-    static const Json nothing;
-    return object.rest ? at(object.rest->value, "spec") : nothing;
-}
-
 // The fields of a StatefulSet that may not change (ValidateStatefulSetUpdate).
 bool keepsIdentity(Json before, Json now) {
     for (const char* free :
@@ -342,7 +344,7 @@ bool keepsIdentity(Json before, Json now) {
 
 void check(Checks& checks, const Kept& object, const Json* tree) {
     if (!tree) return;
-    const Json& spec = specOfKept(object);
+    const Json& spec = at(codec::valueOf(object.rest), "spec");
     switch (object.kind) {
     case Kind::ConfigMap: return checkConfigMap(checks, *tree);
     case Kind::Secret: return checkSecret(checks, *tree);
@@ -373,8 +375,9 @@ void check(Checks& checks, const Kept& object, const Json* tree) {
 
 void checkUpdate(Checks& checks, const Kept& before, const Kept& now, const Json* treeBefore,
                  const Json* tree) {
-    const Json& old = treeBefore ? at(*treeBefore, "spec") : specOfKept(before);
-    const Json& spec = specOfKept(now);
+    const Json& old =
+        treeBefore ? at(*treeBefore, "spec") : at(codec::valueOf(before.rest), "spec");
+    const Json& spec = at(codec::valueOf(now.rest), "spec");
     if (tree && now.kind == Kind::StatefulSet && old.is_object() && !keepsIdentity(old, spec))
         checks.forbidden("spec", "updates to statefulset spec for fields other than 'replicas', "
                                  "'ordinals', 'template', 'updateStrategy', "

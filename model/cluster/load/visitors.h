@@ -1,5 +1,5 @@
-// People outside who ask the cluster's programs for something, and what becomes of it. Plain data
-// of a World; Visits (visits.h) makes them come.
+// Visitors are people outside who send requests to the cluster's programs. These structs are plain
+// data of a World; Visits (visits.h) makes them come.
 //
 // Visits are simulated one by one, up to mostPerSecond in all. Above that each stands for several.
 #pragma once
@@ -23,14 +23,14 @@
 namespace maqueta::cluster {
 
 inline constexpr std::int64_t mostVisitsPerSecond = 50;
-// The annotation of a pod that says whom it asks before it answers: "db:5432, cart".
+// This annotation of a pod says whom it asks before it answers: "db:5432, cart".
 inline constexpr std::string_view callsNote = "maqueta.dev/calls";
 
-// How long visits took: counts in steps of an eighth, so that a value is right to 12 %.
+// The histogram counts latencies in steps of an eighth, so that a value is right to 12 %.
 class Latencies {
 public:
     void add(sim::Duration took, std::int64_t times);
-    // What `percent` of them did not exceed; nothing when there was none.
+    // Returns that percentile, or nothing when there was no visit.
     std::optional<sim::Duration> percentile(int percent) const;
 
 private:
@@ -39,7 +39,7 @@ private:
     std::int64_t all_ = 0;
 };
 
-// Why a visit got no answer.
+// This says why a visit got no answer.
 enum class VisitEnd : std::uint8_t { Answered, TimedOut, Refused };
 
 struct VisitCounts {
@@ -54,11 +54,11 @@ struct VisitorGroup {
     std::uint16_t life = 0; // its rate was changed so often: older arrivals are void
     VisitCounts all;
     Latencies latencies;
-    // Of the last seconds, the present one included, by second modulo their number.
+    // They count the last seconds and the present one; the index is the second modulo their number.
     static constexpr std::size_t window = 10;
     std::array<VisitCounts, window> recent{};
     std::int64_t recentSecond = 0;
-    // A row of failures, until none has come for a while.
+    // An outage lasts from a failure until none has come for a while.
     bool failing = false;
     sim::Time lastFailure;
     std::int64_t failures = 0;
@@ -68,16 +68,16 @@ struct VisitorGroup {
     VisitCounts lately(sim::Time now) const;
 };
 
-// Whom a program asks: "db", "db:5432", "http://db.shop/path".
+// A program calls such an address: "db", "db:5432", "http://db.shop/path".
 struct CallAim {
     std::string host;
-    std::int32_t port = 0; // 0 = the first one of the Service
+    std::int32_t port = 0; // 0 means the Service's first port.
 };
 CallAim readCall(std::string_view to);
-// Each of "db:5432, cart".
+// Splits a list such as "db:5432, cart".
 std::vector<std::string_view> splitCalls(std::string_view calls);
 
-// What every visit needs to know of a pod, read once from one version of its object.
+// This holds what every visit needs to know of a pod. It is read once for each version of the pod.
 struct ServingPod : base::RefCounted {
     ServingPod(const api::Pod& pod, network::MachineId on);
 
@@ -86,55 +86,55 @@ struct ServingPod : base::RefCounted {
     network::MachineId machine;
     network::Ip address;
     bool usualResolver;
-    std::int64_t cpuLimit = 0; // thousandths of a core; 0 = none
+    std::int64_t cpuLimit = 0; // It is in millicores; 0 means no limit.
     std::vector<CallAim> calls;
 };
 using ServingPodRef = base::Ref<const ServingPod>;
 
-// A pod that a visit has come to, directly or because another one called it.
+// A visit has come to this pod, directly or because another one called it.
 struct VisitedPod {
     network::MachineId machine;
-    ServingPodRef pod; // as it was when the visit looked last
+    ServingPodRef pod; // The visit saw this version last.
     std::int32_t port = 0;
-    std::uint32_t calls = 0; // that it has made for this visit
-    std::int16_t leg = -1;   // of a followed request: by which it came here
+    std::uint32_t calls = 0; // It has made this many for the visit.
+    std::int16_t leg = -1;   // A followed request came here by this leg.
 };
 
 struct Visit {
     enum class Stage : std::uint8_t { Arrives, Works, GivesUp } stage = Stage::Arrives;
     static constexpr std::uint16_t nobody = 0xFFFF; // it is one that somebody follows
     std::uint16_t group = nobody;
-    std::uint16_t followed = 0; // counts what was followed; 0 = this is not
-    std::int16_t leg = -1;      // that is under way
-    std::int64_t stands = 1;    // for so many
+    std::uint16_t followed = 0; // It numbers followed requests; others have 0.
+    std::int16_t leg = -1;      // This leg is under way.
+    std::int64_t stands = 1;    // The visit stands for this many.
     sim::Time began;
-    network::MachineId entry; // the node by which it came in, or on which somebody asked
+    network::MachineId entry; // It came in by this node, or began there.
     std::vector<VisitedPod> pods;
-    base::Text passesTo; // "10.96.0.44:80": whom an Ingress controller's pod asks for it
+    base::Text passesTo; // An Ingress controller passes it on to this address and port.
 };
 
-// A node whose kube-proxy hears of no changes: it does not run, or cannot be reached. The rules
+// The kube-proxy of this node hears of no changes: it does not run, or cannot be reached. The rules
 // that it made go on to hold.
 struct StaleNode {
     base::Ref<const traffic::Known> known;
-    sim::Time silentSince = sim::Time::never(); // that the load balancer cannot reach it
+    sim::Time silentSince = sim::Time::never(); // The load balancer lost it then.
 };
 
-// What visits cost a pod.
+// This holds what visits cost a pod.
 struct PodWork {
     network::MachineId machine;
-    sim::Time freeAt;        // when it has done all that was asked of it
-    std::int64_t lately = 0; // requests since it was charged last
-    std::int32_t before = 0; // what it used without visits, thousandths of a core
+    sim::Time freeAt;        // It has done all its work then.
+    std::int64_t lately = 0; // It got this many requests since it was last charged.
+    std::int32_t before = 0; // It used this many millicores without visits.
 };
 
-// The requests that a pod has worked on, for `kubectl logs`: a line each time that it is charged.
+// `kubectl logs` shows a pod's requests from here. A line is added whenever the pod is charged.
 struct PodLog {
     struct Line {
         sim::Time at;
         std::int64_t requests = 0;
     };
-    static constexpr std::size_t mostLines = 120; // the newest ones
+    static constexpr std::size_t mostLines = 120; // The newest ones stay.
     network::MachineId machine;
     sim::Cow<std::vector<Line>> lines;
 };
@@ -142,34 +142,35 @@ struct PodLog {
 struct TrafficState {
     std::vector<VisitorGroup> groups;
     sim::Rng rng = sim::Rng();
-    base::Ref<const traffic::Known> known; // to every other node
-    store::Table objects;                  // as they were when it was read
-    // Made of these, because many visits ask for the same: pods of Services by their address, and
-    // what DNS says by namespace and host.
+    base::Ref<const traffic::Known> known; // Every node that is not stale uses it.
+    store::Table objects;                  // `known` was read from this table.
+    // Many visits ask for the same, so two things are cached: pods of Services by their address,
+    // and what DNS says by namespace and host.
     std::map<network::Ip, ServingPodRef> pods;
     std::map<base::Text, std::map<std::string, std::vector<network::Ip>, std::less<>>> names;
     std::map<std::uint32_t, StaleNode> stale; // by machine
     std::map<base::Text, PodWork> work;       // by uid
     std::map<base::Text, PodLog> logs;        // by uid
     sim::Time charged;
-    // How long answers took: since `charged`, and in the stretch before it.
+    // They hold the latencies since `charged`, and those of the interval before it.
     Latencies latencies;
-    std::optional<sim::Duration> median, p99; // but for one in a hundred
-    bool looks = false;                       // once a second, while anybody asks for anything
-    std::vector<RequestLeg> request;          // the last one that somebody follows
-    std::uint16_t followed = 0;               // its number
+    std::optional<sim::Duration> median, p99;
+    bool looks = false;              // look() runs once a second while there are requests.
+    std::vector<RequestLeg> request; // Somebody followed this request last.
+    std::uint16_t followed = 0;      // This is its number.
 };
 
-// "service/default/web", "ingress/shop.example.com/cart", "name/web.default.svc.cluster.local"
+// A destination is written "service/default/web", "ingress/shop.example.com/cart",
+// "name/web.default.svc.cluster.local"
 struct VisitAim {
     enum class Kind : std::uint8_t { Service, Ingress, Name } kind = Kind::Service;
-    std::string first;  // namespace, or host, or the name
-    std::string second; // the Service's name, or the path
+    std::string first;  // It is the namespace, the host or the DNS name.
+    std::string second; // It is the Service's name or the path.
 };
 std::optional<VisitAim> readAim(std::string_view to);
-// Refused with the forms that there are.
+// A refusal lists the valid forms.
 base::Status checkAim(std::string_view to);
-// "web" of "service/default/web": for captions.
+// Returns "web" for "service/default/web", as captions say it.
 std::string nameOfAim(std::string_view to);
 
 } // namespace maqueta::cluster

@@ -11,10 +11,10 @@
 namespace maqueta::cluster {
 namespace {
 
-constexpr sim::Duration calm = sim::seconds(10);     // without a failure: the row of them is over
-constexpr sim::Duration nodeCheck = sim::seconds(6); // until a balancer gives up a silent node
+constexpr sim::Duration calm = sim::seconds(10); // An outage ends after this long without failures.
+constexpr sim::Duration nodeCheck = sim::seconds(6); // A balancer drops a silent node then.
 
-// How many of a hundred come in each hour of a day.
+// The table gives the percentage of the rate for each hour of a day.
 constexpr std::array<std::int64_t, 24> dayCurve = {20, 15, 10, 10, 10, 15, 25, 45,  65, 80, 90, 95,
                                                    90, 85, 90, 95, 90, 80, 85, 100, 90, 70, 50, 30};
 
@@ -86,7 +86,7 @@ void Visits::arrive(std::uint32_t index, std::uint16_t life) {
     enter(std::move(visit), group.wish);
 }
 
-// From outside, by one of the nodes.
+// A visit comes from outside, by one of the nodes.
 void Visits::enter(Visit&& visit, const SetVisitors& wish) {
     visit.entry = entryNode();
     if (visit.followed != 0) beginLeg(visit, nullptr, visit.entry, nameOfAim(wish.to));
@@ -114,7 +114,7 @@ void Visits::enter(Visit&& visit, const SetVisitors& wish) {
     send(std::move(visit), client, entry, *destination, *at);
 }
 
-// One of the workers that answer the balancer's checks.
+// Picks one of the workers that answer the balancer's checks.
 network::MachineId Visits::entryNode() {
     std::vector<network::MachineId> nodes;
     nodes.reserve(w_.machines_.size());
@@ -308,7 +308,7 @@ bool Visits::proxyRuns(network::MachineId machine) const {
 // The rules of all nodes that can be reached are the same: kube-proxy hears of a change within a
 // second, as it does with its usual settings.
 void Visits::readRules() {
-    constexpr std::size_t mostRemembered = 500; // pods: more would cost more than they save
+    constexpr std::size_t mostRemembered = 500; // More pods would cost more than they save.
     const store::Root* newest = nullptr;
     for (std::size_t i = 0; i < w_.processes_.size(); ++i) {
         const World::Process& p = w_.processes_[i];

@@ -1,5 +1,5 @@
-// Makes visitors come, and follows each visit: through the load balancer to a node, by the rules of
-// its kube-proxy to a pod, from there to the pods that this one calls, and back.
+// Visits makes visitors come, and follows each visit: through the load balancer to a node, by the
+// rules of its kube-proxy to a pod, from there to the pods that this one calls, and back.
 #pragma once
 
 #include "cluster/load/visitors.h"
@@ -9,7 +9,7 @@
 
 namespace maqueta::cluster {
 
-inline constexpr sim::Duration visitTimeout = sim::seconds(5); // for the whole answer
+inline constexpr sim::Duration visitTimeout = sim::seconds(5); // It covers the whole answer.
 inline constexpr sim::Duration cpuPerAnswer = sim::milliseconds(5);
 
 class Visits final : public StepPart {
@@ -18,21 +18,21 @@ public:
 
     base::Status set(const SetVisitors& wish);
     base::Status follow(const SendRequest& wish);
-    // Events.
+    // The world calls these for its events.
     void arrive(std::uint32_t group, std::uint16_t life);
     void goOn(std::uint32_t slot);
-    void tell(std::uint64_t answer, std::uint16_t life); // of the request that somebody follows
-    void look(); // once a second: rules, nodes that fell silent, and what pods used
+    void tell(std::uint64_t answer, std::uint16_t life); // It tells of the followed request.
+    void look(); // Once a second it reads the rules, silent nodes and what pods used.
 
 private:
     struct Destination {
         network::Ip address;
         std::int32_t port = 0;
-        bool fromOutside = false; // by a port of the node, as a load balancer does
+        bool fromOutside = false; // It comes by a node port, as from a load balancer.
         const traffic::Service* service = nullptr;
-        base::Text passesTo = {}; // whom the pod asks that gets it: it is an Ingress controller's
+        base::Text passesTo = {}; // An Ingress controller passes it on to this address.
     };
-    // What a program learns that asks for a name.
+    // A program learns this when it looks a name up.
     struct NameAnswer {
         std::vector<network::Ip> addresses = {};
         sim::Time at;
@@ -44,7 +44,7 @@ private:
         } trouble = Trouble::None;
         bool asked = true;                // it was a name, not an address
         bool forbidden = false;           // a policy dropped the question
-        const api::Pod* server = nullptr; // of the cluster's DNS
+        const api::Pod* server = nullptr; // This pod of the cluster's DNS was asked.
     };
     void begin();
     void enter(Visit&& visit, const SetVisitors& wish);
@@ -55,10 +55,10 @@ private:
                                              network::MachineId entry) const;
     std::optional<Destination> destinationAt(const traffic::Service& service,
                                              network::MachineId entry, std::int32_t port) const;
-    // One connection of this client.
+    // Routes one connection of this client.
     traffic::Route routeOf(const traffic::Client& client, network::Ip to,
                            const traffic::Port& port);
-    // To one of the pods that answer there; from a machine, at a moment that may lie ahead.
+    // Sends it from a machine to a pod at the destination. The moment may lie ahead.
     void send(Visit&& visit, const traffic::Client& client, network::MachineId from,
               const Destination& destination, sim::Time at);
     void atPod(Visit&& visit);
@@ -73,7 +73,7 @@ private:
     void end(const Visit& visit, VisitEnd how, sim::Time at);
     void tellFailure(VisitorGroup& group, VisitEnd how);
     bool reaches(network::MachineId from, network::MachineId to) const;
-    // When something sent then arrives; nothing when it does not.
+    // Returns when a packet that is sent then arrives, or nothing when it is lost.
     std::optional<sim::Time> carry(network::MachineId from, network::MachineId to, sim::Time at);
     std::optional<sim::Time> workOff(const Visit& visit, const node::PodRecord& record);
     void readRules();
@@ -81,10 +81,10 @@ private:
     bool proxyRuns(network::MachineId machine) const;
     void charge();
     void writeLogs();
-    ServingPodRef servingPod(const traffic::End& end) const; // empty when it is no pod
+    ServingPodRef servingPod(const traffic::End& end) const; // It is empty for what is no pod.
     // Takes the newest version of the pod. False when the pod is gone.
     bool refresh(VisitedPod& visited) const;
-    // follow.cpp: what is told of a request that somebody follows. Of all others nothing.
+    // These are in visits_follow.cpp, and do nothing unless somebody follows the request.
     void beginLeg(Visit& visit, const api::Pod* pod, network::MachineId from,
                   std::string_view asks);
     void tellDoor(const Visit& visit, const traffic::Service* service);

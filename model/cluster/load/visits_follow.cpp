@@ -1,6 +1,6 @@
-// A request that somebody follows: what it is told at each of its four questions. The answers are
+// A request that somebody follows gets an answer at each of its four questions. The answers are
 // written down as the visit finds its way, each with the moment at which it is given; a beat tells
-// it then. Of all other visits these functions do nothing.
+// it then. For all other visits these functions do nothing.
 #include "api/kinds/pod.h"
 #include "cluster/acts/hands.h"
 #include "cluster/load/visits.h"
@@ -12,7 +12,7 @@ namespace maqueta::cluster {
 namespace {
 
 constexpr std::size_t mostLegs = 12;
-// Between two answers that are given at one place: so each has a moment of its own.
+// This gap lies between two answers at one place, so that each has a moment of its own.
 constexpr sim::Duration apart = sim::microseconds(10);
 
 std::string numberText(std::int64_t number) {
@@ -92,7 +92,7 @@ void Visits::plan(const Visit& visit, Question question, bool good, base::Senten
     for (std::size_t before = 0; before < static_cast<std::size_t>(question); ++before)
         if (const sim::Time given = leg.answers[before].at; given != sim::Time::never())
             at = std::max(at, given + apart);
-    // What a caption may say, whatever the sentence needs.
+    // A caption may use these values, whatever the sentence needs.
     const base::SentenceFields facts = {
         {"name", leg.asks},           {"service", leg.service},
         {"address", leg.address},     {"node", question == Question::Back ? leg.toNode : leg.node},

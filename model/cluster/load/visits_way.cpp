@@ -1,4 +1,4 @@
-// The way of one visit: from node to node, and from pod to pod.
+// This file moves one visit from node to node, and from pod to pod.
 #include "api/kinds/pod.h"
 #include "base/hash.h"
 #include "cluster/load/visits.h"
@@ -10,7 +10,7 @@ namespace maqueta::cluster {
 namespace {
 
 constexpr std::size_t messageBytes = 800;
-constexpr std::uint32_t mostPods = 12; // one behind the other
+constexpr std::uint32_t mostPods = 12; // A chain of calls is at most this long.
 constexpr std::size_t usualPods = 4;
 
 traffic::Port tcpPort(std::int32_t number) {
@@ -227,7 +227,7 @@ std::vector<network::Ip> Visits::addressesOf(const ServingPod& pod, std::string_
     return addresses;
 }
 
-// Back to the pod that called, or to where the request came from.
+// The answer goes back to the pod that called, or to where the request came from.
 void Visits::answer(Visit&& visit) {
     const network::MachineId from = visit.pods.back().machine;
     visit.leg = visit.pods.back().leg;

@@ -1,6 +1,6 @@
 #include "cluster/load/world_dataplane.h"
 
-#include "api/selectors/selector_json.h"
+#include "api/kinds/pod_rest.h"
 #include "cluster/load/visitors.h"
 #include "node/images.h"
 
@@ -15,12 +15,15 @@ bool opens(const api::Container& container, const traffic::Port& port) {
     for (const api::ContainerPort& its : container.ports)
         if (its.containerPort == port.number && its.protocol == port.protocol) return true;
     if (!(port.protocol == "TCP")) return false;
-    for (const base::JsonRef* probe :
-         {&container.livenessProbe, &container.readinessProbe, &container.startupProbe})
-        for (const char* way : {"httpGet", "tcpSocket", "grpc"})
-            if (*probe &&
-                api::numberMember(api::member(&(*probe)->value, way), "port", 0) == port.number)
-                return true;
+    for (const base::JsonRef* each :
+         {&container.livenessProbe, &container.readinessProbe, &container.startupProbe}) {
+        if (!*each) continue;
+        const api::Probe& probe = api::readProbe(*each);
+        for (const std::int32_t probed :
+             {probe.httpGet ? probe.httpGet->port.intVal : 0,
+              probe.tcpSocket ? probe.tcpSocket->port.intVal : 0, probe.grpcPort})
+            if (probed == port.number) return true;
+    }
     return container.ports.empty() && port.number != 0 &&
            port.number == node::exposedPort(container.image);
 }

@@ -1,4 +1,4 @@
-// The running cluster as a packet meets it (traffic/route.h).
+// WorldDataplane shows the running cluster as a packet meets it (traffic/route.h).
 #pragma once
 
 #include "cluster/world.h"
@@ -15,9 +15,10 @@ public:
     api::Text nodeAt(network::Ip address) const override;
     const api::Pod* podAt(network::Ip address, std::string_view target) const override;
     const api::Pod* podOnNode(std::string_view node, const traffic::Port& port) const override;
-    // Of a pod whose machine cannot say so, nobody knows: what is sent there is lost on the way.
+    // A pod on a machine that is off counts as listening, because what is sent there is lost on the
+    // way.
     bool listens(const api::Pod& pod, const traffic::Port& port) const override;
-    // The same, for a caller that has looked the pod up in the runtime of its machine.
+    // This serves a caller that has looked the pod up in the runtime of its machine.
     bool listens(const api::Pod& pod, network::MachineId machine, const node::PodRecord* record,
                  const traffic::Port& port) const;
     const api::Pod* podNamed(std::string_view ns, std::string_view name) const;

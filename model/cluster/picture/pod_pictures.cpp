@@ -66,7 +66,7 @@ base::Sentence obstacleOf(const store::Root& root, const api::Pod& pod, const Po
         const api::Object* object =
             objectAt(root, api::keyOf(api::Kind::PersistentVolumeClaim, pod.meta.ns, name));
         if (!object) continue; // the scheduler's message says so
-        const api::VolumeClaim claim = api::readClaim(*object);
+        const api::PersistentVolumeClaim claim = api::readClaim(*object);
         if (claim.fullyBound()) continue;
         const api::Object* its =
             objectAt(root, api::keyOf(api::Kind::StorageClass, {}, claim.className));

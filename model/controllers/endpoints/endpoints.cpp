@@ -1,10 +1,8 @@
 #include "controllers/endpoints/endpoints.h"
 
 #include "api/kinds/kept.h"
-#include "api/selectors/selector_json.h"
 #include "controllers/endpoints/service_pods.h"
 #include "controllers/endpoints/slices.h"
-#include "controllers/loop/kept.h"
 #include "controllers/loop/requests.h"
 #include "controllers/loop/step.h"
 
@@ -42,8 +40,7 @@ void addServices(Step& step, Loop loop, const Versioned& before, const Versioned
         for (const auto& [label, value] : labels)
             for (const Versioned& service :
                  step.seen().referringTo(Kind::Service, Seen::labelKey(ns, label, value)))
-                if (const auto selector = serviceSelector(*service.object);
-                    selector && api::LabelSelector{*selector, {}}.matches(labels))
+                if (api::readService(*service.object).selects(labels))
                     services.insert(service->meta.name);
     };
     if (now) findFor(now->meta.labels);
@@ -82,13 +79,13 @@ Json addressList(const api::Object& service, const std::map<Text, const Pod*>& p
 
 // A subset has the addresses that share all of their ports (RepackSubsets).
 Json endpointsContent(const Seen& seen, const api::Object& service) {
-    const bool all = publishesNotReady(service);
+    const bool all = api::readService(service).publishNotReadyAddresses;
     std::vector<const Pod*> pods = podsBehind(seen, service);
     std::erase_if(pods, [&](const Pod* pod) { return pod->meta.terminating() && !all; });
     std::map<std::string, std::pair<Json, Addresses>> byPort;
-    for (const auto& [text, group] : podsByPorts(service, pods))
+    for (const auto& [text, group] : podsByPorts(api::readService(service), pods))
         for (Json port : group.ports) {
-            if (api::textMember(&port, "name").empty()) port.erase("name");
+            if (port["name"] == "") port.erase("name");
             auto& [json, addresses] = byPort[port.dump()];
             json = port;
             for (const Pod* pod : group.pods)
@@ -118,7 +115,8 @@ Outcome putEndpoints(Sync& sync, const api::Object& service, const Versioned& th
     Json content;
     if (sync.live()) {
         content = endpointsContent(sync.seen(), service);
-        if (there && content == contentOf(*there.object)) return Outcome::Done;
+        if (there && (there->rest ? content == there->rest->value : content.empty()))
+            return Outcome::Done;
     }
     const Answer* answer = sync.ask([&] {
         const base::Ref<api::Object> wanted =
@@ -134,8 +132,17 @@ Outcome putEndpoints(Sync& sync, const api::Object& service, const Versioned& th
     return answer->ok() || answer->namespaceTerminating() ? Outcome::Done : Outcome::Failed;
 }
 
+Json mirrored(const api::EndpointAddress& address, bool ready) {
+    Json endpoint{{"addresses", Json::array({address.ip.view()})},
+                  {"conditions", {{"ready", ready}}}};
+    if (address.hostname) endpoint["hostname"] = address.hostname->view();
+    if (address.nodeName) endpoint["nodeName"] = address.nodeName->view();
+    if (address.targetRef) endpoint["targetRef"] = address.targetRef->value;
+    return endpoint;
+}
+
 bool mirrors(const Versioned& endpoints, const Versioned& service) {
-    if (!endpoints || !service || serviceSelector(*service.object)) return false;
+    if (!endpoints || !service || !api::readService(*service.object).selector.empty()) return false;
     const Text* skip = endpoints->meta.labels.find("endpointslice.kubernetes.io/skip-mirror");
     return (!skip || *skip != "true") &&
            !endpoints->meta.annotations.contains("control-plane.alpha.kubernetes.io/leader");
@@ -168,7 +175,7 @@ Outcome reconcileEndpoints(Sync& sync) {
         if (!answer) return Outcome::Waiting;
         return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
     }
-    if (!serviceSelector(*service.object)) return Outcome::Done;
+    if (api::readService(*service.object).selector.empty()) return Outcome::Done;
     return putEndpoints(sync, *service.object, there);
 }
 
@@ -178,28 +185,17 @@ Outcome reconcileMirroring(Sync& sync) {
     if (!mirrors(endpoints, sync.seen().find(Kind::Service, key.ns, key.name)))
         return Outcome::Done;
     std::vector<Versioned> slices = slicesOf(sync.seen(), key, mirroredBy);
-    const Json* subsets = api::member(&contentOf(*endpoints.object), "subsets");
     std::vector<SliceContent> wanted;
-    if (subsets && subsets->is_array())
-        for (const Json& subset : *subsets) {
-            SliceContent slice;
-            const Json* ports = api::member(&subset, "ports");
-            if (ports) slice.ports = *ports;
-            for (Json& port : slice.ports)
-                if (!port.contains("name")) port["name"] = "";
-            for (const char* list : {"addresses", "notReadyAddresses"}) {
-                const Json* addresses = api::member(&subset, list);
-                if (!addresses || !addresses->is_array()) continue;
-                for (const Json& address : *addresses) {
-                    Json endpoint{{"addresses", {address.value("ip", "")}},
-                                  {"conditions", {{"ready", list[0] == 'a'}}}};
-                    for (const char* field : {"hostname", "nodeName", "targetRef"})
-                        if (address.contains(field)) endpoint[field] = address[field];
-                    slice.endpoints.push_back(std::move(endpoint));
-                }
-            }
-            wanted.push_back(std::move(slice));
-        }
+    for (const api::EndpointSubset& subset : api::readEndpoints(*endpoints.object).subsets) {
+        SliceContent& slice = wanted.emplace_back();
+        if (subset.ports) slice.ports = subset.ports->value;
+        for (Json& port : slice.ports)
+            if (!port.contains("name")) port["name"] = "";
+        for (const api::EndpointAddress& address : subset.addresses)
+            slice.endpoints.push_back(mirrored(address, true));
+        for (const api::EndpointAddress& address : subset.notReadyAddresses)
+            slice.endpoints.push_back(mirrored(address, false));
+    }
     return writeSlices(sync, *endpoints.object, mirroredBy, std::move(slices), std::move(wanted));
 }
 

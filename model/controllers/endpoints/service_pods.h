@@ -1,7 +1,7 @@
 // The pods behind a Service, and the ports by which each answers.
 #pragma once
 
-#include "api/kinds/pod.h"
+#include "api/kinds/network/service.h"
 #include "controllers/loop/sync.h"
 
 #include <map>
@@ -9,9 +9,8 @@
 
 namespace maqueta::controllers {
 
-// Absent when the Service has no selector: somebody else says who answers for it.
 std::optional<api::StringMap> serviceSelector(const api::Object& service);
-bool isBehind(const api::StringMap& selector, const api::Pod& pod);
+bool isBehind(const api::Service& service, const api::Pod& pod);
 // Pods that match, have an address and have not ended.
 std::vector<const api::Pod*> podsBehind(const Seen& seen, const api::Object& service);
 // Pods are grouped by the Service's ports as they have them: a port that is given by name may have
@@ -21,10 +20,9 @@ struct PodsWithPorts {
     std::vector<const api::Pod*> pods;
 };
 using PodsByPorts = std::map<std::string, PodsWithPorts>;
-PodsByPorts podsByPorts(const api::Object& service, const std::vector<const api::Pod*>& pods);
+PodsByPorts podsByPorts(const api::Service& service, const std::vector<const api::Pod*>& pods);
 // The name by which DNS knows the pod; empty when it has none in this Service.
 api::Text hostnameIn(const api::Object& service, const api::Pod& pod);
-bool publishesNotReady(const api::Object& service);
 
 base::Json targetOf(const api::Pod& pod);
 

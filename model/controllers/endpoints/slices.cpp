@@ -1,12 +1,11 @@
 #include "controllers/endpoints/slices.h"
 
+#include "api/codec/parts.h"
 #include "api/kinds/kept.h"
 #include "api/kinds/node.h"
 #include "api/names.h"
-#include "api/selectors/selector_json.h"
 #include "controllers/endpoints/endpoints.h"
 #include "controllers/endpoints/service_pods.h"
-#include "controllers/loop/kept.h"
 #include "controllers/loop/requests.h"
 #include "controllers/workload/pods.h"
 
@@ -18,6 +17,7 @@ namespace {
 
 using api::Kind;
 using api::Versioned;
+using api::codec::at;
 using base::Json;
 
 constexpr std::string_view keeperLabel = "endpointslice.kubernetes.io/managed-by";
@@ -38,10 +38,11 @@ Json contentFor(const SlicePlan& slice) {
     return content;
 }
 
+// Slices are compared as JSON with what would be written, so that every field counts.
 const Json& partOfSlice(const Versioned& slice, const char* name) {
     static const Json none = Json::array();
-    const Json* part = api::member(&contentOf(*slice.object), name);
-    return part && part->is_array() ? *part : none;
+    const Json& part = at(api::codec::valueOf(slice->rest), name);
+    return part.is_array() ? part : none;
 }
 
 bool holdsAlready(const Versioned& slice, const SlicePlan& plan) {
@@ -53,12 +54,11 @@ bool holdsAlready(const Versioned& slice, const SlicePlan& plan) {
 
 // Whom an endpoint stands for, whatever became of it: the uid of its target, else its address.
 std::string_view identityOf(const Json& endpoint) {
-    const Json* text = api::member(api::member(&endpoint, "targetRef"), "uid");
-    if (!text)
-        if (const Json* list = api::member(&endpoint, "addresses"); list && !list->empty())
-            text = &list->front();
-    return text && text->is_string() ? std::string_view(text->get_ref<const std::string&>())
-                                     : std::string_view();
+    const Json* text = &at(at(endpoint, "targetRef"), "uid");
+    if (text->is_null())
+        if (const Json& list = at(endpoint, "addresses"); !list.empty()) text = &list.front();
+    return text->is_string() ? std::string_view(text->get_ref<const std::string&>())
+                             : std::string_view();
 }
 
 // The endpoints of one set of ports over slices: where they were, else where there is room.
@@ -115,10 +115,10 @@ base::Ref<api::Kept> newSlice(const api::Object& owner, std::string_view keeper,
     slice->meta.ns = owner.meta.ns;
     slice->meta.generateName = owner.meta.name + "-";
     slice->meta.labels = owner.meta.labels;
-    slice->meta.labels.set(serviceLabel, owner.meta.name);
+    slice->meta.labels.set(api::names::labelServiceName, owner.meta.name);
     slice->meta.labels.set(keeperLabel, keeper);
-    const Json* spec = api::member(&contentOf(owner), "spec");
-    if (api::textMember(spec, "clusterIP") == "None") slice->meta.labels.set(headlessLabel, "");
+    if (owner.kind == Kind::Service && api::readService(owner).clusterIP == "None")
+        slice->meta.labels.set(headlessLabel, "");
     slice->meta.owners.write().push_back(controllerReference(owner));
     slice->rest = base::shareJson(contentFor(content));
     return slice;
@@ -194,9 +194,9 @@ Outcome writeSlices(Sync& sync, const api::Object& owner, std::string_view keepe
 std::vector<SliceContent> wantedSlices(const api::Object& service,
                                        const std::vector<const api::Pod*>& pods,
                                        const std::function<Text(const Text& node)>& zoneOf) {
-    const bool all = publishesNotReady(service);
+    const bool all = api::readService(service).publishNotReadyAddresses;
     std::vector<SliceContent> wanted;
-    for (const auto& [text, group] : podsByPorts(service, pods)) {
+    for (const auto& [text, group] : podsByPorts(api::readService(service), pods)) {
         SliceContent& content = wanted.emplace_back();
         content.ports = group.ports;
         for (const api::Pod* pod : group.pods)
@@ -208,7 +208,7 @@ std::vector<SliceContent> wantedSlices(const api::Object& service,
 Outcome reconcileSlices(Sync& sync) {
     const Key& key = sync.key();
     const Versioned service = sync.seen().find(Kind::Service, key.ns, key.name);
-    if (!service || !serviceSelector(*service.object)) return Outcome::Done;
+    if (!service || api::readService(*service.object).selector.empty()) return Outcome::Done;
     std::map<Text, const api::Node*> nodes;
     std::vector<const api::Pod*> pods = podsBehind(sync.seen(), *service.object);
     for (const api::Pod* pod : pods)
@@ -222,7 +222,7 @@ Outcome reconcileSlices(Sync& sync) {
     // A pod whose Node is gone gets no traffic, and the Service is looked at again in case the Node
     // is only late (reconcileByAddressType).
     const bool skipped =
-        !publishesNotReady(*service.object) &&
+        !api::readService(*service.object).publishNotReadyAddresses &&
         std::erase_if(pods, [&](const api::Pod* pod) { return !nodes[pod->nodeName]; }) > 0;
     const Outcome outcome = writeSlices(sync, *service.object, keptByController,
                                         slicesOf(sync.seen(), key, keptByController),

@@ -20,7 +20,7 @@ constexpr sim::Duration unmountCheck = sim::seconds(1);
 
 std::optional<api::ClaimReference> claimOfVolume(const Seen& seen, const Text& volume) {
     const Versioned found = seen.find(Kind::PersistentVolume, {}, volume);
-    return found ? api::readVolume(*found.object).claim : std::nullopt;
+    return found ? api::claimOfVolume(*found.object) : std::nullopt;
 }
 
 bool holdsClaim(const api::Pod& pod, const Text& ns, const Text& claim) {
@@ -31,8 +31,8 @@ bool holdsClaim(const api::Pod& pod, const Text& ns, const Text& claim) {
 std::vector<const api::Pod*> podsThatNeed(const Seen& seen,
                                           const api::VolumeAttachment& attachment) {
     std::vector<const api::Pod*> pods;
-    if (const auto claim = claimOfVolume(seen, attachment.volume))
-        seen.forEachPodOn(attachment.node, [&](const Versioned& each) {
+    if (const auto claim = claimOfVolume(seen, attachment.persistentVolumeName))
+        seen.forEachPodOn(attachment.nodeName, [&](const Versioned& each) {
             if (const auto& pod = each.as<api::Pod>(); holdsClaim(pod, claim->ns, claim->name))
                 pods.push_back(&pod);
         });
@@ -57,7 +57,8 @@ std::string multiAttachError(const Seen& seen, const api::VolumeAttachment& othe
     std::string users;
     for (const api::Pod* pod : podsThatNeed(seen, other))
         users.append(users.empty() ? "" : ", ").append(pod->meta.name);
-    return "Multi-Attach error for volume \"" + other.volume + "\" Volume is already " +
+    return "Multi-Attach error for volume \"" + other.persistentVolumeName +
+           "\" Volume is already " +
            (users.empty() ? "exclusively attached to one node and can't be attached to another"
                           : "used by pod(s) " + users);
 }
@@ -95,7 +96,8 @@ Outcome finishAttach(Sync& sync, const Versioned& object,
     if (written.outcome != Outcome::Done) return written.outcome;
     for (const api::Pod* pod : pods)
         sync.event(*pod, "Normal", "SuccessfulAttachVolume",
-                   "AttachVolume.Attach succeeded for volume \"" + attachment.volume + "\"");
+                   "AttachVolume.Attach succeeded for volume \"" + attachment.persistentVolumeName +
+                       "\"");
     return Outcome::Done;
 }
 
@@ -128,7 +130,8 @@ void onChangeForAttachments(Step& step, Kind kind, const Versioned& before, cons
         lookAtClaimOf(object->meta.name);
     } else if (kind == Kind::VolumeAttachment) {
         step.add(Loop::Attachment, {{}, object->meta.name});
-        if (!now || !before) lookAtClaimOf(api::readAttachment(*object.object).volume);
+        if (!now || !before)
+            lookAtClaimOf(api::readAttachment(*object.object).persistentVolumeName);
     }
 }
 
@@ -158,7 +161,7 @@ Outcome reconcileAttaching(Sync& sync) {
     std::vector<api::VolumeAttachment> attachments;
     api::forEach(all->table, Kind::VolumeAttachment, {}, [&](const Versioned& each) {
         api::VolumeAttachment attachment = api::readAttachment(*each.object);
-        if (attachment.volume != name) return;
+        if (attachment.persistentVolumeName != name) return;
         attachments.push_back(std::move(attachment));
         if (sync.live()) sync.step().add(Loop::Attachment, {{}, each->meta.name});
     });
@@ -171,7 +174,7 @@ Outcome reconcileAttaching(Sync& sync) {
                                     [](const Text& mode) { return mode.view().ends_with("Many"); });
     for (const api::Pod* pod : pods) {
         if (std::any_of(attachments.begin(), attachments.end(),
-                        [&](const auto& each) { return each.node == pod->nodeName; }))
+                        [&](const auto& each) { return each.nodeName == pod->nodeName; }))
             continue;
         if (!shared && !attachments.empty()) {
             sync.event(*pod, "Warning", "FailedAttachVolume",
@@ -202,7 +205,7 @@ Outcome reconcileAttachment(Sync& sync) {
         requests.erase(name);
         return finishAttach(sync, object, pods);
     }
-    if (!mayDetach(sync, attachment.node)) {
+    if (!mayDetach(sync, attachment.nodeName)) {
         sync.step().addAfter(Loop::Attachment, sync.key(), unmountCheck);
         return Outcome::Done;
     }

@@ -1,6 +1,6 @@
 #include "controllers/volume/ephemeral.h"
 
-#include "api/selectors/selector_json.h"
+#include "api/kinds/pod_rest.h"
 #include "controllers/loop/requests.h"
 #include "controllers/loop/step.h"
 
@@ -8,25 +8,16 @@ namespace maqueta::controllers {
 namespace {
 
 using api::Kind;
-using api::member;
 using api::Pod;
-using api::textMember;
 using api::Versioned;
 using base::Json;
-
-const Json& volumesOf(const Pod& pod) {
-    static const Json none = Json::array();
-    const Json* list = pod.spec->rest ? member(&pod.spec->rest->value, "volumes") : nullptr;
-    return list && list->is_array() ? *list : none;
-}
 
 bool isOwnedBy(const api::Object& claim, const Pod& pod) {
     const api::OwnerReference* owner = claim.meta.controller();
     return owner && owner->uid == pod.meta.uid;
 }
 
-Json claimFor(const Pod& pod, const Text& name, const Json& volume) {
-    const Json* model = member(member(&volume, "ephemeral"), "volumeClaimTemplate");
+Json claimFor(const Pod& pod, const Text& name, const api::EphemeralVolumeSource& source) {
     Json meta{{"name", name.view()},
               {"ownerReferences", Json::array({{{"apiVersion", "v1"},
                                                 {"kind", "Pod"},
@@ -34,13 +25,12 @@ Json claimFor(const Pod& pod, const Text& name, const Json& volume) {
                                                 {"uid", pod.meta.uid.view()},
                                                 {"controller", true},
                                                 {"blockOwnerDeletion", true}}})}};
-    for (const char* field : {"annotations", "labels"})
-        if (const Json* value = member(member(model, "metadata"), field)) meta[field] = *value;
-    const Json* spec = member(model, "spec");
+    if (source.annotations) meta["annotations"] = source.annotations->value;
+    if (source.labels) meta["labels"] = source.labels->value;
     return {{"apiVersion", "v1"},
             {"kind", "PersistentVolumeClaim"},
             {"metadata", std::move(meta)},
-            {"spec", spec ? *spec : Json::object()}};
+            {"spec", source.spec ? source.spec->value : Json::object()}};
 }
 
 } // namespace
@@ -48,9 +38,8 @@ Json claimFor(const Pod& pod, const Text& name, const Json& volume) {
 void onChangeForEphemeralVolumes(Step& step, Kind kind, const Versioned& before,
                                  const Versioned& now) {
     if (kind == Kind::Pod && now && !before)
-        for (const Json& volume : volumesOf(now.as<Pod>()))
-            if (member(&volume, "ephemeral"))
-                return step.add(Loop::Ephemeral, {now->meta.ns, now->meta.name});
+        for (const api::Volume& volume : api::readRest(*now.as<Pod>().spec).volumes)
+            if (volume.ephemeral) return step.add(Loop::Ephemeral, {now->meta.ns, now->meta.name});
     // One that was deleted under its pod is made again.
     if (kind != Kind::PersistentVolumeClaim || now) return;
     const api::OwnerReference* owner = before->meta.controller();
@@ -61,12 +50,12 @@ Outcome reconcileEphemeralVolumes(Sync& sync) {
     const Versioned found = sync.seen().find(Kind::Pod, sync.key().ns, sync.key().name);
     if (!found || found->meta.terminating()) return Outcome::Done;
     const Pod& pod = found.as<Pod>();
-    for (const Json& volume : volumesOf(pod)) {
-        if (!member(&volume, "ephemeral")) continue;
-        const Text title = textMember(&volume, "name");
-        const Text name = pod.meta.name + "-" + title;
+    for (const api::Volume& volume : api::readRest(*pod.spec).volumes) {
+        if (!volume.ephemeral) continue;
+        const Text name = *volume.claimIn(pod);
         const auto fail = [&](const std::string& why) {
-            sync.event(pod, "Warning", "FailedBinding", "ephemeral volume " + title + ": " + why);
+            sync.event(pod, "Warning", "FailedBinding",
+                       "ephemeral volume " + volume.name + ": " + why);
             return Outcome::Failed;
         };
         if (const Versioned claim =
@@ -77,7 +66,7 @@ Outcome reconcileEphemeralVolumes(Sync& sync) {
         }
         const Answer* answer = sync.ask([&] {
             return createRequest(Kind::PersistentVolumeClaim, pod.meta.ns,
-                                 claimFor(pod, name, volume));
+                                 claimFor(pod, name, *volume.ephemeral));
         });
         if (!answer) return Outcome::Waiting;
         if (!answer->ok() && !answer->exists())

@@ -1,7 +1,7 @@
 #include "controllers/volume/persistent_volume.h"
 
+#include "api/codec/parts.h"
 #include "api/kinds/volumes.h"
-#include "api/selectors/selector_json.h"
 #include "controllers/loop/kept.h"
 #include "controllers/loop/step.h"
 
@@ -11,15 +11,15 @@ namespace maqueta::controllers {
 namespace {
 
 using api::Kind;
+using api::PersistentVolume;
+using api::PersistentVolumeClaim;
 using api::Versioned;
-using api::Volume;
-using api::VolumeClaim;
 using base::Json;
 
 // pkg/controller/volume/persistentvolume/config: PVClaimBinderSyncPeriod
 constexpr sim::Duration resyncPeriod = sim::seconds(15);
 
-std::optional<api::StorageClass> classOf(const Seen& seen, const VolumeClaim& claim) {
+std::optional<api::StorageClass> classOf(const Seen& seen, const PersistentVolumeClaim& claim) {
     if (claim.className.empty()) return std::nullopt;
     const Versioned found = seen.find(Kind::StorageClass, {}, claim.className);
     if (!found) return std::nullopt;
@@ -48,12 +48,12 @@ Json referenceTo(const Versioned& claim) {
 
 // The four writes that join the two; what is written already is left alone.
 Outcome bind(Sync& sync, const Versioned& volumeObject, const Versioned& claimObject) {
-    const Volume volume = api::readVolume(*volumeObject.object);
-    const VolumeClaim claim = api::readClaim(*claimObject.object);
+    const PersistentVolume volume = api::readVolume(*volumeObject.object);
+    const PersistentVolumeClaim claim = api::readClaim(*claimObject.object);
     const bool byController = !volume.belongsTo(claim);
     Written written = writeKept(sync, volumeObject, api::Subresource::None,
                                 [&](api::ObjectMeta& meta, Json& content) {
-                                    if (byController || volume.claim->uid.empty())
+                                    if (byController || volume.claimRef->uid.empty())
                                         content["spec"]["claimRef"] = referenceTo(claimObject);
                                     if (byController)
                                         meta.annotations.set(api::names::boundByController, "yes");
@@ -70,7 +70,8 @@ Outcome bind(Sync& sync, const Versioned& volumeObject, const Versioned& claimOb
                             meta.annotations.set(api::names::bindCompleted, "yes");
                         });
     if (written.outcome != Outcome::Done) return written.outcome;
-    const Json& its = contentOf(*volumeObject.object).value("spec", Json::object());
+    // The capacity is copied whole, with amounts that nothing reads.
+    const Json& its = api::codec::at(api::codec::valueOf(volumeObject->rest), "spec");
     return writeKept(sync, written.object, api::Subresource::Status,
                      [&](api::ObjectMeta&, Json& content) {
                          Json& status = content["status"];
@@ -82,7 +83,7 @@ Outcome bind(Sync& sync, const Versioned& volumeObject, const Versioned& claimOb
 }
 
 // The name of a pod that uses the claim and has no node yet; empty = none does.
-Text waitingPod(const Seen& seen, const VolumeClaim& claim) {
+Text waitingPod(const Seen& seen, const PersistentVolumeClaim& claim) {
     for (const Versioned& object : seen.referringTo(Kind::Pod, {claim.ns, claim.name}))
         if (const auto& pod = object.as<api::Pod>(); pod.nodeName.empty() && !pod.finished())
             return pod.meta.name;
@@ -90,7 +91,7 @@ Text waitingPod(const Seen& seen, const VolumeClaim& claim) {
 }
 
 // Says for what a claim without a volume waits.
-void tellWhy(Sync& sync, const Versioned& object, const VolumeClaim& claim) {
+void tellWhy(Sync& sync, const Versioned& object, const PersistentVolumeClaim& claim) {
     const auto its = classOf(sync.seen(), claim);
     const auto event = [&](std::string_view type, std::string_view reason,
                            const std::string& message) {
@@ -122,10 +123,10 @@ void tellWhy(Sync& sync, const Versioned& object, const VolumeClaim& claim) {
 
 struct Known {
     std::vector<Versioned> objects;
-    std::vector<Volume> volumes;
+    std::vector<PersistentVolume> volumes;
 };
 // The volumes that a claim can get: those that are kept for it, and the free ones.
-Known volumesFor(const Seen& seen, const VolumeClaim& claim) {
+Known volumesFor(const Seen& seen, const PersistentVolumeClaim& claim) {
     Known known;
     for (const Key& keptFor : {Key{claim.ns, claim.name}, Key{}})
         for (const Versioned& object : seen.referringTo(Kind::PersistentVolume, keptFor)) {
@@ -138,7 +139,7 @@ Known volumesFor(const Seen& seen, const VolumeClaim& claim) {
 // Gives a claim that named no class, and found no volume without one, the class that became the
 // default after it was made (RetroactiveDefaultStorageClass). Absent = there is nothing to give.
 std::optional<Outcome> giveDefaultClass(Sync& sync, const Versioned& object,
-                                        const VolumeClaim& claim) {
+                                        const PersistentVolumeClaim& claim) {
     if (claim.hasClass) return std::nullopt;
     const api::Object* best = nullptr;
     sync.seen().forEach(Kind::StorageClass, {}, [&](const Versioned& each) {
@@ -152,7 +153,7 @@ std::optional<Outcome> giveDefaultClass(Sync& sync, const Versioned& object,
         .outcome;
 }
 
-Outcome findVolume(Sync& sync, const Versioned& object, const VolumeClaim& claim) {
+Outcome findVolume(Sync& sync, const Versioned& object, const PersistentVolumeClaim& claim) {
     const auto its = classOf(sync.seen(), claim);
     const bool delayed = its && its->waitsForConsumer();
     const Known known = volumesFor(sync.seen(), claim);
@@ -176,7 +177,7 @@ Outcome lose(Sync& sync, const Versioned& object, std::string_view reason,
 }
 
 // A claim that names its volume, or that was bound to it before.
-Outcome claimNamed(Sync& sync, const Versioned& object, const VolumeClaim& claim) {
+Outcome claimNamed(Sync& sync, const Versioned& object, const PersistentVolumeClaim& claim) {
     const Versioned volumeObject = sync.seen().find(Kind::PersistentVolume, {}, claim.volumeName);
     if (!volumeObject) {
         if (claim.bindCompleted)
@@ -184,11 +185,11 @@ Outcome claimNamed(Sync& sync, const Versioned& object, const VolumeClaim& claim
                         "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
         return setPhase(sync, object, "Pending").outcome;
     }
-    const Volume volume = api::readVolume(*volumeObject.object);
-    if (!volume.claim || volume.belongsTo(claim)) {
+    const PersistentVolume volume = api::readVolume(*volumeObject.object);
+    if (!volume.claimRef || volume.belongsTo(claim)) {
         const bool fits = volume.capacity >= claim.request && volume.className == claim.className &&
                           volume.volumeMode == claim.volumeMode;
-        if (claim.bindCompleted || volume.claim || fits) return bind(sync, volumeObject, object);
+        if (claim.bindCompleted || volume.claimRef || fits) return bind(sync, volumeObject, object);
         sync.event(*object.object, "Warning", "VolumeMismatch",
                    "Cannot bind to requested volume \"" + volume.name + "\"");
         return setPhase(sync, object, "Pending").outcome;
@@ -200,16 +201,15 @@ Outcome claimNamed(Sync& sync, const Versioned& object, const VolumeClaim& claim
 }
 
 // Its claim has gone.
-Outcome release(Sync& sync, const Versioned& object, const Volume& volume) {
+Outcome release(Sync& sync, const Versioned& object, const PersistentVolume& volume) {
     if (volume.phase != "Released" && volume.phase != "Failed") {
         const Written written = setPhase(sync, object, "Released");
         if (written.outcome != Outcome::Done) return written.outcome;
     }
     // A driver outside deletes volumes of CSI; of other sorts Kubernetes itself deletes few.
-    const Json spec = contentOf(*object.object).value("spec", Json::object());
-    const bool outside = spec.contains("csi") ||
-                         object->meta.annotations.contains("pv.kubernetes.io/provisioned-by");
-    if (volume.reclaimPolicy != "Delete" || outside || volume.phase != "Released")
+    const bool outside =
+        volume.csi || object->meta.annotations.contains("pv.kubernetes.io/provisioned-by");
+    if (volume.persistentVolumeReclaimPolicy != "Delete" || outside || volume.phase != "Released")
         return Outcome::Done;
     const std::string why = "error getting deleter volume plugin for volume \"" + volume.name +
                             "\": no deletable volume plugin matched";
@@ -247,8 +247,6 @@ void markForResync(VolumeResync& resync, const api::Object& object) {
 
 // Whether this claim or volume and the other one that it names are bound to each other.
 bool isBoundPair(const Seen& seen, const Versioned& object) {
-    if (api::textMember(api::member(&contentOf(*object.object), "status"), "phase") != "Bound")
-        return false;
     Versioned volumeObject = object, claimObject = object;
     if (object->kind != Kind::PersistentVolume)
         volumeObject =
@@ -258,8 +256,8 @@ bool isBoundPair(const Seen& seen, const Versioned& object) {
     else
         return false;
     if (!volumeObject || !claimObject) return false;
-    const Volume volume = api::readVolume(*volumeObject.object);
-    const VolumeClaim claim = api::readClaim(*claimObject.object);
+    const PersistentVolume volume = api::readVolume(*volumeObject.object);
+    const PersistentVolumeClaim claim = api::readClaim(*claimObject.object);
     return volume.phase == "Bound" && claim.phase == "Bound" && claim.volumeName == volume.name &&
            volume.belongsTo(claim);
 }
@@ -311,7 +309,7 @@ Outcome reconcileClaim(Sync& sync) {
     const Versioned object =
         sync.seen().find(Kind::PersistentVolumeClaim, sync.key().ns, sync.key().name);
     if (!object) return Outcome::Done;
-    const VolumeClaim claim = api::readClaim(*object.object);
+    const PersistentVolumeClaim claim = api::readClaim(*object.object);
     if (claim.bindCompleted && claim.volumeName.empty())
         return lose(sync, object, "ClaimLost",
                     "Bound claim has lost reference to PersistentVolume. Data on the volume is "
@@ -323,14 +321,14 @@ Outcome reconcileClaim(Sync& sync) {
 Outcome reconcileVolume(Sync& sync) {
     const Versioned object = sync.seen().find(Kind::PersistentVolume, {}, sync.key().name);
     if (!object) return Outcome::Done;
-    const Volume volume = api::readVolume(*object.object);
-    if (!volume.claim || volume.claim->uid.empty())
+    const PersistentVolume volume = api::readVolume(*object.object);
+    if (!volume.claimRef || volume.claimRef->uid.empty())
         return setPhase(sync, object, "Available").outcome;
     const Versioned claimObject =
-        sync.seen().find(Kind::PersistentVolumeClaim, volume.claim->ns, volume.claim->name);
-    if (!claimObject || claimObject->meta.uid != volume.claim->uid)
+        sync.seen().find(Kind::PersistentVolumeClaim, volume.claimRef->ns, volume.claimRef->name);
+    if (!claimObject || claimObject->meta.uid != volume.claimRef->uid)
         return release(sync, object, volume);
-    const VolumeClaim claim = api::readClaim(*claimObject.object);
+    const PersistentVolumeClaim claim = api::readClaim(*claimObject.object);
     if (claim.volumeName == volume.name) return setPhase(sync, object, "Bound").outcome;
     if (!claim.volumeName.empty()) return unbind(sync, object);
     if (sync.live()) sync.step().add(Loop::Claims, {claim.ns, claim.name});

@@ -26,7 +26,8 @@ Json affinityTo(std::string_view label, const Text& value) {
 }
 
 // The class of a claim, when this provisioner serves it.
-std::optional<api::StorageClass> servedClass(const Seen& seen, const api::VolumeClaim& claim) {
+std::optional<api::StorageClass> servedClass(const Seen& seen,
+                                             const api::PersistentVolumeClaim& claim) {
     if (claim.className.empty()) return std::nullopt;
     const Versioned found = seen.find(Kind::StorageClass, {}, claim.className);
     if (!found) return std::nullopt;
@@ -35,17 +36,18 @@ std::optional<api::StorageClass> servedClass(const Seen& seen, const api::Volume
     return its;
 }
 
-Json volumeFor(const Seen& seen, const Versioned& object, const api::VolumeClaim& claim,
+Json volumeFor(const Seen& seen, const Versioned& object, const api::PersistentVolumeClaim& claim,
                const api::StorageClass& its, const Text& node) {
     const std::string name = "pvc-" + claim.uid.str();
-    const Json& spec = contentOf(*object.object).value("spec", Json::object());
+    Json accessModes = Json::array();
+    for (const Text& mode : claim.accessModes) accessModes.push_back(mode.view());
     Json volume = {
         {"apiVersion", "v1"},
         {"kind", "PersistentVolume"},
         {"metadata", {{"name", name}, {"annotations", {{provisionedBy, its.provisioner.view()}}}}},
         {"spec",
          {{"capacity", {{"storage", claim.request.text()}}},
-          {"accessModes", spec.value("accessModes", Json::array())},
+          {"accessModes", accessModes},
           {"volumeMode", claim.volumeMode.view()},
           {"persistentVolumeReclaimPolicy",
            its.reclaimPolicy.empty() ? "Delete" : its.reclaimPolicy.str()},
@@ -92,7 +94,7 @@ Outcome reconcileProvisioning(Sync& sync) {
     const Versioned object =
         sync.seen().find(Kind::PersistentVolumeClaim, sync.key().ns, sync.key().name);
     if (!object || object->meta.terminating()) return Outcome::Done;
-    const api::VolumeClaim claim = api::readClaim(*object.object);
+    const api::PersistentVolumeClaim claim = api::readClaim(*object.object);
     const auto its = servedClass(sync.seen(), claim);
     if (!its || !claim.volumeName.empty()) return Outcome::Done;
     Text node = claim.selectedNode;
@@ -129,10 +131,10 @@ Outcome reconcileProvisioning(Sync& sync) {
 Outcome reconcileReclaiming(Sync& sync) {
     const Versioned object = sync.seen().find(Kind::PersistentVolume, {}, sync.key().name);
     if (!object || object->meta.terminating()) return Outcome::Done;
-    const api::Volume volume = api::readVolume(*object.object);
+    const api::PersistentVolume volume = api::readVolume(*object.object);
     const Text* by = object->meta.annotations.find(provisionedBy);
     if (!by || !isInstalled(sync.seen(), *by) || volume.phase != "Released" ||
-        volume.reclaimPolicy != "Delete")
+        volume.persistentVolumeReclaimPolicy != "Delete")
         return Outcome::Done;
     const Answer* answer =
         sync.ask([&] { return deleteRequest(Kind::PersistentVolume, {}, volume.name); });

@@ -1,6 +1,6 @@
 #include "node/pod/hooks.h"
 
-#include "api/selectors/selector_json.h"
+#include "api/kinds/pod_rest.h"
 
 #include <algorithm>
 #include <charconv>
@@ -8,14 +8,10 @@
 namespace maqueta::node {
 namespace {
 
-using api::member;
-using base::Json;
-
 // The number after the word "sleep", in one argument or in two.
-double sleepIn(const Json& command) {
+double sleepIn(const std::vector<api::Text>& command) {
     std::string line;
-    for (const Json& word : command)
-        if (word.is_string()) line.append(" ").append(word.get_ref<const std::string&>());
+    for (const api::Text& word : command) line.append(" ").append(word);
     constexpr std::string_view word = " sleep ";
     const std::size_t at = line.find(word);
     if (at == std::string::npos) return 0;
@@ -27,12 +23,9 @@ double sleepIn(const Json& command) {
     return seconds;
 }
 
-sim::Duration hookTime(const api::Container& container, const char* name) {
-    if (!container.rest) return {};
-    const Json* hook = member(member(&container.rest->value, "lifecycle"), name);
-    double seconds = static_cast<double>(api::numberMember(member(hook, "sleep"), "seconds", 0));
-    const Json* command = member(member(hook, "exec"), "command");
-    if (command && command->is_array()) seconds = sleepIn(*command);
+sim::Duration hookTime(const api::LifecycleHandler& hook) {
+    const double seconds =
+        hook.command.empty() ? static_cast<double>(hook.sleepSeconds) : sleepIn(hook.command);
     constexpr double mostSeconds = 86'400;
     return {static_cast<std::int64_t>(std::clamp(seconds, 0.0, mostSeconds) * 1e9)};
 }
@@ -40,11 +33,11 @@ sim::Duration hookTime(const api::Container& container, const char* name) {
 } // namespace
 
 sim::Duration preStopTime(const api::Container& container) {
-    return hookTime(container, "preStop");
+    return hookTime(api::readRest(container).preStop);
 }
 
 sim::Duration postStartTime(const api::Container& container) {
-    return hookTime(container, "postStart");
+    return hookTime(api::readRest(container).postStart);
 }
 
 } // namespace maqueta::node

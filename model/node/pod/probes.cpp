@@ -1,6 +1,6 @@
 #include "node/pod/probes.h"
 
-#include "api/selectors/selector_json.h"
+#include "api/kinds/pod_rest.h"
 
 #include <algorithm>
 
@@ -9,35 +9,29 @@ namespace {
 
 constexpr sim::Time never = sim::Time::never();
 
-// One probe of one run: its first tick is as soon as it may, the others follow once a period
-// (core/v1/defaults.go: period 10 s, success after 1, failure after 3).
+// One probe of one run: its first tick is as soon as it may, the others follow once a period.
 class Probing {
 public:
     Probing(const base::JsonRef& probe, sim::Time processStart, sim::Time ticks)
-        : probe_(probe)
-        , allowed_(processStart + sim::seconds(number("initialDelaySeconds", 0)))
+        : probe_(api::readProbe(probe))
+        , allowed_(processStart + sim::seconds(probe_.initialDelaySeconds))
         , ticks_(ticks)
-        , period_(sim::seconds(std::max<std::int64_t>(number("periodSeconds", 10), 1))) {}
+        , period_(sim::seconds(std::max(probe_.periodSeconds, 1))) {}
 
     // When it has succeeded often enough, for a program that answers from `up` on.
     sim::Time success(sim::Time from, sim::Time up) const {
-        return tick(from, std::max({from, allowed_, up})) + more("successThreshold", 1);
+        return tick(from, std::max({from, allowed_, up})) + more(probe_.successThreshold);
     }
     // When it has failed often enough, for one that does not answer between the two.
     sim::Time failure(sim::Time from, sim::Time to) const {
         if (from >= to) return never;
-        const sim::Time last = tick({}, std::max(from, allowed_)) + more("failureThreshold", 3);
+        const sim::Time last = tick({}, std::max(from, allowed_)) + more(probe_.failureThreshold);
         return last < to ? last : never;
     }
 
 private:
-    std::int64_t number(const char* field, std::int64_t otherwise) const {
-        return api::numberMember(&probe_->value, field, otherwise);
-    }
-    sim::Duration more(const char* threshold, std::int64_t otherwise) const {
-        const std::int64_t times =
-            std::clamp<std::int64_t>(number(threshold, otherwise), 1, INT32_MAX);
-        return sim::seconds(period_.wholeSeconds() * (times - 1));
+    sim::Duration more(std::int32_t threshold) const {
+        return sim::seconds(period_.wholeSeconds() * (std::max(threshold, 1) - 1));
     }
     sim::Time tick(sim::Time from, sim::Time earliest) const {
         if (earliest == from) return earliest;
@@ -45,7 +39,7 @@ private:
         return ticks_ + period_ * (passed / period_.ns);
     }
 
-    const base::JsonRef& probe_;
+    const api::Probe& probe_;
     sim::Time allowed_;
     sim::Time ticks_;
     sim::Duration period_;
@@ -54,8 +48,8 @@ private:
 // A late answer is one where the probe waits long enough. A socket opens at once.
 bool fails(const base::JsonRef& probe, const Silence& silence) {
     if (silence.late == sim::Duration{}) return true;
-    const std::int64_t timeout = api::numberMember(&probe->value, "timeoutSeconds", 1);
-    return !api::member(&probe->value, "tcpSocket") && silence.late > sim::seconds(timeout);
+    const api::Probe& its = api::readProbe(probe);
+    return !its.tcpSocket && silence.late > sim::seconds(its.timeoutSeconds);
 }
 
 } // namespace
@@ -107,28 +101,27 @@ ProbeTimes probeTimes(const api::Container& container, const Image& image, const
 
 std::string probeFailure(const base::JsonRef& probe, const api::Container& container,
                          const std::string& ip, bool late) {
-    const auto address = [&](const base::Json* target) {
-        const Text name = api::textMember(target, "port");
-        std::int64_t port = api::numberMember(target, "port", 0);
+    const auto address = [&](const api::IntOrString& target) {
+        std::int32_t port = target.intVal;
         for (const api::ContainerPort& declared : container.ports)
-            if (!name.empty() && declared.name == name) port = declared.containerPort;
+            if (!target.strVal.empty() && declared.name == target.strVal)
+                port = declared.containerPort;
         return ip + ":" + std::to_string(port);
     };
     const auto refused = [](const std::string& where) {
         return "dial tcp " + where + ": connect: connection refused";
     };
-    if (const base::Json* get = api::member(&probe->value, "httpGet")) {
-        const std::string where = address(get);
-        std::string path = api::textMember(get, "path").str();
+    const api::Probe& its = api::readProbe(probe);
+    if (its.httpGet) {
+        const std::string where = address(its.httpGet->port);
+        std::string path = its.httpGet->path.str();
         if (!path.starts_with('/')) path.insert(0, "/");
         const std::string what = "Get \"http://" + where + path + "\": ";
         return what + (late ? "context deadline exceeded (Client.Timeout exceeded while awaiting "
                               "headers)"
                             : refused(where));
     }
-    if (const base::Json* socket = api::member(&probe->value, "tcpSocket"))
-        return refused(address(socket));
-    return {};
+    return its.tcpSocket ? refused(address(its.tcpSocket->port)) : std::string();
 }
 
 } // namespace maqueta::node

@@ -1,8 +1,7 @@
 #include "scheduler/explain/cluster_input.h"
 
-#include "api/admission/admission.h"
+#include "api/admission/chain.h"
 #include "api/registry/registry.h"
-#include "api/selectors/selector_json.h"
 #include "api/validation/field_error.h"
 #include "scheduler/explain/input_checks.h"
 
@@ -120,13 +119,10 @@ public:
             if (each->meta.name == name) return {each, 0};
         return {};
     }
-    api::Versioned defaultPriorityClass() const override {
-        for (const api::ObjectRef& each : cluster_.priorityClasses_) {
-            const base::Json* flag =
-                each->rest ? api::member(&each->rest->value, "globalDefault") : nullptr;
-            if (flag && flag->is_boolean() && flag->get<bool>()) return {each, 0};
-        }
-        return {};
+    void forEach(api::Kind kind, std::string_view,
+                 const std::function<void(const api::Versioned&)>& f) const override {
+        if (kind != api::Kind::PriorityClass) return;
+        for (const api::ObjectRef& each : cluster_.priorityClasses_) f({each, 0});
     }
 
 private:
@@ -143,11 +139,13 @@ base::Result<base::Ref<const api::Pod>> ClusterInput::admit(const base::Json& js
     if (hasNamespaces() && !listers_.get(api::Kind::Namespace, {}, (*read)->meta.ns))
         return base::Error{"namespaces \"" + (*read)->meta.ns + "\" not found"};
     const base::Ref<api::Pod> pod = api::mutableCopy(**read);
-    api::AdmissionConfig config;
-    config.serviceAccount = config.tokenVolume = false;
-    config.priority = !pod->spec->priority; // a pod out of a cluster has it already
     const Source source(*this);
-    if (const auto refused = api::admitPod(*pod, config, &source, nullptr, {}))
+    api::RequestContext context;
+    context.source = &source;
+    // A pod out of a cluster has its priority already.
+    if (const auto refused = api::admission::mutate(
+            {.operation = api::Verb::Create, .object = *pod, .context = context},
+            {"ServiceAccount", pod->spec->priority ? "Priority" : ""}))
         return base::Error{refused->message.str()};
     return base::Ref<const api::Pod>(pod);
 }

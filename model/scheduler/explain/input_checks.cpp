@@ -1,6 +1,6 @@
 #include "scheduler/explain/input_checks.h"
 
-#include "api/selectors/selector_json.h"
+#include "api/codec/parts.h"
 
 #include <algorithm>
 #include <array>
@@ -8,16 +8,16 @@
 namespace maqueta::scheduler {
 namespace {
 
-using api::member;
 using api::Text;
+using api::codec::at;
 using base::Json;
 
-void checkSelector(const Json* selector, const std::string& path, api::FieldErrors& errors) {
-    const Json* list = member(selector, "matchExpressions");
-    if (!list || !list->is_array()) return;
+void checkSelector(const Json& selector, const std::string& path, api::FieldErrors& errors) {
+    const Json& list = at(selector, "matchExpressions");
+    if (!list.is_array()) return;
     constexpr std::array<std::string_view, 4> known{"In", "NotIn", "Exists", "DoesNotExist"};
-    for (std::size_t i = 0; i < list->size(); ++i) {
-        const Text op = api::textMember(&(*list)[i], "operator");
+    for (std::size_t i = 0; i < list.size(); ++i) {
+        const Text op = api::codec::textAt(list[i], "operator");
         if (std::find(known.begin(), known.end(), op.view()) == known.end())
             errors.push_back({api::FieldError::Type::Invalid,
                               path + ".matchExpressions[" + std::to_string(i) + "].operator",
@@ -25,15 +25,15 @@ void checkSelector(const Json* selector, const std::string& path, api::FieldErro
     }
 }
 
-void checkTerms(const Json* terms, const std::string& path, const char* inner,
+void checkTerms(const Json& terms, const std::string& path, const char* inner,
                 api::FieldErrors& errors) {
-    if (!terms || !terms->is_array()) return;
-    for (std::size_t i = 0; i < terms->size(); ++i) {
-        const Json* term = inner ? member(&(*terms)[i], inner) : &(*terms)[i];
-        const std::string at =
+    if (!terms.is_array()) return;
+    for (std::size_t i = 0; i < terms.size(); ++i) {
+        const Json& term = inner ? at(terms[i], inner) : terms[i];
+        const std::string here =
             path + "[" + std::to_string(i) + "]" + (inner ? "." + std::string(inner) : "");
         for (const char* selector : {"labelSelector", "namespaceSelector"})
-            checkSelector(member(term, selector), at + "." + selector, errors);
+            checkSelector(at(term, selector), here + "." + selector, errors);
     }
 }
 
@@ -55,16 +55,16 @@ void findNegative(const std::vector<api::Container>& containers, const std::stri
 }
 
 void findUnknownOperators(const api::PodSpec& spec, api::FieldErrors& errors) {
-    const Json* rest = spec.rest ? &spec.rest->value : nullptr;
+    const Json& rest = api::codec::valueOf(spec.rest);
     constexpr const char* hard = "requiredDuringSchedulingIgnoredDuringExecution";
     constexpr const char* soft = "preferredDuringSchedulingIgnoredDuringExecution";
     for (const char* sort : {"podAffinity", "podAntiAffinity"}) {
-        const Json* affinity = member(member(rest, "affinity"), sort);
+        const Json& affinity = at(at(rest, "affinity"), sort);
         const std::string path = "spec.affinity." + std::string(sort) + ".";
-        checkTerms(member(affinity, hard), path + hard, nullptr, errors);
-        checkTerms(member(affinity, soft), path + soft, "podAffinityTerm", errors);
+        checkTerms(at(affinity, hard), path + hard, nullptr, errors);
+        checkTerms(at(affinity, soft), path + soft, "podAffinityTerm", errors);
     }
-    checkTerms(member(rest, "topologySpreadConstraints"), "spec.topologySpreadConstraints", nullptr,
+    checkTerms(at(rest, "topologySpreadConstraints"), "spec.topologySpreadConstraints", nullptr,
                errors);
 }
 

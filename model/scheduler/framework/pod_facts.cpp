@@ -1,20 +1,13 @@
 #include "scheduler/framework/pod_facts.h"
 
 #include "api/names.h"
-#include "api/selectors/selector_json.h"
 #include "scheduler/framework/whole.h"
 
 #include <algorithm>
-#include <array>
 
 namespace maqueta::scheduler {
 namespace {
 
-using api::member;
-using api::numberMember;
-using api::readSelector;
-using api::textMember;
-using base::Json;
 using base::Quantity;
 
 // pkg/scheduler/util/pod_resources.go
@@ -36,99 +29,51 @@ bool isScalar(std::string_view name) {
 }
 
 // Adds to the selector that the listed labels must have, or must not have, the pod's own values.
-void demandOwn(const Json* keys, const api::StringMap& podLabels, api::SelectorOperator op,
-               std::optional<api::LabelSelector>& selector) {
-    if (!keys || !keys->is_array() || !selector) return;
-    for (const Json& key : *keys) {
-        if (!key.is_string()) continue;
-        const Text name(key.get_ref<const std::string&>());
-        if (const Text* value = podLabels.find(name))
-            selector->matchExpressions.push_back({name, op, {*value}});
-    }
+void demandOwn(const std::vector<Text>& keys, const api::StringMap& podLabels,
+               api::SelectorOperator op, std::optional<api::LabelSelector>& selector,
+               PodFacts& facts) {
+    facts.ownLabels = facts.ownLabels || !keys.empty();
+    if (!selector) return;
+    for (const Text& key : keys)
+        if (const Text* value = podLabels.find(key))
+            selector->matchExpressions.push_back({key, op, {*value}});
 }
 
-void readTerm(const Json& json, const api::ObjectMeta& owner, std::int32_t weight,
-              std::vector<AffinityTerm>& into) {
-    const Text& ownNamespace = owner.ns;
-    AffinityTerm term;
-    term.topologyKey = textMember(&json, "topologyKey");
-    term.selector = readSelector(member(&json, "labelSelector"));
+AffinityTerm readTerm(const api::PodAffinityTerm& given, const api::ObjectMeta& owner,
+                      std::int32_t weight, PodFacts& facts) {
+    AffinityTerm term{given.namespaces, given.namespaceSelector, given.labelSelector,
+                      given.topologyKey, weight};
     // The API server writes these into the selector of a new pod; here it is done when reading.
-    demandOwn(member(&json, "matchLabelKeys"), owner.labels, api::SelectorOperator::In,
-              term.selector);
-    demandOwn(member(&json, "mismatchLabelKeys"), owner.labels, api::SelectorOperator::NotIn,
-              term.selector);
-    term.namespaceSelector = readSelector(member(&json, "namespaceSelector"));
-    term.weight = weight;
-    if (const Json* names = member(&json, "namespaces"); names && names->is_array())
-        for (const Json& name : *names)
-            if (name.is_string()) term.namespaces.emplace_back(name.get_ref<const std::string&>());
-    if (term.namespaces.empty() && !member(&json, "namespaceSelector"))
-        term.namespaces.push_back(ownNamespace);
+    demandOwn(given.matchLabelKeys, owner.labels, api::SelectorOperator::In, term.selector, facts);
+    demandOwn(given.mismatchLabelKeys, owner.labels, api::SelectorOperator::NotIn, term.selector,
+              facts);
+    if (term.namespaces.empty() && !term.namespaceSelector) term.namespaces.push_back(owner.ns);
     std::sort(term.namespaces.begin(), term.namespaces.end());
-    into.push_back(std::move(term));
+    return term;
 }
 
-void readTerms(const Json* affinity, const api::ObjectMeta& owner,
-               std::vector<AffinityTerm>& required, std::vector<AffinityTerm>& preferred) {
-    const Json* hard = member(affinity, "requiredDuringSchedulingIgnoredDuringExecution");
-    if (hard && hard->is_array())
-        for (const Json& term : *hard) readTerm(term, owner, 0, required);
-    const Json* soft = member(affinity, "preferredDuringSchedulingIgnoredDuringExecution");
-    if (soft && soft->is_array())
-        for (const Json& weighted : *soft)
-            if (const Json* term = member(&weighted, "podAffinityTerm"))
-                readTerm(*term, owner,
-                         static_cast<std::int32_t>(numberMember(&weighted, "weight", 0)),
-                         preferred);
+void readTerms(const api::PodAffinity& affinity, const api::ObjectMeta& owner,
+               std::vector<AffinityTerm>& required, std::vector<AffinityTerm>& preferred,
+               PodFacts& facts) {
+    for (const api::PodAffinityTerm& term : affinity.required)
+        required.push_back(readTerm(term, owner, 0, facts));
+    for (const api::WeightedPodAffinityTerm& each : affinity.preferred)
+        if (each.podAffinityTerm)
+            preferred.push_back(readTerm(*each.podAffinityTerm, owner, each.weight, facts));
 }
 
-SpreadConstraint readSpread(const Json& json, const api::StringMap& podLabels) {
-    SpreadConstraint constraint;
-    constraint.maxSkew = static_cast<std::int32_t>(numberMember(&json, "maxSkew", 1));
-    constraint.minDomains = static_cast<std::int32_t>(numberMember(&json, "minDomains", 1));
-    constraint.topologyKey = textMember(&json, "topologyKey");
-    constraint.hard = textMember(&json, "whenUnsatisfiable") != "ScheduleAnyway";
-    constraint.honorAffinity = textMember(&json, "nodeAffinityPolicy") != "Ignore";
-    constraint.honorTaints = textMember(&json, "nodeTaintsPolicy") == "Honor";
-    constraint.selector = readSelector(member(&json, "labelSelector"));
-    demandOwn(member(&json, "matchLabelKeys"), podLabels, api::SelectorOperator::In,
-              constraint.selector);
+SpreadConstraint readSpread(const api::TopologySpreadConstraint& given,
+                            const api::StringMap& podLabels, PodFacts& facts) {
+    SpreadConstraint constraint{.maxSkew = given.maxSkew,
+                                .minDomains = given.minDomains,
+                                .topologyKey = given.topologyKey,
+                                .hard = given.whenUnsatisfiable != "ScheduleAnyway",
+                                .selector = given.labelSelector,
+                                .honorAffinity = given.nodeAffinityPolicy != "Ignore",
+                                .honorTaints = given.nodeTaintsPolicy == "Honor"};
+    demandOwn(given.matchLabelKeys, podLabels, api::SelectorOperator::In, constraint.selector,
+              facts);
     return constraint;
-}
-
-// Whether a plugin looks at this volume: because a node can attach only so many of them, or because
-// the disk takes one writer.
-bool isDisk(const Json& volume) {
-    constexpr std::array<const char*, 9> sources{"gcePersistentDisk",
-                                                 "awsElasticBlockStore",
-                                                 "rbd",
-                                                 "iscsi",
-                                                 "azureDisk",
-                                                 "azureFile",
-                                                 "cinder",
-                                                 "vsphereVolume",
-                                                 "portworxVolume"};
-    return std::any_of(sources.begin(), sources.end(),
-                       [&volume](const char* source) { return member(&volume, source); });
-}
-
-void readVolumes(const Json* list, const Text& podName, std::vector<PodVolume>& into) {
-    if (!list || !list->is_array()) return;
-    for (const Json& json : *list) {
-        PodVolume volume;
-        if (const Json* claim = member(&json, "persistentVolumeClaim")) {
-            volume.claim = textMember(claim, "claimName");
-        } else if (member(&json, "ephemeral")) {
-            volume.ephemeral = true;
-            volume.claim = podName + "-" + textMember(&json, "name");
-        } else if (isDisk(json)) {
-            volume.source = base::shareJson(json);
-        } else {
-            continue;
-        }
-        into.push_back(std::move(volume));
-    }
 }
 
 void readPorts(const std::vector<api::Container>& containers, std::vector<HostPort>& into) {
@@ -138,31 +83,6 @@ void readPorts(const std::vector<api::Container>& containers, std::vector<HostPo
                 into.push_back({port.hostIp.empty() ? Text("0.0.0.0") : port.hostIp,
                                 port.protocol.empty() ? Text("TCP") : port.protocol,
                                 port.hostPort});
-}
-
-bool namesLabels(const Json* list) {
-    if (!list || !list->is_array()) return false;
-    return std::any_of(list->begin(), list->end(), [](const Json& json) {
-        const Json* term = member(&json, "podAffinityTerm");
-        const Json* holder = term ? term : &json;
-        return member(holder, "matchLabelKeys") || member(holder, "mismatchLabelKeys");
-    });
-}
-
-// Whether a constraint or an affinity term of the pod depends on its own labels.
-bool usesLabels(const Json* spec) {
-    if (namesLabels(member(spec, "topologySpreadConstraints"))) return true;
-    const Json* affinity = member(spec, "affinity");
-    for (const char* sort : {"podAffinity", "podAntiAffinity"})
-        for (const char* list : {"requiredDuringSchedulingIgnoredDuringExecution",
-                                 "preferredDuringSchedulingIgnoredDuringExecution"})
-            if (namesLabels(member(member(affinity, sort), list))) return true;
-    return false;
-}
-
-bool usesName(const PodFacts& facts) {
-    return std::any_of(facts.volumes.begin(), facts.volumes.end(),
-                       [](const PodVolume& volume) { return volume.ephemeral; });
 }
 
 } // namespace
@@ -230,7 +150,7 @@ Text normalizedImage(std::string_view image) {
 
 PodFactsRef readPodFacts(const api::Pod& pod) {
     const api::PodSpec& spec = *pod.spec;
-    const Json* rest = spec.rest ? &spec.rest->value : nullptr;
+    const api::PodSpecRest& rest = api::readRest(spec);
     const base::Ref<PodFacts> facts(new PodFacts);
     facts->requests = Amounts::of(api::podRequests(spec));
     const api::ResourceList atLeast = api::podRequests(spec, leastOfContainer());
@@ -240,21 +160,22 @@ PodFactsRef readPodFacts(const api::Pod& pod) {
     for (const auto* containers : {&spec.initContainers, &spec.containers})
         for (const api::Container& container : *containers)
             facts->images.push_back(normalizedImage(container.image));
-    const Json* affinity = member(rest, "affinity");
-    readTerms(member(affinity, "podAffinity"), pod.meta, facts->requiredAffinity,
-              facts->preferredAffinity);
-    readTerms(member(affinity, "podAntiAffinity"), pod.meta, facts->requiredAntiAffinity,
-              facts->preferredAntiAffinity);
-    const Json* spread = member(rest, "topologySpreadConstraints");
-    if (spread && spread->is_array() && !spread->empty()) {
-        facts->hasSpreadConstraints = true;
-        for (const Json& json : *spread) facts->spread.push_back(readSpread(json, pod.meta.labels));
+    readTerms(rest.podAffinity, pod.meta, facts->requiredAffinity, facts->preferredAffinity,
+              *facts);
+    readTerms(rest.podAntiAffinity, pod.meta, facts->requiredAntiAffinity,
+              facts->preferredAntiAffinity, *facts);
+    for (const api::TopologySpreadConstraint& each : rest.topologySpreadConstraints)
+        facts->spread.push_back(readSpread(each, pod.meta.labels, *facts));
+    facts->hasSpreadConstraints = !facts->spread.empty();
+    for (const api::Volume& volume : rest.volumes) {
+        if (const std::optional<Text> claim = volume.claimIn(pod))
+            facts->volumes.push_back({*claim, !volume.persistentVolumeClaim, std::nullopt});
+        else if (!volume.disk.empty())
+            facts->volumes.push_back({{}, false, volume.disk});
+        if (volume.ephemeral) facts->ownName = true;
     }
-    readVolumes(member(rest, "volumes"), pod.meta.name, facts->volumes);
     facts->priority = spec.priority.value_or(0);
-    facts->mayPreempt = textMember(rest, "preemptionPolicy") != "Never";
-    facts->ownLabels = usesLabels(rest);
-    facts->ownName = usesName(*facts);
+    facts->mayPreempt = rest.preemptionPolicy != "Never";
     return facts;
 }
 

@@ -4,7 +4,7 @@
 // Immutable and shared by all pods of one template.
 #pragma once
 
-#include "api/kinds/pod.h"
+#include "api/kinds/pod_rest.h"
 #include "api/selectors/selector.h"
 #include "base/ref.h"
 
@@ -65,7 +65,7 @@ struct SpreadConstraint {
 struct PodVolume {
     Text claim; // of a PersistentVolumeClaim or an ephemeral volume
     bool ephemeral = false;
-    base::JsonRef source; // the whole volume, where it is a disk of another sort
+    std::optional<api::DiskSource> disk; // It is set when the volume names a disk and no claim.
 };
 
 struct PodFacts : base::RefCounted {

@@ -11,11 +11,12 @@ bool isOwnedBy(const api::Object& claim, const api::Pod& pod) {
 }
 
 // The volumes of its class, but for those that are kept for another claim.
-std::vector<api::Volume> volumesFor(const Listers& listers, const api::VolumeClaim& claim) {
-    std::vector<api::Volume> volumes;
+std::vector<api::PersistentVolume> volumesFor(const Listers& listers,
+                                              const api::PersistentVolumeClaim& claim) {
+    std::vector<api::PersistentVolume> volumes;
     listers.forEach(api::Kind::PersistentVolume, {}, [&](const api::Object& object) {
-        if (const auto its = api::claimOfVolume(object); its && its->name != claim.name) return;
-        api::Volume volume = api::readVolume(object);
+        if (const auto& its = api::claimOfVolume(object); its && its->name != claim.name) return;
+        api::PersistentVolume volume = api::readVolume(object);
         if (volume.className == claim.className) volumes.push_back(std::move(volume));
     });
     return volumes;
@@ -32,7 +33,7 @@ Status PodVolumes::read(const Attempt& attempt) {
     listers_ = &attempt.listers;
     bool any = false;
     for (const PodVolume& volume : attempt.facts.volumes) {
-        if (volume.source) continue;
+        if (volume.disk) continue;
         any = true;
         if (Status status = readClaim(attempt, volume); !status.ok()) return status;
     }
@@ -55,7 +56,7 @@ Status PodVolumes::readClaim(const Attempt& attempt, const PodVolume& volume) {
                                           "persistentvolumeclaim " +
                                               quoted(volume.claim)
                                         : notFound(api::Kind::PersistentVolumeClaim, volume.claim));
-    api::VolumeClaim claim = api::readClaim(*object);
+    api::PersistentVolumeClaim claim = api::readClaim(*object);
     if (claim.phase == "Lost")
         return Status::unresolvable("persistentvolumeclaim " + quoted(claim.name) +
                                     " bound to non-existent persistentvolume " +

@@ -29,18 +29,19 @@ public:
 
 private:
     struct Waiting {
-        api::VolumeClaim claim;
+        api::PersistentVolumeClaim claim;
         std::optional<api::StorageClass> storageClass;
         // Those that it could get, by name. They are read when the first node comes that far.
-        mutable std::optional<std::vector<api::Volume>> volumes;
+        mutable std::optional<std::vector<api::PersistentVolume>> volumes;
     };
     Status readClaim(const Attempt& attempt, const PodVolume& volume);
     bool find(const api::Node& node, std::vector<const Waiting*>& toProvision,
               VolumeChoice& choice) const;
 
-    const Listers* listers_ = nullptr;              // The attempt owns them.
-    std::vector<std::optional<api::Volume>> bound_; // by claim; empty = the volume is not there
-    std::vector<Waiting> waiting_;                  // the smallest first
+    const Listers* listers_ = nullptr; // The attempt owns them.
+    std::vector<std::optional<api::PersistentVolume>>
+        bound_;                    // by claim; empty = the volume is not there
+    std::vector<Waiting> waiting_; // the smallest first
     bool unboundImmediate_ = false;
 };
 

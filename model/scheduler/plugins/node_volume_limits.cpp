@@ -1,16 +1,13 @@
 // NodeVolumeLimits: how many volumes of one driver a node can attach
 // (pkg/scheduler/framework/plugins/nodevolumelimits/csi.go).
+#include "api/kinds/attachments.h"
 #include "api/kinds/volumes.h"
-#include "api/selectors/selector_json.h"
 #include "scheduler/plugins/plugins.h"
 
 #include <array>
 #include <map>
 
 namespace maqueta::scheduler {
-
-using api::member;
-using api::textMember;
 
 namespace {
 
@@ -20,21 +17,20 @@ constexpr std::string_view migratedAnnotation = "storage.alpha.kubernetes.io/mig
 // Volumes that were once built into Kubernetes and now belong to a driver, where the node says so
 // (staging/src/k8s.io/csi-translation-lib/plugins). Only those that are counted (isCSIMigrationOn).
 struct Migrated {
-    const char* source;
-    const char* id; // the field that tells one volume from another
+    api::DiskSource::Disk api::DiskSource::*source;
     std::string_view plugin;
     std::string_view driver;
 };
 constexpr std::array<Migrated, 5> migratedSources{
-    {{"awsElasticBlockStore", "volumeID", "kubernetes.io/aws-ebs", "ebs.csi.aws.com"},
-     {"gcePersistentDisk", "pdName", "kubernetes.io/gce-pd", "pd.csi.storage.gke.io"},
-     {"azureDisk", "diskURI", "kubernetes.io/azure-disk", "disk.csi.azure.com"},
-     {"cinder", "volumeID", "kubernetes.io/cinder", "cinder.csi.openstack.org"},
-     {"portworxVolume", "volumeID", "kubernetes.io/portworx-volume", "pxd.portworx.com"}}};
+    {{&api::DiskSource::awsElasticBlockStore, "kubernetes.io/aws-ebs", "ebs.csi.aws.com"},
+     {&api::DiskSource::gcePersistentDisk, "kubernetes.io/gce-pd", "pd.csi.storage.gke.io"},
+     {&api::DiskSource::azureDisk, "kubernetes.io/azure-disk", "disk.csi.azure.com"},
+     {&api::DiskSource::cinder, "kubernetes.io/cinder", "cinder.csi.openstack.org"},
+     {&api::DiskSource::portworxVolume, "kubernetes.io/portworx-volume", "pxd.portworx.com"}}};
 
-const Migrated* migratedSource(const base::Json* holder) {
+const Migrated* migratedSource(const api::DiskSource& disk) {
     for (const Migrated& each : migratedSources)
-        if (member(holder, each.source)) return &each;
+        if (!(disk.*each.source).id.empty()) return &each;
     return nullptr;
 }
 
@@ -65,7 +61,7 @@ public:
 
     Status preFilter(NodeNames&) override {
         for (const PodVolume& volume : facts().volumes)
-            if (!volume.source || migratedSource(&volume.source->value)) return {};
+            if (!volume.disk || migratedSource(*volume.disk)) return {};
         return Status::skipped();
     }
 
@@ -95,8 +91,8 @@ private:
     void collect(const api::Pod& of, const PodFacts& its, const api::Object* csiNode,
                  Volumes& into) const {
         for (const PodVolume& volume : its.volumes) {
-            if (volume.source) {
-                addInline(volume.source->value, csiNode, into);
+            if (volume.disk) {
+                addInline(*volume.disk, csiNode, into);
                 continue;
             }
             const api::Object* claim =
@@ -105,10 +101,10 @@ private:
         }
     }
 
-    static void addInline(const base::Json& holder, const api::Object* csiNode, Volumes& into) {
-        const Migrated* sort = migratedSource(&holder);
+    static void addInline(const api::DiskSource& disk, const api::Object* csiNode, Volumes& into) {
+        const Migrated* sort = migratedSource(disk);
         if (!sort || !isMigrated(csiNode, sort->plugin)) return;
-        add(sort->driver, textMember(member(&holder, sort->source), sort->id), into);
+        add(sort->driver, (disk.*sort->source).id, into);
     }
 
     static void add(std::string_view driver, std::string_view handle, Volumes& into) {
@@ -116,18 +112,19 @@ private:
         into[std::string(driver).append("/").append(handle)] = driver;
     }
 
-    void addClaim(const api::VolumeClaim& claim, const api::Object* csiNode, Volumes& into) const {
+    void addClaim(const api::PersistentVolumeClaim& claim, const api::Object* csiNode,
+                  Volumes& into) const {
         const Listers& listers = attempt().listers;
         const api::Object* volume =
             claim.volumeName.empty()
                 ? nullptr
                 : listers.get(api::Kind::PersistentVolume, {}, claim.volumeName);
         if (volume) {
-            const base::Json* spec = volume->rest ? member(&volume->rest->value, "spec") : nullptr;
-            if (const base::Json* csi = member(spec, "csi"))
-                add(textMember(csi, "driver"), textMember(csi, "volumeHandle"), into);
-            else if (spec)
-                addInline(*spec, csiNode, into);
+            const api::PersistentVolume its = api::readVolume(*volume);
+            if (its.csi)
+                add(its.csi->driver, its.csi->volumeHandle, into);
+            else
+                addInline(its.disk, csiNode, into);
             return;
         }
         // A volume that is still to be made counts for the driver that will make it.
@@ -151,15 +148,9 @@ private:
         for (const auto& [name, amount] : *node.allocatable.scalars)
             if (name.view().starts_with(limitPrefix))
                 limits[std::string(name.view().substr(limitPrefix.size()))] = amount;
-        const base::Json* spec =
-            csiNode && csiNode->rest ? member(&csiNode->rest->value, "spec") : nullptr;
-        const base::Json* drivers = member(spec, "drivers");
-        if (!drivers || !drivers->is_array()) return limits;
-        for (const base::Json& driver : *drivers) {
-            const base::Json* count = member(member(&driver, "allocatable"), "count");
-            if (count && count->is_number_integer())
-                limits[textMember(&driver, "name").str()] = count->get<std::int64_t>();
-        }
+        if (!csiNode) return limits;
+        for (const api::CsiNodeDriver& driver : api::readCsiNode(*csiNode).drivers)
+            if (driver.allocatableCount) limits[driver.name.str()] = *driver.allocatableCount;
         return limits;
     }
 };

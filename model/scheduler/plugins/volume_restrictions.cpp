@@ -1,68 +1,36 @@
 // VolumeRestrictions: disks that take one writer at a time, and claims that take one pod
 // (pkg/scheduler/framework/plugins/volumerestrictions).
 #include "api/kinds/volumes.h"
-#include "api/selectors/selector_json.h"
 #include "scheduler/plugins/plugins.h"
 
 #include <algorithm>
-#include <array>
 
 namespace maqueta::scheduler {
 
-using api::member;
-using api::textMember;
-
 namespace {
 
-constexpr std::array<const char*, 4> exclusiveSources{"gcePersistentDisk", "awsElasticBlockStore",
-                                                      "iscsi", "rbd"};
-
-bool isReadOnly(const base::Json* source) {
-    const base::Json* flag = member(source, "readOnly");
-    return flag && flag->is_boolean() && flag->get<bool>();
-}
-
-bool shareMonitor(const base::Json* a, const base::Json* b) {
-    if (!a || !b || !a->is_array() || !b->is_array()) return false;
-    return std::any_of(a->begin(), a->end(), [b](const base::Json& monitor) {
-        return std::find(b->begin(), b->end(), monitor) != b->end();
-    });
-}
-
-bool isSameImage(const base::Json* a, const base::Json* b) {
-    const auto poolOf = [](const base::Json* rbd) {
-        const Text pool = textMember(rbd, "pool");
-        return pool.empty() ? Text("rbd") : pool;
+bool isSamePool(const api::DiskSource& a, const api::DiskSource& b) {
+    const auto poolOf = [](const api::DiskSource& disk) {
+        return disk.rbdPool.empty() ? std::string_view("rbd") : disk.rbdPool.view();
     };
-    return shareMonitor(member(a, "monitors"), member(b, "monitors")) && poolOf(a) == poolOf(b) &&
-           textMember(a, "image") == textMember(b, "image");
+    return poolOf(a) == poolOf(b) &&
+           std::find_first_of(a.rbdMonitors.begin(), a.rbdMonitors.end(), b.rbdMonitors.begin(),
+                              b.rbdMonitors.end()) != a.rbdMonitors.end();
 }
 
-// Whether two volumes of this sort cannot be used on one node.
-bool conflict(std::string_view sort, const base::Json* a, const base::Json* b) {
-    const bool bothRead = isReadOnly(a) && isReadOnly(b);
-    if (sort == "gcePersistentDisk")
-        return textMember(a, "pdName") == textMember(b, "pdName") && !bothRead;
-    if (sort == "awsElasticBlockStore")
-        return textMember(a, "volumeID") == textMember(b, "volumeID");
-    if (sort == "iscsi") return textMember(a, "iqn") == textMember(b, "iqn") && !bothRead;
-    return isSameImage(a, b) && !bothRead;
-}
-
-bool conflict(const PodVolume& a, const PodVolume& b) {
-    if (!a.source || !b.source) return false;
-    return std::any_of(exclusiveSources.begin(), exclusiveSources.end(), [&](const char* sort) {
-        const base::Json* mine = member(&a.source->value, sort);
-        const base::Json* other = member(&b.source->value, sort);
-        return mine && other && conflict(sort, mine, other);
-    });
+// Tells whether the two cannot be used on one node. An EBS volume is never read as read-only,
+// because even readers cannot share it.
+bool conflict(const api::DiskSource& a, const api::DiskSource& b) {
+    const auto clash = [](const api::DiskSource::Disk& one, const api::DiskSource::Disk& other) {
+        return !one.id.empty() && one.id == other.id && !(one.readOnly && other.readOnly);
+    };
+    return clash(a.gcePersistentDisk, b.gcePersistentDisk) ||
+           clash(a.awsElasticBlockStore, b.awsElasticBlockStore) || clash(a.iscsi, b.iscsi) ||
+           (clash(a.rbd, b.rbd) && isSamePool(a, b));
 }
 
 bool isExclusive(const PodVolume& volume) {
-    return volume.source &&
-           std::any_of(exclusiveSources.begin(), exclusiveSources.end(), [&](const char* sort) {
-               return member(&volume.source->value, sort) != nullptr;
-           });
+    return volume.disk && volume.disk->takesOneWriter();
 }
 
 class VolumeRestrictions final : public PluginOf<VolumeRestrictions> {
@@ -73,7 +41,7 @@ public:
         onePodClaims_.clear();
         users_ = 0;
         for (const PodVolume& volume : facts().volumes) {
-            if (volume.source || volume.ephemeral) continue;
+            if (volume.disk || volume.ephemeral) continue;
             const api::Object* claim = attempt().listers.get(api::Kind::PersistentVolumeClaim,
                                                              pod().meta.ns, volume.claim);
             if (!claim)
@@ -93,7 +61,7 @@ public:
             if (!isExclusive(mine)) continue;
             for (const PodInfo& other : *node.pods)
                 for (const PodVolume& theirs : other.facts->volumes)
-                    if (conflict(mine, theirs))
+                    if (theirs.disk && conflict(*mine.disk, *theirs.disk))
                         return Status::unschedulable("node(s) had no available disk");
         }
         if (users_ > 0)
@@ -109,7 +77,7 @@ private:
     static bool mounts(const PodInfo& pod, const Text& claim) {
         return std::any_of(pod.facts->volumes.begin(), pod.facts->volumes.end(),
                            [&](const PodVolume& volume) {
-                               return !volume.source && !volume.ephemeral && volume.claim == claim;
+                               return !volume.disk && !volume.ephemeral && volume.claim == claim;
                            });
     }
     bool isUsed(const Text& claim) const {
@@ -122,7 +90,7 @@ private:
     std::int64_t usesOf(const PodInfo& other) const {
         return std::count_if(other.facts->volumes.begin(), other.facts->volumes.end(),
                              [&](const PodVolume& volume) {
-                                 return !volume.source && !volume.ephemeral &&
+                                 return !volume.disk && !volume.ephemeral &&
                                         std::find(onePodClaims_.begin(), onePodClaims_.end(),
                                                   volume.claim) != onePodClaims_.end();
                              });

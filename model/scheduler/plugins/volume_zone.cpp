@@ -42,7 +42,7 @@ public:
     Status preFilter(NodeNames&) override {
         wanted_.clear();
         for (const PodVolume& volume : facts().volumes) {
-            if (volume.source || volume.ephemeral) continue;
+            if (volume.disk || volume.ephemeral) continue;
             if (Status status = readClaim(volume.claim); !status.ok()) return status;
         }
         return wanted_.empty() ? Status::skipped() : Status{};
@@ -75,7 +75,7 @@ private:
         const api::Object* object =
             listers.get(api::Kind::PersistentVolumeClaim, pod().meta.ns, name);
         if (!object) return Status::unresolvable(notFound(api::Kind::PersistentVolumeClaim, name));
-        const api::VolumeClaim claim = api::readClaim(*object);
+        const api::PersistentVolumeClaim claim = api::readClaim(*object);
         if (claim.volumeName.empty()) return readUnbound(claim);
         const api::Object* volume = listers.get(api::Kind::PersistentVolume, {}, claim.volumeName);
         if (!volume)
@@ -87,7 +87,7 @@ private:
         return {};
     }
 
-    Status readUnbound(const api::VolumeClaim& claim) const {
+    Status readUnbound(const api::PersistentVolumeClaim& claim) const {
         if (claim.className.empty())
             return Status::unresolvable(
                 "PersistentVolumeClaim had no pv name and storageClass name");
@@ -96,7 +96,7 @@ private:
         if (!object)
             return Status::unresolvable(notFound(api::Kind::StorageClass, claim.className));
         const api::StorageClass storageClass = api::readStorageClass(*object);
-        if (storageClass.bindingMode.empty())
+        if (storageClass.volumeBindingMode.empty())
             return Status::unresolvable("VolumeBindingMode not set for StorageClass \"" +
                                         claim.className + "\"");
         if (storageClass.waitsForConsumer()) return {};
