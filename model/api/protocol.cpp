@@ -1,6 +1,6 @@
 #include "api/protocol.h"
 
-#include "api/selectors/selector_json.h"
+#include "api/codec/parts.h"
 
 namespace maqueta::api {
 namespace {
@@ -33,7 +33,7 @@ std::size_t requestSize(const Request& request) {
 sim::Duration Failure::retryAfter() const {
     if ((code != 429 && code < 500) || !details) return {};
     return sim::seconds(
-        std::max<std::int64_t>(0, numberMember(&details->value, "retryAfterSeconds", 0)));
+        std::max<std::int64_t>(0, codec::numberAt(details->value, "retryAfterSeconds")));
 }
 
 std::string_view text(Verb verb) {

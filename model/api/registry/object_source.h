@@ -19,7 +19,6 @@ public:
                          const std::function<void(const Versioned&)>&) const {}
     // Returns what the Services have. A source that does not keep it reads all of them.
     virtual TakenAddresses takenAddresses() const;
-    virtual Versioned defaultPriorityClass() const { return {}; }
 };
 
 } // namespace maqueta::api
