@@ -6,6 +6,10 @@ for argument; do
     case $argument in *.gch) rm -f "$argument" ;; esac
 done
 
+# The compiler touches much memory, and takes less time when it gets that in huge pages.
+export GLIBC_TUNABLES=glibc.malloc.hugetlb=1
+
 # Without this sloppiness ccache refuses every call that uses a precompiled header. With paths that are relative to the
-# checkout, a second checkout finds what the first one has compiled.
-CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_BASEDIR=${0%/packaging/*} exec ccache "$@"
+# checkout, a second checkout finds what the first one has compiled. In depend mode ccache does not run the
+# preprocessor before each compilation that it has not seen.
+CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_BASEDIR=${0%/packaging/*} exec ccache "$@"
