@@ -177,7 +177,7 @@ private Q_SLOTS:
     void initTestCase() {
         stage_.open();
         stage_.window().palette()->setOpen(true);
-        QTest::qWait(50);
+        stage_.settle();
         stage_.canvas()->fit();
     }
     void cleanupTestCase() { stage_.close(); }

@@ -85,7 +85,7 @@ private Q_SLOTS:
         cutPower("worker-1");
         write(path, 77);
         saveAndAnswer(Qt::Key_Escape);
-        QTest::qWait(100);
+        stage_.settle();
         QCOMPARE(seedOf(path), std::uint64_t{77});
         QVERIFY(stage_.window().isWindowModified());
         saveAndAnswer(Qt::Key_K); // keep both

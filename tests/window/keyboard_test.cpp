@@ -107,7 +107,7 @@ private Q_SLOTS:
         QTRY_VERIFY(canvas()->hasFocus());
         const QImage drawn = canvas()->grab().toImage();
         key(Qt::Key_Left);
-        QTest::qWait(100);
+        stage_.settle();
         QCOMPARE(movie(), before);
         QVERIFY(canvas()->grab().toImage() != drawn);
         QSignalSpy cut(canvas(), &views::CanvasView::cutWanted);

@@ -35,7 +35,7 @@ private:
 
     // What stands in a form or a dialog that was opened; closes it.
     void checkOpened(const QString& what) {
-        QTest::qWait(60);
+        stage_.settle();
         int opened = 0;
         for (QWidget* top : QApplication::topLevelWidgets()) {
             if (top == &stage_.window() || !top->isVisible() || top->windowType() == Qt::ToolTip)
@@ -158,13 +158,13 @@ private Q_SLOTS:
         stage_.window().resize(size);
         QTRY_COMPARE(stage_.window().size(), size);
         stage_.canvas()->fit();
-        QTest::qWait(100);
+        stage_.settle();
         checkRail(members);
         for (const char* number : {"1", "3", "4"}) session.act(cluster::PowerOff{dark + number});
         if (etcd > 0) session.act(cluster::PowerOff{"control-plane-1"});
         QTRY_COMPARE_WITH_TIMEOUT(stage_.picture().faults.size(), etcd > 0 ? 4U : 3U, waitMs);
         passTo(sim::seconds(49));
-        QTest::qWait(100);
+        stage_.settle();
         checkRail(members);
         checkCanvas();
         checkBadges();
@@ -182,7 +182,7 @@ private Q_SLOTS:
         stage_.canvas()->setPresenting(true);
         stage_.window().captionStrip()->setPresenting(true);
         stage_.window().resize(size);
-        QTest::qWait(200);
+        stage_.settle();
         checkCanvas();
         checkPanels();
         stage_.canvas()->setPresenting(false);
@@ -201,18 +201,18 @@ private Q_SLOTS:
         wrong_.clear();
         stage_.preferences().setLanguage(language);
         stage_.window().resize(1366, 768);
-        QTest::qWait(100);
+        stage_.settle();
         auto* inspector = stage_.window().findChild<views::Inspector*>();
         auto* tabs = inspector->findChild<QTabWidget*>();
         int forms = 0;
         for (const views::Part& part : onePartOfEachKind()) {
             stage_.canvas()->select({part});
             inspector->show();
-            QTest::qWait(150);
+            stage_.settle();
             for (int i = 0; i < tabs->count(); ++i) {
                 if (!tabs->isTabVisible(i)) continue;
                 tabs->setCurrentIndex(i);
-                QTest::qWait(20);
+                stage_.settle();
                 checkPanels();
             }
             tabs->setCurrentIndex(0);
@@ -262,7 +262,7 @@ private Q_SLOTS:
                 for (const auto& answer : beat.question->answers)
                     state.question.answers.append({views::inLanguage(answer.text), {}});
                 bar.setState(state);
-                QTest::qWait(20);
+                stage_.settle();
                 checkTexts(&strip);
                 ++asked;
             }
@@ -302,7 +302,7 @@ private:
             });
             boxes.start(50);
             action->trigger();
-            QTest::qWait(30);
+            stage_.settle();
             for (QWidget* top : QApplication::topLevelWidgets()) {
                 if (!top->isVisible() || !qobject_cast<app::Popover*>(top)) continue;
                 ++opened;
@@ -341,14 +341,14 @@ private:
         stage_.window().showNormal();
         stage_.window().resize(size);
         QTRY_COMPARE(stage_.window().size(), size);
-        QTest::qWait(50);
+        stage_.settle();
         for (const char* selected : {"", "worker-1"}) {
             views::Part part;
             if (*selected)
                 part = {.kind = views::Part::Kind::Machine,
                         .machine = QString::fromLatin1(selected)};
             stage_.canvas()->select(part ? QVector<views::Part>{part} : QVector<views::Part>{});
-            QTest::qWait(100);
+            stage_.settle();
             checkPanels();
             checkCanvas();
         }
@@ -357,7 +357,7 @@ private:
         for (QToolButton* opener :
              stage_.window().findChildren<QToolButton*>(QStringLiteral("opener"))) {
             opener->setChecked(true);
-            QTest::qWait(50);
+            stage_.settle();
             checkPanels();
             checkCanvas();
         }

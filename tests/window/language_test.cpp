@@ -265,9 +265,7 @@ private Q_SLOTS:
             tips.append(QToolTip::text());
         }
         QVERIFY(tips.size() > 20);
-        QVERIFY2(!tips.filter(QStringLiteral("sin corriente")).isEmpty() ||
-                     !tips.filter(QStringLiteral("Ready")).isEmpty(),
-                 qPrintable(tips.join('\n')));
+        QVERIFY2(!tips.filter(QStringLiteral("corriente")).isEmpty(), qPrintable(tips.join('\n')));
         static const QRegularExpression english(
             QStringLiteral("\\b(the|is|has|was|loses|starts|becomes|with|from|by)\\b"));
         const QStringList left = tips.filter(english);

@@ -82,7 +82,7 @@ private Q_SLOTS:
         const std::size_t acts = actsIn(file("other.maqueta"));
         cutPower("worker-1");
         askForNew(QMessageBox::Cancel);
-        QTest::qWait(200);
+        stage_.settle();
         QCOMPARE(stage_.now().edits.size(), std::size_t{1});
         askForNew(QMessageBox::Discard);
         QTRY_VERIFY_WITH_TIMEOUT(stage_.now().edits.empty(), tests::waitMs);

@@ -96,12 +96,62 @@ class PicturesTest : public QObject {
         [&] { QTRY_COMPARE_WITH_TIMEOUT(stage_.window().size(), size, waitMs); }();
         stage_.canvas()->fit();
         stage_.canvas()->setFocus();
-        // A new language is there with the next moment, a theme with the next painting.
-        QTest::qWait(250);
+        stage_.settle();
         [&] {
             QCOMPARE(stage_.canvas()->theme(), dark ? views::Theme::Dark : views::Theme::Light);
         }();
         return stage_.window().grab().toImage().convertToFormat(QImage::Format_RGB32);
+    }
+
+    void showWhyOfAPod() {
+        const auto parts = stage_.canvas()->parts();
+        const auto pod = std::find_if(parts.begin(), parts.end(), [](const views::Part& part) {
+            return part.kind == views::Part::Kind::Pod && part.object.name.startsWith(u"api-");
+        });
+        QVERIFY(pod != parts.end());
+        stage_.canvas()->select({*pod});
+        auto* inspector = stage_.window().findChild<views::Inspector*>();
+        inspector->show();
+        stage_.settle();
+        auto* tabs = inspector->findChild<QTabWidget*>();
+        tabs->setCurrentIndex(1);
+        QCOMPARE(tabs->tabText(1), QStringLiteral("Why?"));
+    }
+    void showAnElection() {
+        const cluster::Picture& before = stage_.picture();
+        const auto& leader = before.processes[std::size_t(before.etcdLeader)];
+        session().act(cluster::PowerOff{before.machines[leader.machine].name});
+        QTRY_VERIFY_WITH_TIMEOUT(!now().edits.empty(), waitMs);
+        goTo(sim::Time{} + sim::seconds(120));
+        const auto beats = now().beats;
+        const auto vote = std::find_if(beats->rbegin(), beats->rend(), [](const cluster::Beat& b) {
+            return b.kind == cluster::BeatKind::ElectionStarted;
+        });
+        QVERIFY(vote != beats->rend());
+        goTo(vote->at);
+    }
+    // With UPDATE_GOLDEN set, it writes the file instead.
+    static void compare(const QImage& seen, const QString& path) {
+        if (qEnvironmentVariableIsSet("UPDATE_GOLDEN")) {
+            QVERIFY(seen.save(path, "PNG", 0));
+            QFAIL("the picture was rewritten: look at it before it is committed");
+        }
+        const QImage golden(path);
+        QVERIFY2(!golden.isNull(), "there is none yet: UPDATE_GOLDEN=1 makes it");
+        const auto reduced = [](const QImage& image) {
+            return small(image.convertToFormat(QImage::Format_RGB32));
+        };
+        const Difference difference = apart(reduced(seen), reduced(golden));
+        const double most = hasInterOfThePictures() ? mayDiffer : mayDifferWithOtherInter;
+        const bool same = difference.whole <= most && difference.tile <= mayDifferInTile;
+        const QString beside =
+            tests::binaryPath("tests/%1-seen.png").arg(QFileInfo(path).baseName());
+        if (!same) seen.save(beside);
+        QVERIFY2(same, qPrintable(QStringLiteral("%1 % of the pixels differ, %2 % of one tile; "
+                                                 "what was seen is in %3")
+                                      .arg(100 * difference.whole, 0, 'f', 2)
+                                      .arg(100 * difference.tile, 0, 'f', 0)
+                                      .arg(beside)));
     }
 
 private Q_SLOTS:
@@ -158,33 +208,25 @@ private Q_SLOTS:
             page = stage_.window().findChild<views::EventList*>();
         page ? stage_.window().dock()->open(page) : stage_.window().dock()->close();
 
-        QImage seen = small(picture(size, language, dark));
         const QString name = QString::fromLatin1(QTest::currentDataTag());
-        if (qEnvironmentVariableIsSet("UPDATE_GOLDEN")) {
-            QDir().mkpath(tests::sourcePath("tests/window/golden"));
-            QVERIFY(seen.save(goldenPath(name), "PNG", 0));
-            QFAIL("the golden picture was rewritten: look at it before it is committed");
-        }
-        const QImage golden = QImage(goldenPath(name)).convertToFormat(QImage::Format_RGB32);
-        QVERIFY2(!golden.isNull(), "there is none yet: UPDATE_GOLDEN=1 makes it");
-        const double most = hasInterOfThePictures() ? mayDiffer : mayDifferWithOtherInter;
-        const auto fits = [most](const Difference& d) {
-            return d.whole <= most && d.tile <= mayDifferInTile;
-        };
-        Difference difference = apart(seen, golden);
-        // A busy computer may not have painted it yet.
-        for (int more = 0; more < 8 && !fits(difference); ++more) {
-            seen = small(picture(size, language, dark));
-            difference = apart(seen, golden);
-        }
-        const bool same = fits(difference);
-        const QString beside = tests::binaryPath("tests/%1-seen.png").arg(name);
-        if (!same) seen.save(beside);
-        QVERIFY2(same, qPrintable(QStringLiteral("%1 % of the pixels differ, %2 % of one tile; "
-                                                 "what was seen is in %3")
-                                      .arg(100 * difference.whole, 0, 'f', 2)
-                                      .arg(100 * difference.tile, 0, 'f', 0)
-                                      .arg(beside)));
+        compare(small(picture(size, language, dark)), goldenPath(name));
+    }
+
+    // packaging/screenshots.sh runs this with UPDATE_GOLDEN set.
+    void theReadmeShowsTheWindowAsItIs_data() {
+        QTest::addColumn<QString>("name");
+        for (const char* name : {"first-minute", "why", "election-dark"})
+            QTest::newRow(name) << QString::fromLatin1(name);
+    }
+    void theReadmeShowsTheWindowAsItIs() {
+        QFETCH(QString, name);
+        stage_.close();
+        stage_.open({.motion = app::MotionChoice::Full});
+        goTo(sim::Time{} + sim::seconds(90));
+        if (name == QLatin1String("why")) showWhyOfAPod();
+        if (name == QLatin1String("election-dark")) showAnElection();
+        compare(picture({1366, 768}, QStringLiteral("en"), name.endsWith(QLatin1String("dark"))),
+                tests::sourcePath("resources/screenshots/%1.png").arg(name));
     }
 
     // The measure itself: a card that changed its state is noticed, a language too.

@@ -67,7 +67,7 @@ private Q_SLOTS:
         QFETCH(QString, language);
         wrong_.clear();
         stage_.preferences().setLanguage(language);
-        QTest::qWait(100);
+        stage_.settle();
         const auto lesson = app::loadLesson(id);
         const auto performance = lessons::perform(*lesson, document::interventionFromJson);
         QVERIFY(performance.ok());

@@ -49,7 +49,7 @@ class PresentingTest : public QObject {
         stage_.window().showNormal(); // the screen of a test has another size
         stage_.window().resize(laptop);
         QTRY_COMPARE(stage_.window().size(), laptop);
-        QTest::qWait(200); // until everything has its place
+        stage_.settle();
     }
     void togglePage(Page page) {
         stage_.window().findChild<app::DockPages*>()->togglePage(page);

@@ -30,7 +30,7 @@ class SmallScreenTest : public tests::WordChecks {
     }
     void openEvents() {
         stage_.window().findChild<app::DockPages*>()->togglePage(app::DockPages::Page::Events);
-        QTest::qWait(100);
+        stage_.settle();
     }
     void chooseTextSize(int percent) {
         stage_.preferences().setTextSize(percent);

@@ -57,7 +57,7 @@ class TrueWordsTest : public QObject {
     }
     void openPage(app::DockPages::Page page) {
         stage_.window().findChild<app::DockPages*>()->togglePage(page);
-        QTest::qWait(100);
+        stage_.settle();
     }
     // Every label and tooltip of the window, as a person reads it.
     QStringList everythingRead() const {

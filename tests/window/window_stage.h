@@ -71,6 +71,17 @@ public:
         canvas()->setFocus();
         QTest::keyClick(canvas(), key, modifiers);
     }
+    // Returns when the session has done what it was told, and the window shows the result. Each
+    // round makes the session publish a moment. The first may have been under way already, and the
+    // window may answer the second with another command.
+    void settle() const {
+        for (int round = 0; round < 3; ++round) {
+            const auto before = session().latest();
+            session().languageChanged();
+            QVERIFY(QTest::qWaitFor([&] { return session().latest() != before; }, waitMs));
+            QTest::qWait(0);
+        }
+    }
     void goTo(sim::Time at) {
         session().seek(at);
         QTRY_VERIFY_WITH_TIMEOUT(picture().now == at, waitMs);
