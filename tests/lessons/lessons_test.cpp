@@ -1,5 +1,6 @@
 // Every lesson that the window offers, performed without one: its beats come in the order of its
-// script, each sentence is whole and short enough to be read, and two performances are one.
+// script, and each sentence is whole and short enough to be read. history/fixed_runs holds the
+// fingerprint of each lesson against a fixed value.
 #include "document/document.h"
 #include "lessons/performance.h"
 #include "test_program.h"
@@ -63,19 +64,6 @@ private Q_SLOTS:
             if (i > 0) QVERIFY(beat.seq > played->beats[i - 1].seq);
             qInfo("%8.3f  %s | %s", (beat.at - played->begin).seconds(), en.c_str(), es.c_str());
         }
-    }
-
-    void aLessonIsTheSameEachTime_data() { eachLesson(); }
-    void aLessonIsTheSameEachTime() {
-        QFETCH(QString, path);
-        const auto lesson = load(path);
-        QVERIFY(lesson.ok());
-        const auto once = lessons::perform(*lesson, document::interventionFromJson);
-        const auto twice = lessons::perform(*lesson, document::interventionFromJson);
-        QVERIFY(once.ok() && twice.ok());
-        QCOMPARE(once->fingerprint, twice->fingerprint);
-        QCOMPARE(once->acts.size(), twice->acts.size());
-        QCOMPARE(once->beats.back().seq, twice->beats.back().seq);
     }
 };
 

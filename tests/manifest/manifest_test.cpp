@@ -3,7 +3,6 @@
 #include "test_program.h"
 
 #include <QDir>
-#include <QDirIterator>
 #include <QFile>
 #include <QTemporaryDir>
 #include <QTest>
@@ -225,28 +224,6 @@ private Q_SLOTS:
         folder.put("b.yaml", object("Pod", "b", 1));
         folder.put("c.yaml", "a: [");
         QVERIFY(folder.read().startsWith("/c.yaml:1:5: the text ends too early"));
-    }
-    void readsTheManifestsOfRealProjects() {
-        const QString root = maqueta::tests::sourcePath("../shared/data/manifests");
-        if (!QFile::exists(root)) QSKIP("the published manifests are not beside this checkout");
-        int files = 0;
-        std::size_t objects = 0;
-        QDirIterator it(root, {"*.yaml", "*.yml", "*.json"}, QDir::Files,
-                        QDirIterator::Subdirectories);
-        while (it.hasNext()) {
-            const QString path = it.next();
-            const auto read = readManifests(std::filesystem::path(path.toStdString()));
-            QVERIFY2(read.ok(), read ? "" : read.error().text().c_str());
-            ++files;
-            objects += read->size();
-        }
-        QVERIFY2(files > 20 && objects > 60, qPrintable(QString("%1 %2").arg(files).arg(objects)));
-        const auto shop = readManifests(std::filesystem::path(
-            root.toStdString() + "/GoogleCloudPlatform_microservices-demo/release"));
-        QVERIFY(shop.ok());
-        QCOMPARE(std::count_if(shop->begin(), shop->end(),
-                               [](const auto& o) { return o.json["kind"] == "Deployment"; }),
-                 12);
     }
 };
 

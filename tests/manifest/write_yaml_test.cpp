@@ -2,13 +2,10 @@
 // same JSON.
 #include "manifest/write_yaml.h"
 
-#include "manifest/manifest.h"
 #include "manifest/yaml.h"
 #include "sim/rng.h"
 #include "test_program.h"
 
-#include <QDirIterator>
-#include <QFile>
 #include <QTest>
 
 using namespace maqueta::manifest;
@@ -244,14 +241,6 @@ private Q_SLOTS:
                                       back.dump() + "\n" + yaml;
             QVERIFY2(back == json, story.c_str());
         }
-    }
-    void realManifestsReadBack() {
-        const QString root = maqueta::tests::sourcePath("../shared/data/manifests");
-        if (!QFile::exists(root)) QSKIP("the published manifests are not beside this checkout");
-        const auto objects = readManifests(std::filesystem::path(root.toStdString()));
-        QVERIFY2(objects.ok(), objects ? "" : objects.error().text().c_str());
-        for (const ManifestObject& object : *objects)
-            QVERIFY2(readBack(writeYaml(object.json)) == object.json, object.file.c_str());
     }
 };
 

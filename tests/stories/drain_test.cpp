@@ -1,7 +1,7 @@
 // A node is drained: cordoned, all its pods evicted at once and waited for, while everything else
 // that is asked for goes on.
 #include "cluster/kubectl/drains.h"
-#include "stories/scenario.h"
+#include "stories/scenarios/scenario.h"
 #include "test_program.h"
 
 using namespace maqueta;

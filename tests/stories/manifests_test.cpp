@@ -22,7 +22,7 @@ const std::filesystem::path manifests =
 class ManifestsStory : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    // Every Deployment becomes Available within five minutes, or its pods that cannot say why.
+    // Every Deployment becomes Available within five minutes.
     void theOnlineShopComesUp() {
         const auto folder = manifests / "GoogleCloudPlatform_microservices-demo/release";
         if (!std::filesystem::exists(folder))
@@ -53,12 +53,7 @@ private Q_SLOTS:
         QCOMPARE(picture.deployments.size(), names.size());
         for (const auto& d : picture.deployments) {
             QVERIFY2(names.contains(d.name), d.name.c_str());
-            if (d.available == d.replicas) continue;
-            bool told = false;
-            for (const auto& pod : picture.pods)
-                if (pod.workload == d.name && pod.phase == "Pending")
-                    told = told || pod.message.find("nodes are available") != std::string::npos;
-            QVERIFY2(told, ("neither available nor told why: " + d.name).c_str());
+            QVERIFY2(d.replicas > 0 && d.available == d.replicas, d.name.c_str());
         }
         for (const auto& b : story.beats())
             if (b.at > asked && b.kind == cluster::BeatKind::RequestAnswered)

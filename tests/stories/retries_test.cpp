@@ -1,6 +1,6 @@
 // Clients ask again as client-go does: when the server says when to come again, and when the
 // connection of a read was reset. What a person sees of it, and what comes of it.
-#include "stories/scenario.h"
+#include "stories/scenarios/scenario.h"
 #include "test_program.h"
 
 using namespace maqueta;

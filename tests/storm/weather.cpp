@@ -206,11 +206,10 @@ std::optional<Drawn> Weather::drawLasting(const cluster::World& world) {
         if (rng_.below(2) == 0) fault.other = anyMachine(world);
         fault.oneWay = rng_.below(4) == 0;
     } else {
-        const bool ofEtcd = row.kind != FaultKind::ClockSkew;
+        const bool ofEtcd = row.needs == cluster::ProcessKind::Etcd;
         fault.machine = ofEtcd ? anyMachine(world, world.etcdRole()) : anyMachine(world);
     }
-    const bool destroys = row.kind == FaultKind::LostDisk || row.kind == FaultKind::CorruptLog;
-    if (destroys && !voterToSpare(world)) return {};
+    if (row.destroysData && !voterToSpare(world)) return {};
     if (!row.unit.empty()) {
         // Small amounts more often than large ones.
         const std::int64_t most = std::min(row.most, row.usual * 4);

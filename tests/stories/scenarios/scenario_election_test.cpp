@@ -1,5 +1,5 @@
 // The scenario "Leader election": the machine that leads etcd and schedules loses power.
-#include "stories/scenario.h"
+#include "stories/scenarios/scenario.h"
 #include "test_program.h"
 
 using namespace maqueta;

@@ -1,5 +1,5 @@
 // The scenario "Node failure": a worker loses power, is given up, and comes back.
-#include "stories/scenario.h"
+#include "stories/scenarios/scenario.h"
 #include "test_program.h"
 
 using namespace maqueta;

@@ -1,5 +1,5 @@
 // The scenario "Scheduling": a Deployment of two pods, from the request to Ready.
-#include "stories/scenario.h"
+#include "stories/scenarios/scenario.h"
 #include "test_program.h"
 
 using namespace maqueta;

@@ -1,5 +1,5 @@
 // The scenario "Snapshot recovery": saved, deleted by mistake, restored.
-#include "stories/scenario.h"
+#include "stories/scenarios/scenario.h"
 #include "test_program.h"
 
 using namespace maqueta;

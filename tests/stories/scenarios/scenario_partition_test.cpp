@@ -1,6 +1,6 @@
 // The scenario "Network partition": the machine that leads, and a worker, are cut off from the
 // rest.
-#include "stories/scenario.h"
+#include "stories/scenarios/scenario.h"
 #include "test_program.h"
 
 using namespace maqueta;

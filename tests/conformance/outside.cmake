@@ -1,0 +1,37 @@
+# cmake -DPROGRAM=conformance -DKIND=raft|kubectl -DROOT=checkout -P outside.cmake
+#
+# Replays the recordings that hold other people's texts and therefore lie beside the checkout, in ../shared/data. It
+# says "skipped" when they are missing, or kubectl is. It fails when a case fails that is not a known difference.
+cmake_minimum_required(VERSION 3.25)
+
+if(KIND STREQUAL "raft")
+    file(GLOB files ${ROOT}/../shared/data/raft/*/*.txt)
+else()
+    file(GLOB files ${ROOT}/../shared/data/kubectl/transcript.jsonl)
+    set(known
+        30 262 # A namespace has no account `default` and no kube-root-ca.crt.
+        61 # The order of managedFields depends on whether two writes fall into the same second.
+        243 246 # Builds of kubectl word their own errors of usage differently.
+        255) # A drain evicts its pods at the same time, so its lines come in any order.
+    set(ENV{PATH} "$ENV{PATH}:${ROOT}/build/clients/tools/bin")
+    find_program(kubectl kubectl)
+    if(NOT kubectl)
+        message(STATUS "skipped: this machine has no kubectl")
+        return()
+    endif()
+endif()
+if(NOT files)
+    message(STATUS "skipped: the recordings are not in ../shared/data/${KIND}")
+    return()
+endif()
+
+execute_process(COMMAND ${PROGRAM} ${KIND} ${files} OUTPUT_VARIABLE output ECHO_OUTPUT_VARIABLE)
+if(NOT output MATCHES "\n[1-9][0-9]* passed, [0-9]+ failed, [0-9]+ excluded\n$")
+    message(FATAL_ERROR "no case has passed, or the replay did not reach its end")
+endif()
+string(REGEX MATCHALL "\n[^ \n]+ failed:" failed "\n${output}")
+list(TRANSFORM failed REPLACE "\n| failed:" "")
+list(REMOVE_ITEM failed ${known} "")
+if(failed)
+    message(FATAL_ERROR "these cases differ from the recording: ${failed}")
+endif()
