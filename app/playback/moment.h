@@ -2,8 +2,8 @@
 // sixty times a second; shares nothing with the world.
 #pragma once
 
+#include "history/begin_reason.h"
 #include "history/journal.h"
-#include "history/save_point.h"
 #include "history/series.h"
 #include "views/canvas/frame.h"
 #include "views/lessons/lesson_state.h"
@@ -97,6 +97,12 @@ struct CardPlace {
 struct Reply {
     bool ok = true;
     std::string text; // the reason of a refusal, or what happened
+};
+
+// It names what the person saw when they acted.
+struct Displayed {
+    double movie = 0;
+    sim::Time at;
 };
 
 } // namespace maqueta::app

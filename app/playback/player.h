@@ -64,11 +64,6 @@ public:
     // What is to be said about a run that ended without its goal, once.
     std::optional<Reply> takeNews();
 
-    // What the person saw when they acted.
-    struct Displayed {
-        double movie = 0;
-        sim::Time at;
-    };
     Displayed displayed() const { return {movie_, history_.now()}; }
     double shown() const { return lookahead_.shown(); }
     Reply act(cluster::Intervention what, const Displayed& seen);

@@ -2,6 +2,7 @@
 
 #include "app/input/built_in_files.h"
 #include "app/kubectl/prompt.h"
+#include "app/playback/player.h"
 #include "app/session/embedded_server.h"
 #include "app/session/lesson_catalog.h"
 #include "base/recover.h"
@@ -51,10 +52,10 @@ std::shared_ptr<const Moment> Session::latest() const {
     return latest_;
 }
 
-std::optional<Player::Displayed> Session::displayed() const {
+std::optional<Displayed> Session::displayed() const {
     const auto moment = latest();
     if (!moment) return std::nullopt;
-    return Player::Displayed{moment->frame.movieMs, moment->frame.picture->now};
+    return Displayed{moment->frame.movieMs, moment->frame.picture->now};
 }
 
 void Session::post(Command command) {

@@ -5,11 +5,13 @@
 // counts are not atomic. Signals are delivered on the thread that owns the session.
 #pragma once
 
+#include "app/playback/goal.h"
 #include "app/playback/moment.h"
-#include "app/playback/player.h"
 #include "app/session/inspection.h"
 #include "app/session/seen_file.h"
+#include "cluster/etcd/restore_cost.h"
 #include "cluster/query/who_talks.h"
+#include "history/history_options.h"
 #include "manifest/review.h"
 #include "views/canvas/drag/drop.h"
 #include "views/export/picture_export.h"
@@ -27,6 +29,7 @@
 namespace maqueta::app {
 
 class EmbeddedServer;
+class Player;
 namespace kubectl {
 class Prompt;
 }
@@ -173,7 +176,7 @@ private:
     void tellRefusedActs();
     void tellReplacedPods();
     // What the person saw; nothing yet while the cluster comes up.
-    std::optional<Player::Displayed> displayed() const;
+    std::optional<Displayed> displayed() const;
 
     mutable std::mutex mutex_;
     std::condition_variable wake_;

@@ -1,6 +1,7 @@
 // Documents as files: opened, saved, and copied for the case that the program ends unexpectedly.
 #include "app/platform/files.h"
 #include "app/playback/open_player.h"
+#include "app/playback/player.h"
 #include "app/session/session.h"
 #include "app/storage/document_file.h"
 #include "app/storage/recovery_copy.h"

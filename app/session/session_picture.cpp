@@ -1,5 +1,6 @@
 // What leaves the window as a picture or as text: gathered where the world is.
 #include "app/picture/picture_document.h"
+#include "app/playback/player.h"
 #include "app/session/session.h"
 #include "manifest/cluster_objects.h"
 

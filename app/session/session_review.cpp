@@ -1,5 +1,6 @@
 // Files are reviewed where the cluster is that they are for.
 #include "app/input/manifests.h"
+#include "app/playback/player.h"
 #include "app/session/session.h"
 #include "base/recover.h"
 

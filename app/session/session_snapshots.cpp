@@ -1,4 +1,5 @@
 // Snapshots of the store: what a restore would cost, and files of them.
+#include "app/playback/player.h"
 #include "app/session/session.h"
 #include "app/storage/snapshot_file.h"
 #include "cluster/etcd/snapshot_bytes.h"

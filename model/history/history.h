@@ -7,6 +7,7 @@
 #pragma once
 
 #include "cluster/world.h"
+#include "history/history_options.h"
 #include "history/journal.h"
 #include "history/pod_name_map.h"
 #include "history/save_point.h"
@@ -20,16 +21,6 @@
 #include <vector>
 
 namespace maqueta::history {
-
-struct HistoryOptions {
-    sim::Duration checkpointEvery = sim::seconds(20);
-    // For everything that is kept besides the world itself: checkpoints thin out with age, the
-    // oldest beats go. Bytes, estimated from what happened, so that the same run keeps the same.
-    std::size_t memoryBudget = std::size_t{256} << 20;
-    std::size_t mostTransits = 50'000; // of the newest simulated moments
-    // Messages that long before the cursor are known, wherever it was moved to.
-    sim::Duration trail = sim::seconds(10);
-};
 
 class History {
 public:

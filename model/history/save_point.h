@@ -4,17 +4,11 @@
 
 #include "cluster/saved_state.h"
 #include "cluster/trace/trace.h"
+#include "history/begin_reason.h"
 
 #include <vector>
 
 namespace maqueta::history {
-
-// Why a run begins at a save point, and not at power-on.
-enum class BeginReason : std::uint8_t {
-    OtherModel,
-    OtherFingerprint, // the journal was replayed, and did not lead to the save point
-    WithoutSecrets    // placeholders stand for the values of Secrets, also in the journal
-};
 
 struct SavePoint {
     std::size_t acts = 0; // how many acts of the branch's path came before it

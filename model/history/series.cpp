@@ -3,6 +3,7 @@
 #include "api/kinds/pod.h"
 #include "api/system_objects.h"
 #include "api/walk.h"
+#include "cluster/world.h"
 
 namespace maqueta::history {
 namespace {

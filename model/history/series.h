@@ -7,10 +7,13 @@
 #pragma once
 
 #include "cluster/trace/trace.h"
-#include "cluster/world.h"
 
 #include <array>
 #include <vector>
+
+namespace maqueta::cluster {
+class World;
+}
 
 namespace maqueta::history {
 

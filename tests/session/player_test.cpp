@@ -51,7 +51,7 @@ private Q_SLOTS:
     void anActHappensAtWhatWasDisplayed() {
         Player player = running();
         play(player, 2000, 16);
-        const Player::Displayed seen = player.displayed();
+        const app::Displayed seen = player.displayed();
         play(player, 300, 16); // the picture went on while the act was on its way
         QVERIFY(now(player) > seen.at);
         QVERIFY(player.act(powerCut(), seen).ok);

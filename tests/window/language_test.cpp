@@ -2,6 +2,7 @@
 // tips.
 #include "app/storage/document_file.h"
 #include "cluster/defaults.h"
+#include "history/history.h"
 #include "manifest/manifest.h"
 #include "test_program.h"
 #include "views/style/trace_words.h"

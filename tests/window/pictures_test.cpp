@@ -120,7 +120,7 @@ class PicturesTest : public QObject {
     void showAnElection() {
         const cluster::Picture& before = stage_.picture();
         const auto& leader = before.processes[std::size_t(before.etcdLeader)];
-        session().act(cluster::PowerOff{before.machines[leader.machine].name});
+        session().act(cluster::PowerOff{before.machines[leader.machine].spec.name});
         QTRY_VERIFY_WITH_TIMEOUT(!now().edits.empty(), waitMs);
         goTo(sim::Time{} + sim::seconds(120));
         const auto beats = now().beats;

@@ -1,6 +1,6 @@
 #include "app/window/preferences/preferences.h"
 
-#include "history/history.h"
+#include "history/history_options.h"
 #include "views/chrome/chrome.h"
 
 #include <QCoreApplication>

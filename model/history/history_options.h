@@ -1,0 +1,21 @@
+// These options say how much of its past a history keeps.
+#pragma once
+
+#include "sim/time.h"
+
+#include <cstddef>
+#include <cstdint>
+
+namespace maqueta::history {
+
+struct HistoryOptions {
+    sim::Duration checkpointEvery = sim::seconds(20);
+    // For everything that is kept besides the world itself: checkpoints thin out with age, the
+    // oldest beats go. Bytes, estimated from what happened, so that the same run keeps the same.
+    std::size_t memoryBudget = std::size_t{256} << 20;
+    std::size_t mostTransits = 50'000; // of the newest simulated moments
+    // Messages that long before the cursor are known, wherever it was moved to.
+    sim::Duration trail = sim::seconds(10);
+};
+
+} // namespace maqueta::history
