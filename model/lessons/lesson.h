@@ -82,7 +82,6 @@ struct Lesson {
     Words introRest;
     Words note; // said once beside the film
     // What its film is seen best with in front.
-    using Subject = cluster::Subject; // OLD
     cluster::Subject subject = cluster::Subject::ControlPlane;
     Stage stage;
     std::vector<ScriptAct> acts;
