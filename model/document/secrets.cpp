@@ -198,7 +198,7 @@ private:
         }
     }
 
-    // The path says what a body is about: a patch names no kind. The door has turned protobuf and
+    // The path says what a body is about: a patch names no kind. The server has turned protobuf and
     // YAML into JSON before.
     void inRequest(cluster::ClientRequest& request) {
         if (!request.body || request.method == "DELETE") return;

@@ -91,7 +91,7 @@ public:
         journal_.keepEnd(journal_.current(), at, std::move(packed));
     }
     // Replaces pods that an act of another model names and `world` lacks. The history and the
-    // player's scout call it before they do an act; the first call decides.
+    // player's lookahead call it before they do an act; the first call decides.
     void fit(const Act& act, const cluster::World& world);
     // How many pods were replaced that way.
     std::size_t replacedPods() const { return podNames_.replaced(); }

@@ -20,7 +20,7 @@ struct Act {
     std::uint64_t number = 0; // from 1
     sim::Time at;             // it happens after every event up to and including this moment
     cluster::Intervention what;
-    // Done by a model that behaved otherwise, and not yet done again by this one (other_model.h).
+    // Done by a model that behaved otherwise, and not yet done again by this one (pod_name_map.h).
     bool ofOtherModel = false;
     friend bool operator==(const Act&, const Act&) = default;
 };

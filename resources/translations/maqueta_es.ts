@@ -795,54 +795,6 @@
         <translation>parado</translation>
     </message>
     <message>
-        <source>paused</source>
-        <translation>en pausa</translation>
-    </message>
-    <message>
-        <source>crashes</source>
-        <translation>se cae</translation>
-    </message>
-    <message>
-        <source>clock</source>
-        <translation>reloj</translation>
-    </message>
-    <message>
-        <source>slow disk</source>
-        <translation>disco lento</translation>
-    </message>
-    <message>
-        <source>disk full</source>
-        <translation>lleno</translation>
-    </message>
-    <message>
-        <source>disk lost</source>
-        <translation>sin disco</translation>
-    </message>
-    <message>
-        <source>log damaged</source>
-        <translation>log roto</translation>
-    </message>
-    <message>
-        <source>slow link</source>
-        <translation>enlace lento</translation>
-    </message>
-    <message>
-        <source>loses</source>
-        <translation>pierde</translation>
-    </message>
-    <message>
-        <source>twice</source>
-        <translation>duplica</translation>
-    </message>
-    <message>
-        <source>disorder</source>
-        <translation>desorden</translation>
-    </message>
-    <message>
-        <source>narrow</source>
-        <translation>estrecho</translation>
-    </message>
-    <message>
         <source>a Node object without a machine</source>
         <translation>un objeto Node sin máquina</translation>
     </message>
@@ -1012,54 +964,6 @@
         <translation>no vuelve a arrancar</translation>
     </message>
     <message>
-        <source>stands still</source>
-        <translation>está parado</translation>
-    </message>
-    <message>
-        <source>ends again and again</source>
-        <translation>acaba una y otra vez</translation>
-    </message>
-    <message>
-        <source>time runs wrong</source>
-        <translation>su hora va mal</translation>
-    </message>
-    <message>
-        <source>each write waits</source>
-        <translation>cada escritura espera</translation>
-    </message>
-    <message>
-        <source>etcd takes no writes</source>
-        <translation>etcd no admite escrituras</translation>
-    </message>
-    <message>
-        <source>etcd&apos;s data is gone</source>
-        <translation>los datos de etcd se perdieron</translation>
-    </message>
-    <message>
-        <source>etcd cannot start</source>
-        <translation>etcd no puede arrancar</translation>
-    </message>
-    <message>
-        <source>messages take longer</source>
-        <translation>los mensajes tardan más</translation>
-    </message>
-    <message>
-        <source>messages get lost</source>
-        <translation>se pierden mensajes</translation>
-    </message>
-    <message>
-        <source>messages come twice</source>
-        <translation>llegan mensajes dos veces</translation>
-    </message>
-    <message>
-        <source>messages overtake others</source>
-        <translation>unos mensajes adelantan a otros</translation>
-    </message>
-    <message>
-        <source>little fits through</source>
-        <translation>cabe poco a la vez</translation>
-    </message>
-    <message>
         <source>missing heartbeat</source>
         <translation>latido que falta</translation>
     </message>
@@ -1210,14 +1114,6 @@
     <message>
         <source>every %1 min</source>
         <translation>cada %1 min</translation>
-    </message>
-    <message>
-        <source>database full</source>
-        <translation>base de datos llena</translation>
-    </message>
-    <message>
-        <source>etcd ends at each write</source>
-        <translation>etcd termina en cada escritura</translation>
     </message>
     <message>
         <source>%1 answered</source>
@@ -2614,6 +2510,253 @@
     </message>
 </context>
 <context>
+    <name>Faults</name>
+    <message>
+        <source>Pause it</source>
+        <translation>Ponerlo en pausa</translation>
+    </message>
+    <message>
+        <source>Pause a process</source>
+        <translation>Pausar proceso</translation>
+    </message>
+    <message>
+        <source>Drop it on a process: it stands still, and nobody is told</source>
+        <translation>Suéltalo en un proceso: se queda parado y nadie se entera</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>en pausa</translation>
+    </message>
+    <message>
+        <source>stands still</source>
+        <translation>está parado</translation>
+    </message>
+    <message>
+        <source>Let it crash again and again</source>
+        <translation>Hacer que se caiga una y otra vez</translation>
+    </message>
+    <message>
+        <source>Crash loop</source>
+        <translation>Caídas en bucle</translation>
+    </message>
+    <message>
+        <source>Drop it on a process: it ends again a while after each start</source>
+        <translation>Suéltalo en un proceso: vuelve a caer poco después de cada arranque</translation>
+    </message>
+    <message>
+        <source>crashes</source>
+        <translation>se cae</translation>
+    </message>
+    <message>
+        <source>ends again and again</source>
+        <translation>acaba una y otra vez</translation>
+    </message>
+    <message>
+        <source>Skew its clock</source>
+        <translation>Desajustar su reloj</translation>
+    </message>
+    <message>
+        <source>Skew a clock</source>
+        <translation>Desajustar un reloj</translation>
+    </message>
+    <message>
+        <source>Drop it on a machine: its clock runs too fast</source>
+        <translation>Suéltalo sobre una máquina: su reloj se adelanta</translation>
+    </message>
+    <message>
+        <source>clock</source>
+        <translation>reloj</translation>
+    </message>
+    <message>
+        <source>time runs wrong</source>
+        <translation>su hora va mal</translation>
+    </message>
+    <message>
+        <source>Slow disk</source>
+        <translation>Disco lento</translation>
+    </message>
+    <message>
+        <source>Drop it on a control plane: etcd waits for each sync</source>
+        <translation>Suéltalo en un control plane: etcd espera a cada sincronización</translation>
+    </message>
+    <message>
+        <source>slow disk</source>
+        <translation>disco lento</translation>
+    </message>
+    <message>
+        <source>each write waits</source>
+        <translation>cada escritura espera</translation>
+    </message>
+    <message>
+        <source>Full disk</source>
+        <translation>Disco lleno</translation>
+    </message>
+    <message>
+        <source>Drop it on a control plane: its etcd ends at the next write</source>
+        <translation>Suéltalo sobre un control plane: su etcd termina en la próxima escritura</translation>
+    </message>
+    <message>
+        <source>disk full</source>
+        <translation>lleno</translation>
+    </message>
+    <message>
+        <source>etcd ends at each write</source>
+        <translation>etcd termina en cada escritura</translation>
+    </message>
+    <message>
+        <source>Fill etcd&apos;s database</source>
+        <translation>Llenar la base de datos de etcd</translation>
+    </message>
+    <message>
+        <source>Full database</source>
+        <translation>Base de datos llena</translation>
+    </message>
+    <message>
+        <source>Drop it on a control plane: etcd&apos;s quota is used up, and nobody can write</source>
+        <translation>Suéltalo sobre un control plane: etcd agota su cuota y nadie puede escribir</translation>
+    </message>
+    <message>
+        <source>database full</source>
+        <translation>base de datos llena</translation>
+    </message>
+    <message>
+        <source>etcd takes no writes</source>
+        <translation>etcd no admite escrituras</translation>
+    </message>
+    <message>
+        <source>Lose the disk</source>
+        <translation>Perder el disco</translation>
+    </message>
+    <message>
+        <source>Lost disk</source>
+        <translation>Disco perdido</translation>
+    </message>
+    <message>
+        <source>Drop it on a control plane: etcd&apos;s data is gone</source>
+        <translation>Suéltalo en un control plane: los datos de etcd se pierden</translation>
+    </message>
+    <message>
+        <source>disk lost</source>
+        <translation>sin disco</translation>
+    </message>
+    <message>
+        <source>etcd&apos;s data is gone</source>
+        <translation>los datos de etcd se perdieron</translation>
+    </message>
+    <message>
+        <source>Damage etcd&apos;s log</source>
+        <translation>Dañar el log de etcd</translation>
+    </message>
+    <message>
+        <source>Damaged log</source>
+        <translation>Log dañado</translation>
+    </message>
+    <message>
+        <source>Drop it on a control plane: an entry of etcd&apos;s log is spoilt</source>
+        <translation>Suéltalo en un control plane: una entrada del log de etcd se estropea</translation>
+    </message>
+    <message>
+        <source>log damaged</source>
+        <translation>log roto</translation>
+    </message>
+    <message>
+        <source>etcd cannot start</source>
+        <translation>etcd no puede arrancar</translation>
+    </message>
+    <message>
+        <source>Slow link</source>
+        <translation>Enlace lento</translation>
+    </message>
+    <message>
+        <source>Drop it on a machine, or on the network between two: messages take longer</source>
+        <translation>Suéltalo en una máquina, o en la red entre dos: los mensajes tardan más</translation>
+    </message>
+    <message>
+        <source>slow link</source>
+        <translation>enlace lento</translation>
+    </message>
+    <message>
+        <source>messages take longer</source>
+        <translation>los mensajes tardan más</translation>
+    </message>
+    <message>
+        <source>Lose messages</source>
+        <translation>Perder mensajes</translation>
+    </message>
+    <message>
+        <source>Lost messages</source>
+        <translation>Mensajes perdidos</translation>
+    </message>
+    <message>
+        <source>Drop it on a machine, or on the network between two: messages are lost</source>
+        <translation>Suéltalo en una máquina, o en la red entre dos: se pierden mensajes</translation>
+    </message>
+    <message>
+        <source>loses</source>
+        <translation>pierde</translation>
+    </message>
+    <message>
+        <source>messages get lost</source>
+        <translation>se pierden mensajes</translation>
+    </message>
+    <message>
+        <source>Deliver messages twice</source>
+        <translation>Entregar mensajes dos veces</translation>
+    </message>
+    <message>
+        <source>Duplication</source>
+        <translation>Duplicación</translation>
+    </message>
+    <message>
+        <source>Drop it on a machine, or on the network between two: messages arrive twice</source>
+        <translation>Suéltalo en una máquina, o en la red entre dos: los mensajes llegan dos veces</translation>
+    </message>
+    <message>
+        <source>twice</source>
+        <translation>duplica</translation>
+    </message>
+    <message>
+        <source>messages come twice</source>
+        <translation>llegan mensajes dos veces</translation>
+    </message>
+    <message>
+        <source>Messages overtake one another</source>
+        <translation>Los mensajes se adelantan unos a otros</translation>
+    </message>
+    <message>
+        <source>Disorder</source>
+        <translation>Desorden</translation>
+    </message>
+    <message>
+        <source>Drop it on a machine, or on the network between two: messages overtake one another</source>
+        <translation>Suéltalo en una máquina, o en la red entre dos: los mensajes se adelantan unos a otros</translation>
+    </message>
+    <message>
+        <source>disorder</source>
+        <translation>desorden</translation>
+    </message>
+    <message>
+        <source>messages overtake others</source>
+        <translation>unos mensajes adelantan a otros</translation>
+    </message>
+    <message>
+        <source>Narrow link</source>
+        <translation>Enlace estrecho</translation>
+    </message>
+    <message>
+        <source>Drop it on a machine, or on the network between two: few bytes fit through</source>
+        <translation>Suéltalo en una máquina, o en la red entre dos: caben pocos bytes</translation>
+    </message>
+    <message>
+        <source>narrow</source>
+        <translation>estrecho</translation>
+    </message>
+    <message>
+        <source>little fits through</source>
+        <translation>cabe poco a la vez</translation>
+    </message>
+</context>
+<context>
     <name>Glossary</name>
     <message>
         <source>API server</source>
@@ -3036,10 +3179,6 @@
     <message>
         <source>Holds the Lease</source>
         <translation>Tiene el Lease</translation>
-    </message>
-    <message>
-        <source>Pod in %1</source>
-        <translation>Pod en %1</translation>
     </message>
     <message>
         <source>Phase</source>
@@ -3688,10 +3827,6 @@
         <translation>«help» enumera lo que hay</translation>
     </message>
     <message>
-        <source>apply the manifest of a Service: apply -f FILE</source>
-        <translation>aplica el manifiesto de un Service: apply -f ARCHIVO</translation>
-    </message>
-    <message>
         <source>&quot;cordon NODE&quot; keeps new pods away from it</source>
         <translation>«cordon NODO» mantiene lejos a los pods nuevos</translation>
     </message>
@@ -3708,16 +3843,8 @@
         <translation>«get KIND NAME -o yaml» muestra los campos de un objeto</translation>
     </message>
     <message>
-        <source>the cards show what is used</source>
-        <translation>las tarjetas muestran lo que se usa</translation>
-    </message>
-    <message>
         <source>&quot;get events&quot; lists them</source>
         <translation>«get events» los enumera</translation>
-    </message>
-    <message>
-        <source>&quot;get deployment NAME&quot; shows how far it is</source>
-        <translation>«get deployment NAME» muestra por dónde va</translation>
     </message>
     <message>
         <source>&quot;get rs -o wide&quot; shows a ReplicaSet for each revision</source>
@@ -3736,10 +3863,6 @@
         <translation>una orden por línea</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not in this model yet</source>
-        <translation>«%1» aún no está en este modelo</translation>
-    </message>
-    <message>
         <source>Not simulated</source>
         <translation>No se simula</translation>
     </message>
@@ -3748,32 +3871,52 @@
         <translation>-o yaml y -o json lo muestran todo</translation>
     </message>
     <message>
-        <source>get KIND [NAME...] [-n NAMESPACE | -A] [-l LABELS] [-o wide|yaml|json|name]
-describe KIND [NAME...]
-create deployment NAME --image=IMAGE [--replicas=N], run NAME --image=IMAGE
-apply -f FILE, delete KIND NAME... | KIND -l LABELS | KIND --all | -f FILE
-scale KIND/NAME --replicas=N, set image KIND/NAME CONTAINER=IMAGE
-rollout undo deployment/NAME [--to-revision=N]
-cordon NODE, uncordon NODE, drain NODE [--timeout=2m] [--force], clear
-exec KIND/NAME -- curl http://SERVICE:PORT
-What is asked for takes the cluster&apos;s time: when paused, its answer waits.</source>
-        <translation>get KIND [NAME...] [-n NAMESPACE | -A] [-l LABELS] [-o wide|yaml|json|name]
-describe KIND [NAME...]
-create deployment NAME --image=IMAGE [--replicas=N], run NAME --image=IMAGE
-apply -f FILE, delete KIND NAME... | KIND -l LABELS | KIND --all | -f FILE
-scale KIND/NAME --replicas=N, set image KIND/NAME CONTAINER=IMAGE
-rollout undo deployment/NAME [--to-revision=N]
-cordon NODE, uncordon NODE, drain NODE [--timeout=2m] [--force], clear
-exec KIND/NAME -- curl http://SERVICE:PORT
-Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</translation>
-    </message>
-    <message>
-        <source>of all programs it has curl, wget and nslookup: exec deploy/web -- curl http://db:5432</source>
-        <translation>de todos los programas tiene curl, wget y nslookup: exec deploy/web -- curl http://db:5432</translation>
-    </message>
-    <message>
         <source>Missing</source>
         <translation>Falta</translation>
+    </message>
+    <message>
+        <source>This prompt stands in for kubectl, and has these of its commands:
+get KIND [NAME...] [-n NAMESPACE | -A] [-l LABELS] [-o wide|yaml|json|name]
+describe KIND [NAME...], top nodes|pods [NAME] [--containers]
+logs POD | KIND/NAME | -l LABELS [-c CONTAINER] [--tail=N] [-p] [-f]
+create deployment NAME --image=IMAGE [--replicas=N], run NAME --image=IMAGE
+expose KIND/NAME [--port=N] [--target-port=N] [--protocol=UDP] [--type=TYPE] [--name=NAME]
+apply -f FILE, delete KIND NAME... | KIND -l LABELS | KIND --all | -f FILE
+scale KIND/NAME --replicas=N, set image KIND/NAME CONTAINER=IMAGE
+label KIND/NAME KEY=VALUE... KEY-... [--overwrite]
+rollout status KIND/NAME [--timeout=2m], rollout undo deployment/NAME [--to-revision=N]
+cordon NODE, uncordon NODE, drain NODE [--timeout=2m] [--force]
+exec KIND/NAME -- curl http://SERVICE:PORT
+help, clear. Tab completes a command; Ctrl+C ends one that follows the film.</source>
+        <translation>Esta línea de órdenes sustituye a kubectl y tiene estas de sus órdenes:
+get KIND [NAME...] [-n NAMESPACE | -A] [-l LABELS] [-o wide|yaml|json|name]
+describe KIND [NAME...], top nodes|pods [NAME] [--containers]
+logs POD | KIND/NAME | -l LABELS [-c CONTAINER] [--tail=N] [-p] [-f]
+create deployment NAME --image=IMAGE [--replicas=N], run NAME --image=IMAGE
+expose KIND/NAME [--port=N] [--target-port=N] [--protocol=UDP] [--type=TYPE] [--name=NAME]
+apply -f FILE, delete KIND NAME... | KIND -l LABELS | KIND --all | -f FILE
+scale KIND/NAME --replicas=N, set image KIND/NAME CONTAINER=IMAGE
+label KIND/NAME KEY=VALUE... KEY-... [--overwrite]
+rollout status KIND/NAME [--timeout=2m], rollout undo deployment/NAME [--to-revision=N]
+cordon NODE, uncordon NODE, drain NODE [--timeout=2m] [--force]
+exec KIND/NAME -- curl http://SERVICE:PORT
+help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.</translation>
+    </message>
+    <message>
+        <source>(It goes on as the film plays. Ctrl+C ends it.)</source>
+        <translation>(Continúa mientras avanza la película. Ctrl+C lo termina.)</translation>
+    </message>
+    <message>
+        <source>The film has gone to another moment.</source>
+        <translation>La película ha pasado a otro momento.</translation>
+    </message>
+    <message>
+        <source>It goes on: the events tell how it ends.</source>
+        <translation>Continúa: los eventos dicen cómo acaba.</translation>
+    </message>
+    <message>
+        <source>this stand-in for kubectl lacks &quot;%1&quot;</source>
+        <translation>a este sustituto de kubectl le falta &quot;%1&quot;</translation>
     </message>
 </context>
 <context>
@@ -4049,22 +4192,6 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
         <translation>Suéltala sobre la red: dos lados que no se oyen</translation>
     </message>
     <message>
-        <source>Slow link</source>
-        <translation>Enlace lento</translation>
-    </message>
-    <message>
-        <source>Full disk</source>
-        <translation>Disco lleno</translation>
-    </message>
-    <message>
-        <source>Skew a clock</source>
-        <translation>Desajustar un reloj</translation>
-    </message>
-    <message>
-        <source>Drop it on a machine: its clock runs too fast</source>
-        <translation>Suéltalo sobre una máquina: su reloj se adelanta</translation>
-    </message>
-    <message>
         <source>Examples</source>
         <translation>Ejemplos</translation>
     </message>
@@ -4093,64 +4220,12 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
         <translation>Donde ningún nodo tiene sitio, los pods menos importantes lo dejan</translation>
     </message>
     <message>
-        <source>Crash loop</source>
-        <translation>Caídas en bucle</translation>
-    </message>
-    <message>
-        <source>Drop it on a process: it ends again a while after each start</source>
-        <translation>Suéltalo en un proceso: vuelve a caer poco después de cada arranque</translation>
-    </message>
-    <message>
-        <source>Pause a process</source>
-        <translation>Pausar proceso</translation>
-    </message>
-    <message>
-        <source>Drop it on a process: it stands still, and nobody is told</source>
-        <translation>Suéltalo en un proceso: se queda parado y nadie se entera</translation>
-    </message>
-    <message>
         <source>Links</source>
         <translation>Enlaces</translation>
     </message>
     <message>
-        <source>Narrow link</source>
-        <translation>Enlace estrecho</translation>
-    </message>
-    <message>
-        <source>Lost messages</source>
-        <translation>Mensajes perdidos</translation>
-    </message>
-    <message>
-        <source>Disorder</source>
-        <translation>Desorden</translation>
-    </message>
-    <message>
         <source>Disks and clocks</source>
         <translation>Discos y relojes</translation>
-    </message>
-    <message>
-        <source>Slow disk</source>
-        <translation>Disco lento</translation>
-    </message>
-    <message>
-        <source>Drop it on a control plane: etcd waits for each sync</source>
-        <translation>Suéltalo en un control plane: etcd espera a cada sincronización</translation>
-    </message>
-    <message>
-        <source>Lost disk</source>
-        <translation>Disco perdido</translation>
-    </message>
-    <message>
-        <source>Drop it on a control plane: etcd&apos;s data is gone</source>
-        <translation>Suéltalo en un control plane: los datos de etcd se pierden</translation>
-    </message>
-    <message>
-        <source>Damaged log</source>
-        <translation>Log dañado</translation>
-    </message>
-    <message>
-        <source>Drop it on a control plane: an entry of etcd&apos;s log is spoilt</source>
-        <translation>Suéltalo en un control plane: una entrada del log de etcd se estropea</translation>
     </message>
     <message>
         <source>etcd machine</source>
@@ -4159,30 +4234,6 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
     <message>
         <source>A machine for one more member, where etcd has its own machines</source>
         <translation>Una máquina para un miembro más, donde etcd tiene las suyas</translation>
-    </message>
-    <message>
-        <source>Drop it on a machine, or on the network between two: messages take longer</source>
-        <translation>Suéltalo en una máquina, o en la red entre dos: los mensajes tardan más</translation>
-    </message>
-    <message>
-        <source>Drop it on a machine, or on the network between two: few bytes fit through</source>
-        <translation>Suéltalo en una máquina, o en la red entre dos: caben pocos bytes</translation>
-    </message>
-    <message>
-        <source>Drop it on a machine, or on the network between two: messages are lost</source>
-        <translation>Suéltalo en una máquina, o en la red entre dos: se pierden mensajes</translation>
-    </message>
-    <message>
-        <source>Drop it on a machine, or on the network between two: messages arrive twice</source>
-        <translation>Suéltalo en una máquina, o en la red entre dos: los mensajes llegan dos veces</translation>
-    </message>
-    <message>
-        <source>Drop it on a machine, or on the network between two: messages overtake one another</source>
-        <translation>Suéltalo en una máquina, o en la red entre dos: los mensajes se adelantan unos a otros</translation>
-    </message>
-    <message>
-        <source>Duplication</source>
-        <translation>Duplicación</translation>
     </message>
     <message>
         <source>StatefulSet</source>
@@ -4243,18 +4294,6 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
     <message>
         <source>Drop it on a pod or a workload: the container is killed</source>
         <translation>Suéltalo sobre un pod o una carga de trabajo: matan el contenedor</translation>
-    </message>
-    <message>
-        <source>Drop it on a control plane: its etcd ends at the next write</source>
-        <translation>Suéltalo sobre un control plane: su etcd termina en la próxima escritura</translation>
-    </message>
-    <message>
-        <source>Full database</source>
-        <translation>Base de datos llena</translation>
-    </message>
-    <message>
-        <source>Drop it on a control plane: etcd&apos;s quota is used up, and nobody can write</source>
-        <translation>Suéltalo sobre un control plane: etcd agota su cuota y nadie puede escribir</translation>
     </message>
     <message>
         <source>Answers slowly</source>
@@ -5939,6 +5978,50 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
         <source>its rules in CEL are not checked</source>
         <translation>sus reglas en CEL no se comprueban</translation>
     </message>
+    <message>
+        <source>failures are counted for the whole Job, against backoffLimit</source>
+        <translation>los fallos se cuentan para todo el Job, frente a backoffLimit</translation>
+    </message>
+    <message>
+        <source>the Job controller runs this Job all the same</source>
+        <translation>el controlador de Jobs ejecuta este Job de todos modos</translation>
+    </message>
+    <message>
+        <source>these containers do not run</source>
+        <translation>estos contenedores no se ejecutan</translation>
+    </message>
+    <message>
+        <source>the pod does not know these names</source>
+        <translation>el pod no conoce estos nombres</translation>
+    </message>
+    <message>
+        <source>the container gets the grace period of its pod</source>
+        <translation>el contenedor recibe el periodo de gracia de su pod</translation>
+    </message>
+    <message>
+        <source>the Service is not reached at this address</source>
+        <translation>al Service no se llega por esta dirección</translation>
+    </message>
+    <message>
+        <source>the load balancer lets every client in</source>
+        <translation>el balanceador de carga deja entrar a todos los clientes</translation>
+    </message>
+    <message>
+        <source>endpoints are chosen whatever their zone</source>
+        <translation>los endpoints se eligen sin mirar su zona</translation>
+    </message>
+    <message>
+        <source>no connection is encrypted, and no certificate is needed</source>
+        <translation>ninguna conexión se cifra y no hace falta ningún certificado</translation>
+    </message>
+    <message>
+        <source>only a Service can be a backend</source>
+        <translation>solo un Service puede ser un backend</translation>
+    </message>
+    <message>
+        <source>volumes hold no data: nothing is copied, and the claim does not wait for its source</source>
+        <translation>los volúmenes no guardan datos: no se copia nada y el PersistentVolumeClaim no espera a su origen</translation>
+    </message>
 </context>
 <context>
     <name>Warnings</name>
@@ -6172,54 +6255,6 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
     <message>
         <source>Memory used</source>
         <translation>Memoria usada</translation>
-    </message>
-    <message>
-        <source>Pause it</source>
-        <translation>Ponerlo en pausa</translation>
-    </message>
-    <message>
-        <source>Let it crash again and again</source>
-        <translation>Hacer que se caiga una y otra vez</translation>
-    </message>
-    <message>
-        <source>Skew its clock</source>
-        <translation>Desajustar su reloj</translation>
-    </message>
-    <message>
-        <source>Slow disk</source>
-        <translation>Disco lento</translation>
-    </message>
-    <message>
-        <source>Full disk</source>
-        <translation>Disco lleno</translation>
-    </message>
-    <message>
-        <source>Lose the disk</source>
-        <translation>Perder el disco</translation>
-    </message>
-    <message>
-        <source>Damage etcd&apos;s log</source>
-        <translation>Dañar el log de etcd</translation>
-    </message>
-    <message>
-        <source>Slow link</source>
-        <translation>Enlace lento</translation>
-    </message>
-    <message>
-        <source>Lose messages</source>
-        <translation>Perder mensajes</translation>
-    </message>
-    <message>
-        <source>Deliver messages twice</source>
-        <translation>Entregar mensajes dos veces</translation>
-    </message>
-    <message>
-        <source>Messages overtake one another</source>
-        <translation>Los mensajes se adelantan unos a otros</translation>
-    </message>
-    <message>
-        <source>Narrow link</source>
-        <translation>Enlace estrecho</translation>
     </message>
     <message>
         <source>Break something else</source>
@@ -6492,10 +6527,6 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
     <message>
         <source>A schedule has five fields: minute, hour, day, month, weekday.</source>
         <translation>Un horario tiene cinco campos: minuto, hora, día, mes y día de la semana.</translation>
-    </message>
-    <message>
-        <source>Fill etcd&apos;s database</source>
-        <translation>Llenar la base de datos de etcd</translation>
     </message>
     <message>
         <source>Who is not started anew remembers revisions, and watches from there. When they are raised, its watches end and it lists again; when they are not, it hears nothing until the old number is reached, and misses what changed.</source>
@@ -6973,200 +7004,12 @@ Lo que se pide tarda lo que tarda el clúster: en pausa, la respuesta espera.</t
 <context>
     <name>maqueta::app::KeysSheet</name>
     <message>
-        <source>Space</source>
-        <translation>Espacio</translation>
-    </message>
-    <message>
-        <source>play, pause</source>
-        <translation>reproducir, pausar</translation>
-    </message>
-    <message>
-        <source>one beat back, forward</source>
-        <translation>un paso atrás, adelante</translation>
-    </message>
-    <message>
-        <source>Shift+← →</source>
-        <translation>Mayús+← →</translation>
-    </message>
-    <message>
-        <source>one event back, forward</source>
-        <translation>un evento atrás, adelante</translation>
-    </message>
-    <message>
-        <source>slower, faster</source>
-        <translation>más lento, más rápido</translation>
-    </message>
-    <message>
-        <source>Home, End</source>
-        <translation>Inicio, Fin</translation>
-    </message>
-    <message>
-        <source>the beginning, the newest moment</source>
-        <translation>el principio, el momento más nuevo</translation>
-    </message>
-    <message>
-        <source>Tab, Enter</source>
-        <translation>Tab, Intro</translation>
-    </message>
-    <message>
-        <source>walk through the parts, open one</source>
-        <translation>recorrer las piezas, abrir una</translation>
-    </message>
-    <message>
-        <source>Menu</source>
-        <translation>Menú</translation>
-    </message>
-    <message>
-        <source>what can be done with it</source>
-        <translation>lo que se puede hacer con ella</translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>Supr</translation>
-    </message>
-    <message>
-        <source>delete it; on a fault: heal it</source>
-        <translation>borrarlo; en un fallo: repararlo</translation>
-    </message>
-    <message>
-        <source>Ctrl + arrows</source>
-        <translation>Ctrl + flechas</translation>
-    </message>
-    <message>
-        <source>move the selected cards</source>
-        <translation>mover las tarjetas elegidas</translation>
-    </message>
-    <message>
-        <source>Ctrl+A, drag</source>
-        <translation>Ctrl+A, arrastrar</translation>
-    </message>
-    <message>
-        <source>select all machines, some of them</source>
-        <translation>seleccionar todas las máquinas, o algunas</translation>
-    </message>
-    <message>
-        <source>Ctrl+C, Ctrl+Shift+C</source>
-        <translation>Ctrl+C, Ctrl+Mayús+C</translation>
-    </message>
-    <message>
-        <source>copy what is selected, the picture</source>
-        <translation>copiar lo elegido, la imagen</translation>
-    </message>
-    <message>
-        <source>Alt</source>
-        <translation>Alt</translation>
-    </message>
-    <message>
-        <source>no snapping while a card is dragged</source>
-        <translation>sin ajuste al arrastrar una tarjeta</translation>
-    </message>
-    <message>
-        <source>Shift</source>
-        <translation>Mayús</translation>
-    </message>
-    <message>
-        <source>pin the pod that is dropped to that node</source>
-        <translation>fijar a ese nodo el pod que se suelta</translation>
-    </message>
-    <message>
-        <source>Wheel</source>
-        <translation>Rueda</translation>
-    </message>
-    <message>
-        <source>zoom</source>
-        <translation>acercar, alejar</translation>
-    </message>
-    <message>
-        <source>Space + drag, middle drag</source>
-        <translation>Espacio + arrastrar, botón central</translation>
-    </message>
-    <message>
-        <source>move the picture</source>
-        <translation>mover la imagen</translation>
-    </message>
-    <message>
-        <source>fit, actual size</source>
-        <translation>encajar, tamaño real</translation>
-    </message>
-    <message>
-        <source>Ctrl+Z, Ctrl+Shift+Z</source>
-        <translation>Ctrl+Z, Ctrl+Mayús+Z</translation>
-    </message>
-    <message>
-        <source>undo, redo</source>
-        <translation>deshacer, rehacer</translation>
-    </message>
-    <message>
-        <source>new, open, save</source>
-        <translation>nuevo, abrir, guardar</translation>
-    </message>
-    <message>
-        <source>save a snapshot as a file, load one</source>
-        <translation>guardar un snapshot como archivo, cargar uno</translation>
-    </message>
-    <message>
-        <source>export, find any action</source>
-        <translation>exportar, buscar cualquier acción</translation>
-    </message>
-    <message>
-        <source>Ctrl+I, Ctrl+Shift+E, Ctrl+`</source>
-        <translation>Ctrl+I, Ctrl+Mayús+E, Ctrl+`</translation>
-    </message>
-    <message>
-        <source>inspector, events, terminal</source>
-        <translation>inspector, eventos, terminal</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+Q</source>
-        <translation>Ctrl+Mayús+Q</translation>
-    </message>
-    <message>
-        <source>scheduling queue</source>
-        <translation>cola del planificador</translation>
-    </message>
-    <message>
-        <source>F6, Shift+F6</source>
-        <translation>F6, Mayús+F6</translation>
-    </message>
-    <message>
-        <source>next panel, previous panel</source>
-        <translation>panel siguiente, panel anterior</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+U</source>
-        <translation>Ctrl+Mayús+U</translation>
-    </message>
-    <message>
-        <source>undo the rollout of the selected pod&apos;s Deployment</source>
-        <translation>deshacer el rollout del Deployment del pod elegido</translation>
-    </message>
-    <message>
-        <source>← →, Tab and S, O, Enter</source>
-        <translation>← →, Tab y S, O, Intro</translation>
-    </message>
-    <message>
-        <source>while a cut is drawn: its line, sides, one way, apply</source>
-        <translation>al dibujar un corte: línea, lados, un sentido, aplicar</translation>
-    </message>
-    <message>
-        <source>F2, Ctrl+,</source>
-        <translation>F2, Ctrl+,</translation>
-    </message>
-    <message>
-        <source>rename the branch, preferences</source>
-        <translation>cambiar el nombre de la rama, preferencias</translation>
-    </message>
-    <message>
-        <source>F11, Page Up, Page Down</source>
-        <translation>F11, Re Pág, Av Pág</translation>
-    </message>
-    <message>
-        <source>present, step by beats; Escape ends</source>
-        <translation>presentar, avanzar por momentos; Escape termina</translation>
-    </message>
-    <message>
         <source>Keys</source>
         <translation>Claves</translation>
+    </message>
+    <message>
+        <source>Canvas and timeline</source>
+        <translation>Lienzo y línea de tiempo</translation>
     </message>
 </context>
 <context>
@@ -7671,6 +7514,106 @@ GPL-3.0-or-later</translation>
         <source>Show Maqueta in the applications menu</source>
         <translation>Mostrar Maqueta en el menú de aplicaciones</translation>
     </message>
+    <message>
+        <source>Tab, Enter</source>
+        <translation>Tab, Intro</translation>
+    </message>
+    <message>
+        <source>Walk through the parts, open one</source>
+        <translation>Recorrer las piezas, abrir una</translation>
+    </message>
+    <message>
+        <source>Menu</source>
+        <translation>Menú</translation>
+    </message>
+    <message>
+        <source>What can be done with the part</source>
+        <translation>Qué se puede hacer con la pieza</translation>
+    </message>
+    <message>
+        <source>Del</source>
+        <translation>Supr</translation>
+    </message>
+    <message>
+        <source>Delete the part, heal the fault</source>
+        <translation>Borrar la pieza, reparar el fallo</translation>
+    </message>
+    <message>
+        <source>Rename the branch</source>
+        <translation>Cambiar el nombre de la rama</translation>
+    </message>
+    <message>
+        <source>Cancel, deselect, stop presenting</source>
+        <translation>Cancelar, soltar, dejar de presentar</translation>
+    </message>
+    <message>
+        <source>Ctrl + arrows</source>
+        <translation>Ctrl + flechas</translation>
+    </message>
+    <message>
+        <source>Move the selected cards</source>
+        <translation>Mover las tarjetas elegidas</translation>
+    </message>
+    <message>
+        <source>Drag</source>
+        <translation>Arrastrar</translation>
+    </message>
+    <message>
+        <source>Select several machines</source>
+        <translation>Seleccionar varias máquinas</translation>
+    </message>
+    <message>
+        <source>Alt + drag</source>
+        <translation>Alt + arrastrar</translation>
+    </message>
+    <message>
+        <source>Move a card without snapping</source>
+        <translation>Mover una tarjeta sin ajuste</translation>
+    </message>
+    <message>
+        <source>Shift + drop</source>
+        <translation>Mayús + soltar</translation>
+    </message>
+    <message>
+        <source>Pin the pod to that node</source>
+        <translation>Fijar el pod a ese nodo</translation>
+    </message>
+    <message>
+        <source>Space + drag</source>
+        <translation>Espacio + arrastrar</translation>
+    </message>
+    <message>
+        <source>Move the picture (or middle drag)</source>
+        <translation>Mover la imagen (o botón central)</translation>
+    </message>
+    <message>
+        <source>Wheel</source>
+        <translation>Rueda</translation>
+    </message>
+    <message>
+        <source>Zoom in and out</source>
+        <translation>Acercar y alejar</translation>
+    </message>
+    <message>
+        <source>← →, Tab and S</source>
+        <translation>← →, Tab y S</translation>
+    </message>
+    <message>
+        <source>Drawing a cut: its line, its sides</source>
+        <translation>Al dibujar un corte: línea, lados</translation>
+    </message>
+    <message>
+        <source>O, Enter</source>
+        <translation>O, Intro</translation>
+    </message>
+    <message>
+        <source>Drawing a cut: one way, apply</source>
+        <translation>Al dibujar un corte: un sentido, aplicar</translation>
+    </message>
+    <message>
+        <source>Timeline: zoom in, out, show all</source>
+        <translation>Línea de tiempo: acercar, alejar, todo</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::PictureSaver</name>
@@ -7828,10 +7771,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Pods that acts of this document name are called otherwise in this run: %1. Another one of the same workload was taken each time.</source>
         <translation>En esta ejecución se llaman de otro modo algunos pods que nombran las acciones de este documento: %1. Cada vez se tomó otro de la misma carga.</translation>
-    </message>
-    <message>
-        <source>It goes on: the events tell how it ends.</source>
-        <translation>Continúa: los eventos dicen cómo acaba.</translation>
     </message>
 </context>
 <context>
@@ -8557,12 +8496,12 @@ GPL-3.0-or-later</translation>
 <context>
     <name>maqueta::views::TerminalPage</name>
     <message>
-        <source>kubectl get pods -o wide, or help</source>
-        <translation>kubectl get pods -o wide, o help</translation>
-    </message>
-    <message>
         <source>Terminal</source>
         <translation>Terminal</translation>
+    </message>
+    <message>
+        <source>This prompt stands in for kubectl. &quot;help&quot; lists its commands.</source>
+        <translation>Esta línea de órdenes sustituye a kubectl. &quot;help&quot; enumera sus órdenes.</translation>
     </message>
 </context>
 <context>

@@ -49,7 +49,7 @@ private Q_SLOTS:
             QCOMPARE(config["users"][0]["user"]["token"].get<std::string>(), credentials_.token);
             QVERIFY(!textOf(at).contains("never in a file"));
         }
-        QVERIFY2(!QFile::exists(QString::fromStdString(at)), "it goes with its door");
+        QVERIFY2(!QFile::exists(QString::fromStdString(at)), "it goes with its server");
     }
 
     void aShellReadsAnyPath() {

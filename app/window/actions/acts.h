@@ -72,7 +72,7 @@ private:
     // What the programs of a pod or of a workload do wrong.
     void fillPrograms(QMenu& menu, const views::Part& part, QPoint at);
     void misbehave(const views::Part& part, cluster::Misbehave::How how);
-    // act_traffic.cpp
+    // acts_traffic.cpp
     void fillTrafficMenu(QMenu& menu, const views::Part& part, QPoint at);
     void fillRequests(QMenu& menu, const views::Part& part);
     void request(const views::Part& from, const std::string& ns, const std::string& service);

@@ -228,7 +228,7 @@ base::Status EtcdOperator::moveLeader(network::ProcessId to) {
 }
 
 // `etcdctl member remove` and `member add`: the old member is no part of the cluster any more, and
-// an empty one under a new id joins as a learner (membership.cpp proposes both).
+// an empty one under a new id joins as a learner (etcd_operator_membership.cpp proposes both).
 base::Status EtcdOperator::replaceMember(network::MachineId id) {
     const auto damaged = [&](const std::string& name) {
         return std::any_of(w_.faults_->begin(), w_.faults_->end(), [&](const Fault& f) {

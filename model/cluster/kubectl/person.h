@@ -2,9 +2,9 @@
 // balancer, one after another, as kubectl does, and reports how each ended.
 //
 // Owned by the cluster. Each terminal is a process of the client's machine with a connection of its
-// own; the cluster opens as many as there are commands at a time (terminals.cpp), so that none
-// holds up another. A command that loses its connection before an answer came tries again for a
-// while when repeating it is harmless (apply, get, scale to a number, set image, delete by name,
+// own; the cluster opens as many as there are commands at a time (hands_terminals.cpp), so that
+// none holds up another. A command that loses its connection before an answer came tries again for
+// a while when repeating it is harmless (apply, get, scale to a number, set image, delete by name,
 // undo of a rollout), as a person would: unless its client has done so already.
 #pragma once
 

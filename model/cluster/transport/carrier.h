@@ -48,7 +48,7 @@ private:
     // is lost.
     void transmit(Envelope envelope, sim::Duration after = {});
     void arrive(Envelope envelope, sim::Time at);
-    // Streams that cannot get through (streams.cpp).
+    // Streams that cannot get through (carrier_streams.cpp).
     bool waitsBehind(const Envelope& envelope);
     void stall(const Envelope& envelope);
     std::uint64_t stallOf(const Envelope& envelope) const; // 0 = none
