@@ -140,7 +140,7 @@ private Q_SLOTS:
         QVERIFY(!waits.room[0].victims.isEmpty());
         for (const views::Part& victim : waits.room[0].victims) {
             const cluster::Picture picture = story.picture();
-            const cluster::PodPicture* its = pod(picture, victim.name);
+            const cluster::PodPicture* its = pod(picture, victim.object.name);
             QVERIFY(its && its->look == cluster::PodLook::Terminating);
             QCOMPARE(QString::fromStdString(
                          picture.machines[static_cast<std::size_t>(its->machine)].spec.name),

@@ -32,8 +32,9 @@ class PresentedLessonsTest : public tests::WordChecks {
         checkOneThingMoves(moment.frame);
         for (const views::Part& part : stage_.canvas()->parts())
             if (part.kind == views::Part::Kind::Pod &&
-                moment.frame.picture->podIndex(part.ns.toStdString(), part.name.toStdString()) < 0)
-                complain("a pod has its name from the cluster before: " + part.name);
+                moment.frame.picture->podIndex(part.object.ns.toStdString(),
+                                               part.object.name.toStdString()) < 0)
+                complain("a pod has its name from the cluster before: " + part.object.name);
     }
     void checkOneThingMoves(const views::Frame& frame) {
         const auto& tokens =

@@ -21,8 +21,7 @@ struct Part {
         Tray,
         Shelf,
         Snapshot,
-        Fault,
-        Workload = Object // OLD
+        Fault
     };
 
     Kind kind = Kind::None;
@@ -30,7 +29,6 @@ struct Part {
     cluster::ProcessKind process = cluster::ProcessKind::Kubelet; // Process
     ObjectReference object = {};                                  // Pod, Object
     QString visitors = {};                                        // the name of their group
-    QString ns = {}, name = {}, workload = {};                    // OLD
     quint32 snapshot = 0;                                         // its number on the shelf
     quint32 fault = 0;                                            // its index in Picture::faults
 
@@ -40,7 +38,7 @@ struct Part {
 
 inline Part objectPart(const ObjectReference& object) {
     return {.kind = object.is(api::Kind::Pod) ? Part::Kind::Pod : Part::Kind::Object,
-            .object = object, .ns = object.ns, .name = object.name, .workload = object.kind};
+            .object = object};
 }
 inline Part objectPart(const std::string& kind, const std::string& ns, const std::string& name) {
     return objectPart({.kind = QString::fromStdString(kind),
@@ -50,7 +48,6 @@ inline Part objectPart(const std::string& kind, const std::string& ns, const std
 inline Part visitorsPart(const std::string& name) {
     return {.kind = Part::Kind::Visitors, .visitors = QString::fromStdString(name)};
 }
-inline Part workloadPart(const std::string& k, const std::string& n, const std::string& m) { return objectPart(k, n, m); } // OLD
 
 } // namespace maqueta::views
 

@@ -24,8 +24,6 @@ namespace maqueta::diagram {
 
 enum class WorkerLook : std::uint8_t { Cards, Compact, Tiles };
 
-using cluster::Subject;
-
 struct LayoutOptions {
     std::map<std::string, Point> positions; // top left corner of a machine's card, by its name
     std::size_t compactFrom = 31;
