@@ -228,7 +228,6 @@ constexpr FieldTreatment fieldTable[] = {
     {"ConfigMapProjection", "items"},
     {"PersistentVolumeClaimVolumeSource", "readOnly"},
     {"VolumeResourceRequirements", "limits"},
-    {"CSIVolumeSource", "readOnly fsType volumeAttributes nodePublishSecretRef"},
     {"CSIPersistentVolumeSource",
      "readOnly fsType volumeAttributes controllerPublishSecretRef controllerExpandSecretRef "
      "nodeStageSecretRef nodePublishSecretRef nodeExpandSecretRef"},

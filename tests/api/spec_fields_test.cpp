@@ -1,7 +1,11 @@
 // No field of a spec is ignored in silence: a reader reads it, or api/treatment.cpp lists it. The
 // test walks the readers' lists of fields and the schema side by side.
+#include "api/kinds/attachments.h"
 #include "api/kinds/limit_range.h"
+#include "api/kinds/network/networking.h"
+#include "api/kinds/network/service.h"
 #include "api/kinds/resource_quota.h"
+#include "api/kinds/volumes.h"
 #include "api/kinds/workloads/apps.h"
 #include "api/kinds/workloads/autoscaling.h"
 #include "api/kinds/workloads/batch.h"
@@ -35,90 +39,6 @@ constexpr FieldTreatment readByHand[] = {
     {"CustomResourceValidation", "openAPIV3Schema"},
     {"CustomResourceSubresources", "status"},
     {"CustomResourceColumnDefinition", "name type format description priority jsonPath"},
-    // traffic/ and controllers/endpoints/
-    {"ServiceSpec", "type selector ports clusterIP externalName sessionAffinity "
-                    "internalTrafficPolicy externalTrafficPolicy publishNotReadyAddresses"},
-    {"ServicePort", "name protocol appProtocol port targetPort nodePort"},
-    {"IngressSpec", "defaultBackend rules"},
-    {"IngressRule", "host http"},
-    {"HTTPIngressRuleValue", "paths"},
-    {"HTTPIngressPath", "path pathType backend"},
-    {"IngressBackend", "service"},
-    {"IngressServiceBackend", "name port"},
-    {"ServiceBackendPort", "name number"},
-    {"NetworkPolicySpec", "podSelector policyTypes ingress egress"},
-    {"NetworkPolicyIngressRule", "ports from"},
-    {"NetworkPolicyEgressRule", "ports to"},
-    {"NetworkPolicyPort", "protocol port endPort"},
-    {"NetworkPolicyPeer", "podSelector namespaceSelector ipBlock"},
-    {"IPBlock", "cidr except"},
-    // node/pod/, scheduler/ and traffic/names.cpp
-    {"PodSpec",
-     "volumes hostname subdomain dnsPolicy dnsConfig preemptionPolicy topologySpreadConstraints"},
-    {"PodDNSConfig", "nameservers searches options"},
-    {"PodDNSConfigOption", "name value"},
-    {"Affinity", "podAffinity podAntiAffinity"},
-    {"PodAffinity", "requiredDuringSchedulingIgnoredDuringExecution "
-                    "preferredDuringSchedulingIgnoredDuringExecution"},
-    {"PodAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution "
-                        "preferredDuringSchedulingIgnoredDuringExecution"},
-    {"WeightedPodAffinityTerm", "weight podAffinityTerm"},
-    {"PodAffinityTerm",
-     "labelSelector namespaces topologyKey namespaceSelector matchLabelKeys mismatchLabelKeys"},
-    {"TopologySpreadConstraint", "maxSkew topologyKey whenUnsatisfiable labelSelector minDomains "
-                                 "nodeAffinityPolicy nodeTaintsPolicy matchLabelKeys"},
-    {"Container", "command args env envFrom lifecycle"},
-    {"EnvVar", "valueFrom"},
-    {"EnvVarSource", "configMapKeyRef secretKeyRef"},
-    {"EnvFromSource", "configMapRef secretRef"},
-    {"ConfigMapKeySelector", "name key optional"},
-    {"SecretKeySelector", "name key optional"},
-    {"ConfigMapEnvSource", "name optional"},
-    {"SecretEnvSource", "name optional"},
-    {"Lifecycle", "postStart preStop"},
-    {"LifecycleHandler", "exec sleep"},
-    {"ExecAction", "command"},
-    {"SleepAction", "seconds"},
-    {"Probe", "httpGet tcpSocket grpc initialDelaySeconds timeoutSeconds periodSeconds "
-              "successThreshold failureThreshold"},
-    {"HTTPGetAction", "path port"},
-    {"TCPSocketAction", "port"},
-    {"GRPCAction", "port"},
-    {"Volume", "name secret configMap projected persistentVolumeClaim ephemeral csi iscsi rbd "
-               "gcePersistentDisk awsElasticBlockStore azureDisk cinder portworxVolume"},
-    {"SecretVolumeSource", "secretName optional"},
-    {"ConfigMapVolumeSource", "name optional"},
-    {"ProjectedVolumeSource", "sources"},
-    {"VolumeProjection", "secret configMap"},
-    {"SecretProjection", "name optional"},
-    {"ConfigMapProjection", "name optional"},
-    {"PersistentVolumeClaimVolumeSource", "claimName"},
-    {"EphemeralVolumeSource", "volumeClaimTemplate"},
-    {"CSIVolumeSource", "driver"},
-    {"ISCSIVolumeSource", "iqn readOnly"},
-    {"RBDVolumeSource", "monitors pool image readOnly"},
-    {"GCEPersistentDiskVolumeSource", "pdName readOnly"},
-    {"AWSElasticBlockStoreVolumeSource", "volumeID"},
-    {"AzureDiskVolumeSource", "diskURI"},
-    {"CinderVolumeSource", "volumeID"},
-    {"CinderPersistentVolumeSource", "volumeID"},
-    {"PortworxVolumeSource", "volumeID"},
-    // kinds/volumes.cpp, kinds/attachments.cpp and scheduler/plugins/node_volume_limits.cpp
-    {"PersistentVolumeClaimSpec",
-     "accessModes selector resources volumeName storageClassName volumeMode"},
-    {"VolumeResourceRequirements", "requests"},
-    {"PersistentVolumeSpec",
-     "capacity accessModes claimRef persistentVolumeReclaimPolicy storageClassName volumeMode "
-     "nodeAffinity csi gcePersistentDisk awsElasticBlockStore azureDisk cinder portworxVolume"},
-    {"ObjectReference", "namespace name uid"},
-    {"VolumeNodeAffinity", "required"},
-    {"CSIPersistentVolumeSource", "driver volumeHandle"},
-    {"VolumeAttachmentSpec", "source nodeName"},
-    {"VolumeAttachmentSource", "persistentVolumeName"},
-    {"CSIDriverSpec", "attachRequired"},
-    {"CSINodeSpec", "drivers"},
-    {"CSINodeDriver", "name allocatable"},
-    {"VolumeNodeResources", "count"},
 };
 
 using FieldIds = std::set<QString>; // An id is "JobSpec.backoffLimit".
@@ -217,6 +137,17 @@ FieldIds fieldsRead() {
     addReader<PodDisruptionBudget>(ids, structOf(Kind::PodDisruptionBudget));
     addReader<ResourceQuota>(ids, structOf(Kind::ResourceQuota));
     addReader<LimitRange>(ids, structOf(Kind::LimitRange));
+    addReader<Service>(ids, structOf(Kind::Service));
+    addReader<Ingress>(ids, structOf(Kind::Ingress));
+    addReader<NetworkPolicy>(ids, structOf(Kind::NetworkPolicy));
+    addReader<PersistentVolumeClaim>(ids, structOf(Kind::PersistentVolumeClaim));
+    addReader<PersistentVolume>(ids, structOf(Kind::PersistentVolume));
+    addReader<VolumeAttachment>(ids, structOf(Kind::VolumeAttachment));
+    addReader<CsiDriver>(ids, structOf(Kind::CSIDriver));
+    addReader<CsiNode>(ids, structOf(Kind::CSINode));
+    addReader<PodSpecRest>(ids, &schema::structNamed("PodSpec"));
+    addReader<ContainerRest>(ids, &schema::structNamed("Container"));
+    addReader<Probe>(ids, &schema::structNamed("Probe"));
     for (const FieldTreatment& row : readByHand) ids.merge(idsOf(row));
     return ids;
 }

@@ -1,6 +1,6 @@
 #include "controllers/autoscaling/node_groups.h"
 
-#include "api/codec/parts.h"
+#include "api/kinds/pod_rest.h"
 
 #include <algorithm>
 #include <charconv>
@@ -91,10 +91,9 @@ std::optional<ScalingFlags> scalingFlagsOf(const api::Deployment& deployment) {
     for (const api::Container& container : deployment.podTemplate->spec->containers) {
         if (!isAutoscaler(container.image)) continue;
         ScalingFlags flags;
-        if (!container.rest) return flags;
-        for (const char* list : {"command", "args"})
-            for (const Text& word : api::codec::textsAt(container.rest->value, list))
-                readFlag(word.str(), flags);
+        const api::ContainerRest& its = api::readRest(container);
+        for (const std::vector<api::Text>* words : {&its.command, &its.args})
+            for (const api::Text& word : *words) readFlag(word.str(), flags);
         return flags;
     }
     return std::nullopt;

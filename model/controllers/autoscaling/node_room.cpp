@@ -2,7 +2,6 @@
 
 #include "api/kinds/volumes.h"
 #include "api/selectors/matching.h"
-#include "api/selectors/selector_json.h"
 
 #include <algorithm>
 
@@ -11,20 +10,15 @@ namespace {
 
 using api::Kind;
 using api::Pod;
-using base::Json;
 
 // Required anti-affinity by host: the one does not go where the other is. Other terms over pods are
 // left to the scheduler: a new node is empty.
 bool repels(const Pod& one, const Pod& other) {
-    if (!one.spec->rest || one.meta.ns != other.meta.ns) return false;
-    const Json* anti =
-        api::member(api::member(&one.spec->rest->value, "affinity"), "podAntiAffinity");
-    const Json* terms = api::member(anti, "requiredDuringSchedulingIgnoredDuringExecution");
-    if (!terms || !terms->is_array()) return false;
-    return std::any_of(terms->begin(), terms->end(), [&](const Json& term) {
-        const auto selector = api::readSelector(api::member(&term, "labelSelector"));
-        return api::textMember(&term, "topologyKey") == api::names::labelHostname && selector &&
-               selector->matches(other.meta.labels);
+    if (one.meta.ns != other.meta.ns) return false;
+    const auto& terms = api::readRest(*one.spec).podAntiAffinity.required;
+    return std::any_of(terms.begin(), terms.end(), [&](const api::PodAffinityTerm& term) {
+        return term.topologyKey == api::names::labelHostname && term.labelSelector &&
+               term.labelSelector->matches(other.meta.labels);
     });
 }
 

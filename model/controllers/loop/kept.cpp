@@ -4,19 +4,16 @@
 
 namespace maqueta::controllers {
 
-const base::Json& contentOf(const api::Object& object) {
-    static const base::Json nothing = base::Json::object();
-    return object.rest ? object.rest->value : nothing;
-}
-
 Written writeKept(Sync& sync, const api::Versioned& current, api::Subresource sub,
                   const Edit& edit) {
     const base::Ref<api::Object> copy = current.object->copy();
-    base::Json content = contentOf(*copy);
+    static const base::Json nothing = base::Json::object();
+    const base::Json& before = current->rest ? current->rest->value : nothing;
+    base::Json content = before;
     edit(copy->meta, content);
     const bool sameMeta = copy->meta.annotations == current->meta.annotations &&
                           *copy->meta.finalizers == *current->meta.finalizers;
-    if (sameMeta && content == contentOf(*current.object)) return {Outcome::Done, current};
+    if (sameMeta && content == before) return {Outcome::Done, current};
     const Answer* answer = sync.ask([&] {
         copy->rest = base::shareJson(std::move(content));
         return updateRequest(copy, current.resourceVersion, sub);

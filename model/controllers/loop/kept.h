@@ -22,7 +22,4 @@ Written writeKept(Sync& sync, const api::Versioned& current, api::Subresource su
 // Writes the status, unless it is that already.
 Written writeStatus(Sync& sync, const api::Versioned& current, base::Json status);
 
-// The content of a kept object; an empty object when it has none.
-const base::Json& contentOf(const api::Object& object);
-
 } // namespace maqueta::controllers

@@ -1,11 +1,10 @@
 #include "controllers/loop/seen.h"
 
+#include "api/kinds/network/service.h"
 #include "api/kinds/volumes.h"
 #include "base/hash.h"
 #include "controllers/batch/job_failures.h"
 #include "controllers/batch/tracked_pods.h"
-#include "controllers/endpoints/service_pods.h"
-#include "controllers/endpoints/slices.h"
 #include "controllers/workload/pods.h"
 #include "controllers/workload/stateful_identity.h"
 
@@ -49,14 +48,14 @@ std::vector<Key> targetsOf(Kind kind, const Versioned& object) {
         for (const Text& claim : api::claimsOf(object.as<api::Pod>()))
             targets.push_back({ns, claim});
     } else if (kind == Kind::PersistentVolume) {
-        const auto claim = api::claimOfVolume(*object.object);
+        const auto& claim = api::claimOfVolume(*object.object);
         targets.push_back(claim ? Key{claim->ns, claim->name} : Key{});
     } else if (kind == Kind::EndpointSlice) {
-        if (const Text* service = object->meta.labels.find(serviceLabel))
+        if (const Text* service = object->meta.labels.find(api::names::labelServiceName))
             targets.push_back({ns, *service});
     } else if (kind == Kind::Service) {
-        if (const auto selector = serviceSelector(*object.object); selector && !selector->empty()) {
-            const auto& [label, value] = *selector->begin();
+        if (const auto& selector = api::readService(*object.object).selector; !selector.empty()) {
+            const auto& [label, value] = *selector.begin();
             targets.push_back(Seen::labelKey(ns, label, value));
         }
     }
