@@ -20,11 +20,6 @@ std::int64_t findPort(const Pod& pod, const api::ServicePort& port) {
 
 } // namespace
 
-std::optional<api::StringMap> serviceSelector(const api::Object& service) {
-    const api::StringMap& selector = api::readService(service).selector;
-    return selector.empty() ? std::nullopt : std::optional(selector);
-}
-
 bool isBehind(const api::Service& service, const Pod& pod) {
     return !pod.finished() && !pod.status.podIp.empty() && service.selects(pod.meta.labels);
 }

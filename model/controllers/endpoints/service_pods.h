@@ -9,7 +9,6 @@
 
 namespace maqueta::controllers {
 
-std::optional<api::StringMap> serviceSelector(const api::Object& service);
 bool isBehind(const api::Service& service, const api::Pod& pod);
 // Pods that match, have an address and have not ended.
 std::vector<const api::Pod*> podsBehind(const Seen& seen, const api::Object& service);

@@ -9,8 +9,6 @@
 
 namespace maqueta::controllers {
 
-inline constexpr std::string_view serviceLabel = "kubernetes.io/service-name";
-
 // Who keeps a slice, as its label says.
 inline constexpr std::string_view keptByController = "endpointslice-controller.k8s.io";
 inline constexpr std::string_view mirroredBy = "endpointslicemirroring-controller.k8s.io";
