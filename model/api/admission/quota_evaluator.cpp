@@ -1,7 +1,8 @@
 #include "api/admission/quota_evaluator.h"
 
-#include "api/codec/typed.h"
 #include "api/defaulting/defaults.h"
+#include "api/kinds/network/service.h"
+#include "api/kinds/volumes.h"
 #include "api/names.h"
 
 #include <algorithm>
@@ -10,13 +11,7 @@
 namespace maqueta::api::admission {
 namespace {
 
-using base::Json;
 using base::Quantity;
-
-const Json& specIn(const Object& object) {
-    static const Json absent;
-    return object.rest ? codec::at(object.rest->value, "spec") : absent;
-}
 
 void addUse(ResourceList& use, const std::string& name, Quantity amount) {
     const Quantity* known = use.find(name);
@@ -38,23 +33,21 @@ void addPod(ResourceList& use, const Pod& pod) {
 }
 
 void addService(ResourceList& use, const Object& service) {
-    const Text type = codec::textAt(specIn(service), "type");
-    const Json& ports = codec::at(specIn(service), "ports");
+    const Text& type = readService(service).type;
+    const auto& ports = readService(service).ports;
     if (type == "LoadBalancer") use.set("services.loadbalancers", Quantity::fromMilli(1000));
-    if ((type == "LoadBalancer" || type == "NodePort") && ports.is_array())
+    if ((type == "LoadBalancer" || type == "NodePort") && !ports.empty())
         use.set("services.nodeports",
                 Quantity::fromMilli(static_cast<std::int64_t>(ports.size()) * 1000));
 }
 
 void addClaim(ResourceList& use, const Object& claim) {
-    const ResourceList requests = claimRequests(claim);
-    const Quantity* storage = requests.find("storage");
-    if (!storage) return;
-    use.set("requests.storage", *storage);
-    const Text name = codec::textAt(specIn(claim), "storageClassName");
+    const PersistentVolumeClaim read = readClaim(claim);
+    use.set("requests.storage", read.request);
+    const Text name = read.storageClassName.value_or(Text());
     if (name.empty()) return;
     const std::string prefix = name + ".storageclass.storage.k8s.io/";
-    use.set(prefix + "requests.storage", *storage);
+    use.set(prefix + "requests.storage", read.request);
     use.set(prefix + "persistentvolumeclaims", Quantity::fromMilli(1000));
 }
 
@@ -116,7 +109,7 @@ ResourceList podLimits(PodSpec spec) {
 
 ResourceList claimRequests(const Object& claim) {
     ResourceList requests;
-    codec::readInto(codec::follow(specIn(claim), "resources.requests"), requests);
+    requests.set("storage", readClaim(claim).request);
     return requests;
 }
 
