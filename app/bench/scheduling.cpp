@@ -11,7 +11,7 @@ namespace {
 
 using base::Json;
 
-constexpr int nodes = 5'000;
+constexpr int scheduledNodes = 5'000;
 
 api::ObjectRef kept(const Json& json) {
     auto object = api::readKept(json);
@@ -60,7 +60,7 @@ Json antiAffinitySpec() {
 class Lane {
 public:
     Lane() : rng_(1) {
-        for (int i = 0; i < nodes; ++i)
+        for (int i = 0; i < scheduledNodes; ++i)
             cache_.setNode(
                 base::Ref<const api::Node>(static_cast<const api::Node*>(kept(node(i)).get())));
     }

@@ -29,7 +29,7 @@ constexpr std::array reviews{
     ReviewResource{"authentication.k8s.io", "selfsubjectreviews", "SelfSubjectReview"},
     ReviewResource{"authentication.k8s.io", "tokenreviews", "TokenReview"}};
 constexpr std::string_view tokenRequest = "TokenRequest";
-constexpr const char* issuer = "https://kubernetes.default.svc.cluster.local";
+constexpr const char* tokenIssuer = "https://kubernetes.default.svc.cluster.local";
 
 Json userInfo(const api::authorization::UserInfo& user) {
     Json info = {{"username", user.name}, {"groups", user.groups}};
@@ -94,7 +94,7 @@ std::variant<Json, api::Failure> requestedToken(const api::http::Route& route, J
     if (found) account["uid"] = static_cast<const api::Object&>(*found->value).meta.uid.view();
     Json& spec = body["spec"];
     if (!spec.is_object()) spec = Json::object();
-    if (at(spec, "audiences").empty()) spec["audiences"] = {issuer};
+    if (at(spec, "audiences").empty()) spec["audiences"] = {tokenIssuer};
     const std::int64_t seconds = api::codec::numberAt(spec, "expirationSeconds", 3600);
     spec["expirationSeconds"] = seconds;
     const std::int64_t end = about.unixNow + seconds;
@@ -102,7 +102,7 @@ std::variant<Json, api::Failure> requestedToken(const api::http::Route& route, J
         {"aud", spec["audiences"]},
         {"exp", end},
         {"iat", about.unixNow},
-        {"iss", issuer},
+        {"iss", tokenIssuer},
         {"kubernetes.io", {{"namespace", route.ns}, {"serviceaccount", std::move(account)}}},
         {"nbf", about.unixNow},
         {"sub", "system:serviceaccount:" + route.ns + ":" + route.name}};
