@@ -60,9 +60,9 @@ void replaceAll(std::string& text, const std::string& what, const std::string& b
 
 class Replay {
 public:
-    Replay(app::RequestQueue& requests, platform::Wakeup& wakeup, app::Listener& listener,
+    Replay(app::RequestQueue& queue, platform::Wakeup& wakeup, app::Listener& listener,
            const app::Credentials& credentials)
-        : requests_(requests)
+        : queue_(queue)
         , wakeup_(wakeup)
         , handler_(cluster_.cluster(), listener)
         , home_(std::filesystem::temp_directory_path() /
@@ -129,7 +129,7 @@ private:
         cluster_.runFor(sim::nanoseconds(std::chrono::nanoseconds(now - last_).count()));
         last_ = now;
         handler_.movedOn();
-        requests_.deliverTo(handler_);
+        queue_.deliverTo(handler_);
         wakeup_.wait(tick);
     }
 
@@ -215,7 +215,7 @@ private:
                 text.erase(at, text.find('\n', at) - at);
     }
 
-    app::RequestQueue& requests_;
+    app::RequestQueue& queue_;
     platform::Wakeup& wakeup_;
     RecordedCluster cluster_;
     SmallHandler handler_;
@@ -232,12 +232,12 @@ private:
 std::string replayKubectl(const KubectlRows& rows,
                           const std::function<void(const CaseResult&)>& tell) {
     platform::Wakeup wakeup;
-    app::RequestQueue requests([&wakeup] { wakeup.wake(); });
+    app::RequestQueue queue([&wakeup] { wakeup.wake(); });
     const auto credentials = app::makeCredentials();
     if (!credentials) return credentials.error().text();
-    const auto listener = app::Listener::open({.port = 0}, *credentials, requests);
+    const auto listener = app::Listener::open({.port = 0}, *credentials, queue);
     if (!listener) return listener.error().text();
-    Replay replay(requests, wakeup, **listener, *credentials);
+    Replay replay(queue, wakeup, **listener, *credentials);
     const std::string client = replay.versionOfClient();
     if (client.empty()) return "there is no kubectl on this machine";
     std::fprintf(stderr, "%s\n", client.c_str());
