@@ -7005,7 +7005,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <name>maqueta::app::KeysSheet</name>
     <message>
         <source>Keys</source>
-        <translation>Claves</translation>
+        <translation>Teclas</translation>
     </message>
     <message>
         <source>Canvas and timeline</source>

@@ -1,7 +1,6 @@
 #include "app/server/handler/api_handler.h"
 
 #include "api/serving/failures.h"
-#include "app/server/access.h"
 #include "app/server/handler/component_page.h"
 #include "app/server/handler/dates.h"
 #include "app/server/handler/leases.h"

@@ -1,3 +1,0 @@
-#pragma once
-
-#include "app/server/handler/request_info.h"
