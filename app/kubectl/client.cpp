@@ -13,6 +13,7 @@ QString statusText(const Json& status) {
     QStringList causes;
     for (const Json& cause : at(status, "/details/causes"))
         causes << textOf(at(cause, "/field")) + ": " + textOf(at(cause, "/message"));
+    causes.removeDuplicates(); // The API names some causes twice, and kubectl prints them once.
     if (reason == "Invalid" && !causes.isEmpty())
         return QString("The %1 \"%2\" is invalid: %3")
             .arg(textOf(at(status, "/details/kind")), textOf(at(status, "/details/name")),
