@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t mostLegs = 12;
 // This gap lies between two answers at one place, so that each has a moment of its own.
-constexpr sim::Duration apart = sim::microseconds(10);
+constexpr sim::Duration betweenSteps = sim::microseconds(10);
 
 std::string numberText(std::int64_t number) {
     return std::to_string(number);
@@ -91,7 +91,7 @@ void Visits::plan(const Visit& visit, Question question, bool good, base::Senten
     // A refusal is known at once, but people hear the answers in the order of their questions.
     for (std::size_t before = 0; before < static_cast<std::size_t>(question); ++before)
         if (const sim::Time given = leg.answers[before].at; given != sim::Time::never())
-            at = std::max(at, given + apart);
+            at = std::max(at, given + betweenSteps);
     // A caption may use these values, whatever the sentence needs.
     const base::SentenceFields facts = {
         {"name", leg.asks},           {"service", leg.service},
@@ -132,7 +132,8 @@ void Visits::tellDoor(const Visit& visit, const traffic::Service* service) {
     if (!leg) return;
     if (!service)
         return plan(visit, Question::Where, false,
-                    {MAQUETA_TEXT("Interventions", "nobody knows the name {name}")}, now() + apart);
+                    {MAQUETA_TEXT("Interventions", "nobody knows the name {name}")},
+                    now() + betweenSteps);
     leg->serviceNs = service->ns.str();
     leg->service = service->name.str();
     const network::Ip node = w_.machine(visit.entry).ip;
@@ -142,14 +143,14 @@ void Visits::tellDoor(const Visit& visit, const traffic::Service* service) {
                                                        : "";
     plan(visit, Question::Where, true,
          {MAQUETA_TEXT("Interventions", "its name says {address}"), {{"how", "outside"}}},
-         now() + apart);
+         now() + betweenSteps);
 }
 
 void Visits::tellWhere(const Visit& visit, const NameAnswer& name, std::string_view host) {
     using Trouble = NameAnswer::Trouble;
     RequestLeg* leg = legOf(visit);
     if (!leg) return;
-    const sim::Time at = name.at + apart;
+    const sim::Time at = name.at + betweenSteps;
     if (name.server) {
         leg->dns = name.server->meta.name.str();
         leg->dnsNode = name.server->nodeName.str();
@@ -192,7 +193,7 @@ void Visits::tellWhich(const Visit& visit, const traffic::Route& way, const traf
         leg->serviceNs = way.service->ns.str();
         leg->service = way.service->name.str();
     }
-    at = at + apart * 2;
+    at = at + betweenSteps * 2;
     if (!chosen) {
         const char* pattern =
             way.fate == Fate::NoEndpoints
@@ -252,7 +253,7 @@ void Visits::tellAllowed(const Visit& visit, const traffic::Client& client,
     using Way = traffic::Policies::Way;
     const std::string in = policies.firstJudging(chosen.pod, Way::In).str();
     const std::string sent = policies.firstJudging(client.pod, Way::Out).str();
-    at = at + apart * 3;
+    at = at + betweenSteps * 3;
     const bool out = chosen.fate == Fate::EgressForbidden;
     if (out || chosen.fate == Fate::IngressForbidden) {
         plan(visit, Question::Allowed, false,
@@ -284,7 +285,7 @@ void Visits::tellAnswer(const Visit& visit, sim::Time at) {
     plan(visit, Question::Back, true,
          {MAQUETA_TEXT("Interventions", "an answer after {seconds}"),
           {{"seconds", lengthText(at - leg->began)}, {"pod", leg->toPod}}},
-         at + apart);
+         at + betweenSteps);
 }
 
 // It is on its way to a machine, or from one, that cannot be reached.
@@ -313,12 +314,12 @@ void Visits::tellEnd(const Visit& visit, VisitEnd how, sim::Time at) {
     if (!late && where.at != sim::Time::never() && !where.good)
         plan(visit, Question::Back, false,
              {MAQUETA_TEXT("Interventions", "nothing was sent"), {{"why", "no-host"}}},
-             at + apart * 2);
+             at + betweenSteps * 2);
     plan(visit, Question::Back, false,
          {late ? MAQUETA_TEXT("Interventions", "nothing within {seconds}")
                : MAQUETA_TEXT("Interventions", "a refusal"),
           {{"seconds", lengthText(visitTimeout)}, {"why", late ? "late" : "refused"}}},
-         at + apart);
+         at + betweenSteps);
     const sim::Time told = std::max(at, (*legOf(visit))[Question::Back].at);
     Visit outer = visit;
     for (int i = 1; !outer.pods.empty(); ++i) {
@@ -328,7 +329,7 @@ void Visits::tellEnd(const Visit& visit, VisitEnd how, sim::Time at) {
         plan(outer, Question::Back, false,
              {MAQUETA_TEXT("Interventions", "an error: {pod} got no answer itself"),
               {{"pod", legOf(outer)->toPod}, {"why", "inner"}}},
-             told + apart * i);
+             told + betweenSteps * i);
     }
 }
 

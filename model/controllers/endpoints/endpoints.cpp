@@ -85,7 +85,7 @@ Json endpointsContent(const Seen& seen, const api::Object& service) {
     std::map<std::string, std::pair<Json, Addresses>> byPort;
     for (const auto& [text, group] : podsByPorts(api::readService(service), pods))
         for (Json port : group.ports) {
-            if (port["name"] == "") port.erase("name");
+            if (port.value("name", std::string()).empty()) port.erase("name");
             auto& [json, addresses] = byPort[port.dump()];
             json = port;
             for (const Pod* pod : group.pods)
