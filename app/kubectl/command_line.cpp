@@ -14,13 +14,13 @@ constexpr const char* knownFlags =
     "all all-containers all-namespaces/A as= cascade chunk-size# cluster= cluster-ip= command "
     "container/c= containers context= current-replicas# delete-emptydir-data disable-eviction "
     "dry-run env= external-ip= field-manager= field-selector= filename/f= follow force "
-    "force-conflicts grace-period# ignore-daemonsets ignore-not-found image= interactive/i "
+    "force-conflicts grace-period# ignore-daemonsets ignore-not-found image= help/h "
     "kubeconfig= kustomize/k= label-columns/L= labels= list local name= namespace/n= no-headers "
     "now output/o= overrides= overwrite pod-selector= port# prefix previous/p protocol= prune raw= "
     "record recursive/R replicas# request-timeout= resource-version= restart= revision# rm "
     "save-config selector/l= server/s= server-side session-affinity= show-events show-kind "
     "show-labels show-managed-fields since= since-time= skip-wait-for-delete-timeout# sort-by= "
-    "stdin subresource= sum tail# target-port= template= timeout= timestamps to-revision# token= "
+    "stdin/i subresource= sum tail# target-port= template= timeout= timestamps to-revision# token= "
     "tty/t type= user= v/v# validate wait watch/w watch-only";
 
 // Finds a flag by its name or its shorthand. The captures are its name and its mark.

@@ -63,7 +63,7 @@ void runCommand(Client& client) {
     CommandLine& line = client.line;
     if (const QString lacks = refusalOf(line.args); !lacks.isEmpty()) return client.fail(lacks);
     if (!line.error.isEmpty()) return client.fail(line.error);
-    if (line.args.isEmpty()) return help(client);
+    if (line.args.isEmpty() || line.has("help")) return help(client);
     for (const Command& command : commands) {
         const QStringList name = QString(command.name).split(' ');
         if (line.args.mid(0, name.size()) != name) continue;

@@ -266,6 +266,7 @@ void top(Client& client) {
         for (const Object& pod : metrics) addPodUsage(line, pod, rows);
     }
     if (rows.empty()) return client.print(builder.noneFound());
+    std::sort(rows.begin(), rows.end());
     if (!line.has("no-headers")) rows.insert(rows.begin(), head);
     client.print(tableOf(rows));
 }

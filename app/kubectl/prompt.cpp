@@ -42,7 +42,7 @@ void Prompt::enter(const QString& line) {
     if (lastAct_ != before) awaitAnswers();
     client_->movedOn();
     if (client_->follows())
-        client_->print(Kubectl::tr("(It goes on as the film plays. Ctrl+C ends it.)"));
+        client_->print(Kubectl::tr("(It goes on only while the film plays. Ctrl+C ends it.)"));
     flush();
 }
 

@@ -118,6 +118,8 @@ void rolloutUndo(Client& client) {
             QString("unable to find specified revision %1 in history").arg(revision));
     if (client.line.args.isEmpty()) return client.fail("required resource not specified");
     for (const Object& object : Builder(client).find(client.line.args, Builder::Fetch::Names)) {
+        if (object.type() == "statefulset.apps" || object.type() == "daemonset.apps")
+            return client.fail(unsupported("rollout undo " + object.resource.kind.toLower()));
         if (object.type() != "deployment.apps")
             return client.fail("no rollbacker has been implemented for \"" + object.resource.kind +
                                '"');

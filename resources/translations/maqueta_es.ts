@@ -3903,10 +3903,6 @@ exec KIND/NAME -- curl http://SERVICE:PORT
 help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.</translation>
     </message>
     <message>
-        <source>(It goes on as the film plays. Ctrl+C ends it.)</source>
-        <translation>(Continúa mientras avanza la película. Ctrl+C lo termina.)</translation>
-    </message>
-    <message>
         <source>The film has gone to another moment.</source>
         <translation>La película ha pasado a otro momento.</translation>
     </message>
@@ -3917,6 +3913,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>this stand-in for kubectl lacks &quot;%1&quot;</source>
         <translation>a este sustituto de kubectl le falta &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>(It goes on only while the film plays. Ctrl+C ends it.)</source>
+        <translation>(Solo continúa mientras la película avanza. Ctrl+C lo termina.)</translation>
     </message>
 </context>
 <context>

@@ -173,6 +173,23 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(output().endsWith("\ndeployment.apps/web\n"), waitMs);
     }
 
+    void ctrlZAtThePromptTakesTheLastCommandBack() {
+        const auto steps = [&] {
+            stage_.settle();
+            return std::count_if(now().edits.begin(), now().edits.end(),
+                                 [](const auto& edit) { return !edit.undone; });
+        };
+        const auto before = steps();
+        type(QStringLiteral("label node worker-1 disk=ssd"));
+        QTRY_VERIFY_WITH_TIMEOUT(output().contains("node/worker-1 labeled"), waitMs);
+        QCOMPARE(steps(), before + 1);
+        child<views::TerminalPage>()->setFocus();
+        QTest::keyClick(child<views::TerminalPage>(), Qt::Key_Z, Qt::ControlModifier);
+        QCOMPARE(steps(), before);
+        type(QStringLiteral("logs --help"));
+        QTRY_VERIFY_WITH_TIMEOUT(output().contains("has these of its commands"), waitMs);
+    }
+
     void chartsShowWhatThePictureShows() {
         stage_.session().seek(stage_.session().latest()->frame.picture->now + sim::seconds(20));
         stage_.window().dock()->open(child<views::ChartsPage>());

@@ -40,6 +40,15 @@ void TerminalPage::retranslate() {
     first.insertText(greeting_);
 }
 
+bool TerminalPage::event(QEvent* event) {
+    // A text edit claims Ctrl+Z for its own text. Here it has to take back the last command.
+    if (event->type() == QEvent::ShortcutOverride) {
+        const auto* key = static_cast<QKeyEvent*>(event);
+        if (key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo)) return false;
+    }
+    return QPlainTextEdit::event(event);
+}
+
 void TerminalPage::changeEvent(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) retranslate();
     QPlainTextEdit::changeEvent(event);

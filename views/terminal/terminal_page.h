@@ -26,6 +26,7 @@ Q_SIGNALS:
     void interrupted(); // Ctrl+C was pressed while a command ran.
 
 protected:
+    bool event(QEvent* event) override;
     void changeEvent(QEvent* event) override;
     bool focusNextPrevChild(bool next) override;
     void showEvent(QShowEvent* event) override;
