@@ -20,9 +20,9 @@ public:
     // Sends a request and runs the cluster until it is answered.
     app::HttpResponse ask(const std::string& method, const std::string& target,
                           const base::Json& body = {}, app::Headers headers = {}) {
-        return answerTo(send(method, target, body, std::move(headers)));
+        return responseTo(send(method, target, body, std::move(headers)));
     }
-    app::HttpResponse answerTo(app::RequestNumber number) {
+    app::HttpResponse responseTo(app::RequestNumber number) {
         for (int i = 0; i < 400 && !heard_.contains(number); ++i) run(sim::milliseconds(20));
         return heard_[number];
     }

@@ -101,7 +101,7 @@ public:
     }
     app::HttpResponse postBytes(const std::string& url, const std::string& bytes) {
         const app::RequestNumber number = sendBytes("POST", url, bytes);
-        return answerTo(number);
+        return responseTo(number);
     }
     bool has(const std::string& url) { return ask("GET", url).status == 200; }
     bool saves() const {
@@ -314,7 +314,7 @@ private Q_SLOTS:
         // Helm sends the Services of a chart at the same moment.
         const auto first = client.send("POST", services, serviceWith("a", fixed));
         const auto second = client.send("POST", services, serviceWith("b", fixed));
-        QCOMPARE(client.answerTo(first).status + client.answerTo(second).status, 201 + 422);
+        QCOMPARE(client.responseTo(first).status + client.answerTo(second).status, 201 + 422);
         const std::string holder = services + (client.has(services + "/a") ? "/a" : "/b");
         QVERIFY(says(client.ask("POST", services, serviceWith("c", fixed)),
                      "provided port is already allocated"));
