@@ -314,7 +314,7 @@ private Q_SLOTS:
         // Helm sends the Services of a chart at the same moment.
         const auto first = client.send("POST", services, serviceWith("a", fixed));
         const auto second = client.send("POST", services, serviceWith("b", fixed));
-        QCOMPARE(client.responseTo(first).status + client.answerTo(second).status, 201 + 422);
+        QCOMPARE(client.responseTo(first).status + client.responseTo(second).status, 201 + 422);
         const std::string holder = services + (client.has(services + "/a") ? "/a" : "/b");
         QVERIFY(says(client.ask("POST", services, serviceWith("c", fixed)),
                      "provided port is already allocated"));

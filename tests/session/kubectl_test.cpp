@@ -380,9 +380,9 @@ private Q_SLOTS:
         story.act(
             cluster::SetUsage{"post", pod.toStdString(), "smtp", 700, std::int64_t{300} << 20});
         story.run(sim::seconds(30));
-        QVERIFY(prompt.type("top pod -n post --containers " + pod)
-                    .simplified()
-                    .startsWith("POD NAME CPU(cores) MEMORY(bytes) " + pod + " smtp 700m 300Mi"));
+        QCOMPARE(prompt.type("top pod -n post --containers " + pod).simplified(),
+                 QString("POD NAME CPU(cores) MEMORY(bytes) %1 side 1m 16Mi %1 smtp 700m 300Mi")
+                     .arg(pod));
         QCOMPARE(prompt.type("top pod -n post --no-headers " + pod).simplified(),
                  pod + " 701m 316Mi");
         QCOMPARE(prompt.type("top pods"), QString("No resources found in default namespace."));
