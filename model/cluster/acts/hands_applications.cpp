@@ -1,6 +1,7 @@
 // What a person does to programs in containers: their load, and how they misbehave.
 #include "cluster/acts/hands.h"
 #include "cluster/outboxes.h"
+#include "cluster/parts.h"
 
 #include <algorithm>
 
