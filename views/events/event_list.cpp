@@ -10,7 +10,6 @@
 #include <QGridLayout>
 #include <QHeaderView>
 #include <QScrollBar>
-#include <QTimer>
 
 #include <algorithm>
 
@@ -210,9 +209,11 @@ void EventList::showChain() {
     chain->setObjectName(QStringLiteral("page"));
     connect(chain, &CauseChain::beatWanted, this, &EventList::chosen);
     chain_->setWidget(chain);
-    // The beat itself and what comes right before it are at the end.
-    QTimer::singleShot(0, chain,
-                       [bar = chain_->verticalScrollBar()] { bar->setValue(bar->maximum()); });
+    // The beat itself and what comes right before it are at the end. The chain's height is known
+    // only after its layout, which may take several passes.
+    QScrollBar* bar = chain_->verticalScrollBar();
+    bar->setValue(bar->maximum());
+    connect(bar, &QScrollBar::rangeChanged, chain, [bar](int, int end) { bar->setValue(end); });
 }
 
 void EventList::setTheme(Theme theme) {
