@@ -197,10 +197,11 @@ private:
     bool dirty_ = false;
     std::size_t memoryBudget_ = history::HistoryOptions{}.memoryBudget;
     cluster::PictureScope scope_;
-    QString copy_;                 // see keepCopyAt()
-    std::uint64_t autosaved_ = 0;  // Player::changes() of the last copy
-    SeenFile file_;                // the document's
-    std::size_t toldRefused_ = 0;  // of History::refusedActs()
+    QString copy_;                // see keepCopyAt()
+    std::uint64_t autosaved_ = 0; // Player::changes() of the last copy
+    SeenFile file_;               // the document's
+    // The person was told of this many of History::refusedActs().
+    std::size_t toldRefused_ = 0;
     std::size_t toldReplaced_ = 0; // how many replaced pods the person was told of
 
     std::unique_ptr<EmbeddedServer> server_;  // for clients; null = closed

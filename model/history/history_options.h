@@ -13,7 +13,8 @@ struct HistoryOptions {
     // For everything that is kept besides the world itself: checkpoints thin out with age, the
     // oldest beats go. Bytes, estimated from what happened, so that the same run keeps the same.
     std::size_t memoryBudget = std::size_t{256} << 20;
-    std::size_t mostTransits = 50'000; // of the newest simulated moments
+    // The history keeps this many of the newest transits.
+    std::size_t mostTransits = 50'000;
     // Messages that long before the cursor are known, wherever it was moved to.
     sim::Duration trail = sim::seconds(10);
 };

@@ -28,7 +28,8 @@ struct ListenerOptions {
     std::chrono::milliseconds idleTime{90'000}; // between two requests, as kube-apiserver
 };
 
-class ListenerSockets; // of Boost.Asio, which listener.cpp alone reads
+// It holds the sockets, so that only listener.cpp includes Boost.Asio.
+class ListenerSockets;
 
 class Listener final : public ResponseWriter {
 public:

@@ -24,7 +24,8 @@
 namespace maqueta::app {
 namespace {
 
-constexpr double copiedPixels = 2;    // of a picture on the clipboard, for each of the canvas
+// A copied picture has this many pixels for each pixel of the canvas.
+constexpr double copiedPixels = 2;
 constexpr int progressDelayMs = 1000; // ms until a box says how far it is
 constexpr int betweenLooks = 40;      // ms between two looks whether it was cancelled
 constexpr int leastWidth = 360;

@@ -23,7 +23,8 @@ struct RequestContext {
     sim::Time now;
     sim::Rng* rng = nullptr; // of the server: uids, suffixes of generated names
     admission::Options admissionOptions = {};
-    admission::PodSpecCache* podSpecCache = nullptr; // of the server; nullptr = none
+    // The server owns this cache. It may be null.
+    admission::PodSpecCache* podSpecCache = nullptr;
     const ObjectSource* source = nullptr; // for admission; nullptr = what is referred to exists
     Text ns;                              // of the URL
     Text name;                            // of the URL; empty on create

@@ -59,9 +59,10 @@ struct FaultInfo {
     FaultCategory category;
     // A fault of a machine is refused where this process is missing. Its effect works on it.
     std::optional<ProcessKind> needs = {};
-    std::string_view unit = {}; // of the amount; empty = it has none
-    std::int64_t least = 0;     // the amounts that make sense
-    std::int64_t usual = 0;     // what is offered first
+    // The amount has this unit. It is empty when the fault has no amount.
+    std::string_view unit = {};
+    std::int64_t least = 0; // the amounts that make sense
+    std::int64_t usual = 0; // what is offered first
     std::int64_t most = 0;
     FaultTexts texts;
     // A fault of a link has a trouble, which the fabric applies. Every other one has an effect.

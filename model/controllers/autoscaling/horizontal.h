@@ -15,7 +15,8 @@ struct ScaleDecision {
     };
     std::int64_t replicas = 0;
     bool rescale = false;
-    std::string reason; // of the change
+    // It says why the number of replicas changes.
+    std::string reason;
     api::Conditions conditions;
     std::vector<api::MetricStatus> metrics;
     std::vector<Event> events;

@@ -12,7 +12,7 @@ void inRows(const std::vector<std::size_t>& shapes, double columns, Below& out) 
         out.emplace_back(shapes[i - step], shapes[i]);
 }
 
-// Of what stands in a machine: one up to ten, because a pod's box is much wider than high.
+// A machine has one column for up to ten boxes, because a pod's box is much wider than high.
 double columnsWithin(const std::vector<std::size_t>& children) {
     return std::ceil(std::max(1.0, std::sqrt(static_cast<double>(children.size()) / 10)));
 }

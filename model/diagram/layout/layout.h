@@ -50,7 +50,8 @@ struct WorkerCard {
     Box proxy;        // the row that says what its kube-proxy knows, while the board shows traffic
     bool dns = false; // that row also shows a pod of the cluster's DNS
     Box podArea;
-    Box floor;   // of DaemonSets' pods; empty where there are none
+    // The pods of DaemonSets stand here. It is empty where there are none.
+    Box floor;
     Point entry; // where the ramp from the highway ends
     Road ramp;   // from entry to the highway
     std::vector<PodSlot> pods;
@@ -60,8 +61,9 @@ struct WorkerCard {
 // Where a cut of the network is seen: a gap in the highway between the two sides, or where they
 // do not lie apart, in the ramps of the smaller one.
 struct Gap {
-    std::uint32_t fault = 0;          // index into Picture::faults
-    std::optional<double> x;          // of the gap in the highway
+    std::uint32_t fault = 0; // index into Picture::faults
+    // The gap in the highway is at this place.
+    std::optional<double> x;
     bool leftIsA = true;              // which side lies left of it
     std::vector<std::uint32_t> ramps; // machines whose ramp is broken
 };

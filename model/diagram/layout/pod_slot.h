@@ -15,9 +15,10 @@ struct PodSlot {
     std::uint32_t pod = 0; // index into Picture::pods
     Point at;
     double radius = 0;
-    PodName name = PodName::None; // of a row only the last pod has it
-    double nameRoom = 0;          // how wide it may be
-    std::size_t standsFor = 1;    // pods of its workload: "web × 7"
+    // In a row only the last pod has a name.
+    PodName name = PodName::None;
+    double nameRoom = 0;       // how wide it may be
+    std::size_t standsFor = 1; // pods of its workload: "web × 7"
 };
 
 struct Tray {

@@ -18,12 +18,14 @@ constexpr double cardPad = 10;     // from a wide card's edge to its chips
 constexpr double widestCard = 450; // above five or six workers: its name has more room
 constexpr double slimPlane = 300;  // in rows of up to four: its name beside what the API says
 constexpr double slimStore = 260;
-constexpr double storeHeight = 46; // of a card with the one chip of external etcd, on one line
+// A card of external etcd is this high: it has one chip on one line.
+constexpr double storeHeight = 46;
 constexpr double highwayHeight = 64;
 constexpr double machineLaneAt = 30; // below the highway's edge: the lane's name lies between
 constexpr double podLaneAt = 53;
 constexpr double badgeGap = 48; // between rows: for waits below a card and faults above one
-constexpr double lampRoom = 30; // of the rail, for each member beyond three
+// The rail grows by this much for each member beyond three.
+constexpr double lampRoom = 30;
 constexpr std::size_t mostPhotos = 2;
 
 class ControlPlaneBuilder {

@@ -19,8 +19,9 @@ inline constexpr std::size_t chipCount = 4;
 struct ControlPlaneCard {
     std::uint32_t machine = 0; // index into Picture::machines
     Box box;
-    bool slim = false;  // four or more machines: chips in one column, a line each
-    bool store = false; // of external etcd: its one chip; no road leads there from the balancer
+    bool slim = false; // four or more machines: chips in one column, a line each
+    // The card is one of external etcd. It has one chip, and no road from the balancer.
+    bool store = false;
     std::array<Box, chipCount> chips; // empty where the machine has no such process
     Box power;                        // the switch and its lamp
     Point entry;                      // where the road from the load balancer ends
