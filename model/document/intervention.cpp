@@ -287,6 +287,8 @@ constexpr auto tableOfActs = std::tuple(
                 a.timeoutSeconds, 0, INT32_MAX);
             io.flag({"force", "pods that nothing would replace go, too", true}, a.force, false);
         }),
+    row<EditObjects>("edit", "changes objects, as kubectl edit does", R"({"act": "edit"})",
+                     [](auto&, auto&) {}),
     row<ClientRequest>(
         "client-request", "a write of a real client, as it came over HTTP",
         R"({"act": "client-request", "method": "DELETE", "path": "/api/v1/nodes/worker-1"})",

@@ -34,6 +34,8 @@ struct Invitation {
 
 struct Frame {
     std::shared_ptr<const cluster::Picture> picture; // at film->simulatedAt(movieMs)
+    // It is the same pointer for as long as nothing in it changes. It may be null.
+    std::shared_ptr<const application::Graph> application;
     // Sorted by seq. What was sent or happened shortly before the picture's moment, and the beats
     // that opened waits which still run; more does no harm.
     std::shared_ptr<const std::vector<cluster::Transit>> transits;

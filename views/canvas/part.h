@@ -21,7 +21,10 @@ struct Part {
         Tray,
         Shelf,
         Snapshot,
-        Fault
+        Fault,
+        Edge,    // This arrow of the application runs from `object` to `to`.
+        Problem, // `object` points to `to`, and that leads nowhere.
+        Note
     };
 
     Kind kind = Kind::None;
@@ -30,6 +33,8 @@ struct Part {
     ObjectReference object = {};                                  // Pod, Object
     QString visitors = {};                                        // the name of their group
     quint32 snapshot = 0;                                         // its number on the shelf
+    ObjectReference to = {};                                      // Edge, Problem
+    quint32 note = 0;                                             // its id
     quint32 fault = 0;                                            // its index in Picture::faults
 
     friend bool operator==(const Part&, const Part&) = default;

@@ -130,6 +130,7 @@ private:
                                 plate.box);
         }
     }
+    void add(const diagram::ApplicationLayout&) {}
     void add(const diagram::TrafficLayout&) {
         network();
         single<RequestItem>("request", s_.layout_.bounds);

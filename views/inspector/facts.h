@@ -88,6 +88,8 @@ struct Facts {
     std::vector<cluster::Cause> because; // from the act that began it to the newest
     std::vector<cluster::Beat> events;   // about it, newest first
     QString yaml;                        // empty = there is no such object
+    // It is the object as a person would write it, and so the `before` of an edit. It may be null.
+    std::shared_ptr<const base::Json> manifest;
     friend bool sameFacts(const Facts& a, const Facts& b) {
         return a.part == b.part && a.title == b.title && a.subtitle == b.subtitle &&
                a.about == b.about && a.rows == b.rows && a.missing == b.missing &&

@@ -78,7 +78,7 @@ bool isRequest(const Intervention& act) {
             [](const SetImage&) { return true; }, [](const UndoRollout&) { return true; },
             [](const DeleteObject&) { return true; }, [](const Cordon&) { return true; },
             [](const Drain&) { return true; }, [](const ClientRequest&) { return true; },
-            [](const auto&) { return false; }},
+            [](const EditObjects&) { return true; }, [](const auto&) { return false; }},
         act);
 }
 
@@ -262,6 +262,7 @@ base::Sentence sentenceOf(const Intervention& act) {
             [](const Drain& a) {
                 return Sentence{MAQUETA_TEXT("Interventions", "drain {node}"), {{"node", a.node}}};
             },
+            [](const EditObjects&) { return Sentence{MAQUETA_TEXT("Interventions", "edit")}; },
             [](const ClientRequest& a) {
                 const ClientAim aim = aimOf(a);
                 return Sentence{patternOf(a.method, aim.sub),

@@ -7,6 +7,7 @@
 
 #include "base/json.h"
 #include "base/sentence.h"
+#include "cluster/acts/edit_objects.h"
 #include "cluster/acts/fault.h"
 #include "cluster/topology.h"
 #include "sim/time.h"
@@ -258,7 +259,7 @@ using Intervention =
                  PullCable, PlugCable, CutNetwork, HealNetwork, HealCut, InjectFault, HealFault,
                  HealEverything, SetUsage, Misbehave, SetVisitors, SendRequest, SaveSnapshot,
                  LoadSnapshot, MoveLeader, RestoreSnapshot, ApplyObjects, ScaleObject, SetImage,
-                 UndoRollout, DeleteObject, Cordon, Drain, ClientRequest>;
+                 UndoRollout, DeleteObject, Cordon, Drain, ClientRequest, EditObjects>;
 
 // "kubectl", "helm": the first word of its User-Agent.
 std::string clientName(const ClientRequest& act);

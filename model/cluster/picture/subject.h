@@ -9,11 +9,11 @@
 
 namespace maqueta::cluster {
 
-enum class Subject : std::uint8_t { ControlPlane, Workloads, Traffic };
+enum class Subject : std::uint8_t { ControlPlane, Workloads, Traffic, Application };
 
 // Lessons and the command line use these names. They stand in the order of the enum.
-inline constexpr std::array<std::string_view, 3> subjectNames{"control-plane", "workloads",
-                                                              "traffic"};
+inline constexpr std::array<std::string_view, 4> subjectNames{"control-plane", "workloads",
+                                                              "traffic", "application"};
 
 constexpr std::optional<Subject> subjectNamed(std::string_view name) {
     for (std::size_t i = 0; i < subjectNames.size(); ++i)

@@ -170,6 +170,7 @@ private:
             add(std::move(shape));
         }
     }
+    void outline(const ApplicationLayout&) {}
     void outline(const TrafficLayout&) {} // It has only signs, which other subjects have on paper.
 
     static Shape plateShape(const std::string& kind, const std::string& ns, const std::string& name,

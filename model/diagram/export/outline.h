@@ -59,9 +59,6 @@ struct Outline {
     std::vector<Line> lines;
 };
 
-// The pattern of a sentence in the reader's language.
-using LocalPattern = std::function<std::string(const char*)>;
-
 struct OutlineOptions {
     // Names of machines, and NAMESPACE/NAME of pods: only these, machines with all that is on
     // them; empty = everything.

@@ -16,6 +16,7 @@ Layout layoutFor(const Picture& picture, const LayoutOptions& options, double wo
     switch (options.subject) {
     case cluster::Subject::ControlPlane: layOutControlPlane(frame); break;
     case cluster::Subject::Workloads: layOutWorkloads(frame); break;
+    case cluster::Subject::Application:
     case cluster::Subject::Traffic: layOutTraffic(frame); break;
     }
     return std::move(frame.layout);
@@ -48,7 +49,8 @@ auto* trayOf(AnyLayout& layout) {
 
 } // namespace
 
-Layout layoutOf(const Picture& picture, const LayoutOptions& options) {
+Layout layoutOf(const Picture& picture, const LayoutOptions& options,
+                const std::shared_ptr<const application::Graph>&) {
     return layoutFor(picture, options, largestWords(picture, options));
 }
 

@@ -9,23 +9,38 @@
 
 #include "cluster/picture/picture.h"
 #include "cluster/picture/subject.h"
+#include "diagram/layout/subjects/application_layout.h"
 #include "diagram/layout/subjects/control_plane_layout.h"
 #include "diagram/layout/subjects/traffic_layout.h"
 #include "diagram/layout/subjects/workloads_layout.h"
+#include "diagram/notes/note.h"
 
+#include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
 #include <variant>
 #include <vector>
 
+namespace maqueta::application {
+struct Graph;
+}
+
 namespace maqueta::diagram {
+
+// Returns the pattern of a sentence in the reader's language.
+using LocalPattern = std::function<std::string(const char*)>;
 
 enum class WorkerLook : std::uint8_t { Cards, Compact, Tiles };
 
 struct LayoutOptions {
-    std::map<std::string, Point> positions; // top left corner of a machine's card, by its name
+    // A machine's card has its top left corner here under its name, and a unit of the application
+    // under its key.
+    std::map<std::string, Point> positions;
+    std::vector<Note> notes;
+    std::string groupBy; // This label groups the application. Namespaces do when it is empty.
     std::size_t compactFrom = 31;
     std::size_t tilesFrom = 1000;
     bool legend = true;
@@ -34,6 +49,11 @@ struct LayoutOptions {
     bool onPaper = false;
     // Cards, and the x of `positions`, times this: a low, wide window has room for names that way.
     double wider = 1;
+    // The rest concerns the application alone.
+    double pageWidth = 0; // It is drawn for a page of this width. 0 means a window.
+    Point room = {};      // The window has so many units of width and height. 0 means enough.
+    std::string selected; // This id keeps its calls where there are too many to draw.
+    LocalPattern local;   // Words are English without it.
 };
 
 // The row of kube-proxy keeps this width free for the CoreDNS pod.
@@ -78,7 +98,7 @@ struct ZoneArea {
 };
 
 struct Layout {
-    std::variant<ControlPlaneLayout, WorkloadsLayout, TrafficLayout> subject;
+    std::variant<ControlPlaneLayout, WorkloadsLayout, TrafficLayout, ApplicationLayout> subject;
 
     Box bounds; // It holds everything, with a margin.
     Box highway;
@@ -107,7 +127,9 @@ struct Layout {
     Box boxOf(std::uint32_t machine) const;
 };
 
-Layout layoutOf(const cluster::Picture& picture, const LayoutOptions& options = {});
+// Only the subject Application reads the graph. Without one its board is empty.
+Layout layoutOf(const cluster::Picture& picture, const LayoutOptions& options = {},
+                const std::shared_ptr<const application::Graph>& graph = {});
 
 // This says how much of a layout can be reused for another picture. What is reused has the same
 // indices in both pictures.

@@ -1,0 +1,187 @@
+// The graph says how an application is built: its objects, what joins them, and what leads nowhere.
+// It is plain data that shares nothing with the world, so it may cross threads. It has no pods: a
+// cluster::Picture has those, and they change much more often.
+#pragma once
+
+#include "application/object_id.h"
+#include "base/json.h"
+#include "base/sentence.h"
+#include "cluster/acts/edit_objects.h"
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+namespace maqueta::application {
+
+using Labels = std::map<std::string, std::string>;
+
+// A member of type std::optional that is called "state" below is empty where no cluster runs.
+
+struct IngressRule {
+    std::string host = {}; // It is empty for every host.
+    std::string path = {}; // It is empty for the default backend.
+    ObjectId service = {};
+    std::string port = {}; // It is a number or a name.
+};
+struct Ingress {
+    std::vector<IngressRule> rules = {};
+    std::vector<std::string> hosts = {};
+    bool tls = false;
+};
+
+struct ServicePort {
+    std::string name = {};
+    std::string protocol = "TCP";
+    std::int32_t port = 0;
+    std::string target = {};   // It is the container's number where that is known, else the name.
+    std::int32_t nodePort = 0; // It is 0 unless a person chose one.
+};
+struct Service {
+    std::string type = "ClusterIP";
+    bool headless = false;
+    std::string externalName = {};
+    std::vector<ServicePort> ports = {};
+    Labels selector = {};
+    std::optional<std::int32_t> endpoints = {}; // state: so many are ready
+};
+
+struct ClaimTemplate {
+    std::string name = {};
+    std::int64_t bytes = 0;
+};
+// This is a Deployment, StatefulSet, DaemonSet, Job, CronJob, or a ReplicaSet,
+// ReplicationController or Pod that nobody owns.
+struct Workload {
+    std::vector<std::string> images = {};
+    std::vector<std::int32_t> ports = {};
+    Labels podLabels = {};
+    std::optional<std::int32_t> replicas = {}; // A DaemonSet and a CronJob have none.
+    std::string schedule = {};
+    std::vector<ClaimTemplate> claimTemplates = {};
+    std::vector<ObjectId> madeClaims = {}; // state: the templates became these nodes
+};
+
+// This is a ConfigMap or a Secret.
+struct Data {
+    std::vector<std::string> keys = {};
+};
+struct Claim {
+    std::int64_t bytes = 0;
+    ObjectId volume = {}; // It is empty until the claim is bound or names one.
+};
+struct Volume {
+    std::int64_t bytes = 0;
+    std::string zone = {};
+};
+struct Autoscaler {
+    std::int32_t least = 1;
+    std::int32_t most = 1;
+    std::string aim = {}; // "60 % CPU"
+};
+// A budget or a policy says its rule in a few words: "keep 2", "lets in only basket".
+struct Budget {
+    base::Sentence says = {};
+};
+struct Policy {
+    base::Sentence says = {};
+    bool ingress = false; // It judges what comes in.
+    bool egress = false;
+};
+struct QuotaLimit {
+    std::string resource = {};
+    std::string hard = {};
+    std::string used = {}; // state
+    double share = 0;      // used / hard
+};
+struct Quota {
+    std::vector<QuotaLimit> limits = {};
+};
+struct Namespace {};
+
+struct Node {
+    ObjectId id;
+    // It is the object as a person would write it, and so the `before` of an edit.
+    std::shared_ptr<const base::Json> manifest = {};
+    Labels labels = {};
+    bool generated = false; // A controller made it, so no manifest has it.
+    std::variant<Namespace, Ingress, Service, Workload, Data, Claim, Volume, Autoscaler, Budget,
+                 Policy, Quota>
+        facts = {};
+
+    template <class Facts>
+    const Facts* as() const {
+        return std::get_if<Facts>(&facts);
+    }
+};
+
+enum class EdgeType : std::uint8_t { Routes, Selects, Calls, Uses, Scales, Protects };
+// This says where an edge is written down.
+enum class Origin : std::uint8_t {
+    Spec,
+    Annotation, // Only a call of maqueta.dev/calls carries visits.
+    Variable,
+    Argument,
+    ConfigMap,
+    Environment, // The object is used through env or envFrom.
+    Files,
+    PullSecret,
+    Tls
+};
+
+// Both ends of an edge exist. Two objects have one edge of each type, and one for each port.
+struct Edge {
+    EdgeType type = EdgeType::Uses;
+    ObjectId from = {};
+    ObjectId to = {};
+    std::int32_t port = 0; // It is the Service's port; for Selects it is the pods'. 0 = none.
+    Origin origin = Origin::Spec;
+    base::Sentence found = {}; // "in the variable CART_ADDR"
+    ObjectId refusedBy = {};   // This policy does not let the call through.
+};
+
+struct Remedy {
+    base::Sentence label; // "Point it at search"
+    cluster::EditObjects act;
+};
+
+// Something leads nowhere, or is refused.
+struct Problem {
+    enum class Kind : std::uint8_t {
+        Selector, // It selects no pod.
+        Port,
+        Service,
+        Data, // A ConfigMap, a Secret or one of their keys is missing.
+        Claim,
+        Target, // An autoscaler has none.
+        Quota,
+        Policy
+    };
+    Kind kind = Kind::Selector;
+    ObjectId object = {};      // This object points.
+    ObjectId target = {};      // It points here. This object may be missing, or the id empty.
+    std::int32_t port = 0;     // It asks for this port; 0 = none.
+    base::Sentence title = {}; // "Selects no pod"
+    std::vector<base::Sentence> details = {}; // "It looks for app=finder."
+    base::Sentence message = {}; // This sentence stands alone, and names what is missing.
+    std::optional<Remedy> remedy = {};
+};
+
+// Every list is sorted, so the order of the files changes nothing.
+struct Graph {
+    std::vector<Node> nodes = {}; // They are sorted by id.
+    std::vector<Edge> edges = {};
+    std::vector<Problem> problems = {};
+    std::vector<ObjectId> leftOut =
+        {};               // A person wrote them, and the picture has no sign for them.
+    bool running = false; // It was read from a cluster, so it has state.
+
+    // Returns null when there is no such node.
+    const Node* find(const ObjectId& id) const;
+};
+
+} // namespace maqueta::application

@@ -1,0 +1,75 @@
+// The layered layout places blocks in columns, callers before those that they ask, and runs lines
+// between them. It knows nothing of Kubernetes. The order of blocks and links changes nothing.
+#pragma once
+
+#include "diagram/layout/geometry.h"
+
+#include <cstddef>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace maqueta::diagram::layered {
+
+struct Block {
+    std::string key;        // No other block has it. A place is remembered under it.
+    std::string group = {}; // Blocks of one group share a frame. An empty group has no frame.
+    double width = 0;
+    double height = 0;
+    // A block without links stands below the block with this key, where that is possible.
+    std::string near = {};
+};
+
+// A line leaves its block to the right, and arrives from the left. Links that leave at the same
+// point share a trunk.
+struct Link {
+    std::size_t from = 0; // These are indices of blocks.
+    std::size_t to = 0;
+    Point tail = {}; // Both points are measured from the top left corner of their block.
+    Point head = {};
+    double headRoom = 0; // Arrowheads spread over this height, of which `head` is the middle.
+    // On a page a block with one caller may stand right below it. The line then runs straight down
+    // from the caller's lower edge, and needs this much height. 0 forbids it.
+    double dropLength = 0;
+};
+
+struct Group {
+    std::string key;
+    double leastWidth = 0; // The frame's title needs it.
+    double headHeight = 36;
+};
+
+struct Input {
+    std::vector<Block> blocks = {};
+    std::vector<Link> links = {};
+    // It may leave out a group that has blocks. A group without blocks gets an empty frame.
+    std::vector<Group> groups = {};
+    // Blocks with a top left corner here keep it. One only yields downwards to a block that has
+    // grown into it. The other blocks take free places, and move nobody. An empty frame is
+    // remembered under its group's key.
+    std::map<std::string, Point> places = {};
+    // A page has this width, and is as high as it has to be. It ignores `places`. 0 means a window.
+    double pageWidth = 0;
+};
+
+struct Frame {
+    std::string group;
+    Box box;
+};
+
+struct Route {
+    Road road;                    // It runs from tail to head, in right angles.
+    std::vector<Point> gaps = {}; // Another line crosses here, and this one leaves a gap.
+};
+
+struct Placement {
+    std::vector<Box> boxes; // They are in the order of the blocks.
+    std::vector<Frame> frames;
+    Box bounds;
+};
+
+Placement place(const Input& input);
+// Returns a route for each link, in their order. No route crosses a block or the title of a frame.
+std::vector<Route> route(const Input& input, const Placement& placement);
+
+} // namespace maqueta::diagram::layered

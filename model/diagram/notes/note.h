@@ -1,0 +1,36 @@
+// A note is what a person draws on a subject: a text, an arrow or a frame. It is no part of the
+// cluster. It holds on to a thing of the picture, and goes where that thing goes.
+#pragma once
+
+#include "cluster/picture/subject.h"
+#include "diagram/layout/geometry.h"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace maqueta::diagram {
+
+struct Anchor {
+    // This is "Deployment/shop/web", "Machine/worker-1", "Process/worker-1/etcd" or "Visitors/v1".
+    // It is empty for the ground.
+    std::string thing = {};
+    Point offset = {}; // It is measured from the thing's top left corner, or from the origin.
+    Point last = {};   // The point stood here when it was set. It is used while the thing is away.
+    friend bool operator==(const Anchor&, const Anchor&) = default;
+};
+
+struct Note {
+    enum class Kind : std::uint8_t { Text, Arrow, Frame };
+
+    std::uint32_t id = 0;
+    Kind kind = Kind::Text;
+    cluster::Subject subject = cluster::Subject::ControlPlane;
+    std::string text = {};
+    Anchor from = {}; // This is the top left corner, or the tail of an arrow.
+    Anchor to = {};   // This is the head of an arrow, or the other corner of a frame.
+    std::vector<std::string> around = {}; // A frame keeps these things inside.
+    friend bool operator==(const Note&, const Note&) = default;
+};
+
+} // namespace maqueta::diagram

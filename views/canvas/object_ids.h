@@ -1,0 +1,20 @@
+// The model names an object with plain strings, and the views name it with Qt's.
+#pragma once
+
+#include "application/object_id.h"
+#include "views/canvas/part.h"
+
+namespace maqueta::views {
+
+inline application::ObjectId idOf(const ObjectReference& object) {
+    return {object.kind.toStdString(), object.ns.toStdString(), object.name.toStdString(),
+            object.group.toStdString()};
+}
+
+inline Part partOf(const application::ObjectId& id) {
+    return objectPart(
+        ObjectReference{QString::fromStdString(id.kind), QString::fromStdString(id.ns),
+                        QString::fromStdString(id.name), QString::fromStdString(id.group)});
+}
+
+} // namespace maqueta::views
