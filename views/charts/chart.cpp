@@ -2,6 +2,7 @@
 
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
+#include "views/style/texts.h"
 
 #include <QGraphicsLayout>
 #include <QLegendMarker>
