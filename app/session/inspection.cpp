@@ -5,6 +5,7 @@
 #include "api/treatment.h"
 #include "api/walk.h"
 #include "history/history.h"
+#include "manifest/as_manifest.h"
 #include "manifest/write_yaml.h"
 #include "traffic/rules.h"
 #include "views/canvas/words.h"
@@ -65,6 +66,8 @@ public:
         case Part::Kind::Machine: machine(); break;
         case Part::Kind::Process: process(); break;
         case Part::Kind::Pod:
+        case Part::Kind::Edge: // An arrow and a problem are fields of the object that points.
+        case Part::Kind::Problem:
         case Part::Kind::Object: object(out_.part.object); break;
         case Part::Kind::Visitors: visitors(); break;
         case Part::Kind::Snapshot: snapshot(); break;
@@ -72,6 +75,7 @@ public:
         case Part::Kind::Tray: tray(); break;
         case Part::Kind::Shelf: shelf(); break;
         case Part::Kind::Fault: fault(); break;
+        case Part::Kind::Note:
         case Part::Kind::None: break;
         }
         if (out_.about.isEmpty()) out_.about = views::explained(out_.part, picture_);
@@ -125,6 +129,7 @@ private:
         const auto& object = static_cast<const api::Object&>(*kv->value);
         const base::Json json = api::encodeForApi(object, kv->modRevision);
         out_.yaml = q(manifest::writeYaml(json));
+        out_.manifest = std::make_shared<const base::Json>(manifest::asManifest(object));
         const api::StoredObjects others(root.table);
         for (const api::Remark& remark : api::remarksOn(json, &others))
             (api::namesMissingObject(remark.says) ? out_.missing : out_.lacks)

@@ -167,6 +167,7 @@ std::vector<Action> MainWindow::actionTable() {
         {"controlPlane", "view", tr("Control plane"), {Qt::Key_1}, subject(Subject::ControlPlane)},
         {"workloads", "view", tr("Workloads"), {Qt::Key_2}, subject(Subject::Workloads)},
         {"traffic", "view", tr("Traffic"), {Qt::Key_3}, subject(Subject::Traffic)},
+        {"application", "view", tr("Application"), {Qt::Key_4}, subject(Subject::Application)},
         separator("view"),
         submenu("namespace", "view", tr("Namespace")),
         provider("namespace", [this](QMenu& menu) { fillNamespaces(menu); }),

@@ -32,7 +32,8 @@ void MainWindow::connectCanvas() {
     });
     connect(canvas_, &CanvasView::renameWanted, this, &MainWindow::rename);
     connect(canvas_, &CanvasView::dragBegan, this, [this](const views::DragItem& item) {
-        if (std::holds_alternative<views::NewWorkload>(item)) session_.judgeNewPod();
+        if (std::holds_alternative<views::NewObject>(item) && views::isWorkload(item))
+            session_.judgeNewPod();
     });
     connect(
         canvas_, &CanvasView::dropped, this,
@@ -94,6 +95,9 @@ void MainWindow::rename(const views::Part& part) {
         why = tr("A snapshot goes by its number and revision; saved as a file it has a name.");
         break;
     case Kind::Fault: why = tr("A fault is called after what it does."); break;
+    case Kind::Edge:
+    case Kind::Problem:
+    case Kind::Note: why = tr("This has no name of its own."); break;
     case Kind::Network:
     case Kind::Tray:
     case Kind::Shelf: why = tr("There is one of it: its name stays."); break;

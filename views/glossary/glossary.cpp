@@ -220,6 +220,9 @@ std::optional<Word> wordOf(const Part& part, const cluster::Picture& picture) {
     case Part::Kind::Shelf:
     case Part::Kind::Snapshot: return Word::Shelf;
     case Part::Kind::Fault:
+    case Part::Kind::Edge:
+    case Part::Kind::Problem:
+    case Part::Kind::Note:
     case Part::Kind::None: break;
     }
     return {};

@@ -94,6 +94,7 @@ struct Facts {
         return a.part == b.part && a.title == b.title && a.subtitle == b.subtitle &&
                a.about == b.about && a.rows == b.rows && a.missing == b.missing &&
                a.lacks == b.lacks && a.reasons == b.reasons && a.yaml == b.yaml &&
+               (a.manifest && b.manifest ? *a.manifest == *b.manifest : a.manifest == b.manifest) &&
                a.events.size() == b.events.size() &&
                (a.events.empty() || a.events.front().seq == b.events.front().seq);
     }

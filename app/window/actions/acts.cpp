@@ -313,9 +313,8 @@ void Acts::remove(const Part& part, QPoint at) {
 
 void Acts::use(const views::DragItem& item, const Part& target, QPoint at, bool pinned) {
     if (const auto role = views::newMachineOf(item)) return addMachine(*role);
-    if (const auto* what = std::get_if<views::NewWorkload>(&item)) {
-        return askWorkload(*what, at, pinned ? target.machine : QString());
-    }
+    if (const auto* what = std::get_if<views::NewObject>(&item))
+        return askWorkload(what->kind, at, pinned ? target.machine : QString());
     if (const auto* trouble = std::get_if<views::Trouble>(&item))
         return misbehave(target, trouble->how);
     if (std::holds_alternative<views::NewVisitors>(item)) return askVisitors(target, at);

@@ -91,7 +91,7 @@ private:
     void askRemoval(const QString& machine, QPoint at);
     void takeAway(const QString& machine, QPoint at);
     void askUsage(const views::Part& part, QPoint at);
-    void askWorkload(views::NewWorkload kind, QPoint at, const QString& node);
+    void askWorkload(api::Kind kind, QPoint at, const QString& node);
     // Faults that sit at such a place, each as an entry.
     void fillFaults(QMenu& menu, cluster::FaultPlace place, const cluster::Fault& where);
     void useFile(const views::DroppedFile& file);

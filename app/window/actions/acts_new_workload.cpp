@@ -14,7 +14,6 @@
 namespace maqueta::app {
 
 using base::Json;
-using views::NewWorkload;
 
 namespace {
 
@@ -25,20 +24,20 @@ struct KindWords {
     const char* image;
 };
 
-KindWords wordsOf(NewWorkload kind) {
+KindWords wordsOf(api::Kind kind) {
     switch (kind) {
-    case NewWorkload::Deployment: return {"apps/v1", "Deployment", "hello", "nginx:1.27"};
-    case NewWorkload::StatefulSet: return {"apps/v1", "StatefulSet", "db", "postgres:17"};
-    case NewWorkload::DaemonSet: return {"apps/v1", "DaemonSet", "logs", "fluent-bit:3.2"};
-    case NewWorkload::Job: return {"batch/v1", "Job", "migrate", "migrate:1"};
-    case NewWorkload::CronJob: return {"batch/v1", "CronJob", "backup", "backup:1"};
-    case NewWorkload::Pod: break;
+    case api::Kind::Deployment: return {"apps/v1", "Deployment", "hello", "nginx:1.27"};
+    case api::Kind::StatefulSet: return {"apps/v1", "StatefulSet", "db", "postgres:17"};
+    case api::Kind::DaemonSet: return {"apps/v1", "DaemonSet", "logs", "fluent-bit:3.2"};
+    case api::Kind::Job: return {"batch/v1", "Job", "migrate", "migrate:1"};
+    case api::Kind::CronJob: return {"batch/v1", "CronJob", "backup", "backup:1"};
+    default: break;
     }
     return {"v1", "Pod", "alone", "nginx:1.27"};
 }
 
-bool isJob(NewWorkload kind) {
-    return kind == NewWorkload::Job || kind == NewWorkload::CronJob;
+bool isJob(api::Kind kind) {
+    return kind == api::Kind::Job || kind == api::Kind::CronJob;
 }
 
 // A DNS-1123 label: what the API asks of most names.
@@ -91,13 +90,13 @@ struct Choices {
     std::string schedule;
 };
 
-Json manifestOf(NewWorkload kind, const Choices& chosen, Json podTemplate) {
+Json manifestOf(api::Kind kind, const Choices& chosen, Json podTemplate) {
     const KindWords words = wordsOf(kind);
     const Json labels = {{"app", chosen.name}};
     Json object = {{"apiVersion", words.apiVersion},
                    {"kind", words.kind},
                    {"metadata", {{"name", chosen.name}, {"labels", labels}}}};
-    if (kind == NewWorkload::Pod) {
+    if (kind == api::Kind::Pod) {
         object["spec"] = std::move(podTemplate);
         return object;
     }
@@ -110,9 +109,9 @@ Json manifestOf(NewWorkload kind, const Choices& chosen, Json podTemplate) {
         spec["parallelism"] = std::min(chosen.copies, 2);
     } else {
         spec["selector"] = {{"matchLabels", labels}};
-        if (kind != NewWorkload::DaemonSet) spec["replicas"] = chosen.copies;
+        if (kind != api::Kind::DaemonSet) spec["replicas"] = chosen.copies;
     }
-    if (kind == NewWorkload::StatefulSet) {
+    if (kind == api::Kind::StatefulSet) {
         spec["serviceName"] = chosen.name;
         if (chosen.diskGibibytes > 0)
             spec["volumeClaimTemplates"] = {
@@ -122,7 +121,7 @@ Json manifestOf(NewWorkload kind, const Choices& chosen, Json podTemplate) {
                    {"resources",
                     {{"requests", {{"storage", std::to_string(chosen.diskGibibytes) + "Gi"}}}}}}}}};
     }
-    if (kind == NewWorkload::CronJob)
+    if (kind == api::Kind::CronJob)
         spec = {{"schedule", chosen.schedule}, {"jobTemplate", {{"spec", std::move(spec)}}}};
     object["spec"] = std::move(spec);
     return object;
@@ -131,17 +130,17 @@ Json manifestOf(NewWorkload kind, const Choices& chosen, Json podTemplate) {
 } // namespace
 
 void Acts::askDeployment(QPoint at, const QString& node) {
-    askWorkload(NewWorkload::Deployment, at, node);
+    askWorkload(api::Kind::Deployment, at, node);
 }
 
 void Acts::askPod(QPoint at, const QString& node) {
-    askWorkload(NewWorkload::Pod, at, node);
+    askWorkload(api::Kind::Pod, at, node);
 }
 
-void Acts::askWorkload(NewWorkload kind, QPoint at, const QString& node) {
+void Acts::askWorkload(api::Kind kind, QPoint at, const QString& node) {
     const auto now = picture();
     const KindWords words = wordsOf(kind);
-    const bool makesPods = kind != NewWorkload::Pod;
+    const bool makesPods = kind != api::Kind::Pod;
     auto* form = new Popover(tr("New %1").arg(QLatin1String(words.kind)),
                              makesPods ? tr("Deploy") : tr("Create"), window_);
     auto* name = new QLineEdit(freeName(now.get(), QLatin1String(words.name)), form);
@@ -149,17 +148,17 @@ void Acts::askWorkload(NewWorkload kind, QPoint at, const QString& node) {
     form->form()->addRow(tr("Name"), name);
     form->form()->addRow(tr("Image"), image);
     auto* copies = form->number(isJob(kind) ? 1 : 0, 10'000, isJob(kind) ? 1 : 3);
-    if (makesPods && kind != NewWorkload::DaemonSet)
+    if (makesPods && kind != api::Kind::DaemonSet)
         form->form()->addRow(isJob(kind) ? tr("Completions") : tr("Replicas"), copies);
     else
         copies->hide();
     auto* disk = form->number(0, 100'000, 1, QStringLiteral(" Gi"));
-    if (kind == NewWorkload::StatefulSet)
+    if (kind == api::Kind::StatefulSet)
         form->form()->addRow(tr("Disk of each pod"), disk);
     else
         disk->hide();
     auto* schedule = new QLineEdit(QStringLiteral("*/5 * * * *"), form);
-    if (kind == NewWorkload::CronJob)
+    if (kind == api::Kind::CronJob)
         form->form()->addRow(tr("Schedule"), schedule);
     else
         schedule->hide();
@@ -179,9 +178,9 @@ void Acts::askWorkload(NewWorkload kind, QPoint at, const QString& node) {
         if (image->text().trimmed().isEmpty()) return tr("Which image?");
         const Choices chosen{.name = name->text().toStdString(),
                              .copies = copies->value(),
-                             .diskGibibytes = kind == NewWorkload::StatefulSet ? disk->value() : 0,
+                             .diskGibibytes = kind == api::Kind::StatefulSet ? disk->value() : 0,
                              .schedule = schedule->text().trimmed().toStdString()};
-        if (kind == NewWorkload::CronJob && !api::Schedule::parse(chosen.schedule))
+        if (kind == api::Kind::CronJob && !api::Schedule::parse(chosen.schedule))
             return tr("A schedule has five fields: minute, hour, day, month, weekday.");
         Json spec = podSpec(chosen.name, image->text().trimmed().toStdString(), cpu->value(),
                             memory->value());

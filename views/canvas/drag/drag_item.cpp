@@ -26,12 +26,26 @@ const Named itemNames[] = {
     {"cable", Tool::Cable},
     {"crash", Tool::Crash},
     {"partition", Tool::Partition},
-    {"deployment", NewWorkload::Deployment},
-    {"pod", NewWorkload::Pod},
-    {"stateful-set", NewWorkload::StatefulSet},
-    {"daemon-set", NewWorkload::DaemonSet},
-    {"job", NewWorkload::Job},
-    {"cron-job", NewWorkload::CronJob},
+    {"deployment", NewObject{api::Kind::Deployment}},
+    {"pod", NewObject{api::Kind::Pod}},
+    {"stateful-set", NewObject{api::Kind::StatefulSet}},
+    {"daemon-set", NewObject{api::Kind::DaemonSet}},
+    {"job", NewObject{api::Kind::Job}},
+    {"cron-job", NewObject{api::Kind::CronJob}},
+    {"ingress", NewObject{api::Kind::Ingress}},
+    {"service", NewObject{api::Kind::Service}},
+    {"config-map", NewObject{api::Kind::ConfigMap}},
+    {"secret", NewObject{api::Kind::Secret}},
+    {"persistent-volume-claim", NewObject{api::Kind::PersistentVolumeClaim}},
+    {"persistent-volume", NewObject{api::Kind::PersistentVolume}},
+    {"horizontal-pod-autoscaler", NewObject{api::Kind::HorizontalPodAutoscaler}},
+    {"pod-disruption-budget", NewObject{api::Kind::PodDisruptionBudget}},
+    {"network-policy", NewObject{api::Kind::NetworkPolicy}},
+    {"resource-quota", NewObject{api::Kind::ResourceQuota}},
+    {"namespace", NewObject{api::Kind::Namespace}},
+    {"note", NewNote{diagram::Note::Kind::Text}},
+    {"arrow", NewNote{diagram::Note::Kind::Arrow}},
+    {"frame", NewNote{diagram::Note::Kind::Frame}},
     {"silent", Trouble{cluster::Misbehave::How::Silent}},
     {"slow", Trouble{cluster::Misbehave::How::Slow}},
     {"program-crash", Trouble{cluster::Misbehave::How::Crash}},
@@ -75,9 +89,16 @@ DragItem itemNamed(const QString& name) {
     return {};
 }
 
+bool isWorkload(api::Kind kind) {
+    using api::Kind;
+    return kind == Kind::Pod || kind == Kind::Deployment || kind == Kind::StatefulSet ||
+           kind == Kind::DaemonSet || kind == Kind::Job || kind == Kind::CronJob;
+}
+
 bool isWorkload(const DragItem& item) {
+    if (const auto* object = std::get_if<NewObject>(&item)) return isWorkload(object->kind);
     const auto* file = std::get_if<DroppedFile>(&item);
-    return std::holds_alternative<NewWorkload>(item) || std::holds_alternative<Example>(item) ||
+    return std::holds_alternative<Example>(item) ||
            (file && file->holds == DroppedFile::Holds::Manifests);
 }
 

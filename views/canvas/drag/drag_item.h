@@ -2,9 +2,11 @@
 // JSON of a drag, and in the palette's rows.
 #pragma once
 
+#include "api/kind.h"
 #include "cluster/acts/fault.h"
 #include "cluster/acts/intervention.h"
 #include "cluster/topology.h"
+#include "diagram/notes/note.h"
 
 #include <QString>
 
@@ -23,7 +25,19 @@ struct NewFault {
     cluster::FaultKind kind;
     friend bool operator==(const NewFault&, const NewFault&) = default;
 };
-enum class NewWorkload : quint8 { Deployment, Pod, StatefulSet, DaemonSet, Job, CronJob };
+// This is an object that does not exist yet, of any kind that the palette offers.
+struct NewObject {
+    api::Kind kind;
+    friend bool operator==(const NewObject&, const NewObject&) = default;
+};
+struct NewWorkload {
+    static constexpr NewObject Pod{api::Kind::Pod}, Job{api::Kind::Job};
+};
+// This is a note, an arrow or a frame that a person is about to draw.
+struct NewNote {
+    diagram::Note::Kind kind;
+    friend bool operator==(const NewNote&, const NewNote&) = default;
+};
 // What the program of a pod, or of all pods of a workload, is to do wrong.
 struct Trouble {
     cluster::Misbehave::How how;
@@ -55,21 +69,24 @@ struct DroppedFile {
     friend bool operator==(const DroppedFile&, const DroppedFile&) = default;
 };
 
-using DragItem = std::variant<std::monostate, NewMachine, Tool, NewFault, NewWorkload, Trouble,
-                              NewVisitors, AskingPod, Example, ShelvedSnapshot, DroppedFile>;
+using DragItem =
+    std::variant<std::monostate, NewMachine, Tool, NewFault, NewObject, NewNote, Trouble,
+                 NewVisitors, AskingPod, Example, ShelvedSnapshot, DroppedFile>;
 
 inline bool isNothing(const DragItem& item) {
     return item.index() == 0;
 }
-// A pod or something that makes pods.
+// Says whether the kind is a pod, or one of the five that make pods.
+bool isWorkload(api::Kind kind);
+// Says whether the item brings pods: a new workload, an example, or manifests.
 bool isWorkload(const DragItem& item);
 // The role of a machine that is dragged from the palette.
 std::optional<cluster::Role> newMachineOf(const DragItem& item);
 
 // "worker", "control-plane", "etcd", "power-cut", "cable", "crash", "partition", "fault:NAME",
-// "deployment", "pod", "stateful-set", "daemon-set", "job", "cron-job", "silent", "program-crash",
-// "out-of-memory", "slow", "visitors", "asks:NAMESPACE/POD", "file", "example:NAME", "snapshot:N";
-// nothing for any other name.
+// "silent", "program-crash", "out-of-memory", "slow", "visitors", "note", "arrow", "frame",
+// "asks:NAMESPACE/POD", "file", "example:NAME", "snapshot:N". A new object goes by its kind, in
+// lower case with hyphens: "pod", "stateful-set", "config-map". Any other name is nothing.
 DragItem itemNamed(const QString& name);
 
 // The type of a drag that began in this program: JSON, {"item": NAME}.

@@ -228,7 +228,12 @@ DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::P
     }
     if (isWorkload(item))
         return workload(target, picture,
-                        std::holds_alternative<NewWorkload>(item) ? context : DropContext{});
+                        std::holds_alternative<NewObject>(item) ? context : DropContext{});
+    if (const auto* object = std::get_if<NewObject>(&item))
+        return {true,
+                DropText::tr("A new %1 appears under Application")
+                    .arg(toQString(api::info(object->kind).name)),
+                true};
     if (const auto* trouble = std::get_if<Trouble>(&item))
         return program(*trouble, target, picture);
     const bool onService = target.object.is(api::Kind::Service);
