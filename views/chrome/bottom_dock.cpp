@@ -88,12 +88,13 @@ bool BottomDock::eventFilter(QObject* watched, QEvent* event) {
     return event->type() == QEvent::MouseMove || event->type() == QEvent::MouseButtonPress;
 }
 
-QToolButton* BottomDock::addPage(QWidget* page) {
+QToolButton* BottomDock::addPage(QWidget* page, Head head) {
     auto* opener = new QToolButton(this);
     opener->setCheckable(true);
     opener->setObjectName(QStringLiteral("opener"));
     opener->setFocusPolicy(Qt::TabFocus);
     openers_.append(opener);
+    heads_.append(head);
     pages_->addWidget(page);
     tabs_->addTab(QString());
     // clicked() alone would miss a test's and an assistive tool's toggle.
@@ -142,6 +143,9 @@ void BottomDock::toggle(QWidget* page) {
 }
 
 void BottomDock::mark() {
+    const bool withTabs = heads_.value(pages_->currentIndex()) == Head::Tabs;
+    tabs_->setVisible(withTabs);
+    close_->setVisible(withTabs);
     for (int i = 0; i < openers_.size(); ++i) {
         const bool shown = openPage() == pages_->widget(i);
         openers_[i]->setText((shown ? QStringLiteral("▾ ") : QStringLiteral("▸ ")) +

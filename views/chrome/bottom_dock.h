@@ -15,8 +15,10 @@ class BottomDock : public QWidget {
 public:
     explicit BottomDock(QWidget* parent = nullptr);
 
+    // A page with a head of its own gets the room of the dock's tabs.
+    enum class Head { Tabs, Own };
     // In the order of their tabs. The button belongs to the status bar that it is put into.
-    QToolButton* addPage(QWidget* page);
+    QToolButton* addPage(QWidget* page, Head head = Head::Tabs);
     void setName(const QWidget* page, const QString& name);
 
     // As a person wants it, dragging its upper edge; 0 = as usual.
@@ -50,6 +52,7 @@ private:
     QStackedWidget* pages_;
     QToolButton* close_;
     QVector<QToolButton*> openers_;
+    QVector<Head> heads_;
 };
 
 } // namespace maqueta::views

@@ -44,6 +44,7 @@ std::vector<views::ChartSample> chartSamples(const std::vector<history::Series::
 
 DockPages::DockPages(Session& session, QWidget* parent)
     : views::BottomDock(parent)
+    , editor_(new views::EditorPanel(this))
     , events_(new views::EventList(this))
     , queue_(new views::QueuePanel(this))
     , lesson_(new views::LessonPage(this))
@@ -53,9 +54,12 @@ DockPages::DockPages(Session& session, QWidget* parent)
         shell_ = new ShellPage(session, this);
         terminal_->hide();
     }
+    openers_.append(addPage(editor_, Head::Own));
     for (const Page page : {Page::Events, Page::Queue, Page::Lesson, Page::Charts, Page::Terminal})
         openers_.append(addPage(widgetOf(page)));
     nameAll();
+    connect(editor_, &views::EditorPanel::beatWanted, this, &DockPages::beatWanted);
+    connect(editor_, &views::EditorPanel::closeWanted, this, &DockPages::close);
     connect(events_, &views::EventList::chosen, this, &DockPages::beatWanted);
     connect(queue_, &views::QueuePanel::chosen, this, &DockPages::podChosen);
     connect(lesson_, &views::LessonPage::beatWanted, this, &DockPages::beatWanted);
@@ -70,6 +74,7 @@ DockPages::DockPages(Session& session, QWidget* parent)
 
 QWidget* DockPages::widgetOf(Page page) const {
     switch (page) {
+    case Page::Edit: return editor_;
     case Page::Events: return events_;
     case Page::Queue: return queue_;
     case Page::Lesson: return lesson_;
@@ -85,6 +90,7 @@ void DockPages::togglePage(Page page) {
 }
 
 void DockPages::nameAll() {
+    setName(editor_, tr("Edit"));
     setName(events_, tr("Events"));
     setName(queue_, tr("Queue"));
     setName(lesson_, tr("Lesson"));
@@ -98,6 +104,7 @@ void DockPages::changeEvent(QEvent* event) {
 }
 
 void DockPages::setTheme(views::Theme theme) {
+    editor_->setTheme(theme);
     charts_->setTheme(theme);
     events_->setTheme(theme);
     lesson_->setTheme(theme);
@@ -105,7 +112,9 @@ void DockPages::setTheme(views::Theme theme) {
 
 void DockPages::setMoment(const Moment& moment) {
     const QWidget* page = openPage();
-    if (page == events_) {
+    if (page == editor_) {
+        editor_->setCluster(moment.frame.picture, moment.frame.application);
+    } else if (page == events_) {
         std::map<std::uint32_t, QString> machines;
         for (const auto& m : moment.frame.picture->machines)
             if (m.id.valid()) machines[m.id.value] = QString::fromStdString(m.spec.name);

@@ -5,6 +5,7 @@
 #include "app/window/panels/shell_page.h"
 #include "views/charts/charts_page.h"
 #include "views/chrome/bottom_dock.h"
+#include "views/editor/editor_panel.h"
 #include "views/events/event_list.h"
 #include "views/lessons/lesson_page.h"
 #include "views/queue/queue_panel.h"
@@ -16,11 +17,14 @@ class DockPages : public views::BottomDock {
     Q_OBJECT
 
 public:
-    enum class Page { Events, Queue, Lesson, Charts, Terminal };
+    enum class Page { Edit, Events, Queue, Lesson, Charts, Terminal };
 
     DockPages(Session& session, QWidget* parent);
 
     const QVector<QToolButton*>& openers() const { return openers_; } // for the status bar
+    views::EditorPanel* editor() const { return editor_; }
+    bool isOpen(Page page) const { return openPage() == widgetOf(page); }
+    void showPage(Page page) { open(widgetOf(page)); }
     void togglePage(Page page);
     void setLessonCards(const QVector<views::LessonCard>& cards) { lesson_->setCards(cards); }
     void setTheme(views::Theme theme);
@@ -40,6 +44,7 @@ private:
     void nameAll();
     QWidget* widgetOf(Page page) const;
 
+    views::EditorPanel* editor_;
     views::EventList* events_;
     views::QueuePanel* queue_;
     views::LessonPage* lesson_;

@@ -1,0 +1,26 @@
+// This page lists the events of one part, newest first. Each time is a link that moves the cursor.
+#pragma once
+
+#include "views/inspector/facts.h"
+#include "views/style/theme.h"
+
+#include <QTextBrowser>
+
+namespace maqueta::views {
+
+class EventsPage : public QTextBrowser {
+    Q_OBJECT
+
+public:
+    explicit EventsPage(QWidget* parent = nullptr);
+    void show(const Facts& facts);
+    void setTheme(Theme theme) { theme_ = theme; }
+
+Q_SIGNALS:
+    void beatWanted(quint64 seq);
+
+private:
+    Theme theme_ = Theme::Light;
+};
+
+} // namespace maqueta::views
