@@ -5,18 +5,23 @@
 #include "cluster/picture/subject.h"
 #include "diagram/layout/geometry.h"
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <vector>
 
 namespace maqueta::diagram {
 
+inline constexpr std::size_t longestNote = 1000; // A note's text has at most so many characters.
+
 struct Anchor {
-    // This is "Deployment/shop/web", "Machine/worker-1", "Process/worker-1/etcd" or "Visitors/v1".
-    // It is empty for the ground.
+    // This is "Deployment/shop/web", "Machine/worker-1", "Process/worker-1/etcd", "Visitors/v1" or
+    // "Note/3". It is empty for the ground.
     std::string thing = {};
-    Point offset = {}; // It is measured from the thing's top left corner, or from the origin.
+    Point offset = {}; // It is measured from the place that `share` names, or from the origin.
     Point last = {};   // The point stood here when it was set. It is used while the thing is away.
+    // These parts of its width and height name a place on the thing, whatever size it has.
+    Point share = {};
     friend bool operator==(const Anchor&, const Anchor&) = default;
 };
 
@@ -29,7 +34,10 @@ struct Note {
     std::string text = {};
     Anchor from = {}; // This is the top left corner, or the tail of an arrow.
     Anchor to = {};   // This is the head of an arrow, or the other corner of a frame.
-    std::vector<std::string> around = {}; // A frame keeps these things inside.
+    // A frame keeps these things inside. Its offsets are then measured from the corners of the box
+    // that holds them all.
+    std::vector<std::string> around = {};
+    double width = 0; // A text is so wide. With 0 it takes the width that its words need.
     friend bool operator==(const Note&, const Note&) = default;
 };
 
