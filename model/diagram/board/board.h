@@ -13,7 +13,14 @@
 #include <string>
 #include <vector>
 
+namespace maqueta::cluster {
+struct Picture;
+}
+
 namespace maqueta::diagram {
+
+struct LayoutOptions;
+struct Arrangement;
 
 // A unit moves as a whole: a workload with its Services and what it uses, an Ingress, visitors, or
 // something that nobody uses.
@@ -23,22 +30,46 @@ struct Unit {
     Box box = {};
 };
 
+// Labels, icons and rules are measured from the top left corner of their element, before
+// Board::larger enlarges them.
+struct Label {
+    struct Style {
+        double px = 12;
+        int weight = 400;
+        bool soft = false; // It has the ink of a second text.
+        bool mono = false;
+    };
+    enum class Align : std::uint8_t { Left, Middle, Right };
+
+    Point at; // This point lies on the baseline.
+    std::string text;
+    Style style = {};
+    Align align = Align::Left;
+};
+
+struct Icon {
+    std::string sign; // It is a kind, "Visitors", "Problem" or "Refused".
+    Point at;         // This is its middle.
+    double size = 16;
+};
+
 struct Element {
     enum class Form : std::uint8_t {
-        Frame,    // a namespace, or the units with one value of a label
+        Frame,    // This is a namespace, or the units with one value of a label.
         Visitors, // Its id has the kind "Visitors".
         Ingress,
-        Sign,  // a Service
-        Card,  // a workload
-        Line,  // an object that is a line or a mark inside a card
-        Sheet, // a ConfigMap or a Secret
+        Sign,  // This is a Service.
+        Card,  // This is a workload, a whole group, or a rule that applies to nothing.
+        Line,  // This object is a line or a mark inside another element, or is folded into it.
+        Sheet, // This is a ConfigMap or a Secret.
         Claim,
         Volume,
-        Fence,    // a policy, around a card
-        Gate,     // the opening in that fence
-        Dangling, // a problem with its reason
-        Button,   // the remedy of that problem
-        Worker    // a machine in the line at the bottom
+        Fence,    // This policy stands around a card.
+        Gate,     // This is the opening in that fence.
+        Dangling, // This is a problem with its reason. Its id is the object that points.
+        Button,   // This is the remedy of that problem.
+        Pod,      // On paper it has no id.
+        Remark    // These words belong to no object.
     };
 
     Form form = Form::Card;
@@ -48,6 +79,16 @@ struct Element {
     std::string detail = {};                 // Text formats show it as a second line.
     std::optional<std::size_t> unit = {};    // This is an index into Board::units.
     std::optional<std::size_t> problem = {}; // This is an index into Graph::problems.
+
+    std::vector<Label> labels = {};
+    std::vector<Icon> icons = {};
+    std::vector<double> rules = {};        // Thin lines cross it at these heights.
+    std::optional<double> share = {};      // A quota's bar is so full.
+    std::optional<std::uint32_t> pod = {}; // This is an index into Picture::pods.
+    int hue = 0;                           // The manifests alone decide the hue of a pod.
+    bool broken = false;                   // It has the outline of a failure.
+    bool hollow = false;                   // It is wanted, and is not there or not ready.
+    bool joined = false; // This sign lies on its card, or this fence is open at the top.
 };
 
 struct Connector {
@@ -58,6 +99,8 @@ struct Connector {
     Road road = {};
     std::vector<Point> gaps = {};
     std::string says = {};
+    std::optional<Label> label = {}; // It is measured from the first point of the road.
+    std::optional<int> hue = {};     // On paper a call has the hue of its caller.
 };
 
 struct Board {
@@ -66,7 +109,21 @@ struct Board {
     std::vector<Unit> units;
     std::vector<Element> elements; // What lies below comes first.
     std::vector<Connector> connectors;
-    std::map<std::string, Point> places; // With these as LayoutOptions::positions nothing moves.
+    // With these as LayoutOptions::positions nothing moves. A unit's corner is its place with the x
+    // times LayoutOptions::wider.
+    std::map<std::string, Point> places;
+    bool onPaper = false;
+    double larger = 1; // Words and shapes are drawn this much larger than they are measured.
+    Box whole;         // The board has these bounds when nothing has to give way.
+    std::shared_ptr<const Arrangement> arrangement;
 };
+
+// Without a picture the board has no state, and without a graph it is empty. Where the board
+// `before` had the same boxes and lines to arrange, nothing is placed or routed again.
+Board boardOf(const cluster::Picture* picture, const LayoutOptions& options,
+              std::shared_ptr<const application::Graph> graph, const Board* before = nullptr);
+// Returns a board on which each group is one card with counts.
+Board overviewOf(const cluster::Picture* picture, const LayoutOptions& options,
+                 std::shared_ptr<const application::Graph> graph);
 
 } // namespace maqueta::diagram

@@ -51,7 +51,7 @@ struct LayoutOptions {
     double wider = 1;
     // The rest concerns the application alone.
     double pageWidth = 0; // It is drawn for a page of this width. 0 means a window.
-    Point room = {};      // The window has so many units of width and height. 0 means enough.
+    double larger = 1;    // A board that is zoomed out needs its words so much larger.
     std::string selected; // This id keeps its calls where there are too many to draw.
     LocalPattern local;   // Words are English without it.
 };
