@@ -16,6 +16,10 @@
 #include <QHash>
 #include <QVector>
 
+namespace maqueta::application {
+struct Remedy;
+}
+
 namespace maqueta::views {
 
 // What a person has marked on the picture; not part of the cluster.
@@ -42,6 +46,13 @@ public:
     const cluster::Picture& picture() const { return *frame_.picture; }
     bool empty() const { return frame_.picture == nullptr; }
     const diagram::Layout& layout() const { return layout_; }
+    // Returns null unless the subject is Application.
+    const diagram::Board* board() const;
+    // The view shows this part of the scene. The line of workers stays at its foot.
+    void setSeen(const QRectF& seen);
+    const QRectF& seen() const { return seen_; }
+    // Returns null unless the button of a problem is there.
+    const application::Remedy* remedyAt(QPointF at) const;
     // All that is drawn: the layout's bounds, and the rows of the legend that need more.
     QRectF extent() const;
     struct Fit {
@@ -171,6 +182,7 @@ private:
     QHash<QString, PartItem*> items_;  // by a key that stays the same while the part exists
     std::optional<Reach> legendReach_; // none: it ends with the cards
     QRectF legendBox_;
+    QRectF seen_;
     double wider_ = 1;
     bool legendIsShort_ = false;
     bool legendIsHidden_ = false;

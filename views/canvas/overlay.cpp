@@ -113,7 +113,8 @@ void drawGhost(Drawing& d, const CanvasScene& scene) {
     }
     if (isWorkload(item))
         return drawNewPods(d, scene,
-                           item == DragItem(NewWorkload::Pod) || item == DragItem(NewWorkload::Job)
+                           item == DragItem(NewObject{api::Kind::Pod}) ||
+                                   item == DragItem(NewObject{api::Kind::Job})
                                ? 1
                                : podsOfDeployment);
     drawHands(d, scene);

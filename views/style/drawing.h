@@ -40,14 +40,18 @@ struct Look {
     double letters = 1;                    // as large as a person wants them, of their own size
     std::vector<Written>* words = nullptr; // collects what is written; null = nobody asks
     Stock* stock = nullptr;                // of the window; null = all is drawn anew
+    bool paper = false;                    // A figure has a white ground and larger words.
 
-    QColor operator()(Tone tone) const { return colour(tone, theme); }
+    QColor operator()(Tone tone) const {
+        const bool white = paper && tone == Tone::Canvas && theme == Theme::Light;
+        return colour(white ? Tone::Panel : tone, theme);
+    }
     QColor operator()(Tone tone, double alpha) const {
-        QColor c = colour(tone, theme);
+        QColor c = (*this)(tone);
         c.setAlphaF(static_cast<float>(alpha));
         return c;
     }
-    double smallestText() const { return presenting ? 16 : 12; }
+    double smallestText() const { return presenting ? 16 : paper ? 13 : 12; }
     double usualPx(double wanted) const {
         return std::max(presenting ? wanted * diagram::projectorWords : wanted,
                         smallestText() / scale);

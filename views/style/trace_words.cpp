@@ -13,13 +13,6 @@ std::string translated(const char* context, const char* pattern) {
     return QCoreApplication::translate(context, pattern).toStdString();
 }
 
-// Sentences hold one another: a refusal may name a fault.
-std::string modelText(const char* pattern) {
-    for (const char* context : {"Refusals", "Warnings", "Reasons", "Treatment", "Drains"})
-        if (std::string text = translated(context, pattern); text != pattern) return text;
-    return translated("Interventions", pattern);
-}
-
 // The kind of the beat's object, its name, and what became of it.
 QString aboutObject(const cluster::Beat& beat, const QString& pattern,
                     QString (*spell)(const QString&)) {
@@ -32,6 +25,14 @@ QString aboutObject(const cluster::Beat& beat, const QString& pattern,
 }
 
 } // namespace
+
+// Sentences hold one another: a refusal may name a fault.
+std::string modelText(const char* pattern) {
+    for (const char* context :
+         {"Refusals", "Warnings", "Reasons", "Treatment", "Drains", "Application", "Board"})
+        if (std::string text = translated(context, pattern); text != pattern) return text;
+    return translated("Interventions", pattern);
+}
 
 QString sentenceText(const base::Sentence& sentence) {
     return QString::fromStdString(sentence.text(modelText));

@@ -9,6 +9,8 @@
 
 namespace maqueta::views {
 
+// Returns the pattern of a sentence of the model in the language that is shown.
+std::string modelText(const char* pattern);
 // A sentence of the model: "the disk of control-plane-1 is full".
 QString sentenceText(const base::Sentence& sentence);
 // Why something was refused, with its place in the file when it has one. What Kubernetes' own
