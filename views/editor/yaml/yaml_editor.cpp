@@ -1,0 +1,297 @@
+#include "views/editor/yaml/yaml_editor.h"
+
+#include "manifest/manifest.h"
+#include "views/canvas/object_ids.h"
+#include "views/editor/yaml/yaml_text.h"
+#include "views/editor/yaml/yaml_text_edit.h"
+#include "views/style/colours.h"
+
+#include <QAccessible>
+#include <QBoxLayout>
+#include <QLabel>
+#include <QScrollBar>
+#include <QStyle>
+#include <QToolButton>
+
+#include <algorithm>
+
+namespace maqueta::views {
+namespace {
+
+bool sameManifest(const std::shared_ptr<const base::Json>& a,
+                  const std::shared_ptr<const base::Json>& b) {
+    return a == b || (a && b && *a == *b);
+}
+
+// A file's text is of use only where it can be read alone, and has no line that is too long.
+bool canShowSource(const QString& source) {
+    for (const QStringView line : QStringView(source).tokenize(u'\n'))
+        if (line.size() > longestYamlLine) return false;
+    const auto objects = manifest::readManifestText(source.toStdString(), {});
+    return objects && objects->size() == 1;
+}
+
+} // namespace
+
+YamlEditor::YamlEditor(QWidget* parent)
+    : QWidget(parent)
+    , hint_(new QLabel(this))
+    , discard_(new QToolButton(this))
+    , apply_(new QToolButton(this))
+    , edit_(new YamlTextEdit(this))
+    , message_(new QLabel(this)) {
+    auto* title = new QLabel(QStringLiteral("YAML"), this);
+    title->setObjectName(QStringLiteral("heading"));
+    title->setMinimumHeight(35);
+    hint_->setObjectName(QStringLiteral("soft"));
+    hint_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    hint_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    discard_->setObjectName(QStringLiteral("discardYaml"));
+    apply_->setObjectName(QStringLiteral("applyYaml"));
+    message_->setTextFormat(Qt::PlainText);
+    message_->setWordWrap(true);
+    message_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    message_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    message_->setContentsMargins(12, 4, 12, 4);
+    edit_->setMinimumHeight(40);
+    auto* line = new QFrame(this);
+    line->setObjectName(QStringLiteral("yamlLine"));
+    line->setFixedHeight(1);
+
+    auto* head = new QHBoxLayout;
+    head->setContentsMargins(16, 0, 12, 0);
+    head->setSpacing(6);
+    head->addWidget(title);
+    head->addWidget(hint_, 1);
+    head->addWidget(discard_);
+    head->addWidget(apply_);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(0);
+    column->addLayout(head);
+    column->addWidget(line);
+    column->addWidget(edit_, 1);
+    column->addWidget(message_);
+    setFocusProxy(edit_);
+    setTabOrder(edit_, apply_);
+    setTabOrder(apply_, discard_);
+
+    pause_.setSingleShot(true);
+    connect(&pause_, &QTimer::timeout, this, &YamlEditor::check);
+    connect(edit_, &YamlTextEdit::typed, this, &YamlEditor::takeTyping);
+    connect(edit_, &YamlTextEdit::applyWanted, this, &YamlEditor::apply);
+    connect(apply_, &QToolButton::clicked, this, &YamlEditor::apply);
+    connect(discard_, &QToolButton::clicked, this, &YamlEditor::discard);
+    setTheme(Theme::Light);
+    retranslate();
+    showObject(false);
+}
+
+void YamlEditor::retranslate() {
+    discard_->setText(tr("Discard"));
+    discard_->setToolTip(tr("Forgets what you typed. Ctrl+Z in the text brings it back."));
+    apply_->setText(tr("Apply"));
+    apply_->setToolTip(tr("Sends your changes to the API (Ctrl+Enter)."));
+    edit_->setAccessibleName(tr("YAML of the selected object"));
+    edit_->setPlaceholderText(tr("Select an object to see its YAML."));
+    hint_->setToolTip(tr("Ctrl+Enter applies. Ctrl+Space completes. Tab indents; after Escape it "
+                         "leaves the text."));
+    showState();
+}
+
+void YamlEditor::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) retranslate();
+    QWidget::changeEvent(event);
+}
+
+void YamlEditor::setTheme(Theme theme) {
+    edit_->setTheme(theme);
+    setStyleSheet(QStringLiteral("QFrame#yamlLine { background: %1; }"
+                                 "QToolButton { padding: 4px 10px; }"
+                                 "QToolButton#applyYaml { background: %2; color: %3; }")
+                      .arg(colour(Tone::Line, theme).name(), colour(Tone::Ink, theme).name(),
+                           colour(Tone::Canvas, theme).name()));
+}
+
+QString YamlEditor::text() const {
+    return edit_->text();
+}
+
+void YamlEditor::setObject(const ObjectReference& object,
+                           std::shared_ptr<const base::Json> manifest, const QString& source) {
+    const bool another = idOf(object) != id_;
+    const bool changed = !sameManifest(manifest, manifest_);
+    const bool existed = manifest_ != nullptr;
+    manifest_ = std::move(manifest);
+    if (!another && !changed && source == source_) return;
+    if (another && isTyped()) drafts_[id_].caret = edit_->textCursor().position();
+    id_ = idOf(object);
+    source_ = source;
+    const QString before = std::exchange(written_, manifest_ ? yamlTextOf(*manifest_) : QString());
+    if (another || changed) {
+        added_ = existed && !another ? addedLines(before, written_) : QVector<int>();
+        preview_ = nullptr;
+    }
+    if (another) {
+        edit_->replaceText({});
+        return isTyped() ? showDraft() : showObject(false);
+    }
+    // Nothing scrolls away under somebody who is reading or typing here.
+    if (!isTyped()) return showObject(!edit_->hasFocus() && !edit_->underMouse());
+    if (existed != (manifest_ != nullptr)) check();
+    showState();
+}
+
+void YamlEditor::setPreview(std::shared_ptr<const base::Json> after) {
+    if (sameManifest(after, preview_)) return;
+    if (!preview_) topBeforePreview_ = edit_->verticalScrollBar()->value();
+    preview_ = std::move(after);
+    if (isTyped()) return;
+    showObject(preview_ != nullptr);
+    if (!preview_) edit_->verticalScrollBar()->setValue(topBeforePreview_);
+}
+
+void YamlEditor::showObject(bool reveal) {
+    const bool original = !preview_ && manifest_ && canShowSource(source_);
+    const QString wanted = preview_ ? yamlTextOf(*preview_) : original ? source_ : written_;
+    if (wanted != edit_->text()) edit_->replaceText(wanted);
+    shown_ = edit_->text();
+    edit_->setReadOnly(!manifest_ || preview_);
+    edit_->markAdded(preview_ ? addedLines(written_, wanted) : original ? QVector<int>() : added_);
+    showRemarks({}, false);
+    if (reveal && !edit_->added().isEmpty())
+        edit_->reveal(edit_->added().constFirst(), edit_->added().constLast());
+}
+
+// The draft comes back as one step of typing, which Ctrl+Z can take back.
+void YamlEditor::showDraft() {
+    const YamlDraft& draft = drafts_.at(id_);
+    shown_ = draft.began;
+    edit_->setReadOnly(false);
+    edit_->markAdded({});
+    edit_->replaceText(draft.began);
+    edit_->replaceText(draft.text, true);
+    QTextCursor caret = edit_->textCursor();
+    caret.setPosition(std::min(draft.caret, int(draft.text.size())));
+    edit_->setTextCursor(caret);
+    check();
+}
+
+void YamlEditor::takeTyping() {
+    constexpr int shortPause = 250, charactersPerMs = 1000; // A long text takes long to read.
+    const QString now = edit_->text();
+    if (now == (isTyped() ? drafts_[id_].text : shown_)) return;
+    YamlDraft& draft =
+        drafts_.try_emplace(id_, YamlDraft{.id = id_, .began = shown_}).first->second;
+    draft.text = now;
+    draft.refusal.clear();
+    edit_->markAdded({});
+    // The document is in the middle of a change, so it is touched later, by check().
+    const bool undone = now == draft.began;
+    pause_.start(undone ? 0 : shortPause + int(now.size()) / charactersPerMs);
+    showState();
+}
+
+void YamlEditor::check() {
+    if (!isTyped()) return;
+    const YamlDraft& draft = drafts_.at(id_);
+    if (draft.text == draft.began && draft.taken.empty() && !isAwaited()) {
+        drafts_.erase(id_);
+        return showObject(false);
+    }
+    if (!draft.refusal.isEmpty()) return showRemarks(draft.refusal, false);
+    if (edit_->isCompleting()) return pause_.start(250); // A word that is half typed is no fault.
+    showRemarks(draft.judge(manifest_ != nullptr).remarks, false);
+}
+
+bool YamlEditor::isAwaited() const {
+    return std::ranges::any_of(sent_, [this](const Sent& sent) { return sent.id == id_; });
+}
+
+void YamlEditor::apply() {
+    if (!isTyped() || isAwaited()) return;
+    pause_.stop();
+    edit_->setFocus();
+    YamlDraft& draft = drafts_.at(id_);
+    draft.refusal.clear();
+    YamlVerdict verdict = draft.judge(manifest_ != nullptr);
+    if (verdict.act.edits.empty()) {
+        if (std::ranges::none_of(verdict.remarks, &YamlRemark::wrong))
+            verdict.remarks.append(
+                {-1, tr("No field differs. The cluster keeps neither comments nor layout."),
+                 false});
+        return showRemarks(verdict.remarks, true);
+    }
+    const cluster::EditObjects act = verdict.act;
+    sent_.push_back({id_, draft.text, verdict});
+    showRemarks(verdict.remarks, false);
+    Q_EMIT editWanted(act);
+}
+
+void YamlEditor::discard() {
+    if (drafts_.erase(id_) == 0) return;
+    edit_->setFocus();
+    const bool original = manifest_ && canShowSource(source_);
+    edit_->replaceText(original ? source_ : written_, true);
+    showObject(false);
+}
+
+void YamlEditor::showAnswer(const EditAnswer& answer) {
+    if (sent_.empty()) return;
+    const Sent sent = std::move(sent_.front());
+    sent_.pop_front();
+    const auto found = drafts_.find(sent.id);
+    const bool done = found != drafts_.end() && answer.ok && found->second.text == sent.text;
+    if (done)
+        drafts_.erase(found);
+    else if (found != drafts_.end())
+        found->second.hear(sent.verdict, answer);
+    if (sent.id != id_) return;
+    if (isTyped()) return showRemarks(drafts_.at(id_).refusal, true);
+    edit_->document()->clearUndoRedoStacks(); // Ctrl+Z now undoes the act.
+    showObject(done);
+}
+
+void YamlEditor::showRemarks(const QVector<YamlRemark>& remarks, bool reveal) {
+    constexpr int mostLines = 3, longest = 400;
+    edit_->markRemarks(remarks);
+    QStringList lines;
+    for (const YamlRemark& remark : remarks.mid(0, mostLines)) {
+        const QString says =
+            remark.says.size() > longest ? remark.says.left(longest) + u'…' : remark.says;
+        lines << (remark.line < 0 ? says : tr("Line %1: %2").arg(remark.line + 1).arg(says));
+    }
+    if (remarks.size() > mostLines)
+        lines << tr("%n more remark(s) stand at their lines.", nullptr,
+                    int(remarks.size()) - mostLines);
+    const bool wrong = std::ranges::any_of(remarks, &YamlRemark::wrong);
+    const bool news = message_->text() != lines.join('\n');
+    message_->setText(lines.join('\n'));
+    message_->setObjectName(QLatin1String(wrong ? "wrong" : "soft"));
+    message_->style()->unpolish(message_);
+    message_->style()->polish(message_);
+    message_->setVisible(!lines.isEmpty());
+    showState();
+    if (news && !lines.isEmpty()) {
+        QAccessibleEvent alert(message_, QAccessible::Alert);
+        QAccessible::updateAccessibility(&alert);
+    }
+    if (!reveal || edit_->remarks().isEmpty()) return;
+    layout()->activate(); // The message has taken some of the text's height.
+    const int first = edit_->remarks().constFirst().line;
+    edit_->reveal(first, first);
+}
+
+void YamlEditor::showState() {
+    const bool typed = isTyped();
+    apply_->setVisible(typed);
+    discard_->setVisible(typed);
+    hint_->setText(isAwaited() ? tr("Waiting for the API…")
+                   : typed     ? tr("Not applied yet")
+                   : preview_  ? tr("Preview")
+                   : manifest_ ? tr("Type here or in the form. Ctrl+Enter applies.")
+                               : QString());
+    edit_->setAccessibleDescription((message_->text() + ' ' + hint_->toolTip()).trimmed());
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,89 @@
+// The YAML editor shows one object as text, and follows it for as long as nothing is typed. What a
+// person types is a draft of that object: it stays until it is applied or discarded, whatever the
+// object does and whatever is selected meanwhile.
+#pragma once
+
+#include "application/object_id.h"
+#include "views/editor/edit_answer.h"
+#include "views/editor/yaml/yaml_draft.h"
+#include "views/style/theme.h"
+
+#include <QTimer>
+#include <QWidget>
+
+#include <deque>
+#include <map>
+#include <memory>
+
+class QLabel;
+class QToolButton;
+
+namespace maqueta::views {
+
+class YamlTextEdit;
+
+class YamlEditor : public QWidget {
+    Q_OBJECT
+
+public:
+    explicit YamlEditor(QWidget* parent = nullptr);
+
+    // The manifest is null when there is no such object. `source` is the text of the file that an
+    // unchanged object came from. A call that brings no news costs one comparison.
+    void setObject(const ObjectReference& object, std::shared_ptr<const base::Json> manifest,
+                   const QString& source = {});
+    // Shows what the object would become, unless something is typed. Null ends it.
+    void setPreview(std::shared_ptr<const base::Json> after);
+    // Takes the answer to the oldest editWanted() that has had none.
+    void showAnswer(const EditAnswer& answer);
+    void setTheme(Theme theme);
+
+    QString text() const;
+    bool isTyped() const { return drafts_.contains(id_); }
+
+public Q_SLOTS:
+    void apply();
+    void discard();
+
+Q_SIGNALS:
+    void editWanted(const maqueta::cluster::EditObjects& act);
+
+protected:
+    void changeEvent(QEvent* event) override;
+
+private:
+    struct Sent {
+        application::ObjectId id;
+        QString text;
+        YamlVerdict verdict;
+    };
+
+    void retranslate();
+    void showObject(bool reveal);
+    void showDraft();
+    void takeTyping();
+    void check();
+    void showRemarks(const QVector<YamlRemark>& remarks, bool reveal);
+    void showState();
+    bool isAwaited() const;
+
+    application::ObjectId id_;
+    std::shared_ptr<const base::Json> manifest_;
+    std::shared_ptr<const base::Json> preview_;
+    QString source_;
+    QString written_;    // It is the manifest as the program writes it.
+    QString shown_;      // The editor showed this text when nothing was typed.
+    QVector<int> added_; // The last change added these lines of `written_`.
+    int topBeforePreview_ = 0;
+    std::map<application::ObjectId, YamlDraft> drafts_;
+    std::deque<Sent> sent_;
+    QTimer pause_; // It runs from a key to the check of the text.
+
+    QLabel* hint_;
+    QToolButton* discard_;
+    QToolButton* apply_;
+    YamlTextEdit* edit_;
+    QLabel* message_;
+};
+
+} // namespace maqueta::views

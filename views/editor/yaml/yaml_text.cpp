@@ -1,0 +1,119 @@
+#include "views/editor/yaml/yaml_text.h"
+
+#include "manifest/write_yaml.h"
+
+#include <QHash>
+#include <QSet>
+
+#include <algorithm>
+#include <vector>
+
+namespace maqueta::views {
+namespace {
+
+bool hasLongLine(std::string_view text) {
+    for (std::size_t from = 0; from < text.size();) {
+        const std::size_t end = std::min(text.find('\n', from), text.size());
+        if (end - from > longestYamlLine) return true;
+        from = end + 1;
+    }
+    return false;
+}
+
+// Puts a short word in the place of each long value, and keeps the value under that word.
+void takeLongValues(base::Json& json, QHash<QString, QString>& taken) {
+    if (json.is_structured())
+        for (base::Json& part : json) takeLongValues(part, taken);
+    if (!json.is_string() || !hasLongLine(json.get_ref<const std::string&>())) return;
+    const QString value = QString::fromStdString(json.get_ref<const std::string&>());
+    const QString word = QStringLiteral("long-%1-%2").arg(taken.size()).arg(qHash(value));
+    taken.insert(word, value);
+    json = word.toStdString();
+}
+
+// In double quotes a backslash at the end of a line joins it to the next.
+QString quotedOverLines(const QString& value, qsizetype indent) {
+    constexpr int perLine = 76;
+    QString out = QStringLiteral("\"");
+    int column = 0;
+    for (const QChar c : value) {
+        if (column >= perLine && !c.isLowSurrogate()) {
+            out += "\\\n" + QString(indent, ' ') + QLatin1String(c == ' ' ? "\\" : "");
+            column = 0;
+        }
+        ++column;
+        if (c == '"' || c == '\\') out += '\\';
+        if (c == '\n')
+            out += QLatin1String("\\n");
+        else if (c == ' ' || c.isSurrogate() || (c.isPrint() && !c.isSpace()))
+            out += c;
+        else
+            out += QStringLiteral("\\u%1").arg(int(c.unicode()), 4, 16, QChar('0'));
+    }
+    return out + '"';
+}
+
+// Returns the lines of `now` that are no part of a longest common subsequence.
+QVector<int> linesNotIn(const QList<QStringView>& old, const QList<QStringView>& now) {
+    constexpr qsizetype mostPairs = 250'000;
+    QVector<int> added;
+    if (old.size() * now.size() > mostPairs) {
+        const QSet<QStringView> known(old.begin(), old.end());
+        for (int n = 0; n < now.size(); ++n)
+            if (!known.contains(now[n])) added << n;
+        return added;
+    }
+    std::vector<int> table(std::size_t((old.size() + 1) * (now.size() + 1)));
+    const auto common = [&](qsizetype o, qsizetype n) -> int& {
+        return table[std::size_t(o * (now.size() + 1) + n)];
+    };
+    for (qsizetype o = old.size() - 1; o >= 0; --o)
+        for (qsizetype n = now.size() - 1; n >= 0; --n)
+            common(o, n) = old[o] == now[n] ? common(o + 1, n + 1) + 1
+                                            : std::max(common(o + 1, n), common(o, n + 1));
+    for (int o = 0, n = 0; n < now.size();) {
+        const bool same = o < old.size() && old[o] == now[n];
+        if (same) ++n;
+        if (same || (o < old.size() && common(o + 1, n) >= common(o, n + 1)))
+            ++o;
+        else
+            added << n++;
+    }
+    return added;
+}
+
+} // namespace
+
+QString yamlTextOf(const base::Json& manifest) {
+    base::Json shortened = manifest;
+    QHash<QString, QString> taken;
+    takeLongValues(shortened, taken);
+    QString text = QString::fromStdString(manifest::writeYaml(shortened));
+    for (auto value = taken.cbegin(); value != taken.cend(); ++value) {
+        const qsizetype at = text.indexOf(value.key());
+        qsizetype indent = 0;
+        const qsizetype line = text.lastIndexOf('\n', at) + 1;
+        while (text[line + indent] == ' ' || text[line + indent] == '-') ++indent;
+        text.replace(at, value.key().size(), quotedOverLines(*value, indent + 2));
+    }
+    return text;
+}
+
+QVector<int> addedLines(const QString& before, const QString& after) {
+    QList<QStringView> old = QStringView(before).split('\n');
+    QList<QStringView> now = QStringView(after).split('\n');
+    int alike = 0;
+    for (; !old.isEmpty() && !now.isEmpty() && old.first() == now.first(); ++alike) {
+        old.removeFirst();
+        now.removeFirst();
+    }
+    while (!old.isEmpty() && !now.isEmpty() && old.last() == now.last()) {
+        old.removeLast();
+        now.removeLast();
+    }
+    QVector<int> added = linesNotIn(old, now);
+    for (int& line : added) line += alike;
+    return added;
+}
+
+} // namespace maqueta::views
