@@ -2,6 +2,7 @@
 
 #include "api/kinds/pod.h"
 #include "api/names.h"
+#include "cluster/load/day_curve.h"
 #include "cluster/picture/workload_picture_maker.h"
 #include "traffic/ingress.h"
 
@@ -116,7 +117,7 @@ void paintTraffic(const Signs& signs, const traffic::Rules& rules, const Traffic
         picture.visitors.push_back(
             {.name = group.wish.name,
              .to = group.wish.to,
-             .perSecond = group.wish.perSecond,
+             .perSecond = rateOf(group.wish, picture.now),
              .sent = group.all.sent,
              .answered = group.all.answered,
              .timedOut = group.all.timedOut,
