@@ -53,7 +53,8 @@ MainWindow::MainWindow(Preferences& preferences, const QString& file)
         resize(QSize(1600, 1000).boundedTo(screen()->availableSize()));
         if (screen()->availableSize().height() < tallScreen) setWindowState(Qt::WindowMaximized);
     }
-    palette_->setOpen(preferences_.settings().value("palette", width() >= roomyWidth).toBool());
+    palette_->setOpen(
+        preferences_.settings().value("paletteNames", width() >= narrowWidth).toBool());
     session_.setMemoryBudget(std::size_t(preferences_.memoryBudget()) << 20);
     scope_.system = preferences_.settings().value("systemPods", false).toBool();
     session_.setScope(scope_);
@@ -71,9 +72,6 @@ MainWindow::~MainWindow() {
 
 void MainWindow::compose() {
     auto* centre = new QWidget(this);
-    auto* rows = new QVBoxLayout(centre);
-    rows->setContentsMargins(0, 0, 0, 0);
-    rows->setSpacing(0);
     recovery_ = new RecoveryBar(centre);
     palette_ = new views::PaletteView(centre);
     subjects_ = new views::SubjectTabs(centre);
@@ -93,23 +91,29 @@ void MainWindow::compose() {
     timeline_ = new views::TimelineBar(centre);
     dock_ = new DockPages(session_, centre);
 
-    columns_ = new QHBoxLayout;
-    columns_->setSpacing(0);
-    columns_->addWidget(palette_);
     auto* board = new QVBoxLayout;
-    board->setSpacing(0);
     board->addWidget(subjects_);
     board->addWidget(canvas_, 1);
     board->addWidget(request_);
+    columns_ = new QHBoxLayout;
     columns_->addLayout(board, 1);
     columns_->addWidget(compare_, 1);
     columns_->addWidget(inspector_);
-    rows->addWidget(lessons_);
-    rows->addWidget(recovery_);
+    auto* rows = new QVBoxLayout;
     rows->addLayout(columns_, 1);
     rows->addWidget(caption_);
     rows->addWidget(timeline_);
     rows->addWidget(dock_);
+    // The palette keeps its height when a panel opens.
+    auto* body = new QHBoxLayout;
+    body->addWidget(palette_);
+    body->addLayout(rows, 1);
+    auto* all = new QVBoxLayout(centre);
+    all->setContentsMargins(0, 0, 0, 0);
+    all->setSpacing(0); // The layouts inside it inherit this.
+    all->addWidget(lessons_);
+    all->addWidget(recovery_);
+    all->addLayout(body, 1);
     setCentralWidget(centre);
     canvas_->setFocus();
 }
@@ -360,7 +364,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
         return;
     }
     preferences_.settings().setValue("geometry", saveGeometry());
-    preferences_.settings().setValue("palette", palette_->isOpen());
+    preferences_.settings().setValue("paletteNames", palette_->isOpen());
     event->accept();
 }
 

@@ -8,6 +8,7 @@
 #include "app/window/preferences/preferences_dialog.h"
 #include "views/canvas/words.h"
 #include "views/lessons/lesson_words.h"
+#include "views/palette/palette_entries.h"
 #include "views/style/fonts.h"
 
 #include <QApplication>
@@ -26,14 +27,15 @@ void MainWindow::findAction() {
                            canvas_->setFocusedPart(part);
                        }});
     }
-    for (const auto& named : views::PaletteView::namedItems())
-        all.push_back({named.second, tr("in the palette"), [this, item = named.first] {
-                           canvas_->setFocus();
-                           if (selected())
-                               acts_->use(views::itemNamed(item), selected(), centreOfCanvas());
-                           else
-                               palette_->arm(item);
-                       }});
+    for (const views::PaletteGroup& group : views::paletteGroups())
+        for (const views::PaletteEntry& entry : group.entries)
+            all.push_back({entry.name, tr("in the palette"), [this, item = entry.item] {
+                               canvas_->setFocus();
+                               if (selected())
+                                   acts_->use(views::itemNamed(item), selected(), centreOfCanvas());
+                               else
+                                   palette_->arm(item);
+                           }});
     (new FindAction(std::move(all), this))->openOver(this);
 }
 
@@ -123,11 +125,11 @@ void MainWindow::showGlossary() {
 
 void MainWindow::resetLayout() {
     dock_->setWantedHeight(0);
-    for (const char* key : {"geometry", "palette", "docks", "dockHeight"})
+    for (const char* key : {"geometry", "paletteNames", "docks", "dockHeight"})
         preferences_.settings().remove(QString::fromLatin1(key));
     showNormal();
     resize(QSize(1600, 1000).boundedTo(screen()->availableSize()));
-    palette_->setOpen(width() >= roomyWidth);
+    palette_->setOpen(width() >= narrowWidth);
     closeInspector();
     dock_->close();
     canvas_->fit();

@@ -191,7 +191,7 @@ private Q_SLOTS:
             QVERIFY2(std::any_of(rows().begin(), rows().end(),
                                  [&](const Row& row) { return item == row.item; }),
                      qPrintable(item));
-            QVERIFY2(!stage_.window().palette()->rectOf(item).isEmpty(), qPrintable(item));
+            QVERIFY2(!stage_.window().palette()->reveal(item).isEmpty(), qPrintable(item));
         }
     }
 

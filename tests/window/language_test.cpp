@@ -61,7 +61,7 @@ private Q_SLOTS:
         QVERIFY(cards.contains(QStringLiteral("Fallo de un nodo")));
         QVERIFY(texts<QLabel>().contains(QStringLiteral("Mira")));
         QVERIFY(texts<QLabel>().filter(QStringLiteral("pods en marcha")).size() == 1);
-        QVERIFY(stage_.window().palette()->rectOf(QStringLiteral("power-cut")).isValid());
+        QVERIFY(stage_.window().palette()->reveal(QStringLiteral("power-cut")).isValid());
         const auto list = stage_.window().palette()->findChild<QListWidget*>();
         QStringList items;
         for (int i = 0; i < list->count(); ++i) items.append(list->item(i)->toolTip());

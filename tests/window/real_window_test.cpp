@@ -153,7 +153,7 @@ private Q_SLOTS:
     }
 
     void aWorkerIsDraggedFromThePaletteToTheCanvas() {
-        const QRect item = window_->palette()->rectOf("worker");
+        const QRect item = window_->palette()->reveal("worker");
         QVERIFY(!item.isEmpty());
         drag(window_->palette()->viewport()->mapToGlobal(item.center()),
              window_->canvas()->viewport()->mapToGlobal(QPoint(40, 300)));
@@ -166,7 +166,7 @@ private Q_SLOTS:
     void aHeadingOfThePaletteIsNotDragged() {
         window_->palette()->setOpen(true); // with headings
         QTest::qWait(settleMs);
-        const QRect worker = window_->palette()->rectOf("worker");
+        const QRect worker = window_->palette()->reveal("worker");
         const auto global = [&](QPoint p) {
             return window_->palette()->viewport()->mapToGlobal(p);
         };
@@ -258,7 +258,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(playing() && !picture().machine("worker-5"), longestMs);
         QTest::qWait(settleMs);
         drag(window_->palette()->viewport()->mapToGlobal(
-                 window_->palette()->rectOf("deployment").center()),
+                 window_->palette()->reveal("deployment").center()),
              window_->canvas()->viewport()->mapToGlobal(QPoint(40, 300)));
         QTRY_VERIFY_WITH_TIMEOUT(QApplication::activePopupWidget(), longestMs);
         xdotool({"key", "Return"});

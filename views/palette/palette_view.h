@@ -1,15 +1,18 @@
-// What can be dragged onto the cluster: machines, things that break, workloads. A strip of icons
-// that opens to a list. A click arms an item for the next click on the canvas; a double click or
-// Enter uses it on what is selected.
+// The palette shows what can be dragged onto the cluster, as a list in groups or as a strip of
+// icons. A click arms an item for the next click on the canvas; a double click or Enter uses it on
+// what is selected.
 #pragma once
 
 #include "views/style/theme.h"
 
 #include <QListWidget>
+#include <QSet>
 #include <QToolButton>
 #include <QWidget>
 
 namespace maqueta::views {
+
+struct PaletteGroup;
 
 class PaletteList final : public QListWidget {
     Q_OBJECT
@@ -23,6 +26,7 @@ protected:
     QMimeData* mimeData(const QList<QListWidgetItem*>& items) const override;
     void startDrag(Qt::DropActions actions) override;
     void mousePressEvent(QMouseEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
     void focusInEvent(QFocusEvent* event) override;
 
 private:
@@ -44,11 +48,9 @@ public:
     // The item that the next click on the canvas places; empty = none.
     QString armed() const { return armed_; }
     void disarm();
-    // Every item with its name, also those that the narrow strip leaves out.
-    static QVector<std::pair<QString, QString>> namedItems();
     void arm(const QString& item);
-    // The place of an item, for tests.
-    QRect rectOf(const QString& item) const;
+    // Brings an item into sight, and returns its place in the viewport.
+    QRect reveal(const QString& item);
     QWidget* viewport() const { return list_->viewport(); }
 
 Q_SIGNALS:
@@ -57,15 +59,21 @@ Q_SIGNALS:
 
 protected:
     void changeEvent(QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:
     void fill();
+    void addHeading(const PaletteGroup& group, int index);
+    void arrangeRows();
+    void toggleGroup(const QListWidgetItem& heading);
 
     PaletteList* list_;
     QToolButton* fold_;
     Theme theme_ = Theme::Light;
     bool open_ = true;
+    QSet<int> unfolded_; // These are indices into paletteGroups().
+    int foldedRows_ = 1; // The list has so many rows while its groups are folded.
     QString armed_;
 };
 

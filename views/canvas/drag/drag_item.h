@@ -30,9 +30,6 @@ struct NewObject {
     api::Kind kind;
     friend bool operator==(const NewObject&, const NewObject&) = default;
 };
-struct NewWorkload {
-    static constexpr NewObject Pod{api::Kind::Pod}, Job{api::Kind::Job};
-};
 // This is a note, an arrow or a frame that a person is about to draw.
 struct NewNote {
     diagram::Note::Kind kind;

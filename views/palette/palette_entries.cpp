@@ -1,0 +1,167 @@
+#include "views/palette/palette_entries.h"
+
+#include "views/canvas/drag/drag_item.h"
+#include "views/canvas/words.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <span>
+
+namespace maqueta::views {
+namespace {
+
+struct PaletteRow {
+    const char* item;
+    const char* name;
+    const char* tip;
+};
+
+constexpr PaletteRow waysInRows[] = {
+    {"ingress", QT_TRANSLATE_NOOP("Palette", "Ingress"),
+     QT_TRANSLATE_NOOP("Palette", "Leads visitors to Services, by host and path")},
+    {"service", QT_TRANSLATE_NOOP("Palette", "Service"),
+     QT_TRANSLATE_NOOP("Palette", "One address for the pods that it selects")},
+    {"visitors", QT_TRANSLATE_NOOP("Palette", "Visitors"),
+     QT_TRANSLATE_NOOP("Palette",
+                       "Drop them on the sign of a Service: people outside ask it for something")},
+};
+constexpr PaletteRow workloadsRows[] = {
+    {"deployment", QT_TRANSLATE_NOOP("Palette", "Deployment"),
+     QT_TRANSLATE_NOOP("Palette", "Copies of a pod that are kept running")},
+    {"stateful-set", QT_TRANSLATE_NOOP("Palette", "StatefulSet"),
+     QT_TRANSLATE_NOOP("Palette",
+                       "Pods that keep their names and their disks, such as a database")},
+    {"daemon-set", QT_TRANSLATE_NOOP("Palette", "DaemonSet"),
+     QT_TRANSLATE_NOOP("Palette", "One pod on every node, such as a collector of logs")},
+    {"job", QT_TRANSLATE_NOOP("Palette", "Job"),
+     QT_TRANSLATE_NOOP("Palette", "Pods that do their work once, and end")},
+    {"cron-job", QT_TRANSLATE_NOOP("Palette", "CronJob"),
+     QT_TRANSLATE_NOOP("Palette", "A Job again and again, by the clock")},
+    {"pod", QT_TRANSLATE_NOOP("Palette", "Pod"),
+     QT_TRANSLATE_NOOP("Palette", "One pod, without anybody who replaces it")},
+};
+constexpr PaletteRow usedRows[] = {
+    {"config-map", QT_TRANSLATE_NOOP("Palette", "ConfigMap"),
+     QT_TRANSLATE_NOOP("Palette", "Settings that pods read as variables or as files")},
+    {"secret", QT_TRANSLATE_NOOP("Palette", "Secret"),
+     QT_TRANSLATE_NOOP("Palette", "Passwords and keys that pods read as variables or as files")},
+    {"persistent-volume-claim", QT_TRANSLATE_NOOP("Palette", "Volume claim (PVC)"),
+     QT_TRANSLATE_NOOP("Palette", "Asks for a disk that outlives its pod")},
+    {"persistent-volume", QT_TRANSLATE_NOOP("Palette", "Volume (PV)"),
+     QT_TRANSLATE_NOOP("Palette", "A disk that a claim can take")},
+};
+constexpr PaletteRow rulesRows[] = {
+    {"horizontal-pod-autoscaler", QT_TRANSLATE_NOOP("Palette", "Autoscaler (HPA)"),
+     QT_TRANSLATE_NOOP("Palette", "Adds and removes the pods of a workload as its load changes")},
+    {"pod-disruption-budget", QT_TRANSLATE_NOOP("Palette", "Disruption budget"),
+     QT_TRANSLATE_NOOP("Palette", "Says how many pods must stay while a node is drained")},
+    {"network-policy", QT_TRANSLATE_NOOP("Palette", "Network policy"),
+     QT_TRANSLATE_NOOP("Palette", "Says who may talk to the pods that it selects")},
+    {"resource-quota", QT_TRANSLATE_NOOP("Palette", "Resource quota"),
+     QT_TRANSLATE_NOOP("Palette", "Limits what all pods of a namespace may ask for")},
+    {"namespace", QT_TRANSLATE_NOOP("Palette", "Namespace"),
+     QT_TRANSLATE_NOOP("Palette", "A place with names, quotas and rights of its own")},
+};
+constexpr PaletteRow notesRows[] = {
+    {"note", QT_TRANSLATE_NOOP("Palette", "Note"),
+     QT_TRANSLATE_NOOP("Palette", "Drop it on a thing or on the ground, and write")},
+    {"arrow", QT_TRANSLATE_NOOP("Palette", "Arrow"),
+     QT_TRANSLATE_NOOP("Palette", "Points at a thing, and changes nothing in the cluster")},
+    {"frame", QT_TRANSLATE_NOOP("Palette", "Frame"),
+     QT_TRANSLATE_NOOP("Palette", "Goes around things that belong together")},
+};
+constexpr PaletteRow machinesRows[] = {
+    {"worker", QT_TRANSLATE_NOOP("Palette", "Worker"),
+     QT_TRANSLATE_NOOP("Palette", "A machine that runs pods")},
+    {"control-plane", QT_TRANSLATE_NOOP("Palette", "Control plane"),
+     QT_TRANSLATE_NOOP("Palette", "A machine that joins the control plane")},
+    {"etcd", QT_TRANSLATE_NOOP("Palette", "etcd machine"),
+     QT_TRANSLATE_NOOP("Palette",
+                       "A machine for one more member, where etcd has its own machines")},
+};
+constexpr PaletteRow breakingRows[] = {
+    {"power-cut", QT_TRANSLATE_NOOP("Palette", "Power cut"),
+     QT_TRANSLATE_NOOP("Palette", "Drop it on a machine: it goes dark at once")},
+    {"crash", QT_TRANSLATE_NOOP("Palette", "Crash a process"),
+     QT_TRANSLATE_NOOP("Palette", "Drop it on a process: it ends, and is started again")},
+    {"cable", QT_TRANSLATE_NOOP("Palette", "Pull the cable"),
+     QT_TRANSLATE_NOOP("Palette", "Drop it on a machine: it runs on, and nobody hears it")},
+    {"partition", QT_TRANSLATE_NOOP("Palette", "Partition"),
+     QT_TRANSLATE_NOOP("Palette", "Drop it on the network: two sides that do not hear each other")},
+    {"silent", QT_TRANSLATE_NOOP("Palette", "Stops answering"),
+     QT_TRANSLATE_NOOP("Palette",
+                       "Drop it on a pod or a workload: the program runs on, and its probes fail")},
+    {"slow", QT_TRANSLATE_NOOP("Palette", "Answers slowly"),
+     QT_TRANSLATE_NOOP(
+         "Palette", "Drop it on a pod or a workload: each answer takes 5 s, and most probes fail")},
+    {"program-crash", QT_TRANSLATE_NOOP("Palette", "Program crashes"),
+     QT_TRANSLATE_NOOP("Palette",
+                       "Drop it on a pod or a workload: the container ends with an error")},
+    {"out-of-memory", QT_TRANSLATE_NOOP("Palette", "Out of memory"),
+     QT_TRANSLATE_NOOP("Palette", "Drop it on a pod or a workload: the container is killed")},
+};
+constexpr PaletteRow examplesRows[] = {
+    {"example:shop", QT_TRANSLATE_NOOP("Palette", "Online shop"),
+     QT_TRANSLATE_NOOP("Palette", "Five Deployments that are there from the beginning")},
+    {"example:guestbook", QT_TRANSLATE_NOOP("Palette", "Guestbook"),
+     QT_TRANSLATE_NOOP("Palette", "A page in three copies and its two stores")},
+    {"example:urgent", QT_TRANSLATE_NOOP("Palette", "Urgent work"),
+     QT_TRANSLATE_NOOP("Palette", "Where no node has room, less important pods make room")},
+    {"file", QT_TRANSLATE_NOOP("Palette", "Open a file…"),
+     QT_TRANSLATE_NOOP("Palette", "Apply manifests in YAML or JSON")},
+};
+
+QString paletteText(const char* text) {
+    return QCoreApplication::translate("Palette", text);
+}
+
+std::vector<PaletteEntry> entriesOfRows(std::span<const PaletteRow> rows) {
+    std::vector<PaletteEntry> entries;
+    for (const PaletteRow& row : rows) {
+        PaletteEntry entry{toQString(row.item), paletteText(row.name), paletteText(row.tip),
+                           toQString(row.name)};
+        const DragItem item = itemNamed(entry.item);
+        if (const auto* object = std::get_if<NewObject>(&item)) {
+            const api::KindInfo& kind = api::info(object->kind);
+            entry.tip.prepend(toQString(kind.name) + '\n');
+            for (const std::string_view word : {kind.name, kind.plural, kind.shortName})
+                entry.keywords += ' ' + toQString(word);
+        }
+        entries.push_back(std::move(entry));
+    }
+    return entries;
+}
+
+// The table of faults has their texts, so a new fault needs no row here.
+std::vector<PaletteEntry> breakingEntries() {
+    std::vector<PaletteEntry> entries = entriesOfRows(breakingRows);
+    std::vector<cluster::FaultInfo> faults(cluster::allFaults().begin(),
+                                           cluster::allFaults().end());
+    std::stable_sort(faults.begin(), faults.end(),
+                     [](const auto& a, const auto& b) { return a.category < b.category; });
+    for (const cluster::FaultInfo& fault : faults)
+        entries.push_back({QStringLiteral("fault:") + toQString(fault.name),
+                           faultText(fault.texts.palette), faultText(fault.texts.toolTip),
+                           toQString(fault.texts.palette)});
+    return entries;
+}
+
+} // namespace
+
+std::vector<PaletteGroup> paletteGroups() {
+    return {
+        {paletteText(QT_TRANSLATE_NOOP("Palette", "Ways in")), false, entriesOfRows(waysInRows)},
+        {paletteText(QT_TRANSLATE_NOOP("Palette", "Workloads")), false,
+         entriesOfRows(workloadsRows)},
+        {paletteText(QT_TRANSLATE_NOOP("Palette", "What they use")), false,
+         entriesOfRows(usedRows)},
+        {paletteText(QT_TRANSLATE_NOOP("Palette", "Rules")), false, entriesOfRows(rulesRows)},
+        {paletteText(QT_TRANSLATE_NOOP("Palette", "Notes")), true, entriesOfRows(notesRows)},
+        {paletteText(QT_TRANSLATE_NOOP("Palette", "Machines")), true, entriesOfRows(machinesRows)},
+        {paletteText(QT_TRANSLATE_NOOP("Palette", "Break it")), true, breakingEntries()},
+        {paletteText(QT_TRANSLATE_NOOP("Palette", "Examples")), true, entriesOfRows(examplesRows)},
+    };
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,26 @@
+// This is what the palette offers, in its order: what makes comes before what breaks.
+#pragma once
+
+#include <QString>
+
+#include <vector>
+
+namespace maqueta::views {
+
+struct PaletteEntry {
+    QString item; // This is its name for itemNamed().
+    QString name;
+    QString tip;
+    QString keywords; // The search also finds it by these: its English and its Kubernetes names.
+};
+
+struct PaletteGroup {
+    QString name;
+    bool folds = false; // It begins folded.
+    std::vector<PaletteEntry> entries = {};
+};
+
+// The texts are in the language of this moment.
+std::vector<PaletteGroup> paletteGroups();
+
+} // namespace maqueta::views
