@@ -1,13 +1,19 @@
 #include "app/session/inspection.h"
 
 #include "api/codec/codec.h"
+#include "api/codec/parts.h"
 #include "api/kinds/kept.h"
+#include "api/kinds/rbac.h"
+#include "api/kinds/replica_set.h"
 #include "api/treatment.h"
 #include "api/walk.h"
+#include "app/session/label_facts.h"
+#include "application/graph.h"
 #include "history/history.h"
 #include "manifest/as_manifest.h"
 #include "manifest/write_yaml.h"
 #include "traffic/rules.h"
+#include "views/canvas/object_ids.h"
 #include "views/canvas/words.h"
 #include "views/glossary/glossary.h"
 #include "views/style/texts.h"
@@ -56,8 +62,9 @@ class Inspector {
     Q_DECLARE_TR_FUNCTIONS(Inspection)
 
 public:
-    Inspector(const history::History& history, ReasonsDesk& desk, const Part& part)
-        : history_(history), desk_(desk), picture_(history.world().picture()) {
+    Inspector(const history::History& history, ReasonsDesk& desk, const Part& part,
+              const application::Graph* graph)
+        : history_(history), desk_(desk), graph_(graph), picture_(history.world().picture()) {
         out_.part = part;
     }
 
@@ -130,10 +137,57 @@ private:
         const base::Json json = api::encodeForApi(object, kv->modRevision);
         out_.yaml = q(manifest::writeYaml(json));
         out_.manifest = std::make_shared<const base::Json>(manifest::asManifest(object));
+        addLabelFacts(out_, root.table, picture_, graph_);
+        if (reference.is(api::Kind::Deployment)) replicaSetRows(root.table, object);
+        accountRows(root.table, object.meta.ns.str());
         const api::StoredObjects others(root.table);
         for (const api::Remark& remark : api::remarksOn(json, &others))
             (api::namesMissingObject(remark.says) ? out_.missing : out_.lacks)
                 .push_back({q(remark.field), views::sentenceText(remark.says)});
+    }
+
+    void replicaSetRows(const store::Table& table, const api::Object& deployment) {
+        api::forEachObject(
+            table, api::Kind::ReplicaSet, deployment.meta.ns.str(), [&](const api::Object& each) {
+                const auto& set = api::objectAs<api::ReplicaSet>(each);
+                const api::OwnerReference* owner = set.meta.controller();
+                if (owner && owner->uid == deployment.meta.uid)
+                    row(QStringLiteral("ReplicaSet"),
+                        q(set.meta.name.str()) + QStringLiteral(" · ") +
+                            tr("%1 of %2").arg(set.status.readyReplicas).arg(set.replicas));
+            });
+    }
+
+    // A pod, and whatever makes pods, has an account. The bindings that name it give it roles.
+    void accountRows(const store::Table& table, const std::string& ns) {
+        const base::Json* spec = &api::codec::at(*out_.manifest, "spec");
+        for (const char* around : {"jobTemplate", "template"})
+            if (spec->contains(around))
+                spec = &api::codec::at(api::codec::at(*spec, around), "spec");
+        if (!spec->contains("containers")) return;
+        const api::Text named = api::codec::textAt(*spec, "serviceAccountName");
+        const std::string account = named.empty() ? "default" : named.str();
+        row(QStringLiteral("ServiceAccount"), q(account));
+        const auto addRole = [&](const api::Object& object) {
+            const api::RoleBinding binding = api::readRoleBinding(object);
+            for (const api::RoleSubject& who : binding.subjects)
+                if (who.kind == "ServiceAccount" && who.name.str() == account &&
+                    (who.ns.empty() ? object.meta.ns : who.ns).str() == ns)
+                    row(q(binding.roleKind.str()), q(binding.roleName.str()));
+        };
+        for (const api::Kind kind : {api::Kind::RoleBinding, api::Kind::ClusterRoleBinding})
+            api::forEachObject(table, kind, {}, addRole);
+    }
+
+    // A quota also tells whom it refuses.
+    void problems(const application::ObjectId& id) {
+        if (!graph_) return;
+        for (const application::Problem& problem : graph_->problems) {
+            const bool quota = problem.kind == application::Problem::Kind::Quota;
+            if (problem.object != id && !(quota && problem.target == id)) continue;
+            out_.problems.insert(quota ? 0 : out_.problems.size(),
+                                 views::sentenceText(problem.message));
+        }
     }
 
     void machine() {
@@ -218,6 +272,7 @@ private:
         const std::string text = reference.text();
         beats([&](const Beat& b) { return b.object == text; });
         yaml(reference);
+        problems(views::idOf(reference));
     }
 
     void visitors() {
@@ -398,14 +453,16 @@ private:
 
     const history::History& history_;
     ReasonsDesk& desk_;
+    const application::Graph* graph_;
     const cluster::Picture picture_;
     Inspection out_;
 };
 
 } // namespace
 
-Inspection inspect(const history::History& history, ReasonsDesk& desk, const Part& part) {
-    return Inspector(history, desk, part).run();
+Inspection inspect(const history::History& history, ReasonsDesk& desk, const Part& part,
+                   const application::Graph* graph) {
+    return Inspector(history, desk, part, graph).run();
 }
 
 } // namespace maqueta::app

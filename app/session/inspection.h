@@ -6,6 +6,9 @@
 #include "views/canvas/part.h"
 #include "views/inspector/facts.h"
 
+namespace maqueta::application {
+struct Graph;
+}
 namespace maqueta::history {
 class History;
 }
@@ -14,6 +17,8 @@ namespace maqueta::app {
 
 using Inspection = views::Facts;
 
-Inspection inspect(const history::History& history, ReasonsDesk& desk, const views::Part& part);
+// The graph of the same moment adds the problems of an object.
+Inspection inspect(const history::History& history, ReasonsDesk& desk, const views::Part& part,
+                   const application::Graph* graph = nullptr);
 
 } // namespace maqueta::app

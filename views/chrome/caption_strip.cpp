@@ -68,14 +68,20 @@ bool drawSentence(QPainter& p, const Sentence& sentence) {
 } // namespace
 
 CaptionStrip::CaptionStrip(QWidget* parent)
-    : QWidget(parent), previous_(new QToolButton(this)), next_(new QToolButton(this)) {
+    : QWidget(parent)
+    , previous_(new QToolButton(this))
+    , next_(new QToolButton(this))
+    , offer_(new QToolButton(this)) {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     previous_->setText(QStringLiteral("‹"));
     next_->setText(QStringLiteral("›"));
     previous_->setFocusPolicy(Qt::NoFocus);
     next_->setFocusPolicy(Qt::NoFocus);
-    connect(previous_, &QToolButton::clicked, this, &CaptionStrip::previousWanted);
-    connect(next_, &QToolButton::clicked, this, &CaptionStrip::nextWanted);
+    connect(previous_, &QToolButton::clicked, this, [this] { step(-1); });
+    connect(next_, &QToolButton::clicked, this, [this] { step(1); });
+    offer_->setObjectName(QStringLiteral("offer"));
+    offer_->hide();
+    connect(offer_, &QToolButton::clicked, this, &CaptionStrip::offerTaken);
     noticeOver_.setSingleShot(true);
     connect(&noticeOver_, &QTimer::timeout, this, [this] {
         notice_.clear();
@@ -85,8 +91,9 @@ CaptionStrip::CaptionStrip(QWidget* parent)
 }
 
 void CaptionStrip::retranslate() {
-    previous_->setToolTip(tr("Previous beat"));
-    next_->setToolTip(tr("Next beat"));
+    const bool beats = counts_ == Counts::Beats;
+    previous_->setToolTip(beats ? tr("Previous beat") : tr("Previous problem"));
+    next_->setToolTip(beats ? tr("Next beat") : tr("Next problem"));
     previous_->setAccessibleName(previous_->toolTip());
     next_->setAccessibleName(next_->toolTip());
 }
@@ -97,7 +104,25 @@ void CaptionStrip::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
 }
 
-void CaptionStrip::setCaption(const Caption& caption) {
+void CaptionStrip::step(int by) {
+    if (counts_ == Counts::Problems) return Q_EMIT problemWanted(by);
+    by > 0 ? Q_EMIT nextWanted() : Q_EMIT previousWanted();
+}
+
+void CaptionStrip::setOffer(const QString& text) {
+    if (offer_->text() == text) return;
+    offer_->setText(text);
+    offer_->setVisible(!text.isEmpty());
+    placeButtons();
+    update();
+}
+
+int CaptionStrip::numberWidth() const {
+    return counterWidth(presenting_) + (counts_ == Counts::Problems ? scaled(56) : 0);
+}
+
+void CaptionStrip::setCaption(const Caption& caption, Counts counts) {
+    if (std::exchange(counts_, counts) != counts) retranslate();
     if (caption.bold == caption_.bold && caption.rest == caption_.rest &&
         caption.beat == caption_.beat && caption.of == caption_.of)
         return;
@@ -138,6 +163,13 @@ QString CaptionStrip::text() const {
 }
 
 void CaptionStrip::resizeEvent(QResizeEvent*) {
+    placeButtons();
+}
+
+void CaptionStrip::placeButtons() {
+    const QSize size = offer_->sizeHint();
+    offer_->setGeometry(
+        {QPoint(width() - 88 - size.width(), (height() - size.height()) / 2), size});
     const int y = (height() - 30) / 2;
     next_->setGeometry(width() - 44, y, 30, 30);
     previous_->setGeometry(width() - 76, y, 30, 30);
@@ -152,7 +184,8 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
     p.setPen(colour(Tone::Line, theme_));
     p.drawLine(0, 0, width(), 0);
     double px = presenting_ ? 28 : 19;
-    const double room = width() - margin - counterWidth(presenting_) - keptFree_;
+    const double room =
+        width() - margin - numberWidth() - keptFree_ - (offer_->isHidden() ? 0 : offer_->width());
     const QString bold = notice_.isEmpty() ? caption_.bold : notice_;
     const QString rest = notice_.isEmpty() ? caption_.rest : QString();
     const auto widthAt = [&](double size) {
@@ -183,11 +216,11 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
     if (caption_.beat > 0) {
         p.setFont(panelFont(presenting_ ? 16 : 12));
         p.setPen(colour(Tone::InkSoft, theme_));
-        const QString beat = caption_.of > 0
-                                 ? tr("beat %1 of %2").arg(caption_.beat).arg(caption_.of)
-                                 : tr("beat %1").arg(caption_.beat);
-        p.drawText(QRectF(width() - counterWidth(presenting_), 0, counterWidth(presenting_) - 84,
-                          height()),
+        const QString beat =
+            counts_ == Counts::Problems ? tr("problem %1 of %2").arg(caption_.beat).arg(caption_.of)
+            : caption_.of > 0           ? tr("beat %1 of %2").arg(caption_.beat).arg(caption_.of)
+                                        : tr("beat %1").arg(caption_.beat);
+        p.drawText(QRectF(width() - numberWidth(), 0, numberWidth() - 84, height()),
                    Qt::AlignVCenter | Qt::AlignRight, beat);
     }
 }

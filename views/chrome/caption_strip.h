@@ -18,7 +18,12 @@ class CaptionStrip : public QWidget {
 public:
     explicit CaptionStrip(QWidget* parent = nullptr);
 
-    void setCaption(const Caption& caption);
+    // The number at the end counts these, and the arrows step through them.
+    enum class Counts : quint8 { Beats, Problems };
+
+    void setCaption(const Caption& caption, Counts counts = Counts::Beats);
+    // A button behind the sentence offers what it speaks of. An empty text takes it away.
+    void setOffer(const QString& text);
     void setTheme(Theme theme);
     void setPresenting(bool presenting);
     void notify(const QString& text, bool refusal);
@@ -34,6 +39,8 @@ public:
 Q_SIGNALS:
     void previousWanted();
     void nextWanted();
+    void problemWanted(int step);
+    void offerTaken();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -42,8 +49,12 @@ protected:
 
 private:
     void retranslate();
+    void step(int by);
+    int numberWidth() const;
+    void placeButtons();
 
     Caption caption_;
+    Counts counts_ = Counts::Beats;
     Theme theme_ = Theme::Light;
     bool presenting_ = false;
     int keptFree_ = 0;
@@ -53,6 +64,7 @@ private:
     QTimer noticeOver_;
     QToolButton* previous_;
     QToolButton* next_;
+    QToolButton* offer_;
 };
 
 } // namespace maqueta::views

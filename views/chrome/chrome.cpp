@@ -75,8 +75,7 @@ QTabBar::tab:focus { border-bottom: 2px solid @lead; }
 QListView#palette::item { border: 1px solid transparent; border-radius: 7px; }
 QListView#palette::item:selected { background: @hover; color: @ink; }
 QListView#palette::item:focus { border: 1px solid @lead; }
-QPlainTextEdit#yaml, QPlainTextEdit#terminal { font-family: "JetBrains Mono"; font-size: 12px; }
-QPlainTextEdit#terminal { font-size: 13px; padding: 2px 12px; }
+QPlainTextEdit#terminal { font-family: "JetBrains Mono"; font-size: 13px; padding: 2px 12px; }
 QTableView { font-size: 12px; gridline-color: @line; }
 QHeaderView::section { background: @panel; color: @ink2; border: 0; padding: 3px; }
 QLineEdit, QSpinBox, QComboBox { background: @canvas; color: @ink; border: 1px solid @line2;
@@ -118,6 +117,9 @@ QFrame#popover QScrollArea, QFrame#popover QScrollArea > QWidget > QWidget {
 QFrame#popover QListView::item { padding: 5px 6px; border-radius: 5px; }
 QFrame#popover QListView::item:selected { background: @hover; color: @ink; }
 QFrame#popover QLabel#title { font-size: 14px; font-weight: 600; }
+QToolButton#chip { border: 1px solid @line2; border-radius: 9px; padding: 1px 3px; font-size: 12px;
+    font-family: "JetBrains Mono"; }
+QToolButton#offer { border: 1px solid @line2; padding: 3px 8px; color: @ink; }
 QLabel#soft { color: @ink2; }
 QLabel#wrong { color: @fail; }
 QWidget#side { background: @panel; border-left: 1px solid @line; }

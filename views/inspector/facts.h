@@ -76,12 +76,27 @@ struct Lack {
     friend bool operator==(const Lack&, const Lack&) = default;
 };
 
+// A chip is one label, or one requirement of a selector.
+struct Chip {
+    QString text;        // "app=web"
+    QVector<Part> parts; // These carry the label, or meet the requirement.
+    friend bool operator==(const Chip&, const Chip&) = default;
+};
+struct ChipRow {
+    QString name; // "Labels"
+    std::vector<Chip> chips;
+    friend bool operator==(const ChipRow&, const ChipRow&) = default;
+};
+
 struct Facts {
     Part part;
     QString title;
     QString subtitle;
     QString about = {};                            // what it is, of parts whose rows do not say it
     std::vector<std::pair<QString, QString>> rows; // Overview: name, value
+    std::vector<ChipRow> chips;
+    QVector<Part> selects; // Its selector takes these pods. A workload stands for all of its own.
+    QStringList problems;  // They say what of it leads nowhere, or is refused.
     std::vector<Lack> missing; // objects that it needs, and the cluster does not have
     std::vector<Lack> lacks;
     Reasons reasons;
@@ -92,7 +107,8 @@ struct Facts {
     std::shared_ptr<const base::Json> manifest;
     friend bool sameFacts(const Facts& a, const Facts& b) {
         return a.part == b.part && a.title == b.title && a.subtitle == b.subtitle &&
-               a.about == b.about && a.rows == b.rows && a.missing == b.missing &&
+               a.about == b.about && a.rows == b.rows && a.chips == b.chips &&
+               a.selects == b.selects && a.problems == b.problems && a.missing == b.missing &&
                a.lacks == b.lacks && a.reasons == b.reasons && a.yaml == b.yaml &&
                (a.manifest && b.manifest ? *a.manifest == *b.manifest : a.manifest == b.manifest) &&
                a.events.size() == b.events.size() &&

@@ -5,13 +5,11 @@
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
-#include "views/style/trace_words.h"
 
 #include <QEvent>
 #include <QGridLayout>
 #include <QScrollBar>
 #include <QTabBar>
-#include <QUrl>
 
 #include <algorithm>
 #include <utility>
@@ -34,10 +32,12 @@ Inspector::Inspector(QWidget* parent)
     , subtitle_(new QLabel(this))
     , close_(new QToolButton(this))
     , tabs_(new QTabWidget(this))
-    , overview_(page())
+    , edit_(new QToolButton(this))
+    , chipArea_(new QScrollArea(this))
+    , chips_(new ChipList(this))
+    , overview_(new QTextBrowser(this))
     , why_(new WhyPage(this))
-    , yaml_(new QPlainTextEdit(this))
-    , events_(page()) {
+    , events_(new EventsPage(this)) {
     setObjectName(QStringLiteral("side"));
     setAttribute(Qt::WA_StyledBackground);
     arrange();
@@ -45,19 +45,19 @@ Inspector::Inspector(QWidget* parent)
     title_->setWordWrap(true);
     title_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     subtitle_->setObjectName(QStringLiteral("soft"));
+    subtitle_->setWordWrap(true);
     close_->setText(QStringLiteral("×"));
     connect(close_, &QToolButton::clicked, this, &Inspector::closeWanted);
-    yaml_->setReadOnly(true);
-    yaml_->setFrameShape(QFrame::NoFrame);
-    yaml_->setObjectName(QStringLiteral("yaml"));
-    yaml_->setLineWrapMode(QPlainTextEdit::NoWrap);
+    edit_->setObjectName(QStringLiteral("offer"));
+    connect(edit_, &QToolButton::clicked, this, &Inspector::editWanted);
+    connect(chips_, &ChipList::lit, this, &Inspector::lit);
+    connect(events_, &EventsPage::beatWanted, this, &Inspector::beatWanted);
     tabs_->tabBar()->setDrawBase(false);
     tabs_->tabBar()->setExpanding(false);
     new FreshTabs(tabs_->tabBar());
     connect(why_, &WhyPage::beatWanted, this, &Inspector::beatWanted);
-    tabs_->addTab(overview_, {});
+    tabs_->addTab(makeOverview(), {});
     tabs_->addTab(why_, {});
-    tabs_->addTab(yaml_, {});
     tabs_->addTab(events_, {});
     retranslate();
 }
@@ -74,6 +74,7 @@ void Inspector::arrange() {
         grid->setHorizontalSpacing(16);
         grid->addWidget(title_, 0, 0, Qt::AlignTop);
         grid->addWidget(subtitle_, 1, 0, Qt::AlignTop);
+        grid->addWidget(edit_, 2, 0, Qt::AlignTop | Qt::AlignLeft);
         grid->addWidget(tabs_, 0, 1, 3, 1);
         grid->addWidget(close_, 0, 2, Qt::AlignTop);
         grid->setColumnMinimumWidth(0, name);
@@ -88,8 +89,9 @@ void Inspector::arrange() {
     title_->setMaximumWidth(QWIDGETSIZE_MAX);
     grid->setContentsMargins(16, 14, 8, 4);
     grid->addWidget(title_, 0, 0);
-    grid->addWidget(close_, 0, 1);
-    grid->addWidget(subtitle_, 1, 0, 1, 2);
+    grid->addWidget(close_, 0, 1, Qt::AlignRight);
+    grid->addWidget(subtitle_, 1, 0);
+    grid->addWidget(edit_, 1, 1);
     grid->addWidget(tabs_, 2, 0, 1, 2);
     grid->setColumnStretch(0, 1);
 }
@@ -110,20 +112,40 @@ void Inspector::hideEvent(QHideEvent* event) {
     if (isHidden()) Q_EMIT shown(false); // and not only the window
 }
 
-QTextBrowser* Inspector::page() {
-    auto* page = new QTextBrowser(this);
-    page->setOpenLinks(false);
-    page->setFrameShape(QFrame::NoFrame);
-    connect(page, &QTextBrowser::anchorClicked, this,
-            [this](const QUrl& url) { Q_EMIT beatWanted(url.path().toULongLong()); });
+QWidget* Inspector::makeOverview() {
+    chipArea_->setWidget(chips_);
+    chipArea_->setWidgetResizable(true);
+    chipArea_->setFocusPolicy(Qt::NoFocus);
+    chipArea_->setFrameShape(QFrame::NoFrame);
+    chipArea_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    overview_->setFrameShape(QFrame::NoFrame);
+    auto* page = new QWidget(this);
+    auto* rows = new QVBoxLayout(page);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->setSpacing(4);
+    rows->addWidget(chipArea_);
+    rows->addWidget(overview_, 1);
     return page;
+}
+
+// Many chips scroll, so that the rows keep most of the page.
+void Inspector::fitChips() {
+    const int wanted = chips_->heightForWidth(tabs_->width());
+    chipArea_->setFixedHeight(std::min(wanted, height() / 3));
+    chipArea_->setVisible(wanted > 0);
+}
+
+void Inspector::resizeEvent(QResizeEvent*) {
+    fitChips();
 }
 
 void Inspector::retranslate() {
     tabs_->setTabText(0, tr("Overview"));
     tabs_->setTabText(1, tr("Why?"));
-    tabs_->setTabText(2, tr("YAML"));
-    tabs_->setTabText(3, tr("Events"));
+    tabs_->setTabText(2, tr("Events"));
+    overview_->setAccessibleName(tr("Overview"));
+    edit_->setText(tr("Edit"));
+    edit_->setToolTip(tr("Opens its form and its YAML"));
     close_->setToolTip(tr("Close"));
     close_->setAccessibleName(tr("Close"));
     tabs_->setAccessibleName(tr("Inspector"));
@@ -145,6 +167,7 @@ void Inspector::setFacts(const Facts& facts) {
 void Inspector::setTheme(Theme theme) {
     theme_ = theme;
     why_->setTheme(theme);
+    events_->setTheme(theme);
     showCurrent();
 }
 
@@ -162,7 +185,7 @@ Facts Inspector::ofSelection() const {
     Facts facts;
     if (several_.isEmpty()) {
         facts.title = tr("Nothing is selected");
-        facts.about = tr("Click a part of the cluster: what it is, why it is so, its YAML and its "
+        facts.about = tr("Click a part of the cluster: what it is, why it is so and its "
                          "events stand here then.");
         return facts;
     }
@@ -174,23 +197,19 @@ Facts Inspector::ofSelection() const {
     return facts;
 }
 
-QString Inspector::link(const cluster::Beat& beat) const {
-    return QStringLiteral("<a href=\"beat:%1\" style=\"color:%2; text-decoration:none; "
-                          "font-family:'JetBrains Mono'\">%3</a>")
-        .arg(beat.seq)
-        .arg(colour(Tone::InkSoft, theme_).name(),
-             QString::fromStdString(sim::clockText(beat.at, 3)));
-}
-
 void Inspector::showFacts(const Facts& facts) {
     title_->setText(shownAsIs(facts.title));
     subtitle_->setText(shownAsIs(facts.subtitle));
     const QString soft = colour(Tone::InkSoft, theme_).name();
     const QString ink = colour(Tone::Ink, theme_).name();
     QString html;
+    for (const QString& problem : facts.problems)
+        html += QStringLiteral("<p style=\"margin:4px 4px 8px 4px\"><b "
+                               "style=\"color:%1\">×</b>&nbsp; <b>%2</b></p>")
+                    .arg(colour(Tone::Failed, theme_).name(), problem.toHtmlEscaped());
     if (!facts.about.isEmpty())
-        html = QStringLiteral("<p style=\"margin:4px 4px 8px 4px\">%1</p>")
-                   .arg(facts.about.toHtmlEscaped());
+        html += QStringLiteral("<p style=\"margin:4px 4px 8px 4px\">%1</p>")
+                    .arg(facts.about.toHtmlEscaped());
     // Column by column, where there is width for several.
     const std::size_t columns = below_ ? 3 : 1;
     const std::size_t high = (facts.rows.size() + columns - 1) / columns;
@@ -225,23 +244,11 @@ void Inspector::showFacts(const Facts& facts) {
     remarks(QStringLiteral("○"), tr("Not simulated"), facts.lacks);
     setHtml(overview_, html);
     why_->show(facts);
-    if (yaml_->toPlainText() != facts.yaml) {
-        const int at = yaml_->verticalScrollBar()->value();
-        yaml_->setPlainText(facts.yaml);
-        yaml_->verticalScrollBar()->setValue(at);
-    }
-    tabs_->setTabVisible(1, bool(facts.part));
-    tabs_->setTabVisible(2, !facts.yaml.isEmpty());
-    tabs_->setTabVisible(3, bool(facts.part));
-    html.clear();
-    // What a machine or a process did is about others: whom, has to be said.
-    const bool ownEvents = facts.part.kind == Part::Kind::Pod;
-    for (const cluster::Beat& beat : facts.events)
-        html += QStringLiteral("<p style=\"margin:4px 0 6px 0\">%1 <span "
-                               "style=\"color:%2\">%3</span><br>%4</p>")
-                    .arg(link(beat), soft, beatPart(beat).toHtmlEscaped(),
-                         (ownEvents ? beatText(beat) : beatSentence(beat)).toHtmlEscaped());
-    setHtml(events_, html);
+    events_->show(facts);
+    chips_->show(facts);
+    fitChips();
+    edit_->setVisible(facts.manifest != nullptr);
+    for (const int page : {1, 2}) tabs_->setTabVisible(page, bool(facts.part));
 }
 
 } // namespace maqueta::views

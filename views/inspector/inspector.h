@@ -1,12 +1,13 @@
-// What is known about the selected part: overview, why (the chain of causes, each a link that moves
-// time), its YAML, its events.
+// The inspector shows what is known about the selected part: an overview with its labels, why it is
+// so (the chain of causes, each a link that moves time), and its events.
 #pragma once
 
+#include "views/events/events_page.h"
+#include "views/inspector/chip_list.h"
 #include "views/inspector/facts.h"
 #include "views/inspector/why_page.h"
 
 #include <QLabel>
-#include <QPlainTextEdit>
 #include <QTabWidget>
 #include <QTextBrowser>
 #include <QToolButton>
@@ -28,10 +29,14 @@ public:
 Q_SIGNALS:
     void shown(bool shown);
     void beatWanted(quint64 seq);
+    void editWanted();
+    // These parts belong to the chip that is pressed. There are none when no chip is.
+    void lit(const QVector<maqueta::views::Part>& parts);
     void closeWanted();
 
 protected:
     void changeEvent(QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void hideEvent(QHideEvent* event) override;
 
@@ -41,8 +46,8 @@ private:
     void showFacts(const Facts& facts);
     void showCurrent();
     Facts ofSelection() const;
-    QTextBrowser* page();
-    QString link(const cluster::Beat& beat) const;
+    QWidget* makeOverview();
+    void fitChips();
 
     Facts facts_;
     QVector<Part> several_;
@@ -52,10 +57,12 @@ private:
     QLabel* subtitle_;
     QToolButton* close_;
     QTabWidget* tabs_;
+    QToolButton* edit_;
+    QScrollArea* chipArea_;
+    ChipList* chips_;
     QTextBrowser* overview_;
     WhyPage* why_;
-    QPlainTextEdit* yaml_;
-    QTextBrowser* events_;
+    EventsPage* events_;
 };
 
 } // namespace maqueta::views

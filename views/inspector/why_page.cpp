@@ -98,6 +98,8 @@ void WhyPage::show(const Facts& facts) {
     rows_ = new QVBoxLayout(inner_);
     rows_->setContentsMargins(4, 10, 10, 10);
     rows_->setSpacing(4);
+    if (!facts.problems.isEmpty()) addHeading(tr("What is wrong"));
+    for (const QString& problem : facts.problems) addText(problem, "plain");
     addReasons(facts.reasons);
     addChain(facts.because);
     if (!facts.reasons.next.isEmpty()) {

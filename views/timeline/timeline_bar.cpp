@@ -8,6 +8,7 @@
 #include <QPainter>
 
 #include <cmath>
+#include <utility>
 
 namespace maqueta::views {
 namespace {
@@ -59,13 +60,17 @@ void TimelineBar::setLanes(Lanes lanes) {
     fit();
 }
 
+void TimelineBar::setCrowded(bool crowded) {
+    if (std::exchange(crowded_, crowded) != crowded) fit();
+}
+
 void TimelineBar::setPresenting(bool presenting) {
     presenting_ = presenting;
     fit();
 }
 
 void TimelineBar::fit() {
-    const bool room = window()->height() >= tallWindow;
+    const bool room = window()->height() >= tallWindow && !crowded_;
     const bool five = lanes_ == Lanes::Five || (lanes_ == Lanes::AsRoomAllows && room);
     const int height = five ? tallBar : lowBar;
     const double larger = (presenting_ ? TimelineLane::presentingEnlarges : 1) * panelScale();

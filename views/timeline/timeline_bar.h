@@ -21,6 +21,8 @@ public:
     void setTheme(Theme theme);
     void setLanes(Lanes lanes);
     Lanes lanes() const { return lanes_; }
+    // A panel needs the room, so the bar has one lane unless a person chose five.
+    void setCrowded(bool crowded);
     void setPresenting(bool presenting); // larger, for a projector
     // For tests and for the keyboard: where things stand, in the bar's pixels.
     int xOf(double movie) const;
@@ -52,6 +54,7 @@ private:
     TimelineLane* lane_;
     Theme theme_ = Theme::Light;
     Lanes lanes_ = Lanes::AsRoomAllows;
+    bool crowded_ = false;
     bool presenting_ = false;
 };
 

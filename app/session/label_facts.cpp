@@ -1,0 +1,139 @@
+#include "app/session/label_facts.h"
+
+#include "api/codec/parts.h"
+#include "api/walk.h"
+#include "application/graph.h"
+#include "cluster/picture/picture.h"
+#include "views/canvas/object_ids.h"
+
+#include <QCoreApplication>
+
+#include <map>
+
+namespace maqueta::app {
+namespace {
+
+api::StringMap stringMapOf(const application::Labels& labels) {
+    api::StringMap map;
+    for (const auto& [key, value] : labels) map.set(api::Text(key), api::Text(value));
+    return map;
+}
+
+class LabelReader {
+    Q_DECLARE_TR_FUNCTIONS(Inspection)
+
+public:
+    LabelReader(views::Facts& facts, const store::Table& table, const cluster::Picture& picture,
+                const application::Graph* graph)
+        : facts_(facts), table_(table), graph_(graph) {
+        for (const cluster::PodPicture& pod : picture.pods)
+            if (const store::KeyValue* kv =
+                    table.find(api::keyOf(api::Kind::Pod, pod.ns, pod.name)))
+                workloads_[{pod.workloadKind, pod.ns, pod.workload}].push_back(
+                    {pod.name, static_cast<const api::Object&>(*kv->value).meta.labels});
+        if (!graph) return;
+        // A workload without pods is judged by its template.
+        for (const application::Node& node : graph->nodes)
+            if (const auto* workload = node.as<application::Workload>();
+                workload && !workloads_.contains(node.id))
+                workloads_[node.id].push_back({{}, stringMapOf(workload->podLabels)});
+    }
+
+    void run() {
+        using namespace api::codec;
+        const Json& spec = at(*facts_.manifest, "spec");
+        const Json& pods = at(
+            spec.contains("jobTemplate") ? at(at(spec, "jobTemplate"), "spec") : spec, "template");
+        addLabels(tr("Labels"), at(*facts_.manifest, "metadata"));
+        addLabels(tr("Labels of its pods"), at(pods, "metadata"));
+        const auto selector = selectorOf(spec);
+        if (!selector) return;
+        const std::string ns = facts_.part.object.ns.toStdString();
+        views::ChipRow row{tr("Selector"), {}};
+        const auto add = [&](const api::LabelSelector& one) {
+            row.chips.push_back({one.empty() ? tr("all pods") : QString::fromStdString(one.text()),
+                                 podsOf(one, ns)});
+        };
+        for (const auto& label : selector->matchLabels) add({{label}, {}});
+        for (const api::Requirement& requirement : selector->matchExpressions)
+            add({{}, {requirement}});
+        if (selector->empty()) add({});
+        facts_.chips.push_back(std::move(row));
+        if (pods.is_null()) facts_.selects = podsOf(*selector, ns);
+    }
+
+private:
+    struct Labelled {
+        std::string pod;
+        api::StringMap labels;
+    };
+
+    std::optional<api::LabelSelector> selectorOf(const base::Json& spec) const {
+        using api::Kind;
+        const views::ObjectReference& object = facts_.part.object;
+        if (object.is(Kind::NetworkPolicy)) return api::codec::selectorAt(spec, "podSelector");
+        if (object.is(Kind::Service) || object.is(Kind::ReplicationController)) {
+            const api::StringMap labels = api::codec::stringMapAt(spec, "selector");
+            return labels.empty() ? std::nullopt : std::optional(api::LabelSelector{labels, {}});
+        }
+        const bool ofPods = object.is(Kind::PodDisruptionBudget) || spec.contains("template");
+        if (!ofPods || !spec.contains("selector")) return {};
+        return api::codec::selectorAt(spec, "selector");
+    }
+
+    void addLabels(const QString& name, const base::Json& metadata) {
+        views::ChipRow row{name, {}};
+        for (const auto& label : api::codec::stringMapAt(metadata, "labels")) {
+            const api::LabelSelector one{{label}, {}};
+            row.chips.push_back({QString::fromStdString(one.text()), carriersOf(one)});
+        }
+        if (!row.chips.empty()) facts_.chips.push_back(std::move(row));
+    }
+
+    // An empty namespace stands for all. A workload stands for its pods when all of them match,
+    // which keeps the list short in a large cluster.
+    QVector<views::Part> podsOf(const api::LabelSelector& selector, const std::string& ns) const {
+        QVector<views::Part> parts;
+        const auto matches = [&](const Labelled& each) { return selector.matches(each.labels); };
+        for (const auto& [workload, pods] : workloads_) {
+            if (!ns.empty() && workload.ns != ns) continue;
+            if (std::all_of(pods.begin(), pods.end(), matches)) {
+                parts << views::partOf(workload);
+                continue;
+            }
+            for (const Labelled& each : pods)
+                if (matches(each)) parts << views::objectPart("Pod", workload.ns, each.pod);
+        }
+        return parts;
+    }
+
+    QVector<views::Part> carriersOf(const api::LabelSelector& label) const {
+        QVector<views::Part> parts = podsOf(label, {});
+        api::forEachObject(table_, api::Kind::Node, {}, [&](const api::Object& node) {
+            if (label.matches(node.meta.labels))
+                parts.append({.kind = views::Part::Kind::Machine,
+                              .machine = QString::fromStdString(node.meta.name.str())});
+        });
+        if (!graph_) return parts;
+        const auto& [key, value] = *label.matchLabels.begin();
+        for (const application::Node& node : graph_->nodes)
+            if (const auto found = node.labels.find(key.str());
+                found != node.labels.end() && found->second == value.str())
+                parts << views::partOf(node.id);
+        return parts;
+    }
+
+    views::Facts& facts_;
+    const store::Table& table_;
+    const application::Graph* graph_;
+    std::map<application::ObjectId, std::vector<Labelled>> workloads_;
+};
+
+} // namespace
+
+void addLabelFacts(views::Facts& facts, const store::Table& table, const cluster::Picture& picture,
+                   const application::Graph* graph) {
+    if (facts.manifest) LabelReader(facts, table, picture, graph).run();
+}
+
+} // namespace maqueta::app
