@@ -1,0 +1,37 @@
+// A wire is what an arrow on the board writes into the objects, with the words that say so
+// beforehand. These are pure functions of a graph; they read only its nodes and edges.
+#pragma once
+
+#include "application/graph.h"
+
+namespace maqueta::application {
+
+struct Wire {
+    cluster::EditObjects act = {};            // It has no edits when the wire is refused.
+    base::Sentence says = {};                 // It says what is written, or why nothing can be.
+    std::vector<base::Sentence> effects = {}; // "The 3 pods are replaced, one by one."
+    base::Sentence withFiles = {}; // It names what Use::Files would write instead: "as files".
+    ObjectId made = {};            // The act creates this object.
+    // A person should look at this field of this object afterwards. It is a JSON pointer.
+    ObjectId asked = {};
+    std::string askedField = {};
+
+    explicit operator bool() const { return !act.edits.empty(); }
+};
+
+// A workload reads a ConfigMap or a Secret in one of these ways. With Files, the pods of a
+// StatefulSet share one claim instead of getting one each.
+enum class Use : std::uint8_t { Environment, Files };
+
+// Returns whether an arrow can start at such an object.
+bool startsWires(const Node& node);
+// An arrow from a workload to a NetworkPolicy goes to its gate, and lets the workload in.
+Wire wire(const Graph& graph, const ObjectId& from, const ObjectId& to, Use use = Use::Environment);
+// Removes the fields with which one object points to another, which need not exist.
+Wire unwire(const Graph& graph, const ObjectId& from, const ObjectId& to);
+// Makes an object of a kind such as "ConfigMap", and wires it to the object that it is dropped on.
+// `onto` may be a Namespace, or empty for free ground. Visitors go to the `visited` objects.
+Wire wireNew(const Graph& graph, const std::string& kind, const ObjectId& onto,
+             Use use = Use::Environment, const std::vector<ObjectId>& visited = {});
+
+} // namespace maqueta::application
