@@ -1,0 +1,233 @@
+#include "application/finding/addresses.h"
+
+#include "api/kind.h"
+
+#include <algorithm>
+#include <charconv>
+#include <optional>
+#include <span>
+
+namespace maqueta::application::finding {
+namespace {
+
+using Words = std::span<const std::string_view>;
+constexpr std::size_t nowhere = std::string_view::npos;
+
+// A key that ends in one of these names a server, so even a bare name counts.
+constexpr std::string_view serverWords[] = {
+    "addr",     "address",   "addresses", "backend",  "broker",    "brokers", "dsn",
+    "endpoint", "endpoints", "host",      "hostname", "hosts",     "nodes",   "peers",
+    "seeds",    "server",    "servers",   "service",  "svc",       "target",  "tcp",
+    "upstream", "uri",       "url",       "urls",     "proxy_pass"};
+// A key with one of these says where the program itself listens, or who may come.
+constexpr std::string_view inwardWords[] = {"advertise", "advertised", "allowed",   "bind",
+                                            "cors",      "listen",     "listener",  "listeners",
+                                            "noproxy",   "origins",    "whitelist", "xmlns"};
+// A key that ends in one of these names something else that is written with a colon.
+constexpr std::string_view otherWords[] = {"image",    "images", "label", "labels", "password",
+                                           "selector", "tag",    "tags",  "user",   "version"};
+// These programs take a server's name as their argument.
+constexpr std::string_view clientPrograms[] = {"curl", "dig", "nc", "nslookup", "ping", "wget"};
+// What follows these schemes is a path, a bucket or an image.
+constexpr std::string_view hostlessSchemes[] = {
+    "abfs", "azure", "classpath", "configmap", "docker", "env",    "file",  "gs",   "k8s",
+    "oci",  "s3",    "s3a",       "secret",    "spiffe", "sqlite", "vault", "unix", "wasb"};
+constexpr std::pair<std::string_view, std::int32_t> schemePorts[] = {
+    {"amqp", 5672},     {"amqps", 5671},      {"http", 80},    {"https", 443},   {"ldap", 389},
+    {"mariadb", 3306},  {"mongodb", 27017},   {"mqtt", 1883},  {"mysql", 3306},  {"nats", 4222},
+    {"postgres", 5432}, {"postgresql", 5432}, {"redis", 6379}, {"rediss", 6379}, {"smtp", 25},
+    {"ws", 80},         {"wss", 443}};
+// No tag of an image and no count looks like these.
+constexpr std::int32_t usualPorts[] = {80,   443,  2181, 2379, 3306, 4317,  5432,  5672, 6379,
+                                       8080, 8443, 9090, 9092, 9200, 11211, 27017, 50051};
+
+bool isLetter(char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+}
+bool isDigit(char c) {
+    return c >= '0' && c <= '9';
+}
+bool isAmong(std::string_view word, Words words) {
+    return std::ranges::find(words, word) != words.end();
+}
+
+// "DB_HOST", "--db-host" and "dbHost" all give "db" and "host".
+std::vector<std::string> wordsOfKey(std::string_view key) {
+    std::vector<std::string> words;
+    char before = ' ';
+    for (const char c : key) {
+        const bool hump = before >= 'a' && c <= 'Z';
+        if (isLetter(c) && (!isLetter(before) || hump)) words.emplace_back();
+        if (isLetter(c)) words.back() += c;
+        before = c;
+    }
+    for (std::string& word : words) word = api::lowerCase(word);
+    return words;
+}
+
+enum class Hint : std::uint8_t { None, Server, NoServer };
+
+Hint hintOf(std::string_view key) {
+    if (key == "-h") return Hint::Server;
+    const std::vector<std::string> words = wordsOfKey(key);
+    if (words.empty()) return Hint::None;
+    const std::string lower = api::lowerCase(key);
+    if (lower.ends_with("no_proxy") || isAmong(words.back(), otherWords) ||
+        std::ranges::any_of(words, [](const auto& word) { return isAmong(word, inwardWords); }))
+        return Hint::NoServer;
+    // PGHOST is one word.
+    const bool server = isAmong(words.back(), serverWords) || isAmong(lower, serverWords) ||
+                        words.back().ends_with("host");
+    return server ? Hint::Server : Hint::None;
+}
+
+bool isHostName(std::string_view host) {
+    const auto fits = [](char c) {
+        return (c >= 'a' && c <= 'z') || isDigit(c) || c == '-' || c == '.';
+    };
+    return !host.empty() && host.size() <= 253 && isLetter(host.front()) && host.back() != '-' &&
+           std::ranges::all_of(host, fits) && host.find("..") == nowhere && host != "localhost";
+}
+
+// A password may hold any sign, so the user's part of each URL goes before the line is split.
+std::string withoutUsers(std::string_view line) {
+    std::string out;
+    for (std::size_t at = line.find("://"); at != nowhere; at = line.find("://")) {
+        out += line.substr(0, at + 3);
+        line.remove_prefix(at + 3);
+        const std::size_t user = line.substr(0, line.find_first_of("/ \t\"")).rfind('@');
+        if (user != nowhere) line.remove_prefix(user + 1);
+    }
+    return out.append(line);
+}
+
+struct Spelling {
+    Address address;
+    bool url = false;
+    bool path = false;
+    bool bare() const { return !url && address.port == 0; }
+};
+
+// Reads "db", "db:5432", "user@db:5432/x" or "jdbc:postgresql://db/x".
+std::optional<Spelling> readSpelling(std::string_view word) {
+    Spelling read;
+    std::string scheme;
+    if (const std::size_t at = word.find("://"); at != nowhere) {
+        read.url = true;
+        scheme = api::lowerCase(word.substr(0, at));
+        scheme.erase(0, scheme.rfind(':') + 1);
+        scheme = scheme.substr(0, scheme.find('+'));
+        if (isAmong(scheme, hostlessSchemes)) return std::nullopt;
+        word.remove_prefix(at + 3);
+        if (scheme == "dns" && word.starts_with('/')) word.remove_prefix(1); // gRPC writes it so.
+    }
+    const std::size_t end = word.find_first_of("/?#");
+    read.path = end != nowhere;
+    // "registry:5000/web:1.2" is an image.
+    if (read.path && !read.url && word.find(':', end) != nowhere) return std::nullopt;
+    word = word.substr(0, end);
+    const std::size_t user = word.rfind('@');
+    if (user != nowhere) word.remove_prefix(user + 1);
+    const std::size_t colon = word.find(':');
+    std::string_view host = word.substr(0, colon);
+    if (host.ends_with('.')) host.remove_suffix(1);
+    read.address.host = host;
+    if (!isHostName(host) || (user != nowhere && colon == nowhere)) return std::nullopt;
+    if (colon != nowhere) {
+        std::string_view port = word.substr(colon + 1);
+        if (user != nowhere) port = port.substr(0, port.find(':'));
+        read.address.port = portNumberOf(port);
+        // A reference that nobody could expand leaves the port open.
+        if (read.address.port == 0 && !port.starts_with('$')) return std::nullopt;
+        return read;
+    }
+    for (const auto& [name, port] : schemePorts)
+        if (name == scheme) read.address = {read.address.host, port, true};
+    return read;
+}
+
+class LineReader {
+public:
+    LineReader(TextSort sort, Hint ofKey, std::vector<Address>& found)
+        : sort_(sort), hint_(ofKey), found_(found) {}
+
+    void read(std::string_view line) {
+        constexpr std::string_view separators = " \t\r\"'`,;=&|<>()[]{}\\";
+        for (std::size_t at = line.find_first_not_of(separators); at != nowhere;) {
+            const std::size_t end = std::min(line.find_first_of(separators, at), line.size());
+            const std::size_t next = line.find_first_not_of(separators, end);
+            const std::string_view gap = line.substr(end, next - end);
+            const std::string_view word = line.substr(at, end - at);
+            const bool goesOn = gap.find(',') != nowhere;
+            whole_ = sort_ == TextSort::Value && word.size() == line.size();
+            readWord(word, goesOn, gap.starts_with('=') || word.ends_with(':'));
+            if (gap.find_first_of(";|&") != nowhere) client_ = false;
+            inList_ = goesOn;
+            at = next;
+        }
+    }
+
+private:
+    void readWord(std::string_view word, bool goesOn, bool isKey) {
+        if (word == ":" || word == "-") return;
+        const std::optional<Spelling> spelling = isKey ? std::nullopt : readSpelling(word);
+        if (spelling && hint_ != Hint::NoServer) judge(*spelling, goesOn || inList_);
+        client_ = client_ || (sort_ != TextSort::Value && isAmong(word, clientPrograms));
+        // A key holds for a whole list, and for addresses that follow one another.
+        if (isKey || (!goesOn && (!spelling || spelling->bare()))) hint_ = hintOf(word);
+    }
+
+    void judge(Spelling spelling, bool listed) {
+        Address& address = spelling.address;
+        const bool server = hint_ == Hint::Server || client_;
+        const bool qualified =
+            address.host.ends_with(".svc") || address.host.ends_with(".svc.cluster.local");
+        if (spelling.bare()) {
+            // "--host=web,web.shop.svc" lists the names of a certificate.
+            if (sort_ == TextSort::Command && listed) return;
+            if (!qualified && (!server || (spelling.path && !client_))) return;
+            address.sure = qualified && server;
+        } else if (spelling.url) {
+            // A file often defines such a name itself, as an upstream of nginx does.
+            const bool written = address.port != 0 && !address.portImplied;
+            address.sure = qualified || written || (address.portImplied && sort_ != TextSort::File);
+        } else {
+            address.sure =
+                qualified || server || (whole_ && std::ranges::count(usualPorts, address.port) > 0);
+        }
+        found_.push_back(std::move(address));
+    }
+
+    TextSort sort_;
+    Hint hint_; // The word before said this of the next one.
+    std::vector<Address>& found_;
+    bool client_ = false; // The words are the arguments of a client program.
+    bool inList_ = false;
+    bool whole_ = false; // The word is the whole value.
+};
+
+} // namespace
+
+std::vector<Address> addressesIn(std::string_view text, std::string_view key, TextSort sort) {
+    std::vector<Address> found;
+    Hint hint = hintOf(key);
+    if (hint == Hint::NoServer) return found;
+    while (!text.empty()) {
+        std::string_view line = text.substr(0, text.find('\n'));
+        text.remove_prefix(std::min(line.size() + 1, text.size()));
+        line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
+        if (line.starts_with('#') || line.starts_with("//") || line.starts_with(';')) continue;
+        LineReader(sort, hint, found).read(withoutUsers(line.substr(0, line.find(" # "))));
+        hint = Hint::None;
+    }
+    return found;
+}
+
+std::int32_t portNumberOf(std::string_view text) {
+    std::int32_t port = 0;
+    const char* end = text.data() + text.size();
+    const bool number = std::from_chars(text.data(), end, port).ptr == end;
+    return number && port > 0 && port <= 65535 ? port : 0;
+}
+
+} // namespace maqueta::application::finding

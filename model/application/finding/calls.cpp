@@ -1,0 +1,334 @@
+// This file finds the Services that Ingresses route to and that workloads call, and asks the
+// NetworkPolicies about each call.
+#include "api/codec/parts.h"
+#include "api/kinds/namespace.h"
+#include "api/system_objects.h"
+#include "application/finding/remedies.h"
+#include "traffic/policies.h"
+
+#include <algorithm>
+
+namespace maqueta::application::finding {
+namespace {
+
+using base::Json;
+
+// A namespace may have such a name, and "api.dev" is an outside host all the same.
+constexpr std::string_view topLevelDomains[] = {"ai", "app", "cloud", "com",   "dev", "internal",
+                                                "io", "net", "org",   "local", "test"};
+// A policy's ranges of addresses are asked about this one, which a pod of a usual cluster has.
+constexpr network::Ip somePodAddress = network::ip(10, 244, 1, 2);
+
+Problem missingService(const ObjectId& object, const ObjectId& service, std::int32_t port) {
+    Problem problem = missing(Problem::Kind::Service, object, service);
+    problem.port = port;
+    if (port != 0)
+        problem.title = base::verbatim(problem.title.text() + " :" + std::to_string(port));
+    return problem;
+}
+
+Problem missingPort(const ObjectId& object, const Entry& service, const std::string& port) {
+    std::string ports;
+    for (const ServicePort& its : service.node.as<Service>()->ports)
+        ports.append(ports.empty() ? "" : ", ").append(std::to_string(its.port));
+    const base::SentenceFields fields{{"ownKind", object.kind},
+                                      {"own", object.name},
+                                      {"name", service.node.id.name},
+                                      {"port", port},
+                                      {"ports", ports}};
+    Problem problem{Problem::Kind::Port, object, service.node.id, portNumberOf(port)};
+    problem.title = {MAQUETA_TEXT("Application", "{name} has no port {port}"), fields};
+    if (!ports.empty())
+        problem.details = {{MAQUETA_TEXT("Application", "It has {ports}."), fields}};
+    problem.message = {MAQUETA_TEXT("Application", "{ownKind} {own} asks for port {port}, which "
+                                                   "Service {name} does not have."),
+                       fields};
+    return problem;
+}
+
+const ServicePort* portOf(const Service& service, const std::string& port) {
+    for (const ServicePort& its : service.ports)
+        if (std::to_string(its.port) == port || (!port.empty() && its.name == port)) return &its;
+    return nullptr;
+}
+
+// People most often write the pods' port where the Service's belongs.
+std::int32_t meantPort(const Service& service, const std::string& wanted) {
+    const auto best = std::ranges::min_element(service.ports, {}, [&](const ServicePort& port) {
+        if (port.target == wanted) return std::size_t{0};
+        return std::min(editDistance(wanted, std::to_string(port.port)),
+                        editDistance(wanted, port.name));
+    });
+    return best == service.ports.end() ? 0 : best->port;
+}
+
+// The new Service selects the workload of its name, where there is one.
+Findings::RemedyMaker creatingService(const Findings& findings, const ObjectId& id,
+                                      const std::string& port) {
+    const std::vector<const Entry*>& workloads = findings.workloadsIn(id.ns);
+    const auto named = std::ranges::find_if(
+        workloads, [&](const Entry* workload) { return workload->node.id.name == id.name; });
+    const Workload* behind = named == workloads.end() ? nullptr : (*named)->node.as<Workload>();
+    if (!findings.namespaces().contains(id.ns)) return {};
+    return creating(id, [behind, port](Json& made) {
+        const std::int32_t asked = portNumberOf(port);
+        const bool listens = behind && !behind->ports.empty();
+        const std::int32_t number = asked ? asked : listens ? behind->ports.front() : 80;
+        const bool same = !listens || std::ranges::count(behind->ports, number) > 0;
+        Json only{{"port", number}, {"targetPort", same ? number : behind->ports.front()}};
+        if (asked == 0 && port != "0") only["name"] = port;
+        made["spec"]["ports"] = Json::array({only});
+        if (behind && !behind->podLabels.empty()) made["spec"]["selector"] = behind->podLabels;
+    });
+}
+
+// Changes each backend of an Ingress that leads where this rule does.
+Findings::RemedyMaker editingBackends(base::Sentence label, const Entry& ingress,
+                                      const IngressRule& rule, const char* field, Json value) {
+    return editing(std::move(label), ingress, [&rule, field, to = std::move(value)](Json& tree) {
+        std::vector<std::string> backends{"/spec/defaultBackend/service"};
+        for (const std::string& host : elementsAt(tree, "/spec/rules"))
+            for (const std::string& path : elementsAt(tree, host + "/http/paths"))
+                backends.push_back(path + "/backend/service");
+        for (const std::string& pointer : backends) {
+            const Json& backend = valueAt(tree, pointer);
+            if (valueAt(backend, "/name") == rule.service.name &&
+                (valueAt(backend, "/port/name") == rule.port ||
+                 valueAt(backend, "/port/number") == portNumberOf(rule.port)))
+                tree[Json::json_pointer(pointer)][field] = to;
+        }
+    });
+}
+
+store::Table policyTableOf(const Findings& findings) {
+    store::Table table;
+    const auto put = [&](const api::ObjectRef& object) { table.set(object->key(), {object}); };
+    for (const std::string& name : findings.namespaces()) {
+        const base::Ref<api::Namespace> space(new api::Namespace);
+        space->meta.name = name;
+        space->meta.labels = findings.labelsOfNamespace(name);
+        put(space);
+        forEachIn(findings.entries(), "NetworkPolicy", name,
+                  [&](const Entry& policy) { put(policy.object); });
+    }
+    return table;
+}
+
+class CallFinder {
+public:
+    explicit CallFinder(Findings& findings)
+        : findings_(findings), policies_(policyTableOf(findings)) {}
+
+    void follow(const Entry& caller, const Mention& mention) {
+        const std::optional<ObjectId> id = serviceOf(caller, mention.address.host);
+        if (!id) return;
+        if (const Entry* service = findings_.find(*id))
+            call(caller, mention, *service);
+        else if (mention.address.sure && !api::isSystemObject(id->ns, id->name) &&
+                 !namesItself(caller, mention))
+            addMissingService(caller, mention, *id);
+    }
+
+private:
+    // Returns the Service that a host's name means, or nothing for a host outside the cluster.
+    std::optional<ObjectId> serviceOf(const Entry& caller, std::string_view host) const {
+        const Json& aliases =
+            valueAt(*caller.node.manifest, caller.podPointer + "/spec/hostAliases");
+        for (const Json& alias : aliases)
+            if (std::ranges::count(api::codec::textsAt(alias, "hostnames"), api::Text(host)) > 0)
+                return std::nullopt;
+        if (host.empty() || host == "localhost") return std::nullopt;
+        const std::size_t whole = host.size();
+        for (const std::string_view end : {".svc.cluster.local", ".svc.cluster", ".svc"})
+            if (host.ends_with(end) && host.size() == whole) host.remove_suffix(end.size());
+        const bool qualified = host.size() != whole;
+        const std::size_t dot = host.rfind('.');
+        const std::string last(host.substr(dot + 1));
+        if (dot == std::string_view::npos) return ObjectId{"Service", caller.node.id.ns, last};
+
+        const std::string_view front = host.substr(0, dot);
+        const ObjectId inNamespace{"Service", last,
+                                   std::string(front.substr(front.rfind('.') + 1))};
+        const auto dots = std::ranges::count(front, '.');
+        if (qualified || (dots == 0 && findings_.find(inNamespace))) return inNamespace;
+        // A pod of a headless Service is called POD.SERVICE or POD.SERVICE.NAMESPACE.
+        const ObjectId ofPod =
+            dots == 0 ? ObjectId{"Service", caller.node.id.ns, last} : inNamespace;
+        if (const Entry* found = findings_.find(ofPod);
+            found && dots <= 1 && found->node.as<Service>()->headless)
+            return ofPod;
+        if (dots == 0 && findings_.namespaces().contains(last) &&
+            std::ranges::count(topLevelDomains, last) == 0)
+            return inNamespace;
+        return std::nullopt;
+    }
+
+    static bool namesItself(const Entry& caller, const Mention& mention) {
+        return mention.origin != Origin::Annotation && mention.address.host == caller.node.id.name;
+    }
+
+    void call(const Entry& caller, const Mention& mention, const Entry& called) {
+        const Service& service = *called.node.as<Service>();
+        const Address& address = mention.address;
+        const std::vector<const Entry*>& behind = findings_.selectedBy(called);
+        // A program is told its own address so that it can give it to others.
+        if (mention.origin != Origin::Annotation && std::ranges::count(behind, &caller) > 0) return;
+        const ServicePort* port = portOf(service, std::to_string(address.port));
+        const bool anyPort = service.headless || service.type == "ExternalName";
+        const bool web = address.port == 80 || address.port == 443;
+        const bool open = address.port == 0 || (address.portImplied && !web);
+        if (!port && open && !service.ports.empty()) port = &service.ports.front();
+        if (!port && !open && !(anyPort && address.sure)) {
+            if (address.sure) addMissingPort(caller, mention, called);
+            return;
+        }
+        Edge edge{EdgeType::Calls, caller.node.id, called.node.id, port ? port->port : address.port,
+                  mention.origin,  mention.found};
+        if (address.port == 0 && calls(edge.from, edge.to)) return;
+        asked_.emplace(edge.from, edge.to);
+        judge(caller, behind, port ? *port : ServicePort{.target = std::to_string(edge.port)},
+              edge);
+        findings_.add(std::move(edge));
+    }
+
+    bool calls(const ObjectId& from, const ObjectId& to) const {
+        return asked_.contains({from, to});
+    }
+
+    // A call is refused when no workload behind the Service may get it.
+    void judge(const Entry& caller, const std::vector<const Entry*>& behind,
+               const ServicePort& port, Edge& edge) {
+        if (policies_.none()) return;
+        using Way = traffic::Policies::Way;
+        const traffic::Party from{caller.pod.get(), somePodAddress};
+        const Entry* judged = nullptr;
+        for (const Entry* workload : behind) {
+            const traffic::Party to{workload->pod.get(), somePodAddress};
+            const traffic::Port at{targetPortOf(port, *workload->pod), port.protocol};
+            const bool leaves = policies_.mayCall(from, to, at);
+            if (leaves && policies_.mayBeCalled(from, to, at)) return;
+            if (!judged) judged = leaves ? workload : &caller;
+        }
+        if (!judged) return;
+        const bool out = judged == &caller;
+        edge.refusedBy = {
+            "NetworkPolicy", judged->node.id.ns,
+            policies_.firstJudging(judged->pod.get(), out ? Way::Out : Way::In).str()};
+        addRefusal(edge, out);
+    }
+
+    void addRefusal(const Edge& edge, bool out) {
+        const base::SentenceFields fields{
+            {"name", edge.from.name}, {"service", edge.to.name}, {"policy", edge.refusedBy.name}};
+        Problem problem{Problem::Kind::Policy, edge.from, edge.to, edge.port};
+        problem.details = {
+            {MAQUETA_TEXT("Application", "The policy {policy} refuses it."), fields}};
+        problem.message = {MAQUETA_TEXT("Application", "NetworkPolicy {policy} does not let {name} "
+                                                       "call Service {service}."),
+                           fields};
+        problem.title = {out ? MAQUETA_TEXT("Application", "{name} is not let out")
+                             : MAQUETA_TEXT("Application", "{name} is not let in"),
+                         fields};
+        const base::Sentence label{out ? MAQUETA_TEXT("Application", "Let {name} out")
+                                       : MAQUETA_TEXT("Application", "Let {name} in"),
+                                   fields};
+        findings_.add(std::move(problem), wiringUp(label, edge.from, edge.refusedBy));
+    }
+
+    // The remedy replaces a part of the address where it is written out, and not put together.
+    Findings::RemedyMaker rewriting(base::Sentence label, const Mention& mention,
+                                    const std::string& was, const std::string& is) const {
+        const Entry& holder = *findings_.find(mention.holder);
+        const Json& written = valueAt(*holder.node.manifest, mention.pointer);
+        if (!written.is_string()) return {};
+        std::string text = written.get<std::string>();
+        const auto inName = [&](std::size_t at) {
+            constexpr std::string_view signs = "abcdefghijklmnopqrstuvwxyz0123456789-_";
+            return at < text.size() && signs.find(text[at]) != std::string_view::npos;
+        };
+        for (std::size_t at = text.find(was); at != std::string::npos;
+             at = text.find(was, at + 1)) {
+            const std::size_t end = at + was.size();
+            if (inName(at - 1) || inName(end) || text.compare(end, 3, "://") == 0) continue;
+            // A user may have the name of the host.
+            if (text.find('@', end) < text.find_first_of("/ \n,", end)) continue;
+            text.replace(at, was.size(), is);
+            at += is.size() - 1;
+        }
+        if (written == text) return {};
+        return writing(std::move(label), holder, mention.pointer, text);
+    }
+
+    void addMissingService(const Entry& caller, const Mention& mention, const ObjectId& id) {
+        const Address& address = mention.address;
+        std::string meant = nearestName(id.name, findings_.namesOf("Service", id.ns));
+        if (meant.empty() && address.host == id.name && findings_.advises())
+            for (const std::string& ns : findings_.namespaces())
+                if (meant.empty() && findings_.find({"Service", ns, id.name}))
+                    meant = id.name + '.' + ns;
+        Findings::RemedyMaker remedy;
+        if (!meant.empty()) remedy = rewriting(pointItAt(meant), mention, id.name, meant);
+        if (!remedy && findings_.advises())
+            remedy = creatingService(findings_, id, std::to_string(address.port));
+        findings_.add(missingService(caller.node.id, id, address.port), std::move(remedy));
+    }
+
+    void addMissingPort(const Entry& caller, const Mention& mention, const Entry& called) {
+        const Address& address = mention.address;
+        const std::string asked = std::to_string(address.port);
+        const std::string meant = std::to_string(meantPort(*called.node.as<Service>(), asked));
+        Findings::RemedyMaker remedy =
+            rewriting(usePort(meant), mention,
+                      address.portImplied ? address.host : address.host + ':' + asked,
+                      address.host + ':' + meant);
+        if (!remedy && !mention.portPointer.empty())
+            remedy = writing(usePort(meant), *findings_.find(mention.portHolder),
+                             mention.portPointer, meant);
+        findings_.add(missingPort(caller.node.id, called, asked),
+                      meant == "0" ? nullptr : std::move(remedy));
+    }
+
+    Findings& findings_;
+    traffic::Policies policies_;
+    std::set<std::pair<ObjectId, ObjectId>> asked_;
+};
+
+} // namespace
+
+void findRoutes(Findings& findings, const Entry& ingress) {
+    const ObjectId& id = ingress.node.id;
+    for (const IngressRule& rule : ingress.node.as<Ingress>()->rules) {
+        const Entry* called = findings.find(rule.service);
+        if (!called) {
+            const std::string meant =
+                nearestName(rule.service.name, findings.namesOf("Service", id.ns));
+            findings.add(missingService(id, rule.service, portNumberOf(rule.port)),
+                         meant.empty()
+                             ? creatingService(findings, rule.service, rule.port)
+                             : editingBackends(pointItAt(meant), ingress, rule, "name", meant));
+            continue;
+        }
+        const Service& service = *called->node.as<Service>();
+        const ServicePort* port = portOf(service, rule.port);
+        if (port || service.type == "ExternalName") {
+            findings.add(Edge{EdgeType::Routes, id, rule.service,
+                              port ? port->port : portNumberOf(rule.port)});
+            continue;
+        }
+        const std::int32_t meant = meantPort(service, rule.port);
+        findings.add(missingPort(id, *called, rule.port),
+                     meant == 0 ? nullptr
+                                : editingBackends(usePort(std::to_string(meant)), ingress, rule,
+                                                  "port", {{"number", meant}}));
+    }
+}
+
+void findCalls(Findings& findings, MentionCache& mentions) {
+    CallFinder finder(findings);
+    for (const auto& [id, entry] : findings.entries())
+        if (entry.pod)
+            for (const Mention& mention : mentions.of(entry, findings.entries()))
+                finder.follow(entry, mention);
+}
+
+} // namespace maqueta::application::finding

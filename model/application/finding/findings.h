@@ -1,0 +1,82 @@
+// Findings holds a graph while its edges and problems are found. Each function below reads one sort
+// of reference, and adds what it leads to.
+#pragma once
+
+#include "api/selectors/selector.h"
+#include "application/finding/entry.h"
+#include "application/finding/mentions.h"
+
+#include <functional>
+#include <set>
+
+namespace maqueta::application::finding {
+
+// The search for the nearest remedy looks at many objects, so only this many problems get one.
+inline constexpr std::size_t mostRemedies = 200;
+inline constexpr std::string_view namespaceNameLabel = "kubernetes.io/metadata.name";
+
+class Findings {
+public:
+    explicit Findings(const Entries& entries);
+
+    const Entries& entries() const { return entries_; }
+    // Returns null when there is no such object.
+    const Entry* find(const ObjectId& id) const;
+    const std::set<std::string>& namespaces() const { return namespaces_; }
+    // A namespace that no manifest creates has the label with its name all the same.
+    api::StringMap labelsOfNamespace(const std::string& name) const;
+    const std::vector<const Entry*>& workloadsIn(const std::string& ns) const;
+    // Returns the workloads whose pods the selector selects.
+    std::vector<const Entry*> selected(const std::string& ns,
+                                       const api::LabelSelector& selector) const;
+    // Returns the same for a Service, a policy or a budget.
+    const std::vector<const Entry*>& selectedBy(const Entry& entry);
+    // Returns the names of the objects of a kind, or none when no more remedies are made.
+    std::vector<std::string> namesOf(const std::string& kind, const std::string& ns) const;
+    bool advises() const { return problems_.size() < mostRemedies; }
+
+    // The facts of a node that depend on other objects are written here.
+    template <class Facts>
+    Facts& factsOf(const Entry& entry) {
+        return std::get<Facts>(nodeOf(entry).facts);
+    }
+    Node& nodeOf(const Entry& entry);
+
+    // An edge or a problem that is there already is not added again.
+    void add(Edge edge) { graph_.edges.push_back(std::move(edge)); }
+    // `remedy` is called when all edges are known.
+    using RemedyMaker = std::function<std::optional<Remedy>(const Graph&)>;
+    void add(Problem problem, RemedyMaker remedy = {});
+
+    Graph finish();
+
+private:
+    const Entries& entries_;
+    Graph graph_;
+    std::set<std::string> namespaces_;
+    std::map<std::string, std::vector<const Entry*>> workloads_;
+    std::map<std::tuple<api::Text, api::Text, api::Text>, std::vector<const Entry*>> byLabel_;
+    std::map<const Entry*, std::vector<const Entry*>> selections_;
+    std::set<std::tuple<ObjectId, ObjectId, std::int32_t, Problem::Kind, std::string>> problems_;
+    std::vector<RemedyMaker> remedies_; // There is one for each problem.
+};
+
+// These are in selectors.cpp.
+void findSelected(Findings& findings, const Entry& serviceBudgetOrPolicy);
+void findScaled(Findings& findings, const Entry& autoscaler);
+// Returns the pod's port that a Service's port leads to, or 0 when no container has that name.
+std::int32_t targetPortOf(const ServicePort& port, const api::Pod& pod);
+// These are in uses.cpp.
+void findUsed(Findings& findings, const Entry& workloadOrIngress);
+void findVolumes(Findings& findings);
+// These are in calls.cpp.
+void findRoutes(Findings& findings, const Entry& ingress);
+void findCalls(Findings& findings, MentionCache& mentions);
+// This is in policy_words.cpp.
+base::Sentence policyWords(const Findings& findings, const Entry& policy);
+
+// Returns the graph of the entries, without state and without leftOut.
+Graph link(const Entries& entries, MentionCache& mentions);
+void sortProblems(std::vector<Problem>& problems);
+
+} // namespace maqueta::application::finding

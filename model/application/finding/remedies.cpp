@@ -1,0 +1,93 @@
+#include "application/finding/remedies.h"
+
+#include "application/wiring/wire.h"
+
+#include <algorithm>
+#include <numeric>
+
+namespace maqueta::application::finding {
+
+std::size_t editDistance(std::string_view a, std::string_view b) {
+    std::vector<std::size_t> older, above, row(b.size() + 1);
+    std::iota(row.begin(), row.end(), std::size_t{0});
+    for (std::size_t i = 1; i <= a.size(); ++i) {
+        older = std::exchange(above, row);
+        row[0] = i;
+        for (std::size_t j = 1; j <= b.size(); ++j) {
+            row[j] =
+                std::min({above[j] + 1, row[j - 1] + 1, above[j - 1] + (a[i - 1] != b[j - 1])});
+            if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1])
+                row[j] = std::min(row[j], older[j - 2] + 1);
+        }
+    }
+    return row.back();
+}
+
+std::string nearestName(const std::string& wanted, const std::vector<std::string>& names) {
+    std::string nearest;
+    std::size_t least = std::clamp<std::size_t>(wanted.size() / 4, 1, 2) + 1;
+    for (const std::string& name : names) {
+        if (std::max(name.size(), wanted.size()) - std::min(name.size(), wanted.size()) >= least)
+            continue;
+        if (const std::size_t distance = editDistance(wanted, name); distance < least) {
+            least = distance;
+            nearest = name;
+        }
+    }
+    return nearest;
+}
+
+Problem missing(Problem::Kind kind, const ObjectId& object, const ObjectId& target) {
+    const std::string name = target.ns == object.ns ? target.name : target.name + '.' + target.ns;
+    const base::SentenceFields fields{
+        {"ownKind", object.kind}, {"own", object.name}, {"kind", target.kind}, {"name", name}};
+    Problem problem{kind, object, target, 0, base::verbatim(name)};
+    problem.details = {
+        target.kind == "PersistentVolumeClaim"
+            ? base::Sentence{MAQUETA_TEXT("Application", "No claim has this name.")}
+            : base::Sentence{MAQUETA_TEXT("Application", "No {kind} has this name."), fields}};
+    problem.message = {
+        MAQUETA_TEXT("Application", "{ownKind} {own} names {kind} {name}, which does not exist."),
+        fields};
+    return problem;
+}
+
+Findings::RemedyMaker editing(base::Sentence label, const Entry& entry,
+                              std::function<void(base::Json&)> change) {
+    return [words = std::move(label), before = entry.node.manifest,
+            edit = std::move(change)](const Graph&) {
+        base::Json after = *before;
+        edit(after);
+        return Remedy{words, {{{*before, std::move(after)}}}};
+    };
+}
+
+Findings::RemedyMaker writing(base::Sentence label, const Entry& entry, const std::string& pointer,
+                              base::Json value) {
+    return editing(std::move(label), entry,
+                   [pointer, written = std::move(value)](base::Json& tree) {
+                       tree[base::Json::json_pointer(pointer)] = written;
+                   });
+}
+
+Findings::RemedyMaker wiringUp(base::Sentence label, const ObjectId& from, const ObjectId& to) {
+    return [words = std::move(label), from, to](const Graph& graph) -> std::optional<Remedy> {
+        Wire written = wire(graph, from, to);
+        if (!written) return std::nullopt;
+        return Remedy{words, std::move(written.act)};
+    };
+}
+
+Findings::RemedyMaker creating(const ObjectId&, std::function<void(base::Json&)>) {
+    return {};
+}
+
+base::Sentence pointItAt(const std::string& name) {
+    return {MAQUETA_TEXT("Application", "Point it at {name}"), {{"name", name}}};
+}
+
+base::Sentence usePort(const std::string& port) {
+    return {MAQUETA_TEXT("Application", "Use port {port}"), {{"port", port}}};
+}
+
+} // namespace maqueta::application::finding

@@ -1,0 +1,31 @@
+// These functions make the parts that problems of several sorts share: the search for what was
+// meant, and the edits that mend it.
+#pragma once
+
+#include "application/finding/findings.h"
+
+namespace maqueta::application::finding {
+
+// Counts the letters that are added, removed, replaced or swapped with their neighbour.
+std::size_t editDistance(std::string_view a, std::string_view b);
+// Returns the name of which `wanted` looks like a slip, or an empty one.
+std::string nearestName(const std::string& wanted, const std::vector<std::string>& names);
+
+// The object points at one that does not exist.
+Problem missing(Problem::Kind kind, const ObjectId& object, const ObjectId& target);
+
+// The remedy edits a copy of the object's manifest.
+Findings::RemedyMaker editing(base::Sentence label, const Entry& entry,
+                              std::function<void(base::Json&)> change);
+// The remedy writes one value at a JSON pointer.
+Findings::RemedyMaker writing(base::Sentence label, const Entry& entry, const std::string& pointer,
+                              base::Json value);
+// The remedy writes what an arrow between the two objects would write.
+Findings::RemedyMaker wiringUp(base::Sentence label, const ObjectId& from, const ObjectId& to);
+// The remedy creates the object as the palette would, and `change` completes it.
+Findings::RemedyMaker creating(const ObjectId& id, std::function<void(base::Json&)> change);
+
+base::Sentence pointItAt(const std::string& name);
+base::Sentence usePort(const std::string& port);
+
+} // namespace maqueta::application::finding

@@ -1,0 +1,244 @@
+// This file finds what Services, budgets and policies select, and what autoscalers scale.
+#include "api/codec/parts.h"
+#include "api/kinds/workloads/autoscaling.h"
+#include "application/finding/remedies.h"
+#include "application/pod_selector.h"
+
+#include <algorithm>
+
+namespace maqueta::application::finding {
+namespace {
+
+using base::Json;
+
+// The higher the number, the more likely it is that the selector meant this workload.
+int likeness(const Entry& owner, const api::LabelSelector& selector, const Entry& workload) {
+    const std::vector<std::string> name{workload.node.id.name};
+    int score = nearestName(owner.node.id.name, name).empty() ? 0 : 3;
+    if (owner.node.id.name == workload.node.id.name) score += 2;
+    for (const auto& [key, value] : selector.matchLabels) {
+        const api::Text* its = workload.pod->meta.labels.find(key);
+        if (its && *its == value)
+            score += 4;
+        else if (its && !nearestName(value.str(), {its->str()}).empty())
+            score += 3;
+        else if (value == workload.node.id.name)
+            score += 2;
+    }
+    return score;
+}
+
+const Entry* likeliestOf(const Findings& findings, const Entry& owner,
+                         const api::LabelSelector& selector) {
+    if (!findings.advises()) return nullptr;
+    const std::vector<const Entry*>& workloads = findings.workloadsIn(owner.node.id.ns);
+    const Entry* best = nullptr;
+    int most = workloads.size() == 1 ? -1 : 0;
+    for (const Entry* workload : workloads) {
+        if (workload->node.as<Workload>()->podLabels.empty()) continue;
+        if (const int score = likeness(owner, selector, *workload); score > most) {
+            most = score;
+            best = workload;
+        }
+    }
+    return best;
+}
+
+// Returns the workload's labels that the selector asks about, or else all of them.
+std::string labelsAskedFor(const api::LabelSelector& selector, const Entry& workload) {
+    api::LabelSelector its;
+    for (const auto& [key, value] : workload.pod->meta.labels)
+        if (selector.matchLabels.contains(key)) its.matchLabels.set(key, value);
+    if (its.empty()) its.matchLabels = workload.pod->meta.labels;
+    return its.text();
+}
+
+void addEmptySelection(Findings& findings, const Entry& owner, const api::LabelSelector& selector) {
+    const ObjectId& id = owner.node.id;
+    const base::SentenceFields fields{
+        {"kind", id.kind}, {"name", id.name}, {"selector", selector.text()}};
+    Problem problem{Problem::Kind::Selector, id};
+    problem.title = {MAQUETA_TEXT("Application", "Selects no pod")};
+    problem.details = {{MAQUETA_TEXT("Application", "It looks for {selector}."), fields}};
+    problem.message = {
+        MAQUETA_TEXT("Application", "{kind} {name} selects no pod: it looks for {selector}."),
+        fields};
+    Findings::RemedyMaker remedy;
+    if (const Entry* meant = likeliestOf(findings, owner, selector)) {
+        const std::string& name = meant->node.id.name;
+        problem.details.push_back({MAQUETA_TEXT("Application", "{name} has {labels}."),
+                                   {{"name", name}, {"labels", labelsAskedFor(selector, *meant)}}});
+        remedy = wiringUp(pointItAt(name), id, meant->node.id);
+    } else if (const auto* service = owner.node.as<Service>()) {
+        remedy = creating({"Deployment", id.ns, id.name}, [service](Json& made) {
+            made["spec"]["selector"]["matchLabels"] = service->selector;
+            made["spec"]["template"]["metadata"]["labels"] = service->selector;
+        });
+    }
+    findings.add(std::move(problem), std::move(remedy));
+}
+
+std::vector<api::ContainerPort> declaredPorts(const api::Pod& pod) {
+    std::vector<api::ContainerPort> ports;
+    for (const api::Container& container : pod.spec->containers)
+        ports.insert(ports.end(), container.ports.begin(), container.ports.end());
+    for (const api::Container& sidecar : pod.spec->initContainers)
+        if (sidecar.restartPolicy == "Always")
+            ports.insert(ports.end(), sidecar.ports.begin(), sidecar.ports.end());
+    return ports;
+}
+
+bool holdsNumber(const Json& tree, const std::string& number) {
+    if (tree.is_structured())
+        return std::any_of(tree.begin(), tree.end(),
+                           [&](const Json& part) { return holdsNumber(part, number); });
+    if (!tree.is_string()) return false;
+    const auto& text = tree.get_ref<const std::string&>();
+    const auto isDigit = [&](std::size_t at) {
+        return at < text.size() && text[at] >= '0' && text[at] <= '9';
+    };
+    for (std::size_t at = text.find(number); at != std::string::npos;
+         at = text.find(number, at + 1))
+        if (!isDigit(at - 1) && !isDigit(at + number.size())) return true;
+    return false;
+}
+
+// A container need not declare its ports. So only one that declares others, and that neither probes
+// this one nor is told of it, is taken not to listen there.
+bool mayListen(const Entry& workload, std::int32_t number) {
+    const std::vector<api::ContainerPort> ports = declaredPorts(*workload.pod);
+    if (ports.empty() || std::ranges::count(ports, number, &api::ContainerPort::containerPort) > 0)
+        return true;
+    for (const std::string& pointer : containersOf(workload)) {
+        const Json& container = valueAt(*workload.node.manifest, pointer);
+        for (const char* probe : {"/livenessProbe", "/readinessProbe", "/startupProbe"})
+            for (const char* port : {"/httpGet/port", "/tcpSocket/port", "/grpc/port"})
+                if (valueAt(container, std::string(probe) + port) == number) return true;
+        for (const char* told : {"command", "args"})
+            if (holdsNumber(api::codec::at(container, told), std::to_string(number))) return true;
+        for (const std::string& variable : elementsAt(container, "/env")) {
+            const std::string name = api::codec::textAt(valueAt(container, variable), "name").str();
+            if ((name.find("PORT") != std::string::npos ||
+                 name.find("LISTEN") != std::string::npos) &&
+                holdsNumber(valueAt(container, variable + "/value"), std::to_string(number)))
+                return true;
+        }
+    }
+    return false;
+}
+
+void addMissingTargetPort(Findings& findings, const Entry& owner, std::size_t index,
+                          const Entry& workload) {
+    const Service& service = *owner.node.as<Service>();
+    const ServicePort& port = service.ports[index];
+    std::string declared;
+    std::int32_t free = 0; // No other port of the Service leads there.
+    for (const api::ContainerPort& its : declaredPorts(*workload.pod)) {
+        declared.append(declared.empty() ? "" : ", ").append(std::to_string(its.containerPort));
+        const bool taken = std::ranges::any_of(service.ports, [&](const ServicePort& other) {
+            return targetPortOf(other, *workload.pod) == its.containerPort;
+        });
+        if (free == 0 && !taken && its.protocol == port.protocol) free = its.containerPort;
+    }
+    const base::SentenceFields fields{{"service", owner.node.id.name},
+                                      {"name", workload.node.id.name},
+                                      {"port", port.target},
+                                      {"ports", declared}};
+    Problem problem{Problem::Kind::Port, owner.node.id, workload.node.id,
+                    portNumberOf(port.target)};
+    problem.title = {MAQUETA_TEXT("Application", "No container has port {port}"), fields};
+    if (!declared.empty())
+        problem.details = {{MAQUETA_TEXT("Application", "{name} listens on {ports}."), fields}};
+    problem.message = {MAQUETA_TEXT("Application", "Service {service} leads to port {port}, which "
+                                                   "no container of {name} has."),
+                       fields};
+    Findings::RemedyMaker remedy;
+    if (free != 0) {
+        remedy = writing(usePort(std::to_string(free)), owner,
+                         "/spec/ports/" + std::to_string(index) + "/targetPort", free);
+    } else if (!workload.pod->spec->containers.empty()) {
+        Json added{{"containerPort", problem.port ? problem.port : port.port},
+                   {"protocol", port.protocol}};
+        if (problem.port == 0) added["name"] = port.target;
+        const std::string list = workload.podPointer + "/spec/containers/0/ports/";
+        remedy =
+            editing({MAQUETA_TEXT("Application", "Add port {port} to {name}"), fields}, workload,
+                    [list, added](Json& tree) { tree[Json::json_pointer(list + '-')] = added; });
+    }
+    findings.add(std::move(problem), std::move(remedy));
+}
+
+void findServed(Findings& findings, const Entry& owner,
+                const std::vector<const Entry*>& workloads) {
+    const std::vector<ServicePort>& ports = owner.node.as<Service>()->ports;
+    std::set<const Entry*> reached;
+    for (std::size_t i = 0; i < ports.size(); ++i) {
+        bool leads = false;
+        for (const Entry* workload : workloads) {
+            const std::int32_t number = targetPortOf(ports[i], *workload->pod);
+            // Clients of a headless Service go straight to the pods, whatever its ports say.
+            if (number == 0 ||
+                !(owner.node.as<Service>()->headless || mayListen(*workload, number)))
+                continue;
+            if (!leads) findings.factsOf<Service>(owner).ports[i].target = std::to_string(number);
+            leads = true;
+            reached.insert(workload);
+            findings.add({EdgeType::Selects, owner.node.id, workload->node.id, number});
+        }
+        if (!leads) addMissingTargetPort(findings, owner, i, *workloads.front());
+    }
+    for (const Entry* workload : workloads)
+        if (!reached.contains(workload))
+            findings.add(Edge{EdgeType::Selects, owner.node.id, workload->node.id});
+}
+
+} // namespace
+
+std::int32_t targetPortOf(const ServicePort& port, const api::Pod& pod) {
+    if (const std::int32_t number = portNumberOf(port.target)) return number;
+    for (const api::ContainerPort& its : declaredPorts(pod))
+        if (its.name == port.target) return its.containerPort;
+    return 0;
+}
+
+void findSelected(Findings& findings, const Entry& owner) {
+    const std::vector<const Entry*>& workloads = findings.selectedBy(owner);
+    if (workloads.empty()) {
+        const PodSelector pods(owner.node);
+        if (pods.selector() && !pods.selector()->empty())
+            addEmptySelection(findings, owner, *pods.selector());
+    } else if (owner.node.as<Service>()) {
+        findServed(findings, owner, workloads);
+    } else {
+        for (const Entry* workload : workloads)
+            findings.add(Edge{EdgeType::Protects, owner.node.id, workload->node.id});
+    }
+}
+
+void findScaled(Findings& findings, const Entry& autoscaler) {
+    const ObjectId& id = autoscaler.node.id;
+    const api::ObjectReference aim =
+        api::readHorizontalPodAutoscaler(*autoscaler.object).spec.scaleTargetRef;
+    const ObjectId target{aim.kind.str(), id.ns, aim.name.str()};
+    if (const Entry* found = findings.find(target); found && found->pod)
+        return findings.add(Edge{EdgeType::Scales, id, target});
+    // A custom object may be scaled, too, and the picture has no sign for it.
+    const Json& version = valueAt(*autoscaler.node.manifest, "/spec/scaleTargetRef/apiVersion");
+    if (version.is_string() && version.get<std::string>().find('.') != std::string::npos) return;
+    if (target.empty() || target.name.empty()) return;
+
+    std::vector<std::string> names;
+    std::map<std::string, ObjectId> scalable;
+    if (findings.advises())
+        for (const char* kind : {"Deployment", "StatefulSet"})
+            for (const std::string& name : findings.namesOf(kind, id.ns))
+                if (scalable.try_emplace(name, ObjectId{kind, id.ns, name}).second)
+                    names.push_back(name);
+    std::string meant = names.size() == 1 ? names.front() : nearestName(target.name, names);
+    if (meant.empty()) meant = nearestName(id.name, names);
+    findings.add(missing(Problem::Kind::Target, id, target),
+                 meant.empty() ? creating(target, {})
+                               : wiringUp(pointItAt(meant), id, scalable.at(meant)));
+}
+
+} // namespace maqueta::application::finding

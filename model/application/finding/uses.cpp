@@ -1,0 +1,131 @@
+// This file finds the ConfigMaps, Secrets and claims that something uses, and the claims' volumes.
+#include "api/kinds/volumes.h"
+#include "application/finding/remedies.h"
+
+#include <algorithm>
+
+namespace maqueta::application::finding {
+namespace {
+
+using base::Json;
+
+bool namesTheSame(const Reference& a, const Reference& b) {
+    return a.kind == b.kind && a.name.text == b.name.text;
+}
+
+// An empty value is also valid base64, as a Secret needs it.
+void addKeys(Json& data, const Entry& user, const Reference& wanted) {
+    for (const Reference& reference : user.references)
+        if (namesTheSame(reference, wanted))
+            for (const Written& key : reference.keys) data["data"][key.text] = "";
+}
+
+void addMissingObject(Findings& findings, const Entry& user, const Reference& wanted) {
+    const ObjectId target{wanted.kind, user.node.id.ns, wanted.name.text};
+    const bool claim = wanted.kind == "PersistentVolumeClaim";
+    Problem problem =
+        missing(claim ? Problem::Kind::Claim : Problem::Kind::Data, user.node.id, target);
+    std::vector<std::string> names = findings.namesOf(target.kind, target.ns);
+    // What it uses already is not what it meant here.
+    for (const Reference& reference : user.references)
+        if (reference.kind == wanted.kind) std::erase(names, reference.name.text);
+    const std::string meant = nearestName(target.name, names);
+    if (meant.empty())
+        return findings.add(std::move(problem), creating(target, [&user, &wanted](Json& made) {
+                                addKeys(made, user, wanted);
+                            }));
+    findings.add(std::move(problem),
+                 editing(pointItAt(meant), user, [&user, &wanted, meant](Json& tree) {
+                     for (const Reference& reference : user.references)
+                         if (namesTheSame(reference, wanted))
+                             tree[Json::json_pointer(reference.name.pointer)] = meant;
+                 }));
+}
+
+void addMissingKey(Findings& findings, const Entry& user, const Entry& data, const Written& key) {
+    const ObjectId& id = data.node.id;
+    const std::string meant = nearestName(key.text, data.node.as<Data>()->keys);
+    const base::SentenceFields fields{{"ownKind", user.node.id.kind},
+                                      {"own", user.node.id.name},
+                                      {"kind", id.kind},
+                                      {"name", id.name},
+                                      {"key", key.text},
+                                      {"meant", meant}};
+    Problem problem{Problem::Kind::Data, user.node.id, id};
+    problem.title = {MAQUETA_TEXT("Application", "No key {key}"), fields};
+    problem.details = {{MAQUETA_TEXT("Application", "{name} does not have it."), fields}};
+    problem.message = {MAQUETA_TEXT("Application", "{ownKind} {own} reads the key {key}, which "
+                                                   "{kind} {name} does not have."),
+                       fields};
+    findings.add(std::move(problem),
+                 meant.empty()
+                     ? editing({MAQUETA_TEXT("Application", "Add the key")}, data,
+                               [&key](Json& tree) { tree["data"][key.text] = ""; })
+                     : writing({MAQUETA_TEXT("Application", "Use the key {meant}"), fields}, user,
+                               key.pointer, meant));
+}
+
+// A StatefulSet calls a claim TEMPLATE-SET-NUMBER. An ephemeral volume's claim belongs to its pod,
+// and is called POD-VOLUME.
+void findMadeClaims(Findings& findings, const Entry& workload) {
+    const ObjectId& id = workload.node.id;
+    const Entries& entries = findings.entries();
+    const auto collect = [&](const std::string& prefix, const auto& fits) {
+        const ObjectId first{"PersistentVolumeClaim", id.ns, prefix};
+        for (auto it = entries.lower_bound(first);
+             it != entries.end() && it->first.kind == first.kind && it->first.ns == id.ns &&
+             it->first.name.starts_with(prefix);
+             ++it) {
+            if (!fits(it->second, std::string_view(it->first.name).substr(prefix.size()))) continue;
+            findings.factsOf<Workload>(workload).madeClaims.push_back(it->first);
+            findings.nodeOf(it->second).generated = true;
+        }
+    };
+    for (const ClaimTemplate& claim : workload.node.as<Workload>()->claimTemplates) {
+        if (workload.object->kind == api::Kind::StatefulSet)
+            collect(claim.name + '-' + id.name + '-', [](const Entry&, std::string_view rest) {
+                return !rest.empty() && rest.find_first_not_of("0123456789") == rest.npos;
+            });
+        collect(id.name + '-', [&](const Entry& made, std::string_view rest) {
+            return made.node.generated && rest.ends_with(claim.name);
+        });
+    }
+}
+
+} // namespace
+
+void findUsed(Findings& findings, const Entry& user) {
+    for (const Reference& reference : user.references) {
+        const Entry* used = findings.find({reference.kind, user.node.id.ns, reference.name.text});
+        if (used)
+            findings.add(Edge{EdgeType::Uses, user.node.id, used->node.id, 0, reference.origin});
+        if (reference.optional) continue;
+        if (!used) {
+            addMissingObject(findings, user, reference);
+        } else if (const auto* data = used->node.as<Data>()) {
+            for (const Written& key : reference.keys)
+                if (!std::ranges::binary_search(data->keys, key.text))
+                    addMissingKey(findings, user, *used, key);
+        }
+    }
+    if (user.pod) findMadeClaims(findings, user);
+}
+
+void findVolumes(Findings& findings) {
+    // A volume may be kept for a claim, and a claim may name its volume.
+    for (const auto& [id, entry] : findings.entries()) {
+        if (!entry.node.as<Volume>()) continue;
+        if (const auto& kept = api::claimOfVolume(*entry.object))
+            if (const Entry* claim =
+                    findings.find({"PersistentVolumeClaim", kept->ns.str(), kept->name.str()}))
+                findings.factsOf<Claim>(*claim).volume = id;
+    }
+    for (const auto& [id, entry] : findings.entries()) {
+        if (!entry.node.as<Claim>()) continue;
+        const ObjectId named{"PersistentVolume", "",
+                             api::readClaim(*entry.object).volumeName.str()};
+        if (findings.find(named)) findings.factsOf<Claim>(entry).volume = named;
+    }
+}
+
+} // namespace maqueta::application::finding

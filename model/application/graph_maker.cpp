@@ -1,0 +1,334 @@
+#include "application/graph_maker.h"
+
+#include "api/codec/parts.h"
+#include "api/codec/versions.h"
+#include "api/defaulting/defaults.h"
+#include "api/kinds/event.h"
+#include "api/kinds/resource_quota.h"
+#include "api/patching/patch.h"
+#include "api/schema/tree.h"
+#include "api/system_objects.h"
+#include "api/walk.h"
+#include "application/finding/findings.h"
+#include "application/finding/quota_refusal.h"
+#include "cluster/picture/picture.h"
+#include "manifest/cluster_objects.h"
+#include "traffic/rules.h"
+
+#include <algorithm>
+
+namespace maqueta::application {
+namespace {
+
+using finding::Entries;
+using finding::Entry;
+
+// Returns the group and the kind of each custom object that belongs to no namespace.
+std::set<std::pair<std::string, std::string>>
+clusterWideKindsOf(const std::vector<base::Json>& manifests) {
+    std::set<std::pair<std::string, std::string>> kinds;
+    for (const base::Json& json : manifests)
+        if (const base::Json& spec = api::codec::at(json, "spec");
+            api::codec::at(json, "kind") == "CustomResourceDefinition" &&
+            api::codec::at(spec, "scope") == "Cluster")
+            kinds.emplace(api::codec::textAt(spec, "group").str(),
+                          api::codec::textAt(api::codec::at(spec, "names"), "kind").str());
+    return kinds;
+}
+
+// Returns the object as the API would store it. Fields of a wrong type are left out.
+api::ObjectRef asStored(base::Json json, api::Kind kind, const ObjectId& id) {
+    if (kind == api::Kind::Other || id.name.empty()) return {};
+    json["metadata"]["namespace"] = id.ns;
+    const std::string version = api::codec::textAt(json, "apiVersion").str();
+    auto body = api::codec::readBody(json, {});
+    if (const auto* type = api::codec::schemaOf(kind, version); !body && type)
+        body = api::codec::readBody(api::schema::readWhatFits(json, *type), {.expected = kind});
+    if (!body) return {};
+    api::applyDefaults(kind, body->tree);
+    return api::codec::fromTree(kind, body->tree);
+}
+
+// The objects of a graph are entries, or else they are left out.
+struct GraphObjects {
+    Entries entries;
+    std::set<ObjectId> leftOut;
+
+    GraphObjects() = default;
+    explicit GraphObjects(const std::vector<base::Json>& manifests) {
+        const auto clusterWide = clusterWideKindsOf(manifests);
+        for (const base::Json& json : manifests) {
+            const base::Json& meta = api::codec::at(json, "metadata");
+            const std::string version = api::codec::textAt(json, "apiVersion").str();
+            ObjectId id{api::codec::textAt(json, "kind").str(),
+                        api::codec::textAt(meta, "namespace").str(),
+                        api::codec::textAt(meta, "name").str()};
+            if (id.empty()) continue;
+            const api::Kind kind = api::findKind(version, id.kind);
+            if (kind == api::Kind::Other) id.group = version.substr(0, version.find('/'));
+            if (id.ns.empty()) id.ns = "default";
+            if (kind == api::Kind::Other ? clusterWide.contains({id.group, id.kind})
+                                         : !api::info(kind).namespaced)
+                id.ns.clear();
+            const api::ObjectRef object = asStored(json, kind, id);
+            if (object && finding::hasSign(*object))
+                entries.insert_or_assign(id, finding::readEntry(object));
+            else
+                leftOut.insert(id);
+        }
+        std::erase_if(leftOut, [&](const ObjectId& id) { return entries.contains(id); });
+    }
+};
+
+// Keeps the nodes that are shown, and the volumes of their claims. Returns the ids of the others
+// that a person wrote.
+template <class Shows>
+std::vector<ObjectId> keepShown(Graph& graph, const Shows& shows) {
+    std::set<ObjectId> volumes;
+    for (const Node& node : graph.nodes)
+        if (node.as<Claim>() && shows(node.id)) volumes.insert(node.as<Claim>()->volume);
+    std::vector<ObjectId> gone;
+    std::erase_if(graph.nodes, [&](const Node& node) {
+        if (shows(node.id) || volumes.contains(node.id)) return false;
+        if (!node.generated) gone.push_back(node.id);
+        return true;
+    });
+    std::erase_if(graph.edges,
+                  [&](const Edge& edge) { return !graph.find(edge.from) || !graph.find(edge.to); });
+    // A refused call has no line to be drawn on when its Service is not shown.
+    std::erase_if(graph.problems, [&](const Problem& problem) {
+        return !graph.find(problem.object) ||
+               (problem.kind == Problem::Kind::Policy && !graph.find(problem.target));
+    });
+    return gone;
+}
+
+const std::string& namespaceOfId(const ObjectId& id) {
+    return id.kind == "Namespace" ? id.name : id.ns;
+}
+
+bool isWrittenByPerson(const api::Object& object) {
+    return object.meta.annotations.contains(api::lastAppliedAnnotation) && !object.meta.controller()
+               ? !object.meta.terminating()
+               : finding::hasSign(object) && !object.meta.ns.empty() &&
+                     !api::isSystemObject(object.meta.ns, object.meta.name);
+}
+
+} // namespace
+
+std::shared_ptr<const Graph> graphOf(const std::vector<base::Json>& manifests) {
+    const GraphObjects objects(manifests);
+    finding::MentionCache mentions;
+    Graph graph = finding::link(objects.entries, mentions);
+    graph.leftOut.assign(objects.leftOut.begin(), objects.leftOut.end());
+    return std::make_shared<const Graph>(std::move(graph));
+}
+
+Graph restricted(const Graph& graph, const std::vector<std::string>& namespaces) {
+    Graph part = graph;
+    for (ObjectId& id : keepShown(part, [&](const ObjectId& each) {
+             return std::ranges::count(namespaces, namespaceOfId(each)) > 0;
+         }))
+        part.leftOut.push_back(std::move(id));
+    std::sort(part.leftOut.begin(), part.leftOut.end());
+    return part;
+}
+
+// The graph is made in two steps. Edges and problems follow from the manifests alone, so they are
+// found again only when one has changed. The state is then written into a copy.
+struct GraphMaker::Memory {
+    GraphObjects further;
+    GraphObjects objects;
+    finding::MentionCache mentions;
+    store::Table table;
+    cluster::PictureScope scope;
+    traffic::Rules rules;
+    std::set<std::string> withQuota; // These are namespaces.
+    std::vector<Problem> refusals;
+    Graph linked;
+    std::shared_ptr<const Graph> graph;
+    bool manifestsChanged = true;
+    bool quotasConcerned = true;
+
+    // Events and leases are many and change all the time, so the walk goes around them.
+    void follow(const store::Table& now) {
+        const auto changed = [&](const store::Value* was, const store::Value* is) {
+            take(static_cast<const api::Object*>(was), static_cast<const api::Object*>(is));
+        };
+        api::Text from = api::registryPrefix;
+        for (const api::Kind passed : {api::Kind::Event, api::Kind::Lease}) {
+            const api::Text prefix = api::prefixOf(passed);
+            store::forEachDifference(table, now, from, prefix, changed);
+            from = api::prefixEnd(prefix);
+        }
+        store::forEachDifference(table, now, from, api::prefixEnd(api::registryPrefix), changed);
+        for (const std::string& ns : withQuota) {
+            const api::Text prefix = api::prefixOf(api::Kind::Event, ns);
+            store::forEachDifference(table, now, prefix, api::prefixEnd(prefix),
+                                     [&](const store::Value*, const store::Value* is) {
+                                         if (api::objectAs<api::Event>(is).reason == "FailedCreate")
+                                             quotasConcerned = true;
+                                     });
+        }
+    }
+
+    static bool counts(const api::Object* object) {
+        return object && (finding::hasSign(*object) || isWrittenByPerson(*object));
+    }
+
+    void take(const api::Object* was, const api::Object* is) {
+        if (!counts(was) && !counts(is)) return;
+        const ObjectId id = finding::idOf(is ? *is : *was);
+        if (withQuota.contains(id.ns)) quotasConcerned = true;
+        const bool drawn = is && finding::hasSign(*is);
+        const bool left = !drawn && (counts(is) || further.leftOut.contains(id));
+        if (left ? objects.leftOut.insert(id).second : objects.leftOut.erase(id) > 0)
+            manifestsChanged = true;
+        if (drawn) return put(finding::readEntry(api::ObjectRef(is)));
+        if (const auto given = further.entries.find(id); given != further.entries.end())
+            return put(given->second);
+        if (objects.entries.erase(id) > 0) manifestsChanged = true;
+        mentions.forget(id);
+    }
+
+    void put(Entry fresh) {
+        const auto [at, isNew] = objects.entries.try_emplace(fresh.node.id, fresh);
+        Entry& known = at->second;
+        if (!isNew && *known.node.manifest == *fresh.node.manifest &&
+            known.node.generated == fresh.node.generated &&
+            isWrittenByPerson(*known.object) == isWrittenByPerson(*fresh.object)) {
+            known.object = fresh.object;
+            return;
+        }
+        known = std::move(fresh);
+        manifestsChanged = true;
+    }
+
+    bool shows(const ObjectId& id) const {
+        if (!scope.ns.empty() && namespaceOfId(id) != scope.ns) return false;
+        const auto entry = objects.entries.find(id);
+        if (entry == objects.entries.end() || further.entries.contains(id) ||
+            isWrittenByPerson(*entry->second.object))
+            return true;
+        return id.kind != "Namespace" && scope.shows(id.ns, id.name);
+    }
+
+    // Returns whether the graph has changed.
+    bool link() {
+        Graph fresh = finding::link(objects.entries, mentions);
+        keepShown(fresh, [&](const ObjectId& id) { return shows(id); });
+        for (const ObjectId& id : objects.leftOut)
+            if (shows(id)) fresh.leftOut.push_back(id);
+        fresh.running = true;
+        withQuota.clear();
+        for (const Node& node : fresh.nodes)
+            if (node.as<Quota>()) withQuota.insert(node.id.ns);
+        const bool same =
+            graph && fresh.leftOut == linked.leftOut &&
+            std::ranges::equal(fresh.nodes, linked.nodes, {}, &Node::manifest, &Node::manifest) &&
+            std::ranges::equal(fresh.edges, linked.edges, {}, &Edge::refusedBy, &Edge::refusedBy) &&
+            areSame(fresh.problems, linked.problems);
+        linked = std::move(fresh);
+        return !same;
+    }
+
+    static bool areSame(const std::vector<Problem>& some, const std::vector<Problem>& others) {
+        return std::ranges::equal(some, others, [](const Problem& a, const Problem& b) {
+            return a.object == b.object && a.message.fields == b.message.fields &&
+                   a.remedy.has_value() == b.remedy.has_value() &&
+                   (!a.remedy || a.remedy->act == b.remedy->act);
+        });
+    }
+
+    // Returns whether they have changed.
+    bool findRefusals() {
+        std::vector<Problem> found;
+        if (!withQuota.empty())
+            for (const auto& [id, entry] : objects.entries)
+                if (entry.pod && withQuota.contains(id.ns) && linked.find(id))
+                    if (auto refusal = finding::quotaRefusalOf(entry, objects.entries, table))
+                        found.push_back(std::move(*refusal));
+        const bool same = areSame(found, refusals);
+        refusals = std::move(found);
+        return !same;
+    }
+
+    std::int32_t endpointsOf(const ObjectId& id) const {
+        const traffic::Service* service = rules.find(id.ns, id.name);
+        if (!service) return 0;
+        return static_cast<std::int32_t>(
+            std::ranges::count(service->endpoints, true, &traffic::Endpoint::ready));
+    }
+
+    std::vector<QuotaLimit> limitsOf(const ObjectId& id) const {
+        const api::ResourceQuota quota = api::readResourceQuota(*objects.entries.at(id).object);
+        std::vector<QuotaLimit> limits;
+        for (const auto& [resource, hard] : quota.hard) {
+            QuotaLimit& limit = limits.emplace_back(QuotaLimit{resource.str(), hard.text()});
+            const base::Quantity* used = quota.used.find(resource);
+            if (!used) continue;
+            limit.used = used->text();
+            limit.share = hard.isZero() ? 1
+                                        : static_cast<double>(used->milliValue()) /
+                                              static_cast<double>(hard.milliValue());
+        }
+        return limits;
+    }
+
+    bool stateHasChanged() const {
+        return std::ranges::any_of(graph->nodes, [&](const Node& node) {
+            if (const auto* service = node.as<Service>())
+                return service->endpoints != endpointsOf(node.id);
+            const auto* quota = node.as<Quota>();
+            return quota && !std::ranges::equal(quota->limits, limitsOf(node.id), {},
+                                                &QuotaLimit::used, &QuotaLimit::used);
+        });
+    }
+
+    Graph withState() const {
+        Graph now = linked;
+        for (Node& node : now.nodes) {
+            if (auto* service = std::get_if<Service>(&node.facts))
+                service->endpoints = endpointsOf(node.id);
+            if (auto* quota = std::get_if<Quota>(&node.facts)) quota->limits = limitsOf(node.id);
+        }
+        // A pod may have labels that no template has: an old one, or one that somebody labelled.
+        std::erase_if(now.problems, [&](const Problem& problem) {
+            return problem.kind == Problem::Kind::Selector && problem.object.kind == "Service" &&
+                   endpointsOf(problem.object) > 0;
+        });
+        now.problems.insert(now.problems.end(), refusals.begin(), refusals.end());
+        finding::sortProblems(now.problems);
+        return now;
+    }
+};
+
+GraphMaker::GraphMaker(const std::vector<base::Json>& further)
+    : memory_(std::make_unique<Memory>()) {
+    memory_->further = GraphObjects(further);
+    memory_->objects = memory_->further;
+}
+GraphMaker::GraphMaker(GraphMaker&&) noexcept = default;
+GraphMaker& GraphMaker::operator=(GraphMaker&&) noexcept = default;
+GraphMaker::~GraphMaker() = default;
+
+std::shared_ptr<const Graph> GraphMaker::make(const store::Root& root,
+                                              const cluster::PictureScope& scope) {
+    Memory& memory = *memory_;
+    if (memory.graph && memory.table.shares(root.table) && memory.scope == scope)
+        return memory.graph;
+    memory.follow(root.table);
+    const bool endpoints = memory.rules.follow(memory.table, root.table);
+    memory.table = root.table;
+    const bool manifests = std::exchange(memory.manifestsChanged, false) || memory.scope != scope;
+    const bool quotas = std::exchange(memory.quotasConcerned, false) || manifests;
+    memory.scope = scope;
+
+    bool changed = manifests && memory.link();
+    if (quotas && memory.findRefusals()) changed = true;
+    if (changed || ((endpoints || quotas) && memory.stateHasChanged()))
+        memory.graph = std::make_shared<const Graph>(memory.withState());
+    return memory.graph;
+}
+
+} // namespace maqueta::application
