@@ -29,6 +29,7 @@ Comparison ComparedBranch::beside(const Moment& mine, std::string name, sim::Tim
     Comparison out{.branch = branch_, .name = std::move(name), .frame = {}};
     views::Frame& frame = out.frame;
     frame.picture = std::make_shared<const cluster::Picture>(pictures_.make(history_.world()));
+    frame.application = graphs_.make(history_.world().storeRoot(), mine.frame.picture->scope);
     auto shown = std::make_shared<std::vector<cluster::Beat>>(end - near, end);
     frame.film = std::make_shared<const diagram::MovieMap>(mine.frame.film->carrying(*shown));
     frame.beats = std::move(shown);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/playback/moment.h"
+#include "application/graph_maker.h"
 #include "cluster/picture/picture_maker.h"
 #include "history/history.h"
 
@@ -25,6 +26,7 @@ private:
     std::uint32_t branch_;
     history::History history_;
     cluster::PictureMaker pictures_;
+    application::GraphMaker graphs_;
 };
 
 } // namespace maqueta::app

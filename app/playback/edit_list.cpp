@@ -18,6 +18,22 @@ std::string sessionOf(std::uint64_t number, const history::Journal& journal) {
     return request ? request->session : std::string();
 }
 
+QString nameOfCanvasEdit(const Edit& edit) {
+    const CanvasChange& change = edit.after;
+    if (change.notes) return QString::fromStdString(edit.what);
+    if (change.groupBy)
+        return change.groupBy->empty() ? QCoreApplication::translate("Player", "group by namespace")
+                                       : QCoreApplication::translate("Player", "group by %1")
+                                             .arg(QString::fromStdString(*change.groupBy));
+    const std::string& key = change.places.front().key;
+    if (change.places.size() == 1)
+        return QCoreApplication::translate("Player", "move %1")
+            .arg(QString::fromStdString(key.substr(key.rfind('/') + 1)));
+    return (isUnitKey(key) ? QCoreApplication::translate("Player", "move %1 units")
+                           : QCoreApplication::translate("Player", "move %1 machines"))
+        .arg(change.places.size());
+}
+
 } // namespace
 
 EditList::EditList(const history::Journal& journal) {
@@ -57,6 +73,11 @@ void EditList::add(Edit edit) {
     undone_.clear();
 }
 
+void EditList::attach(Edit change) {
+    done_.back().before = std::move(change.before);
+    done_.back().after = std::move(change.after);
+}
+
 void EditList::undid() {
     undone_.push_back(std::move(done_.back()));
     done_.pop_back();
@@ -81,14 +102,7 @@ void EditList::forgetGone(const history::Journal& journal) {
 }
 
 std::string EditList::nameOf(const Edit& edit, const history::Journal& journal) {
-    if (edit.moves.size() == 1)
-        return QCoreApplication::translate("Player", "move %1")
-            .arg(QString::fromStdString(edit.moves.front().machine))
-            .toStdString();
-    if (edit.act == 0)
-        return QCoreApplication::translate("Player", "move %1 machines")
-            .arg(edit.moves.size())
-            .toStdString();
+    if (edit.act == 0) return nameOfCanvasEdit(edit).toStdString();
     const history::Act* act = journal.act(edit.act);
     if (!act) return {};
     const QString first = views::actText(act->what);

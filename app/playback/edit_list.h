@@ -4,6 +4,7 @@
 #pragma once
 
 #include "app/playback/moment.h"
+#include "diagram/notes/note.h"
 
 #include <optional>
 #include <string>
@@ -11,16 +12,26 @@
 
 namespace maqueta::app {
 
-struct CardMove {
-    std::string machine;
-    std::optional<std::pair<double, double>> before;
-    std::optional<std::pair<double, double>> after;
+// A unit's key has a slash, and a machine's name has none.
+inline bool isUnitKey(const std::string& key) {
+    return key.find('/') != std::string::npos;
+}
+
+// This much changes of what people arranged on the canvas.
+struct CanvasChange {
+    std::vector<CardPlace> places = {};
+    std::optional<std::vector<diagram::Note>> notes = {};
+    std::optional<std::string> groupBy = {};
+
+    bool empty() const { return places.empty() && !notes && !groupBy; }
 };
 
 // One thing that was done.
 struct Edit {
-    std::uint64_t act = 0; // its number in the journal; 0 = cards were moved
-    std::vector<CardMove> moves = {};
+    std::uint64_t act = 0; // This is its number in the journal. With 0 only the canvas changed.
+    CanvasChange before = {};
+    CanvasChange after = {};
+    std::string what = {}; // It names a change of the notes.
     // Further acts that belong to it, in their order: one command of a real client asks the API
     // many times.
     std::vector<std::uint64_t> more = {};
@@ -40,6 +51,8 @@ public:
     void add(Edit edit);
     // An act of the journal; it joins the last edit when both are requests of one command.
     void addAct(std::uint64_t number, const history::Journal& journal);
+    // The change of the canvas belongs to the last act, and is undone with it.
+    void attach(Edit change);
     void undid(); // the last edit was taken back
     void redid(const Edit& edit);
     void clear();

@@ -32,7 +32,7 @@ struct BranchInfo {
 // An entry of the list of what was done, in the order in which it was done.
 struct EditInfo {
     std::string text;
-    std::optional<sim::Time> at; // of an act; a moved card has none
+    std::optional<sim::Time> at; // Only an act has one.
     std::uint32_t branch = 0;
     bool undone = false;
     friend bool operator==(const EditInfo&, const EditInfo&) = default;
@@ -87,9 +87,9 @@ struct Moment {
     std::string fingerprint;
 };
 
-// The top left corner of a machine's card, by its name; none = where the layout puts it.
+// A card has its top left corner here. Without a place it stands where the layout puts it.
 struct CardPlace {
-    std::string machine;
+    std::string key; // It is a machine's name, or the key of a unit of the application.
     std::optional<std::pair<double, double>> at;
 };
 

@@ -37,10 +37,7 @@ Player::Player(document::Document document, cluster::Configuration configuration
     , history_(begun(document_, std::move(configuration)))
     , lookahead_(history_)
     , edits_(history_.journal()) {
-    diagram::LayoutOptions layout;
-    for (const auto& [machine, at] : document_.layout)
-        layout.positions[machine] = {at.first, at.second};
-    layout_ = std::make_shared<const diagram::LayoutOptions>(std::move(layout));
+    showCanvas();
     const sim::Time cursor = document_.cursor;
     if (replayed) history_ = *std::move(replayed);
     history_.advance(cursor);
@@ -80,10 +77,12 @@ void Player::prepare(std::vector<base::Json> objects, std::string title, sim::Ti
     const sim::Time latest = history_.now() + longestBoot;
     while (history_.now() < latest && !everyNodeReady(history_.world().picture()))
         history_.advance(history_.now() + sim::milliseconds(500));
-    const base::Status status = history_.act(
-        cluster::ApplyObjects{.objects = std::move(objects), .title = std::move(title)});
-    assert(status.ok());
-    static_cast<void>(status);
+    if (!objects.empty()) {
+        const base::Status status = history_.act(
+            cluster::ApplyObjects{.objects = std::move(objects), .title = std::move(title)});
+        assert(status.ok());
+        static_cast<void>(status);
+    }
     runTo(std::max(calm, history_.now()));
     edits_.clear();
     touched_ = explored_ = changed_ = false;
@@ -96,7 +95,7 @@ bool Player::tick(double wallMs) {
         workOnRun();
         return true;
     }
-    if (awaited_) {
+    if (awaited_ || waitsForEdit_) {
         goByTheClock(wallMs);
         return true;
     }
@@ -169,13 +168,14 @@ void Player::play() {
 
 void Player::pause() {
     cancelRun();
-    playing_ = false;
+    playing_ = waitsForEdit_ = false;
     pauseAt_.reset();
 }
 
 void Player::setSpeed(diagram::Pacing pacing, double rate) {
     pacing_ = pacing;
     rate_ = rate;
+    storyRate_.reset();
     lookahead_.setPacing(pacing, rate);
     // What was filmed ahead had the old pace.
     reshootAfterShown();
@@ -354,6 +354,7 @@ std::optional<Reply> Player::takeNews() {
 // --- lessons
 
 void Player::startLesson(lessons::Lesson lesson, lessons::Performance performance) {
+    setBuilding(false);
     lesson_.emplace(std::move(lesson), std::move(performance));
     lookahead_.setScript(lesson_->cues());
     // The stage is where the story begins: nothing of it can be undone.

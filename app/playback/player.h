@@ -5,6 +5,7 @@
 // The history's cursor is always the displayed moment, so an act happens at what the person saw.
 #pragma once
 
+#include "app/playback/awaited_edits.h"
 #include "app/playback/compared_branch.h"
 #include "app/playback/edit_list.h"
 #include "app/playback/goal_run.h"
@@ -12,6 +13,7 @@
 #include "app/playback/lookahead.h"
 #include "app/playback/moment.h"
 #include "app/playback/shared_lists.h"
+#include "application/graph_maker.h"
 #include "cluster/picture/picture_maker.h"
 #include "document/replay.h"
 
@@ -30,8 +32,8 @@ public:
 
     // Runs the cluster to that time without showing anything on the way.
     void runTo(sim::Time to);
-    // Boots the cluster, applies the objects and goes on to a calm moment. The beginning of the
-    // story: nothing of it can be undone.
+    // Boots the cluster, applies the objects, if any, and goes on to a calm moment. The story
+    // begins there, so nothing of it can be undone.
     void prepare(std::vector<base::Json> objects, std::string title, sim::Time calm);
 
     // Plays a lesson: its script acts and tells until the person acts. The document is the one that
@@ -78,8 +80,18 @@ public:
     // While a client waits for the cluster's answer, time passes as on its own clock, whatever the
     // pace of the film is, and also while the film stands still.
     void setAwaited(bool awaited) { awaited_ = awaited; }
+    // The film goes to the API's answer at once. Where that takes longer than a moment, time passes
+    // by the clock until it comes, or until the person pauses.
+    Reply edit(cluster::EditObjects what);
+    std::vector<views::EditAnswer> takeEditAnswers();
+    // While somebody builds, the film goes by the clock. A speed that they choose meanwhile stays.
+    void setBuilding(bool building);
     // Cards that were moved together are one edit; no place = where the layout puts it.
     void moveCards(const std::vector<CardPlace>& cards);
+    // The layout chose these places. They are saved, but are no edit and leave changed() as it is.
+    void keepPlaces(const std::map<std::string, diagram::Point>& places);
+    Reply setNotes(std::vector<diagram::Note> notes, std::string what);
+    void setGroupBy(std::string label);
     // The list of everything that was done is one, across branches and for cards and acts alike.
     Reply undo();
     Reply redo();
@@ -139,11 +151,16 @@ private:
     // What was done (player_acts.cpp).
     base::Status perform(cluster::Intervention what, const Displayed& seen, Reply& told);
     base::Status renewLease(cluster::Intervention what);
-    void place(const std::string& machine, std::optional<std::pair<double, double>> where);
     Reply undoAct(std::uint64_t number);
     Reply redoAct(std::uint64_t number);
     void showBranch(std::uint32_t branch, sim::Time at);
     std::string nameOf(std::uint32_t branch) const;
+
+    // player_edits.cpp defines these.
+    bool goToAnswer(std::uint64_t number); // It returns false when none comes within a moment.
+    void showCanvas();
+    Edit changeCanvas(const CanvasChange& change); // It returns what has really changed.
+    void editCanvas(const CanvasChange& change, std::string what = {});
 
     // What there is to see (player_moment.cpp).
     std::vector<BranchInfo> branchList() const;
@@ -157,8 +174,11 @@ private:
     Lookahead lookahead_;
     double movie_ = 0;
     bool playing_ = false;
-    bool awaited_ = false;          // by a client
-    std::optional<double> pauseAt_; // a step that runs
+    bool awaited_ = false; // by a client
+    bool waitsForEdit_ = false;
+    AwaitedEdits awaitedEdits_;
+    std::optional<double> storyRate_; // It comes back when the building ends.
+    std::optional<double> pauseAt_;   // a step that runs
     std::optional<GoalRun> run_;
     std::optional<ComparedBranch> compared_;
     std::size_t memoryBudget_ = history::HistoryOptions{}.memoryBudget;
@@ -176,6 +196,7 @@ private:
     std::map<std::uint32_t, Lookahead::BranchFilm>
         branchFilms_; // by branch, of those that are not shown
     cluster::PictureMaker pictures_;
+    application::GraphMaker graphs_;
     std::shared_ptr<const diagram::LayoutOptions> layout_;
     SharedLists lists_;
 };

@@ -17,6 +17,18 @@ QString wholeSeconds(sim::Time at) {
     return QString::fromStdString(sim::clockText(at, 0));
 }
 
+QString undoneOnCanvas(const Edit& edit, const history::Journal& journal) {
+    const std::vector<CardPlace>& places = edit.after.places;
+    if (places.empty() || edit.after.groupBy || isUnitKey(places.front().key))
+        return QCoreApplication::translate("Player", "Undone: %1.")
+            .arg(QString::fromStdString(EditList::nameOf(edit, journal)));
+    if (places.size() == 1)
+        return QCoreApplication::translate("Player", "%1 is back in its place.")
+            .arg(QString::fromStdString(places.front().key));
+    return QCoreApplication::translate("Player", "%n machines are back in their places.", nullptr,
+                                       static_cast<int>(places.size()));
+}
+
 } // namespace
 
 std::string Player::nameOf(std::uint32_t branch) const {
@@ -85,46 +97,13 @@ base::Status Player::perform(cluster::Intervention what, const Displayed& seen, 
     return {};
 }
 
-void Player::place(const std::string& machine, std::optional<std::pair<double, double>> where) {
-    auto layout = *layout_;
-    if (where) {
-        document_.layout[machine] = *where;
-        layout.positions[machine] = {where->first, where->second};
-    } else {
-        document_.layout.erase(machine);
-        layout.positions.erase(machine);
-    }
-    layout_ = std::make_shared<const diagram::LayoutOptions>(std::move(layout));
-    setChanged();
-}
-
-void Player::moveCards(const std::vector<CardPlace>& cards) {
-    Edit edit;
-    for (const CardPlace& card : cards) {
-        const auto old = document_.layout.find(card.machine);
-        CardMove move{.machine = card.machine, .before = {}, .after = card.at};
-        if (old != document_.layout.end()) move.before = old->second;
-        if (move.before == move.after) continue;
-        place(move.machine, move.after);
-        edit.moves.push_back(std::move(move));
-    }
-    if (!edit.moves.empty()) edits_.add(std::move(edit));
-}
-
 Reply Player::undo() {
     if (edits_.done().empty()) return {};
     const Edit edit = edits_.done().back();
     Reply answer;
+    changeCanvas(edit.before);
     if (edit.act == 0) {
-        for (const CardMove& move : edit.moves) place(move.machine, move.before);
-        answer.text =
-            edit.moves.size() == 1
-                ? QCoreApplication::translate("Player", "%1 is back in its place.")
-                      .arg(QString::fromStdString(edit.moves.front().machine))
-                      .toStdString()
-                : QCoreApplication::translate("Player", "%n machines are back in their places.",
-                                              nullptr, static_cast<int>(edit.moves.size()))
-                      .toStdString();
+        answer.text = undoneOnCanvas(edit, history_.journal()).toStdString();
     } else {
         for (auto number = edit.more.rbegin(); number != edit.more.rend(); ++number)
             undoAct(*number);
@@ -160,8 +139,8 @@ Reply Player::redo() {
     const std::optional<Edit> edit = edits_.nextRedo(history_.journal());
     if (!edit) return {};
     Reply answer;
+    changeCanvas(edit->after);
     if (edit->act == 0) {
-        for (const CardMove& move : edit->moves) place(move.machine, move.after);
         answer.text = QCoreApplication::translate("Player", "Again: %1.")
                           .arg(QString::fromStdString(EditList::nameOf(*edit, history_.journal())))
                           .toStdString();
@@ -188,7 +167,8 @@ Reply Player::redoAct(std::uint64_t number) {
     while (journal.nextRedo() && renewsLease(journal.nextRedo()->what)) history_.redo();
     if (history_.now() != at) history_.seek(at);
     reshoot(movie);
-    runOneBeatWhenPaused();
+    if (!std::holds_alternative<cluster::EditObjects>(again->what) || !goToAnswer(number))
+        runOneBeatWhenPaused();
     return {.text = QCoreApplication::translate("Player", "Again at %1: %2.")
                         .arg(wholeSeconds(again->at),
                              QString::fromStdString(EditList::nameOf({.act = number}, journal)))

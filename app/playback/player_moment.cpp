@@ -103,6 +103,7 @@ std::shared_ptr<const Moment> Player::moment() {
 
     views::Frame& frame = out->frame;
     frame.invitation = invitation(*picture);
+    frame.application = graphs_.make(history_.world().storeRoot(), picture->scope);
     frame.picture = std::move(picture);
     frame.transits = std::make_shared<const std::vector<cluster::Transit>>(from, transits.end());
     frame.film = std::make_shared<const diagram::MovieMap>(film());

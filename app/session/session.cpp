@@ -5,6 +5,7 @@
 #include "app/playback/player.h"
 #include "app/session/embedded_server.h"
 #include "app/session/lesson_catalog.h"
+#include "application/editing/new_object.h"
 #include "base/recover.h"
 #include "cluster/defaults.h"
 #include "cluster/query/verdict.h"
@@ -53,6 +54,7 @@ std::shared_ptr<const Moment> Session::latest() const {
 }
 
 std::optional<Displayed> Session::displayed() const {
+    if (editsToShow_ > 0) return std::nullopt;
     const auto moment = latest();
     if (!moment) return std::nullopt;
     return Displayed{moment->frame.movieMs, moment->frame.picture->now};
@@ -119,6 +121,7 @@ void Session::tick(double ms) {
     if (player_->history().refusedActs().size() > toldRefused_) tellRefusedActs();
     if (player_->history().replacedPods() > toldReplaced_) tellReplacedPods();
     if (prompt_) prompt_->movedOn();
+    tellEditAnswers();
     if (dirty_) publish();
     if (++sinceInspection_ >= framesBetweenInspections) inspectAgain();
 }
@@ -152,7 +155,9 @@ void Session::answer(const Reply& answer) {
 void Session::inspectAgain() {
     sinceInspection_ = 0;
     if (!inspected_) return;
-    Inspection inspection = app::inspect(player_->history(), reasons_, inspected_);
+    const auto moment = latest();
+    Inspection inspection = app::inspect(player_->history(), reasons_, inspected_,
+                                         moment ? moment->frame.application.get() : nullptr);
     if (sameFacts(inspection, lastInspection_)) return;
     lastInspection_ = inspection;
     Q_EMIT inspected(inspection);
@@ -182,18 +187,25 @@ void Session::take(std::unique_ptr<Player> player) {
     player_ = std::move(player);
     player_->setMemoryBudget(memoryBudget_);
     player_->setScope(scope_);
+    player_->setBuilding(building_);
 }
 
 void Session::openDefault() {
-    post([this] {
-        document::Document document;
-        document.topology = cluster::defaultTopology();
-        take(std::make_unique<Player>(std::move(document), cluster::Configuration{}));
-        player_->prepare(exampleShop(), tr("Online shop").toStdString(), calmMoment);
-        player_->play();
-        publish();
-        Q_EMIT opened({}, false);
-    });
+    post([this] { openPrepared(exampleShop()); });
+}
+
+void Session::openEmpty() {
+    post([this] { openPrepared({}); });
+}
+
+void Session::openPrepared(std::vector<base::Json> objects) {
+    document::Document document;
+    document.topology = cluster::defaultTopology();
+    take(std::make_unique<Player>(std::move(document), cluster::Configuration{}));
+    player_->prepare(std::move(objects), tr("Online shop").toStdString(), calmMoment);
+    player_->play();
+    publish();
+    Q_EMIT opened({}, false);
 }
 
 void Session::openNew(cluster::Topology topology) {
@@ -278,32 +290,6 @@ void Session::closeServer() {
         server_.reset();
         if (player_) player_->setAwaited(false);
         Q_EMIT serverClosed({});
-    });
-}
-
-void Session::moveCards(std::vector<CardPlace> cards) {
-    post([this, cards = std::move(cards)] {
-        if (!player_) return;
-        player_->moveCards(cards);
-        dirty_ = true;
-    });
-}
-
-void Session::undo() {
-    post([this] {
-        if (player_) answer(player_->undo());
-    });
-}
-
-void Session::redo() {
-    post([this] {
-        if (player_) answer(player_->redo());
-    });
-}
-
-void Session::undoTo(std::size_t done) {
-    post([this, done] {
-        if (player_) answer(player_->undoTo(done));
     });
 }
 
@@ -432,16 +418,7 @@ void Session::languageChanged() {
 void Session::judgeNewPod() {
     post([this] {
         if (!player_) return;
-        const base::Json pod = {
-            {"apiVersion", "v1"},
-            {"kind", "Pod"},
-            {"metadata", {{"name", "new-pod"}, {"namespace", "default"}}},
-            {"spec",
-             {{"containers",
-               base::Json::array(
-                   {{{"name", "new-pod"},
-                     {"image", "nginx:1.27"},
-                     {"resources", {{"requests", {{"cpu", "250m"}, {"memory", "256Mi"}}}}}}})}}}};
+        const base::Json pod = application::newObject("Pod", {}, {}, "new-pod").edits.front().after;
         const auto verdict = cluster::explainManifest(player_->history().world(), pod);
         QVector<views::NodeOpinion> opinions;
         if (verdict) {

@@ -14,6 +14,7 @@
 #include "history/history_options.h"
 #include "manifest/review.h"
 #include "views/canvas/drag/drop.h"
+#include "views/editor/edit_answer.h"
 #include "views/export/picture_export.h"
 
 #include <QObject>
@@ -52,6 +53,8 @@ public:
 
     // The default cluster, with a small shop running on it, at a calm moment.
     void openDefault();
+    // It is the same cluster with nothing deployed.
+    void openEmpty();
     // The cluster begins at power-on, and nothing is deployed.
     void openNew(cluster::Topology topology);
     // A file of resources/lessons by its name without .json, performed and shown from its
@@ -72,6 +75,8 @@ public:
     // Answered by saved(), saveFailed(), or a question, when nothing was written yet:
     // changedOnDisk() or readOnly(). What the person wants all the same comes with the next try.
     void save(const QString& path, const Saving& how = {});
+    // Writes what people built as YAML. manifestsSaved() or saveFailed() answers.
+    void saveManifests(const QString& path);
     // Where this run keeps its copy of what is not saved (app/window/files/autosave.h); empty =
     // nowhere.
     void keepCopyAt(const QString& path);
@@ -85,7 +90,17 @@ public:
 
     // At the moment that is displayed.
     void act(cluster::Intervention what);
+    // Each edit gets one editAnswered(), in their order, after its frame and its inspection. One
+    // that changes nothing, or that the API refuses for what it says, leaves no step to undo.
+    void edit(cluster::EditObjects what);
+    // While somebody builds an application, the film goes by the clock and is not told.
+    void setBuilding(bool building);
+    // Each of these three is one step of undo. `what` names it: "add a note".
     void moveCards(std::vector<CardPlace> cards);
+    void setNotes(std::vector<diagram::Note> notes, const QString& what);
+    void setGroupBy(std::string label); // The units lose their places with it.
+    // The layout chose these places. They join the saved ones, and are no step of undo.
+    void keepPlaces(std::map<std::string, diagram::Point> places);
     // A line at the terminal's prompt; answered by printed(), then commandEnded().
     void command(const QString& line);
     void interruptCommand(); // It ends a command that follows the film.
@@ -141,6 +156,8 @@ Q_SIGNALS:
     void opening(const QString& path, double part, const QString& length); // part: 0 to 1
     void openCancelled();
     void saved(const QString& path);
+    void manifestsSaved(const QString& path);
+    void editAnswered(const maqueta::views::EditAnswer& answer);
     void saveFailed(const QString& path, const QString& why);
     void changedOnDisk(const QString& path); // by somebody else, since it was read or written here
     void readOnly(const QString& path);
@@ -169,13 +186,17 @@ private:
     void answer(const Reply& answer);
     void publish();
     void inspectAgain();
+    void showAtOnce(); // It publishes the frame and the inspection without waiting for a tick.
+    void tellEditAnswers();
+    void openPrepared(std::vector<base::Json> objects);
     void take(std::unique_ptr<Player> player);
     std::unique_ptr<Player> read(const QString& path); // null: a signal tells why
     base::Status writeCopy();
     void dropCopy();
     void tellRefusedActs();
     void tellReplacedPods();
-    // What the person saw; nothing yet while the cluster comes up.
+    // Returns what the person saw. It returns nothing while the cluster comes up, and while an edit
+    // is about to move the film on.
     std::optional<Displayed> displayed() const;
 
     mutable std::mutex mutex_;
@@ -186,6 +207,7 @@ private:
     std::atomic<bool> newerWish_ = false;
     std::atomic<bool> openingCancelled_ = false;
     std::atomic<bool> announced_ = false;
+    std::atomic<int> editsToShow_ = 0;
     bool quit_ = false; // under mutex_
 
     // Used by the thread alone.
@@ -195,6 +217,7 @@ private:
     ReasonsDesk reasons_;
     int sinceInspection_ = 0;
     bool dirty_ = false;
+    bool building_ = false;
     std::size_t memoryBudget_ = history::HistoryOptions{}.memoryBudget;
     cluster::PictureScope scope_;
     QString copy_;                // see keepCopyAt()

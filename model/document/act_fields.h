@@ -139,6 +139,9 @@ public:
         if (const base::Json* found = f_.find(field.name))
             value = std::make_shared<const base::Json>(*found);
     }
+    void json(const Field& field, base::Json& value) {
+        if (const base::Json* found = f_.find(field.name)) value = *found;
+    }
     void bytes(const Field& field, std::shared_ptr<const std::string>& value) {
         auto content = base::decodeBase64(f_.needText(field.name));
         if (!content)
@@ -151,14 +154,24 @@ public:
         if (!json)
             return f_.fail(
                 base::Fields::about(MAQUETA_TEXT("Refusals", "{name} is missing"), field.name));
-        base::Fields inner(*json, base::verbatim(field.name));
+        readGroup(field, *json, fields);
+    }
+    template <class T>
+    void groups(const Field& field, std::vector<T>& value, auto&& fields) {
+        std::vector<base::Json> list;
+        objects(field, list);
+        for (const base::Json& one : list)
+            readGroup(field, one, [&](FieldReader& inner) { fields(inner, value.emplace_back()); });
+    }
+
+private:
+    void readGroup(const Field& field, const base::Json& object, auto&& fields) {
+        base::Fields inner(object, base::verbatim(field.name));
         FieldReader reader(inner);
         fields(reader);
         inner.nothingElse();
         if (inner.error()) f_.fail(inner.error()->sentence);
     }
-
-private:
     template <class Enum>
     void chosen(const Field& field, const std::string& name, Enum& value) {
         bool known = false;
@@ -188,9 +201,7 @@ public:
     void text(const Field& field, const std::string& value, const char* fallback = "") {
         put(field, value, std::string(fallback));
     }
-    void texts(const Field& field, const std::vector<std::string>& value) {
-        json_[field.name] = value;
-    }
+    void texts(const Field& field, const std::vector<std::string>& value) { put(field, value, {}); }
     void flag(const Field& field, bool value, bool fallback) { put(field, value, fallback); }
     void number(const Field& field, std::int64_t value, std::int64_t fallback, std::int64_t,
                 std::int64_t) {
@@ -217,6 +228,9 @@ public:
     void json(const Field& field, const std::shared_ptr<const base::Json>& value) {
         if (value) json_[field.name] = *value;
     }
+    void json(const Field& field, const base::Json& value) {
+        if (!value.is_null()) json_[field.name] = value;
+    }
     void bytes(const Field& field, const std::shared_ptr<const std::string>& value) {
         json_[field.name] = base::encodeBase64(*value);
     }
@@ -225,6 +239,14 @@ public:
         FieldWriter writer(inner);
         fields(writer);
         json_[field.name] = std::move(inner);
+    }
+    template <class T>
+    void groups(const Field& field, const std::vector<T>& value, auto&& fields) {
+        base::Json& list = json_[field.name] = base::Json::array();
+        for (const T& one : value) {
+            FieldWriter writer(list.emplace_back(base::Json::object()));
+            fields(writer, one);
+        }
     }
 
 private:
@@ -277,9 +299,7 @@ public:
     void objects(const Field& field, const std::vector<base::Json>&) {
         add(field, "list of objects", {}, true);
     }
-    void json(const Field& field, const std::shared_ptr<const base::Json>&) {
-        add(field, "JSON", {});
-    }
+    void json(const Field& field, const auto&) { add(field, "JSON", {}); }
     void bytes(const Field& field, const std::shared_ptr<const std::string>&) {
         add(field, "text in base64", {});
     }
@@ -287,6 +307,13 @@ public:
         add(field, "object", {}, true);
         FieldLister inner(fields_, group_ + field.name + ".");
         fields(inner);
+    }
+    template <class T>
+    void groups(const Field& field, const std::vector<T>&, auto&& fields) {
+        add(field, "list of objects", {}, true);
+        FieldLister inner(fields_, group_ + field.name + "[].");
+        const T any;
+        fields(inner, any);
     }
 
 private:

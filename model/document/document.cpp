@@ -5,6 +5,7 @@
 #include "base/saved_json.h"
 #include "cluster/etcd/snapshot_bytes.h"
 #include "cluster/model_number.h"
+#include "document/notes_json.h"
 #include "document/picture_file.h"
 #include "document/save_point_text.h"
 #include "document/saved_states.h"
@@ -187,7 +188,9 @@ Json toJson(const Document& d) {
             {"seed", d.seed},
             {"journal", {{"branches", branches}, {"current", d.journal.current()}}},
             {"cursorNs", d.cursor.ns},
-            {"layout", layout}};
+            {"layout", layout},
+            {"notes", notesToJson(d.notes)},
+            {"groupBy", d.groupBy}};
 }
 
 std::string toText(const Document& document) {
@@ -249,6 +252,12 @@ base::Result<Document> fromJson(const Json& json, const std::string& file) {
                     d.layout[name] = {at[0].get<double>(), at[1].get<double>()};
             }
     }
+    if (const Json* list = f.find("notes")) {
+        auto notes = notesFromJson(*list);
+        if (!notes) return refuse(notes.error());
+        d.notes = *std::move(notes);
+    }
+    d.groupBy = f.text("groupBy");
     f.nothingElse();
     if (f.error()) return refuse(*f.error());
     return d;

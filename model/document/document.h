@@ -1,8 +1,8 @@
 // A .maqueta file: everything that a run is a function of, and where the person was looking.
 //
-// JSON: topology, configuration, seed, journal tree, cursor, layout; and for models that behave
-// otherwise a save point of each branch (history/save_point.h). Reading checks everything before
-// anything is used: a document opens whole or not at all, and the error tells where and why.
+// JSON: topology, configuration, seed, journal tree, cursor, layout, notes; and for models that
+// behave otherwise a save point of each branch (history/save_point.h). Reading checks everything
+// before anything is used: a document opens whole or not at all, and the error tells where and why.
 // Writing is atomic: a new file is completed and synced beside the old one, which it then replaces.
 #pragma once
 
@@ -11,6 +11,7 @@
 #include "base/result.h"
 #include "cluster/options.h"
 #include "cluster/topology.h"
+#include "diagram/notes/note.h"
 #include "history/journal.h"
 
 #include <map>
@@ -23,8 +24,8 @@ class History;
 
 namespace maqueta::document {
 
-// The format's version: a reader refuses files of a newer one. 1 had no save points.
-inline constexpr int formatVersion = 2;
+// The format's version: a reader refuses files of a newer one. README.md says what each has.
+inline constexpr int formatVersion = 3;
 
 struct Settings {
     // What of the configuration a document may set, by name ("kubelet.leaseRenewSeconds"); others
@@ -39,8 +40,10 @@ struct Document {
     std::uint64_t seed = 1;
     history::Journal journal;
     sim::Time cursor;
-    // Where a person put the cards: machine name -> x, y on the canvas.
+    // Cards stand here on the canvas: a machine under its name, a unit under its key.
     std::map<std::string, std::pair<double, double>> layout;
+    std::vector<diagram::Note> notes = {};
+    std::string groupBy = {}; // This label groups the application. Namespaces do when it is empty.
 
     friend bool operator==(const Document&, const Document&) = default;
 };

@@ -226,6 +226,7 @@ constexpr auto tableOfActs = std::tuple(
                       [](auto& io, auto& a) {
                           io.text({"title", "how the timeline calls it"}, a.title);
                           io.objects({"objects", "the manifests, as JSON"}, a.objects);
+                          io.texts({"texts", "the text that each had in its file", true}, a.texts);
                           io.choice({"validation", "whether unknown fields are refused, or taken "
                                                    "as documents of older versions took them"},
                                     a.validation, ApplyObjects::Validation::Strict);
@@ -287,8 +288,30 @@ constexpr auto tableOfActs = std::tuple(
                 a.timeoutSeconds, 0, INT32_MAX);
             io.flag({"force", "pods that nothing would replace go, too", true}, a.force, false);
         }),
-    row<EditObjects>("edit", "changes objects, as kubectl edit does", R"({"act": "edit"})",
-                     [](auto&, auto&) {}),
+    row<EditObjects>(
+        "edit", "creates, changes and deletes objects, up to the first refusal",
+        R"({"act": "edit", "edits": [{"after": {"apiVersion": "v1", "kind": "Namespace", )"
+        R"("metadata": {"name": "shop"}}}]})",
+        [](auto& io, auto& a) {
+            io.groups(
+                {"edits", "one for each object; only what differs is sent"}, a.edits,
+                [](auto& inner, auto& edit) {
+                    inner.json({"before", "its manifest; left out, the object is created"},
+                               edit.before);
+                    inner.json({"after", "its new manifest; left out, it is deleted"}, edit.after);
+                });
+        }),
+    row<ChangeMachine>(
+        "change-machine", "gives a machine another zone or size, and starts it again",
+        R"({"act": "change-machine", "machine": "worker-2", "cpuMilli": 8000})",
+        [](auto& io, auto& a) {
+            io.need({"machine", "which one"}, a.machine);
+            io.text({"zone", "its new zone"}, a.zone);
+            io.number({"cpuMilli", "its processors; 0 keeps them", false, "thousandths of a core"},
+                      a.cpuMilli, 0, 0, mostMilliCpu);
+            io.number({"memoryBytes", "its memory; 0 keeps it", false, "bytes"}, a.memoryBytes, 0,
+                      0, INT64_MAX);
+        }),
     row<ClientRequest>(
         "client-request", "a write of a real client, as it came over HTTP",
         R"({"act": "client-request", "method": "DELETE", "path": "/api/v1/nodes/worker-1"})",

@@ -73,6 +73,8 @@ public:
     void inAct(cluster::Intervention& act) {
         if (auto* apply = std::get_if<cluster::ApplyObjects>(&act))
             for (Json& object : apply->objects) inTree(object);
+        if (auto* edits = std::get_if<cluster::EditObjects>(&act))
+            for (cluster::ObjectEdit& edit : edits->edits) inTree(edit.before), inTree(edit.after);
         if (auto* request = std::get_if<cluster::ClientRequest>(&act)) inRequest(*request);
         if (auto* load = std::get_if<cluster::LoadSnapshot>(&act)) inSnapshotFile(*load);
     }
@@ -295,6 +297,10 @@ std::optional<Document> withoutSecretValues(const Document& document) {
         for (history::Act& act : branch.acts) remover.inAct(act.what);
     // The cluster makes no Secret itself: every value has come by an act.
     if (remover.found() == 0) return std::nullopt;
+    // A text may hold a value in any spelling, in a comment, or as an anchor.
+    for (history::Branch& branch : branches)
+        for (history::Act& act : branch.acts)
+            if (auto* apply = std::get_if<cluster::ApplyObjects>(&act.what)) apply->texts.clear();
 
     const auto journalOf = [&](std::vector<history::Branch> all) {
         return history::Journal::restored(std::move(all), document.journal.current(),

@@ -48,32 +48,6 @@ bool isTheClustersOwn(const api::Object& object) {
     return brought && !object.meta.annotations.contains(api::lastAppliedAnnotation);
 }
 
-bool isAskedFor(const api::Object& object) {
-    const std::string_view name = object.meta.name.view();
-    switch (object.kind) {
-    case Kind::Node:
-    case Kind::Lease:
-    case Kind::Event:
-    case Kind::VolumeAttachment:
-    case Kind::EndpointSlice:
-    case Kind::Endpoints: return false;
-    case Kind::Namespace:
-        if (std::find(systemsNamespaces.begin(), systemsNamespaces.end(), name) !=
-            systemsNamespaces.end())
-            return false;
-        break;
-    case Kind::PriorityClass:
-        if (name.starts_with("system-")) return false;
-        break;
-    // The provisioner made it for a claim.
-    case Kind::PersistentVolume:
-        if (isProvisioned(object)) return false;
-        break;
-    default: break;
-    }
-    return !isTheClustersOwn(object) && !object.meta.controller() && !object.meta.terminating();
-}
-
 // Where a StatefulSet makes its claims, and what they are called up to the pod's number.
 void addClaimNames(const api::Object& set, std::set<std::string>& names) {
     const Json json = api::encode(set, 0);
@@ -101,6 +75,32 @@ bool hasPlaceholder(const Json& json) {
 }
 
 } // namespace
+
+bool isAskedFor(const api::Object& object) {
+    const std::string_view name = object.meta.name.view();
+    switch (object.kind) {
+    case Kind::Node:
+    case Kind::Lease:
+    case Kind::Event:
+    case Kind::VolumeAttachment:
+    case Kind::EndpointSlice:
+    case Kind::Endpoints: return false;
+    case Kind::Namespace:
+        if (std::find(systemsNamespaces.begin(), systemsNamespaces.end(), name) !=
+            systemsNamespaces.end())
+            return false;
+        break;
+    case Kind::PriorityClass:
+        if (name.starts_with("system-")) return false;
+        break;
+    // The provisioner made it for a claim.
+    case Kind::PersistentVolume:
+        if (isProvisioned(object)) return false;
+        break;
+    default: break;
+    }
+    return !isTheClustersOwn(object) && !object.meta.controller() && !object.meta.terminating();
+}
 
 std::vector<Json> objectsToApply(const store::Root& root) {
     std::vector<const api::Object*> found;

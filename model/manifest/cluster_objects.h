@@ -7,6 +7,7 @@
 // the tolerations that admission gave).
 #pragma once
 
+#include "api/object.h"
 #include "base/json.h"
 #include "store/value.h"
 
@@ -14,6 +15,9 @@
 #include <vector>
 
 namespace maqueta::manifest {
+
+// Returns whether a person asked for the object, and not the cluster itself.
+bool isAskedFor(const api::Object& object);
 
 // In an order in which they can be applied: what others need comes first; then by key.
 std::vector<base::Json> objectsToApply(const store::Root& root);

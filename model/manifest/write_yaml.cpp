@@ -87,8 +87,33 @@ bool isBlock(const Json& json) {
     return json.is_structured() && !json.empty();
 }
 
+// People write these keys first, and in this order. The others follow in their natural order.
+std::size_t rankOfKey(std::string_view key) {
+    // clang-format off
+    static constexpr std::string_view first[] = {
+        "apiVersion", "kind", "metadata", "name", "namespace", "labels", "annotations", "type",
+        "schedule", "serviceName", "replicas", "scaleTargetRef", "minReplicas", "maxReplicas",
+        "clusterIP", "selector", "podSelector", "policyTypes", "matchLabels", "strategy",
+        "template", "ingressClassName", "host", "path", "pathType", "key", "operator", "image",
+        "imagePullPolicy", "command", "args", "from", "to", "ports", "port", "containerPort",
+        "targetPort", "nodePort", "protocol", "env", "envFrom", "value", "requests", "limits",
+        "accessModes", "resources", "httpGet", "tcpSocket", "exec", "grpc", "startupProbe",
+        "readinessProbe", "livenessProbe", "mountPath", "initContainers", "containers", "ingress",
+        "spec", "data"};
+    // clang-format on
+    return static_cast<std::size_t>(std::ranges::find(first, key) - std::begin(first));
+}
+
+// The keys of these maps are people's own, and mean nothing to the API.
+bool hasOwnKeys(std::string_view key) {
+    return key == "labels" || key == "annotations" || key == "matchLabels" || key == "data" ||
+           key == "stringData" || key == "nodeSelector";
+}
+
 class YamlWriter {
 public:
+    explicit YamlWriter(bool asPeopleDo = false) : asPeopleDo_(asPeopleDo) {}
+
     // Writes a value from where the sink stands. Whatever follows on lines of its own is indented
     // by `indent`.
     void write(const Json& json, int indent) {
@@ -105,7 +130,9 @@ private:
     void writeMap(const Json::object_t& map, int indent) {
         std::vector<const Json::object_t::value_type*> members;
         for (const auto& member : map) members.push_back(&member);
-        std::stable_sort(members.begin(), members.end(), [](const auto* a, const auto* b) {
+        std::stable_sort(members.begin(), members.end(), [&](const auto* a, const auto* b) {
+            if (asPeopleDo_ && rankOfKey(a->first) != rankOfKey(b->first))
+                return rankOfKey(a->first) < rankOfKey(b->first);
             return comesBefore(a->first, b->first);
         });
         bool first = true;
@@ -130,7 +157,9 @@ private:
         if (isBlock(value)) {
             const int inner = value.is_array() ? indent : indent + step;
             sink_.newLine(inner);
+            const bool outside = std::exchange(asPeopleDo_, asPeopleDo_ && !hasOwnKeys(key));
             write(value, inner);
+            asPeopleDo_ = outside;
         } else {
             sink_.put(" ");
             writeScalar(value, indent + step);
@@ -155,6 +184,7 @@ private:
         }
     }
 
+    bool asPeopleDo_;
     YamlSink sink_;
 };
 
@@ -164,6 +194,12 @@ std::string writeYaml(const Json& json) {
     YamlWriter writer;
     // A scalar that stands alone has its further lines indented all the same.
     writer.write(json, isBlock(json) ? 0 : step);
+    return std::move(writer).take() + "\n";
+}
+
+std::string writeManifest(const Json& manifest) {
+    YamlWriter writer(true);
+    writer.write(manifest, 0);
     return std::move(writer).take() + "\n";
 }
 

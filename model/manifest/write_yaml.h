@@ -16,6 +16,10 @@ namespace maqueta::manifest {
 
 std::string writeYaml(const base::Json& json);
 
+// Writes a manifest with its keys in the order in which people write them: apiVersion, kind,
+// metadata, spec; a container's name and image first. Long lines are folded as above.
+std::string writeManifest(const base::Json& manifest);
+
 // Several documents with "---" between them.
 std::string writeYaml(const std::vector<base::Json>& documents);
 

@@ -116,4 +116,11 @@ void Hands::healNetwork() {
     beat(std::move(b));
 }
 
+void Hands::changeMachine(network::MachineId id, const ChangeMachine& act) {
+    MachineSpec& spec = w_.machines_.write(id.value).spec;
+    if (!act.zone.empty()) spec.zone = act.zone;
+    if (act.cpuMilli > 0) spec.cpuMilli = act.cpuMilli;
+    if (act.memoryBytes > 0) spec.memoryBytes = act.memoryBytes;
+}
+
 } // namespace maqueta::cluster

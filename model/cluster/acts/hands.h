@@ -14,6 +14,7 @@ public:
     // `who` did it when no person did.
     network::MachineId addMachine(const MachineSpec& spec, std::string_view who = {});
     void removeMachine(network::MachineId machine, std::string_view who = {});
+    void changeMachine(network::MachineId id, const ChangeMachine& act);
     void serve(const controllers::CloudRequest& request); // as the cloud
     bool plugged(network::MachineId machine) const { return w_.fabric_.plugged(machine); }
     void plug(network::MachineId machine, bool plugged);

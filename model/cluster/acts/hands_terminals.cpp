@@ -10,13 +10,14 @@
 namespace maqueta::cluster {
 
 base::Status Hands::ask(std::vector<Errand> errands) {
-    network::ProcessId first, idle, last;
+    network::ProcessId first, idle, last, editing;
     for (const network::ProcessId id : *w_.terminals_) {
         const World::Process& p = w_.process(id);
         if (!p.running || (first.valid() && p.machine != w_.process(first).machine)) continue;
         if (!first.valid()) first = id;
         const Person& person = *w_.persons_[p.index];
         if (!idle.valid() && !person.busy()) idle = id;
+        if (person.edits()) editing = id;
         const auto asked = [&](network::ProcessId terminal) {
             return w_.persons_[w_.process(terminal).index]->lastAsked();
         };
@@ -28,7 +29,10 @@ base::Status Hands::ask(std::vector<Errand> errands) {
     // A real client waits for its answers by itself: no request of it follows another.
     const bool ofClient = !errands.empty() && errands.front().type == Errand::Type::Client;
     network::ProcessId terminal = last;
-    if (ofClient || !w_.persons_[w_.process(last).index]->followed(step_.localNow(last))) {
+    // An edit builds on the one before it, however long that one waits for its answer.
+    if (editing.valid() && !errands.empty() && errands.front().ofEdit) {
+        terminal = editing;
+    } else if (ofClient || !w_.persons_[w_.process(last).index]->followed(step_.localNow(last))) {
         terminal = idle.valid() ? idle : openTerminal(w_.process(first).machine);
         w_.connections_.write(w_.process(terminal).connection.value).open =
             false; // each command dials anew

@@ -2,6 +2,7 @@
 
 #include "api/http/route.h"
 #include "base/overloaded.h"
+#include "cluster/acts/edit_summary.h"
 #include "cluster/load/visitors.h"
 
 namespace maqueta::cluster {
@@ -262,7 +263,10 @@ base::Sentence sentenceOf(const Intervention& act) {
             [](const Drain& a) {
                 return Sentence{MAQUETA_TEXT("Interventions", "drain {node}"), {{"node", a.node}}};
             },
-            [](const EditObjects&) { return Sentence{MAQUETA_TEXT("Interventions", "edit")}; },
+            [](const EditObjects& a) { return editSentence(a); },
+            [&](const ChangeMachine& a) {
+                return onMachine(MAQUETA_TEXT("Interventions", "change {machine}"), a.machine);
+            },
             [](const ClientRequest& a) {
                 const ClientAim aim = aimOf(a);
                 return Sentence{patternOf(a.method, aim.sub),

@@ -45,6 +45,15 @@ struct RemoveMachine {
     bool byForce = false;
     friend bool operator==(const RemoveMachine&, const RemoveMachine&) = default;
 };
+// The machine gets another zone or size. One that is on is switched off and on for it, as in a
+// cloud. An empty zone or 0 keeps what it has.
+struct ChangeMachine {
+    std::string machine;
+    std::string zone = {};
+    std::int64_t cpuMilli = 0;
+    std::int64_t memoryBytes = 0;
+    friend bool operator==(const ChangeMachine&, const ChangeMachine&) = default;
+};
 struct PowerOff {
     std::string machine;
     friend bool operator==(const PowerOff&, const PowerOff&) = default;
@@ -191,6 +200,8 @@ struct ApplyObjects {
     // AsBefore: of documents that were saved before objects were checked to the last field. What
     // ran then runs again; only what would be read as another type is refused.
     enum class Validation : std::uint8_t { Strict, AsBefore } validation = Validation::Strict;
+    // Each object had this text in its file. The list may be empty, and a run does not read it.
+    std::vector<std::string> texts = {};
     friend bool operator==(const ApplyObjects&, const ApplyObjects&) = default;
 };
 struct ScaleObject {
@@ -259,7 +270,8 @@ using Intervention =
                  PullCable, PlugCable, CutNetwork, HealNetwork, HealCut, InjectFault, HealFault,
                  HealEverything, SetUsage, Misbehave, SetVisitors, SendRequest, SaveSnapshot,
                  LoadSnapshot, MoveLeader, RestoreSnapshot, ApplyObjects, ScaleObject, SetImage,
-                 UndoRollout, DeleteObject, Cordon, Drain, ClientRequest, EditObjects>;
+                 UndoRollout, DeleteObject, Cordon, Drain, ClientRequest, EditObjects,
+                 ChangeMachine>;
 
 // "kubectl", "helm": the first word of its User-Agent.
 std::string clientName(const ClientRequest& act);

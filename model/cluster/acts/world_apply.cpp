@@ -179,6 +179,14 @@ public:
         step_.etcdOperator().beginRestore(act);
         return {};
     }
+    Status operator()(const ChangeMachine& act) {
+        return onMachine(act.machine, [&](network::MachineId id) -> Status {
+            step_.hands().changeMachine(id, act);
+            if (!w_.machine(id).on) return {};
+            if (Status off = (*this)(PowerOff{act.machine}); !off) return off;
+            return (*this)(PowerOn{act.machine});
+        });
+    }
     Status operator()(const ClientRequest& request) {
         auto errands = errandsOf(request, number_, w_.storeRoot().table);
         if (!errands) return errands.error();

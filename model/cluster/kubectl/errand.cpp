@@ -5,10 +5,12 @@
 #include "api/http/request.h"
 #include "api/registry/limits.h"
 #include "api/serving/failures.h"
+#include "cluster/acts/edit_summary.h"
 #include "cluster/kubectl/dry_run.h"
 #include "cluster/kubectl/kubectl_apply.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace maqueta::cluster {
 
@@ -136,6 +138,43 @@ base::Result<std::vector<Errand>> applyErrands(const ApplyObjects& apply, std::u
     return errands;
 }
 
+base::Result<Errand> editErrand(const ObjectEdit& edit, std::uint64_t number) {
+    if (const std::string pointer = changedIdentity(edit); !pointer.empty())
+        return base::refusal(
+            {MAQUETA_TEXT("Refusals", "an edit cannot change the {field} of an object"),
+             {{"field", pointer.substr(pointer.rfind('/') + 1)}}});
+    if (base::Status fits = withinModel(edit.after); !fits) return fits.error();
+    const bool creates = edit.before.is_null();
+    auto errand = applyErrand(number, creates ? edit.after : edit.before, true);
+    if (!errand) return errand;
+    if (!creates && errand->name.empty())
+        return base::refusal(
+            {MAQUETA_TEXT("Refusals", "manifest without {name}"), {{"name", "metadata.name"}}});
+    errand->ofEdit = true;
+    errand->type = creates ? Errand::Type::Create : Errand::Type::Delete;
+    if (creates || edit.after.is_null()) return errand;
+    errand->type = Errand::Type::Edit;
+    errand->before = std::exchange(errand->json, base::shareJson(withoutServersFields(edit.after)));
+    return errand;
+}
+
+base::Result<std::vector<Errand>> editErrands(const EditObjects& act, std::uint64_t number) {
+    if (act.edits.empty())
+        return base::refusal({MAQUETA_TEXT("Refusals", "the edit names no object")});
+    std::vector<Errand> errands;
+    for (const ObjectEdit& edit : act.edits) {
+        auto errand = editErrand(edit, number);
+        if (!errand) return errand.error();
+        // A pod that is made again at once cannot linger, as with `kubectl replace --force`.
+        if (errand->type == Errand::Type::Create && errand->kind == api::Kind::Pod)
+            for (Errand& earlier : errands)
+                if (earlier.title == errand->title && earlier.ns == errand->ns)
+                    earlier.graceSeconds = 0;
+        errands.push_back(*std::move(errand));
+    }
+    return errands;
+}
+
 base::Error refusedRequest(const api::Failure& failure) {
     return {failure.message.str(), {}, 0, 0};
 }
@@ -173,6 +212,7 @@ base::Result<std::vector<Errand>> errandsOf(const ClientRequest& act, std::uint6
 }
 
 base::Result<std::vector<Errand>> errandsOf(const Intervention& act, std::uint64_t number) {
+    if (const auto* edits = std::get_if<EditObjects>(&act)) return editErrands(*edits, number);
     std::vector<Errand> errands;
     if (const auto* apply = std::get_if<ApplyObjects>(&act)) {
         auto made = applyErrands(*apply, number);

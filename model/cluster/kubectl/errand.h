@@ -20,6 +20,8 @@ struct Errand {
         UndoRollout,
         Delete,
         Drain,
+        Create,
+        Edit,
         Client // a real client's request, sent once as it is
     } type = Type::Apply;
     api::Kind kind = api::Kind::Other;
@@ -43,6 +45,8 @@ struct Errand {
     bool definedBeside = false;
     base::Text remark{};
     api::RequestRef request{}; // Client
+    base::JsonRef before{};    // Edit: the person changed this manifest into `json`.
+    bool ofEdit = false;       // It belongs to EditObjects, so a refusal ends its whole act.
 };
 
 // An errand for an object that is named as kubectl takes it: "deploy", "pods", "Deployment".

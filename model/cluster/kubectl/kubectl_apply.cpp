@@ -1,7 +1,10 @@
 #include "cluster/kubectl/kubectl_apply.h"
 
 #include "api/codec/parts.h"
+#include "api/defaulting/without_defaults.h"
+#include "api/patching/changes.h"
 #include "api/patching/patch.h"
+#include "base/base64.h"
 #include "cluster/kubectl/errand.h"
 
 namespace maqueta::cluster {
@@ -90,7 +93,47 @@ Json lastApplied(const Json& live) {
     return parsed && parsed->is_object() ? *parsed : none;
 }
 
+// Returns one side of an edit in the fields that the store has. The namespace stands in the URL.
+Json asStored(api::Kind kind, const Json& manifest) {
+    Json out = withoutStatus(manifest);
+    if (api::codec::at(out, "metadata").is_object()) out["metadata"].erase("namespace");
+    const Json texts = api::codec::at(out, "stringData");
+    const Json& data = api::codec::at(out, "data");
+    if (kind != api::Kind::Secret || !texts.is_object() || !(data.is_null() || data.is_object()))
+        return out;
+    for (const auto& [name, text] : texts.items()) {
+        if (!text.is_string()) continue; // The API server refuses it.
+        out["data"][name] = base::encodeBase64(text.get<std::string>());
+        out["stringData"].erase(name);
+    }
+    if (out["stringData"].empty()) out.erase("stringData");
+    return out;
+}
+
 } // namespace
+
+Json editPatch(const Errand& errand, const Json& live) {
+    const Json before = asStored(errand.kind, errand.before->value);
+    const Json after = asStored(errand.kind, errand.json->value);
+    const Json last = api::lastAppliedOf(live);
+    const Json whole = withoutStatus(live);
+    // The server fills the defaults in again. One that stayed might contradict the change, as
+    // `rollingUpdate` does when the strategy becomes Recreate.
+    const Json bare = api::withoutDefaults(errand.kind, whole, last);
+    Json changed = api::withChanges(errand.kind, bare, before, after);
+    const Json old = last.is_null() ? last : asStored(errand.kind, last);
+    const Json noted = last.is_null() ? last : api::withChanges(errand.kind, old, before, after);
+    if (changed == bare && noted == old) return Json::object();
+    const auto hasNotes = [](const Json& object) {
+        return api::codec::at(api::codec::at(object, "metadata"), "annotations").is_object();
+    };
+    if (noted != old && hasNotes(changed)) {
+        Json annotated = withLastApplied(noted);
+        changed["metadata"]["annotations"][annotation] =
+            hasNotes(annotated) ? annotated["metadata"]["annotations"][annotation] : Json();
+    }
+    return mergePatchBetween(whole, changed);
+}
 
 Json withLastApplied(const Json& manifest) {
     Json out = manifest;

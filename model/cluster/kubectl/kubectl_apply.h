@@ -30,6 +30,11 @@ base::Json withLastApplied(const base::Json& manifest);
 // schema of, so that lists merge by their keys; a plain one for custom resources.
 base::Json patchFor(const Errand& errand, const base::Json& live);
 
+// Returns the merge patch that makes an edit's changes in `live`, or an empty one. They are made in
+// the annotation of the last apply, too: so a later apply of a file that lacks a field which the
+// edit added removes that field.
+base::Json editPatch(const Errand& errand, const base::Json& live);
+
 // A JSON merge patch (RFC 7386) that makes `live` what the manifest wants: wanted fields that
 // differ are set, fields that were applied last time and are no longer wanted are removed, all
 // others are left alone. Lists are replaced whole. Empty when nothing has to change.

@@ -88,7 +88,7 @@ void Person::send(base::Ref<api::Request> request, PersonOutbox& out) {
         request->kindName = e.kindName;
         request->ns = e.ns;
         request->name = e.name;
-        if (e.type == Errand::Type::Apply) request->fieldValidation = e.validation;
+        if (e.type == Errand::Type::Apply || e.ofEdit) request->fieldValidation = e.validation;
     }
     request->userAgent = "kubectl";
     awaited_ = ++lastTicket_;
@@ -104,7 +104,12 @@ void Person::begin(PersonOutbox& out) {
         return client_.callOnce(e.request, awaited_, out);
     }
     switch (e.type) {
+    case Errand::Type::Create:
+        request->verb = api::Verb::Create;
+        request->json = base::shareJson(withLastApplied(e.json->value));
+        break;
     case Errand::Type::Apply:
+    case Errand::Type::Edit:
     case Errand::Type::SetImage:
     case Errand::Type::UndoRollout:
         // kubectl apply reads first, and then creates or patches; kubectl set image looks for the
@@ -157,7 +162,8 @@ void Person::onReply(const api::Response& response, PersonOutbox& out) {
     }
     if (read && e.type == Errand::Type::SetImage) return setImage(response, out);
     if (read) {
-        const base::Json patch = patchFor(e, api::encode(response.object));
+        const Json live = api::encode(response.object);
+        const Json patch = e.ofEdit ? editPatch(e, live) : patchFor(e, live);
         if (patch.empty()) return finish(response, "unchanged", out);
         auto request = base::makeRef<api::Request>();
         request->verb = api::Verb::Patch;
@@ -256,6 +262,13 @@ void Person::finish(const api::Response& response, std::string_view verb, Person
         end.answer = base::makeRef<api::Response>(response);
     }
     queue_.erase(std::uint64_t{queue_.begin().key()});
+    const auto actGoesOn = [&] { return busy() && front().act == e.act; };
+    if (e.ofEdit && !(end.ok && actGoesOn())) {
+        auto answer = base::makeRef<api::Response>(response);
+        for (; actGoesOn(); ++answer->remainingItems)
+            queue_.erase(std::uint64_t{queue_.begin().key()});
+        end.answer = std::move(answer);
+    }
     stage_ = Stage::Idle;
     deployment_ = {};
     attempt_ = 0;

@@ -39,9 +39,11 @@ struct ErrandEnd {
     int code = 0;
     base::Text reason{};
     base::Text message{};
-    api::Versioned object{};   // as answered
-    base::Text client{};       // a real client's name: "helm"; empty = the person at the keyboard
-    api::ResponseRef answer{}; // of a real client's request: all of it
+    api::Versioned object{}; // as answered
+    base::Text client{};     // a real client's name: "helm"; empty = the person at the keyboard
+    // A real client's request has its whole answer here, and so has the last errand of an edit.
+    // There `remainingItems` counts the edits that were not sent.
+    api::ResponseRef answer{};
 };
 
 class PersonOutbox : public api::Outbox {
@@ -66,6 +68,7 @@ public:
     sim::Time lastAsked() const { return lastAsked_; }
     // Whether a command that is given now is meant to follow what is under way here.
     bool followed(sim::Time now) const;
+    bool edits() const { return busy() && front().ofEdit; }
     // What was to follow a drain: nobody waits for the end of one. It is forgotten here.
     bool hasMoreBehindDrain() const { return stage_ == Stage::Draining && queue_.size() > 1; }
     std::vector<Errand> takeBehindDrain();

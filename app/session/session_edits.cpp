@@ -1,0 +1,98 @@
+// People edit objects and arrange the canvas, and they undo and redo that.
+#include "app/platform/files.h"
+#include "app/playback/player.h"
+#include "app/session/session.h"
+#include "manifest/cluster_objects.h"
+#include "views/style/trace_words.h"
+
+#include <QScopeGuard>
+
+namespace maqueta::app {
+
+void Session::showAtOnce() {
+    publish();
+    inspectAgain();
+}
+
+void Session::tellEditAnswers() {
+    const std::vector<views::EditAnswer> answers = player_->takeEditAnswers();
+    if (!answers.empty()) showAtOnce();
+    for (const views::EditAnswer& one : answers) Q_EMIT editAnswered(one);
+}
+
+void Session::edit(cluster::EditObjects what) {
+    ++editsToShow_;
+    post([this, what = std::move(what)]() mutable {
+        const auto shown = qScopeGuard([this] { --editsToShow_; });
+        if (!player_) {
+            Q_EMIT editAnswered({.message = tr("No cluster is open.")});
+            return;
+        }
+        answer(player_->edit(std::move(what)));
+        tellEditAnswers();
+    });
+}
+
+void Session::setBuilding(bool building) {
+    post([this, building] {
+        if (std::exchange(building_, building) == building || !player_) return;
+        player_->setBuilding(building);
+        dirty_ = true;
+    });
+}
+
+void Session::moveCards(std::vector<CardPlace> cards) {
+    post([this, cards = std::move(cards)] {
+        if (player_) player_->moveCards(cards), dirty_ = true;
+    });
+}
+
+void Session::keepPlaces(std::map<std::string, diagram::Point> places) {
+    post([this, places = std::move(places)] {
+        if (player_) player_->keepPlaces(places), dirty_ = true;
+    });
+}
+
+void Session::setNotes(std::vector<diagram::Note> notes, const QString& what) {
+    post([this, notes = std::move(notes), what]() mutable {
+        if (player_) answer(player_->setNotes(std::move(notes), what.toStdString()));
+    });
+}
+
+void Session::setGroupBy(std::string label) {
+    post([this, label = std::move(label)] {
+        if (player_) player_->setGroupBy(label), dirty_ = true;
+    });
+}
+
+void Session::undo() {
+    post([this] {
+        if (player_) answer(player_->undo()), showAtOnce();
+    });
+}
+
+void Session::redo() {
+    post([this] {
+        if (player_) answer(player_->redo()), showAtOnce();
+    });
+}
+
+void Session::undoTo(std::size_t done) {
+    post([this, done] {
+        if (player_) answer(player_->undoTo(done)), showAtOnce();
+    });
+}
+
+void Session::saveManifests(const QString& path) {
+    post([this, path] {
+        if (!player_) return;
+        const manifest::ClusterYaml yaml =
+            manifest::yamlToApply(player_->history().world().storeRoot());
+        if (const base::Status status = platform::replaceFile(path.toStdString(), yaml.text))
+            Q_EMIT manifestsSaved(path);
+        else
+            Q_EMIT saveFailed(path, views::errorText(status.error()));
+    });
+}
+
+} // namespace maqueta::app

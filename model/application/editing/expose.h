@@ -1,0 +1,20 @@
+// Expose makes a Service for a workload in one step, as `kubectl expose` does.
+#pragma once
+
+#include "application/graph.h"
+#include "base/result.h"
+
+namespace maqueta::application {
+
+struct ExposeOptions {
+    std::string name = {}; // Without one it has the workload's name, or the next free one.
+    std::string type = "ClusterIP";
+    std::int32_t port = 0;       // With 0 it has each port that the containers declare.
+    std::int32_t targetPort = 0; // With 0 it is the same as the port.
+};
+
+// It refuses a workload whose pods have no labels, and one without a port when none is given.
+base::Result<cluster::EditObjects> expose(const Graph& graph, const ObjectId& workload,
+                                          const ExposeOptions& options = {});
+
+} // namespace maqueta::application

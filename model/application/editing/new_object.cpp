@@ -1,0 +1,168 @@
+#include "application/editing/new_object.h"
+
+#include "api/kind.h"
+
+#include <algorithm>
+#include <set>
+
+namespace maqueta::application {
+namespace {
+
+using base::Json;
+
+constexpr std::string_view headlessSuffix = "-headless";
+constexpr std::size_t longestLabel = 63; // RFC 1123
+
+struct NewKind {
+    std::string_view kind;
+    const char* name;
+    // This JSON holds what follows the metadata. "$" stands for the object's name.
+    const char* body;
+    const char* container = nullptr; // A workload has this one.
+};
+
+constexpr const char* webServer = R"({"image": "nginx:1.27", "ports": [{"containerPort": 80}]})";
+constexpr const char* shortTask =
+    R"({"image": "busybox:1.37", "command": ["sh", "-c", "sleep 5"]})";
+
+constexpr NewKind newKindTable[] = {
+    // A rule without paths is valid, and leads to no Service.
+    {"Ingress", "entry", R"({"spec": {"rules": [{"host": "example.com"}]}})"},
+    {"Service", "service", R"({"spec": {"selector": {"app": "$"}, "ports": [{"port": 80}]}})"},
+    {"Deployment", "hello", R"({"spec": {"replicas": 2}})", webServer},
+    {"StatefulSet", "db", R"({"spec": {"replicas": 1}})",
+     R"({"image": "redis:7.4", "ports": [{"containerPort": 6379}]})"},
+    {"DaemonSet", "agent", "{}",
+     R"({"image": "prom/node-exporter:v1.8.2", "ports": [{"containerPort": 9100}]})"},
+    {"Job", "migrate", "{}", shortTask},
+    {"CronJob", "backup", R"({"spec": {"schedule": "*/5 * * * *"}})", shortTask},
+    {"Pod", "alone", "{}", webServer},
+    {"ConfigMap", "settings", R"({"data": {"GREETING": "hello"}})"},
+    {"Secret", "credentials", R"({"stringData": {"PASSWORD": "change-me"}})"},
+    {"PersistentVolumeClaim", "data",
+     R"({"spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}})"},
+    // Only a claim that names this class is bound to the volume.
+    {"PersistentVolume", "disk",
+     R"({"spec": {"accessModes": ["ReadWriteOnce"], "capacity": {"storage": "1Gi"},
+                  "storageClassName": "$", "hostPath": {"path": "/mnt/data"}}})"},
+    {"HorizontalPodAutoscaler", "autoscaler",
+     R"({"spec": {"scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "$"},
+                  "minReplicas": 2, "maxReplicas": 5,
+                  "metrics": [{"type": "Resource", "resource": {"name": "cpu",
+                               "target": {"type": "Utilization", "averageUtilization": 70}}}]}})"},
+    {"PodDisruptionBudget", "budget",
+     R"({"spec": {"selector": {"matchLabels": {"app": "$"}}, "maxUnavailable": 1}})"},
+    {"NetworkPolicy", "policy",
+     R"({"spec": {"podSelector": {"matchLabels": {"app": "$"}}, "policyTypes": ["Ingress"]}})"},
+    {"Namespace", "team", "{}"},
+    // A quota of CPU or memory would refuse every pod that requests none.
+    {"ResourceQuota", "quota", "{}"}};
+
+void fillInName(Json& tree, const std::string& name) {
+    if (tree == "$") tree = name;
+    if (tree.is_structured())
+        for (Json& part : tree) fillInName(part, name);
+}
+
+void addShortTexts(const Json& tree, std::set<std::string>& texts) {
+    if (tree.is_structured())
+        for (const Json& part : tree) addShortTexts(part, texts);
+    else if (tree.is_string() && tree.get_ref<const std::string&>().size() <= longestLabel)
+        texts.insert(tree.get<std::string>());
+}
+
+std::string firstFreeName(const std::string& wanted, const auto& isTaken) {
+    std::string name = wanted;
+    for (int i = 2; isTaken(name); ++i) {
+        const std::string number = '-' + std::to_string(i);
+        name = wanted.substr(0, longestLabel - number.size()) + number;
+    }
+    return name;
+}
+
+// A word that stands nowhere is no name, no label and no reference that waits for its object.
+std::string unusedWord(const Graph& graph, const std::string& ns, const std::string& wanted) {
+    std::set<std::string> used;
+    const auto near = [&](const ObjectId& id) { return ns.empty() || id.ns == ns; };
+    for (const Node& node : graph.nodes) {
+        if (!near(node.id)) continue;
+        used.insert(node.id.name);
+        if (node.manifest) addShortTexts(*node.manifest, used);
+    }
+    for (const ObjectId& id : graph.leftOut)
+        if (near(id)) used.insert(id.name);
+    for (const Problem& problem : graph.problems)
+        if (near(problem.target)) used.insert(problem.target.name);
+    return firstFreeName(wanted, [&](const std::string& name) { return used.contains(name); });
+}
+
+void addPodsOfNew(Json& object, const NewKind& row, const std::string& name) {
+    const Json labels = {{"app", name}};
+    Json container = Json::parse(row.container);
+    container["name"] = name;
+    container["resources"]["requests"] = {{"cpu", "250m"}, {"memory", "256Mi"}};
+    Json pod = {{"containers", Json::array({container})}};
+    object["metadata"]["labels"] = labels;
+    Json& spec = row.kind == "CronJob" ? object["spec"]["jobTemplate"]["spec"] : object["spec"];
+    if (row.kind == "Pod") {
+        spec = pod;
+        return;
+    }
+    if (row.kind.ends_with("Job"))
+        pod["restartPolicy"] = "Never";
+    else
+        spec["selector"]["matchLabels"] = labels;
+    spec["template"] = {{"metadata", {{"labels", labels}}}, {"spec", pod}};
+}
+
+// The quota leaves room for twice the pods that there are.
+std::string roomyPodQuota(const Graph& graph, const std::string& ns) {
+    constexpr std::int64_t least = 20;
+    std::int64_t pods = 0;
+    for (const Node& node : graph.nodes)
+        if (const Workload* workload = node.as<Workload>(); workload && node.id.ns == ns)
+            pods += workload->replicas.value_or(least);
+    return std::to_string(std::max(least, 2 * pods));
+}
+
+} // namespace
+
+std::string freeName(const Graph& graph, const std::string& kind, const std::string& ns,
+                     const std::string& wanted) {
+    return firstFreeName(wanted, [&](const std::string& name) {
+        const ObjectId id{kind, ns, name};
+        return graph.find(id) || std::ranges::binary_search(graph.leftOut, id);
+    });
+}
+
+cluster::EditObjects newObject(std::string_view kind, const std::string& ns, const Graph& graph,
+                               std::string name) {
+    const auto* row = std::ranges::find(newKindTable, kind, &NewKind::kind);
+    if (row == std::end(newKindTable)) return {};
+    const api::KindInfo& info = api::info(api::findKindByWord(kind));
+    const std::string home = !info.namespaced ? "" : ns.empty() ? "default" : ns;
+    if (name.empty()) name = unusedWord(graph, home, row->name);
+
+    Json object = Json::parse(row->body);
+    fillInName(object, name);
+    object["apiVersion"] = info.apiVersion();
+    object["kind"] = kind;
+    object["metadata"]["name"] = name;
+    if (info.namespaced) object["metadata"]["namespace"] = home;
+    if (row->container) addPodsOfNew(object, *row, name);
+    if (kind == "Ingress") object["spec"]["rules"][0]["host"] = name + ".example.com";
+    if (kind == "PersistentVolume") object["spec"]["hostPath"]["path"] = "/mnt/" + name;
+    if (kind == "ResourceQuota") object["spec"]["hard"]["pods"] = roomyPodQuota(graph, home);
+    if (kind != "StatefulSet") return {{{.after = object}}};
+
+    const std::string headless = freeName(graph, "Service", home, name + headlessSuffix.data());
+    object["spec"]["serviceName"] = headless;
+    Json service = newObject("Service", home, graph, headless).edits.front().after;
+    service["spec"]["clusterIP"] = "None";
+    service["spec"]["selector"] = object["metadata"]["labels"];
+    service["spec"]["ports"][0]["port"] =
+        object["spec"]["template"]["spec"]["containers"][0]["ports"][0]["containerPort"];
+    return {{{.after = object}, {.after = service}}};
+}
+
+} // namespace maqueta::application

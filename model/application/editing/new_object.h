@@ -1,0 +1,29 @@
+// A new object is valid at once, in the model and on a real cluster. It selects nothing, blocks
+// nobody, and nothing refers to it, until a person wires it.
+#pragma once
+
+#include "application/graph.h"
+
+#include <array>
+#include <string_view>
+
+namespace maqueta::application {
+
+// clang-format off
+inline constexpr std::array<std::string_view, 17> newKinds{
+    "Ingress", "Service", "Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob", "Pod",
+    "ConfigMap", "Secret", "PersistentVolumeClaim", "PersistentVolume", "HorizontalPodAutoscaler",
+    "PodDisruptionBudget", "NetworkPolicy", "Namespace", "ResourceQuota"};
+// clang-format on
+
+// The first edit creates the object. A StatefulSet brings its headless Service as a second one. A
+// kind that `newKinds` lacks gives no edits. Without a name the object gets a free one, and an
+// empty `ns` means "default".
+cluster::EditObjects newObject(std::string_view kind, const std::string& ns, const Graph& graph,
+                               std::string name = {});
+
+// Returns `wanted`, or "wanted-2" and so on when an object of that kind has the name.
+std::string freeName(const Graph& graph, const std::string& kind, const std::string& ns,
+                     const std::string& wanted);
+
+} // namespace maqueta::application
