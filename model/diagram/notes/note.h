@@ -32,8 +32,8 @@ struct Note {
     Kind kind = Kind::Text;
     cluster::Subject subject = cluster::Subject::ControlPlane;
     std::string text = {};
-    Anchor from = {}; // This is the top left corner, or the tail of an arrow.
-    Anchor to = {};   // This is the head of an arrow, or the other corner of a frame.
+    Anchor from = {}; // This is a frame's top left corner, an arrow's tail or a corner of a text.
+    Anchor to = {};   // This is the other corner or the head. A text names its corner in `share`.
     // A frame keeps these things inside. Its offsets are then measured from the corners of the box
     // that holds them all.
     std::vector<std::string> around = {};

@@ -1,0 +1,277 @@
+#include "diagram/notes/placed_note.h"
+
+#include "application/graph.h"
+#include "diagram/notes/wrap_text.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+namespace {
+
+// Returns the point at which the way from a point inside the box to another leaves it.
+Point leavingPoint(const Box& box, Point inner, Point outer) {
+    if (!box.contains(inner) || box.contains(outer)) return inner;
+    const Point way = outer - inner;
+    double part = 1;
+    if (way.x != 0) part = std::min(part, ((way.x > 0 ? box.right() : box.x) - inner.x) / way.x);
+    if (way.y != 0) part = std::min(part, ((way.y > 0 ? box.bottom() : box.y) - inner.y) / way.y);
+    return between(inner, outer, part);
+}
+
+std::vector<std::string> namesHeldBy(const Note& note) {
+    std::vector<std::string> names = note.around;
+    for (const std::string& name : {note.from.thing, note.to.thing})
+        if (!name.empty()) names.push_back(name);
+    return names;
+}
+
+class NotePlacer {
+public:
+    NotePlacer(Things things, const LayoutOptions& options, double px)
+        : things_(std::move(things))
+        , options_(options)
+        , px_(px)
+        , page_(options.pageWidth > 0 && things_.graph)
+        , paper_(options.onPaper || page_) {}
+
+    std::vector<PlacedNote> run() {
+        // Arrows come last, because they may hold on to a text.
+        for (const Note::Kind kind : {Note::Kind::Frame, Note::Kind::Text, Note::Kind::Arrow})
+            for (const Note& note : options_.notes)
+                if (note.kind == kind && note.subject == options_.subject && !onAnotherPage(note))
+                    place(note);
+        return std::move(placed_);
+    }
+
+private:
+    // A page may show a part of the application. A note goes where one of its things is.
+    bool onAnotherPage(const Note& note) const {
+        if (!page_) return false;
+        const std::vector<std::string> names = namesHeldBy(note);
+        return things_.boxOf(names).empty() &&
+               std::ranges::any_of(things_.graph->nodes, [&](const application::Node& node) {
+                   return std::ranges::find(names, node.id.text()) != names.end();
+               });
+    }
+
+    void place(const Note& note) {
+        PlacedNote placed{
+            .note = note, .from = things_.pointOf(note.from), .to = things_.pointOf(note.to)};
+        write(placed);
+        // A page has other places than the window, so what holds on to nothing goes below.
+        const bool held = note.kind == Note::Kind::Arrow
+                              ? things_.find(note.from.thing) && things_.find(note.to.thing)
+                              : !things_.boxOf(namesHeldBy(note)).empty();
+        if (page_ && !held) {
+            if (!placed.lines.empty()) finish(placed, {0, things_.room.bottom()}, {});
+        } else if (note.kind == Note::Kind::Text) {
+            placeText(placed);
+        } else if (note.kind == Note::Kind::Arrow) {
+            placeArrow(placed);
+        } else {
+            placeFrame(placed);
+        }
+    }
+
+    std::string remarkOn(const Note& note) const {
+        // A frame does not mind while one of its things is there.
+        if (!things_.boxOf(note.around).empty()) return {};
+        for (const std::string& name : namesHeldBy(note)) {
+            if (things_.find(name) || name.starts_with("Note/")) continue;
+            const base::Sentence away{MAQUETA_TEXT("Board", "{name} is not in the picture."),
+                                      {{"name", name.substr(name.rfind('/') + 1)}}};
+            return options_.local ? away.text(options_.local) : away.text();
+        }
+        return {};
+    }
+
+    // Wraps the words, and gives the sheet its size.
+    void write(PlacedNote& placed) const {
+        constexpr double usualWidth = 210, leastLetters = 3;
+        const Note& note = placed.note;
+        double width = (note.width > 0 ? note.width : usualWidth) * sheetGrowth(px_);
+        if (page_) width = std::min(width, things_.room.w - 2 * notePadding);
+        const double room = std::max(width - 2 * notePadding, leastLetters * px_);
+        placed.remark = remarkOn(note);
+        placed.lines = wrapNoteText(note.text, px_, room);
+        placed.remarkFrom = placed.lines.size();
+        for (std::string& line : wrapNoteText(placed.remark, px_, room))
+            placed.lines.push_back(std::move(line));
+        if (placed.lines.empty() && note.kind != Note::Kind::Text) return;
+        double needed = note.width > 0 || placed.lines.empty() ? room : px_;
+        for (const std::string& line : placed.lines)
+            needed = std::max(needed, noteTextWidth(line, px_));
+        const auto rows = static_cast<double>(std::max<std::size_t>(1, placed.lines.size()));
+        placed.sheet = {0, 0, needed + 2 * notePadding, rows * px_ * noteLine + notePadding};
+    }
+
+    void placeText(PlacedNote& placed) {
+        const Point corner = placed.note.to.share;
+        const Thing* thing = things_.find(placed.note.from.thing);
+        finish(placed, placed.from - Point{corner.x * placed.sheet.w, corner.y * placed.sheet.h},
+               thing ? thing->box : Box{});
+    }
+
+    void placeArrow(PlacedNote& placed) {
+        constexpr double gap = 3, tailRoom = 6;
+        const Note& note = placed.note;
+        const Box tailBox = things_.boxOf({note.from.thing});
+        const Box headBox = things_.boxOf({note.to.thing});
+        const Point half{placed.sheet.w / 2, placed.sheet.h / 2};
+        // An arrow that only points at something has its words at its tail.
+        const bool points = note.from.thing == note.to.thing && !tailBox.contains(placed.from);
+        Box start = tailBox;
+        if (points) {
+            start = {placed.from.x - half.x, placed.from.y - half.y, 2 * half.x, 2 * half.y};
+            if (paper_) start = things_.freePlace(start.empty() ? grown(start, tailRoom) : start);
+            placed.from = start.centre();
+        }
+        placed.line.points = {leavingPoint(start, placed.from, placed.to),
+                              leavingPoint(grown(headBox, gap), placed.to, placed.from)};
+        const Point middle = points ? placed.from : placed.line.at(0.5);
+        finish(placed, middle - half, points ? Box{} : grown({middle.x, middle.y, 0, 0}, 1));
+    }
+
+    void placeFrame(PlacedNote& placed) {
+        const Note& note = placed.note;
+        const Box all = things_.boxOf(note.around);
+        if (!all.empty()) {
+            // The frame keeps a margin, whatever a document says of its offsets.
+            const Point before = note.from.offset, behind = note.to.offset;
+            placed.from = {all.x + std::min(before.x, -2.0), all.y + std::min(before.y, -2.0)};
+            placed.to = {all.right() + std::max(behind.x, 2.0),
+                         all.bottom() + std::max(behind.y, 2.0)};
+        } else if (!note.around.empty()) {
+            placed.from = note.from.last;
+            placed.to = note.to.last;
+        }
+        const std::vector<Box> pieces = page_ && !all.empty()
+                                            ? piecesOf(note.around)
+                                            : std::vector{boxBetween(placed.from, placed.to)};
+        for (const Box& box : pieces) {
+            placed.frame = box;
+            finish(placed, {box.x, box.y - placed.sheet.h}, box);
+            ++placed.piece;
+        }
+    }
+
+    // Joins the boxes of the things for as long as no stranger comes to lie between them.
+    std::vector<Box> piecesOf(const std::vector<std::string>& names) const {
+        constexpr double margin = 6;
+        std::vector<Box> members;
+        for (const std::string& name : names)
+            if (const Thing* thing = things_.find(name)) members.push_back(thing->box);
+        const auto takesStranger = [&](const Box& box) {
+            return std::ranges::any_of(things_.all, [&](const Thing& thing) {
+                return !thing.surrounds && thing.box.intersects(box) &&
+                       std::ranges::none_of(members, [&](const Box& member) {
+                           return grown(member, 1).intersects(thing.box);
+                       });
+            });
+        };
+        std::vector<Box> pieces;
+        for (Box box : members) {
+            std::erase_if(pieces, [&](const Box& piece) {
+                if (takesStranger(united(piece, box)) && !piece.intersects(box)) return false;
+                box = united(piece, box);
+                return true;
+            });
+            pieces.push_back(box);
+        }
+        for (Box& piece : pieces) piece = grown(piece, margin);
+        return pieces;
+    }
+
+    // Puts the sheet down, near what its words are about.
+    void finish(PlacedNote placed, Point corner, const Box& about) {
+        if (!placed.sheet.empty()) {
+            placed.sheet = placed.sheet.movedBy(corner);
+            if (paper_) placed.sheet = things_.freePlace(placed.sheet);
+            if (!about.empty()) lead(placed, about);
+            if (placed.note.kind == Note::Kind::Text)
+                things_.all.push_back({thingOf(placed.note), placed.sheet});
+            else
+                things_.others.push_back(placed.sheet);
+        }
+        placed_.push_back(std::move(placed));
+    }
+
+    void lead(PlacedNote& placed, const Box& about) {
+        constexpr double longest = 120, step = 4;
+        const Box& sheet = placed.sheet;
+        if (grown(sheet, 1).intersects(about)) return;
+        const Point end = nearestIn(about, sheet.centre());
+        const Point start = nearestIn(sheet, end);
+        placed.leader.points = {start, end};
+        if (!paper_) return;
+        const double length = distance(start, end);
+        bool clear = length <= longest;
+        for (double along = step; clear && along < length; along += step)
+            clear = std::ranges::none_of(things_.all, [&](const Thing& thing) {
+                return !thing.surrounds && !thing.box.intersects(about) &&
+                       thing.box.contains(between(start, end, along / length));
+            });
+        if (clear) return;
+        placed.number = ++numbers_;
+        placed.leader.points = {{sheet.x, sheet.y}, freeCornerOf(about)};
+    }
+
+    Point freeCornerOf(const Box& box) const {
+        Point corner{box.right(), box.y};
+        for (const PlacedNote& other : placed_)
+            if (other.number > 0 && other.leader.points.back() == corner) corner.x -= 1.5 * px_;
+        return corner;
+    }
+
+    Things things_;
+    const LayoutOptions& options_;
+    double px_;
+    bool page_;  // The application is laid out anew for a page.
+    bool paper_; // Nobody can move a sheet aside there.
+    std::vector<PlacedNote> placed_;
+    int numbers_ = 0;
+};
+
+} // namespace
+
+Box PlacedNote::bounds() const {
+    const Box all = united(frame, sheet);
+    if (line.points.empty()) return all;
+    return united(all, boxBetween(line.points.front(), line.points.back()));
+}
+
+std::string thingOf(const Note& note) {
+    return "Note/" + std::to_string(note.id);
+}
+
+std::vector<PlacedNote> placeNotes(Things things, const LayoutOptions& options, double px) {
+    return NotePlacer(std::move(things), options, px).run();
+}
+
+std::vector<PlacedNote> placeNotes(const cluster::Picture& picture, const Layout& layout,
+                                   const LayoutOptions& options, double px) {
+    if (std::ranges::find(options.notes, options.subject, &Note::subject) == options.notes.end())
+        return {};
+    return placeNotes(thingsOf(picture, layout), options, px);
+}
+
+void makeRoomForNotes(const cluster::Picture& picture, const LayoutOptions& options,
+                      Layout& layout) {
+    constexpr double margin = 12, largeWords = 1.5 * noteWords;
+    const bool page = options.pageWidth > 0 && layout.as<ApplicationLayout>();
+    // The legend gives way to the notes. A small window or a figure draws their words larger.
+    Box legend = std::exchange(layout.legend, {});
+    Box all;
+    for (const PlacedNote& note :
+         placeNotes(picture, layout, options, page ? noteWords : largeWords))
+        all = united(all, grown(note.bounds(), margin));
+    if (page && !all.empty()) all = {layout.bounds.x, all.y, layout.bounds.w, all.h};
+    if (!legend.empty() && !all.empty() && all.bottom() > legend.y) {
+        layout.bounds.h += all.bottom() - legend.y;
+        legend.y = all.bottom();
+    }
+    layout.legend = legend;
+    layout.bounds = united(layout.bounds, all);
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,229 @@
+#include "diagram/notes/things.h"
+
+#include "diagram/board/board.h"
+#include "diagram/layout/layout.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+namespace {
+
+constexpr double titleOfSurround = 30; // A frame has its name in a strip of this height.
+
+bool liesWhollyIn(const Box& inner, const Box& outer) {
+    return outer.contains({inner.x, inner.y}) && outer.contains({inner.right(), inner.bottom()});
+}
+
+void keepRoadInSight(const Road& road, Things& things) {
+    for (std::size_t i = 1; i < road.points.size(); ++i)
+        things.others.push_back(boxBetween(road.points[i - 1], road.points[i]));
+}
+
+class ThingCollector {
+public:
+    ThingCollector(const cluster::Picture& picture, const Layout& layout)
+        : picture_(picture), layout_(layout) {}
+
+    Things run() {
+        if (const auto* shown = layout_.as<ApplicationLayout>(); shown && shown->board)
+            things_ = thingsOf(*shown->board);
+        else
+            things_.room = layout_.bounds;
+        machines();
+        add("Network", layout_.highway);
+        if (const Tray* tray = layout_.tray()) {
+            add("Tray", tray->box);
+            pods(tray->waiting);
+        }
+        if (const auto* plane = layout_.as<ControlPlaneLayout>()) {
+            add("Shelf", plane->shelf);
+            things_.others.insert(things_.others.end(), {plane->rail, plane->gauge});
+        }
+        if (const auto* workloads = layout_.as<WorkloadsLayout>())
+            for (const WorkloadPlate& plate : workloads->plates)
+                add(application::ObjectId{plate.kind, plate.ns, plate.name}.text(), plate.box);
+        if (const SignBand* band = layout_.signs()) {
+            for (const Sign& sign : band->signs)
+                add(sign.kind == Sign::Kind::Visitors
+                        ? "Visitors/" + sign.name
+                        : application::ObjectId{sign.kindName(), sign.ns, sign.name}.text(),
+                    sign.box);
+            for (const CallEdge& call : band->callEdges) keepRoadInSight(call.road, things_);
+        }
+        for (const MoreNote& more : layout_.more) things_.others.push_back(more.box);
+        things_.others.push_back(layout_.legend);
+        return std::move(things_);
+    }
+
+private:
+    void add(std::string name, const Box& box) {
+        if (!box.empty()) things_.all.push_back({std::move(name), box});
+    }
+    void process(std::uint32_t machine, cluster::ProcessKind kind, const Box& box) {
+        add("Process/" + picture_.machines[machine].spec.name + "/" + std::string(text(kind)), box);
+    }
+    void pods(const std::vector<PodSlot>& places) {
+        for (const PodSlot& slot : places) {
+            const cluster::PodPicture& pod = picture_.pods[slot.pod];
+            add(application::ObjectId{"Pod", pod.ns, pod.name}.text(),
+                grown({slot.at.x, slot.at.y, 0, 0}, slot.radius));
+        }
+    }
+    void machines() {
+        using cluster::ProcessKind;
+        constexpr std::array<ProcessKind, chipCount> ofChip{
+            ProcessKind::ApiServer, ProcessKind::Etcd, ProcessKind::Scheduler,
+            ProcessKind::ControllerManager};
+        for (std::uint32_t i = 0; i < picture_.machines.size(); ++i)
+            add("Machine/" + picture_.machines[i].spec.name, layout_.boxOf(i));
+        for (const ControlPlaneCard& card : layout_.controlPlanes())
+            for (std::size_t i = 0; i < chipCount; ++i)
+                process(card.machine, ofChip[i], card.chips[i]);
+        for (const WorkerCard& card : layout_.workers) {
+            if (card.look != WorkerLook::Cards) continue;
+            process(card.machine, ProcessKind::Kubelet,
+                    {card.ear.x - 10, card.box.y + 6, card.box.right() - card.ear.x, 32});
+            pods(card.pods);
+        }
+    }
+
+    const cluster::Picture& picture_;
+    const Layout& layout_;
+    Things things_;
+};
+
+} // namespace
+
+Things thingsOf(const cluster::Picture& picture, const Layout& layout) {
+    return ThingCollector(picture, layout).run();
+}
+
+// Pods are no things of a board: paper does not name them, so a note holds on to their card.
+Things thingsOf(const Board& board) {
+    using Form = Element::Form;
+    Things things{.room = board.bounds, .graph = board.graph};
+    std::vector<Thing> lines; // They come last, so an object's own box is found before them.
+    for (const Element& element : board.elements) {
+        const Box& box = element.box;
+        const bool nameless = element.id.empty() || element.form == Form::Dangling ||
+                              element.form == Form::Button || element.form == Form::Gate ||
+                              element.form == Form::Pod;
+        if (element.form == Form::Frame)
+            things.others.push_back({box.x, box.y, box.w, titleOfSurround * board.larger});
+        const bool surrounds = element.form == Form::Frame || element.form == Form::Fence;
+        if (!nameless && !box.empty())
+            (element.form == Form::Line ? lines : things.all)
+                .push_back({element.id.text(), box, surrounds});
+        if (element.form != Form::Frame && (nameless || surrounds)) things.others.push_back(box);
+    }
+    things.all.insert(things.all.end(), lines.begin(), lines.end());
+    for (const Connector& connector : board.connectors) keepRoadInSight(connector.road, things);
+    return things;
+}
+
+const Thing* Things::find(std::string_view name) const {
+    const auto found = std::ranges::find(all, name, &Thing::name);
+    return found == all.end() ? nullptr : &*found;
+}
+
+const Thing* Things::at(Point point) const {
+    constexpr double reach = 4;
+    const Thing* smallest = nullptr;
+    for (const Thing& thing : all) {
+        const Box& box = thing.box;
+        if (!grown(box, reach).contains(point)) continue;
+        const bool onGround = thing.surrounds && grown(box, -reach).contains(point) &&
+                              point.y > box.y + titleOfSurround;
+        // Paper may show an object several times, and a name means the first.
+        if (onGround || (smallest && box.w * box.h >= smallest->box.w * smallest->box.h)) continue;
+        if (find(thing.name) == &thing) smallest = &thing;
+    }
+    return smallest;
+}
+
+const Thing* Things::nearest(Point point, double reach) const {
+    const Thing* best = at(point);
+    if (best) return best;
+    for (const Thing& thing : all) {
+        const double far = distance(point, nearestIn(thing.box, point));
+        if (thing.surrounds || far >= reach) continue;
+        best = &thing;
+        reach = far;
+    }
+    return best;
+}
+
+std::vector<std::string> Things::inside(const Box& box) const {
+    std::vector<const Thing*> held;
+    for (const Thing& thing : all)
+        if (!thing.surrounds && liesWhollyIn(thing.box, box)) held.push_back(&thing);
+    std::vector<std::string> names;
+    for (const Thing* thing : held) {
+        const bool carried = std::ranges::any_of(held, [&](const Thing* below) {
+            return below->box != thing->box && liesWhollyIn(thing->box, below->box);
+        });
+        if (!carried && find(thing->name) == thing) names.push_back(thing->name);
+    }
+    return names;
+}
+
+Box Things::boxOf(const std::vector<std::string>& names) const {
+    Box box;
+    for (const std::string& name : names)
+        if (const Thing* thing = find(name)) box = united(box, thing->box);
+    return box;
+}
+
+Anchor Things::anchorAt(Point point, std::string_view thing) const {
+    const Thing* held = find(thing);
+    if (!held) return {.offset = point, .last = point};
+    const Box& box = held->box;
+    const Point on = nearestIn(box, point);
+    return {held->name, point - on, point, {(on.x - box.x) / box.w, (on.y - box.y) / box.h}};
+}
+
+Point Things::pointOf(const Anchor& anchor) const {
+    if (anchor.thing.empty()) return anchor.offset;
+    const Thing* held = find(anchor.thing);
+    if (!held) return anchor.last;
+    const Box& box = held->box;
+    return Point{box.x + anchor.share.x * box.w, box.y + anchor.share.y * box.h} + anchor.offset;
+}
+
+Box Things::freePlace(const Box& wanted) const {
+    constexpr double clearance = 5, step = 8;
+    constexpr int steps = 40;
+    const double leftmost = room.x + clearance;
+    const double rightmost = std::max(leftmost, room.right() - clearance - wanted.w);
+    Box first = wanted;
+    first.x = std::clamp(first.x, leftmost, rightmost);
+    first.y = std::max(first.y, room.y);
+    const Box area = grown(first, steps * step + clearance);
+    std::vector<Box> taken;
+    double bottom = first.y;
+    const auto avoid = [&](const Box& box) {
+        if (box.empty()) return;
+        bottom = std::max(bottom, box.bottom() + 2 * clearance);
+        if (box.intersects(area)) taken.push_back(grown(box, clearance));
+    };
+    for (const Thing& thing : all)
+        if (!thing.surrounds) avoid(thing.box);
+    for (const Box& other : others) avoid(other);
+
+    Box best{first.x, std::max(bottom, room.bottom()), first.w, first.h};
+    double least = best.y - first.y;
+    for (int row = -steps; row <= steps; ++row)
+        for (int column = -steps; column <= steps; ++column) {
+            Box tried = first.movedBy({column * step, row * step});
+            tried.x = std::clamp(tried.x, leftmost, rightmost);
+            const double far = distance({tried.x, tried.y}, {first.x, first.y});
+            if (far >= least || tried.y < room.y ||
+                std::ranges::any_of(taken, [&](const Box& box) { return box.intersects(tried); }))
+                continue;
+            best = tried;
+            least = far;
+        }
+    return best;
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,67 @@
+// Things are what a note can hold on to: the machines, processes, pods, objects and visitors of one
+// layout, each with its name and its box. A thing has the same name in every layout.
+#pragma once
+
+#include "diagram/notes/note.h"
+
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace maqueta::cluster {
+struct Picture;
+}
+namespace maqueta::application {
+struct Graph;
+}
+
+namespace maqueta::diagram {
+
+struct Board;
+struct Layout;
+
+struct Thing {
+    std::string name;
+    Box box;
+    bool surrounds = false; // It is a frame or a fence, and has ground inside.
+};
+
+struct Things {
+    std::vector<Thing> all = {};
+    std::vector<Box> others = {}; // These words and lines have no name, and should stay in sight.
+    Box room = {};                // The picture has this size without its notes.
+    std::shared_ptr<const application::Graph> graph = {}; // Only a board has one.
+
+    // These return null when there is none.
+    const Thing* find(std::string_view name) const;
+    const Thing* at(Point point) const; // It returns the smallest.
+    const Thing* nearest(Point point, double reach) const;
+    // Returns the things that lie wholly in the box, without those that lie on one of them.
+    std::vector<std::string> inside(const Box& box) const;
+    // Returns the box that holds those of the named things that are there.
+    Box boxOf(const std::vector<std::string>& names) const;
+
+    Anchor anchorAt(Point point, std::string_view thing) const;
+    Point pointOf(const Anchor& anchor) const;
+    // Returns the place nearest to `wanted` at which it covers nothing. It lies within the width of
+    // the room, and may lie below it.
+    Box freePlace(const Box& wanted) const;
+};
+
+Things thingsOf(const cluster::Picture& picture, const Layout& layout);
+Things thingsOf(const Board& board);
+
+constexpr Box grown(const Box& box, double by) {
+    return {box.x - by, box.y - by, box.w + 2 * by, box.h + 2 * by};
+}
+// The box has these two corners, and is never empty.
+inline Box boxBetween(Point a, Point b) {
+    return {std::min(a.x, b.x), std::min(a.y, b.y), std::max(1.0, std::abs(a.x - b.x)),
+            std::max(1.0, std::abs(a.y - b.y))};
+}
+constexpr Point nearestIn(const Box& box, Point point) {
+    return {std::clamp(point.x, box.x, box.right()), std::clamp(point.y, box.y, box.bottom())};
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,158 @@
+#include "views/canvas/notes/note_item.h"
+
+#include "views/canvas/canvas_scene.h"
+#include "views/style/texts.h"
+
+#include <QPainterPathStroker>
+
+namespace maqueta::views {
+namespace {
+
+QPainterPath lineOfNote(const diagram::PlacedNote& note) {
+    QPainterPath path = toQt(note.line, 0);
+    if (!note.frame.empty()) path.addRoundedRect(toQt(note.frame), 10, 10);
+    return path;
+}
+
+void drawNoteArrow(Drawing& d, const diagram::Road& line, const QColor& ink) {
+    constexpr double barb = 12, barbAngle = 27;
+    const QLineF back(toQt(line.points.back()), toQt(line.points.front()));
+    QPainterPath path = toQt(line, 0);
+    const double length = barb * d.look().px(diagram::noteWords) / diagram::noteWords;
+    path.moveTo(back.p1() + QLineF::fromPolar(length, back.angle() + barbAngle).p2());
+    path.lineTo(back.p1());
+    path.lineTo(back.p1() + QLineF::fromPolar(length, back.angle() - barbAngle).p2());
+    // The rim sets it off from the lines that it crosses.
+    d.stroke(path, d(Tone::Panel), d.look().stroke(5.4));
+    d.stroke(path, ink, d.look().stroke(2.4));
+}
+
+void drawNoteSheet(Drawing& d, const diagram::PlacedNote& note, const QColor& ink) {
+    const QRectF sheet = toQt(note.sheet);
+    d.box(sheet, 3, sheetColour(d.look().theme), ink, d.look().stroke(1));
+    const double px = d.look().px(diagram::noteWords);
+    QPointF baseline =
+        sheet.topLeft() + QPointF(diagram::notePadding, diagram::notePadding / 2 + px);
+    for (std::size_t i = 0; i < note.lines.size(); ++i) {
+        d.text(baseline, QString::fromStdString(note.lines[i]),
+               {.px = diagram::noteWords,
+                .ink = d(i < note.remarkFrom ? Tone::Ink : Tone::InkSoft),
+                .above = true});
+        baseline.ry() += px * diagram::noteLine;
+    }
+}
+
+void drawNoteLeader(Drawing& d, const diagram::PlacedNote& note, const QColor& ink) {
+    if (note.number == 0) {
+        d.stroke(toQt(note.leader, 0), ink, d.look().stroke(1.2));
+        d.dot(toQt(note.leader.points.back()), 3, ink);
+        return;
+    }
+    const double px = d.look().px(diagram::noteWords);
+    for (const diagram::Point end : note.leader.points) {
+        d.dot(toQt(end), 0.68 * px, ink, d(Tone::Panel));
+        d.text(toQt(end) + QPointF(0, 0.36 * px), QString::number(note.number),
+               {.px = diagram::noteWords,
+                .weight = semiBold,
+                .ink = d(Tone::Panel),
+                .align = Qt::AlignHCenter,
+                .above = true});
+    }
+}
+
+QString spokenThing(const std::string& name) {
+    if (name.starts_with("Note/")) return CanvasText::tr("a note");
+    return QString::fromStdString(name).replace('/', ' ');
+}
+
+} // namespace
+
+QColor sheetColour(Theme theme) {
+    return QColor::fromRgb(theme == Theme::Light ? 0xFFF8D6 : 0x3A3520);
+}
+
+void drawNote(Drawing& d, const diagram::PlacedNote& note) {
+    const QColor ink = workloadHue(2, d.look().theme);
+    if (!note.frame.empty()) d.stroke(lineOfNote(note), ink, d.look().stroke(2), {5, 3, 0.1, 3});
+    if (!note.line.points.empty()) drawNoteArrow(d, note.line, ink);
+    if (!note.sheet.empty()) drawNoteSheet(d, note, ink);
+    if (!note.leader.points.empty()) drawNoteLeader(d, note, ink);
+}
+
+bool touchesNote(const diagram::PlacedNote& note, QPointF at, double reach) {
+    if (!toQt(diagram::grown(note.bounds(), reach)).contains(at)) return false;
+    QPainterPathStroker band;
+    band.setWidth(2 * reach);
+    return toQt(note.sheet).contains(at) || band.createStroke(lineOfNote(note)).contains(at);
+}
+
+NoteItem::NoteItem(const CanvasScene& scene, std::uint32_t id)
+    : PartItem(scene, notePart(id), Level::Note) {}
+
+void NoteItem::setNote(diagram::PlacedNote note) {
+    prepareGeometryChange();
+    note_ = std::move(note);
+    place(note_.bounds());
+    // A text lies above an arrow, and an arrow above a frame.
+    setZValue(double(Level::Note) + 0.3 - 0.1 * double(note_.note.kind));
+}
+
+QString NoteItem::spoken() const {
+    const diagram::Note& note = note_.note;
+    const QString from = spokenThing(note.from.thing), to = spokenThing(note.to.thing);
+    QStringList around;
+    for (const std::string& name : note.around) around << spokenThing(name);
+    QString what;
+    if (note.kind == diagram::Note::Kind::Text)
+        what = from.isEmpty() ? CanvasText::tr("Note") : CanvasText::tr("Note on %1").arg(from);
+    else if (note.kind == diagram::Note::Kind::Frame)
+        what = around.isEmpty() ? CanvasText::tr("Frame")
+                                : CanvasText::tr("Frame around %1").arg(around.join(", "));
+    else if (from != to)
+        what = CanvasText::tr("Arrow from %1 to %2").arg(from, to);
+    else
+        what = to.isEmpty() ? CanvasText::tr("Arrow") : CanvasText::tr("Arrow at %1").arg(to);
+    const QString says = QString::fromStdString(note.text + ' ' + note_.remark).simplified();
+    return says.isEmpty() ? what : what + ": " + says;
+}
+
+// A picture of some parts has the notes that hold on to one of them.
+bool NoteItem::shown() const {
+    if (PartItem::shown()) return true;
+    const diagram::Things things = diagram::thingsOf(canvas().picture(), canvas().layout());
+    std::vector<std::string> names = note_.note.around;
+    names.insert(names.end(), {note_.note.from.thing, note_.note.to.thing});
+    const QRectF held = toQt(things.boxOf(names));
+    return std::ranges::any_of(canvas().walk(), [&](const Part& part) {
+        return part.kind != Part::Kind::Note && canvas().shows(part) &&
+               held.contains(canvas().boxOf(part).center());
+    });
+}
+
+bool NoteItem::hits(QPointF at) const {
+    return touchesNote(note_, at, 6 / canvas().look().scale);
+}
+
+QRectF NoteItem::boundingRect() const {
+    QRectF all = box();
+    for (const diagram::Point end : note_.leader.points) all |= QRectF(toQt(end), QSizeF(1, 1));
+    const double rim = canvas().look().px(diagram::noteWords);
+    return all.adjusted(-rim, -rim, rim, rim);
+}
+
+QPainterPath NoteItem::outline(const QRectF& wanted, double round) const {
+    const double wider = (wanted.width() - box().width()) / 2;
+    if (note_.line.points.empty())
+        return PartItem::outline(
+            toQt(diagram::grown(note_.frame.empty() ? note_.sheet : note_.frame, wider)),
+            note_.frame.empty() ? round : 10 + wider);
+    QPainterPathStroker band;
+    band.setWidth(16 + 2 * wider);
+    band.setCapStyle(Qt::RoundCap);
+    QPainterPath shape = band.createStroke(lineOfNote(note_));
+    if (!note_.sheet.empty())
+        shape |= PartItem::outline(toQt(diagram::grown(note_.sheet, wider)), round);
+    return shape.simplified();
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,41 @@
+// This item is a text, an arrow or a frame that a person has put on the picture. Notes are violet
+// or on yellow paper, and in grey their dashes and open heads tell them from the cluster's lines.
+#pragma once
+
+#include "diagram/notes/placed_note.h"
+#include "views/canvas/items/part_item.h"
+
+namespace maqueta::views {
+
+void drawNote(Drawing& d, const diagram::PlacedNote& note);
+QColor sheetColour(Theme theme);
+// Returns true for a point on the note's sheet or within `reach` of its line. A frame is hollow.
+bool touchesNote(const diagram::PlacedNote& note, QPointF at, double reach);
+
+inline Part notePart(std::uint32_t id) {
+    return {.kind = Part::Kind::Note, .note = id};
+}
+
+class NoteItem : public PartItem {
+public:
+    NoteItem(const CanvasScene& scene, std::uint32_t id);
+
+    void setNote(diagram::PlacedNote note);
+    const diagram::PlacedNote& note() const { return note_; }
+
+    QString spoken() const override;
+    bool inFocus() const override { return true; }
+    bool shown() const override;
+    bool hits(QPointF at) const;
+    QRectF boundingRect() const override;
+
+protected:
+    void draw(Drawing& d) override { drawNote(d, note_); }
+    double corner() const override { return 4; }
+    QPainterPath outline(const QRectF& box, double round) const override;
+
+private:
+    diagram::PlacedNote note_;
+};
+
+} // namespace maqueta::views
