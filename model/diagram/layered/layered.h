@@ -18,6 +18,7 @@ struct Block {
     double height = 0;
     // A block without links stands below the block with this key, where that is possible.
     std::string near = {};
+    friend bool operator==(const Block&, const Block&) = default;
 };
 
 // A line leaves its block to the right, and arrives from the left. Links that leave at the same
@@ -31,12 +32,14 @@ struct Link {
     // On a page a block with one caller may stand right below it. The line then runs straight down
     // from the caller's lower edge, and needs this much height. 0 forbids it.
     double dropLength = 0;
+    friend bool operator==(const Link&, const Link&) = default;
 };
 
 struct Group {
     std::string key;
     double leastWidth = 0; // The frame's title needs it.
     double headHeight = 36;
+    friend bool operator==(const Group&, const Group&) = default;
 };
 
 struct Input {
@@ -50,6 +53,7 @@ struct Input {
     std::map<std::string, Point> places = {};
     // A page has this width, and is as high as it has to be. It ignores `places`. 0 means a window.
     double pageWidth = 0;
+    friend bool operator==(const Input&, const Input&) = default;
 };
 
 struct Frame {

@@ -1,0 +1,53 @@
+// The maze finds ways in right angles between boxes, with few bends. It runs them close along the
+// boxes and on top of each other; tracks.h spreads them afterwards.
+#pragma once
+
+#include "diagram/layout/geometry.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+namespace maqueta::diagram::layered {
+
+// A way keeps this distance from every box.
+inline constexpr double clearance = 4;
+
+class Maze {
+public:
+    // Ways begin and end at `ports`. They stay between `left` and `right` wherever they can.
+    Maze(const std::vector<Box>& walls, const std::vector<Point>& ports, double left, double right);
+
+    // Returns a way from `tail` to each head. The ways leave to the right, arrive from the left,
+    // and share as much as they can.
+    std::vector<Road> tree(Point tail, const std::vector<Point>& heads);
+
+private:
+    // A state is a crossing of the grid and the direction in which it was reached.
+    using State = std::uint32_t;
+    struct Visit {
+        float cost = 0;
+        std::uint32_t search = 0;
+        State before = 0;
+    };
+    // A way can branch off here.
+    struct Fork {
+        State state = 0;
+        std::size_t before = 0; // This is the index of the fork before it, towards the tail.
+        double length = 0;
+    };
+
+    std::uint32_t nodeAt(Point point) const;
+    Point pointOf(State state) const;
+    std::size_t grow(std::vector<Fork>& forks, Point head);
+    double costOfStep(std::uint32_t from, std::uint32_t to, std::uint32_t direction) const;
+    void occupy(const std::vector<Fork>& forks);
+
+    std::vector<double> xs_;
+    std::vector<double> ys_;
+    std::vector<std::uint8_t> flags_; // of each crossing, and its steps to the right and down
+    std::vector<Visit> visits_;
+    std::uint32_t search_ = 0;
+};
+
+} // namespace maqueta::diagram::layered

@@ -1,0 +1,402 @@
+// This file places the blocks: each group alone and then the groups, or around the places that are
+// given.
+#include "diagram/layered/columns.h"
+
+#include <numeric>
+#include <optional>
+#include <set>
+
+namespace maqueta::diagram::layered {
+namespace {
+
+constexpr double framePadding = gridStep;
+constexpr double leastApart = 8; // A line can pass between boxes that are so far apart.
+constexpr double emptyFrameWidth = 256;
+constexpr double emptyFrameHeight = 96;
+
+using Indices = std::vector<std::size_t>;
+
+bool tooClose(const Box& a, const Box& b, double dx = leastApart, double dy = leastApart) {
+    return Box{a.x - dx + 0.5, a.y - dy + 0.5, a.w + 2 * dx - 1, a.h + 2 * dy - 1}.intersects(b);
+}
+
+bool segmentsCross(Point a, Point b, Point c, Point d) {
+    const auto side = [](Point p, Point q, Point r) {
+        return (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x);
+    };
+    return side(a, b, c) * side(a, b, d) < 0 && side(c, d, a) * side(c, d, b) < 0;
+}
+
+// A party is what moves as one among the groups: a frame with its blocks, or blocks without frame.
+struct Party {
+    Group group = {};
+    Indices blocks = {};
+    std::optional<Box> empty = {}; // A frame without blocks stands here.
+
+    bool framed() const { return !group.key.empty(); }
+};
+
+class Placer {
+public:
+    explicit Placer(const Input& input)
+        : in_(input)
+        , boxes_(input.blocks.size())
+        , placed_(input.blocks.size())
+        , partyOf_(input.blocks.size()) {
+        for (std::size_t b = 0; b < in_.blocks.size(); ++b) {
+            byKey_.emplace(in_.blocks[b].key, b);
+            boxes_[b] = {0, 0, in_.blocks[b].width, in_.blocks[b].height};
+        }
+        std::map<std::string, Party> framed;
+        for (const Group& group : in_.groups) framed[group.key].group = group;
+        for (const auto& [key, b] : byKey_) {
+            const std::string& group = in_.blocks[b].group;
+            framed[group].group.key = group;
+            framed[group].blocks.push_back(b);
+        }
+        const Indices loose = framed[""].blocks;
+        framed.erase("");
+        // Blocks without a frame stand between the frames, where there is room for that.
+        if (in_.pageWidth > 0 || framed.empty()) {
+            if (!loose.empty()) parties_.push_back({.blocks = loose});
+        } else {
+            for (const std::size_t b : loose) parties_.push_back({.blocks = {b}});
+        }
+        for (auto& [key, party] : framed) parties_.push_back(std::move(party));
+        for (std::size_t p = 0; p < parties_.size(); ++p)
+            for (const std::size_t b : parties_[p].blocks) partyOf_[b] = p;
+    }
+
+    Placement run() {
+        if (in_.pageWidth > 0 || !takeGivenPlaces()) {
+            placeAll();
+        } else {
+            // Frames that are there grow first, so that no new one stands in their way.
+            for (Party& party : parties_)
+                if (!boxOf(party).empty()) placeNewOf(party);
+            for (Party& party : parties_) placeNewOf(party);
+        }
+        Placement out{.boxes = boxes_, .frames = {}, .bounds = {}};
+        for (const Party& party : parties_) {
+            if (party.framed()) out.frames.push_back({party.group.key, boxOf(party)});
+            out.bounds = united(out.bounds, boxOf(party));
+        }
+        return out;
+    }
+
+private:
+    Box hullOf(const Indices& blocks) const {
+        Box hull;
+        for (const std::size_t b : blocks)
+            if (placed_[b]) hull = united(hull, boxes_[b]);
+        return hull;
+    }
+
+    Box around(const Party& party, const Box& hull) const {
+        if (!party.framed() || hull.empty()) return hull;
+        return {hull.x - framePadding, hull.y - party.group.headHeight,
+                std::max(party.group.leastWidth, hull.w + 2 * framePadding),
+                hull.h + party.group.headHeight + framePadding};
+    }
+
+    // It is empty while nothing of the party has a place.
+    Box boxOf(const Party& party) const {
+        return party.empty.value_or(around(party, hullOf(party.blocks)));
+    }
+
+    static Box emptyFrameAt(const Party& party, Point at) {
+        return {at.x, at.y, std::max(party.group.leastWidth, emptyFrameWidth), emptyFrameHeight};
+    }
+
+    void move(const Indices& blocks, Point by) {
+        for (const std::size_t b : blocks) boxes_[b] = boxes_[b].movedBy(by);
+    }
+
+    void move(Party& party, Point by) {
+        move(party.blocks, by);
+        if (party.empty) party.empty = party.empty->movedBy(by);
+    }
+
+    // Lays these blocks out by themselves, at the origin. They are sorted by their keys.
+    void arrange(const Indices& blocks, double pageWidth) {
+        Indices local(boxes_.size(), noIndex);
+        for (std::size_t v = 0; v < blocks.size(); ++v) local[blocks[v]] = v;
+        Digraph graph;
+        for (const std::size_t b : blocks) {
+            const auto near = byKey_.find(in_.blocks[b].near);
+            graph.vertices.push_back(
+                {boxes_[b].w, boxes_[b].h, near == byKey_.end() ? noIndex : local[near->second]});
+        }
+        for (const Link& link : in_.links) {
+            const std::size_t from = local[link.from], to = local[link.to];
+            if (from != noIndex && to != noIndex)
+                graph.arcs.push_back({from, to, link.tail.y, link.head.y, link.dropLength});
+            else if (from != noIndex)
+                graph.vertices[from].callsOutside = true;
+            else if (to != noIndex)
+                graph.vertices[to].calledFromOutside = true;
+        }
+        std::ranges::sort(graph.arcs);
+        const std::vector<Box> boxes = arrangeInColumns(graph, pageWidth);
+        for (std::size_t v = 0; v < blocks.size(); ++v) boxes_[blocks[v]] = boxes[v];
+    }
+
+    void markPlaced(const Indices& blocks) {
+        for (const std::size_t b : blocks) placed_[b] = true;
+    }
+
+    void placeAll() {
+        Digraph graph;
+        for (Party& party : parties_) {
+            const double inset = party.framed() && in_.pageWidth > 0 ? 2 * framePadding : 0;
+            arrange(party.blocks, in_.pageWidth > 0 ? std::max(1.0, in_.pageWidth - inset) : 0);
+            markPlaced(party.blocks);
+            if (party.blocks.empty()) party.empty = emptyFrameAt(party, {});
+        }
+        for (const Party& party : parties_)
+            graph.vertices.push_back({boxOf(party).w, boxOf(party).h});
+        for (const Link& link : in_.links) {
+            const std::size_t from = partyOf_[link.from], to = partyOf_[link.to];
+            if (from != to)
+                graph.arcs.push_back(
+                    {from, to, boxes_[link.from].y + link.tail.y, boxes_[link.to].y + link.head.y});
+        }
+        std::ranges::sort(graph.arcs);
+        if (in_.pageWidth > 0) return shelveOnPage(graph);
+
+        // Frames keep their blocks on the grid, so they begin a whole number of steps before them.
+        std::vector<Point> insets;
+        for (std::size_t p = 0; p < parties_.size(); ++p) {
+            const Box box = boxOf(parties_[p]);
+            insets.push_back({upToGrid(-box.x), upToGrid(-box.y)});
+            graph.vertices[p] = {box.right() + insets[p].x, box.bottom() + insets[p].y};
+        }
+        const std::vector<Box> boxes = arrangeInColumns(graph, 0);
+        for (std::size_t p = 0; p < parties_.size(); ++p)
+            move(parties_[p], Point{boxes[p].x, boxes[p].y} + insets[p]);
+        levelWithCallees();
+    }
+
+    // A lone block, such as the visitors, comes level with what it asks, where that place is free.
+    void levelWithCallees() {
+        for (Party& party : parties_) {
+            if (party.framed() || party.blocks.size() != 1) continue;
+            const std::size_t b = party.blocks.front();
+            double top = std::numeric_limits<double>::infinity();
+            for (const Link& link : in_.links)
+                if (link.from == b && link.to != b) top = std::min(top, boxes_[link.to].y);
+            if (std::isinf(top)) continue;
+            const Box wanted = boxes_[b].movedBy({0, top - boxes_[b].y});
+            if (!hitsOthers(party, wanted)) boxes_[b] = wanted;
+        }
+    }
+
+    // Groups follow each other like words, callers first.
+    void shelveOnPage(const Digraph& graph) {
+        constexpr double apart = 2 * gridStep;
+        const Indices ranks = ranksOf(graph.vertices, withoutCircles(graph));
+        std::vector<bool> linked(parties_.size());
+        for (const Arc& arc : graph.arcs) linked[arc.from] = linked[arc.to] = true;
+        Indices order(parties_.size());
+        std::iota(order.begin(), order.end(), std::size_t{0});
+        std::ranges::stable_sort(order, {},
+                                 [&](std::size_t p) { return std::pair(!linked[p], ranks[p]); });
+        Point at;
+        double bottom = -apart;
+        for (const std::size_t p : order) {
+            const Box box = boxOf(parties_[p]);
+            // Its columns have left room at both sides for the lines that pass there.
+            const double left = parties_[p].framed() && !parties_[p].empty ? -framePadding : 0;
+            const double width = box.right() - left;
+            if (at.x > 0 && at.x + width + (linked[p] ? apart : 0) > in_.pageWidth)
+                at = {0, bottom + apart};
+            move(parties_[p], {at.x - left, at.y - box.y});
+            bottom = std::max(bottom, at.y + box.h);
+            at.x += width + (linked[p] ? 1.5 * apart : apart);
+        }
+    }
+
+    // Returns whether there were any.
+    bool takeGivenPlaces() {
+        bool any = false;
+        for (Party& party : parties_) {
+            Indices given;
+            for (const std::size_t b : party.blocks)
+                if (const auto at = in_.places.find(in_.blocks[b].key); at != in_.places.end()) {
+                    move({b}, at->second);
+                    given.push_back(b);
+                }
+            markPlaced(given);
+            pushApart(
+                given, [&](std::size_t b) { return boxes_[b]; },
+                [&](std::size_t b, Point by) { move({b}, by); });
+            const auto at = in_.places.find(party.group.key);
+            if (party.blocks.empty() && at != in_.places.end())
+                party.empty = emptyFrameAt(party, at->second);
+            any = any || !boxOf(party).empty();
+        }
+        pushPartiesApart();
+        return any;
+    }
+
+    // From the top down, each box yields to those above it.
+    template <class BoxOf, class Move>
+    static void pushApart(Indices all, const BoxOf& boxAt, const Move& moveBy) {
+        std::ranges::stable_sort(all, {}, [&](std::size_t i) { return boxAt(i).y; });
+        std::vector<Box> settled; // They are sorted by their tops.
+        for (const std::size_t i : all) {
+            Box box = boxAt(i);
+            if (box.empty()) continue;
+            for (const Box& other : settled)
+                if (tooClose(box, other)) box.y += upToGrid(other.bottom() + leastApart - box.y);
+            moveBy(i, Point{0, box.y - boxAt(i).y});
+            settled.insert(std::ranges::upper_bound(settled, box.y, {}, &Box::y), box);
+        }
+    }
+
+    void pushPartiesApart() {
+        Indices all(parties_.size());
+        std::iota(all.begin(), all.end(), std::size_t{0});
+        pushApart(
+            all, [&](std::size_t p) { return boxOf(parties_[p]); },
+            [&](std::size_t p, Point by) { move(parties_[p], by); });
+    }
+
+    bool hitsOthers(const Party& party, const Box& box) const {
+        return std::ranges::any_of(parties_, [&](const Party& other) {
+            if (&other == &party) return false;
+            const Box taken = boxOf(other);
+            return !taken.empty() && tooClose(box, taken);
+        });
+    }
+
+    // A new block that is linked to an old one finds its own place. The others come as one piece.
+    void placeNewOf(Party& party) {
+        if (party.blocks.empty() && !party.empty) {
+            party.empty = emptyFrameAt(party, {});
+            return move(party, freePlace(party, {}, *party.empty));
+        }
+        Indices fresh;
+        std::ranges::copy_if(party.blocks, std::back_inserter(fresh),
+                             [&](std::size_t b) { return !placed_[b]; });
+        constexpr std::size_t mostSingles = 6;
+        std::vector<Indices> pieces;
+        if (fresh.size() <= mostSingles && fresh.size() < party.blocks.size()) {
+            std::ranges::stable_partition(fresh, [&](std::size_t b) { return hasOldNeighbour(b); });
+            for (const std::size_t b : fresh) pieces.push_back({b});
+        } else if (!fresh.empty()) {
+            pieces.push_back(fresh);
+        }
+        for (const Indices& piece : pieces) {
+            arrange(piece, 0);
+            Box hull;
+            for (const std::size_t b : piece) hull = united(hull, boxes_[b]);
+            move(piece, freePlace(party, piece, hull));
+            markPlaced(piece);
+            if (hitsOthers(party, boxOf(party))) pushPartiesApart(); // It was walled in.
+        }
+    }
+
+    bool hasOldNeighbour(std::size_t block) const {
+        return std::ranges::any_of(in_.links, [&](const Link& link) {
+            return (link.from == block && placed_[link.to]) ||
+                   (link.to == block && placed_[link.from]);
+        });
+    }
+
+    // Returns the top left corners that are worth trying for something of this size.
+    std::vector<Point> cornersFor(const Party& party, const Box& size) const {
+        std::vector<Box> others;
+        for (const std::size_t b : party.blocks)
+            if (placed_[b]) others.push_back(boxes_[b]);
+        const bool amongParties = others.empty() || !party.framed();
+        const Box outer = party.empty || !others.empty() ? size : around(party, size);
+        const Point inset{size.x - outer.x, size.y - outer.y};
+        for (const Party& other : parties_)
+            if (const Box box = boxOf(other); amongParties && &other != &party && !box.empty())
+                others.push_back(box);
+        std::set<std::pair<double, double>> corners;
+        const auto add = [&](double x, double y) {
+            corners.emplace(upToGrid(y + inset.y), upToGrid(x + inset.x));
+        };
+        for (const Box& box : others) {
+            add(box.x, box.bottom() + rowGap);
+            add(box.right() + columnGap, box.y);
+            add(box.x - columnGap - outer.w - gridStep, box.y);
+            add(box.x, box.y - rowGap - outer.h - gridStep);
+        }
+        std::vector<Point> out;
+        for (const auto& [y, x] : corners) out.push_back({x, y});
+        return out;
+    }
+
+    // Returns how far the piece, which `hull` holds, moves to the free place that costs least.
+    Point freePlace(const Party& party, const Indices& piece, const Box& hull) const {
+        std::vector<bool> inPiece(boxes_.size());
+        for (const std::size_t b : piece) inPiece[b] = true;
+        const Box own = hullOf(party.blocks);
+        Box all;
+        for (const Party& other : parties_)
+            if (&other != &party || !party.empty) all = united(all, boxOf(other));
+        Point best;
+        double least = std::numeric_limits<double>::infinity();
+        for (const Point corner : cornersFor(party, hull)) {
+            const Point by{corner.x - hull.x, corner.y - hull.y};
+            const Box box = hull.movedBy(by);
+            if (std::ranges::any_of(party.blocks, [&](std::size_t b) {
+                    return placed_[b] && tooClose(box, boxes_[b], columnGap / 2);
+                }))
+                continue;
+            const Box grown =
+                party.framed() && !party.empty ? around(party, united(own, box)) : box;
+            const Box whole = united(all, grown);
+            // The board should keep its top left corner and its shape.
+            double cost = (whole.w - all.w) * 0.6 + (whole.h - all.h) * 1.3 + 0.1 * box.y +
+                          0.02 * box.x + 2 * (all.x - whole.x) + 4 * (all.y - whole.y);
+            cost += std::max(whole.w / 2.2, whole.h) + (hitsOthers(party, grown) ? 1e7 : 0);
+            if (cost < least) cost += costOfLines(piece, inPiece, by);
+            if (cost < least) least = cost, best = by;
+        }
+        return best;
+    }
+
+    // Lines should be short, run to the right, and cross few others.
+    double costOfLines(const Indices& piece, const std::vector<bool>& inPiece, Point by) const {
+        const auto at = [&](std::size_t b, Point offset) {
+            return Point{boxes_[b].x, boxes_[b].y} + offset + (inPiece[b] ? by : Point{});
+        };
+        double cost = 0;
+        for (const Link& link : in_.links) {
+            if (!(inPiece[link.from] && placed_[link.to]) &&
+                !(inPiece[link.to] && placed_[link.from]))
+                continue;
+            const Point tail = at(link.from, link.tail), head = at(link.to, link.head);
+            cost += std::round(std::abs(head.x - tail.x) + std::abs(head.y - tail.y)) +
+                    (head.x < tail.x ? 4000 : 0);
+            for (const Link& other : in_.links)
+                if (placed_[other.from] && placed_[other.to] && other.from != link.from &&
+                    segmentsCross(tail, head, at(other.from, other.tail), at(other.to, other.head)))
+                    cost += 200;
+        }
+        for (const std::size_t b : piece)
+            if (const auto near = byKey_.find(in_.blocks[b].near);
+                near != byKey_.end() && placed_[near->second])
+                cost += distance(at(b, {}), at(near->second, {0, boxes_[near->second].h}));
+        return cost;
+    }
+
+    const Input& in_;
+    std::vector<Box> boxes_;
+    std::vector<bool> placed_;
+    Indices partyOf_;
+    std::map<std::string, std::size_t> byKey_;
+    std::vector<Party> parties_;
+};
+
+} // namespace
+
+Placement place(const Input& input) {
+    return Placer(input).run();
+}
+
+} // namespace maqueta::diagram::layered

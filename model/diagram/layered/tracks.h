@@ -1,0 +1,24 @@
+// Tracks spread lines that run through the same gap, and order them so that few cross.
+#pragma once
+
+#include "diagram/layout/geometry.h"
+
+#include <cstddef>
+#include <vector>
+
+namespace maqueta::diagram::layered {
+
+struct Wire {
+    std::size_t trunk = 0; // Wires of one trunk stay together where they run together.
+    // It begins and ends with a level stretch. Afterwards only its corners are left.
+    std::vector<Point> points = {};
+    double headMiddle = 0; // Its arrowhead stays within `headRoom` around this height.
+    double headRoom = 0;
+};
+
+// Moves the stretches of `wires` sideways, never into a wall, and never out of `page`. They keep
+// their distance from the edges of `frames`, which they may cross.
+void spreadOnTracks(std::vector<Wire>& wires, const std::vector<Box>& walls,
+                    const std::vector<Box>& frames, const Box& page);
+
+} // namespace maqueta::diagram::layered
