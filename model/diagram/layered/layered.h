@@ -48,8 +48,8 @@ struct Input {
     // It may leave out a group that has blocks. A group without blocks gets an empty frame.
     std::vector<Group> groups = {};
     // Blocks with a top left corner here keep it. One only yields downwards to a block that has
-    // grown into it. The other blocks take free places, and move nobody. An empty frame is
-    // remembered under its group's key.
+    // grown into it. The other blocks take free places, and move nobody unless other frames wall
+    // theirs in. An empty frame is remembered under its group's key.
     std::map<std::string, Point> places = {};
     // A page has this width, and is as high as it has to be. It ignores `places`. 0 means a window.
     double pageWidth = 0;

@@ -36,7 +36,8 @@ std::vector<Point> gapsOf(const Wire& wire, const std::vector<Wire>& wires) {
         const double x = wire.points[i].x;
         const auto [top, bottom] = std::minmax(wire.points[i].y, wire.points[i + 1].y);
         for (const Wire& other : wires)
-            for (std::size_t k = 0; other.trunk != wire.trunk && k < other.points.size(); k += 2) {
+            for (std::size_t k = 0; other.trunk != wire.trunk && k + 1 < other.points.size();
+                 k += 2) {
                 const Point a = other.points[k], b = other.points[k + 1];
                 if (a.y > top && a.y < bottom && (a.x - x) * (b.x - x) < 0)
                     gaps.push_back({x, a.y});
@@ -89,7 +90,11 @@ std::vector<Route> route(const Input& input, const Placement& placement) {
     Maze maze(walls, ports, page.x, page.right());
     std::vector<Wire> wires;
     std::vector<std::size_t> linkOf;
-    for (const auto& [exit, links] : trunks) {
+    for (auto& [exit, links] : trunks) {
+        std::ranges::sort(links, {}, [&](std::size_t l) {
+            const Point head = on(input.links[l].to, input.links[l].head);
+            return std::pair(head.x, head.y);
+        });
         std::vector<Point> entries;
         for (const std::size_t l : links) entries.push_back(entryOf(input.links[l]));
         const std::vector<Road> ways = maze.tree({exit.first, exit.second}, entries);

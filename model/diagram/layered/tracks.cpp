@@ -193,14 +193,16 @@ bool spreadAt(const std::vector<Run*>& runs, double pitch) {
 }
 
 void keepCorners(Wire& wire) {
-    Road road;
-    for (const Point point : wire.points) road.to(point);
-    const std::vector<Point>& all = road.points;
-    wire.points = {all.front()};
-    for (std::size_t i = 1; i + 1 < all.size(); ++i)
-        if ((wire.points.back().y == all[i].y) != (all[i].y == all[i + 1].y))
-            wire.points.push_back(all[i]);
-    wire.points.push_back(all.back());
+    std::vector<Point> corners;
+    for (const Point point : wire.points) {
+        for (std::size_t n = corners.size(); n > 1; --n) {
+            const Point a = corners[n - 2], b = corners[n - 1];
+            if ((a.x != b.x || b.x != point.x) && (a.y != b.y || b.y != point.y)) break;
+            corners.pop_back();
+        }
+        if (corners.empty() || corners.back() != point) corners.push_back(point);
+    }
+    wire.points = corners;
 }
 
 // Two upright runs of one trunk become one where they share a gap.
