@@ -1,7 +1,9 @@
 #include "views/canvas/canvas_scene.h"
 
 #include "diagram/layout/card_words.h"
+#include "views/canvas/object_ids.h"
 #include "views/canvas/scene_sync.h"
+#include "views/style/trace_words.h"
 
 #include <QPainter>
 
@@ -31,13 +33,15 @@ CanvasScene::CanvasScene(QObject* parent) : QGraphicsScene(parent) {
 
 void CanvasScene::setFrame(const Frame& frame) {
     const std::shared_ptr<const cluster::Picture> before = frame_.picture;
-    const bool arranged = frame.layout != frame_.layout;
+    const bool arranged =
+        frame.layout != frame_.layout || (board() && frame.application != frame_.application);
     frame_ = frame;
     if (empty()) return;
     if (arranged || frame_.picture != before) {
         follow(arranged ? nullptr : before.get());
         followRequest();
     }
+    followSelection();
     takePose();
 }
 
@@ -92,17 +96,34 @@ void CanvasScene::takePose() {
 diagram::LayoutOptions CanvasScene::layoutOptions() const {
     diagram::LayoutOptions options = frame_.options();
     options.wider *= wider_;
+    if (!options.local) options.local = modelText;
+    if (options.subject != cluster::Subject::Application || options.pageWidth > 0) return options;
+    options.larger = larger_;
+    if (marks_.selected.isEmpty()) return options;
+    const ObjectReference& selected = marks_.selected.first().object;
+    const cluster::PodPicture* pod =
+        selected.is(api::Kind::Pod)
+            ? picture().pod(selected.ns.toStdString(), selected.name.toStdString())
+            : nullptr;
+    if (!selected.kind.isEmpty())
+        options.selected = (pod ? application::ObjectId{pod->workloadKind, pod->ns, pod->workload}
+                                : idOf(selected))
+                               .text();
     return options;
 }
 
 void CanvasScene::relayout() {
     ++layoutNumber_;
     newcomer_ = {};
-    if (const auto role = arriving(marks_.dragged))
+    const bool ofApplication = frame_.options().subject == cluster::Subject::Application;
+    if (ofApplication != (board() != nullptr)) wider_ = 1;
+    if (ofApplication)
+        layOutBoard();
+    else if (const auto role = arriving(marks_.dragged))
         makeRoomFor(*role);
     else
-        layout_ = diagram::layoutOf(picture(), layoutOptions());
-    if (look_.px(diagram::smallWords) > diagram::smallWords) placePods();
+        layout_ = diagram::layoutOf(picture(), layoutOptions(), frame_.application);
+    if (!ofApplication && look_.px(diagram::smallWords) > diagram::smallWords) placePods();
     zones_.clear();
     for (const cluster::MachinePicture& m : picture().machines)
         if (const QString zone = toQString(m.spec.zone); !zone.isEmpty() && !zones_.contains(zone))
@@ -125,7 +146,7 @@ void CanvasScene::bringIntoLine() {
 }
 
 void CanvasScene::fitWords() {
-    if (!empty()) bringIntoLine();
+    if (!empty()) board() ? relayout() : bringIntoLine();
 }
 
 std::optional<cluster::Role> CanvasScene::arriving(const DragItem& item) const {
@@ -178,7 +199,9 @@ int CanvasScene::hueOf(const std::string& workload) const {
 void CanvasScene::setLook(const Look& look) {
     const bool larger = look.px(12) != look_.px(12);
     look_ = look;
-    if (larger && !empty()) { // cards, badges and the legend fit their words
+    if (!empty() && board()) {
+        zoomBoard();
+    } else if (larger && !empty()) { // cards, badges and the legend fit their words
         const bool cards =
             !layout_.workers.empty() && layout_.workers.front().look == diagram::WorkerLook::Cards;
         if (cards) {
@@ -186,7 +209,7 @@ void CanvasScene::setLook(const Look& look) {
             followRequest();
             takePose(); // pods on their way have other places to go to
         }
-        if (cards || !picture().faults.empty())
+        if (cards || !picture().faults.empty() || !frame_.options().notes.empty())
             Sync(*this).run();
         else
             placeLegend();
@@ -239,7 +262,7 @@ DropVerdict CanvasScene::verdictFor(const Part& part) const {
 Part CanvasScene::partAt(QPointF at) const {
     const PartItem* best = nullptr;
     for (const PartItem* item : items_) {
-        if (!item->part() || !item->target().contains(at)) continue;
+        if (!item->part() || !item->hits(at)) continue;
         if (!best || item->zValue() > best->zValue()) best = item;
     }
     if (!best) {
@@ -271,7 +294,7 @@ Part CanvasScene::dropPartAt(QPointF at, double least) const {
     const PartItem* nearest = nullptr;
     double best = 0;
     for (const PartItem* item : items_) {
-        if (!item->part()) continue;
+        if (!item->part() || (board() && !item->walkable())) continue;
         const QRectF box = item->target();
         const double growX = std::max(0.0, least - box.width()) / 2;
         const double growY = std::max(0.0, least - box.height()) / 2;
@@ -287,7 +310,7 @@ Part CanvasScene::dropPartAt(QPointF at, double least) const {
     // What lies on a card does not hide it: a crash is not for a pod, but for its node.
     for (const PartItem* item : items_) {
         const QRectF box = item->target();
-        if (!item->part() || !box.contains(at) || !verdictFor(item->part()).accepted) continue;
+        if (!item->part() || !item->hits(at) || !verdictFor(item->part()).accepted) continue;
         const double area = box.width() * box.height();
         if (nearest && area >= best) continue;
         nearest = item;
@@ -303,6 +326,9 @@ QString CanvasScene::powerSwitchAt(QPointF at) const {
         const double growY = std::max(0.0, smallestTarget - box.h) / 2;
         return toQt(box).adjusted(-growX, -growY, growX, growY).contains(at);
     };
+    for (const WorkerLine::Pill& pill : workerLine_.pills)
+        if (hit({pill.box.x, pill.box.y, pill.box.h + 2 * workerLine_.larger, pill.box.h}))
+            return toQString(picture().machines[pill.machine].spec.name);
     for (const auto& card : layout_.controlPlanes())
         if (hit(card.power)) return toQString(picture().machines[card.machine].spec.name);
     for (const auto& card : layout_.workers)
@@ -345,6 +371,7 @@ QVector<Part> CanvasScene::partsIn(const QRectF& area) const {
 }
 
 QVector<Part> CanvasScene::walk() const {
+    if (board()) return walkBoard();
     struct Stop {
         QRectF box;
         Part part;
@@ -374,16 +401,29 @@ QVector<Part> CanvasScene::walk() const {
     return out;
 }
 
+// A part of a board may have several items. The smallest one that Tab stops at stands for it.
+const PartItem* CanvasScene::itemOf(const Part& part) const {
+    const auto rank = [](const PartItem* item) {
+        const QRectF box = item->target();
+        return std::tuple(!item->walkable(), box.height(), box.y(), box.x());
+    };
+    const PartItem* best = nullptr;
+    for (const PartItem* item : items_) {
+        if (!(item->part() == part)) continue;
+        if (!board()) return item;
+        if (!best || rank(item) < rank(best)) best = item;
+    }
+    return best;
+}
+
 QRectF CanvasScene::boxOf(const Part& part) const {
-    for (const PartItem* item : items_)
-        if (item->part() == part) return item->target();
-    return {};
+    const PartItem* item = itemOf(part);
+    return item ? item->target() : QRectF();
 }
 
 QString CanvasScene::spoken(const Part& part) const {
-    for (const PartItem* item : items_)
-        if (item->part() == part) return item->spoken();
-    return {};
+    const PartItem* item = itemOf(part);
+    return item ? item->spoken() : QString();
 }
 
 const diagram::PodFlight* CanvasScene::flightOf(std::uint32_t pod) const {

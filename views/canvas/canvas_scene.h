@@ -2,6 +2,7 @@
 // moves. Owned by a view, or by an export for the length of one drawing.
 #pragma once
 
+#include "application/object_id.h"
 #include "diagram/layout/layout.h"
 #include "diagram/motion/gauge.h"
 #include "diagram/motion/pose.h"
@@ -9,6 +10,7 @@
 #include "views/canvas/arrange.h"
 #include "views/canvas/drag/drop.h"
 #include "views/canvas/frame.h"
+#include "views/canvas/items/application/worker_line.h"
 #include "views/canvas/items/part_item.h"
 #include "views/canvas/progress.h"
 
@@ -51,6 +53,12 @@ public:
     // The view shows this part of the scene. The line of workers stays at its foot.
     void setSeen(const QRectF& seen);
     const QRectF& seen() const { return seen_; }
+    const WorkerLine& workerLine() const { return workerLine_; }
+    // Call it after the selection has changed: the board shows its calls, and lights its pods.
+    void followSelection();
+    // Returns whether a selected Service, policy or budget selects the pod. With `ofWorkloads` it
+    // also counts when it or its workload is selected.
+    bool lights(const cluster::PodPicture& pod, bool ofWorkloads) const;
     // Returns null unless the button of a problem is there.
     const application::Remedy* remedyAt(QPointF at) const;
     // All that is drawn: the layout's bounds, and the rows of the legend that need more.
@@ -149,7 +157,13 @@ private:
     // What a new picture means for the places that things have; `before` may be none.
     void follow(const cluster::Picture* before);
     void relayout();
-    void placePods(); // and the bars of cards, for words as large as they are drawn
+    void layOutBoard();
+    void zoomBoard();
+    QVector<Part> walkBoard() const;
+    const PartItem* itemOf(const Part& part) const;
+    Fit fitBoard(QSizeF room, double largest);
+    double wantedWords() const; // The words of a board are so many times their usual size.
+    void placePods();           // and the bars of cards, for words as large as they are drawn
     void bringIntoLine();
     void takePose();
     void followRequest();
@@ -183,6 +197,11 @@ private:
     std::optional<Reach> legendReach_; // none: it ends with the cards
     QRectF legendBox_;
     QRectF seen_;
+    WorkerLine workerLine_;
+    QVector<Part> followedSelection_;
+    // These are the selected objects, and with true the workloads that they select.
+    std::map<application::ObjectId, bool> lit_;
+    double larger_ = 1; // The words of a board are so much larger than its zoom would make them.
     double wider_ = 1;
     bool legendIsShort_ = false;
     bool legendIsHidden_ = false;

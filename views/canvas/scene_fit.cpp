@@ -12,6 +12,7 @@ namespace maqueta::views {
 void CanvasScene::widenFor(QSizeF room) {
     constexpr double wordsThatFit = 19, roomyWords = 14.5; // on a card of the usual width
     constexpr double step = 0.05, most = 2;
+    if (board()) return; // It finds its width when it is fitted.
     double wider = 1;
     if (!layout_.workers.empty() && layout_.workers.front().look == diagram::WorkerLook::Cards) {
         const diagram::Box usual = diagram::layoutOf(picture(), frame_.options()).bounds;
@@ -30,6 +31,9 @@ void CanvasScene::widenFor(QSizeF room) {
 QRectF CanvasScene::extent() const {
     QRectF all = toQt(layout_.bounds);
     if (legendIsHidden_) all.setHeight(heightWithoutLegend());
+    if (!frame_.options().notes.empty())
+        for (const PartItem* item : items_)
+            if (item->part().kind == Part::Kind::Note && item->shown()) all |= item->boundingRect();
     return all | legendBox_;
 }
 
@@ -62,10 +66,12 @@ CanvasScene::Reach CanvasScene::reachIn(double width) const {
 }
 
 bool CanvasScene::keepsItsSizeIn(double width) const {
+    if (board()) return layout_.bounds.w <= width;
     return layout_.bounds.w / wider_ <= width && legendIn(reachIn(width)).h <= legendBox_.height();
 }
 
 CanvasScene::Fit CanvasScene::fitInto(QSizeF room, double largest) {
+    if (board()) return fitBoard(room, largest);
     constexpr int tries = 6; // a smaller picture has larger words, which may need one more row
     QRectF all = toQt(layout_.bounds);
     double scale = largest;
@@ -94,6 +100,7 @@ CanvasScene::Fit CanvasScene::fitInto(QSizeF room, double largest) {
 }
 
 double CanvasScene::heightWithoutLegend() const {
+    if (board()) return layout_.bounds.h + 1.4 * WorkerLine::height * workerLine_.larger;
     const diagram::Box& legend = layout_.legend;
     // Named waits hang a line of words below the cards.
     const double bottom = legend.empty() ? layout_.bounds.bottom() : legend.y + look_.px(12) - 8;
@@ -101,6 +108,7 @@ double CanvasScene::heightWithoutLegend() const {
 }
 
 CanvasScene::Fit CanvasScene::fitWithoutLegend(QSizeF room, double scale) {
+    if (board()) return fitBoard(room, scale);
     legendIsHidden_ = true;
     if (!empty()) placeLegend();
     return fitted(extent(), room, scale);

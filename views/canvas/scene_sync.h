@@ -3,6 +3,7 @@
 
 #include "diagram/layout/route.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/items/application/board_items.h"
 #include "views/canvas/items/fault_item.h"
 #include "views/canvas/items/fleet_item.h"
 #include "views/canvas/items/gauge_item.h"
@@ -16,6 +17,7 @@
 #include "views/canvas/items/workloads/plate_item.h"
 #include "views/canvas/items/workloads/pod_item.h"
 #include "views/canvas/items/workloads/sign_item.h"
+#include "views/canvas/notes/note_item.h"
 #include "views/canvas/words.h"
 
 #include <algorithm>
@@ -31,6 +33,7 @@ public:
     }
 
     void run() {
+        s_.workerLine_ = {};
         std::visit([this](const auto& subject) { add(subject); }, s_.layout_.subject);
         const diagram::SignBand* band = s_.layout_.signs();
         if (band || !s_.layout_.more.empty()) single<AsksItem>("asks", s_.layout_.bounds);
@@ -39,7 +42,8 @@ public:
         workers();
         if (const diagram::Tray* tray = s_.layout_.tray())
             for (const diagram::PodSlot& slot : tray->waiting) pod(slot, true);
-        faults();
+        if (!s_.board()) faults();
+        notes();
         single<LegendItem>("legend", s_.layout_.legend);
         qDeleteAll(old_);
         s_.placeLegend(); // it tells of the badges that are there
@@ -49,6 +53,13 @@ public:
     static void showGauge(CanvasScene& scene) {
         if (auto* item = static_cast<GaugeItem*>(scene.items_.value(gaugeKey(scene))))
             item->setGauge(*scene.gauge_);
+    }
+
+    static QString keyOf(const Part& part) {
+        const QChar apart = '/';
+        return QChar('a' + int(part.kind)) + part.object.kind + apart + part.object.ns + apart +
+               part.object.name + apart + part.to.kind + apart + part.to.ns + apart + part.to.name +
+               part.visitors;
     }
 
 private:
@@ -130,12 +141,50 @@ private:
                                 plate.box);
         }
     }
-    void add(const diagram::ApplicationLayout&) {}
+    void add(const diagram::ApplicationLayout& application) {
+        const diagram::Board& board = *application.board;
+        onBoard<ElementItem>(board, board.elements, u'e');
+        onBoard<ConnectorItem>(board, board.connectors, u'c');
+        if (board.onPaper || s_.seen_.isEmpty()) return;
+        s_.workerLine_ = workerLineOf(s_, s_.wantedWords() / s_.look_.scale);
+        single<WorkerRoadItem>("workers' road", s_.workerLine_.road);
+        for (const WorkerLine::Pill& pill : s_.workerLine_.pills) {
+            const Part part = machinePart(pill.machine);
+            auto* item = keep<WorkerPillItem>(QStringLiteral("pill:") + part.machine,
+                                              [&] { return new WorkerPillItem(s_, part); });
+            item->setMachine(pill.machine);
+            item->place(pill.box);
+            item->setZValue(static_cast<double>(Level::OnBridge));
+        }
+    }
     void add(const diagram::TrafficLayout&) {
         network();
         single<RequestItem>("request", s_.layout_.bounds);
     }
 
+    // One part may be shown several times, so its items are numbered.
+    template <class Item, class Things>
+    void onBoard(const diagram::Board& board, const Things& things, QChar prefix) {
+        QHash<QString, int> counts;
+        for (std::size_t i = 0; i < things.size(); ++i) {
+            const Part part = partOf(board, things[i]);
+            const QString key = keyOf(part);
+            keep<Item>(prefix + QString::number(counts[key]++) + key, [&] {
+                return new Item(s_, part);
+            })->setIndex(i);
+        }
+    }
+    void notes() {
+        if (s_.frame_.options().notes.empty()) return;
+        const double px = s_.look_.px(diagram::noteWords);
+        for (diagram::PlacedNote& note :
+             diagram::placeNotes(s_.picture(), s_.layout_, s_.layoutOptions(), px)) {
+            const quint32 id = note.note.id;
+            keep<NoteItem>(QStringLiteral("note:%1:%2").arg(id).arg(note.piece), [&] {
+                return new NoteItem(s_, id);
+            })->setNote(std::move(note));
+        }
+    }
     void network() {
         single<ZonesItem>("zones", s_.layout_.bounds);
         single<RoadsItem>("roads", s_.layout_.bounds);

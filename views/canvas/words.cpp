@@ -20,6 +20,9 @@ QString partName(const Part& part) {
     case Part::Kind::Shelf: return CanvasText::tr("Snapshots");
     case Part::Kind::Snapshot: return CanvasText::tr("Snapshot %1").arg(part.snapshot);
     case Part::Kind::Fault: return CanvasText::tr("Fault %1").arg(part.fault + 1);
+    case Part::Kind::Edge: return part.object.name + QStringLiteral(" → ") + part.to.name;
+    case Part::Kind::Problem: return CanvasText::tr("Problem of %1").arg(part.object.name);
+    case Part::Kind::Note: return CanvasText::tr("Note");
     case Part::Kind::None: break;
     }
     return {};

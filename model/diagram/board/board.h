@@ -19,6 +19,7 @@ struct Picture;
 
 namespace maqueta::diagram {
 
+struct Layout;
 struct LayoutOptions;
 struct Arrangement;
 
@@ -83,13 +84,16 @@ struct Element {
     std::vector<Label> labels = {};
     std::vector<Icon> icons = {};
     std::vector<double> rules = {};        // Thin lines cross it at these heights.
-    std::optional<double> share = {};      // A quota's bar is so full.
+    std::optional<double> share = {};      // The bar at the right end of a quota is so full.
     std::optional<std::uint32_t> pod = {}; // This is an index into Picture::pods.
     int hue = 0;                           // The manifests alone decide the hue of a pod.
     bool broken = false;                   // It has the outline of a failure.
     bool hollow = false;                   // It is wanted, and is not there or not ready.
-    bool joined = false; // This sign lies on its card, or this fence is open at the top.
+    bool joined = false; // This sign lies on this card, or this fence is open at the top.
+    bool folded = false; // It has given way, and shares the box of the element that stands for it.
 };
+
+inline constexpr double quotaBarWidth = 56;
 
 struct Connector {
     std::size_t from = 0; // These are indices into Board::elements.
@@ -119,11 +123,11 @@ struct Board {
 };
 
 // Without a picture the board has no state, and without a graph it is empty. Where the board
-// `before` had the same boxes and lines to arrange, nothing is placed or routed again.
+// `before` had the same boxes and lines to arrange, nothing is placed or routed again. On a page,
+// LayoutOptions::larger above 1 asks for an overview, in which each group is one card.
 Board boardOf(const cluster::Picture* picture, const LayoutOptions& options,
               std::shared_ptr<const application::Graph> graph, const Board* before = nullptr);
-// Returns a board on which each group is one card with counts.
-Board overviewOf(const cluster::Picture* picture, const LayoutOptions& options,
-                 std::shared_ptr<const application::Graph> graph);
+// Returns the layout that holds this board and the notes on it.
+Layout layoutAround(Board board, const cluster::Picture& picture, const LayoutOptions& options);
 
 } // namespace maqueta::diagram

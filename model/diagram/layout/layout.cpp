@@ -1,8 +1,10 @@
 #include "diagram/layout/layout.h"
 
+#include "diagram/board/board.h"
 #include "diagram/layout/card_words.h"
 #include "diagram/layout/frame_builder.h"
 #include "diagram/layout/word_width.h"
+#include "diagram/notes/placed_note.h"
 
 #include <algorithm>
 
@@ -16,8 +18,8 @@ Layout layoutFor(const Picture& picture, const LayoutOptions& options, double wo
     switch (options.subject) {
     case cluster::Subject::ControlPlane: layOutControlPlane(frame); break;
     case cluster::Subject::Workloads: layOutWorkloads(frame); break;
-    case cluster::Subject::Application:
     case cluster::Subject::Traffic: layOutTraffic(frame); break;
+    case cluster::Subject::Application: break; // It has no frame of highway and workers.
     }
     return std::move(frame.layout);
 }
@@ -50,8 +52,12 @@ auto* trayOf(AnyLayout& layout) {
 } // namespace
 
 Layout layoutOf(const Picture& picture, const LayoutOptions& options,
-                const std::shared_ptr<const application::Graph>&) {
-    return layoutFor(picture, options, largestWords(picture, options));
+                const std::shared_ptr<const application::Graph>& graph) {
+    if (options.subject == cluster::Subject::Application)
+        return layoutAround(boardOf(&picture, options, graph), picture, options);
+    Layout layout = layoutFor(picture, options, largestWords(picture, options));
+    makeRoomForNotes(picture, options, layout);
+    return layout;
 }
 
 Tray* Layout::tray() {

@@ -97,6 +97,8 @@ Point Tray::placeOf(std::size_t nth) const {
 }
 
 LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& now) {
+    // A board has the state in its words, and finds out by itself what it can keep.
+    if (layout.as<ApplicationLayout>()) return LayoutReuse::None;
     if (before.etcdRole != now.etcdRole || !allStand(before.machines, now.machines) ||
         !allStand(before.processes, now.processes) || !allStand(before.snapshots, now.snapshots) ||
         !allStand(before.faults, now.faults) || haveFloor(before) != haveFloor(now))

@@ -422,7 +422,8 @@ bool mayBeMissed(const cluster::Picture& picture, const cluster::ProcessPicture&
 }
 
 Pose poseAt(const PoseInput& moment) {
-    return Poser(moment).pose();
+    // The application has no roads for messages, and no cards of machines.
+    return moment.layout.as<ApplicationLayout>() ? Pose() : Poser(moment).pose();
 }
 
 } // namespace maqueta::diagram

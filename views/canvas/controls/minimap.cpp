@@ -1,5 +1,6 @@
 #include "views/canvas/controls/minimap.h"
 
+#include "diagram/board/board.h"
 #include "views/canvas/canvas_scene.h"
 
 #include <QEvent>
@@ -41,7 +42,8 @@ void Minimap::setSeen(const QRectF& seen) {
         all.isEmpty() ? 1 : common.width() * common.height() / (all.width() * all.height());
     setVisible(share < allOfIt);
     const QWidget* home = parentWidget();
-    move(home->width() - width() - 12, home->height() - height() - 12);
+    const int foot = scene_.board() ? scaled(int(WorkerLine::height)) : 12;
+    move(home->width() - width() - 12, home->height() - height() - foot);
     update();
 }
 
@@ -66,7 +68,11 @@ void Minimap::paintEvent(QPaintEvent*) {
     if (scene_.empty()) return;
     const QTransform map = toMap();
     const diagram::Layout& layout = scene_.layout();
-    d.box(map.mapRect(toQt(layout.highway)), 3, d(Tone::Road), d(Tone::RoadLine), 0.8);
+    if (const diagram::Board* board = scene_.board())
+        for (const diagram::Unit& unit : board->units)
+            d.box(map.mapRect(toQt(unit.box)), 1.5, d(Tone::Canvas), d(Tone::Border), 0.8);
+    else
+        d.box(map.mapRect(toQt(layout.highway)), 3, d(Tone::Road), d(Tone::RoadLine), 0.8);
     const auto card = [&](std::uint32_t machine, const diagram::Box& box) {
         const cluster::MachinePicture& m = scene_.picture().machines[machine];
         const bool bad = !m.on || (m.registered && !m.ready);

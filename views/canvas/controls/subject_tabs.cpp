@@ -1,5 +1,6 @@
 #include "views/canvas/controls/subject_tabs.h"
 
+#include "application/graph.h"
 #include "diagram/layout/subjects/workloads_layout.h"
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/canvas/words.h"
@@ -14,6 +15,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
 namespace maqueta::views {
 namespace {
@@ -23,6 +25,7 @@ constexpr int tabHeight = 34;
 struct Line {
     QString says;
     bool news = false;
+    QString brief = {}; // A narrow tab says this instead.
 };
 
 Line controlPlaneLine(const cluster::Picture& now) {
@@ -68,9 +71,27 @@ Line trafficLine(const cluster::Picture& now) {
         return {CanvasText::tr("%1 per s · %2 answered")
                     .arg(visits.perSecond)
                     .arg(shareText(visits.answeredOfThousand)),
-                visits.answeredOfThousand < 1000};
+                visits.answeredOfThousand < 1000,
+                CanvasText::tr("%1 answered").arg(shareText(visits.answeredOfThousand))};
     if (now.services.empty()) return {CanvasText::tr("no Services")};
     return {CanvasText::tr("Services: %1").arg(now.services.size())};
+}
+
+Line applicationLine(const application::Graph* graph) {
+    if (!graph || graph->nodes.empty()) return {CanvasText::tr("empty")};
+    std::set<std::string_view> namespaces;
+    for (const application::Node& node : graph->nodes) {
+        if (!node.id.ns.empty()) namespaces.insert(node.id.ns);
+        if (node.as<application::Namespace>()) namespaces.insert(node.id.name);
+    }
+    const QString spaces = namespaces.size() == 1
+                               ? CanvasText::tr("1 namespace")
+                               : CanvasText::tr("%1 namespaces").arg(namespaces.size());
+    if (graph->problems.empty()) return {spaces};
+    const QString problems = graph->problems.size() == 1
+                                 ? CanvasText::tr("1 problem")
+                                 : CanvasText::tr("%1 problems").arg(graph->problems.size());
+    return {spaces + QStringLiteral(" · ") + problems, true, problems};
 }
 
 } // namespace
@@ -82,10 +103,12 @@ SubjectTab::SubjectTab(int key, QWidget* parent) : QAbstractButton(parent), key_
     setCursor(Qt::PointingHandCursor);
 }
 
-void SubjectTab::setState(const QString& name, const QString& says, bool news) {
+void SubjectTab::setState(const QString& name, const QString& says, bool news,
+                          const QString& brief) {
     if (name == text() && says == says_ && news == news_) return;
     setText(name);
     says_ = says;
+    brief_ = brief;
     news_ = news;
     setAccessibleDescription(says);
     setToolTip(shownAsIs(QStringLiteral("%1 (%2)").arg(name).arg(key_)));
@@ -127,13 +150,16 @@ void SubjectTab::paintEvent(QPaintEvent*) {
     p.drawText(key, Qt::AlignCenter, QString::number(key_));
     p.setFont(plain);
     p.setPen(colour(news_ ? Tone::Ink : Tone::InkSoft, theme_));
-    p.drawText(QPointF(x, base),
-               QFontMetricsF(plain).elidedText(says_, Qt::ElideRight, key.left() - 8 - x));
+    const QFontMetricsF metrics(plain);
+    const double room = key.left() - 8 - x;
+    const bool whole = brief_.isEmpty() || metrics.horizontalAdvance(says_) <= room;
+    p.drawText(QPointF(x, base), metrics.elidedText(whole ? says_ : brief_, Qt::ElideRight, room));
 }
 
 SubjectTabs::SubjectTabs(QWidget* parent)
     : QWidget(parent)
-    , tabs_{new SubjectTab(1, this), new SubjectTab(2, this), new SubjectTab(3, this)} {
+    , tabs_{new SubjectTab(1, this), new SubjectTab(2, this), new SubjectTab(3, this),
+            new SubjectTab(4, this)} {
     setObjectName(QStringLiteral("subjects"));
     setAttribute(Qt::WA_StyledBackground);
     auto* row = new QHBoxLayout(this);
@@ -149,12 +175,14 @@ SubjectTabs::SubjectTabs(QWidget* parent)
     settle();
 }
 
-void SubjectTabs::setPicture(const cluster::Picture& picture) {
+void SubjectTabs::setPicture(const cluster::Picture& picture, const application::Graph* graph) {
     const Line control = controlPlaneLine(picture), workloads = workloadsLine(picture),
                traffic = trafficLine(picture);
     tabs_[0]->setState(CanvasText::tr("Control plane"), control.says, control.news);
     tabs_[1]->setState(CanvasText::tr("Workloads"), workloads.says, workloads.news);
-    tabs_[2]->setState(CanvasText::tr("Traffic"), traffic.says, traffic.news);
+    tabs_[2]->setState(CanvasText::tr("Traffic"), traffic.says, traffic.news, traffic.brief);
+    const Line built = applicationLine(graph);
+    tabs_[3]->setState(CanvasText::tr("Application"), built.says, built.news, built.brief);
 }
 
 void SubjectTabs::setSubject(cluster::Subject subject) {

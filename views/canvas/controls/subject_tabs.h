@@ -18,7 +18,7 @@ class SubjectTab final : public QAbstractButton {
 
 public:
     SubjectTab(int key, QWidget* parent);
-    void setState(const QString& name, const QString& says, bool news);
+    void setState(const QString& name, const QString& says, bool news, const QString& brief = {});
     void setLook(Theme theme, double enlarged);
 
 protected:
@@ -27,6 +27,7 @@ protected:
 private:
     int key_;
     QString says_;
+    QString brief_;
     bool news_ = false;
     Theme theme_ = Theme::Light;
     double enlarged_ = 1;
@@ -37,7 +38,7 @@ class SubjectTabs final : public QWidget {
 
 public:
     explicit SubjectTabs(QWidget* parent = nullptr);
-    void setPicture(const cluster::Picture& picture);
+    void setPicture(const cluster::Picture& picture, const application::Graph* graph = nullptr);
     void setSubject(cluster::Subject subject);
     void setTheme(Theme theme);
     void setPresenting(bool presenting);
@@ -51,7 +52,7 @@ protected:
 private:
     void settle();
 
-    std::array<SubjectTab*, 3> tabs_;
+    std::array<SubjectTab*, 4> tabs_;
     cluster::Subject subject_ = cluster::Subject::ControlPlane;
     Theme theme_ = Theme::Light;
     bool presenting_ = false;

@@ -78,11 +78,12 @@ QPainterPath PartItem::outline(const QRectF& box, double round) const {
 void PartItem::drawMarks(Drawing& d) const {
     if (!part_) return;
     const Marks& marks = scene_.marks();
-    const double r = corner();
+    const double r = corner(), k = larger();
     const Look& look = d.look();
-    if (selected()) d.stroke(outline(box_, r), look(Tone::Ink), look.stroke(2.4));
+    if (selected()) d.stroke(outline(box_, r), look(Tone::Ink), look.stroke(2.4) * k);
     if (marks.hasKeys && marks.focused == part_)
-        d.stroke(outline(box_.adjusted(-4, -4, 4, 4), r + 4), look(Tone::Ink), 1.6, {4, 3});
+        d.stroke(outline(box_.adjusted(-4 * k, -4 * k, 4 * k, 4 * k), r + 4 * k), look(Tone::Ink),
+                 1.6 * k, {4 * k, 3 * k});
     if (isNothing(marks.dragged)) return;
     const DropVerdict verdict = scene_.verdictFor(part_);
     if (verdict.accepted && !verdict.ground) {
@@ -95,7 +96,7 @@ void PartItem::drawMarks(Drawing& d) const {
             return;
         }
         d.fill(shape, look(Tone::Leader, here ? 0.16 : 0.05));
-        d.stroke(shape, look(Tone::Leader), here ? 3 : 1.6);
+        d.stroke(shape, look(Tone::Leader), (here ? 3 : 1.6) * k);
     }
 }
 

@@ -32,6 +32,7 @@ public:
     virtual bool shown() const;
     // What a pointer hits.
     QRectF target() const { return box_; }
+    virtual bool hits(QPointF at) const { return box_.contains(at); }
 
     QRectF boundingRect() const override;
     void paint(QPainter* painter, const QStyleOptionGraphicsItem*, QWidget*) override;
@@ -41,6 +42,8 @@ protected:
     // How much of its colours is left when the frame asks to look elsewhere.
     virtual double dimmedStrength() const { return 0.55; }
     virtual double corner() const { return 12; }
+    // Its marks are drawn this much larger.
+    virtual double larger() const { return 1; }
     // The shape that focus, selection and drop marks follow, for a box of its own or a wider one.
     virtual QPainterPath outline(const QRectF& box, double round) const;
 

@@ -37,31 +37,6 @@ bool troubled(const cluster::PodPicture& pod) {
            pod.reason == "Unschedulable" || pod.reason == "OutOfcpu" || pod.reason == "OutOfmemory";
 }
 
-// The same pod in frame after frame: all that drawPod() looks at is in the key.
-void drawStill(Drawing& d, const cluster::PodPicture& pod, const PodStyle& style) {
-    const double room = style.radius * 1.2 + 3; // a disk stands out below
-    d.shape({qint64(pod.look), qint64(style.hue), std::llround(style.radius * 64),
-             style.plain * 64 + style.added * 32 + style.old * 16 + style.slotOnly * 8 +
-                 style.dim * 4 + pod.onlyRunning * 2 + troubled(pod) * 1,
-             qint64(pod.reason == "Unschedulable"), qint64(signOf(pod)), ordinalOf(pod)},
-            style.at, {-room, -room, 2 * room, 2 * room}, [&](Drawing& inner) {
-                PodStyle here = style;
-                here.at = {};
-                drawPod(inner, pod, here);
-            });
-}
-
-// It is there because an autoscaler asked for more.
-bool isAdded(const cluster::Picture& now, const cluster::PodPicture& pod) {
-    constexpr sim::Duration atOnce = sim::seconds(10);
-    if (pod.look != PodLook::Waiting && pod.look != PodLook::Assigned &&
-        pod.look != PodLook::Starting)
-        return false;
-    const auto* scaler = now.autoscalerOf(pod.workloadKind, pod.ns, pod.workload);
-    return scaler && scaler->scaled && pod.created >= *scaler->scaled - sim::seconds(1) &&
-           pod.created - *scaler->scaled < atOnce;
-}
-
 // To its machine, to its workload, or to a Service that leads to it.
 bool belongsTo(const cluster::Picture& now, const cluster::PodPicture& pod, const Part& part) {
     if (part.kind == Part::Kind::Machine)
@@ -75,6 +50,30 @@ bool belongsTo(const cluster::Picture& now, const cluster::PodPicture& pod, cons
 }
 
 } // namespace
+
+// The same pod in frame after frame: all that drawPod() looks at is in the key.
+void drawStillPod(Drawing& d, const cluster::PodPicture& pod, const PodStyle& style) {
+    const double room = style.radius * 1.2 + 3; // a disk stands out below
+    d.shape({qint64(pod.look), qint64(style.hue), std::llround(style.radius * 64),
+             style.plain * 64 + style.added * 32 + style.old * 16 + style.slotOnly * 8 +
+                 style.dim * 4 + pod.onlyRunning * 2 + troubled(pod) * 1,
+             qint64(pod.reason == "Unschedulable"), qint64(signOf(pod)), ordinalOf(pod)},
+            style.at, {-room, -room, 2 * room, 2 * room}, [&](Drawing& inner) {
+                PodStyle here = style;
+                here.at = {};
+                drawPod(inner, pod, here);
+            });
+}
+
+bool isAdded(const cluster::Picture& now, const cluster::PodPicture& pod) {
+    constexpr sim::Duration atOnce = sim::seconds(10);
+    if (pod.look != PodLook::Waiting && pod.look != PodLook::Assigned &&
+        pod.look != PodLook::Starting)
+        return false;
+    const auto* scaler = now.autoscalerOf(pod.workloadKind, pod.ns, pod.workload);
+    return scaler && scaler->scaled && pod.created >= *scaler->scaled - sim::seconds(1) &&
+           pod.created - *scaler->scaled < atOnce;
+}
 
 // Of a followed request: who asks, and all who might answer. Problems are never dimmed.
 bool PodItem::inRequest(const cluster::RequestLeg& leg) const {
@@ -268,9 +267,9 @@ void PodItem::draw(Drawing& d) {
         cluster::PodPicture bound = pod; // still hollow: nothing runs yet
         bound.look = PodLook::Waiting;
         bound.reason.clear();
-        drawStill(d, bound, style);
+        drawStillPod(d, bound, style);
     } else {
-        drawStill(d, pod, style);
+        drawStillPod(d, pod, style);
     }
     const bool onPaper = canvas().frame().options().onPaper;
     if ((canvas().layout().as<diagram::TrafficLayout>() || onPaper) && !inTray_)

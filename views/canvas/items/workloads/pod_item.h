@@ -21,6 +21,10 @@ struct PodStyle {
 };
 
 void drawPod(Drawing& d, const cluster::PodPicture& pod, const PodStyle& style);
+// It draws the same, and takes the shape from the stock.
+void drawStillPod(Drawing& d, const cluster::PodPicture& pod, const PodStyle& style);
+// Returns whether the pod is there because an autoscaler has just asked for more.
+bool isAdded(const cluster::Picture& now, const cluster::PodPicture& pod);
 
 class PodItem final : public PartItem {
 public:

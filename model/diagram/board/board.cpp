@@ -1,0 +1,214 @@
+#include "diagram/board/board.h"
+
+#include "diagram/board/arrangement.h"
+#include "diagram/board/scribe.h"
+#include "diagram/board/survey.h"
+
+namespace maqueta::diagram {
+namespace {
+
+// Puts the arranged pieces and lines on a board.
+class BoardFiller {
+public:
+    BoardFiller(const Survey& survey, Arranged arranged, Board& board)
+        : survey_(survey)
+        , arranged_(std::move(arranged))
+        , shown_(arranged_.arrangement->shown)
+        , board_(board) {}
+
+    void run() {
+        board_.arrangement = arranged_.arrangement;
+        board_.bounds = shown_.placement.bounds;
+        rememberPlaces();
+        frames();
+        for (std::size_t i = 0; i < arranged_.pieces.size(); ++i) unit(i);
+        for (std::size_t i = 0; i < arranged_.ties.size(); ++i) line(i);
+        if (board_.elements.empty()) {
+            remark({0, 0}, 18, MAQUETA_TEXT("Board", "There is no application yet."));
+            if (!board_.onPaper)
+                remark({0, 30}, 14,
+                       MAQUETA_TEXT("Board", "Drag a Deployment from the palette to here, or open "
+                                             "manifests with Ctrl+O."));
+            board_.whole = board_.bounds;
+        } else if (arranged_.hiddenCalls > 0) {
+            remark(
+                {board_.bounds.x, board_.bounds.y - 26}, 13,
+                MAQUETA_TEXT("Board",
+                             "There are too many calls to draw. Select a unit to see its calls."));
+        }
+        enlarge();
+    }
+
+private:
+    void rememberPlaces() {
+        const Arrangement::Step& whole = arranged_.arrangement->whole;
+        board_.whole = whole.placement.bounds;
+        std::map<std::string, Point> emptyFrames;
+        for (const layered::Frame& frame : whole.placement.frames)
+            emptyFrames[frame.group] = {frame.box.x, frame.box.y};
+        for (std::size_t i = 0; i < whole.input.blocks.size(); ++i) {
+            board_.places[whole.input.blocks[i].key] = {whole.placement.boxes[i].x,
+                                                        whole.placement.boxes[i].y};
+            emptyFrames.erase(whole.input.blocks[i].group);
+        }
+        board_.places.merge(emptyFrames);
+    }
+
+    void frames() {
+        for (const layered::Frame& frame : shown_.placement.frames) {
+            Piece& head = arranged_.frames.at(frame.group);
+            head.elements.front().box = {0, 0, frame.box.w, frame.box.h};
+            // An empty frame is moved as a unit is.
+            std::optional<std::size_t> index;
+            if (board_.places.contains(frame.group)) {
+                index = board_.units.size();
+                board_.units.push_back({frame.group, frame.group, frame.box});
+            }
+            put(head, {frame.box.x, frame.box.y}, index);
+        }
+    }
+
+    void unit(std::size_t i) {
+        const layered::Block& block = shown_.input.blocks[i];
+        const Box& box = shown_.placement.boxes[i];
+        std::optional<std::size_t> index;
+        if (!arranged_.overview || board_.onPaper) {
+            index = board_.units.size();
+            board_.units.push_back({block.key, block.group, box});
+        }
+        firstOf_.push_back(put(arranged_.pieces[i], {box.x, box.y}, index));
+    }
+
+    // Returns the index that the first element of the piece has on the board.
+    std::size_t put(Piece& piece, Point corner, std::optional<std::size_t> unitIndex) {
+        for (const auto& [id, host] : piece.folded)
+            board_.elements.push_back(
+                {.form = id.kind == "Pod" ? Element::Form::Pod : Element::Form::Line,
+                 .id = id,
+                 .box = piece.elements[host].box.movedBy(corner),
+                 .name = id.name,
+                 .unit = unitIndex,
+                 .folded = true});
+        const std::size_t first = board_.elements.size();
+        for (Element& element : piece.elements) {
+            element.box = element.box.movedBy(corner);
+            element.unit = unitIndex;
+            board_.elements.push_back(std::move(element));
+        }
+        for (Connector& inner : piece.connectors) {
+            inner.from += first;
+            inner.to += first;
+            for (Point& point : inner.road.points) point = point + corner;
+            board_.connectors.push_back(std::move(inner));
+        }
+        return first;
+    }
+
+    void line(std::size_t i) {
+        const Arranged::Tie& tie = arranged_.ties[i];
+        const layered::Route& route = arranged_.arrangement->routes[i];
+        Connector made{.from = firstOf_[tie.from] + tie.exit.element,
+                       .to = firstOf_[tie.to] + tie.entry.element,
+                       .edge = tie.exit.edge,
+                       .problem = tie.exit.problem,
+                       .road = route.road,
+                       .gaps = route.gaps,
+                       .says = tie.exit.says};
+        const std::vector<Point>& points = made.road.points;
+        if (points.size() < 2) return;
+        const application::Edge* edge = made.edge ? &board_.graph->edges[*made.edge] : nullptr;
+        if (edge && edge->type == application::EdgeType::Calls) {
+            if (board_.onPaper)
+                made.hue = survey_.hueOf(edge->from);
+            else
+                sayAsks(made);
+        } else if (edge && edge->type == application::EdgeType::Selects && edge->port > 0) {
+            made.says = std::to_string(edge->port);
+        } else if (points[0].x == points[1].x &&
+                   survey_.say({MAQUETA_TEXT("Board", "every path")}) == made.says) {
+            made.label = Label{{11, 24}, "/  " + made.says, {.px = 13, .soft = true}};
+        }
+        for (const Point point : points)
+            board_.bounds =
+                united(board_.bounds, board_.onPaper ? Box{point.x, point.y - 1, 0.01, 2}
+                                                     : Box{point.x - 1, point.y - 1, 2, 2});
+        board_.connectors.push_back(std::move(made));
+    }
+
+    // The word stands once at the root of a trunk, where no line comes near it.
+    void sayAsks(Connector& call) {
+        if (arranged_.arrangement->fold > Fold::Nothing || call.problem || call.from == lastAsker_)
+            return;
+        lastAsker_ = call.from;
+        const Label word{{5, -6}, survey_.say({MAQUETA_TEXT("Board", "asks")}), {.soft = true}};
+        const Point root = call.road.points.front();
+        const Box place{root.x + 3, root.y - 18, labelWidth(word.text, word.style) + 3, 16};
+        for (const layered::Route& route : arranged_.arrangement->routes)
+            for (std::size_t k = 1; k < route.road.points.size(); ++k) {
+                const Point a = route.road.points[k - 1], b = route.road.points[k];
+                if (place.intersects({std::min(a.x, b.x), std::min(a.y, b.y), std::abs(a.x - b.x),
+                                      std::abs(a.y - b.y)}))
+                    return;
+            }
+        if (std::ranges::none_of(shown_.placement.boxes,
+                                 [&](const Box& box) { return box.intersects(place); }) &&
+            std::ranges::none_of(shown_.placement.frames, [&](const layered::Frame& frame) {
+                return place.contains({frame.box.right(), place.y});
+            }))
+            call.label = word;
+    }
+
+    void remark(Point corner, double px, const char* pattern) {
+        const Label words{{0, px + 2},
+                          survey_.say({pattern}),
+                          {.px = px, .weight = px > 14 ? 600 : 400, .soft = px <= 14}};
+        const Box box{corner.x, corner.y, labelWidth(words.text, words.style), px + 8};
+        board_.elements.push_back(
+            {.form = Element::Form::Remark, .box = box, .name = words.text, .labels = {words}});
+        board_.bounds = united(board_.bounds, box);
+    }
+
+    void enlarge() {
+        const LayoutOptions& options = survey_.options();
+        double k = arranged_.arrangement->larger;
+        // The cards of groups stand in the middle of the room that the whole board takes.
+        if (arranged_.overview && !board_.onPaper) k = options.larger;
+        board_.larger = k;
+        const Point shift =
+            arranged_.overview && !board_.onPaper
+                ? Point{board_.whole.centre().x * options.wider, board_.whole.centre().y} -
+                      board_.bounds.centre() * k
+                : Point();
+        const auto grow = [&](Box& box) {
+            box = {box.x * k + shift.x, box.y * k + shift.y, box.w * k, box.h * k};
+        };
+        grow(board_.bounds);
+        for (Unit& each : board_.units) grow(each.box);
+        for (Element& element : board_.elements) grow(element.box);
+        for (Connector& connector : board_.connectors) {
+            for (Point& point : connector.road.points) point = point * k + shift;
+            for (Point& point : connector.gaps) point = point * k + shift;
+        }
+    }
+
+    const Survey& survey_;
+    Arranged arranged_;
+    const Arrangement::Step& shown_;
+    Board& board_;
+    std::vector<std::size_t> firstOf_; // Each piece begins at this element.
+    std::optional<std::size_t> lastAsker_;
+};
+
+} // namespace
+
+Board boardOf(const cluster::Picture* picture, const LayoutOptions& options,
+              std::shared_ptr<const application::Graph> graph, const Board* before) {
+    Board board;
+    board.graph = graph ? std::move(graph) : std::make_shared<const application::Graph>();
+    board.onPaper = options.pageWidth > 0;
+    const Survey survey(*board.graph, picture, options);
+    BoardFiller(survey, arrange(survey, before ? before->arrangement.get() : nullptr), board).run();
+    return board;
+}
+
+} // namespace maqueta::diagram

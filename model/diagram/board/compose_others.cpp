@@ -1,0 +1,258 @@
+// These are the units that have no workload, and the heads and cards of groups.
+#include "cluster/load/visitors.h"
+#include "diagram/board/composer.h"
+
+namespace maqueta::diagram {
+namespace {
+
+// Returns the rule that takes the visits of these visitors: the one with the longest path.
+const application::IngressRule* ruleFor(const application::Ingress& ingress,
+                                        const cluster::VisitorsPicture& visitors) {
+    const auto aim = cluster::readAim(visitors.to);
+    const application::IngressRule* best = nullptr;
+    for (const application::IngressRule& rule : ingress.rules)
+        if (aim && (rule.host.empty() || rule.host == aim->first) &&
+            aim->second.starts_with(rule.path) && (!best || rule.path.size() > best->path.size()))
+            best = &rule;
+    return best;
+}
+
+bool mostlyFail(const cluster::VisitorsPicture& visitors) {
+    return visitors.answeredOfThousand.value_or(1000) < 500;
+}
+
+} // namespace
+
+void Composer::service() {
+    const std::size_t board = sign(*plan_.main, width_, paper_ || plan_.problems.empty());
+    leave(board, {width_, y_ / 2});
+    problems(board, y_);
+}
+
+void Composer::ingress() {
+    const Node& node = *plan_.main;
+    const auto& facts = *node.as<application::Ingress>();
+    const bool roomy = paper_ || !gaveWay(Fold::Volumes);
+    if (paper_) { // A page has no visitors of its own, and shows where they come in.
+        const std::size_t people =
+            add(Form::Visitors, {"Visitors", node.id.ns, node.id.name}, {0, 0, width_, 20});
+        at(people).name = say(MAQUETA_TEXT("Board", "Visitors"));
+        scribe(people, 12, 0, 18).icon("Visitors", 18).put(at(people).name, {14, 600});
+        y_ = 37;
+        connect(people, people + 1, {{21, 20}, {21, y_}});
+    }
+    const std::size_t arch = add(Form::Ingress, node.id, {0, y_, paper_ ? width_ - 8 : width_, 0});
+    const double row = paper_ ? 34 : roomy ? 42 : 26;
+    Scribe title = scribe(arch, 11, 14, row);
+    title.icon(node.id.kind, roomy ? 19 : 16)
+        .put(node.id.name, m_.name)
+        .tryRight(node.id.kind, m_.soft);
+    double h = row + title.grown();
+    Scribe hosts(at(arch), shortfall_, {11, h + 9}, at(arch).box.w - 8, m_.line);
+    if (facts.hosts.size() < 2)
+        at(arch).detail =
+            (facts.hosts.empty() ? "*" : facts.hosts[0]) + (facts.tls ? " :443" : " :80");
+    if (!at(arch).detail.empty() && !gaveWay(Fold::Pods))
+        h += (roomy ? 19 : 16) + hosts.put(at(arch).detail, m_.code).grown();
+    at(arch).box.h = h;
+    enter(node.id.text(), arch, roomy ? 56 : 28);
+    piece_.entries[node.id.text()].room = 10;
+    if (gaveWay(Fold::Units)) {
+        for (const Use& use : uses()) foldUse(use, arch);
+    } else {
+        if (paper_) at(arch).box.h -= 5;
+        Point cursor;
+        usesAsLines(arch, cursor);
+        if (paper_ && cursor.x == 0) at(arch).box.h += 5;
+        rules(arch);
+    }
+    y_ = at(arch).box.bottom();
+    leave(arch, {at(arch).box.right(), at(arch).box.centre().y});
+    hang(arch);
+    if (paper_ && piece_.exits.size() == 1 && plan_.problems.empty())
+        piece_.exits[0].mayDrop = true;
+}
+
+// Each rule is a row, and its line leaves at the row's end.
+void Composer::rules(std::size_t arch) {
+    constexpr std::size_t most = 12;
+    const auto& facts = *plan_.main->as<application::Ingress>();
+    const double row = paper_ ? 25 : m_.signHeight + (gaveWay(Fold::Volumes) ? -2 : 2);
+    const Label::Style style{paper_ || !gaveWay(Fold::Volumes) ? 13.0 : 12.0, 600, false, true};
+    Element& host = at(arch);
+    for (std::size_t i = 0; i < std::min(facts.rules.size(), most + 1); ++i) {
+        const application::IngressRule& rule = facts.rules[i];
+        const std::string path = (facts.hosts.size() > 1 ? rule.host : "") + rule.path;
+        const double top = host.box.h;
+        Scribe words(host, shortfall_, {11, top + row / 2 + 4.7}, host.box.w - 11, m_.line);
+        // On a page the only rule stands beside its arrow, unless it says more than "every path".
+        const bool plain = paper_ && facts.rules.size() == 1 && path.size() < 2;
+        if (i == most)
+            words.put("+" + std::to_string(facts.rules.size() - most), m_.soft);
+        else if (path.empty() && !plain)
+            words.put(say(MAQUETA_TEXT("Board", "all else")), m_.soft);
+        else if (!plain)
+            words.put(path, style);
+        if (!plain) {
+            host.rules.push_back(top);
+            host.box.h += row + words.grown();
+        }
+        if (i == most) break;
+        std::int64_t rate = 0;
+        bool failing = false;
+        for (const Plan& other : survey_.plans()) {
+            if (!other.visitors || survey_.aimOf(*other.visitors) != plan_.main->id) continue;
+            const cluster::VisitorsPicture& people = survey_.picture()->visitors[*other.visitors];
+            if (ruleFor(facts, people) != &rule) continue;
+            rate += people.perSecond;
+            failing = failing || mostlyFail(people);
+        }
+        if (rate > 0)
+            words.tryRight(say(failing ? MAQUETA_TEXT("Board", "{n} per s fail")
+                                       : MAQUETA_TEXT("Board", "{n} per s"),
+                               {{"n", std::to_string(rate)}}),
+                           failing ? Label::Style{m_.soft.px, 600} : m_.soft);
+        Piece::Exit exit{.element = arch,
+                         .at = {host.box.right(), host.box.y + (plain ? top / 2 : top + row / 2)},
+                         .says = plain ? say(MAQUETA_TEXT("Board", "every path")) : path};
+        for (const std::size_t edge : survey_.from(plan_.main->id, application::EdgeType::Routes))
+            if (graph_.edges[edge].to == rule.service &&
+                (!exit.edge || std::to_string(graph_.edges[edge].port) == rule.port))
+                exit.edge = edge;
+        for (const std::size_t index : plan_.apart)
+            if (graph_.problems[index].target == rule.service &&
+                (!exit.edge || std::to_string(graph_.problems[index].port) == rule.port))
+                exit.problem = index;
+        if (exit.problem) exit.edge.reset();
+        exit.to = exit.problem ? keyOf(graph_.problems[*exit.problem]) : rule.service.text();
+        if (exit.edge || exit.problem) piece_.exits.push_back(std::move(exit));
+    }
+}
+
+void Composer::visitors() {
+    const cluster::VisitorsPicture& people = survey_.picture()->visitors[*plan_.visitors];
+    const bool roomy = !gaveWay(Fold::Volumes);
+    y_ = roomy ? 48 : 38;
+    Element& pill = at(add(Form::Visitors, {"Visitors", "", people.name}, {0, 0, width_, y_}));
+    if (people.name == "visitors") pill.name = say(MAQUETA_TEXT("Board", "Visitors"));
+    const auto rateOf = [&](const std::string& n) {
+        return say(MAQUETA_TEXT("Board", "{n} per s"), {{"n", n}});
+    };
+    pill.detail = rateOf(people.perSecond < 10'000 ? std::to_string(people.perSecond)
+                                                   : std::to_string(people.perSecond / 1000) + 'k');
+    pill.broken = mostlyFail(people);
+    shortfall_.needed =
+        std::max(labelWidth(pill.name, m_.signName), labelWidth(rateOf("000"), m_.soft)) +
+        (roomy ? 26 : 16) - width_;
+    pill.labels = {
+        {{width_ / 2, y_ / 2 - 3}, pill.name, m_.signName, Label::Align::Middle},
+        {{width_ / 2, y_ / 2 + (roomy ? 14 : 12)}, pill.detail, m_.soft, Label::Align::Middle}};
+    piece_.exits.push_back({0, {width_, y_ / 2}, survey_.aimOf(*plan_.visitors).text()});
+}
+
+// An autoscaler, a budget or a policy applies to nothing, or a quota has no frame to stand in.
+void Composer::loneRule() {
+    const Node& node = *plan_.main;
+    const std::size_t body = add(Form::Card, node.id, {0, 0, width_, 0});
+    std::string says;
+    if (const auto* budget = node.as<application::Budget>()) says = survey_.say(budget->says);
+    if (const auto* policy = node.as<application::Policy>()) says = survey_.say(policy->says);
+    if (node.as<application::Autoscaler>()) says = scalerText(node, false);
+    if (const auto* limited = node.as<application::Quota>())
+        for (const application::QuotaLimit& limit : limited->limits)
+            says += (says.empty() ? "" : ", ") + limit.resource + ' ' + limit.hard;
+    at(body).detail = node.id.kind + " · " + says;
+    Scribe words = scribe(body, 9, 9, m_.signHeight);
+    words.icon(node.id.kind).put(node.id.name, m_.signName);
+    if (!gaveWay(Fold::Units) && !says.empty()) words.newLine().sentence(says, m_.soft);
+    y_ = at(body).box.h = m_.signHeight + words.grown();
+    leave(body, {width_, y_ / 2});
+    problems(body, y_);
+}
+
+// The bar shows the limit that is nearest.
+void Composer::quota(const Node& node, double x) {
+    const auto& limits = node.as<application::Quota>()->limits;
+    const auto textOf = [&](const application::QuotaLimit& limit, const std::string& used) {
+        return limit.resource + ' ' +
+               (used.empty() ? limit.hard
+                             : say(MAQUETA_TEXT("Board", "{ready} of {wanted}"),
+                                   {{"ready", used}, {"wanted", limit.hard}}));
+    };
+    double reserve = 0;
+    for (const application::QuotaLimit& limit : limits)
+        reserve = std::max(reserve, labelWidth(textOf(limit, "000000m"), m_.soft));
+    const std::size_t told = add(Form::Line, node.id, {x, y_, width_ - x - 12, 22});
+    Scribe words = scribe(told, 2, quotaBarWidth + 8, 22);
+    words.icon(node.id.kind).put(node.id.name, m_.plain);
+    const auto nearest = std::ranges::max_element(limits, {}, &application::QuotaLimit::share);
+    if (nearest != limits.end()) {
+        at(told).detail = textOf(*nearest, survey_.picture() ? nearest->used : "");
+        if (survey_.picture()) at(told).share = nearest->share;
+        if (paper_ || !gaveWay(Fold::Volumes)) words.putRight(at(told).detail, m_.soft, reserve);
+    }
+    y_ += 22;
+}
+
+Piece Composer::frame(const GroupPlan& group) {
+    y_ = paper_ || !gaveWay(Fold::Uses) ? 36 : 28;
+    const std::size_t head = add(Form::Frame, group.id, {0, 0, width_, y_});
+    at(head).name = group.name;
+    at(head).detail =
+        group.id.empty() ? survey_.options().groupBy : say(MAQUETA_TEXT("Board", "namespace"));
+    const std::string count = survey_.count(group.workloads, MAQUETA_TEXT("Board", "{n} workload"),
+                                            MAQUETA_TEXT("Board", "{n} workloads"));
+    Scribe words = scribe(head, 14, 12, y_);
+    if (!group.id.empty()) words.icon(group.id.kind, 18);
+    words.put(group.name, {14, 600});
+    if (paper_ || !gaveWay(Fold::Uses))
+        words.put(paper_ || group.id.empty() || gaveWay(Fold::Volumes)
+                      ? at(head).detail
+                      : at(head).detail + " · " + count,
+                  m_.soft);
+    if (!group.quotas.empty()) y_ -= 6;
+    for (const Node* limit : group.quotas) quota(*limit, 13);
+    piece_.width = width_;
+    piece_.height = group.quotas.empty() ? y_ : y_ + 8;
+    return std::move(piece_);
+}
+
+Piece Composer::overview(const GroupPlan& group) {
+    std::size_t workloads = 0, services = 0, troubles = 0;
+    std::optional<Tally> sum;
+    for (const Plan& plan : survey_.plans()) {
+        if (plan.group != plan_.key) continue;
+        troubles += plan.problems.size();
+        if (!plan.main) continue;
+        workloads += plan.main->as<application::Workload>() ? 1U : 0U;
+        services += plan.main->as<application::Service>() ? 1 : plan.signs.size();
+        if (const auto tally = survey_.tallyOf(plan.main->id))
+            sum = {sum.value_or(Tally()).ready + tally->ready,
+                   sum.value_or(Tally()).wanted + tally->wanted};
+    }
+    const std::size_t body = add(Form::Card, group.id, {0, 0, width_, 0});
+    at(body).name = group.name;
+    at(body).detail = survey_.count(workloads, MAQUETA_TEXT("Board", "{n} workload"),
+                                    MAQUETA_TEXT("Board", "{n} workloads"));
+    at(body).broken = troubles > 0;
+    Scribe words = scribe(body, 10, 8, 30);
+    words.icon("Namespace").put(group.name, m_.name).newLine().put(at(body).detail, m_.soft);
+    words.newLine().put(survey_.count(services, MAQUETA_TEXT("Board", "{n} Service"),
+                                      MAQUETA_TEXT("Board", "{n} Services")),
+                        m_.soft);
+    if (sum)
+        words.newLine().put(
+            say(MAQUETA_TEXT("Board", "{ready} of {wanted} ready"),
+                {{"ready", std::to_string(sum->ready)}, {"wanted", std::to_string(sum->wanted)}}),
+            m_.strong);
+    if (troubles > 0)
+        words.newLine().put(survey_.count(troubles, MAQUETA_TEXT("Board", "{n} problem"),
+                                          MAQUETA_TEXT("Board", "{n} problems")),
+                            m_.strong);
+    piece_.width = width_;
+    piece_.height = at(body).box.h = 30 + words.grown();
+    enter(plan_.key, body, 30);
+    return std::move(piece_);
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,358 @@
+// The unit of a workload has the signs of its Services, its fence and its card with the pods.
+#include "diagram/board/composer.h"
+
+namespace maqueta::diagram {
+
+using application::EdgeType;
+
+namespace {
+
+constexpr double cardInset = 11;
+constexpr double fenceWidth = 7;
+constexpr double signTip = 8;
+constexpr double firstPost = 24; // The arrow below the last sign runs at this x.
+constexpr double postPitch = 20; // The arrows of other signs pass at the right, so far apart.
+
+std::string portsText(const application::Service& service, bool withTarget) {
+    constexpr std::size_t most = 3;
+    std::string text;
+    for (std::size_t i = 0; i < std::min(most, service.ports.size()); ++i) {
+        const application::ServicePort& port = service.ports[i];
+        const std::string number = std::to_string(port.port);
+        text += (i == 0 ? ":" : " :") + number;
+        if (withTarget && !port.target.empty() && port.target != number) text += "→" + port.target;
+        if (port.protocol != "TCP") text += '/' + port.protocol;
+    }
+    if (service.ports.size() > most) text += " +" + std::to_string(service.ports.size() - most);
+    return text;
+}
+
+// Returns the image without its registry and digest, and only its tag where it has that name.
+std::string imageText(const Survey& survey, std::string image, const std::string& workload) {
+    constexpr std::size_t longestTag = 20;
+    image = image.substr(0, image.find('@'));
+    image.erase(0, image.rfind('/') + 1);
+    const std::size_t colon = image.find(':');
+    if (colon == std::string::npos) return image;
+    if (image.size() - colon > longestTag) return image.substr(0, colon);
+    if (image.substr(0, colon) != workload) return image;
+    return survey.say({MAQUETA_TEXT("Board", "image {tag}"), {{"tag", image.substr(colon + 1)}}});
+}
+
+} // namespace
+
+void Composer::workload() {
+    const Node& node = *plan_.main;
+    std::vector<std::size_t> policies = survey_.to(node.id, EdgeType::Protects);
+    std::erase_if(policies, [&](std::size_t edge) {
+        return graph_.edges[edge].from.kind != "NetworkPolicy";
+    });
+    const bool fenced = !policies.empty();
+    const bool namesake = !plan_.signs.empty() && plan_.signs.back()->id.name == node.id.name;
+    const bool joined =
+        paper_ ? namesake && plan_.signs.size() == 1 : gaveWay(Fold::Arrow) && !plan_.signs.empty();
+    const std::vector<std::size_t> above = signs(joined, fenced);
+    const bool toldAtGate = fenced && !gaveWay(Fold::Uses);
+    if (toldAtGate) {
+        const double right =
+            width_ - postPitch * static_cast<double>(std::max<std::size_t>(above.size(), 1) - 1);
+        y_ += above.empty() ? 0 : 3;
+        for (const std::size_t edge : policies) {
+            const Node& policy = *graph_.find(graph_.edges[edge].from);
+            const std::size_t told = add(Form::Line, policy.id, {42, y_, right - 42, 0});
+            at(told).detail = survey_.say(policy.as<application::Policy>()->says);
+            Scribe words = scribe(told, 2, 0, 20);
+            words.icon(policy.id.kind).put(policy.id.name + ' ' + at(told).detail, m_.plain);
+            y_ += at(told).box.h = 20 + words.grown();
+        }
+        y_ += 3;
+    } else if (!above.empty() && !joined) {
+        y_ += fenced ? m_.arrow - fenceWidth : m_.arrow;
+    }
+    const double inset = fenced ? fenceWidth : 0;
+    const double outer = joined ? width_ - signTip : width_;
+    const std::size_t fence = piece_.elements.size();
+    if (fenced) {
+        const ObjectId& policy = graph_.edges[policies.front()].from;
+        add(Form::Fence, policy, {0, y_, outer, 0});
+        at(fence).joined = joined;
+        if (!joined) add(Form::Gate, policy, {firstPost - 12, y_ - 3, 24, 10});
+    }
+    const std::size_t body =
+        card({inset, joined ? y_ : y_ + inset, outer - 2 * inset, 0}, !(joined && namesake),
+             toldAtGate ? std::vector<std::size_t>() : policies);
+    at(body).joined = joined;
+    y_ = at(body).box.bottom() + inset;
+    if (fenced) at(fence).box.h = y_ - at(fence).box.y;
+    if (!joined) posts(above, body, !fenced && !paper_ && !gaveWay(Fold::ArrowWords));
+    const double middle = at(body).box.y + std::min(at(body).box.h / 2, 45.0);
+    piece_.entries[node.id.text()] = {body, {0, middle}, 14};
+    if (fenced) piece_.fence = {fence, {0, middle}, 0};
+    leave(body, {outer, middle});
+    const double bottom = y_;
+    hang(fenced ? fence : body);
+    for (Piece::Exit& exit : piece_.exits) exit.mayDrop = y_ == bottom && exit.edge;
+}
+
+void Composer::workloadInOneLine() {
+    constexpr double tab = 13;
+    const Node& node = *plan_.main;
+    const double x = plan_.signs.empty() ? 0 : tab + 1;
+    const std::size_t first =
+        x > 0 ? add(Form::Sign, plan_.signs.back()->id, {0, 0, tab, m_.signHeight}) : 0;
+    const std::size_t body = add(Form::Card, node.id, {x, 0, width_ - x, 0});
+    Scribe words = scribe(body, 20, 6, m_.signHeight);
+    words.put(node.id.name, m_.name)
+        .putRight(tallyText(true), m_.plain, labelWidth("0/0", m_.plain));
+    y_ = at(body).box.h = m_.signHeight + words.grown();
+    const std::optional<Tally> tally = survey_.tallyOf(node.id);
+    Element& pod = at(add(Form::Pod, {}, {x + 5, m_.signHeight / 2 - 6, 12, 12}));
+    pod.name = node.id.name;
+    pod.hollow = tally && tally->ready < tally->wanted;
+    for (const Node* service : plan_.signs) {
+        enter(service->id.text(), first, m_.signHeight);
+        if (service != plan_.signs.back()) foldAway(service->id, first);
+    }
+    piece_.entries[node.id.text()] = {body, {0, m_.signHeight / 2}, 14};
+    for (const EdgeType type : {EdgeType::Scales, EdgeType::Protects})
+        for (const std::size_t edge : survey_.to(node.id, type))
+            foldAway(graph_.edges[edge].from, body);
+    for (const Use& use : uses()) foldUse(use, body);
+    leave(body, {width_, m_.signHeight / 2});
+    problems(body, y_);
+}
+
+std::size_t Composer::sign(const Node& node, double width, bool withTarget) {
+    const auto& facts = *node.as<application::Service>();
+    const std::size_t board = add(Form::Sign, node.id, {0, y_, width, 0});
+    const std::string ports = portsText(facts, withTarget);
+    const std::string type = facts.headless              ? say(MAQUETA_TEXT("Board", "headless"))
+                             : facts.type == "ClusterIP" ? ""
+                                                         : facts.type;
+    at(board).detail = portsText(facts, true) + (ports.empty() || type.empty() ? "" : " · ") + type;
+    at(board).broken = std::ranges::any_of(plan_.problems, [&](std::size_t index) {
+        return graph_.problems[index].object == node.id;
+    });
+    at(board).hollow = !paper_ && facts.endpoints == 0 && facts.externalName.empty();
+    Scribe words = scribe(board, cardInset - 1, signTip + 5, m_.signHeight);
+    words.put(node.id.name, m_.signName);
+    if (paper_) {
+        const bool written = words.tryRight(ports, m_.code);
+        if (!type.empty()) words.newLine().put(type, m_.soft);
+        if (!written) words.putRight(ports, m_.code);
+    } else if (gaveWay(Fold::Pods)) {
+        words.tryRight(ports, m_.code);
+    } else {
+        words.put(ports, m_.code);
+        if (!gaveWay(Fold::Volumes)) endpoints(words, board, facts);
+    }
+    if (!facts.externalName.empty() && !gaveWay(Fold::Units)) {
+        at(board).detail += ' ' + facts.externalName;
+        words.newLine().sentence(facts.externalName, m_.code);
+    }
+    y_ += at(board).box.h = m_.signHeight + words.grown();
+    enter(node.id.text(), board, m_.signHeight);
+    return board;
+}
+
+void Composer::endpoints(Scribe& words, std::size_t element, const application::Service& service) {
+    constexpr double noEntry = 18;
+    std::string type = service.headless              ? say(MAQUETA_TEXT("Board", "headless"))
+                       : service.type == "ClusterIP" ? ""
+                                                     : service.type;
+    if (!service.externalName.empty()) {
+        words.putRight(type, m_.soft);
+        return;
+    }
+    const auto counted = [&](std::size_t n) {
+        return (type.empty() ? "" : type + " · ") +
+               survey_.count(n, MAQUETA_TEXT("Board", "{n} endpoint"),
+                             MAQUETA_TEXT("Board", "{n} endpoints"));
+    };
+    const std::string none = say(MAQUETA_TEXT("Board", "no endpoint"));
+    const Label::Style bold{m_.soft.px, 600};
+    const double reserve =
+        std::max(labelWidth(counted(1000), m_.soft) - 7, labelWidth(none, bold) + noEntry);
+    if (service.endpoints != 0) {
+        words.putRight(service.endpoints ? counted(static_cast<std::size_t>(*service.endpoints))
+                                         : type,
+                       m_.soft, reserve);
+        return;
+    }
+    words.putRight(none, bold, reserve);
+    at(element).icons.push_back(
+        {"Refused", words.at() - Point{labelWidth(none, bold) + 11, 4.5}, 14});
+}
+
+std::vector<std::size_t> Composer::signs(bool joined, bool fenced) {
+    std::vector<std::size_t> above;
+    for (const Node* service : plan_.signs) {
+        const bool last = service == plan_.signs.back();
+        if (!above.empty()) y_ += joined ? 2 : 6;
+        const double shorter = joined ? 0 : postPitch * static_cast<double>(above.size());
+        above.push_back(sign(*service, width_ - shorter,
+                             paper_ || (!gaveWay(Fold::ArrowWords) && (fenced || !last))));
+    }
+    if (joined) at(above.back()).joined = true;
+    return above;
+}
+
+void Composer::posts(const std::vector<std::size_t>& above, std::size_t body, bool withPort) {
+    for (const std::size_t board : above) {
+        const Box& box = at(board).box;
+        const bool last = board == above.back();
+        const double x = last ? firstPost : box.right() - signTip - 5;
+        Connector& post = connect(board, body, {{x, box.bottom()}, {x, at(body).box.y}});
+        for (const std::size_t edge : survey_.from(at(board).id, EdgeType::Selects)) {
+            if (!post.edge) post.edge = edge;
+            if (const std::int32_t port = graph_.edges[edge].port;
+                port > 0 && post.says.size() < 12)
+                post.says += (post.says.empty() ? "" : ", ") + std::to_string(port);
+        }
+        if (last && withPort) post.label = Label{{11, 16}, post.says, m_.code};
+    }
+}
+
+std::size_t Composer::card(const Box& box, bool named, const std::vector<std::size_t>& policies) {
+    const Node& node = *plan_.main;
+    const auto& facts = *node.as<application::Workload>();
+    const bool roomy = !gaveWay(Fold::Volumes);
+    const std::size_t body = add(Form::Card, node.id, box);
+    const std::string image =
+        facts.images.empty() ? "" : imageText(survey_, facts.images.front(), node.id.name);
+    at(body).detail = node.id.kind + (image.empty() ? "" : " · " + image);
+    double h = 0;
+    if (named) {
+        const double row = roomy ? 35 : paper_ ? 30 : 24;
+        Scribe words = scribe(body, cardInset + (roomy ? 1 : -1), cardInset, row);
+        words.put(node.id.name, m_.name);
+        if (roomy)
+            words.putRight(node.id.kind, m_.soft);
+        else if (!paper_)
+            words.tryRight(node.id.kind, m_.soft);
+        h = row + words.grown() - (roomy ? 11 : 6);
+    }
+    const double row = roomy ? 42 : paper_ ? 30 : 26;
+    pods(body, h + row / 2);
+    h += row;
+    if (paper_) {
+        Scribe words(at(body), shortfall_, {cardInset - 1, h + 9}, box.w - 9, m_.line);
+        h += 18 + words.sentence(image, m_.soft).putRight(node.id.kind, m_.soft).grown();
+    }
+    at(body).box.h = h;
+    foot(body, policies);
+    if (roomy && at(body).rules.empty()) {
+        const bool unreached =
+            !facts.ports.empty() && survey_.to(node.id, EdgeType::Selects).empty();
+        at(body).rules.push_back(h);
+        Scribe words(at(body), shortfall_, {cardInset + 1, h + 17.5}, box.w - 9, m_.line);
+        words.sentence(unreached ? say(MAQUETA_TEXT("Board", "No Service leads here")) : image,
+                       m_.soft);
+        at(body).box.h += 26 + words.grown();
+    }
+    return body;
+}
+
+std::string Composer::tallyText(bool brief) const {
+    const Node& node = *plan_.main;
+    if (const std::optional<Tally> tally = survey_.tallyOf(node.id))
+        return say(
+            brief                   ? "{ready}/{wanted}"
+            : node.id.kind == "Job" ? MAQUETA_TEXT("Board", "{ready} of {wanted} done")
+                                    : MAQUETA_TEXT("Board", "{ready} of {wanted}"),
+            {{"ready", std::to_string(tally->ready)}, {"wanted", std::to_string(tally->wanted)}});
+    if (brief || node.id.kind == "Job" || node.id.kind == "Pod") return {};
+    if (node.id.kind == "DaemonSet") return say(MAQUETA_TEXT("Board", "one per node"));
+    const std::optional<std::int32_t> replicas = node.as<application::Workload>()->replicas;
+    return replicas ? "× " + std::to_string(*replicas) : "";
+}
+
+// The row has the same size whatever the pods do. Where they are too many, a number stands for
+// some.
+void Composer::pods(std::size_t body, double middle) {
+    const Node& node = *plan_.main;
+    const bool roomy = !gaveWay(Fold::Volumes);
+    const std::optional<Tally> tally = survey_.tallyOf(node.id);
+    const auto living = paper_ ? std::span<const std::uint32_t>() : survey_.podsOf(node.id);
+    const std::int32_t wanted =
+        tally ? tally->wanted : node.as<application::Workload>()->replicas.value_or(1);
+    const std::size_t all = std::max(living.size(), static_cast<std::size_t>(std::max(wanted, 0)));
+    const std::string count = tallyText(false);
+    const Box box = at(body).box;
+    const double left = roomy ? cardInset + 1 : cardInset - 2;
+    const double room = box.w - left - cardInset - labelWidth(count, m_.strong) - 4;
+    double pitch = roomy ? (node.id.kind == "StatefulSet" ? 29 : 24) : 18;
+    if (pitch * static_cast<double>(all) > room) pitch = 15;
+    std::size_t shown = all;
+    std::string rest;
+    if (all > 1 && (gaveWay(Fold::Pods) || pitch * static_cast<double>(all) > room)) {
+        shown = 1;
+        rest = "× " + std::to_string(all);
+        if (paper_ || labelWidth(rest, m_.plain) + pitch + 6 > room) rest.clear();
+    }
+    const double radius = std::min(pitch / 2 - 0.5, 12.5), baseline = middle + m_.strong.px * 0.36;
+    for (std::size_t i = 0; i < shown; ++i) {
+        const double x = box.x + left + pitch * static_cast<double>(i);
+        Element& pod = at(add(Form::Pod, {}, {x, box.y + middle - radius, 2 * radius, 2 * radius}));
+        pod.name = node.id.name;
+        pod.detail = node.id.kind;
+        pod.hue = survey_.hueOf(node.id);
+        pod.hollow = tally ? std::cmp_greater_equal(i, tally->ready) : !paper_;
+        if (i >= living.size() || shown < all) continue;
+        pod.pod = living[i];
+        if (node.id.kind != "Pod")
+            pod.id = {"Pod", node.id.ns, survey_.picture()->pods[living[i]].name};
+    }
+    if (shown < all)
+        for (const std::uint32_t pod : living.first(std::min<std::size_t>(living.size(), 100)))
+            foldAway({"Pod", node.id.ns, survey_.picture()->pods[pod].name},
+                     piece_.elements.size() - 1);
+    const Point behind{left + pitch * static_cast<double>(shown) + 4, baseline};
+    if (!rest.empty()) at(body).labels.push_back({behind, rest, m_.plain});
+    if (count.empty()) return;
+    at(body).labels.push_back(
+        paper_ ? Label{behind, count, m_.strong}
+               : Label{{box.w - cardInset, baseline}, count, m_.strong, Label::Align::Right});
+}
+
+std::string Composer::scalerText(const Node& node, bool widest) const {
+    const auto& facts = *node.as<application::Autoscaler>();
+    const base::SentenceFields fields{{"least", std::to_string(facts.least)},
+                                      {"most", std::to_string(facts.most)},
+                                      {"aim", facts.aim}};
+    if (paper_ && !facts.aim.empty())
+        return say(MAQUETA_TEXT("Board", "{least} to {most}, at {aim}"), fields);
+    const std::string range = say("{least}–{most}", fields);
+    constexpr std::string_view percent = " % ", widestUse = "100 %";
+    const std::size_t unit = facts.aim.find(percent);
+    if (unit == std::string::npos || gaveWay(Fold::Arrow) || !survey_.picture()) return range;
+    const ObjectId& id = plan_.main->id;
+    const auto* now = survey_.picture()->autoscalerOf(id.kind, id.ns, id.name);
+    const std::string use = widest ? std::string(widestUse) : now ? now->use : "";
+    if (use.empty() || use.size() > widestUse.size()) return range;
+    return range + " · " + facts.aim.substr(unit + percent.size()) + ' ' + use;
+}
+
+void Composer::foot(std::size_t body, const std::vector<std::size_t>& policies) {
+    const Node& node = *plan_.main;
+    Point cursor;
+    if (const std::string& schedule = node.as<application::Workload>()->schedule; !schedule.empty())
+        line(body, cursor, {}, "CronJob", schedule);
+    for (const EdgeType type : {EdgeType::Scales, EdgeType::Protects})
+        for (const std::size_t edge : survey_.to(node.id, type)) {
+            const Node& rule = *graph_.find(graph_.edges[edge].from);
+            if (rule.as<application::Autoscaler>())
+                line(body, cursor, rule.id, rule.id.kind, scalerText(rule, false),
+                     scalerText(rule, true));
+            else if (const auto* budget = rule.as<application::Budget>())
+                line(body, cursor, rule.id, rule.id.kind, survey_.say(budget->says));
+        }
+    usesAsLines(body, cursor);
+    for (const std::size_t edge : policies) {
+        const Node& policy = *graph_.find(graph_.edges[edge].from);
+        line(body, cursor, policy.id, policy.id.kind,
+             survey_.say(policy.as<application::Policy>()->says));
+    }
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,184 @@
+#include "diagram/board/composer.h"
+
+namespace maqueta::diagram {
+
+using application::EdgeType;
+
+namespace {
+
+// Composes again with more width while words lack room.
+template <class Build>
+Piece widened(const Survey& survey, const Plan& plan, Fold fold, double least, double most,
+              Build build) {
+    constexpr int mostTries = 4;
+    double width = least;
+    for (int tries = 1;; ++tries) {
+        Composer composer(survey, plan, fold, width);
+        Piece piece = build(composer);
+        const Shortfall& lack = composer.shortfall();
+        const double more = std::max(lack.needed, std::min(lack.wanted, most - width));
+        if (more < 0.5 || tries == mostTries) return piece;
+        width += more;
+    }
+}
+
+} // namespace
+
+Piece compose(const Survey& survey, const Plan& plan, Fold fold, double least, double most) {
+    return widened(survey, plan, fold, least, most, [](Composer& c) { return c.unit(); });
+}
+
+Piece composeFrame(const Survey& survey, const std::string& group, Fold fold) {
+    constexpr double least = 100, any = 10'000;
+    return widened(survey, {.key = group}, fold, least, any,
+                   [&](Composer& c) { return c.frame(survey.groups().at(group)); });
+}
+
+Piece composeGroup(const Survey& survey, const std::string& group) {
+    constexpr double width = 196;
+    const GroupPlan rest{.name = survey.say({MAQUETA_TEXT("Board", "In no group")})};
+    return widened(survey, {.key = group}, Fold::Arrow, width, width, [&](Composer& c) {
+        return c.overview(group.empty() ? rest : survey.groups().at(group));
+    });
+}
+
+Composer::Composer(const Survey& survey, const Plan& plan, Fold fold, double width)
+    : survey_(survey)
+    , graph_(survey.graph())
+    , plan_(plan)
+    , fold_(fold)
+    , paper_(survey.onPaper())
+    , width_(width) {
+    const auto sized = [](double name, double signName, double small, double strong) {
+        return Measures{{name, 600},
+                        {signName, 600},
+                        {small, 400, true, true},
+                        {small, 400, true},
+                        {small},
+                        {strong, 600},
+                        0,
+                        0,
+                        0};
+    };
+    const bool roomy = !gaveWay(Fold::Volumes);
+    m_ = paper_ ? sized(15, 15, 13, 13) : roomy ? sized(16, 14, 12, 14) : sized(13, 13, 12, 12);
+    m_.code.soft = !paper_;
+    m_.line = paper_ || roomy ? 19 : 16;
+    m_.signHeight = paper_ ? 28 : roomy ? 30 : 24;
+    m_.arrow = paper_ || !gaveWay(Fold::ArrowWords) ? 25 : 15;
+}
+
+Piece Composer::unit() {
+    const Node* main = plan_.main;
+    if (plan_.visitors) {
+        visitors();
+    } else if (!main) {
+        problem(plan_.problems.front(), 0);
+        enter(plan_.key, 0, 20);
+        piece_.entries[plan_.key].room = 0;
+    } else if (main->as<application::Workload>()) {
+        gaveWay(Fold::Units) ? workloadInOneLine() : workload();
+    } else if (main->as<application::Ingress>()) {
+        ingress();
+    } else if (main->as<application::Service>()) {
+        service();
+    } else if (main->as<application::Data>() || main->as<application::Claim>() ||
+               main->as<application::Volume>()) {
+        loneUse();
+    } else {
+        loneRule();
+    }
+    piece_.width = std::max(piece_.width, width_);
+    piece_.height = y_;
+    return std::move(piece_);
+}
+
+std::size_t Composer::add(Form form, const ObjectId& id, const Box& box) {
+    piece_.elements.push_back({.form = form, .id = id, .box = box, .name = id.name});
+    return piece_.elements.size() - 1;
+}
+
+Scribe Composer::scribe(std::size_t element, double left, double right, double row) {
+    constexpr double belowMiddle = 4.7;
+    return {
+        at(element), shortfall_, {left, row / 2 + belowMiddle}, at(element).box.w - right, m_.line};
+}
+
+Connector& Composer::connect(std::size_t from, std::size_t to, std::vector<Point> points) {
+    return piece_.connectors.emplace_back(
+        Connector{.from = from, .to = to, .road = {std::move(points)}});
+}
+
+void Composer::enter(const std::string& key, std::size_t element, double height) {
+    const Box& box = at(element).box;
+    piece_.entries[key] = {element, {box.x, box.y + height / 2}, height - 10};
+}
+
+void Composer::foldAway(const ObjectId& id, std::size_t into) {
+    piece_.folded.emplace_back(id, into);
+    if (const Node* bound = survey_.volumeOf(id)) piece_.folded.emplace_back(bound->id, into);
+}
+
+// All lines of the main object that have no exit yet leave at this point.
+void Composer::leave(std::size_t element, Point tail) {
+    const auto taken = [&](auto member, std::size_t index) {
+        return std::ranges::any_of(piece_.exits,
+                                   [&](const Piece::Exit& exit) { return exit.*member == index; });
+    };
+    for (const EdgeType type : {EdgeType::Routes, EdgeType::Selects, EdgeType::Calls})
+        for (const std::size_t edge : survey_.from(plan_.main->id, type))
+            if (!taken(&Piece::Exit::edge, edge))
+                piece_.exits.push_back({element, tail, graph_.edges[edge].to.text(), edge});
+    for (const std::size_t index : plan_.apart)
+        if (!taken(&Piece::Exit::problem, index))
+            piece_.exits.push_back({element, tail, keyOf(graph_.problems[index]), {}, index});
+}
+
+void Composer::problem(std::size_t index, double x) {
+    constexpr double ring = 20, inset = ring + 5;
+    const application::Problem& told = graph_.problems[index];
+    const std::size_t reason = add(Form::Dangling, told.object, {x, y_, width_ - x, 0});
+    at(reason).problem = index;
+    at(reason).name = survey_.say(told.title);
+    Scribe words = scribe(reason, 0, 0, ring);
+    words.icon(told.kind == application::Problem::Kind::Policy ? "Refused" : "Problem", ring);
+    words.sentence(at(reason).name, m_.signName);
+    for (const base::Sentence& detail : told.details) {
+        const std::string text = survey_.say(detail);
+        at(reason).detail += (at(reason).detail.empty() ? "" : " ") + text;
+        if (paper_ || !gaveWay(Fold::Arrow))
+            words.newLine().sentence(text, {.px = m_.line > 16 ? 13.0 : 12.0, .soft = !paper_});
+    }
+    y_ += at(reason).box.h = ring + words.grown();
+    if (!told.remedy || paper_ || gaveWay(Fold::Units)) return;
+    const std::string label = survey_.say(told.remedy->label);
+    const Label::Style style{m_.line > 16 ? 13.0 : 12.0, 500};
+    const double wide = std::min(labelWidth(label, style) + 24, width_ - x - inset);
+    const std::size_t button = add(Form::Button, told.object, {x + inset, y_ + 5, wide, 0});
+    at(button).problem = index;
+    at(button).name = label;
+    const double grown = scribe(button, 12, 8, m_.signHeight - 2).sentence(label, style).grown();
+    at(button).box.h = m_.signHeight - 2 + grown;
+    y_ = at(button).box.bottom();
+}
+
+// The problems of the unit dangle from a stem at its left.
+void Composer::problems(std::size_t above, double stemTop) {
+    constexpr double stem = 13, indent = 26;
+    for (const std::size_t index : plan_.problems) {
+        y_ += m_.arrow / 2 + 2;
+        const bool refusal = graph_.problems[index].kind == application::Problem::Kind::Policy;
+        const std::size_t reason = piece_.elements.size();
+        const double middle = y_ + 10;
+        problem(index, refusal && index == plan_.problems.back() ? 3 : indent);
+        if (!refusal)
+            connect(above, reason, {{stem, stemTop}, {stem, middle}, {indent, middle}}).problem =
+                index;
+    }
+}
+
+std::string Composer::say(const char* pattern, base::SentenceFields fields) const {
+    return survey_.say({pattern, std::move(fields)});
+}
+
+} // namespace maqueta::diagram

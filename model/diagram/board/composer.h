@@ -1,0 +1,103 @@
+// A composer builds one piece of a given width, from top to bottom. Only the files of this folder
+// use it: composer.cpp has what all units share, and each compose_*.cpp has one part of a unit.
+#pragma once
+
+#include "diagram/board/piece.h"
+#include "diagram/board/scribe.h"
+#include "diagram/board/survey.h"
+
+namespace maqueta::diagram {
+
+class Composer {
+public:
+    Composer(const Survey& survey, const Plan& plan, Fold fold, double width);
+
+    Piece unit();
+    Piece frame(const GroupPlan& group);
+    Piece overview(const GroupPlan& group);
+    const Shortfall& shortfall() const { return shortfall_; }
+
+private:
+    using Form = Element::Form;
+    using Node = application::Node;
+    using ObjectId = application::ObjectId;
+
+    struct Measures {
+        Label::Style name, signName, code, soft, plain, strong;
+        double line;       // One baseline lies so far below the other.
+        double signHeight; // Sheets and tickets are as high.
+        double arrow;      // An arrow inside a unit is this long.
+    };
+    // This is a ConfigMap, a Secret, a claim, or the claims of one template.
+    struct Use {
+        ObjectId id = {}; // A template has none.
+        std::string kind = {};
+        std::string name = {};
+        std::optional<std::size_t> edge = {};
+        std::int64_t bytes = 0;
+        std::vector<ObjectId> claims = {}; // The template became these.
+    };
+
+    // composer.cpp
+    std::size_t add(Form form, const ObjectId& id, const Box& box);
+    Element& at(std::size_t element) { return piece_.elements[element]; }
+    // The scribe's first line is centred in a row of that height.
+    Scribe scribe(std::size_t element, double left, double right, double row);
+    Connector& connect(std::size_t from, std::size_t to, std::vector<Point> points);
+    void enter(const std::string& key, std::size_t element, double height);
+    void foldAway(const ObjectId& id, std::size_t into);
+    void leave(std::size_t element, Point tail);
+    void problem(std::size_t index, double x);
+    void problems(std::size_t above, double stemTop);
+    std::string say(const char* pattern, base::SentenceFields fields = {}) const;
+    bool gaveWay(Fold step) const { return fold_ >= step; }
+
+    // compose_workload.cpp
+    void workload();
+    void workloadInOneLine();
+    std::size_t sign(const Node& node, double width, bool withTarget);
+    void endpoints(Scribe& words, std::size_t element, const application::Service& service);
+    std::vector<std::size_t> signs(bool joined, bool fenced);
+    void posts(const std::vector<std::size_t>& above, std::size_t card, bool withPort);
+    std::size_t card(const Box& box, bool named, const std::vector<std::size_t>& policies);
+    std::string tallyText(bool brief) const;
+    void pods(std::size_t card, double middle);
+    void foot(std::size_t card, const std::vector<std::size_t>& policies);
+    std::string scalerText(const Node& node, bool widest) const;
+
+    // compose_uses.cpp
+    std::vector<Use> uses() const;
+    std::string useText(const Use& use) const;
+    // Adds a line with an icon to the foot of a card. `cursor` is measured from the card's corner.
+    std::size_t line(std::size_t card, Point& cursor, const ObjectId& id, const std::string& icon,
+                     const std::string& text, const std::string& widest = {});
+    void usesAsLines(std::size_t card, Point& cursor);
+    void hang(std::size_t above);
+    bool hangInRow(std::size_t above, std::vector<Use> all);
+    std::vector<Use> spread(const Use& claims) const;
+    std::size_t tag(const Use& use, const Box& box, const std::string& text);
+    void foldUse(const Use& use, std::size_t into);
+    double volume(const Node* node, std::size_t claim, const Box& box);
+    void loneUse();
+
+    // compose_others.cpp
+    void service();
+    void ingress();
+    void rules(std::size_t arch);
+    void visitors();
+    void loneRule();
+    void quota(const Node& node, double x);
+
+    const Survey& survey_;
+    const application::Graph& graph_;
+    const Plan& plan_;
+    Fold fold_;
+    bool paper_;
+    Measures m_;
+    double width_;
+    double y_ = 0; // What is composed so far ends here.
+    Piece piece_;
+    Shortfall shortfall_;
+};
+
+} // namespace maqueta::diagram

@@ -1,0 +1,55 @@
+// A piece is one unit with all its words and inner arrows, before it has a place. Everything in it
+// is measured from its own top left corner.
+#pragma once
+
+#include "diagram/board/board.h"
+
+#include <deque>
+
+namespace maqueta::diagram {
+
+class Survey;
+struct Plan;
+
+// This is what has given way when room is short. Each step includes those before it.
+enum class Fold : std::uint8_t { Nothing, ArrowWords, Volumes, Uses, Arrow, Pods, Units };
+
+struct Piece {
+    // A line from another piece ends here.
+    struct Entry {
+        std::size_t element = 0;
+        Point at = {};
+        double room = 0; // Arrowheads may spread over this height.
+    };
+    // A line to another piece begins here.
+    struct Exit {
+        std::size_t element = 0;
+        Point at = {};
+        std::string to = {}; // This is the key of an entry.
+        std::optional<std::size_t> edge = {};
+        std::optional<std::size_t> problem = {};
+        std::string says = {};
+        bool mayDrop = false; // On a page the line may run straight down instead.
+    };
+
+    double width = 0;
+    double height = 0;
+    std::deque<Element> elements; // A reference to one of them stays valid while more are added.
+    std::vector<Connector> connectors;
+    // These objects have given way. Each comes with the element that stands for it.
+    std::vector<std::pair<application::ObjectId, std::size_t>> folded;
+    std::map<std::string, Entry> entries; // The key is the text of an id, or the key of the unit.
+    std::optional<Entry> fence;           // A refused call ends here.
+    std::vector<Exit> exits;
+};
+
+// The piece is at least `least` wide. It grows up to `most` to keep names on one line, and beyond
+// that only for a word that cannot break.
+Piece compose(const Survey& survey, const Plan& plan, Fold fold, double least, double most);
+
+// Returns the head of a group's frame. Its first element is the frame itself.
+Piece composeFrame(const Survey& survey, const std::string& group, Fold fold);
+// Returns one card that stands for all units of a group. The empty group has those without a frame.
+Piece composeGroup(const Survey& survey, const std::string& group);
+
+} // namespace maqueta::diagram

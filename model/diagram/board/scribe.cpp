@@ -1,0 +1,146 @@
+#include "diagram/board/scribe.h"
+
+#include <array>
+
+namespace maqueta::diagram {
+namespace {
+
+constexpr double betweenLabels = 5;
+
+// These are the advances of the printable ASCII letters, in hundredths of the font's size.
+using Advances = std::array<std::uint8_t, 95>;
+constexpr Advances interRegular{
+    28, 28, 40, 63, 64, 81, 64, 22, 36, 36, 50, 66, 28, 46, 28, 36, 63, 47, 61, 64, 64, 61, 63, 57,
+    62, 63, 28, 28, 66, 66, 66, 51, 94, 68, 65, 73, 72, 60, 59, 74, 74, 27, 54, 65, 56, 89, 75, 76,
+    64, 76, 64, 64, 64, 74, 68, 95, 64, 67, 63, 36, 36, 36, 47, 45, 50, 57, 62, 56, 62, 58, 36, 61,
+    59, 24, 24, 55, 24, 87, 59, 60, 61, 61, 37, 52, 37, 58, 56, 81, 54, 56, 54, 36, 33, 36, 66};
+constexpr Advances interSemiBold{25,  31, 40, 64, 65, 85, 66, 21,  39, 39, 54, 67, 30, 47, 29, 38,
+                                 67,  48, 62, 65, 67, 63, 65, 59,  65, 65, 29, 30, 67, 67, 67, 55,
+                                 100, 73, 66, 75, 73, 61, 59, 76,  75, 28, 56, 68, 57, 91, 74, 78,
+                                 64,  78, 65, 65, 66, 74, 73, 101, 69, 71, 65, 39, 38, 39, 48, 47,
+                                 50,  58, 63, 58, 63, 59, 38, 63,  61, 26, 26, 57, 26, 90, 61, 61,
+                                 63,  63, 40, 55, 38, 61, 58, 84,  56, 58, 56, 39, 36, 39, 67};
+
+// Returns the length of the text up to the first place where a line may end.
+std::size_t firstBreak(std::string_view text, const Label::Style& style) {
+    const std::size_t at = text.find_first_of(style.mono ? " -./," : " -", 1);
+    return at == std::string_view::npos ? text.size() : at + 1;
+}
+
+std::string_view withoutLastSpace(std::string_view text) {
+    return text.ends_with(' ') ? text.substr(0, text.size() - 1) : text;
+}
+
+} // namespace
+
+double labelWidth(std::string_view text, const Label::Style& style) {
+    const Advances& advances = style.weight > 400 ? interSemiBold : interRegular;
+    int sum = 0;
+    for (const char c : text) {
+        const auto byte = static_cast<unsigned char>(c);
+        if (byte >= 0x80 && byte < 0xC0) continue; // This byte continues a letter.
+        if (byte > 0xE2)
+            sum += 100; // The scripts of East Asia are square.
+        else if (style.mono)
+            sum += 60;
+        else if (byte >= ' ' && byte <= '~')
+            sum += advances[byte - std::size_t{' '}];
+        else
+            sum += byte == 0xC2 ? 40 : 66;
+    }
+    return sum * style.px / 100;
+}
+
+Scribe::Scribe(Element& element, Shortfall& shortfall, Point start, double right, double lineHeight)
+    : element_(element)
+    , shortfall_(shortfall)
+    , at_(start)
+    , left_(start.x)
+    , right_(right)
+    , first_(start.y)
+    , lineHeight_(lineHeight) {}
+
+void Scribe::write(std::string_view text, const Label::Style& style) {
+    const double width = labelWidth(text, style);
+    shortfall_.needed = std::max(shortfall_.needed, width - room());
+    element_.labels.push_back({at_, std::string(text), style});
+    at_.x += width + betweenLabels;
+}
+
+void Scribe::flow(std::string_view text, const Label::Style& style) {
+    while (!text.empty()) {
+        const auto fits = [&](std::size_t length) {
+            return labelWidth(withoutLastSpace(text.substr(0, length)), style) <= room();
+        };
+        std::size_t length = firstBreak(text, style);
+        if (!fits(length) && at_.x > left_) newLine();
+        while (length < text.size()) {
+            const std::size_t longer = length + firstBreak(text.substr(length), style);
+            if (!fits(longer)) break;
+            length = longer;
+        }
+        write(withoutLastSpace(text.substr(0, length)), style);
+        text.remove_prefix(length);
+        if (!text.empty()) newLine();
+    }
+}
+
+Scribe& Scribe::put(std::string_view text, const Label::Style& style) {
+    if (text.empty()) return *this;
+    const double width = labelWidth(text, style);
+    shortfall_.wanted = std::max(shortfall_.wanted, width - room());
+    if (width > room() && at_.x > left_) newLine();
+    flow(text, style);
+    return *this;
+}
+
+Scribe& Scribe::sentence(std::string_view text, const Label::Style& style) {
+    for (std::size_t equals = text.find('='); equals != std::string_view::npos;
+         equals = text.find('=')) {
+        const std::size_t space = text.rfind(' ', equals);
+        const std::size_t begin = space == std::string_view::npos ? 0 : space + 1;
+        const std::size_t end = std::min(text.find(' ', equals), text.size());
+        flow(text.substr(0, begin), style);
+        const std::string_view pair = text.substr(begin, end - begin);
+        const Label::Style code{.px = style.px, .weight = 600, .mono = true};
+        if (labelWidth(pair, code) > room() && at_.x > left_) newLine();
+        flow(pair, code);
+        text.remove_prefix(std::min(end + 1, text.size()));
+    }
+    flow(text, style);
+    return *this;
+}
+
+Scribe& Scribe::putRight(std::string_view text, const Label::Style& style, double reserve) {
+    const double width = std::max(reserve, labelWidth(text, style));
+    if (width == 0) return *this;
+    if (reserve == 0 && width > right_ - left_) return put(text, style);
+    shortfall_.wanted = std::max(shortfall_.wanted, width + betweenLabels - room());
+    if (width > room() && at_.x > left_) newLine();
+    shortfall_.needed = std::max(shortfall_.needed, width - room());
+    if (!text.empty())
+        element_.labels.push_back({{right_, at_.y}, std::string(text), style, Label::Align::Right});
+    at_.x = right_;
+    return *this;
+}
+
+bool Scribe::tryRight(std::string_view text, const Label::Style& style) {
+    if (labelWidth(text, style) + betweenLabels > room()) return false;
+    putRight(text, style);
+    return true;
+}
+
+Scribe& Scribe::icon(std::string sign, double size) {
+    constexpr double aboveBaseline = 4.5;
+    element_.icons.push_back({std::move(sign), {at_.x + size / 2, at_.y - aboveBaseline}, size});
+    at_.x += size + betweenLabels;
+    left_ = at_.x;
+    return *this;
+}
+
+Scribe& Scribe::newLine() {
+    at_ = {left_, at_.y + lineHeight_};
+    return *this;
+}
+
+} // namespace maqueta::diagram

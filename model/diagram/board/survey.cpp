@@ -1,0 +1,255 @@
+#include "diagram/board/survey.h"
+
+#include "diagram/layout/calls.h"
+
+#include <set>
+
+namespace maqueta::diagram {
+
+using application::EdgeType;
+using application::ObjectId;
+
+namespace {
+
+// What a call lacks stands where the Service would. What comes and goes while the cluster runs
+// stands apart too, so that it never changes the size of a unit.
+bool standsApart(const application::Graph& graph, const application::Problem& problem) {
+    using Kind = application::Problem::Kind;
+    switch (problem.kind) {
+    case Kind::Service:
+    case Kind::Quota: return true;
+    case Kind::Port: return problem.object.kind != "Service";
+    case Kind::Claim:
+        return problem.object.kind == "PersistentVolumeClaim" || graph.find(problem.target);
+    default: return false;
+    }
+}
+
+} // namespace
+
+std::string keyOf(const application::Problem& problem) {
+    return "Problem/" + problem.object.text() + '/' + problem.target.text() + ':' +
+           std::to_string(problem.port);
+}
+
+Survey::Survey(const application::Graph& graph, const cluster::Picture* picture,
+               const LayoutOptions& options)
+    : graph_(graph)
+    , picture_(graph.running || options.pageWidth == 0 ? picture : nullptr)
+    , options_(options) {
+    for (std::size_t i = 0; i < graph.edges.size(); ++i) {
+        from_[graph.edges[i].from].push_back(i);
+        to_[graph.edges[i].to].push_back(i);
+    }
+    if (picture_) readPicture();
+    chooseHues();
+    planObjects();
+    planGroups();
+    planProblems();
+}
+
+std::string Survey::say(const base::Sentence& sentence) const {
+    return options_.local && !sentence.empty() ? sentence.text(options_.local) : sentence.text();
+}
+
+std::string Survey::count(std::size_t n, const char* one, const char* several) const {
+    return say({n == 1 ? one : several, {{"n", std::to_string(n)}}});
+}
+
+std::vector<std::size_t> Survey::ofType(const EdgeIndex& index, const ObjectId& id,
+                                        EdgeType type) const {
+    std::vector<std::size_t> edges;
+    if (const auto found = index.find(id); found != index.end())
+        for (const std::size_t edge : found->second)
+            if (graph_.edges[edge].type == type) edges.push_back(edge);
+    return edges;
+}
+
+std::vector<std::size_t> Survey::from(const ObjectId& id, EdgeType type) const {
+    return ofType(from_, id, type);
+}
+
+std::vector<std::size_t> Survey::to(const ObjectId& id, EdgeType type) const {
+    return ofType(to_, id, type);
+}
+
+std::optional<std::size_t> Survey::homeOf(const ObjectId& id) const {
+    const auto found = homes_.find(id);
+    return found == homes_.end() ? std::nullopt : std::optional(found->second);
+}
+
+const application::Node* Survey::volumeOf(const ObjectId& claim) const {
+    const application::Node* node = graph_.find(claim);
+    const auto* facts = node ? node->as<application::Claim>() : nullptr;
+    const application::Node* volume = facts ? graph_.find(facts->volume) : nullptr;
+    return volume && volume->as<application::Volume>() ? volume : nullptr;
+}
+
+std::span<const std::uint32_t> Survey::podsOf(const ObjectId& workload) const {
+    const auto found = pods_.find(workload);
+    return found == pods_.end() ? std::span<const std::uint32_t>() : found->second;
+}
+
+std::optional<Tally> Survey::tallyOf(const ObjectId& workload) const {
+    const auto found = tallies_.find(workload);
+    return found == tallies_.end() ? std::nullopt : std::optional(found->second);
+}
+
+int Survey::hueOf(const ObjectId& workload) const {
+    const auto found = hues_.find(workload);
+    return found == hues_.end() ? 0 : found->second;
+}
+
+void Survey::readPicture() {
+    const cluster::Picture& now = *picture_;
+    for (const cluster::DeploymentPicture& d : now.deployments)
+        tallies_[{"Deployment", d.ns, d.name}] = {d.ready, d.replicas};
+    for (const cluster::WorkloadPicture& w : now.workloads)
+        if (w.kind != "CronJob")
+            tallies_[{w.kind, w.ns, w.name}] = {w.kind == "Job" ? w.succeeded : w.ready, w.wanted};
+    // The pods of a workload mostly follow one another, which spares most of the searches.
+    auto last = pods_.end();
+    for (std::uint32_t i = 0; i < now.pods.size(); ++i) {
+        const cluster::PodPicture& pod = now.pods[i];
+        if (last == pods_.end() || last->first.name != pod.workload || last->first.ns != pod.ns ||
+            last->first.kind != pod.workloadKind)
+            last = pods_.try_emplace({pod.workloadKind, pod.ns, pod.workload}).first;
+        last->second.push_back(i);
+        if (pod.workloadKind == "Pod")
+            tallies_[last->first] = {
+                pod.look == cluster::PodLook::Ready || pod.look == cluster::PodLook::Succeeded, 1};
+    }
+    for (auto& [workload, pods] : pods_)
+        if (workload.kind != "StatefulSet") // Its pods keep the order of their names.
+            std::ranges::stable_sort(pods, {},
+                                     [&](std::uint32_t pod) { return now.pods[pod].created; });
+    if (now.visitors.empty() || onPaper()) return;
+    for (const std::optional<std::size_t>& sign : whoAsks(now).visitors) {
+        ObjectId& aim = aims_.emplace_back();
+        if (!sign) continue;
+        if (const cluster::IngressPicture* ingress = ingressAt(now, *sign))
+            aim = {"Ingress", ingress->ns, ingress->name};
+        else
+            aim = {"Service", now.services[*sign].ns, now.services[*sign].name};
+    }
+}
+
+// Those that call most come first, so that their lines differ in hue.
+void Survey::chooseHues() {
+    std::vector<std::pair<std::ptrdiff_t, const ObjectId*>> order;
+    for (const application::Node& node : graph_.nodes)
+        if (node.as<application::Workload>())
+            order.emplace_back(-std::ssize(from(node.id, EdgeType::Calls)), &node.id);
+    std::ranges::stable_sort(order, {}, [](const auto& each) { return each.first; });
+    for (const auto& [calls, id] : order) hues_.emplace(*id, static_cast<int>(hues_.size()));
+}
+
+void Survey::planUnitOf(const application::Node& node) {
+    Plan plan{.key = node.id.text(), .main = &node};
+    const auto house = [&](const ObjectId& id) {
+        homes_.emplace(id, plans_.size());
+        if (const application::Node* volume = volumeOf(id))
+            homes_.emplace(volume->id, plans_.size());
+    };
+    house(node.id);
+    for (const std::size_t edge : from(node.id, EdgeType::Uses)) house(graph_.edges[edge].to);
+    for (const EdgeType type : {EdgeType::Scales, EdgeType::Protects})
+        for (const std::size_t edge : to(node.id, type)) house(graph_.edges[edge].from);
+    if (const auto* workload = node.as<application::Workload>())
+        for (const ObjectId& claim : workload->madeClaims) house(claim);
+    for (const std::size_t edge : to(node.id, EdgeType::Selects)) {
+        const ObjectId& service = graph_.edges[edge].from;
+        const bool onlyHere =
+            std::ranges::all_of(from(service, EdgeType::Selects), [&](std::size_t other) {
+                return graph_.edges[other].to == node.id;
+            });
+        const application::Node* sign = graph_.find(service);
+        if (!onlyHere || homes_.contains(service) || !sign || !sign->as<application::Service>())
+            continue;
+        house(service);
+        plan.signs.push_back(sign);
+    }
+    // The Service of the workload's own name stands next to the card.
+    std::ranges::stable_sort(plan.signs, {},
+                             [&](const auto* sign) { return sign->id.name == node.id.name; });
+    plans_.push_back(std::move(plan));
+}
+
+void Survey::planObjects() {
+    for (const application::Node& node : graph_.nodes)
+        if (node.as<application::Workload>() || node.as<application::Ingress>()) planUnitOf(node);
+    // What is left stands alone. Claims come before volumes, because they take theirs along.
+    for (const bool volumes : {false, true})
+        for (const application::Node& node : graph_.nodes)
+            if (!homes_.contains(node.id) &&
+                volumes == (node.as<application::Volume>() != nullptr) &&
+                !node.as<application::Namespace>() && !node.as<application::Quota>())
+                planUnitOf(node);
+    for (std::size_t i = 0; i < aims_.size(); ++i)
+        plans_.push_back({.key = "Visitors/" + picture_->visitors[i].name, .visitors = i});
+}
+
+std::string Survey::groupOf(const Plan& plan) {
+    if (!plan.main) return {};
+    if (options_.groupBy.empty()) {
+        if (plan.main->id.ns.empty()) return {};
+        const ObjectId id{"Namespace", "", plan.main->id.ns};
+        return groups_.try_emplace(id.text(), GroupPlan{id, id.name}).first->first;
+    }
+    std::vector<const application::Labels*> sources{&plan.main->labels};
+    if (const auto* workload = plan.main->as<application::Workload>())
+        sources.push_back(&workload->podLabels);
+    for (const application::Node* sign : plan.signs) sources.push_back(&sign->labels);
+    for (const application::Labels* labels : sources)
+        if (const auto found = labels->find(options_.groupBy); found != labels->end())
+            return groups_.try_emplace("Group/" + found->second, GroupPlan{{}, found->second})
+                .first->first;
+    return {};
+}
+
+void Survey::planGroups() {
+    std::map<std::string, std::size_t> sizes;
+    for (Plan& plan : plans_) ++sizes[plan.group = groupOf(plan)];
+    if (!options_.groupBy.empty()) {
+        std::erase_if(groups_, [&](const auto& group) { return sizes[group.first] < 2; });
+    } else {
+        for (const application::Node& node : graph_.nodes) {
+            if (node.as<application::Namespace>() && !node.generated && node.id.name != "default")
+                groups_.try_emplace(node.id.text(), GroupPlan{node.id, node.id.name});
+            if (node.as<application::Quota>())
+                groups_[groupOf({.key = {}, .main = &node})].quotas.push_back(&node);
+        }
+        // The head of a page names its only namespace.
+        if (onPaper() && groups_.size() == 1 && !plans_.empty()) groups_.clear();
+    }
+    for (Plan& plan : plans_) {
+        const auto group = groups_.find(plan.group);
+        if (group == groups_.end())
+            plan.group.clear();
+        else if (plan.main->as<application::Workload>())
+            ++group->second.workloads;
+    }
+    if (options_.groupBy.empty() && !groups_.empty()) return;
+    for (const application::Node& node : graph_.nodes)
+        if (node.as<application::Quota>()) planUnitOf(node);
+}
+
+void Survey::planProblems() {
+    std::set<std::string> keys;
+    for (std::size_t i = 0; i < graph_.problems.size(); ++i) {
+        const application::Problem& problem = graph_.problems[i];
+        // A refusal is told at the fence where the call ends.
+        const bool refusal =
+            problem.kind == application::Problem::Kind::Policy && problem.target.kind == "Service";
+        const auto home = homeOf(refusal ? problem.target : problem.object);
+        if (home && !standsApart(graph_, problem)) {
+            plans_[*home].problems.push_back(i);
+        } else if (keys.insert(keyOf(problem)).second) {
+            if (home) plans_[*home].apart.push_back(i);
+            plans_.push_back(
+                {.key = keyOf(problem), .group = home ? plans_[*home].group : "", .problems = {i}});
+        }
+    }
+}
+
+} // namespace maqueta::diagram

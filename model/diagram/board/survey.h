@@ -1,0 +1,98 @@
+// A survey reads a graph and a picture for one board. It says which objects form a unit and which
+// units form a group, and answers what the words of a unit need. It must not outlive what it reads.
+#pragma once
+
+#include "application/graph.h"
+#include "diagram/layout/layout.h"
+
+#include <span>
+
+namespace maqueta::diagram {
+
+// A plan lists what belongs to one unit. A unit without a main object is a group of visitors, or a
+// problem that stands apart.
+struct Plan {
+    std::string key;
+    std::string group = {};
+    const application::Node* main = nullptr;
+    std::vector<const application::Node*> signs = {}; // These Services select only this workload.
+    std::vector<std::size_t> problems = {};           // They hang below it.
+    std::vector<std::size_t> apart = {};              // It points to these problems.
+    std::optional<std::size_t> visitors = {};         // This is an index into Picture::visitors.
+};
+
+struct GroupPlan {
+    application::ObjectId id = {}; // Only a namespace has one.
+    std::string name = {};
+    std::vector<const application::Node*> quotas = {};
+    std::size_t workloads = 0;
+};
+
+// This says how many pods of a workload are ready. Of a Job it counts those that have succeeded.
+struct Tally {
+    std::int32_t ready = 0;
+    std::int32_t wanted = 0;
+};
+
+class Survey {
+public:
+    Survey(const application::Graph& graph, const cluster::Picture* picture,
+           const LayoutOptions& options);
+
+    const application::Graph& graph() const { return graph_; }
+    // Returns null where the board shows no state.
+    const cluster::Picture* picture() const { return picture_; }
+    const LayoutOptions& options() const { return options_; }
+    bool onPaper() const { return options_.pageWidth > 0; }
+    std::string say(const base::Sentence& sentence) const;
+    // Fills the {n} of the pattern that fits the number.
+    std::string count(std::size_t n, const char* one, const char* several) const;
+
+    const std::vector<Plan>& plans() const { return plans_; }
+    const std::map<std::string, GroupPlan>& groups() const { return groups_; }
+    // Returns the index of the first plan that shows the object.
+    std::optional<std::size_t> homeOf(const application::ObjectId& id) const;
+
+    // These return indices into Graph::edges.
+    std::vector<std::size_t> from(const application::ObjectId& id,
+                                  application::EdgeType type) const;
+    std::vector<std::size_t> to(const application::ObjectId& id, application::EdgeType type) const;
+    // Returns the volume of a claim, or null.
+    const application::Node* volumeOf(const application::ObjectId& claim) const;
+    // Returns indices into Picture::pods, the oldest first.
+    std::span<const std::uint32_t> podsOf(const application::ObjectId& workload) const;
+    std::optional<Tally> tallyOf(const application::ObjectId& workload) const;
+    int hueOf(const application::ObjectId& workload) const;
+    // Returns the Service or Ingress that these visitors ask, or an empty id.
+    const application::ObjectId& aimOf(std::size_t visitors) const { return aims_[visitors]; }
+
+private:
+    using EdgeIndex = std::map<application::ObjectId, std::vector<std::size_t>>;
+
+    std::vector<std::size_t> ofType(const EdgeIndex& index, const application::ObjectId& id,
+                                    application::EdgeType type) const;
+    void readPicture();
+    void chooseHues();
+    void planUnitOf(const application::Node& node);
+    void planObjects();
+    void planGroups();
+    void planProblems();
+    std::string groupOf(const Plan& plan);
+
+    const application::Graph& graph_;
+    const cluster::Picture* picture_;
+    const LayoutOptions& options_;
+    EdgeIndex from_, to_;
+    std::map<application::ObjectId, std::vector<std::uint32_t>> pods_;
+    std::map<application::ObjectId, Tally> tallies_;
+    std::map<application::ObjectId, int> hues_;
+    std::map<application::ObjectId, std::size_t> homes_;
+    std::vector<application::ObjectId> aims_;
+    std::vector<Plan> plans_;
+    std::map<std::string, GroupPlan> groups_;
+};
+
+// Returns the key of the unit of a problem that stands apart.
+std::string keyOf(const application::Problem& problem);
+
+} // namespace maqueta::diagram

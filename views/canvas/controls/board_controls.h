@@ -1,0 +1,45 @@
+// These controls stand at the lower right of the application's board: Group by, Show and Tidy up.
+// They only ask; the next frame tells them what holds.
+#pragma once
+
+#include "views/canvas/frame.h"
+
+#include <QWidget>
+
+class QComboBox;
+class QLabel;
+class QPushButton;
+
+namespace maqueta::views {
+
+class BoardControls final : public QWidget {
+    Q_OBJECT
+
+public:
+    // It keeps itself in the lower right corner of its parent.
+    explicit BoardControls(QWidget* parent);
+    void setState(const Frame& frame);
+
+Q_SIGNALS:
+    void groupByChosen(const QString& label); // It is empty for namespaces.
+    void namespaceChosen(const QString& ns);  // It is empty for all.
+    void tidyWanted();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+    void changeEvent(QEvent* event) override;
+
+private:
+    void retranslate();
+    void keepInCorner();
+
+    QLabel* groupLabel_;
+    QComboBox* group_;
+    QLabel* showLabel_;
+    QComboBox* show_;
+    QPushButton* tidy_;
+    std::shared_ptr<const application::Graph> graph_;
+    QStringList labels_; // The workloads of that graph have these labels.
+};
+
+} // namespace maqueta::views

@@ -1,0 +1,363 @@
+#include "views/canvas/items/application/board_painter.h"
+
+#include "views/canvas/items/workloads/plate_signs.h"
+#include "views/style/glyphs.h"
+#include "views/style/kind_glyphs.h"
+
+#include <set>
+
+namespace maqueta::views {
+namespace {
+
+using BoardForm = diagram::Element::Form;
+
+constexpr double arrowheadLength = 8;
+constexpr double sheetCorner = 9;
+
+// A corner is rounded by its radius. They go clockwise from the top left.
+QPainterPath roundedBy(const QRectF& b, double first, double second, double third, double fourth) {
+    QPainterPath path({b.left(), b.top() + first});
+    path.quadTo(b.topLeft(), {b.left() + first, b.top()});
+    path.lineTo(b.right() - second, b.top());
+    path.quadTo(b.topRight(), {b.right(), b.top() + second});
+    path.lineTo(b.right(), b.bottom() - third);
+    path.quadTo(b.bottomRight(), {b.right() - third, b.bottom()});
+    path.lineTo(b.left() + fourth, b.bottom());
+    path.quadTo(b.bottomLeft(), {b.left(), b.bottom() - fourth});
+    path.closeSubpath();
+    return path;
+}
+
+QPainterPath signOutline(const QRectF& b, double k, bool joined) {
+    const double tip = std::min(8 * k, b.width() / 2), r = std::min(5 * k, b.width() / 5),
+                 low = joined ? 0 : r;
+    QPainterPath path({b.left(), b.top() + r});
+    path.quadTo(b.topLeft(), {b.left() + r, b.top()});
+    path.lineTo(b.right() - tip, b.top());
+    path.lineTo(b.right(), b.center().y());
+    path.lineTo(b.right() - tip, b.bottom());
+    path.lineTo(b.left() + low, b.bottom());
+    path.quadTo(b.bottomLeft(), {b.left(), b.bottom() - low});
+    path.closeSubpath();
+    return path;
+}
+
+QPainterPath ticketOutline(const QRectF& b, double k) {
+    const double r = 4.5 * k, y = b.center().y() - r;
+    QPainterPath path(b.topLeft());
+    path.lineTo(b.topRight());
+    path.arcTo({b.right() - r, y, 2 * r, 2 * r}, 90, 180);
+    path.lineTo(b.bottomRight());
+    path.lineTo(b.bottomLeft());
+    path.arcTo({b.left() - r, y, 2 * r, 2 * r}, 270, 180);
+    path.closeSubpath();
+    return path;
+}
+
+QPainterPath straight(QPointF from, QPointF to) {
+    QPainterPath path(from);
+    path.lineTo(to);
+    return path;
+}
+
+void paintDrum(Drawing& d, QPointF top, double half, double high, bool hollow) {
+    const double flat = half * 0.3;
+    QPainterPath lid, side({top.x() - half, top.y() + flat});
+    lid.addEllipse({top.x(), top.y() + flat}, half, flat);
+    side.arcTo({top.x() - half, top.y() + high - 2 * flat, 2 * half, 2 * flat}, 180, 180);
+    side.lineTo(top.x() + half, top.y() + flat);
+    const QVector<double> dashes = hollow ? QVector<double>{3, 3} : QVector<double>();
+    const QColor ink = d(hollow ? Tone::InkFaint : Tone::Ink);
+    if (!hollow) d.fill(side, d(Tone::Panel));
+    if (!hollow) d.fill(lid, d(Tone::Line));
+    d.stroke(side, ink, 1.3, dashes);
+    d.stroke(lid, ink, 1.3, dashes);
+}
+
+void paintIcon(Drawing& d, const diagram::Icon& icon, const QColor& ink) {
+    const QPointF at = toQt(icon.at);
+    if (icon.sign == "Refused") return drawNoEntry(d, at, icon.size / 2 - 0.5);
+    if (icon.sign == "Problem") {
+        d.dot(at, icon.size / 2 - 1.2, d(Tone::Panel), d(Tone::Failed), 2);
+        return d.strokeAt(at, crossGlyph(icon.size * 0.17), d(Tone::Failed), 1.9);
+    }
+    const double scale = icon.size / kindGlyphSide;
+    d.strokeAt(at, kindGlyph(icon.sign), ink, kindGlyphPen * std::max(1.0, 0.9 / scale), scale);
+}
+
+void paintLabel(Drawing& d, const diagram::Label& label) {
+    using Align = diagram::Label::Align;
+    d.text(toQt(label.at), QString::fromStdString(label.text),
+           {.px = label.style.px,
+            .weight = label.style.weight,
+            .ink = d(label.style.soft ? Tone::InkSoft : Tone::Ink),
+            .align = label.align == Align::Left    ? Qt::AlignLeft
+                     : label.align == Align::Right ? Qt::AlignRight
+                                                   : Qt::AlignHCenter,
+            .mono = label.style.mono});
+}
+
+void paintArrowhead(Drawing& d, QPointF tip, QPointF way, const QColor& ink) {
+    const QPointF base = -way * arrowheadLength, side(way.y() * 4, -way.x() * 4);
+    QPainterPath head;
+    head.addPolygon(QPolygonF({QPointF(), base + side, base - side}));
+    head.closeSubpath();
+    d.fillAt(tip, head, ink);
+}
+
+void paintFence(Drawing& d, const diagram::Element& fence, const QRectF& box) {
+    for (const double inset : {0.6, 3.6}) {
+        const double top = fence.joined ? 0 : 14 - inset;
+        d.stroke(roundedBy(box.adjusted(inset, fence.joined ? 0 : inset, -inset, -inset), top, top,
+                           15 - inset, 15 - inset),
+                 d(Tone::Ink), 1.15);
+    }
+}
+
+void paintQuotaBar(Drawing& d, const QRectF& box, double share) {
+    QRectF bar(box.right() - diagram::quotaBarWidth, box.top() + 7, diagram::quotaBarWidth, 8);
+    d.box(bar, 4, d(Tone::Panel), d(Tone::Border), 0.8);
+    bar.setWidth(bar.width() * std::clamp(share, 0.0, 1.0));
+    if (share > 0) d.box(bar, 4, d(share >= 1 ? Tone::Failed : Tone::Bar));
+}
+
+// Paints the shape of an element that has a ground and a border.
+void paintBody(Drawing& d, const diagram::Element& element, const QRectF& box, bool paper,
+               bool hovered) {
+    const BoardForm form = element.form;
+    const bool door = form == BoardForm::Sign || form == BoardForm::Ingress;
+    Tone border = form == BoardForm::Sheet ? Tone::Leader
+                  : door && paper          ? Tone::InkSoft
+                  : door || paper          ? Tone::RoadLine
+                                           : Tone::Border;
+    if (hovered) border = Tone::Ink;
+    if (element.hollow) border = Tone::Pending;
+    if (element.broken) border = Tone::Failed;
+    const bool tinted =
+        form == BoardForm::Sign && (paper || element.joined || element.labels.empty());
+    const Tone ground = tinted                                 ? Tone::Road
+                        : hovered && form == BoardForm::Button ? Tone::Hover
+                                                               : Tone::Panel;
+    const double width = element.broken                               ? 2.2
+                         : form == BoardForm::Sheet || element.hollow ? 1.6
+                         : door                                       ? 1.3
+                                                                      : 1.1;
+    constexpr qint64 ofBoard = -20; // No other kept shape has a key that begins so.
+    Stock::ShapeKey key{ofBoard,
+                        qint64(form),
+                        qint64(border),
+                        qint64(ground),
+                        element.joined,
+                        qRound(box.width() * 8),
+                        qRound(box.height() * 8)};
+    for (const double y : element.rules) key << qRound(y * 8);
+    d.shape(key, {}, box.adjusted(-2, -2, 2, 2), [&](Drawing& inner) {
+        const QPainterPath outline = outlineOf(element, box);
+        inner.fill(outline, inner(ground));
+        for (const double y : element.rules)
+            inner.stroke(straight({1, y}, {box.width() - 1, y}), inner(Tone::Line), 1);
+        inner.stroke(outline, inner(border), width);
+        if (form != BoardForm::Sheet) return;
+        QPainterPath ear =
+            straight({box.width() - sheetCorner, 0}, {box.width() - sheetCorner, sheetCorner});
+        ear.lineTo(box.width(), sheetCorner);
+        inner.stroke(ear, inner(border), 1.1);
+    });
+}
+
+QColor frameGround(const Drawing& d) {
+    const QColor a = d(Tone::Canvas), b = d(Tone::Road);
+    return {(a.red() + b.red()) / 2, (a.green() + b.green()) / 2, (a.blue() + b.blue()) / 2};
+}
+
+// The line is left out for a short way where another one crosses it.
+QPainterPath pathWithGaps(const diagram::Road& road, const std::vector<diagram::Point>& gaps) {
+    constexpr double half = 4, corner = 8;
+    QPainterPath path;
+    diagram::Road part{{road.points.front()}};
+    for (std::size_t i = 1; i < road.points.size(); ++i) {
+        const diagram::Point a = road.points[i - 1], b = road.points[i];
+        std::set<double> along;
+        for (const diagram::Point gap : gaps)
+            if (std::abs(gap.x - a.x) + std::abs(gap.x - b.x) < 0.1 &&
+                (gap.y - a.y) * (gap.y - b.y) < 0)
+                along.insert(std::abs(gap.y - a.y));
+        const double length = diagram::distance(a, b);
+        double drawn = 0;
+        for (const double at : along) {
+            part.to(diagram::between(a, b, std::max(drawn, at - half) / length));
+            path.addPath(toQt(part, corner));
+            drawn = std::min(length, at + half);
+            part = {{diagram::between(a, b, drawn / length)}};
+        }
+        part.to(b);
+    }
+    path.addPath(toQt(part, corner));
+    return path;
+}
+
+} // namespace
+
+QPainterPath outlineOf(const diagram::Element& element, const QRectF& box, double larger) {
+    const auto rounded = [&](double top, double bottom) {
+        const double most = std::min(box.width(), box.height()) / 2;
+        top = std::min(top * larger, most);
+        bottom = std::min(bottom * larger, most);
+        return roundedBy(box, top, top, bottom, bottom);
+    };
+    QPainterPath path;
+    switch (element.form) {
+    case BoardForm::Sign: return signOutline(box, larger, element.joined);
+    case BoardForm::Claim: return ticketOutline(box, larger);
+    case BoardForm::Card: return rounded(element.joined ? 0 : 11, 11);
+    case BoardForm::Ingress: return rounded(28, 0);
+    case BoardForm::Frame:
+    case BoardForm::Fence: return rounded(element.joined ? 0 : 15, 15);
+    case BoardForm::Pod: return hexagon(box.center(), box.height() / 2 + 1.5 * larger);
+    case BoardForm::Visitors:
+        path.addRoundedRect(box, box.height() / 2, box.height() / 2);
+        return path;
+    case BoardForm::Sheet:
+        path.addPolygon(QPolygonF({box.topLeft(), box.topRight() - QPointF(sheetCorner * larger, 0),
+                                   box.topRight() + QPointF(0, sheetCorner * larger),
+                                   box.bottomRight(), box.bottomLeft()}));
+        path.closeSubpath();
+        return path;
+    default: return rounded(8, 8);
+    }
+}
+
+void paintPlainPod(Drawing& d, QPointF middle, double radius, int hue, bool hollow) {
+    const QColor ink = workloadHue(hue, d.look().theme);
+    if (hollow) return d.strokeAt(middle, hexagon({}, radius - 0.8), ink, 1.3);
+    d.fillAt(middle, hexagon({}, radius), ink);
+    if (hue / hueCount % 2 == 1) d.fillAt(middle, hexagon({}, radius * 0.38), d(Tone::Panel));
+}
+
+void paintElement(Drawing& d, const diagram::Board& board, const diagram::Element& element,
+                  bool hovered) {
+    const QRectF box(0, 0, element.box.w / board.larger, element.box.h / board.larger);
+    const bool paper = board.onPaper;
+    switch (element.form) {
+    case BoardForm::Frame:
+        d.fill(outlineOf(element, box), frameGround(d));
+        d.stroke(outlineOf(element, box), d.look()(hovered ? Tone::InkFaint : Tone::Border, 0.7),
+                 1);
+        break;
+    case BoardForm::Fence: paintFence(d, element, box); break;
+    case BoardForm::Gate: {
+        const bool framed = element.unit && !board.units[*element.unit].group.empty();
+        d.box(box.adjusted(0, 1, 0, -1.5), 0, framed ? frameGround(d) : d(Tone::Canvas));
+        for (const double x : {box.left(), box.right()})
+            d.stroke(straight({x, 0}, {x, box.height() - 1}), d(Tone::Ink), 1.6);
+        break;
+    }
+    case BoardForm::Volume:
+        paintDrum(d,
+                  {std::min(box.width() / 2,
+                            element.labels.empty() ? box.width() : element.labels[0].at.x),
+                   1},
+                  18, 24, element.hollow);
+        break;
+    case BoardForm::Pod: {
+        const double r = box.height() / 2;
+        const bool disk = element.detail == "StatefulSet" && !element.hollow;
+        if (disk) paintDrum(d, box.center() + QPointF(0, r * 0.2), r, r * 1.05, false);
+        paintPlainPod(d, box.center() - QPointF(0, disk ? r * 0.3 : 0), disk ? r * 0.9 : r,
+                      element.hue, element.hollow);
+        break;
+    }
+    case BoardForm::Line:
+    case BoardForm::Dangling:
+        if (hovered) d.box(box, 5, d.look()(Tone::Ink, 0.07));
+        break;
+    case BoardForm::Remark: break;
+    case BoardForm::Visitors:
+        if (paper) break;
+        [[fallthrough]];
+    default: paintBody(d, element, box, paper, hovered);
+    }
+    if (element.share) paintQuotaBar(d, box, *element.share);
+    for (const diagram::Icon& icon : element.icons)
+        paintIcon(d, icon, d(paper ? Tone::Ink : Tone::InkSoft));
+    for (const diagram::Label& label : element.labels) paintLabel(d, label);
+}
+
+void paintConnector(Drawing& d, const diagram::Board& board, const diagram::Connector& connector,
+                    bool marked) {
+    const auto local = [&](diagram::Point p) {
+        return (p - connector.road.points.front()) * (1 / board.larger);
+    };
+    diagram::Road road;
+    for (const diagram::Point point : connector.road.points) road.to(local(point));
+    if (road.points.size() < 2) return;
+    std::vector<diagram::Point> gaps;
+    for (const diagram::Point gap : connector.gaps) gaps.push_back(local(gap));
+    const diagram::Element &from = board.elements[connector.from],
+                           &to = board.elements[connector.to];
+    const bool uses =
+        to.form == BoardForm::Sheet || to.form == BoardForm::Claim || to.form == BoardForm::Volume;
+    const bool selects = from.form == BoardForm::Sign && !board.onPaper;
+    QColor ink = d(uses ? Tone::RoadLine : selects ? Tone::Ink : Tone::InkSoft);
+    if (connector.hue) ink = workloadHue(*connector.hue, d.look().theme);
+    if (marked) ink = d(Tone::Ink);
+    if (connector.problem) ink = d(Tone::Failed);
+    const double width = (uses                           ? 1.3
+                          : selects || connector.problem ? 1.9
+                                                         : 1.6) +
+                         (marked ? 1.2 : 0);
+    const diagram::Point tip = road.points.back(), last = road.points[road.points.size() - 2];
+    const double length = diagram::distance(tip, last);
+    const diagram::Point way = (tip - last) * (1 / length);
+    const bool dangles = to.form == BoardForm::Dangling;
+    if (!dangles) road.points.back() = tip - way * std::min(length, arrowheadLength - 2);
+    d.stroke(pathWithGaps(road, gaps), ink, width,
+             connector.problem ? QVector<double>{5, 4} : QVector<double>());
+    if (connector.problem && !dangles)
+        drawNoEntry(d, toQt(tip - way * 5), 8.5);
+    else if (!dangles)
+        paintArrowhead(d, toQt(tip), toQt(way), ink);
+    if (connector.label) paintLabel(d, *connector.label);
+}
+
+std::vector<std::string> signsOn(const diagram::Board& board) {
+    std::set<std::string> found;
+    for (const diagram::Element& element : board.elements) {
+        if (element.form == BoardForm::Sign) found.insert("Service");
+        if (element.form == BoardForm::Pod && !element.folded)
+            found.insert(element.hollow ? "UnreadyPod" : "Pod");
+        for (const diagram::Icon& icon : element.icons) found.insert(icon.sign);
+    }
+    for (const diagram::Connector& connector : board.connectors)
+        if (connector.hue) found.insert("Call");
+    // An Ingress, visitors and a namespace have their words beside their glyphs.
+    std::vector<std::string> signs;
+    for (const char* sign :
+         {"Service", "Pod", "UnreadyPod", "Call", "Problem", "Refused", "NetworkPolicy",
+          "ConfigMap", "Secret", "PersistentVolumeClaim", "HorizontalPodAutoscaler",
+          "PodDisruptionBudget", "CronJob", "ResourceQuota"})
+        if (found.contains(sign)) signs.emplace_back(sign);
+    return signs;
+}
+
+void paintSign(Drawing& d, std::string_view sign, QPointF middle) {
+    const QColor ink = d(Tone::InkSoft);
+    if (sign == "Service") {
+        const QPainterPath outline =
+            signOutline(QRectF(-13, -7, 26, 14).translated(middle), 0.6, false);
+        d.fill(outline, d(Tone::Road));
+        d.stroke(outline, ink, 1.1);
+    } else if (sign == "Pod") {
+        d.fill(hexagon(middle, 8), ink);
+    } else if (sign == "UnreadyPod") {
+        d.stroke(hexagon(middle, 7.4), ink, 1.3);
+    } else if (sign == "Call") {
+        d.stroke(straight(middle - QPointF(12, 0), middle + QPointF(7, 0)), ink, 1.6);
+        paintArrowhead(d, middle + QPointF(13, 0), {1, 0}, ink);
+    } else {
+        paintIcon(d, {std::string(sign), {middle.x(), middle.y()}, sign == "Problem" ? 18.0 : 16.0},
+                  d(Tone::Ink));
+    }
+}
+
+} // namespace maqueta::views

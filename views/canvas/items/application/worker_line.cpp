@@ -1,0 +1,146 @@
+#include "views/canvas/items/application/worker_line.h"
+
+#include "views/canvas/canvas_scene.h"
+#include "views/canvas/items/application/board_items.h"
+#include "views/canvas/items/application/board_painter.h"
+#include "views/canvas/words.h"
+#include "views/style/glyphs.h"
+#include "views/style/texts.h"
+
+namespace maqueta::views {
+namespace {
+
+constexpr double beforeWorkerName = 42; // The switch and the lamp stand there.
+constexpr Words lineWords{.px = 13, .weight = semiBold};
+
+bool needsAttention(const cluster::MachinePicture& machine) {
+    return !machine.on || !machine.plugged || !machine.ready;
+}
+
+} // namespace
+
+WorkerLine workerLineOf(const CanvasScene& scene, double larger) {
+    constexpr double margin = 14, roadHeight = 34, inset = 4, apart = 6;
+    constexpr double narrowest = 84, roomy = 160, widest = 280, forCount = 70;
+    const cluster::Picture& now = scene.picture();
+    std::vector<WorkerLine::Pill> all(now.machines.size());
+    std::vector<bool> lit(all.size());
+    for (std::uint32_t i = 0; i < all.size(); ++i) all[i].machine = i;
+    for (std::uint32_t i = 0; i < now.pods.size(); ++i) {
+        const cluster::PodPicture& pod = now.pods[i];
+        if (pod.machine < 0 || pod.look == cluster::PodLook::Succeeded) continue;
+        const auto machine = static_cast<std::size_t>(pod.machine);
+        all[machine].pods.push_back(i);
+        lit[machine] = lit[machine] || scene.lights(pod, true);
+    }
+    std::erase_if(all, [&](const auto& pill) {
+        return now.machines[pill.machine].spec.role != cluster::Role::Worker;
+    });
+
+    const QRectF seen = scene.seen();
+    const double controls = WorkerLine::controlsWidth * panelScale() / scene.look().scale;
+    const double width = std::max(240.0, (seen.width() - controls) / larger - margin);
+    const double name =
+        textWidth({}, partName({.kind = Part::Kind::Network}), lineWords) + 2 * margin;
+    WorkerLine line{.named = name + roomy * static_cast<double>(all.size()) <= width,
+                    .larger = larger};
+    double x = line.named ? name : inset, room = width - x - inset + apart;
+    if (narrowest * static_cast<double>(all.size()) > room) {
+        room -= forCount;
+        const auto fit = static_cast<std::size_t>(room / narrowest);
+        std::ranges::stable_sort(all, {}, [&](const auto& pill) {
+            return needsAttention(now.machines[pill.machine]) ? 0 : lit[pill.machine] ? 1 : 2;
+        });
+        line.unseen = all.size() - fit;
+        all.resize(fit);
+        std::ranges::sort(all, {}, &WorkerLine::Pill::machine);
+    }
+    const double pitch =
+        std::min(widest, room / static_cast<double>(std::max<std::size_t>(all.size(), 1)));
+    const diagram::Point corner{seen.left() + margin * larger,
+                                seen.bottom() - (roadHeight + 7) * larger};
+    for (WorkerLine::Pill& pill : all) {
+        pill.box = {corner.x + x * larger, corner.y + inset * larger, (pitch - apart) * larger,
+                    (roadHeight - 2 * inset) * larger};
+        x += pitch;
+    }
+    line.pills = std::move(all);
+    line.road = {corner.x, corner.y,
+                 (x - apart + inset + (line.unseen > 0 ? forCount : 0)) * larger,
+                 roadHeight * larger};
+    return line;
+}
+
+QString WorkerRoadItem::spoken() const {
+    return partName(part());
+}
+
+double WorkerRoadItem::larger() const {
+    return canvas().workerLine().larger;
+}
+
+void WorkerRoadItem::draw(Drawing& d) {
+    const WorkerLine& line = canvas().workerLine();
+    drawEnlarged(d, box().topLeft(), larger(), 1, [&](Drawing& inner) {
+        const QRectF road({}, box().size() / larger());
+        inner.pill(road, inner(Tone::Road), border(inner.look(), Tone::RoadLine), 1.3);
+        Words words = lineWords;
+        words.ink = inner(Tone::InkSoft);
+        if (line.named) inner.text({16, 21.5}, spoken(), words);
+        words.align = Qt::AlignRight;
+        if (line.unseen > 0)
+            inner.text({road.width() - 14, 21.5}, QStringLiteral("+%1").arg(line.unseen), words);
+    });
+}
+
+double WorkerPillItem::larger() const {
+    return canvas().workerLine().larger;
+}
+
+void WorkerPillItem::drawPods(Drawing& d, const QRectF& room) const {
+    const cluster::Picture& now = canvas().picture();
+    std::vector<std::uint32_t> pods =
+        std::ranges::find(canvas().workerLine().pills, index(), &WorkerLine::Pill::machine)->pods;
+    const auto lit = [&](std::uint32_t pod) { return canvas().lights(now.pods[pod], true); };
+    const double pitch = std::clamp(
+        room.width() / static_cast<double>(std::max<std::size_t>(pods.size(), 1)), 11.0, 19.0);
+    const Words more{.px = 12, .ink = d(Tone::InkSoft), .align = Qt::AlignRight};
+    if (pitch * static_cast<double>(pods.size()) > room.width() + 0.5) {
+        const double left =
+            room.width() - d.width(QStringLiteral("+%1").arg(pods.size()), more) - 2;
+        if (left < 0) return;
+        const auto fit = static_cast<std::size_t>(left / pitch);
+        d.text({room.right(), 17.5}, QStringLiteral("+%1").arg(pods.size() - fit), more);
+        std::stable_partition(pods.begin(), pods.end(), lit);
+        pods.resize(fit);
+    }
+    const double radius = std::min(7.0, pitch / 2);
+    QPointF at(room.left() + pitch / 2, room.center().y());
+    for (const std::uint32_t pod : pods) {
+        paintPlainPod(d, at, radius, canvas().hueOf(now.pods[pod].workload),
+                      !machine().on || now.pods[pod].look != cluster::PodLook::Ready);
+        if (lit(pod)) d.strokeAt(at, hexagon({}, radius + 1), d(Tone::Ink), 2);
+        at.rx() += pitch;
+    }
+}
+
+void WorkerPillItem::draw(Drawing& d) {
+    drawEnlarged(d, box().topLeft(), larger(), 1, [&](Drawing& inner) {
+        const QRectF pill({}, box().size() / larger());
+        const bool troubled = needsAttention(machine());
+        inner.pill(pill, inner(machine().on ? Tone::Panel : Tone::DarkMachine),
+                   troubled ? inner(Tone::NotReady) : border(inner.look(), Tone::Border),
+                   troubled ? 1.8 : 1);
+        drawSwitch(inner, {15, pill.height() / 2});
+        Words words = lineWords;
+        words.ink = inner(Tone::Ink);
+        const double room = pill.width() - beforeWorkerName - 8;
+        const QString name =
+            nameThatFits(inner, part().machine, words, std::max(room * 0.6, std::min(room, 34.0)));
+        inner.text({beforeWorkerName, 17.5}, name, words);
+        const double left = beforeWorkerName + inner.width(withWideDigits(name), words) + 6;
+        drawPods(inner, {left, 0, pill.width() - left - 8, pill.height()});
+    });
+}
+
+} // namespace maqueta::views

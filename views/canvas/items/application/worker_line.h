@@ -1,0 +1,57 @@
+// On the subject Application the road and the workers are one line at the foot of the view. It
+// keeps its size and its place whatever the zoom is.
+#pragma once
+
+#include "views/canvas/items/machines.h"
+
+namespace maqueta::views {
+
+struct WorkerLine {
+    struct Pill {
+        std::uint32_t machine = 0;
+        diagram::Box box = {};
+        std::vector<std::uint32_t> pods =
+            {}; // Those of the selection come first when room is short.
+    };
+
+    // The line takes so many pixels of the view's height, and leaves so many of its width to the
+    // controls at its right.
+    static constexpr double height = 46;
+    static constexpr double controlsWidth = 440;
+
+    diagram::Box road = {};
+    std::vector<Pill> pills = {};
+    std::size_t unseen = 0; // So many workers found no room.
+    bool named = false;     // The road has room for its name.
+    double larger = 1;      // A pixel of it is so many units of the scene.
+};
+
+// `larger` is the size of a pixel of the line, in units of the scene.
+WorkerLine workerLineOf(const CanvasScene& scene, double larger);
+
+class WorkerRoadItem final : public PartItem {
+public:
+    explicit WorkerRoadItem(const CanvasScene& scene)
+        : PartItem(scene, {.kind = Part::Kind::Network}, Level::Bridge) {}
+    QString spoken() const override;
+
+protected:
+    void draw(Drawing& d) override;
+    double larger() const override;
+    double corner() const override { return box().height() / 2; }
+};
+
+class WorkerPillItem final : public MachineItem {
+public:
+    using MachineItem::MachineItem;
+
+protected:
+    void draw(Drawing& d) override;
+    double larger() const override;
+    double corner() const override { return box().height() / 2; }
+
+private:
+    void drawPods(Drawing& d, const QRectF& room) const;
+};
+
+} // namespace maqueta::views
