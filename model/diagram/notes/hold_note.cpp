@@ -30,8 +30,7 @@ Box freePlaceBeside(const Box& box, Point size, double gap, const Things& things
     return best;
 }
 
-} // namespace
-
+// The text holds on with the corner that faces its thing, so it grows away from it.
 Note holdText(Note note, const Box& sheet, const std::string& thing, const Things& things) {
     const Box box = things.boxOf({thing});
     const Point corner{!box.empty() && sheet.right() <= box.x ? 1.0 : 0.0,
@@ -48,6 +47,7 @@ Note holdText(Note note, const Box& sheet, const std::string& thing, const Thing
     return note;
 }
 
+// An end on the ground goes with the other end's thing, or else with the nearest.
 Note holdArrow(Note note, Point tail, Point head, const Things& things) {
     const Thing* atTail = things.at(tail);
     const Thing* atHead = things.at(head);
@@ -57,6 +57,7 @@ Note holdArrow(Note note, Point tail, Point head, const Things& things) {
     return note;
 }
 
+// A frame that has nothing in it goes with the nearest thing.
 Note holdFrame(Note note, const Box& box, const Things& things) {
     const Point first{box.x, box.y}, second{box.right(), box.bottom()};
     note.around = things.inside(box);
@@ -71,8 +72,67 @@ Note holdFrame(Note note, const Box& box, const Things& things) {
     return note;
 }
 
+Note pullEndOfArrow(const PlacedNote& placed, bool head, Point to, const Things& things) {
+    const Note& was = placed.note;
+    Note note = holdArrow(was, head ? placed.from : to, head ? to : placed.to, things);
+    // The other end keeps its thing, also where a smaller one lies under it.
+    const Anchor& other = head ? was.from : was.to;
+    if (!other.thing.empty() && other.offset == Point{}) (head ? note.from : note.to) = other;
+    return note;
+}
+
+} // namespace
+
+std::vector<Grip> gripsOf(const PlacedNote& note) {
+    using Kind = Grip::Kind;
+    const Box &frame = note.frame, &sheet = note.sheet;
+    if (!note.line.points.empty())
+        return {{Kind::Tail, note.line.points.front()}, {Kind::Head, note.line.points.back()}};
+    if (!frame.empty())
+        return {{Kind::Corner, {frame.x, frame.y}},
+                {Kind::Corner, {frame.right(), frame.y}},
+                {Kind::Corner, {frame.x, frame.bottom()}},
+                {Kind::Corner, {frame.right(), frame.bottom()}}};
+    const auto& leader = note.leader.points;
+    return {{Kind::Hold, leader.empty() ? Point{sheet.x, sheet.bottom()} : leader.back()},
+            {Kind::Width, {sheet.right(), sheet.centre().y}}};
+}
+
+Note pullGrip(const PlacedNote& placed, const Grip& grip, Point by, const Things& things,
+              double px) {
+    constexpr double narrowest = 60, widest = 720;
+    Note note = placed.note;
+    const Point to = grip.at + by;
+    switch (grip.kind) {
+    case Grip::Kind::Tail:
+    case Grip::Kind::Head: return pullEndOfArrow(placed, grip.kind == Grip::Kind::Head, to, things);
+    case Grip::Kind::Corner:
+        return holdFrame(note, boxBetween(placed.frame.centre() * 2 - grip.at, to), things);
+    case Grip::Kind::Hold: return holdText(note, placed.sheet, nameOrGround(things.at(to)), things);
+    case Grip::Kind::Width: {
+        Box sheet = placed.sheet;
+        note.width = std::clamp((sheet.w + by.x) / sheetGrowth(px), narrowest, widest);
+        sheet.w = note.width * sheetGrowth(px);
+        return holdText(note, sheet, note.from.thing, things);
+    }
+    case Grip::Kind::Whole: break;
+    }
+    if (note.kind == Note::Kind::Frame) return holdFrame(note, placed.frame.movedBy(by), things);
+    if (note.kind == Note::Kind::Text)
+        return holdText(note, placed.sheet.movedBy(by), note.from.thing, things);
+    const bool wordsAtTail = placed.sheet.contains(placed.from);
+    return holdArrow(note, (wordsAtTail ? placed.from : placed.line.points.front()) + by,
+                     placed.line.points.back() + by, things);
+}
+
+Note holdDrawnNote(Note note, Point from, Point to, const Things& things) {
+    return note.kind == Note::Kind::Arrow
+               ? holdArrow(std::move(note), from, to, things)
+               : holdFrame(std::move(note), boxBetween(from, to), things);
+}
+
 Note holdNewNote(Note note, const std::vector<std::string>& about, Point at, const Things& things) {
-    constexpr Point sheet{240, 56}, emptyFrame{200, 120};
+    constexpr Point sheet{1.15 * usualSheetWidth, 56}, emptyFrame{200, 120};
     constexpr double gap = 20, arrowLength = 56, margin = 10, reach = 40;
     std::vector<const Thing*> there;
     for (const std::string& name : about)

@@ -1,22 +1,35 @@
 // A person puts a note at a place. These functions say what it holds on to there.
 #pragma once
 
-#include "diagram/notes/things.h"
+#include "diagram/notes/placed_note.h"
 
 namespace maqueta::diagram {
 
-// The text holds on to the named thing with the corner that faces it, so it grows away from it.
-Note holdText(Note note, const Box& sheet, const std::string& thing, const Things& things);
+// A person takes a note by a grip.
+struct Grip {
+    enum class Kind : std::uint8_t {
+        Whole,
+        Tail,
+        Head,
+        Corner, // It is a corner of a frame.
+        Width,  // It is the right edge of a text.
+        Hold    // A text holds on to the thing that this grip is put on.
+    };
+    Kind kind = Kind::Whole;
+    Point at = {};
+};
 
-// An end holds on to the thing that it lies on. On the ground it goes with the other end's thing,
-// or else with the nearest.
-Note holdArrow(Note note, Point tail, Point head, const Things& things);
+// Returns the grips besides Whole. The first lies where the note begins, and the last at its end.
+std::vector<Grip> gripsOf(const PlacedNote& note);
 
-// The frame keeps what lies in it. An empty one goes with the nearest thing.
-Note holdFrame(Note note, const Box& box, const Things& things);
+// Returns the note after a grip has moved so far. An arrow's end holds on to the thing that it lies
+// on, and a frame keeps what lies in it. The note was placed for words of the size `px`.
+Note pullGrip(const PlacedNote& note, const Grip& grip, Point by, const Things& things, double px);
 
 // Gives a new note its first place: beside the named things, from the first to the last of them, or
 // around them. Where none of them is there, it stands at the point.
 Note holdNewNote(Note note, const std::vector<std::string>& about, Point at, const Things& things);
+// Gives a new arrow or frame the place that a person draws from one point to another.
+Note holdDrawnNote(Note note, Point from, Point to, const Things& things);
 
 } // namespace maqueta::diagram

@@ -18,13 +18,6 @@ Point leavingPoint(const Box& box, Point inner, Point outer) {
     return between(inner, outer, part);
 }
 
-std::vector<std::string> namesHeldBy(const Note& note) {
-    std::vector<std::string> names = note.around;
-    for (const std::string& name : {note.from.thing, note.to.thing})
-        if (!name.empty()) names.push_back(name);
-    return names;
-}
-
 class NotePlacer {
 public:
     NotePlacer(Things things, const LayoutOptions& options, double px)
@@ -47,7 +40,7 @@ private:
     // A page may show a part of the application. A note goes where one of its things is.
     bool onAnotherPage(const Note& note) const {
         if (!page_) return false;
-        const std::vector<std::string> names = namesHeldBy(note);
+        const std::vector<std::string> names = thingsHeldBy(note);
         return things_.boxOf(names).empty() &&
                std::ranges::any_of(things_.graph->nodes, [&](const application::Node& node) {
                    return std::ranges::find(names, node.id.text()) != names.end();
@@ -61,7 +54,7 @@ private:
         // A page has other places than the window, so what holds on to nothing goes below.
         const bool held = note.kind == Note::Kind::Arrow
                               ? things_.find(note.from.thing) && things_.find(note.to.thing)
-                              : !things_.boxOf(namesHeldBy(note)).empty();
+                              : !things_.boxOf(thingsHeldBy(note)).empty();
         if (page_ && !held) {
             if (!placed.lines.empty()) finish(placed, {0, things_.room.bottom()}, {});
         } else if (note.kind == Note::Kind::Text) {
@@ -76,7 +69,7 @@ private:
     std::string remarkOn(const Note& note) const {
         // A frame does not mind while one of its things is there.
         if (!things_.boxOf(note.around).empty()) return {};
-        for (const std::string& name : namesHeldBy(note)) {
+        for (const std::string& name : thingsHeldBy(note)) {
             if (things_.find(name) || name.starts_with("Note/")) continue;
             const base::Sentence away{MAQUETA_TEXT("Board", "{name} is not in the picture."),
                                       {{"name", name.substr(name.rfind('/') + 1)}}};
@@ -87,9 +80,9 @@ private:
 
     // Wraps the words, and gives the sheet its size.
     void write(PlacedNote& placed) const {
-        constexpr double usualWidth = 210, leastLetters = 3;
+        constexpr double leastLetters = 3;
         const Note& note = placed.note;
-        double width = (note.width > 0 ? note.width : usualWidth) * sheetGrowth(px_);
+        double width = (note.width > 0 ? note.width : usualSheetWidth) * sheetGrowth(px_);
         if (page_) width = std::min(width, things_.room.w - 2 * notePadding);
         const double room = std::max(width - 2 * notePadding, leastLetters * px_);
         placed.remark = remarkOn(note);
@@ -238,6 +231,13 @@ Box PlacedNote::bounds() const {
     const Box all = united(frame, sheet);
     if (line.points.empty()) return all;
     return united(all, boxBetween(line.points.front(), line.points.back()));
+}
+
+std::vector<std::string> thingsHeldBy(const Note& note) {
+    std::vector<std::string> names = note.around;
+    for (const std::string& name : {note.from.thing, note.to.thing})
+        if (!name.empty()) names.push_back(name);
+    return names;
 }
 
 std::string thingOf(const Note& note) {

@@ -13,6 +13,7 @@ namespace maqueta::diagram {
 inline constexpr double noteWords = 13;  // The words of a note have this size at 100 %.
 inline constexpr double noteLine = 1.35; // A line is so many times as high as its words.
 inline constexpr double notePadding = 8; // The words keep this distance from their sheet's edge.
+inline constexpr double usualSheetWidth = 210; // A text wraps here, unless it has a width.
 
 struct PlacedNote {
     Note note;
@@ -39,6 +40,7 @@ inline double sheetGrowth(double px) {
 }
 // Returns the name under which an arrow holds on to a text.
 std::string thingOf(const Note& note);
+std::vector<std::string> thingsHeldBy(const Note& note);
 
 // Places the notes of the layout's subject, for words of the size `px`. What lies below comes
 // first. On paper a sheet moves to the nearest place where it covers nothing.

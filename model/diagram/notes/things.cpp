@@ -160,7 +160,7 @@ std::vector<std::string> Things::inside(const Box& box) const {
     std::vector<std::string> names;
     for (const Thing* thing : held) {
         const bool carried = std::ranges::any_of(held, [&](const Thing* below) {
-            return below->box != thing->box && liesWhollyIn(thing->box, below->box);
+            return below->box == thing->box ? below < thing : liesWhollyIn(thing->box, below->box);
         });
         if (!carried && find(thing->name) == thing) names.push_back(thing->name);
     }

@@ -120,9 +120,7 @@ QString NoteItem::spoken() const {
 bool NoteItem::shown() const {
     if (PartItem::shown()) return true;
     const diagram::Things things = diagram::thingsOf(canvas().picture(), canvas().layout());
-    std::vector<std::string> names = note_.note.around;
-    names.insert(names.end(), {note_.note.from.thing, note_.note.to.thing});
-    const QRectF held = toQt(things.boxOf(names));
+    const QRectF held = toQt(things.boxOf(diagram::thingsHeldBy(note_.note)));
     return std::ranges::any_of(canvas().walk(), [&](const Part& part) {
         return part.kind != Part::Kind::Note && canvas().shows(part) &&
                held.contains(canvas().boxOf(part).center());

@@ -26,7 +26,7 @@ public:
     QString spoken() const override;
     bool inFocus() const override { return true; }
     bool shown() const override;
-    bool hits(QPointF at) const;
+    bool hits(QPointF at) const override;
     QRectF boundingRect() const override;
 
 protected:

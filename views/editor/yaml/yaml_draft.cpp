@@ -99,12 +99,14 @@ YamlVerdict YamlDraft::judge(bool objectExists) const {
 }
 
 void YamlDraft::hear(const YamlVerdict& sent, const EditAnswer& answer) {
+    refusal.clear();
+    if (answer.ok) {
+        for (std::size_t i = 0; i < sent.ids.size(); ++i)
+            taken[sent.ids[i]] = sent.act.edits[i].after;
+        return;
+    }
     const auto named = std::ranges::find(sent.ids, idOf(answer.object));
     const std::size_t refused = named == sent.ids.end() ? 0 : std::size_t(named - sent.ids.begin());
-    for (std::size_t i = 0; i < (answer.ok ? sent.ids.size() : refused); ++i)
-        taken[sent.ids[i]] = sent.act.edits[i].after;
-    refusal.clear();
-    if (answer.ok) return;
     const auto lineOf = [&](const QString& pointer) {
         const bool whole = pointer.isEmpty() && sent.ids.size() == 1;
         return whole ? -1 : sent.lines[refused].find(pointer.toStdString()).line - 1;

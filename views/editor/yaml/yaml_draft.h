@@ -36,14 +36,14 @@ public:
     QString began = {}; // The person began with this text, so only what differs from it is sent.
     QString text = {};
     int caret = 0;
-    // The API has taken these objects of the draft already. Later edits build on them.
+    // The API took these objects while the person typed on. The next edit builds on them.
     std::map<application::ObjectId, base::Json> taken = {};
     QVector<YamlRemark> refusal = {}; // It stands until the text changes.
 
     // Every document of another kind, namespace or name makes a new object, as `kubectl create`
     // does. So does the draft's own when its object has gone.
     YamlVerdict judge(bool objectExists) const;
-    // Notes which edits of `sent` the API took, and why it refused the next one.
+    // Notes that the API took the edits of `sent`, or why it refused them.
     void hear(const YamlVerdict& sent, const EditAnswer& answer);
 };
 

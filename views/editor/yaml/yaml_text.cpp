@@ -88,7 +88,7 @@ QString yamlTextOf(const base::Json& manifest) {
     base::Json shortened = manifest;
     QHash<QString, QString> taken;
     takeLongValues(shortened, taken);
-    QString text = QString::fromStdString(manifest::writeYaml(shortened));
+    QString text = QString::fromStdString(manifest::writeManifest(shortened));
     for (auto value = taken.cbegin(); value != taken.cend(); ++value) {
         const qsizetype at = text.indexOf(value.key());
         qsizetype indent = 0;
