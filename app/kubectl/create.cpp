@@ -174,7 +174,10 @@ void apply(Client& client) {
                              .arg(textOf(first.field.empty() ? first.title : first.field),
                                   views::sentenceText(remark.says)));
     cluster::ApplyObjects act{{}, QFileInfo(line.flags["filename"][0]).fileName().toStdString()};
-    for (manifest::ManifestObject& object : objects) act.objects.push_back(std::move(object.json));
+    for (manifest::ManifestObject& object : objects) {
+        act.objects.push_back(std::move(object.json));
+        act.texts.push_back(std::move(object.text));
+    }
     client.act(std::move(act));
 }
 

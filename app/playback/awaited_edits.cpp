@@ -154,21 +154,22 @@ void AwaitedEdits::await(const history::History& history, cluster::EditObjects a
 }
 
 std::optional<EditAnswer> AwaitedEdits::answerTo(const Awaited& edit,
-                                                 const history::History& history) {
+                                                 const history::History& history, bool giveUp) {
     if (edit.answer) return edit.answer;
     if (const api::Response* response = history.answerTo(edit.number))
         return answerOfApi(edit.act, *response);
     const std::vector<const history::Act*> path = history.journal().path();
     const auto done = std::ranges::find(path, edit.number, &history::Act::number);
-    if (done != path.end() && history.now() < (*done)->at + longestEditWait) return std::nullopt;
+    if (!giveUp && done != path.end() && history.now() < (*done)->at + longestEditWait)
+        return std::nullopt;
     return editRefused(edit.act.edits.front(),
                        QCoreApplication::translate("Player", "The API has not answered."));
 }
 
-std::vector<EditAnswer> AwaitedEdits::takeAnswers(const history::History& history) {
+std::vector<EditAnswer> AwaitedEdits::takeAnswers(const history::History& history, bool giveUp) {
     std::vector<EditAnswer> answers;
     for (; !edits_.empty(); edits_.pop_front()) {
-        std::optional<EditAnswer> answer = answerTo(edits_.front(), history);
+        std::optional<EditAnswer> answer = answerTo(edits_.front(), history, giveUp);
         if (!answer) break;
         answers.push_back(*std::move(answer));
     }

@@ -21,7 +21,7 @@ public:
     // The act was done at the cursor, as the last one of the journal.
     void await(const history::History& history, cluster::EditObjects act);
     bool empty() const { return edits_.empty(); }
-    std::vector<views::EditAnswer> takeAnswers(const history::History& history);
+    std::vector<views::EditAnswer> takeAnswers(const history::History& history, bool giveUp);
 
 private:
     struct Awaited {
@@ -30,7 +30,7 @@ private:
         std::optional<views::EditAnswer> answer = {};
     };
     static std::optional<views::EditAnswer> answerTo(const Awaited& edit,
-                                                     const history::History& history);
+                                                     const history::History& history, bool giveUp);
 
     std::deque<Awaited> edits_;
 };

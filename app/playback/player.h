@@ -83,7 +83,8 @@ public:
     // The film goes to the API's answer at once. Where that takes longer than a moment, time passes
     // by the clock until it comes, or until the person pauses.
     Reply edit(cluster::EditObjects what);
-    std::vector<views::EditAnswer> takeEditAnswers();
+    // With `giveUp` those that still wait are told that no answer came.
+    std::vector<views::EditAnswer> takeEditAnswers(bool giveUp = false);
     // While somebody builds, the film goes by the clock. A speed that they choose meanwhile stays.
     void setBuilding(bool building);
     // Cards that were moved together are one edit; no place = where the layout puts it.

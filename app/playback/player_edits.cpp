@@ -52,8 +52,8 @@ bool Player::goToAnswer(std::uint64_t number) {
     return true;
 }
 
-std::vector<views::EditAnswer> Player::takeEditAnswers() {
-    std::vector<views::EditAnswer> answers = awaitedEdits_.takeAnswers(history_);
+std::vector<views::EditAnswer> Player::takeEditAnswers(bool giveUp) {
+    std::vector<views::EditAnswer> answers = awaitedEdits_.takeAnswers(history_, giveUp);
     if (awaitedEdits_.empty()) waitsForEdit_ = false;
     return answers;
 }

@@ -182,6 +182,7 @@ void Session::take(std::unique_ptr<Player> player) {
     if (prompt_) prompt_->interrupt();
     prompt_.reset();
     if (server_) server_->clusterGoes();
+    if (player_) tellEditAnswers(true);
     file_ = {};
     toldRefused_ = toldReplaced_ = 0;
     player_ = std::move(player);

@@ -187,7 +187,7 @@ private:
     void publish();
     void inspectAgain();
     void showAtOnce(); // It publishes the frame and the inspection without waiting for a tick.
-    void tellEditAnswers();
+    void tellEditAnswers(bool giveUp = false);
     void openPrepared(std::vector<base::Json> objects);
     void take(std::unique_ptr<Player> player);
     std::unique_ptr<Player> read(const QString& path); // null: a signal tells why

@@ -2,7 +2,7 @@
 #include "app/platform/files.h"
 #include "app/playback/player.h"
 #include "app/session/session.h"
-#include "manifest/cluster_objects.h"
+#include "document/manifests.h"
 #include "views/style/trace_words.h"
 
 #include <QScopeGuard>
@@ -14,8 +14,8 @@ void Session::showAtOnce() {
     inspectAgain();
 }
 
-void Session::tellEditAnswers() {
-    const std::vector<views::EditAnswer> answers = player_->takeEditAnswers();
+void Session::tellEditAnswers(bool giveUp) {
+    const std::vector<views::EditAnswer> answers = player_->takeEditAnswers(giveUp);
     if (!answers.empty()) showAtOnce();
     for (const views::EditAnswer& one : answers) Q_EMIT editAnswered(one);
 }
@@ -86,12 +86,22 @@ void Session::undoTo(std::size_t done) {
 void Session::saveManifests(const QString& path) {
     post([this, path] {
         if (!player_) return;
-        const manifest::ClusterYaml yaml =
-            manifest::yamlToApply(player_->history().world().storeRoot());
-        if (const base::Status status = platform::replaceFile(path.toStdString(), yaml.text))
-            Q_EMIT manifestsSaved(path);
-        else
+        const manifest::ClusterYaml yaml = document::manifestsOf(player_->history());
+        if (yaml.text.empty()) {
+            Q_EMIT saveFailed(path, tr("Nothing is deployed, so there are no manifests to save."));
+            return;
+        }
+        if (const base::Status status = platform::replaceFile(path.toStdString(), yaml.text);
+            !status) {
             Q_EMIT saveFailed(path, views::errorText(status.error()));
+            return;
+        }
+        Q_EMIT manifestsSaved(path);
+        QStringList leftOut;
+        for (const std::string& object : yaml.leftOut) leftOut << QString::fromStdString(object);
+        if (!leftOut.isEmpty())
+            Q_EMIT refused(tr("These are left out, because a picture did not hold their values: %1")
+                               .arg(leftOut.join(QStringLiteral(", "))));
     });
 }
 

@@ -2,7 +2,7 @@
 #include "app/picture/picture_document.h"
 #include "app/playback/player.h"
 #include "app/session/session.h"
-#include "manifest/cluster_objects.h"
+#include "document/manifests.h"
 
 namespace maqueta::app {
 
@@ -12,8 +12,7 @@ void Session::askPicture() {
         auto source = std::make_shared<views::ExportSource>();
         source->frame = player_->moment()->frame;
         source->frame.invitation = {};
-        const store::Root root = player_->history().world().storeRoot();
-        source->objects = manifest::yamlToApply(root).text;
+        source->objects = document::manifestsOf(player_->history()).text;
         putDocument(*source, player_->documentToKeep());
         Q_EMIT pictureReady(source);
     });

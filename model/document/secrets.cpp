@@ -64,6 +64,16 @@ bool describesSecret(std::string_view member) {
            member == "immutable" || member == "metadata";
 }
 
+// A Secret that is commented out is no object, but its values stand in the text of its neighbour.
+bool commentsOutSecret(std::string_view text) {
+    for (std::size_t at = text.find('#'); at != text.npos; at = text.find('#', at)) {
+        const std::string_view comment = text.substr(at, text.find('\n', at) - at);
+        if (comment.find("Secret", comment.find("kind")) != comment.npos) return true;
+        at += comment.size();
+    }
+    return false;
+}
+
 // Replaces values, and remembers them: what comes later may quote one.
 class SecretRemover {
 public:
@@ -71,8 +81,10 @@ public:
     std::size_t found() const { return found_; }
 
     void inAct(cluster::Intervention& act) {
-        if (auto* apply = std::get_if<cluster::ApplyObjects>(&act))
+        if (auto* apply = std::get_if<cluster::ApplyObjects>(&act)) {
             for (Json& object : apply->objects) inTree(object);
+            if (std::ranges::any_of(apply->texts, commentsOutSecret)) ++found_;
+        }
         if (auto* edits = std::get_if<cluster::EditObjects>(&act))
             for (cluster::ObjectEdit& edit : edits->edits) inTree(edit.before), inTree(edit.after);
         if (auto* request = std::get_if<cluster::ClientRequest>(&act)) inRequest(*request);

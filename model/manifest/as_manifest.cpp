@@ -3,6 +3,7 @@
 #include "api/admission/options.h"
 #include "api/codec/codec.h"
 #include "api/codec/parts.h"
+#include "api/defaulting/without_defaults.h"
 #include "api/names.h"
 #include "api/patching/patch.h"
 
@@ -19,9 +20,12 @@ using base::Json;
 
 constexpr const char* lastAppliedNote = api::lastAppliedAnnotation.data();
 // Annotations that controllers write.
-constexpr std::string_view controllersNotes[] = {
-    "deployment.kubernetes.io/", "pv.kubernetes.io/", "volume.kubernetes.io/",
-    "volume.beta.kubernetes.io/", "deprecated.daemonset.template.generation"};
+constexpr std::string_view controllersNotes[] = {"deployment.kubernetes.io/",
+                                                 "pv.kubernetes.io/",
+                                                 "volume.kubernetes.io/",
+                                                 "volume.beta.kubernetes.io/",
+                                                 "deprecated.daemonset.template.generation",
+                                                 "kubernetes.io/limit-ranger"};
 // Of a Job: the labels by which it finds its pods. Another Job gets others.
 constexpr const char* jobsLabels[] = {"batch.kubernetes.io/controller-uid",
                                       "batch.kubernetes.io/job-name", "controller-uid", "job-name"};
@@ -37,15 +41,32 @@ constexpr const char* marksOfLife[] = {"uid",
                                        "ownerReferences",
                                        "deletionGracePeriodSeconds"};
 
-// The spec that the person who applied it had asked for; nullopt where nobody knows that.
-std::optional<Json> askedSpec(const Json& object) {
-    const Json& notes = api::codec::at(api::codec::at(object, "metadata"), "annotations");
-    const Json& text = api::codec::at(notes, lastAppliedNote);
-    if (!text.is_string()) return std::nullopt;
-    const auto said = base::parseJson(text.get<std::string>(), lastAppliedNote);
-    if (!said || !said->is_object() || !said->contains("spec") || !(*said)["spec"].is_object())
-        return std::nullopt;
-    return (*said)["spec"];
+void eraseIfEmpty(Json& parent, const char* member) {
+    if (const auto it = parent.find(member); it != parent.end() && it->empty()) parent.erase(it);
+}
+
+// `asked` is the spec that the person applied. Nobody knows it of an object that was not applied.
+void forgetUnasked(Json& spec, const std::optional<Json>& asked,
+                   std::initializer_list<const char*> fields) {
+    for (const char* field : fields)
+        if (!asked || !asked->contains(field)) spec.erase(field);
+}
+
+// Admission names the account, and mounts its token in every container.
+void forgetAccount(Json& spec, const std::optional<Json>& asked) {
+    if (api::codec::at(spec, "serviceAccountName") == "default")
+        forgetUnasked(spec, asked, {"serviceAccountName"});
+    const auto forgetToken = [](Json& owner, const char* member) {
+        if (!api::codec::at(owner, member).is_array()) return;
+        std::erase_if(owner[member].get_ref<Json::array_t&>(), [](const Json& one) {
+            return api::codec::textAt(one, "name").view().starts_with("kube-api-access-");
+        });
+        eraseIfEmpty(owner, member);
+    };
+    forgetToken(spec, "volumes");
+    for (const char* list : {"initContainers", "containers"})
+        if (spec.contains(list))
+            for (Json& container : spec[list]) forgetToken(container, "volumeMounts");
 }
 
 // Without what the Scheduler and admission (api/admission/) wrote into a pod's spec and
@@ -81,10 +102,6 @@ void forgetAdmission(Json& spec, const std::optional<Json>& asked) {
                                tolerations->end());
     }
     if (tolerations->empty()) spec.erase("tolerations");
-}
-
-void eraseIfEmpty(Json& parent, const char* member) {
-    if (const auto it = parent.find(member); it != parent.end() && it->empty()) parent.erase(it);
 }
 
 void forgetNotes(Json& meta) {
@@ -130,8 +147,9 @@ void forgetJobsSelector(Json& job) {
 
 // Without the addresses and ports that the API server chose; None is a wish.
 void forgetAddresses(Json& spec, const std::optional<Json>& asked) {
-    if (api::codec::at(spec, "clusterIP") != "None" && !(asked && asked->contains("clusterIP")))
-        for (const char* field : {"clusterIP", "clusterIPs"}) spec.erase(field);
+    if (api::codec::at(spec, "clusterIP") != "None") forgetUnasked(spec, asked, {"clusterIP"});
+    forgetUnasked(spec, asked,
+                  {"clusterIPs", "ipFamilies", "ipFamilyPolicy", "healthCheckNodePort"});
     if (!asked || !spec.contains("ports")) return;
     const std::string wishes = asked->value("ports", Json::array()).dump();
     for (Json& port : spec["ports"])
@@ -139,24 +157,33 @@ void forgetAddresses(Json& spec, const std::optional<Json>& asked) {
             port.erase("nodePort");
 }
 
+// Where the binding stays, the volume finds its claim again by name.
+void forgetClaim(Json& spec, const std::optional<Json>& asked) {
+    if (asked) forgetUnasked(spec, asked, {"claimRef"});
+    if (api::codec::at(spec, "claimRef").is_object())
+        for (const char* mark : {"uid", "resourceVersion"}) spec["claimRef"].erase(mark);
+}
+
 } // namespace
 
 Json asManifest(const api::Object& object) {
     Json out = api::encode(object, 0);
-    const std::optional<Json> asked = askedSpec(out);
-    if (out.contains("spec") && out["spec"].is_object()) {
+    out.erase("status");
+    const Json written = api::lastAppliedOf(out);
+    out = api::withoutDefaults(object.kind, out, written);
+    if (api::codec::at(out, "spec").is_object()) {
         Json& spec = out["spec"];
-        if (object.kind == Kind::Pod) forgetAdmission(spec, asked);
+        std::optional<Json> asked;
+        if (!written.is_null()) asked.emplace(api::codec::at(written, "spec"));
+        if (object.kind == Kind::Pod) forgetAdmission(spec, asked), forgetAccount(spec, asked);
         if (object.kind == Kind::Job) forgetJobsSelector(out);
         if (object.kind == Kind::Service) forgetAddresses(spec, asked);
-        // A volume finds its claim again by name.
-        if (object.kind == Kind::PersistentVolume && spec.contains("claimRef") &&
-            spec["claimRef"].is_object())
-            for (const char* mark : {"uid", "resourceVersion"}) spec["claimRef"].erase(mark);
-        if (api::codec::at(api::codec::at(spec, "template"), "metadata").is_object())
-            spec["template"]["metadata"].erase("creationTimestamp");
+        if (object.kind == Kind::PersistentVolume) forgetClaim(spec, asked);
+        if (object.kind == Kind::PersistentVolumeClaim && asked)
+            forgetUnasked(spec, asked, {"volumeName", "storageClassName"});
+        if (object.kind == Kind::Namespace)
+            out.erase("spec"); // It has only the server's finalizer.
     }
-    out.erase("status");
     Json& meta = out["metadata"];
     if (!meta.is_object()) return out;
     for (const char* mark : marksOfLife) meta.erase(mark);

@@ -1,5 +1,5 @@
 // An object as a person would write it: without what the API server, admission and controllers
-// wrote into it.
+// wrote into it. A default stays only where the annotation of the last apply has it.
 #pragma once
 
 #include "api/object.h"

@@ -25,15 +25,20 @@ using base::Json;
 constexpr std::string_view registry = "/registry/"; // where keys of objects begin
 constexpr std::array<std::string_view, 4> systemsNamespaces = {"default", "kube-system",
                                                                "kube-public", "kube-node-lease"};
-// Others may name these.
-constexpr Kind namedByOthers[] = {
-    Kind::Namespace,    Kind::CustomResourceDefinition, Kind::PriorityClass,  Kind::RuntimeClass,
-    Kind::StorageClass, Kind::PersistentVolume,         Kind::ServiceAccount, Kind::ConfigMap,
-    Kind::Secret,       Kind::PersistentVolumeClaim};
+// clang-format off
+// What others name, or what judges them, comes before them. Other kinds come last.
+constexpr Kind orderOfKinds[] = {
+    Kind::Namespace, Kind::CustomResourceDefinition, Kind::PriorityClass, Kind::RuntimeClass,
+    Kind::StorageClass, Kind::PersistentVolume, Kind::ServiceAccount, Kind::ConfigMap, Kind::Secret,
+    Kind::PersistentVolumeClaim, Kind::LimitRange, Kind::ResourceQuota, Kind::ClusterRole,
+    Kind::ClusterRoleBinding, Kind::Role, Kind::RoleBinding, Kind::Service, Kind::Deployment,
+    Kind::StatefulSet, Kind::DaemonSet, Kind::ReplicaSet, Kind::ReplicationController, Kind::Job,
+    Kind::CronJob, Kind::Pod, Kind::HorizontalPodAutoscaler, Kind::PodDisruptionBudget,
+    Kind::NetworkPolicy, Kind::IngressClass, Kind::Ingress};
+// clang-format on
 
 std::size_t rankOf(Kind kind) {
-    return std::size_t(std::find(std::begin(namedByOthers), std::end(namedByOthers), kind) -
-                       std::begin(namedByOthers));
+    return std::size_t(std::ranges::find(orderOfKinds, kind) - std::begin(orderOfKinds));
 }
 
 bool isProvisioned(const api::Object& object) {
@@ -74,6 +79,61 @@ bool hasPlaceholder(const Json& json) {
     return text == secretPlaceholder || text == encoded;
 }
 
+// Returns the key of the workload that an autoscaler scales.
+std::string scaledKeyOf(const api::Object& autoscaler) {
+    const Json json = api::encode(autoscaler, 0);
+    const Json& target = api::codec::at(api::codec::at(json, "spec"), "scaleTargetRef");
+    return api::keyOf(api::findKindByWord(api::codec::textAt(target, "kind")), autoscaler.meta.ns,
+                      api::codec::textAt(target, "name"))
+        .str();
+}
+
+void forgetAutoscaling(Json& manifest, const api::Object& workload) {
+    const Json written = api::lastAppliedOf(api::encode(workload, 0));
+    if (written.is_null() || !api::codec::at(manifest, "spec").is_object()) return;
+    const Json& asked = api::codec::at(api::codec::at(written, "spec"), "replicas");
+    if (asked.is_null())
+        manifest["spec"].erase("replicas");
+    else
+        manifest["spec"]["replicas"] = asked;
+}
+
+// A namespace or a definition that was made by hand may be needed by the objects of a file.
+void sortAsInFiles(std::vector<Json>& objects, const Originals& originals) {
+    std::vector<std::pair<std::size_t, Json>> placed;
+    for (Json& object : objects) {
+        const Original* original = originals.find(object);
+        const bool first =
+            object["kind"] == "Namespace" || object["kind"] == "CustomResourceDefinition";
+        placed.emplace_back(first      ? 0
+                            : original ? original->place + 1
+                                       : SIZE_MAX,
+                            std::move(object));
+    }
+    std::ranges::stable_sort(placed, {}, [](const auto& one) { return one.first; });
+    for (std::size_t i = 0; i < placed.size(); ++i) objects[i] = std::move(placed[i].second);
+}
+
+std::string textToApply(Json object, const Originals& originals) {
+    const Original* original = originals.find(object);
+    if (original)
+        if (std::string text = original->textOf(object); !text.empty()) return text;
+    const bool omits = original
+                           ? !api::codec::at(*original->object, "metadata").contains("namespace")
+                           : originals.omitNamespace();
+    if (omits && api::codec::at(object["metadata"], "namespace") == "default")
+        object["metadata"].erase("namespace");
+    return (original ? original->leadingComment() : "") + writeManifest(object);
+}
+
+void appendDocument(std::string& out, const std::string& text) {
+    // kubectl reads a file that begins with a brace as JSON, where no separator may stand.
+    const bool likeJson = text[text.find_first_not_of(" \t\r\n")] == '{';
+    if (!text.starts_with("---") && (!out.empty() || likeJson))
+        out += out.ends_with("\r\n") ? "---\r\n" : "---\n";
+    out += text;
+}
+
 } // namespace
 
 bool isAskedFor(const api::Object& object) {
@@ -104,10 +164,11 @@ bool isAskedFor(const api::Object& object) {
 
 std::vector<Json> objectsToApply(const store::Root& root) {
     std::vector<const api::Object*> found;
-    std::set<std::string> claimNames, provisioned;
+    std::set<std::string> claimNames, provisioned, scaled;
     api::forEachKey(root.table, registry, [&](const base::Text&, const store::KeyValue& entry) {
         const auto* object = static_cast<const api::Object*>(entry.value.get());
         if (object->kind == Kind::StatefulSet) addClaimNames(*object, claimNames);
+        if (object->kind == Kind::HorizontalPodAutoscaler) scaled.insert(scaledKeyOf(*object));
         if (isProvisioned(*object)) provisioned.insert(object->meta.name.str());
         if (isAskedFor(*object)) found.push_back(object);
     });
@@ -120,6 +181,7 @@ std::vector<Json> objectsToApply(const store::Root& root) {
     std::vector<Json> out;
     for (const api::Object* object : found) {
         out.push_back(asManifest(*object));
+        if (scaled.contains(object->key().str())) forgetAutoscaling(out.back(), *object);
         // Where it is applied, the provisioner makes another volume.
         const Json& spec = api::codec::at(out.back(), "spec");
         if (object->kind == Kind::PersistentVolumeClaim &&
@@ -129,12 +191,14 @@ std::vector<Json> objectsToApply(const store::Root& root) {
     return out;
 }
 
-ClusterYaml yamlToApply(const store::Root& root) {
+ClusterYaml yamlToApply(const store::Root& root, const Originals& originals) {
     ClusterYaml out;
-    std::vector<Json> objects;
-    for (Json& object : objectsToApply(root)) {
+    std::string documents;
+    std::vector<Json> objects = objectsToApply(root);
+    sortAsInFiles(objects, originals);
+    for (Json& object : objects) {
         if (!hasPlaceholder(object)) {
-            objects.push_back(std::move(object));
+            appendDocument(documents, textToApply(std::move(object), originals));
             continue;
         }
         const Json& meta = api::codec::at(object, "metadata");
@@ -145,7 +209,7 @@ ClusterYaml yamlToApply(const store::Root& root) {
         out.text += '\n';
         out.leftOut.push_back(std::move(name));
     }
-    out.text += writeYaml(objects);
+    out.text += documents;
     return out;
 }
 

@@ -9,6 +9,7 @@
 
 #include "api/object.h"
 #include "base/json.h"
+#include "manifest/original_text.h"
 #include "store/value.h"
 
 #include <string>
@@ -19,7 +20,8 @@ namespace maqueta::manifest {
 // Returns whether a person asked for the object, and not the cluster itself.
 bool isAskedFor(const api::Object& object);
 
-// In an order in which they can be applied: what others need comes first; then by key.
+// In an order in which they can be applied: what others need comes first. A workload that has
+// an autoscaler has the replicas that a person asked for.
 std::vector<base::Json> objectsToApply(const store::Root& root);
 
 struct ClusterYaml {
@@ -27,6 +29,8 @@ struct ClusterYaml {
     // "Secret shop/db": objects with a placeholder for a value. The text names them in comments.
     std::vector<std::string> leftOut;
 };
-ClusterYaml yamlToApply(const store::Root& root);
+// Objects that came from files keep the order that they had there, and their text while they are
+// unchanged. A changed one is written anew, behind the comment that stood before it.
+ClusterYaml yamlToApply(const store::Root& root, const Originals& originals = {});
 
 } // namespace maqueta::manifest

@@ -2,6 +2,7 @@
 
 #include "base/encoding.h"
 #include "manifest/folder.h"
+#include "manifest/original_text.h"
 #include "manifest/pasted_text.h"
 #include "manifest/read_file.h"
 #include "manifest/yaml.h"
@@ -74,13 +75,14 @@ Status checkName(const ManifestObject& object) {
 }
 
 // Checks an object and appends it, or the items of a list.
-Status addObject(ManifestObject object, Objects& out) {
+Status addObject(ManifestObject object, Objects& out, std::string_view text = {}) {
     if (const Status type = checkType(object); !type) return type;
     const std::string kind = object.json["kind"];
     const auto items = object.json.find("items");
     const bool isList = kind.ends_with("List") && items != object.json.end();
     if (!isList) {
         if (const Status name = checkName(object); !name) return name;
+        object.text = text;
         out.push_back(std::move(object));
         return {};
     }
@@ -164,14 +166,18 @@ Result<Objects> objectsIn(const SharedText& text, const std::string& file, Warni
     Result<Documents> documents = parseText(text, file, warnings);
     if (!documents) return documents.error();
     Objects out;
-    for (base::JsonDocument& document : *documents) {
+    std::vector<std::string_view> texts = documentTexts(*text);
+    // JSON values may follow each other without a separator.
+    if (texts.size() != documents->size()) texts.assign(documents->size(), {});
+    for (std::size_t i = 0; i < texts.size(); ++i) {
+        base::JsonDocument& document = (*documents)[i];
         const TextPlace place = document.lines.find("");
         const Status added = addObject({.json = std::move(document.json),
                                         .file = file,
                                         .line = place.line,
                                         .column = place.column,
                                         .lines = std::move(document.lines)},
-                                       out);
+                                       out, texts[i]);
         if (!added) return added.error();
     }
     return out;

@@ -24,7 +24,8 @@ struct ManifestObject {
     std::string file;
     int line = 0;
     int column = 0;
-    base::Places lines; // by JSON pointers into json
+    base::Places lines;    // by JSON pointers into json
+    std::string text = {}; // The object stands so in its file. An item of a list has none.
 
     // The error with the place of a field of this object, named by a JSON pointer.
     base::Error errorAt(std::string_view pointer, base::Sentence what) const;

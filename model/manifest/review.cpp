@@ -56,6 +56,12 @@ std::vector<Json> Review::objects() const {
     return out;
 }
 
+std::vector<std::string> Review::texts() const {
+    std::vector<std::string> out;
+    for (const ReviewedObject& each : accepted) out.push_back(each.manifest.text);
+    return out;
+}
+
 std::vector<ToldRemark> Review::remarks() const {
     std::vector<ToldRemark> told;
     std::map<std::string, std::size_t> known; // by their words

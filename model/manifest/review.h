@@ -49,6 +49,7 @@ struct Review {
     // Nothing stands in the way, and there is nothing that a person should know.
     bool isPlain() const;
     std::vector<base::Json> objects() const;
+    std::vector<std::string> texts() const; // The objects stand so in their files.
     std::vector<ToldRemark> remarks() const;
     // Finds the remarks anew: which objects are missing depends on the cluster.
     void remarkFor(const store::Root& cluster);

@@ -54,8 +54,10 @@ void stripUnwritten(Json& tree, const Json& written, bool candidates) {
     for (auto it = tree.begin(); it != tree.end();) {
         const Json& said = codec::at(written, it.key().c_str());
         stripUnwritten(*it, said, candidates);
-        const bool goes = candidates ? mayBeDefault(it.key()) || (it->is_object() && it->empty())
-                                     : isPrintedEmpty(it.key(), *it);
+        // A volume without a source is an emptyDir, but few readers know that.
+        const bool empty = it->is_object() && it->empty() && it.key() != "emptyDir";
+        const bool goes =
+            candidates ? empty || mayBeDefault(it.key()) : isPrintedEmpty(it.key(), *it);
         it = goes && said.is_null() ? tree.erase(it) : std::next(it);
     }
 }

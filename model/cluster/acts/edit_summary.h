@@ -15,7 +15,7 @@ struct EditedObject {
     std::string ns = {}; // It is "default" where a manifest that needs one names none.
     std::string name = {};
     std::string group = {}; // Only a custom object has one.
-    friend bool operator==(const EditedObject&, const EditedObject&) = default;
+    friend auto operator<=>(const EditedObject&, const EditedObject&) = default;
 };
 EditedObject objectOf(const base::Json& manifest);
 EditedObject objectOf(const ObjectEdit& edit);

@@ -1,0 +1,15 @@
+// What people built leaves as manifests. The journal knows the texts that their files had.
+#pragma once
+
+#include "history/history.h"
+#include "manifest/cluster_objects.h"
+
+namespace maqueta::document {
+
+// Returns the objects at the cursor. Save as manifests and the YAML export both write this.
+manifest::ClusterYaml manifestsOf(const history::History& history);
+
+// Returns the text that the object had in its file, or nothing when it has changed since.
+std::string originalText(const api::Object& object, const history::History& history);
+
+} // namespace maqueta::document

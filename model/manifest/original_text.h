@@ -1,0 +1,44 @@
+// An object that nobody changed is written as it stood in its file, with its comments, quotes and
+// anchors. The acts that applied the files hold those texts.
+#pragma once
+
+#include "cluster/acts/edit_summary.h"
+#include "cluster/acts/intervention.h"
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace maqueta::manifest {
+
+// Cuts a YAML text at its separators, into one part for each document that has content. Comments
+// that stand between two separators belong to the next document.
+std::vector<std::string_view> documentTexts(std::string_view text);
+
+// It points into its act.
+struct Original {
+    const base::Json* object = nullptr;
+    std::string_view text = {};
+    std::size_t place = 0; // So many others were applied before it.
+
+    // Returns the text if the object, as asManifest() gives it, is still what the text says.
+    std::string textOf(const base::Json& manifest) const;
+    std::string leadingComment() const;
+};
+
+class Originals {
+public:
+    // Acts are added in their order, and have to outlive this. A renamed object keeps its comment.
+    void add(const cluster::Intervention& act);
+    // Returns null for an object that came from no file.
+    const Original* find(const base::Json& manifest) const;
+    // Returns whether a file leaves the namespace to whoever applies it.
+    bool omitNamespace() const { return omitNamespace_; }
+
+private:
+    std::map<cluster::EditedObject, Original> originals_;
+    bool omitNamespace_ = false;
+};
+
+} // namespace maqueta::manifest
