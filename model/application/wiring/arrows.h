@@ -25,6 +25,8 @@ Wire mountClaim(Draft& draft, const Node& workload, const Node& claim, Use use);
 Wire bindVolume(Draft& draft, const Node& claim, const Node& volume);
 Wire serveTls(Draft& draft, const Node& ingress, const Node& secret);
 
+// Returns the Service by which others ask a workload, or null.
+const Node* serviceOf(const Draft& draft, const Node& workload);
 // Returns labels that select the pods of this workload alone. Where it has none, it gets one.
 Labels selectorFor(Draft& draft, const Node& workload);
 

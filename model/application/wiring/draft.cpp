@@ -78,6 +78,9 @@ std::vector<Sentence> whyMadeAnew(const Node& node, const Json& after) {
         return {{MAQUETA_TEXT("Interventions", "Claim templates cannot change.")},
                 {MAQUETA_TEXT("Interventions",
                               "The StatefulSet is deleted and made anew, so all its pods stop.")}};
+    if (node.as<Claim>() && differsAt(node, after, "spec.storageClassName"))
+        return {{MAQUETA_TEXT("Interventions", "The class of a claim cannot change.")},
+                {MAQUETA_TEXT("Interventions", "The empty claim is deleted and made anew.")}};
     return {};
 }
 

@@ -1,4 +1,5 @@
 // This file takes arrows back: it removes the fields that the others write.
+#include "application/finding/addresses.h"
 #include "application/wiring/arrows.h"
 
 #include <algorithm>
@@ -39,20 +40,13 @@ void uncall(Draft& draft, const Node& workload, const ObjectId& service) {
         return namesService(address, workload.id.ns, service);
     };
     if (std::erase_if(calls, leadsThere) > 0) declareCalls(draft, workload, calls);
-    const std::vector<const Node*> called = draft.targets(workload.id, EdgeType::Calls);
-    if (draft.graph().find(service) &&
-        std::count(called.begin(), called.end(), draft.graph().find(service)) == 0)
-        return;
     changeContainers(draft, workload, [&](Json& container) {
         const std::string whole = base::jsonText(container);
         eraseItems(container, "env", [&](const Json& variable) {
             const std::string name = textAt(variable, "name"), value = textAt(variable, "value");
-            // A bare name may mean something else, as in POSTGRES_DB=db.
-            const bool address = value.find_first_of(":.") != std::string::npos ||
-                                 name.find("HOST") != std::string::npos ||
-                                 name.find("ADDR") != std::string::npos;
-            if (!address || value.find_first_of(" ,;\n") != std::string::npos ||
-                !leadsThere(value) || whole.find("$(" + name + ')') != std::string::npos)
+            if (finding::addressesIn(value, name, finding::TextSort::Value).size() != 1 ||
+                value.find_first_of(" ,;\n") != std::string::npos || !leadsThere(value) ||
+                whole.find("$(" + name + ')') != std::string::npos)
                 return false;
             draft.tell(MAQUETA_TEXT("Interventions", "The variable {name} is removed."),
                        {{"name", name}});

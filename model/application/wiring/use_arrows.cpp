@@ -38,6 +38,9 @@ std::string mountVolume(Draft& draft, const Node& workload, const std::string& v
 
 Wire addClaimTemplate(Draft& draft, const Node& set, const Node& claim) {
     const bool exists = draft.graph().find(claim.id) != nullptr;
+    if (exists && hasItem(itemsAt(*set.manifest, "spec.volumeClaimTemplates"), "metadata.name",
+                          claim.id.name))
+        return draft.refuse(MAQUETA_TEXT("Refusals", "{from} is wired to {to} already"));
     const std::string name = freeVolumeName(set, exists ? claim.id.name : "data");
     Json spec = treeAt(*claim.manifest, "spec");
     eraseAt(spec, "volumeName");
@@ -89,15 +92,10 @@ Wire mountClaim(Draft& draft, const Node& workload, const Node& claim, Use use) 
         std::count(facts.madeClaims.begin(), facts.madeClaims.end(), claim.id) > 0)
         return draft.refuse(MAQUETA_TEXT("Refusals", "{from} is wired to {to} already"));
     if (workload.id.kind == "StatefulSet" && use != Use::Files) {
-        Wire wire = draft.graph().find(claim.id) &&
-                            hasItem(itemsAt(*workload.manifest, "spec.volumeClaimTemplates"),
-                                    "metadata.name", claim.id.name)
-                        ? draft.refuse(MAQUETA_TEXT("Refusals", "{from} is wired to {to} already"))
-                        : addClaimTemplate(draft, workload, claim);
+        Wire wire = addClaimTemplate(draft, workload, claim);
         wire.withFiles = {MAQUETA_TEXT("Interventions", "one claim for all pods")};
         return wire;
     }
-    draft.change(claim);
     const std::string volume = freeVolumeName(workload, claim.id.name);
     Json& list = listAt(draft.change(workload), volumes);
     list.push_back({{"name", volume}});
@@ -119,11 +117,12 @@ Wire bindVolume(Draft& draft, const Node& claim, const Node& volume) {
         return draft.refuse(MAQUETA_TEXT("Refusals", "{to} belongs to another claim"));
     if (volume.as<Volume>()->bytes < claim.as<Claim>()->bytes)
         return draft.refuse(MAQUETA_TEXT("Refusals", "{to} is smaller than what {from} asks for"));
-    // Only the volume can still change its class and its modes.
+    // A claim that names no class has the default one, and so must be told the volume's.
     Json& offered = fieldAt(draft.change(volume), "spec");
-    if (const std::string wantedClass = textAt(wanted, "storageClassName");
-        wantedClass != textAt(offered, "storageClassName"))
-        fieldAt(offered, "storageClassName") = wantedClass;
+    if (!wanted.contains("storageClassName"))
+        fieldAt(draft.change(claim), "spec.storageClassName") = textAt(offered, "storageClassName");
+    else if (textAt(wanted, "storageClassName") != textAt(offered, "storageClassName"))
+        fieldAt(offered, "storageClassName") = textAt(wanted, "storageClassName");
     Json& modes = listAt(offered, "accessModes");
     for (const Json& mode : itemsAt(wanted, "accessModes"))
         if (std::find(modes.begin(), modes.end(), mode) == modes.end())

@@ -73,19 +73,22 @@ Wire protect(Draft& draft, const Node& rule, const Node& workload) {
 
 // Requests go to a Service, also when the arrow ends at the workload behind it.
 Wire throughService(Draft& draft, const Node& from, const Node& workload) {
-    const std::vector<const Node*> services = draft.sources(workload.id, EdgeType::Selects);
-    if (services.empty())
+    const Node* service = serviceOf(draft, workload);
+    if (!service)
         return draft.refuse(
             MAQUETA_TEXT("Refusals", "{to} needs a Service before anybody can ask it"));
-    const auto usual = std::find_if(services.begin(), services.end(), [](const Node* service) {
-        return !service->as<Service>()->headless;
-    });
-    const Node& service = **(usual == services.end() ? services.begin() : usual);
-    Draft onward(draft.graph(), from.id, service.id);
-    return join(onward, from, service, Use::Environment);
+    Draft onward(draft.graph(), from.id, service->id);
+    return join(onward, from, *service, Use::Environment);
 }
 
 } // namespace
+
+const Node* serviceOf(const Draft& draft, const Node& workload) {
+    const std::vector<const Node*> services = draft.sources(workload.id, EdgeType::Selects);
+    for (const Node* service : services)
+        if (!service->as<Service>()->headless) return service;
+    return services.empty() ? nullptr : services.front();
+}
 
 Labels selectorFor(Draft& draft, const Node& workload) {
     Labels all = workload.as<Workload>()->podLabels;
