@@ -51,6 +51,11 @@ QRectF clearOf(const QVector<QRectF>& others, QRectF card, bool row) {
 
 } // namespace
 
+QPointF stepOfKey(int key) {
+    return QPoint(int(key == Qt::Key_Right) - int(key == Qt::Key_Left),
+                  int(key == Qt::Key_Down) - int(key == Qt::Key_Up));
+}
+
 Snapped snapCard(const QRectF& card, const QVector<QRectF>& others, double reach) {
     QVector<std::pair<double, double>> columns, rows;
     for (const QRectF& other : others) {

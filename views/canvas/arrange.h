@@ -17,10 +17,12 @@
 
 namespace maqueta::views {
 
-// Machines by name, and where the top left corner of each goes.
+// These are machines by name, or units by key, and where the top left corner of each goes.
 using CardMoves = QVector<std::pair<QString, QPointF>>;
 
 inline constexpr double gridStep = 16;
+// Returns the direction of an arrow key, and a null point for any other key.
+QPointF stepOfKey(int key);
 
 struct Snapped {
     QPointF corner;

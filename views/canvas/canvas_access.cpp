@@ -20,7 +20,10 @@ QAccessible::Role roleOf(Part::Kind kind) {
     case Part::Kind::Object: return QAccessible::ListItem;
     case Part::Kind::Tray:
     case Part::Kind::Shelf: return QAccessible::List;
+    case Part::Kind::Problem:
     case Part::Kind::Fault: return QAccessible::AlertMessage;
+    case Part::Kind::Note: return QAccessible::Note;
+    case Part::Kind::Edge:
     case Part::Kind::Network:
     case Part::Kind::None: break;
     }
@@ -45,6 +48,7 @@ public:
         if (!isValid()) return {};
         if (kind == QAccessible::Name) return partName(part_);
         if (kind == QAccessible::Description) return canvas_->spoken(part_);
+        if (kind == QAccessible::Help) return canvas_->hintFor(part_);
         return {};
     }
     void setText(QAccessible::Text, const QString&) override {}
@@ -149,6 +153,14 @@ QAccessibleInterface* canvasAccess(const QString&, QObject* object) {
 }
 
 } // namespace
+
+// Qt 6.4 has no announcements, but screen readers say the new description of what has the focus.
+void announce(CanvasView& canvas, const QString& text) {
+    canvas.setAccessibleDescription(text);
+    if (!QAccessible::isActive()) return;
+    QAccessibleEvent alert(&canvas, QAccessible::Alert);
+    QAccessible::updateAccessibility(&alert);
+}
 
 void installCanvasAccess() {
     QAccessible::installFactory(canvasAccess);

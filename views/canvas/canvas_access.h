@@ -2,7 +2,14 @@
 // description and a place. Children come and go with the picture; nothing is kept but their ids.
 #pragma once
 
+#include <QString>
+
 namespace maqueta::views {
+
+class CanvasView;
+
+// Tells screen readers what a gesture would do, or what it has done.
+void announce(CanvasView& canvas, const QString& text);
 
 // Called by the first canvas.
 void installCanvasAccess();

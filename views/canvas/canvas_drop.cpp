@@ -3,6 +3,7 @@
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/controls/cut_editor.h"
 #include "views/canvas/drag/drop.h"
+#include "views/canvas/wiring/drop_tool.h"
 #include "views/palette/fly_back.h"
 #include "views/style/glyphs.h"
 
@@ -89,6 +90,7 @@ Part CanvasView::dropPartAt(QPoint viewportPoint) const {
 }
 
 DropVerdict CanvasView::dragOver(QPoint at, Qt::KeyboardModifiers keys) {
+    if (drops_->active()) return drops_->dragOver(at, keys);
     dragAt_ = at;
     Marks& marks = scene_->editMarks();
     marks.dragAt = mapToScene(at);
@@ -117,6 +119,8 @@ void CanvasView::arm(const DragItem& item) {
 void CanvasView::beginDrop(const DragItem& item) {
     awaited_.stop();
     cut_.reset();
+    if (CanvasTool* busy = busyTool()) busy->cancel();
+    if (drops_->begin(item)) return;
     dragOnScene(item);
     Q_EMIT dragBegan(item);
 }
@@ -124,6 +128,7 @@ void CanvasView::beginDrop(const DragItem& item) {
 void CanvasView::endDrag() {
     awaited_.stop();
     dragSays_.clear();
+    drops_->cancel();
     dragOnScene({});
 }
 
@@ -139,10 +144,15 @@ void CanvasView::dragLeaveEvent(QDragLeaveEvent*) {
 }
 
 void CanvasView::dropEvent(QDropEvent* event) {
+    if (drops_->active()) dragOver(event->position().toPoint(), event->modifiers());
     event->setAccepted(dropAt(event->position().toPoint()));
 }
 
 bool CanvasView::dropAt(QPoint at) {
+    if (drops_->active()) {
+        setFocus();
+        return drops_->drop();
+    }
     const DragItem item = scene_->marks().dragged;
     const Part target = dropPartAt(at);
     const bool accepted = scene_->verdictFor(target).accepted;
@@ -160,6 +170,7 @@ bool CanvasView::dropAt(QPoint at) {
         cut_ = std::make_unique<CutEditor>(*scene_, where.x(), QStringList{});
         scene_->update();
     } else {
+        if (std::holds_alternative<NewVisitors>(item)) settlePlaces();
         Q_EMIT dropped(item, target, where, pinned);
     }
     return true;

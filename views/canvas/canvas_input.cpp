@@ -2,6 +2,7 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/controls/cut_editor.h"
+#include "views/canvas/wiring/canvas_tool.h"
 #include "views/glossary/glossary.h"
 #include "views/style/trace_words.h"
 
@@ -22,7 +23,12 @@ constexpr double zoomStep = 1.0015; // per unit of the wheel's angle
 
 void CanvasView::wheelEvent(QWheelEvent* event) {
     const QPoint angle = event->angleDelta();
-    zoomTo(event->position().toPoint(), transform().m11() * std::pow(zoomStep, angle.y()));
+    if (std::abs(angle.x()) > std::abs(angle.y()))
+        pan({angle.x() / 2, 0});
+    else if (event->modifiers() & Qt::ShiftModifier)
+        pan({0, angle.y() / 2});
+    else
+        zoomTo(event->position().toPoint(), transform().m11() * std::pow(zoomStep, angle.y()));
     event->accept();
 }
 
@@ -38,6 +44,8 @@ void CanvasView::mousePressEvent(QMouseEvent* event) {
     }
     if (event->button() != Qt::LeftButton || scene_->empty()) return;
     if (cut_) return pressInCut(pressedAt_);
+    const bool placesObject = !isNothing(armed_) && !std::holds_alternative<NewNote>(armed_);
+    if (!placesObject && offer(&CanvasTool::press, *event)) return;
     if (!isNothing(armed_)) {
         const DropVerdict verdict = dragOver(pressedAt_, event->modifiers());
         if (!verdict.accepted) { // it stays armed
@@ -115,7 +123,9 @@ void CanvasView::pan(QPoint by) {
 }
 
 QString CanvasView::tipAt(QPoint viewportPoint) const {
-    if (scene_->empty() || cut_ || !isNothing(armed_)) return {};
+    if (scene_->empty() || cut_ || !isNothing(armed_) || busyTool()) return {};
+    for (const CanvasTool* tool : tools_)
+        if (const QString tip = tool->tipAt(viewportPoint); !tip.isEmpty()) return tip;
     if (const cluster::MachinePicture* machine = machineOf(switchAt(viewportPoint)))
         return (machine->on ? tr("A click cuts the power of %1.") : tr("A click switches %1 on."))
             .arg(QString::fromStdString(machine->spec.name));
@@ -131,9 +141,10 @@ void CanvasView::hover(QPoint viewportPoint) {
     const bool clickable = !switchAt(viewportPoint).isEmpty() ||
                            scene_->cameraAt(mapToScene(viewportPoint)) ||
                            part.kind == Part::Kind::Fault;
-    viewport()->setCursor(spaceHeld_  ? Qt::OpenHandCursor
-                          : clickable ? Qt::PointingHandCursor
-                                      : Qt::ArrowCursor);
+    Qt::CursorShape shape = clickable ? Qt::PointingHandCursor : Qt::ArrowCursor;
+    for (const CanvasTool* tool : std::as_const(tools_))
+        shape = tool->cursorAt(viewportPoint).value_or(shape);
+    viewport()->setCursor(spaceHeld_ ? Qt::OpenHandCursor : shape);
     if (part == hovered_) return;
     hovered_ = part;
     scene_->editMarks().hovered = part;
@@ -147,6 +158,13 @@ void CanvasView::mouseMoveEvent(QMouseEvent* event) {
     if (panning_) {
         pan(at - lastPan_);
         lastPan_ = at;
+        return;
+    }
+    if (const CanvasTool* taker = scene_->empty() ? nullptr : offer(&CanvasTool::move, *event)) {
+        // The press has become this tool's drag, and is nobody else's.
+        if (std::exchange(gesture_, Gesture::None) != Gesture::None)
+            for (CanvasTool* tool : std::as_const(tools_))
+                if (tool != taker) tool->cancel();
         return;
     }
     if (!(event->buttons() & Qt::LeftButton) || gesture_ == Gesture::None) {
@@ -196,6 +214,7 @@ void CanvasView::mouseReleaseEvent(QMouseEvent* event) {
     }
     if (event->button() != Qt::LeftButton) return;
     const Gesture gesture = std::exchange(gesture_, Gesture::None);
+    if (!scene_->empty() && offer(&CanvasTool::release, *event)) return followExtent();
     const bool add = event->modifiers() & (Qt::ControlModifier | Qt::ShiftModifier);
     // What was pressed is meant, although the picture may have moved below a pointer that did not.
     const bool stayed = !isFar(at);
@@ -250,21 +269,24 @@ void CanvasView::clickSelect(const Part& part, bool add) {
         else
             parts.append(part);
     }
+    // The window may hold an object that this subject does not draw.
+    if (parts.isEmpty() && selection().isEmpty()) Q_EMIT selectionChanged({});
     select(parts);
 }
 
 void CanvasView::mouseDoubleClickEvent(QMouseEvent* event) {
     const QPoint at = event->position().toPoint();
     // Two quick clicks on a switch, or while a cut is drawn, are two clicks.
-    if (cut_ || !switchAt(at).isEmpty()) {
+    if (cut_ || !switchAt(at).isEmpty() || !isNothing(armed_)) {
         mousePressEvent(event);
         return;
     }
+    if (scene_->empty() || offer(&CanvasTool::doubleClick, *event)) return;
     if (const Part part = partAt(at)) Q_EMIT activated(part);
 }
 
 void CanvasView::contextMenuEvent(QContextMenuEvent* event) {
-    if (scene_->empty()) return;
+    if (scene_->empty() || busyTool()) return;
     if (event->reason() == QContextMenuEvent::Mouse) {
         const Part part = partAt(event->pos());
         if (part && !selection().contains(part)) clickSelect(part, false);

@@ -2,22 +2,11 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/controls/cut_editor.h"
+#include "views/canvas/wiring/canvas_tool.h"
 
 #include <QKeyEvent>
 
 namespace maqueta::views {
-namespace {
-
-QPointF stepOf(int key) {
-    return {key == Qt::Key_Left    ? -1.0
-            : key == Qt::Key_Right ? 1.0
-                                   : 0.0,
-            key == Qt::Key_Up     ? -1.0
-            : key == Qt::Key_Down ? 1.0
-                                  : 0.0};
-}
-
-} // namespace
 
 Part CanvasView::current() const {
     if (scene_->marks().focused) return scene_->marks().focused;
@@ -26,6 +15,11 @@ Part CanvasView::current() const {
 
 void CanvasView::keyPressEvent(QKeyEvent* event) {
     if (cut_ && cutKey(event)) return;
+    if (CanvasTool* busy = busyTool(); busy && event->key() == Qt::Key_Escape) {
+        busy->cancel();
+        return followExtent();
+    }
+    if (!scene_->empty() && offer(&CanvasTool::key, *event)) return followExtent();
     const bool control = event->modifiers() & Qt::ControlModifier;
     const Part part = current();
     switch (event->key()) {
@@ -83,7 +77,7 @@ void CanvasView::keyPressEvent(QKeyEvent* event) {
     case Qt::Key_Right:
     case Qt::Key_Up:
     case Qt::Key_Down:
-        if (control) return nudge(stepOf(event->key()) * gridStep);
+        if (control) return nudge(stepOfKey(event->key()) * gridStep);
         break;
     default: break;
     }
@@ -91,6 +85,7 @@ void CanvasView::keyPressEvent(QKeyEvent* event) {
 }
 
 void CanvasView::keyReleaseEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Shift && !scene_->empty()) offer(&CanvasTool::key, *event);
     if (event->key() == Qt::Key_Space && !event->isAutoRepeat()) {
         spaceHeld_ = false;
         if (!panning_) viewport()->setCursor(Qt::ArrowCursor);

@@ -69,8 +69,7 @@ void CanvasView::moveCards(QPoint at, bool snap) {
     diagram::LayoutOptions options = frame_.options();
     for (const auto& [name, box] : moving_)
         options.positions[name.toStdString()] = {(box.x() + by.x()) / wider(), box.y() + by.y()};
-    preview_ = std::make_shared<const diagram::LayoutOptions>(std::move(options));
-    showFrame();
+    preview(std::move(options));
 }
 
 void CanvasView::finishMove() {
@@ -94,8 +93,7 @@ void CanvasView::cancelMove() {
     gesture_ = Gesture::None;
     moving_.clear();
     guides_.clear();
-    preview_ = nullptr;
-    showFrame();
+    endPreview();
 }
 
 void CanvasView::nudge(QPointF by) {

@@ -1,11 +1,18 @@
 #include "views/canvas/canvas_view.h"
 
+#include "diagram/board/board.h"
 #include "views/canvas/canvas_access.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/controls/cut_editor.h"
 #include "views/canvas/controls/minimap.h"
 #include "views/canvas/differences.h"
 #include "views/canvas/overlay.h"
+#include "views/canvas/wiring/board_edits.h"
+#include "views/canvas/wiring/drop_tool.h"
+#include "views/canvas/wiring/name_editor.h"
+#include "views/canvas/wiring/remedy_tool.h"
+#include "views/canvas/wiring/unit_mover.h"
+#include "views/canvas/wiring/wire_tool.h"
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
 
@@ -32,7 +39,14 @@ CanvasView::CanvasView(QWidget* parent)
     , minimap_(new Minimap(*scene_, viewport())) {
     connect(minimap_, &Minimap::wanted, this,
             [this](QPointF centre) { pan(viewport()->rect().center() - mapFromScene(centre)); });
+    connect(this, &CanvasView::selectionChanged, scene_, &CanvasScene::followSelection);
     setScene(scene_);
+    edits_ = new BoardEdits(*this);
+    new NameEditor(*this, *edits_);
+    new UnitMover(*this, *edits_);
+    wires_ = new WireTool(*this, *edits_);
+    remedies_ = new RemedyTool(*this, *edits_);
+    drops_ = new DropTool(*this, *edits_);
     Look look = scene_->look();
     look.stock = &stock_;
     scene_->setLook(look);
@@ -74,12 +88,57 @@ void CanvasView::showFrame() {
     };
     const auto before = reach();
     Frame shown = frame_;
-    if (preview_) shown.layout = preview_;
-    if (ofSubject_) shown.layout = ofSubject_;
+    shown.layout = shownOptions();
     if (!lit_.isEmpty()) shown.focus = lit_;
     scene_->setFrame(shown);
-    const bool held = gesture_ == Gesture::MoveCards; // a picture that shrinks below the pointer
-    if (fitted_ && !held && reach() != before) fit();
+    outgrown_ = outgrown_ || reach() != before;
+    if (!scene_->empty())
+        for (CanvasTool* tool : std::as_const(tools_)) tool->follow();
+    followExtent();
+}
+
+// A machine's place holds only where a person has given it, on the control plane.
+std::shared_ptr<const diagram::LayoutOptions> CanvasView::shownOptions() {
+    const std::shared_ptr<const diagram::LayoutOptions> given = preview_ ? preview_ : frame_.layout;
+    if (subject_ == cluster::Subject::ControlPlane && (!given || given->subject == subject_))
+        return given;
+    if (ofSubject_ && ofSubject_->subject == subject_ && given == givenOptions_) return ofSubject_;
+    givenOptions_ = given;
+    diagram::LayoutOptions options = given ? *given : diagram::LayoutOptions{};
+    options.subject = subject_;
+    if (subject_ != cluster::Subject::ControlPlane)
+        std::erase_if(options.positions, [this](const auto& place) {
+            const bool unit = place.first.find('/') != std::string::npos;
+            return !unit || subject_ != cluster::Subject::Application;
+        });
+    return ofSubject_ = std::make_shared<const diagram::LayoutOptions>(std::move(options));
+}
+
+// The picture must not shrink below the pointer, and a board holds still while all of it is seen.
+void CanvasView::followExtent() {
+    if (gesture_ == Gesture::MoveCards || busyTool() || !std::exchange(outgrown_, false)) return;
+    if (fitted_ && (!boardIsInSight() || edits_->arriving()))
+        fit();
+    else
+        seenChanged();
+}
+
+bool CanvasView::boardIsInSight() const {
+    if (!scene_->board()) return false;
+    QRectF room = seen().adjusted(-1, -1, 1, 1);
+    if (const QRectF workers = boxOf({.kind = Part::Kind::Network}); !workers.isNull())
+        room.setBottom(workers.top() + 1);
+    return room.contains(toQt(scene_->layout().bounds));
+}
+
+void CanvasView::preview(diagram::LayoutOptions options) {
+    preview_ = std::make_shared<const diagram::LayoutOptions>(std::move(options));
+    showFrame();
+}
+
+void CanvasView::endPreview() {
+    preview_ = nullptr;
+    showFrame();
 }
 
 const Frame& CanvasView::currentFrame() const {
@@ -105,15 +164,13 @@ void CanvasView::setPresenting(bool presenting) {
 void CanvasView::setSubject(cluster::Subject subject) {
     if (subject == subject_) return;
     subject_ = subject;
-    ofSubject_ = nullptr;
-    if (subject != cluster::Subject::ControlPlane) {
-        diagram::LayoutOptions options;
-        options.subject = subject;
-        ofSubject_ = std::make_shared<const diagram::LayoutOptions>(std::move(options));
-    }
+    for (CanvasTool* tool : std::as_const(tools_)) tool->cancel();
+    const DragItem armed = armed_;
+    arm({});
     setFocusedPart({});
     showFrame();
     fit();
+    arm(armed);
 }
 
 void CanvasView::setTextScale(double scale) {
@@ -175,6 +232,7 @@ bool CanvasView::keepsItsSizeIn(int width) const {
 }
 
 void CanvasView::seenChanged() {
+    scene_->setSeen(seen());
     minimap_->setSeen(seen());
 }
 
@@ -223,14 +281,12 @@ void CanvasView::zoomTo(QPoint viewportPoint, double scale) {
 
 void CanvasView::resizeEvent(QResizeEvent* event) {
     QGraphicsView::resizeEvent(event);
-    if (fitted_) {
-        fit();
-    } else {
-        const double scale = transform().m11();
-        setSceneRect(QRectF(sceneRect().topLeft(),
-                            QSizeF(viewport()->width() / scale, viewport()->height() / scale)));
-        seenChanged();
-    }
+    // A panel that opens beside a board leaves it as it is, unless it would hide a part of it.
+    const bool byPanel = std::exchange(windowSize_, window()->size()) == window()->size();
+    if (fitted_ && !(byPanel && edits_->building())) return fit();
+    setSceneRect(QRectF(sceneRect().topLeft(), QSizeF(viewport()->size()) / zoom()));
+    seenChanged();
+    if (fitted_ && !boardIsInSight()) fit();
 }
 
 void CanvasView::showEvent(QShowEvent* event) {
@@ -256,19 +312,36 @@ QString CanvasView::spoken(const Part& part) const {
     return scene_->spoken(part);
 }
 
+void CanvasView::reveal(const QRectF& box) {
+    if (fitted_ || box.isNull()) return;
+    const QRect wanted = mapFromScene(box).boundingRect().adjusted(-12, -12, 12, 12);
+    QRect room = viewport()->rect();
+    // The line of workers lies over the foot of a board, and goes where the view goes.
+    if (const QRectF workers = boxOf({.kind = Part::Kind::Network});
+        scene_->board() && !workers.isNull()) {
+        if (workers.contains(box)) return;
+        room.setBottom(mapFromScene(workers.topLeft()).y());
+    }
+    const auto shift = [](int low, int high, int least, int most) {
+        return low < least ? least - low : high > most ? most - high : 0;
+    };
+    const QPoint by(shift(wanted.left(), wanted.right(), room.left(), room.right()),
+                    shift(wanted.top(), wanted.bottom(), room.top(), room.bottom()));
+    if (!by.isNull()) pan(by);
+}
+
+void CanvasView::showPart(const Part& part) {
+    setFocusedPart({});
+    select({part});
+    reveal(boxOf(part));
+}
+
 // Scrolls it into view, and tells screen readers.
 void CanvasView::setFocusedPart(const Part& part) {
     scene_->editMarks().focused = part;
     scene_->update();
     if (!part) return;
-    const QRect box = mapFromScene(boxOf(part)).boundingRect().adjusted(-12, -12, 12, 12);
-    const QRect room = viewport()->rect();
-    const auto shift = [](int low, int high, int least, int most) {
-        return low < least ? least - low : high > most ? most - high : 0;
-    };
-    const QPoint by(shift(box.left(), box.right(), room.left(), room.right()),
-                    shift(box.top(), box.bottom(), room.top(), room.bottom()));
-    if (!by.isNull() && !fitted_) pan(by);
+    reveal(boxOf(part));
     if (!QAccessible::isActive()) return;
     QAccessibleEvent focused(this, QAccessible::Focus);
     focused.setChild(int(parts().indexOf(part)));
@@ -291,6 +364,15 @@ bool CanvasView::focusNextPrevChild(bool next) {
 // Keys of a cut that are shortcuts of the window otherwise.
 bool CanvasView::event(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) scene_->fitWords();
+    if (event->type() == QEvent::KeyPress && busyTool()) { // Qt would keep Tab for itself.
+        keyPressEvent(static_cast<QKeyEvent*>(event));
+        return true;
+    }
+    if (event->type() == QEvent::ShortcutOverride && busyTool() &&
+        !(static_cast<QKeyEvent*>(event)->modifiers() & Qt::ControlModifier)) {
+        event->accept();
+        return true;
+    }
     if (event->type() == QEvent::ShortcutOverride && cut_) {
         const int key = static_cast<QKeyEvent*>(event)->key();
         for (const int own : {Qt::Key_Left, Qt::Key_Right, Qt::Key_O, Qt::Key_S, Qt::Key_Escape})
@@ -335,6 +417,7 @@ void CanvasView::drawForeground(QPainter* painter, const QRectF&) {
         drawVictims(d, *scene_);
         drawGuides(d, guides_);
         if (cut_) cut_->drawScene(d);
+        for (const CanvasTool* tool : std::as_const(tools_)) tool->drawScene(d);
     }
     painter->resetTransform();
     Look plain = look;
@@ -353,6 +436,8 @@ void CanvasView::drawForeground(QPainter* painter, const QRectF&) {
     drawDragLabel(d, {.at = dragAt_, .says = dragSays_, .note = forkNote_, .good = good},
                   viewport()->size());
     if (cut_) cut_->drawBar(d, viewport()->size());
+    if (!scene_->empty())
+        for (const CanvasTool* tool : std::as_const(tools_)) tool->drawView(d);
     painter->restore();
 }
 

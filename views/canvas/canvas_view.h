@@ -5,9 +5,11 @@
 // asks for removal, F2 renames, Ctrl+0 fits, Ctrl+1 shows 100 %, Ctrl+arrows nudge cards, Ctrl+A
 // selects all machines. Wheel zooms at the pointer, middle drag and Space drag pan, dragging on
 // empty ground selects. While a cut is drawn: Left and Right move its line, S changes the side of
-// the focused machine, O makes it one-way, Enter applies it, Escape leaves it.
+// the focused machine, O makes it one-way, Enter applies it, Escape leaves it. The gestures on the
+// board of an application are tools (wiring/README.md), which get each event first.
 #pragma once
 
+#include "cluster/acts/edit_objects.h"
 #include "views/canvas/arrange.h"
 #include "views/canvas/drag/drop.h"
 #include "views/canvas/frame.h"
@@ -22,12 +24,20 @@
 #include <memory>
 #include <vector>
 
+class QMenu;
+
 namespace maqueta::views {
 
+class BoardEdits;
 class CanvasScene;
+class CanvasTool;
 class CutEditor;
 class Drawing;
+class DropTool;
 class Minimap;
+class RemedyTool;
+class WireTool;
+struct EditAnswer;
 struct Written;
 
 class CanvasView : public QGraphicsView {
@@ -63,7 +73,18 @@ public:
     // A canvas of that width would show the picture as large as it is.
     bool keepsItsSizeIn(int width) const;
 
+    void pan(QPoint by); // The picture moves by so many pixels.
+    // Pans as little as it takes to see a box of the scene, unless everything is in sight.
+    void reveal(const QRectF& box);
+    // The picture has these options until a frame brings others, or until endPreview().
+    void preview(diagram::LayoutOptions options);
+    void endPreview();
+
     QVector<Part> selection() const;
+    // Returns the focused part, or else the first selected one.
+    Part current() const;
+    // Selects a part, and brings it into view.
+    void showPart(const Part& part);
     void select(const QVector<Part>& parts);
     // The part under a point of the viewport.
     Part partAt(QPoint viewportPoint) const;
@@ -77,11 +98,18 @@ public:
     void setDifferences(const QVector<Part>& parts);
     QRectF boxOf(const Part& part) const; // on the scene; null = there is no such part
     QString spoken(const Part& part) const;
+    QString hintFor(const Part& part) const; // It says what keys do with the part.
+    // Adds what the tools offer for a part.
+    void fillMenu(QMenu& menu, const Part& part);
 
     // The next click on the canvas places that item, as a drop would; empty = none does.
     void arm(const maqueta::views::DragItem& item);
+    // Puts a new object on the board without a pointer. Returns false for any other item, and on
+    // any other subject.
+    bool use(const DragItem& item);
     // What an act would start at this moment, as the label of a drag says it; empty = nothing new.
     void setForkNote(const QString& note) { forkNote_ = note; }
+    const QString& forkNote() const { return forkNote_; }
     // What each node says to the pod that is being dragged; the answer to dragBegan().
     void setOpinions(const QVector<NodeOpinion>& opinions);
     // Pods that make room for the selected one, or could.
@@ -103,6 +131,13 @@ public Q_SLOTS:
     void actualSize();
     void zoomBy(double factor);
     void selectAll();
+    // These concern the board of an application.
+    void beginWire();
+    void showProblem(int step); // 1 shows the next one, and -1 the one before.
+    void tidyUp();
+    // An edit is about to be made elsewhere, and must not move the units that are there.
+    void settlePlaces();
+    void showAnswer(const maqueta::views::EditAnswer& answer);
 
 Q_SIGNALS:
     void selectionChanged(const QVector<maqueta::views::Part>& parts);
@@ -123,6 +158,13 @@ Q_SIGNALS:
     void healWanted(int fault);                              // index into Picture::faults
     void cutWanted(const QStringList& sideA, const QStringList& sideB, bool oneWay);
     void renameWanted(const maqueta::views::Part& part); // none = the branch that is shown
+    void editWanted(const maqueta::cluster::EditObjects& act);
+    // A gesture would make this edit. One without edits ends the preview.
+    void editPreviewed(const maqueta::cluster::EditObjects& act);
+    // An arrow has written a field that a person should look at. `pointer` is a JSON pointer.
+    void fieldWanted(const maqueta::views::Part& part, const QString& pointer);
+    // These units are to keep these places. That is no step of undo.
+    void placesSettled(const std::map<std::string, maqueta::diagram::Point>& places);
 
 protected:
     void wheelEvent(QWheelEvent* event) override;
@@ -147,11 +189,24 @@ protected:
     void drawForeground(QPainter* painter, const QRectF& rect) override;
 
 private:
+    friend class CanvasTool;
+
     enum class Gesture : quint8 { None, Click, Switch, Camera, Zone, Band, MoveCards };
 
     void zoomTo(QPoint viewportPoint, double scale);
     void scaleChanged();
-    void pan(QPoint by);
+    CanvasTool* busyTool() const;
+    // Returns the tool that has taken the event, or null.
+    template <class Event>
+    CanvasTool* offer(bool (CanvasTool::*handler)(const Event&), const Event& event) {
+        if (CanvasTool* busy = busyTool()) return (busy->*handler)(event) ? busy : nullptr;
+        for (CanvasTool* tool : std::as_const(tools_))
+            if ((tool->*handler)(event)) return tool;
+        return nullptr;
+    }
+    std::shared_ptr<const diagram::LayoutOptions> shownOptions();
+    void followExtent();
+    bool boardIsInSight() const;
     void hover(QPoint viewportPoint);
     bool isFar(QPoint at) const; // from where the button was pressed: a drag, no click
     void beginDrag(QPoint globalPosition);
@@ -179,8 +234,6 @@ private:
     bool dropAt(QPoint at);
     void toggle(const QString& machine);
     void clickSelect(const Part& part, bool add);
-    // The focused part, else the first selected one.
-    Part current() const;
     QString switchAt(QPoint viewportPoint) const;
     const cluster::MachinePicture* machineOf(const QString& name) const;
 
@@ -209,11 +262,19 @@ private:
     QVector<QLineF> guides_;
     std::shared_ptr<const diagram::LayoutOptions> preview_;
     cluster::Subject subject_ = cluster::Subject::ControlPlane;
-    // Of the other subjects: what a person moved, they moved on the first.
+    // The scene gets `ofSubject_`, which is made from `givenOptions_`.
+    std::shared_ptr<const diagram::LayoutOptions> givenOptions_;
     std::shared_ptr<const diagram::LayoutOptions> ofSubject_;
+    bool outgrown_ = false; // The picture has changed its extent since it was fitted.
+    QSize windowSize_;
     QVector<Part> lit_;
     std::unique_ptr<CutEditor> cut_;
     Minimap* minimap_ = nullptr;
+    QVector<CanvasTool*> tools_; // They are in the order in which they are asked.
+    BoardEdits* edits_ = nullptr;
+    WireTool* wires_ = nullptr;
+    RemedyTool* remedies_ = nullptr;
+    DropTool* drops_ = nullptr;
 };
 
 } // namespace maqueta::views

@@ -1,0 +1,124 @@
+#include "views/canvas/wiring/board_edits.h"
+
+#include "diagram/board/board.h"
+#include "views/canvas/canvas_access.h"
+#include "views/canvas/canvas_scene.h"
+#include "views/canvas/canvas_view.h"
+#include "views/canvas/object_ids.h"
+#include "views/canvas/wiring/wire_label.h"
+#include "views/editor/edit_answer.h"
+
+#include <algorithm>
+
+namespace maqueta::views {
+namespace {
+
+// The objects of one file follow each other more closely than this. It is the cluster's time,
+// because a person can slow that down or stop it in the middle of a file.
+constexpr sim::Duration structureRest = sim::seconds(2);
+
+} // namespace
+
+void BoardEdits::send(const application::Wire& wire, std::optional<diagram::Point> place) {
+    const QString words = labelOfWire(wire).says;
+    if (!wire) {
+        announce(view(), words);
+        Q_EMIT view().refused(words);
+        return;
+    }
+    settle();
+    if (place) Q_EMIT view().placesSettled({{wire.made.text(), *place}});
+    sent_ = wire;
+    Q_EMIT view().editWanted(wire.act);
+}
+
+void BoardEdits::moveUnits(const CardMoves& moves) {
+    if (moves.isEmpty()) return;
+    settle();
+    // The next key must find the units where this one has put them.
+    diagram::LayoutOptions options = view().currentFrame().options();
+    for (const auto& [key, at] : scene().board()->places) options.positions[key] = at;
+    for (const auto& [key, at] : moves) options.positions[key.toStdString()] = {at.x(), at.y()};
+    view().preview(std::move(options));
+    Q_EMIT view().cardsMoved(moves);
+}
+
+void BoardEdits::tidyUp() {
+    if (!scene().board()) return;
+    diagram::LayoutOptions options = scene().frame().options();
+    options.positions.clear();
+    CardMoves moves;
+    for (const auto& [key, at] :
+         diagram::boardOf(&scene().picture(), options, scene().board()->graph).places)
+        moves.append({QString::fromStdString(key), toQt(at)});
+    moveUnits(moves);
+    view().fit();
+}
+
+void BoardEdits::settle() {
+    building_ = scene().board() != nullptr;
+    report();
+}
+
+void BoardEdits::report() {
+    if (!scene().board()) return;
+    const std::map<std::string, diagram::Point>& kept = scene().frame().options().positions;
+    std::map<std::string, diagram::Point> places = scene().board()->places;
+    std::erase_if(places, [&](const auto& place) {
+        const auto known = kept.find(place.first);
+        return known != kept.end() && distance(known->second, place.second) < 0.5;
+    });
+    if (!places.empty()) Q_EMIT view().placesSettled(places);
+}
+
+void BoardEdits::answer(const EditAnswer& said) {
+    const application::Wire wire = std::exchange(sent_, {});
+    if (!wire) return;
+    announce(view(), said.ok ? labelOfWire(wire).text() : said.message);
+    if (!said.ok) return;
+    taken_ = wire;
+    showResult();
+}
+
+void BoardEdits::showResult() {
+    if (!taken_ || !scene().board()) return;
+    if (!taken_.made.empty() && view().boxOf(partOf(taken_.made)).isNull()) return;
+    const application::Wire wire = std::exchange(taken_, {});
+    if (!wire.made.empty()) view().showPart(partOf(wire.made));
+    // What was just made keeps the keyboard, so that F2 renames it.
+    else if (!wire.asked.empty())
+        Q_EMIT view().fieldWanted(partOf(wire.asked), QString::fromStdString(wire.askedField));
+}
+
+void BoardEdits::watchStructure() {
+    const diagram::Board& board = *scene().board();
+    std::vector<std::string> keys;
+    for (const auto& place : board.places) keys.push_back(place.first);
+    const std::size_t links = board.graph ? board.graph->edges.size() : 0;
+    if (keys == keys_ && links == links_) return;
+    const bool another =
+        keys_.size() > 1 && std::none_of(keys_.begin(), keys_.end(),
+                                         [&](auto& key) { return board.places.contains(key); });
+    if (another) building_ = false;
+    keys_ = std::move(keys);
+    links_ = links;
+    changedAt_ = scene().picture().now;
+    atRest_ = false;
+}
+
+void BoardEdits::follow() {
+    if (!scene().board()) {
+        building_ = false;
+        taken_ = {};
+        return;
+    }
+    watchStructure();
+    const sim::Time now = scene().picture().now;
+    if (!atRest_ && (now >= changedAt_ + structureRest || now + structureRest <= changedAt_)) {
+        atRest_ = true;
+        report();
+    }
+    showResult();
+}
+
+} // namespace maqueta::views

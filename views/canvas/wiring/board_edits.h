@@ -1,0 +1,46 @@
+// Every change that a person makes on the board leaves through this tool. It has the places of the
+// units kept first, so that the change moves nothing, and it shows what came of the change.
+#pragma once
+
+#include "application/wiring/wire.h"
+#include "sim/time.h"
+#include "views/canvas/arrange.h"
+#include "views/canvas/wiring/canvas_tool.h"
+
+namespace maqueta::views {
+
+struct EditAnswer;
+
+class BoardEdits : public CanvasTool {
+public:
+    using CanvasTool::CanvasTool;
+
+    // Sends the act, or says why there is none. The unit that it makes gets the place, if given.
+    void send(const application::Wire& wire, std::optional<diagram::Point> place = {});
+    // The moves are one step of undo.
+    void moveUnits(const CardMoves& moves);
+    void tidyUp();
+    // A person is about to change something, so every unit keeps its place from now on.
+    void settle();
+    void answer(const EditAnswer& said);
+    bool building() const { return building_; }
+    // Units come that nobody has placed by hand. The view may follow them.
+    bool arriving() const { return !atRest_ && !building_; }
+
+    void follow() override;
+
+private:
+    void report();
+    void watchStructure();
+    void showResult();
+
+    std::vector<std::string> keys_;
+    std::size_t links_ = 0;
+    sim::Time changedAt_;
+    bool atRest_ = false;
+    bool building_ = false;
+    application::Wire sent_;  // The API has not answered it yet.
+    application::Wire taken_; // The board does not show it yet.
+};
+
+} // namespace maqueta::views

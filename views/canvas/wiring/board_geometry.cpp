@@ -1,0 +1,109 @@
+#include "views/canvas/wiring/board_geometry.h"
+
+#include "views/canvas/arrange.h"
+#include "views/canvas/object_ids.h"
+#include "views/style/drawing.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace maqueta::views {
+namespace {
+
+using ElementForm = diagram::Element::Form;
+
+constexpr QMarginsF aroundUnits{8, 8, 8, 8};
+constexpr QMarginsF frameAroundUnits{16, 36, 16, 16};
+
+double distanceToBox(const diagram::Box& box, QPointF at) {
+    return std::hypot(std::max({box.x - at.x(), at.x() - box.right(), 0.0}),
+                      std::max({box.y - at.y(), at.y() - box.bottom(), 0.0}));
+}
+
+} // namespace
+
+bool isWireEnd(const diagram::Board& board, const diagram::Element& element) {
+    for (const ElementForm other : {ElementForm::Frame, ElementForm::Dangling, ElementForm::Button,
+                                    ElementForm::Pod, ElementForm::Remark})
+        if (element.form == other) return false;
+    return board.graph && !element.folded && board.graph->find(element.id);
+}
+
+std::vector<const diagram::Element*> wireEndsAt(const diagram::Board& board, QPointF at,
+                                                double least) {
+    std::vector<const diagram::Element*> under, beside;
+    for (auto it = board.elements.rbegin(); it != board.elements.rend(); ++it) {
+        const double away = distanceToBox(it->box, at);
+        const double reach = (least - std::min(it->box.w, it->box.h)) / 2;
+        if (away <= std::max(0.0, reach) && isWireEnd(board, *it))
+            (away == 0 ? under : beside).push_back(&*it);
+    }
+    under.insert(under.end(), beside.begin(), beside.end());
+    return under;
+}
+
+const diagram::Element* wireEndOf(const diagram::Board& board, const application::ObjectId& id) {
+    for (const diagram::Element& element : board.elements)
+        if (element.id == id && isWireEnd(board, element)) return &element;
+    return nullptr;
+}
+
+application::ObjectId objectOfPart(const diagram::Board& board, const Part& part) {
+    const application::ObjectId id = idOf(part.object);
+    const bool object = part.kind == Part::Kind::Object || part.kind == Part::Kind::Pod;
+    return object && board.graph && board.graph->find(id) ? id : application::ObjectId{};
+}
+
+application::ObjectId namespaceNear(const diagram::Board& board, QPointF at) {
+    application::ObjectId nearest;
+    double least = 0;
+    for (const diagram::Element& element : board.elements) {
+        const std::string& ns = element.id.kind == "Namespace" ? element.id.name : element.id.ns;
+        const double away = distanceToBox(element.box, at);
+        if (ns.empty() || (!nearest.empty() && away >= least)) continue;
+        nearest = {.kind = "Namespace", .name = ns};
+        least = away;
+    }
+    return nearest;
+}
+
+Obstacles::Obstacles(const diagram::Board& board, const std::string& group,
+                     const std::set<std::string>& leave)
+    : framed_(!group.empty()) {
+    std::map<std::string, QRectF> frames;
+    for (const diagram::Unit& unit : board.units) {
+        // An empty frame is a unit, and takes the first one of its group.
+        if (leave.contains(unit.key) || unit.key == group) continue;
+        const QRectF box = toQt(unit.box);
+        units_.push_back(box + aroundUnits);
+        if (unit.group.empty())
+            strangers_.push_back(box);
+        else
+            (unit.group == group ? own_ : frames[unit.group]) |= box;
+    }
+    for (const auto& frame : frames) strangers_.push_back(frame.second + frameAroundUnits);
+    // What the frame reaches over already is no reason to refuse a move.
+    if (!own_.isNull())
+        std::erase_if(strangers_, [&](const QRectF& other) {
+            const bool overlaps = other.intersects(own_ + frameAroundUnits);
+            if (overlaps) units_.push_back(other);
+            return overlaps;
+        });
+}
+
+Obstacle Obstacles::at(const QRectF& box) const {
+    const auto hit = [](const std::vector<QRectF>& others, const QRectF& own) {
+        return std::any_of(others.begin(), others.end(),
+                           [&](const QRectF& other) { return other.intersects(own); });
+    };
+    if (hit(units_, box)) return Obstacle::Unit;
+    // A frame grows with its unit, and must not reach over what belongs to another.
+    return hit(strangers_, framed_ ? (own_ | box) + frameAroundUnits : box) ? Obstacle::Frame
+                                                                            : Obstacle::None;
+}
+
+QPointF onGrid(QPointF point) {
+    return QPointF((point / gridStep).toPoint()) * gridStep;
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,44 @@
+// These functions say what lies where on a board, and where a unit may stand. All measures are
+// units of the scene.
+#pragma once
+
+#include "diagram/board/board.h"
+#include "views/canvas/part.h"
+
+#include <QRectF>
+
+#include <set>
+
+namespace maqueta::views {
+
+// Returns whether the element stands for an object of the graph that an arrow can reach.
+bool isWireEnd(const diagram::Board& board, const diagram::Element& element);
+// Returns such elements under a point, the topmost first. Small ones count as `least` high.
+std::vector<const diagram::Element*> wireEndsAt(const diagram::Board& board, QPointF at,
+                                                double least = 0);
+// Returns the first element of an object, or null.
+const diagram::Element* wireEndOf(const diagram::Board& board, const application::ObjectId& id);
+// Returns the object that a part stands for, or an empty id.
+application::ObjectId objectOfPart(const diagram::Board& board, const Part& part);
+// Returns the namespace whose frame or object is nearest, or an empty id.
+application::ObjectId namespaceNear(const diagram::Board& board, QPointF at);
+
+enum class Obstacle : quint8 { None, Unit, Frame };
+// These are the things that keep a unit of one group from standing somewhere.
+class Obstacles {
+public:
+    // The units that `leave` are in nobody's way.
+    Obstacles(const diagram::Board& board, const std::string& group,
+              const std::set<std::string>& leave = {});
+    Obstacle at(const QRectF& box) const;
+
+private:
+    bool framed_;
+    QRectF own_; // The other units of the group stand here.
+    std::vector<QRectF> units_;
+    std::vector<QRectF> strangers_; // These are other frames, and units without one.
+};
+
+QPointF onGrid(QPointF point);
+
+} // namespace maqueta::views

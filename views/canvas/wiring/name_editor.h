@@ -1,0 +1,35 @@
+// The name editor renames an object in its place on the board. F2 opens it, Enter or leaving it
+// applies the name, and Escape leaves the name as it was.
+#pragma once
+
+#include "application/object_id.h"
+#include "views/canvas/wiring/canvas_tool.h"
+
+class QLineEdit;
+
+namespace maqueta::views {
+
+class BoardEdits;
+
+class NameEditor : public CanvasTool {
+public:
+    NameEditor(CanvasView& canvas, BoardEdits& edits);
+
+    void cancel() override;
+    bool key(const QKeyEvent& event) override;
+    void fillMenu(QMenu& menu, const Part& part) override;
+    void follow() override;
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    bool open(const Part& part);
+    void apply();
+
+    BoardEdits& edits_;
+    QLineEdit* field_;
+    application::ObjectId named_; // It is empty while the editor is closed.
+};
+
+} // namespace maqueta::views

@@ -1,0 +1,199 @@
+#include "views/canvas/wiring/unit_mover.h"
+
+#include "views/canvas/canvas_access.h"
+#include "views/canvas/canvas_scene.h"
+#include "views/canvas/canvas_view.h"
+#include "views/canvas/object_ids.h"
+#include "views/canvas/wiring/board_edits.h"
+#include "views/canvas/wiring/wire_label.h"
+#include "views/style/texts.h"
+
+#include <QApplication>
+#include <QKeyEvent>
+
+namespace maqueta::views {
+namespace {
+
+constexpr double frameTitleHeight = 32;
+
+QString obstacleText(Obstacle obstacle) {
+    return obstacle == Obstacle::Unit ? DropText::tr("Something else stands there")
+                                      : DropText::tr("Each frame keeps its own objects inside");
+}
+
+std::set<std::string> unitsInFrame(const diagram::Board& board, const diagram::Element& frame) {
+    std::set<std::string> keys;
+    for (const diagram::Unit& unit : board.units)
+        if (!unit.group.empty() && frame.box.contains(unit.box.centre())) keys.insert(unit.key);
+    return keys;
+}
+
+} // namespace
+
+std::set<std::string> UnitMover::unitsOf(const Part& part) const {
+    const diagram::Board& board = *scene().board();
+    const QRectF box = view().boxOf(part);
+    if (box.isNull() || part.kind == Part::Kind::Edge || part.kind == Part::Kind::Note ||
+        !part.machine.isEmpty())
+        return {};
+    for (const diagram::Element& element : board.elements)
+        if (element.form == diagram::Element::Form::Frame && partOf(element.id) == part)
+            return unitsInFrame(board, element);
+    for (const diagram::Unit& unit : board.units)
+        if (toQt(unit.box).contains(box.center())) return {unit.key};
+    return {};
+}
+
+std::set<std::string> UnitMover::selectedUnits() const {
+    std::set<std::string> keys = unitsOf(view().current());
+    if (view().selection().contains(view().current()))
+        for (const Part& part : view().selection()) keys.merge(unitsOf(part));
+    return keys;
+}
+
+std::set<std::string> UnitMover::unitsAt(QPointF at) const {
+    const diagram::Board& board = *scene().board();
+    const Part part = scene().partAt(at);
+    // The line of workers lies above the board.
+    if (!part.machine.isEmpty() || part.kind == Part::Kind::Network) return {};
+    for (auto it = board.elements.rbegin(); it != board.elements.rend(); ++it) {
+        if (it->folded || !toQt(it->box).contains(at)) continue;
+        if (it->unit) {
+            const std::string& key = board.units[*it->unit].key;
+            std::set<std::string> selected = selectedUnits();
+            const bool together = view().selection().size() > 1 && selected.contains(key);
+            return together ? selected : std::set{key};
+        }
+        if (it->form == diagram::Element::Form::Frame &&
+            at.y() < it->box.y + frameTitleHeight * board.larger)
+            return unitsInFrame(board, *it);
+    }
+    return {};
+}
+
+std::vector<QRectF> UnitMover::boxes() const {
+    std::vector<QRectF> all;
+    for (const diagram::Unit& unit : scene().board()->units)
+        if (moving_.contains(unit.key)) all.push_back(toQt(unit.box));
+    return all;
+}
+
+QPointF UnitMover::inScene(QPointF shift) const {
+    return {shift.x() * scene().wider(), shift.y()};
+}
+
+Obstacle UnitMover::obstacle(QPointF shift) const {
+    std::map<std::string, Obstacles> ofGroup;
+    for (const diagram::Unit& unit : scene().board()->units) {
+        if (!moving_.contains(unit.key)) continue;
+        const QRectF box = toQt(unit.box).translated(inScene(shift));
+        if (const Obstacle found =
+                ofGroup.try_emplace(unit.group, *scene().board(), unit.group, moving_)
+                    .first->second.at(box);
+            found != Obstacle::None)
+            return found;
+    }
+    return Obstacle::None;
+}
+
+bool UnitMover::press(const QMouseEvent& event) {
+    if (!scene().board()) return false;
+    pressedAt_ = event.position().toPoint();
+    grabbed_ = view().mapToScene(pressedAt_);
+    moving_ = unitsAt(grabbed_);
+    return false;
+}
+
+bool UnitMover::move(const QMouseEvent& event) {
+    if (moving_.empty() || !(event.buttons() & Qt::LeftButton)) return false;
+    const QPoint at = event.position().toPoint();
+    if (!busy()) {
+        if ((at - pressedAt_).manhattanLength() < QApplication::startDragDistance()) return false;
+        edits_.settle();
+        toImage_ = view().viewportTransform();
+        image_ = view().viewport()->grab();
+    }
+    QPointF shift = view().mapToScene(at) - grabbed_;
+    shift.rx() /= scene().wider();
+    const QPointF corner = toQt(scene().board()->places.at(*moving_.begin()));
+    shift_ = event.modifiers() & Qt::AltModifier ? shift : onGrid(corner + shift) - corner;
+    obstacle_ = obstacle(shift_);
+    view().viewport()->update();
+    return true;
+}
+
+bool UnitMover::release(const QMouseEvent&) {
+    const bool moved = busy();
+    if (moved) finish(shift_);
+    cancel();
+    return moved;
+}
+
+bool UnitMover::key(const QKeyEvent& event) {
+    if (busy()) return true;
+    const QPointF step = stepOfKey(event.key()) * gridStep;
+    if (!scene().board() || step.isNull() || !(event.modifiers() & Qt::ControlModifier))
+        return false;
+    moving_ = selectedUnits();
+    if (moving_.empty()) return false;
+    // The key jumps over what stands in the way, as the pointer can.
+    constexpr int farthest = 48;
+    int steps = 1;
+    while (steps < farthest && obstacle(step * steps) != Obstacle::None) ++steps;
+    finish(step * (steps < farthest ? steps : 1));
+    cancel();
+    return true;
+}
+
+void UnitMover::finish(QPointF shift) {
+    if (shift.isNull()) return;
+    if (const Obstacle found = obstacle(shift); found != Obstacle::None) {
+        announce(view(), obstacleText(found));
+        Q_EMIT view().refused(obstacleText(found));
+        return;
+    }
+    CardMoves moves;
+    for (const auto& [key, at] : scene().board()->places)
+        if (moving_.contains(key)) moves.append({QString::fromStdString(key), toQt(at) + shift});
+    image_ = {};
+    edits_.moveUnits(moves);
+}
+
+void UnitMover::cancel() {
+    moving_.clear();
+    if (!std::exchange(image_, {}).isNull()) view().viewport()->update();
+}
+
+void UnitMover::follow() {
+    const diagram::Board* board = scene().board();
+    if (std::any_of(moving_.begin(), moving_.end(),
+                    [&](const std::string& key) { return !board || !board->places.contains(key); }))
+        cancel();
+}
+
+void UnitMover::drawScene(Drawing& d) const {
+    if (!busy()) return;
+    const std::vector<QRectF> all = boxes();
+    const bool free = obstacle_ == Obstacle::None;
+    for (const QRectF& box : all) d.box(box.adjusted(-2, -2, 2, 2), 8, d.look()(Tone::Canvas, 0.7));
+    const double ratio = image_.devicePixelRatio();
+    for (const QRectF& box : all) {
+        const QRectF there = box.translated(inScene(shift_)).adjusted(-4, -4, 4, 4);
+        const QRectF source =
+            (toImage_ * QTransform::fromScale(ratio, ratio)).mapRect(box.adjusted(-4, -4, 4, 4));
+        d.painter().setOpacity(free ? 1 : 0.6);
+        d.painter().drawPixmap(there, image_, QRectF(source.toRect()));
+        d.painter().setOpacity(1);
+        d.box(there, 8, {}, d(free ? Tone::Leader : Tone::Failed), 2 / view().zoom(), Qt::DashLine);
+    }
+}
+
+void UnitMover::drawView(Drawing& d) const {
+    if (!busy() || obstacle_ == Obstacle::None) return;
+    QRectF all;
+    for (const QRectF& box : boxes()) all |= box.translated(inScene(shift_));
+    drawWireLabel(d, {.says = obstacleText(obstacle_)}, view().mapFromScene(all).boundingRect(),
+                  view().viewport()->rect());
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,28 @@
+// The dark label says beforehand what a gesture on the board will do, or why it cannot.
+#pragma once
+
+#include "application/wiring/wire.h"
+
+#include <QRectF>
+#include <QStringList>
+#include <QVector>
+
+namespace maqueta::views {
+
+class Drawing;
+
+struct WireLabel {
+    QString says = {};
+    QStringList lines = {};
+    QVector<std::pair<QString, QString>> keys = {}; // Each key stands before what it does.
+    bool good = false;
+
+    // Returns its sentences as one text, for tooltips and screen readers.
+    QString text() const;
+};
+
+WireLabel labelOfWire(const application::Wire& wire);
+// It stands beside a box of the viewport, and covers it only where no side has room.
+void drawWireLabel(Drawing& d, const WireLabel& label, const QRectF& beside, const QRectF& view);
+
+} // namespace maqueta::views

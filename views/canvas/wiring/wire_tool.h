@@ -1,0 +1,63 @@
+// The wire tool draws arrows between objects: from a handle with the pointer, or after W with Tab
+// and Enter. Delete takes an arrow back.
+#pragma once
+
+#include "views/canvas/wiring/aiming_tool.h"
+
+#include <QTimer>
+
+namespace maqueta::views {
+
+class BoardEdits;
+
+class WireTool : public AimingTool {
+public:
+    WireTool(CanvasView& canvas, BoardEdits& edits);
+
+    // Begins an arrow whose end is chosen with keys, or with a click.
+    void beginAt(const Part& part);
+
+    bool busy() const override { return !from_.empty(); }
+    void cancel() override;
+    bool press(const QMouseEvent& event) override;
+    bool move(const QMouseEvent& event) override;
+    bool release(const QMouseEvent& event) override;
+    bool key(const QKeyEvent& event) override;
+    QString tipAt(QPoint at) const override;
+    std::optional<Qt::CursorShape> cursorAt(QPoint at) const override;
+    QString hintFor(const Part& part) const override;
+    void fillMenu(QMenu& menu, const Part& part) override;
+    void follow() override;
+    void drawScene(Drawing& d) const override;
+    void drawView(Drawing& d) const override;
+
+private:
+    struct Handle {
+        application::ObjectId id;
+        QPointF at;
+        bool asks = false; // It stands at the right. The other one stands below.
+    };
+
+    application::Wire judge(const application::ObjectId& id, application::Use use) const override;
+    bool startsAt(const application::ObjectId& id) const;
+    std::vector<Handle> handlesOf(const application::ObjectId& id) const;
+    std::vector<Handle> handles() const;
+    std::optional<Handle> handleAt(QPoint at) const;
+    void hover(QPoint at);
+    void pointAt(QPoint at, Qt::KeyboardModifiers held);
+    void choose(int step, Qt::KeyboardModifiers held);
+    void scrollAtEdge();
+    void apply();
+    application::Wire removal(const Part& edge) const;
+    void drawArrow(Drawing& d) const;
+
+    BoardEdits& edits_;
+    application::ObjectId hovered_;
+    std::optional<Handle> pressed_;
+    QPoint pressedAt_;
+    QPoint pointer_;
+    application::ObjectId from_;
+    QTimer scrolling_;
+};
+
+} // namespace maqueta::views
