@@ -158,7 +158,9 @@ private Q_SLOTS:
             const Box sheet = placed[0].sheet;
             QCOMPARE(sheet.x, layout.boxOf(3).right() + 300);
             QVERIFY(layout.bounds.contains({sheet.right(), sheet.bottom()}));
-            QVERIFY(layout.legend.y >= sheet.bottom() && bare.legend.y < sheet.y);
+            QVERIFY(bare.legend.y < sheet.y);
+            QCOMPARE(layout.legend.empty(), subject == cluster::Subject::Traffic);
+            QVERIFY(layout.legend.empty() || layout.legend.y >= sheet.bottom());
         }
     }
 };
