@@ -7,8 +7,8 @@
 namespace maqueta::diagram::layered {
 namespace {
 
-// Opposite directions differ in their lowest bit.
-constexpr std::uint32_t eastward = 0, westward = 1, southward = 2, northward = 3;
+// Opposite directions differ in their lowest bit, so 3 is northward.
+constexpr std::uint32_t eastward = 0, westward = 1, southward = 2;
 
 constexpr std::uint8_t wallToRight = 1, wallBelow = 2;
 constexpr std::uint8_t lineAcross = 4, lineUpright = 8; // Another tree passes straight through.

@@ -282,7 +282,8 @@ private:
         constexpr std::size_t mostSingles = 6;
         std::vector<Indices> pieces;
         if (fresh.size() <= mostSingles && fresh.size() < party.blocks.size()) {
-            std::ranges::stable_partition(fresh, [&](std::size_t b) { return hasOldNeighbour(b); });
+            std::stable_partition(fresh.begin(), fresh.end(),
+                                  [&](std::size_t b) { return hasOldNeighbour(b); });
             for (const std::size_t b : fresh) pieces.push_back({b});
         } else if (!fresh.empty()) {
             pieces.push_back(fresh);
