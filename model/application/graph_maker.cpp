@@ -7,7 +7,6 @@
 #include "api/kinds/resource_quota.h"
 #include "api/patching/patch.h"
 #include "api/schema/tree.h"
-#include "api/system_objects.h"
 #include "api/walk.h"
 #include "application/finding/findings.h"
 #include "application/finding/quota_refusal.h"
@@ -107,11 +106,11 @@ const std::string& namespaceOfId(const ObjectId& id) {
     return id.kind == "Namespace" ? id.name : id.ns;
 }
 
+// A person may also apply an object of a kind that the cluster usually makes, such as Endpoints.
 bool isWrittenByPerson(const api::Object& object) {
-    return object.meta.annotations.contains(api::lastAppliedAnnotation) && !object.meta.controller()
-               ? !object.meta.terminating()
-               : finding::hasSign(object) && !object.meta.ns.empty() &&
-                     !api::isSystemObject(object.meta.ns, object.meta.name);
+    return !object.meta.controller() &&
+           (object.meta.annotations.contains(api::lastAppliedAnnotation) ||
+            manifest::isAskedFor(object));
 }
 
 } // namespace

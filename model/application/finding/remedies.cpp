@@ -1,5 +1,6 @@
 #include "application/finding/remedies.h"
 
+#include "application/editing/new_object.h"
 #include "application/wiring/wire.h"
 
 #include <algorithm>
@@ -78,8 +79,16 @@ Findings::RemedyMaker wiringUp(base::Sentence label, const ObjectId& from, const
     };
 }
 
-Findings::RemedyMaker creating(const ObjectId&, std::function<void(base::Json&)>) {
-    return {};
+Findings::RemedyMaker creating(const ObjectId& id, std::function<void(base::Json&)> change) {
+    return [id, complete = std::move(change)](const Graph& graph) -> std::optional<Remedy> {
+        cluster::EditObjects act = newObject(id.kind, id.ns, graph, id.name);
+        if (act.edits.empty()) return std::nullopt;
+        if (complete) complete(act.edits.front().after);
+        if (id.kind == "PersistentVolumeClaim")
+            return Remedy{{MAQUETA_TEXT("Application", "Create the claim")}, std::move(act)};
+        return Remedy{{MAQUETA_TEXT("Application", "Create the {kind}"), {{"kind", id.kind}}},
+                      std::move(act)};
+    };
 }
 
 base::Sentence pointItAt(const std::string& name) {

@@ -53,6 +53,13 @@ std::string labelsAskedFor(const api::LabelSelector& selector, const Entry& work
     return its.text();
 }
 
+Json containerPortFor(const ServicePort& port) {
+    const std::int32_t number = portNumberOf(port.target);
+    Json made{{"containerPort", number ? number : port.port}, {"protocol", port.protocol}};
+    if (number == 0) made["name"] = port.target;
+    return made;
+}
+
 void addEmptySelection(Findings& findings, const Entry& owner, const api::LabelSelector& selector) {
     const ObjectId& id = owner.node.id;
     const base::SentenceFields fields{
@@ -73,6 +80,9 @@ void addEmptySelection(Findings& findings, const Entry& owner, const api::LabelS
         remedy = creating({"Deployment", id.ns, id.name}, [service](Json& made) {
             made["spec"]["selector"]["matchLabels"] = service->selector;
             made["spec"]["template"]["metadata"]["labels"] = service->selector;
+            Json& ports = made["spec"]["template"]["spec"]["containers"][0]["ports"];
+            if (!service->ports.empty()) ports.clear();
+            for (const ServicePort& port : service->ports) ports.push_back(containerPortFor(port));
         });
     }
     findings.add(std::move(problem), std::move(remedy));
@@ -138,7 +148,8 @@ void addMissingTargetPort(Findings& findings, const Entry& owner, std::size_t in
         const bool taken = std::ranges::any_of(service.ports, [&](const ServicePort& other) {
             return targetPortOf(other, *workload.pod) == its.containerPort;
         });
-        if (free == 0 && !taken && its.protocol == port.protocol) free = its.containerPort;
+        const bool fits = (its.protocol.empty() ? "TCP" : its.protocol.str()) == port.protocol;
+        if (free == 0 && !taken && fits) free = its.containerPort;
     }
     const base::SentenceFields fields{{"service", owner.node.id.name},
                                       {"name", workload.node.id.name},
@@ -157,9 +168,7 @@ void addMissingTargetPort(Findings& findings, const Entry& owner, std::size_t in
         remedy = writing(usePort(std::to_string(free)), owner,
                          "/spec/ports/" + std::to_string(index) + "/targetPort", free);
     } else if (!workload.pod->spec->containers.empty()) {
-        Json added{{"containerPort", problem.port ? problem.port : port.port},
-                   {"protocol", port.protocol}};
-        if (problem.port == 0) added["name"] = port.target;
+        const Json added = containerPortFor(port);
         const std::string list = workload.podPointer + "/spec/containers/0/ports/";
         remedy =
             editing({MAQUETA_TEXT("Application", "Add port {port} to {name}"), fields}, workload,

@@ -1,6 +1,7 @@
 // This file finds the ConfigMaps, Secrets and claims that something uses, and the claims' volumes.
 #include "api/kinds/volumes.h"
 #include "application/finding/remedies.h"
+#include "base/base64.h"
 
 #include <algorithm>
 
@@ -13,11 +14,22 @@ bool namesTheSame(const Reference& a, const Reference& b) {
     return a.kind == b.kind && a.name.text == b.name.text;
 }
 
-// An empty value is also valid base64, as a Secret needs it.
-void addKeys(Json& data, const Entry& user, const Reference& wanted) {
+// The new object has the keys that its user needs. An empty value is valid base64, too.
+void addKeys(Json& made, const Entry& user, const Reference& wanted) {
+    Json data;
     for (const Reference& reference : user.references)
         if (namesTheSame(reference, wanted))
-            for (const Written& key : reference.keys) data["data"][key.text] = "";
+            for (const Written& key : reference.keys) data[key.text] = "";
+    if (wanted.origin == Origin::Tls) {
+        made["type"] = "kubernetes.io/tls";
+        data = {{"tls.crt", ""}, {"tls.key", ""}};
+    } else if (wanted.origin == Origin::PullSecret) {
+        made["type"] = "kubernetes.io/dockerconfigjson";
+        data[".dockerconfigjson"] = base::encodeBase64(R"({"auths": {}})");
+    }
+    if (data.is_null()) return;
+    made.erase("stringData");
+    made["data"] = std::move(data);
 }
 
 void addMissingObject(Findings& findings, const Entry& user, const Reference& wanted) {
