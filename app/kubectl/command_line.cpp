@@ -1,7 +1,7 @@
 #include "app/kubectl/command_line.h"
 
 #include "app/kubectl/commands.h"
-#include "app/server/kubelet/shell_words.h"
+#include "base/shell_words.h"
 
 #include <QRegularExpression>
 
@@ -41,7 +41,7 @@ std::optional<std::int64_t> secondsOf(const QString& text) {
 } // namespace
 
 CommandLine::CommandLine(const QString& line) {
-    const ShellWords split = splitShellLine(line.toStdString());
+    const base::ShellWords split = base::splitShellLine(line.toStdString());
     const auto fail = [this](const QString& why) {
         if (error.isEmpty()) error = why;
     };

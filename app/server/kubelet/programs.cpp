@@ -1,6 +1,6 @@
 #include "app/server/kubelet/programs.h"
 
-#include "app/server/kubelet/shell_words.h"
+#include "base/shell_words.h"
 #include "cluster/load/visitors.h"
 #include "cluster/load/world_dataplane.h"
 #include "traffic/names.h"
@@ -152,7 +152,7 @@ std::optional<PodProgram> readProgram(const std::vector<std::string>& command) {
     if (command.empty()) return std::nullopt;
     const std::string file = command[0].substr(command[0].rfind('/') + 1);
     if ((file == "sh" || file == "bash") && command.size() == 3 && command[1] == "-c") {
-        const ShellWords line = splitShellLine(command[2]);
+        const base::ShellWords line = base::splitShellLine(command[2]);
         return line.needsShell || line.openQuote ? std::nullopt : readProgram(line.words);
     }
     PodProgram program;

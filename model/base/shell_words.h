@@ -1,11 +1,11 @@
-// Splits a line into words as a POSIX shell does, for `sh -c` in a pod and for the built-in prompt.
+// Splits a line into words as a POSIX shell does, for `sh -c` in a pod, the prompt and the forms.
 #pragma once
 
 #include <string>
 #include <string_view>
 #include <vector>
 
-namespace maqueta::app {
+namespace maqueta::base {
 
 struct ShellWords {
     std::vector<std::string> words;
@@ -14,4 +14,4 @@ struct ShellWords {
 };
 ShellWords splitShellLine(std::string_view line);
 
-} // namespace maqueta::app
+} // namespace maqueta::base

@@ -1,8 +1,8 @@
-#include "app/server/kubelet/shell_words.h"
+#include "base/shell_words.h"
 
 #include <utility>
 
-namespace maqueta::app {
+namespace maqueta::base {
 
 ShellWords splitShellLine(std::string_view line) {
     const auto among = [](char c, std::string_view signs) { return signs.find(c) != signs.npos; };
@@ -33,4 +33,4 @@ ShellWords splitShellLine(std::string_view line) {
     return split;
 }
 
-} // namespace maqueta::app
+} // namespace maqueta::base
