@@ -14,6 +14,8 @@ namespace maqueta::views {
 namespace {
 
 constexpr int dockHeight = 264; // twelve lines of a terminal
+constexpr int formHeight = 224; // It holds a head and three rows of fields, in a low window.
+constexpr int lowWindow = 850;
 constexpr int edgeHeight = 5;
 constexpr int lowDock = 150;       // on a screen so low that the picture needs the rest
 constexpr int besideTheDock = 484; // what all else takes, with a picture that can be read
@@ -62,7 +64,8 @@ BottomDock::BottomDock(QWidget* parent)
 
 void BottomDock::fitInto(int windowHeight) {
     windowHeight_ = windowHeight;
-    const int wanted = wanted_ > 0 ? wanted_ : scaled(dockHeight);
+    const bool low = windowHeight < lowWindow && heads_.value(pages_->currentIndex()) == Head::Own;
+    const int wanted = wanted_ > 0 ? wanted_ : scaled(low ? formHeight : dockHeight);
     if (most_ > 0) return setFixedHeight(std::min(std::max(wanted, lowDock), most_));
     const int room = windowHeight - scaled(wanted_ > 0 ? leastBeside : besideTheDock);
     setFixedHeight(std::clamp(wanted, lowDock, std::max(lowDock, room)));
@@ -146,6 +149,7 @@ void BottomDock::mark() {
     const bool withTabs = heads_.value(pages_->currentIndex()) == Head::Tabs;
     tabs_->setVisible(withTabs);
     close_->setVisible(withTabs);
+    if (windowHeight_ > 0) fitInto(windowHeight_);
     for (int i = 0; i < openers_.size(); ++i) {
         const bool shown = openPage() == pages_->widget(i);
         openers_[i]->setText((shown ? QStringLiteral("▾ ") : QStringLiteral("▸ ")) +

@@ -1,14 +1,278 @@
 #include "views/editor/editor_panel.h"
 
-namespace maqueta::views {
+#include "views/canvas/object_ids.h"
+#include "views/chrome/fresh_tabs.h"
+#include "views/editor/form/controls.h"
+#include "views/editor/form/form.h"
+#include "views/editor/yaml/yaml_editor.h"
+#include "views/events/events_page.h"
+#include "views/inspector/why_page.h"
+#include "views/style/colours.h"
+#include "views/style/fonts.h"
 
-EditorPanel::EditorPanel(QWidget* parent) : QWidget(parent) {}
-void EditorPanel::setFacts(const Facts&) {}
-void EditorPanel::setCluster(std::shared_ptr<const cluster::Picture>,
-                             std::shared_ptr<const application::Graph>) {}
-void EditorPanel::setPreview(const cluster::EditObjects&) {}
-void EditorPanel::showAnswer(const EditAnswer&) {}
-void EditorPanel::focusField(const ObjectReference&, const QString&) {}
-void EditorPanel::setTheme(Theme) {}
+#include <QKeyEvent>
+#include <QStackedWidget>
+#include <QTabBar>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+namespace maqueta::views {
+namespace {
+
+constexpr int windowWithYamlBeside = 1500;
+
+// The editors keep their children in the order in which they stand on the screen.
+void collectTabStops(QWidget* widget, QList<QWidget*>& stops) {
+    if ((widget->focusPolicy() & Qt::TabFocus) && !widget->focusProxy()) stops << widget;
+    for (QObject* child : widget->children())
+        if (auto* inner = qobject_cast<QWidget*>(child);
+            inner && !inner->isHidden() && !inner->isWindow())
+            collectTabStops(inner, stops);
+}
+
+// Such a key belongs to the control that has the focus, and never to a shortcut of the window.
+bool isTypingKey(const QKeyEvent& key) {
+    const bool function = key.key() >= Qt::Key_F1 && key.key() <= Qt::Key_F35;
+    return !function &&
+           !(key.modifiers() & (Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier));
+}
+
+} // namespace
+
+EditorPanel::EditorPanel(QWidget* parent)
+    : QWidget(parent)
+    , left_(new QWidget(this))
+    , glyph_(new QLabel(left_))
+    , title_(new form::ElidedLabel({}, left_))
+    , subtitle_(new form::ElidedLabel({}, left_))
+    , tabs_(new QTabBar(left_))
+    , close_(new QToolButton(left_))
+    , pages_(new QStackedWidget(left_))
+    , nothing_(form::wrappedLabel({}, "plain", pages_))
+    , form_(new form::Form(pages_))
+    , why_(new WhyPage(pages_))
+    , events_(new EventsPage(pages_))
+    , right_(new QWidget(this))
+    , yaml_(new YamlEditor(right_)) {
+    compose();
+    connectEditors();
+    setTheme(theme_);
+}
+
+void EditorPanel::compose() {
+    title_->setObjectName(QStringLiteral("sideTitle"));
+    subtitle_->setObjectName(QStringLiteral("soft"));
+    subtitle_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    nothing_->setObjectName(QStringLiteral("soft"));
+    nothing_->setAlignment(Qt::AlignCenter);
+    tabs_->setObjectName(QStringLiteral("editTabs"));
+    tabs_->setDrawBase(false);
+    tabs_->setExpanding(false);
+    tabs_->setFocusPolicy(Qt::StrongFocus);
+    new FreshTabs(tabs_);
+    close_->setText(QStringLiteral("×"));
+    close_->setFocusPolicy(Qt::TabFocus);
+    for (QWidget* page : std::initializer_list<QWidget*>{nothing_, form_, why_, events_})
+        pages_->addWidget(page);
+    why_->setContentsMargins(14, 0, 0, 0);
+    events_->document()->setDocumentMargin(14);
+    auto* rule = new QFrame(left_);
+    rule->setObjectName(QStringLiteral("editRule"));
+    rule->setFixedHeight(1);
+
+    auto* head = new QHBoxLayout;
+    head->setContentsMargins(18, 0, 8, 0);
+    head->setSpacing(8);
+    head->addWidget(glyph_);
+    head->addWidget(title_);
+    head->addWidget(subtitle_, 1);
+    head->addWidget(tabs_, 0, Qt::AlignBottom);
+    head->addWidget(close_);
+    head->addStrut(35);
+    auto* column = new QVBoxLayout(left_);
+    column->setContentsMargins({});
+    column->setSpacing(0);
+    column->addLayout(head);
+    column->addWidget(rule);
+    column->addWidget(pages_, 1);
+    right_->setObjectName(QStringLiteral("editBeside"));
+    right_->setAttribute(Qt::WA_StyledBackground);
+    auto* beside = new QVBoxLayout(right_);
+    beside->setContentsMargins(1, 0, 0, 0);
+    beside->addWidget(yaml_);
+    auto* both = new QHBoxLayout(this);
+    both->setContentsMargins({});
+    both->setSpacing(0);
+    for (QWidget* half : {left_, right_})
+        half->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    both->addWidget(left_, 2);
+    both->addWidget(right_, 1);
+}
+
+void EditorPanel::connectEditors() {
+    const auto ask = [this](bool byYaml) {
+        return [this, byYaml](const cluster::EditObjects& act) {
+            asked_.push_back({act, byYaml});
+            Q_EMIT editWanted(act);
+        };
+    };
+    connect(form_, &form::Form::editWanted, this, ask(false));
+    connect(yaml_, &YamlEditor::editWanted, this, ask(true));
+    connect(form_, &form::Form::actWanted, this, &EditorPanel::actWanted);
+    connect(form_, &form::Form::partWanted, this, &EditorPanel::partWanted);
+    connect(form_, &form::Form::yamlWanted, this, &EditorPanel::focusYaml);
+    connect(form_, &form::Form::pagesChanged, this, &EditorPanel::showTabs);
+    connect(why_, &WhyPage::beatWanted, this, &EditorPanel::beatWanted);
+    connect(events_, &EventsPage::beatWanted, this, &EditorPanel::beatWanted);
+    connect(close_, &QToolButton::clicked, this, &EditorPanel::closeWanted);
+    connect(tabs_, &QTabBar::currentChanged, this, [this](int index) {
+        const int page = tabs_->tabData(index).toInt();
+        extra_ = page < 0 ? std::optional(Extra(page)) : std::nullopt;
+        extra_ ? showContent() : form_->showPage(page);
+    });
+}
+
+void EditorPanel::setFacts(const Facts& facts) {
+    const bool other = facts.part != facts_.part || bool(facts.manifest) != bool(facts_.manifest);
+    facts_ = facts;
+    form_->setObject(facts);
+    yaml_->setObject(form::objectOf(facts.part), facts.manifest);
+    if (other) showHead();
+    other ? showTabs() : showContent();
+    tryFocus();
+}
+
+void EditorPanel::setCluster(std::shared_ptr<const cluster::Picture> picture,
+                             std::shared_ptr<const application::Graph> graph) {
+    form_->setCluster(std::move(picture), std::move(graph));
+}
+
+void EditorPanel::setPreview(const cluster::EditObjects& act) {
+    form_->setPreview(act);
+    const base::Json& after = form::resultFor(idOf(form::objectOf(facts_.part)), act);
+    yaml_->setPreview(after.is_null() ? nullptr : std::make_shared<const base::Json>(after));
+}
+
+void EditorPanel::showAnswer(const EditAnswer& answer) {
+    if (asked_.empty()) return;
+    // The YAML editor may send a text that names no object.
+    if (!answer.object.name.isEmpty() && !form::touches(asked_.front().act, idOf(answer.object)))
+        return;
+    const bool byYaml = asked_.front().byYaml;
+    asked_.pop_front();
+    byYaml ? yaml_->showAnswer(answer) : form_->showAnswer(answer);
+}
+
+void EditorPanel::focusField(const ObjectReference& object, const QString& pointer) {
+    wanted_ = {object, pointer};
+    tryFocus();
+}
+
+void EditorPanel::tryFocus() {
+    if (!wanted_ || !facts_.manifest || form::objectOf(facts_.part) != wanted_->object) return;
+    const std::string pointer = wanted_->pointer.toStdString();
+    if (!form_->hasField(pointer)) return;
+    wanted_.reset();
+    extra_.reset();
+    showTabs();
+    form_->focusField(pointer);
+}
+
+void EditorPanel::focusYaml() {
+    if (right_->isHidden()) extra_ = Extra::Yaml;
+    showTabs();
+    yaml_->setFocus();
+}
+
+void EditorPanel::setSchedulers(const QStringList& names) {
+    form_->setSchedulers(names);
+}
+
+void EditorPanel::setTheme(Theme theme) {
+    theme_ = theme;
+    setStyleSheet(QStringLiteral("#editRule { background: %1; } "
+                                 "#editBeside { border-left: 1px solid %1; }")
+                      .arg(colour(Tone::Line, theme).name()));
+    why_->setTheme(theme);
+    events_->setTheme(theme);
+    yaml_->setTheme(theme);
+    form_->setTheme(theme);
+    showHead();
+}
+
+void EditorPanel::showHead() {
+    const ObjectReference object = form::objectOf(facts_.part);
+    const bool known = bool(facts_.manifest);
+    glyph_->setVisible(known);
+    if (known) glyph_->setPixmap(form::kindPixmap(object.kind.toStdString(), scaled(20), theme_));
+    title_->setText(known ? object.name : facts_.part ? facts_.title : tr("Edit"));
+    subtitle_->setText(!known                ? QString()
+                       : object.ns.isEmpty() ? object.kind
+                                             : tr("%1 in %2").arg(object.kind, object.ns));
+    nothing_->setText(!facts_.part
+                          ? tr("Select an object to edit it, or drag a new one from the palette.")
+                          : tr("The API has no such object, so there is nothing to edit."));
+    setAccessibleName(tr("Edit"));
+    tabs_->setAccessibleName(tr("Pages of the form"));
+    events_->setAccessibleName(tr("Events"));
+    close_->setAccessibleName(tr("Close"));
+    close_->setToolTip(tr("Close"));
+}
+
+void EditorPanel::showTabs() {
+    const bool beside = window()->width() >= windowWithYamlBeside;
+    if (beside == (yaml_->parentWidget() == pages_)) {
+        const bool focused = yaml_->hasFocus();
+        if (beside) pages_->removeWidget(yaml_);
+        beside ? right_->layout()->addWidget(yaml_) : void(pages_->addWidget(yaml_));
+        if (beside) yaml_->show();
+        if (focused) extra_ = Extra::Yaml;
+    }
+    right_->setVisible(beside && facts_.manifest);
+    QList<std::pair<QString, int>> wanted;
+    for (const QString& title : form_->titles()) wanted.append({title, int(wanted.size())});
+    if (facts_.manifest) {
+        wanted.append({{tr("Why?"), int(Extra::Why)}, {tr("Events"), int(Extra::Events)}});
+        if (!beside) wanted.append({QStringLiteral("YAML"), int(Extra::Yaml)});
+    }
+    if (beside && extra_ == Extra::Yaml) extra_.reset();
+    const QSignalBlocker quiet(tabs_);
+    while (tabs_->count() > wanted.size()) tabs_->removeTab(tabs_->count() - 1);
+    for (int i = 0; i < wanted.size(); ++i) {
+        if (i == tabs_->count()) tabs_->addTab({});
+        tabs_->setTabText(i, wanted[i].first);
+        tabs_->setTabData(i, wanted[i].second);
+        if (wanted[i].second == (extra_ ? int(*extra_) : form_->page())) tabs_->setCurrentIndex(i);
+    }
+    tabs_->setVisible(!wanted.isEmpty());
+    showContent();
+}
+
+// Why? and Events are filled only while they are open.
+void EditorPanel::showContent() {
+    if (!facts_.manifest) return pages_->setCurrentWidget(nothing_);
+    if (!extra_) return pages_->setCurrentWidget(form_);
+    if (extra_ == Extra::Yaml) return pages_->setCurrentWidget(yaml_);
+    extra_ == Extra::Why ? why_->show(facts_) : events_->show(facts_);
+    pages_->setCurrentWidget(extra_ == Extra::Why ? static_cast<QWidget*>(why_) : events_);
+}
+
+bool EditorPanel::event(QEvent* event) {
+    if (event->type() == QEvent::ShortcutOverride && isTypingKey(*static_cast<QKeyEvent*>(event))) {
+        event->accept();
+        return true;
+    }
+    if (event->type() == QEvent::LanguageChange) showHead();
+    if (event->type() == QEvent::Resize) showTabs();
+    return QWidget::event(event);
+}
+
+// Qt puts a new row at the end of the window's order, so the order is made when it is needed.
+bool EditorPanel::focusNextPrevChild(bool next) {
+    QList<QWidget*> stops;
+    collectTabStops(this, stops);
+    for (qsizetype i = 1; i < stops.size(); ++i) setTabOrder(stops[i - 1], stops[i]);
+    return QWidget::focusNextPrevChild(next);
+}
 
 } // namespace maqueta::views

@@ -9,7 +9,14 @@
 
 #include <QWidget>
 
+#include <deque>
 #include <memory>
+#include <optional>
+
+class QLabel;
+class QStackedWidget;
+class QTabBar;
+class QToolButton;
 
 namespace maqueta::application {
 struct Graph;
@@ -19,6 +26,13 @@ struct Picture;
 }
 
 namespace maqueta::views {
+
+namespace form {
+class Form;
+}
+class EventsPage;
+class WhyPage;
+class YamlEditor;
 
 class EditorPanel : public QWidget {
     Q_OBJECT
@@ -38,13 +52,60 @@ public:
     // The field at this JSON pointer gets the focus as soon as the object is shown with it. An
     // empty pointer names the first field.
     void focusField(const ObjectReference& object, const QString& pointer);
+    void focusYaml();
+    // The field "Scheduler" suggests these names.
+    void setSchedulers(const QStringList& names);
     void setTheme(Theme theme);
 
 Q_SIGNALS:
     void editWanted(const maqueta::cluster::EditObjects& act);
+    void actWanted(const maqueta::cluster::Intervention& act); // It is no request to the API.
     void partWanted(const maqueta::views::Part& part);
     void beatWanted(quint64 seq);
     void closeWanted();
+
+protected:
+    bool event(QEvent* event) override;
+    bool focusNextPrevChild(bool next) override;
+
+private:
+    // These tabs follow the pages of the form.
+    enum class Extra : int { Why = -1, Events = -2, Yaml = -3 };
+    struct Asked {
+        cluster::EditObjects act;
+        bool byYaml = false;
+    };
+    struct WantedField {
+        ObjectReference object;
+        QString pointer;
+    };
+
+    void compose();
+    void connectEditors();
+    void showHead();
+    void showTabs();
+    void showContent();
+    void tryFocus();
+
+    Facts facts_;
+    Theme theme_ = Theme::Light;
+    std::optional<Extra> extra_; // It is empty while a page of the form is open.
+    std::deque<Asked> asked_;    // These acts have had no answer yet.
+    std::optional<WantedField> wanted_;
+
+    QWidget* left_;
+    QLabel* glyph_;
+    QLabel* title_;
+    QLabel* subtitle_;
+    QTabBar* tabs_;
+    QToolButton* close_;
+    QStackedWidget* pages_;
+    QLabel* nothing_;
+    form::Form* form_;
+    WhyPage* why_;
+    EventsPage* events_;
+    QWidget* right_;
+    YamlEditor* yaml_;
 };
 
 } // namespace maqueta::views

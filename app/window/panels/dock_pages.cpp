@@ -2,6 +2,7 @@
 
 #include "app/kubectl/commands.h"
 #include "cluster/load/visitors.h"
+#include "scheduler/framework/registry.h"
 
 #include <QEvent>
 
@@ -58,6 +59,12 @@ DockPages::DockPages(Session& session, QWidget* parent)
     for (const Page page : {Page::Events, Page::Queue, Page::Lesson, Page::Charts, Page::Terminal})
         openers_.append(addPage(widgetOf(page)));
     nameAll();
+    QStringList schedulers;
+    for (const scheduler::Profile& profile : scheduler::profiles())
+        schedulers << QString::fromStdString(std::string(profile.name));
+    editor_->setSchedulers(schedulers);
+    connect(&session, &Session::editAnswered, editor_, &views::EditorPanel::showAnswer);
+    connect(editor_, &views::EditorPanel::actWanted, &session, &Session::act);
     connect(editor_, &views::EditorPanel::beatWanted, this, &DockPages::beatWanted);
     connect(editor_, &views::EditorPanel::closeWanted, this, &DockPages::close);
     connect(events_, &views::EventList::chosen, this, &DockPages::beatWanted);

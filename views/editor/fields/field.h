@@ -1,0 +1,133 @@
+// A field is one row of a form's table. It says where a value stands in the manifest, which editor
+// shows it, and what it is for.
+#pragma once
+
+#include "application/graph.h"
+#include "cluster/picture/picture.h"
+#include "views/editor/fields/paths.h"
+#include "views/inspector/facts.h"
+
+#include <QCoreApplication>
+
+#include <functional>
+
+namespace maqueta::views::form {
+
+struct FormText {
+    Q_DECLARE_TR_FUNCTIONS(FormText)
+};
+
+// This is all that a field may know beside its own value.
+struct Context {
+    application::ObjectId id;
+    Json manifest;
+    std::string container; // This path leads to the container that the person has chosen.
+    std::shared_ptr<const application::Graph> graph = std::make_shared<application::Graph>();
+    std::shared_ptr<const cluster::Picture> picture; // It may be null.
+    cluster::EditObjects preview;
+    std::vector<std::pair<QString, QString>> facts;
+    QStringList schedulers;
+};
+
+// This is what an entry comes to: a value, a complaint, or an act on something else.
+struct Reading {
+    Json value = nullptr; // Null removes the field.
+    QString complaint = {};
+    std::optional<cluster::Intervention> act = {};
+};
+
+// A lens turns a value of the manifest into what an editor shows, and back. An editor shows a text,
+// a truth value, a list of texts (chips), or a list of maps (rows).
+struct Lens {
+    // Returns null when only the YAML can express the value.
+    std::function<Json(const Json& value, const Context&)> show;
+    std::function<Reading(const Json& entered, const Json& old, const Context&)> read;
+};
+
+struct Option {
+    QString value = {};
+    QString words = {}; // They stand for the value in a choice, and beside it in a suggestion.
+};
+using Options = std::vector<Option>;
+using Offer = std::function<Options(const Context&)>;
+
+// The scope of a field is the manifest, and that of a cell is its row. Paths start at the scope.
+using Condition = std::function<bool(const Json& scope)>;
+
+enum class Editor : std::uint8_t {
+    Line,
+    Number,
+    Text, // It takes several lines.
+    HiddenText,
+    Choice,
+    Switch,
+    Chips,
+    Rows,
+    Links, // It shows edges of the graph.
+    Facts
+};
+
+struct Field {
+    Editor editor = Editor::Line;
+    std::string path = {};
+    Lens lens = {};
+    QString label = {};
+    QString help = {}; // A cell that has none shares that of its list.
+
+    QString placeholder = {};
+    Offer offer = {};
+    Condition condition = {};
+    std::function<void(Json& scope)> after = {};
+    bool required = false;
+    bool sharesLine = false;
+    int weight = 2;
+    std::vector<Field> cells = {};
+    std::function<Json(const Context&)> newRow = {};
+    application::EdgeType edges = application::EdgeType::Uses;
+
+    // These return the field with one more property, so that a table has one row for it.
+    Field hint(QString text) &&; // It stands in an empty editor.
+    Field offering(Offer options) &&;
+    Field offering(Options options) &&;
+    Field when(Condition shown) &&;
+    Field then(std::function<void(Json& scope)> adjust) &&; // It runs after each change.
+    Field excluding(std::string other) &&;                  // A value here removes that one.
+    Field needed() &&;                                      // Its row waits for it.
+    Field besidePrevious() &&;
+    Field wide(int share) &&; // The usual share of a line is 2.
+    Field startingWith(std::function<Json(const Context&)> row) &&;
+    Field startingWith(const char* json) &&;
+    Field through(Lens other) &&;
+
+    bool isShownIn(const Json& scope) const { return !condition || condition(scope); }
+    void write(Json& scope, Json value) const;
+};
+
+Field line(std::string path, Lens lens, QString label, QString help = {});
+Field line(std::string path, QString label, QString help = {});
+Field number(std::string path, QString label, QString help = {});
+// The first option is what an absent value means.
+Field choice(std::string path, Options options, QString label, QString help = {});
+// The switch is on when the manifest has that value.
+Field toggle(std::string path, Json on, QString label, QString help = {});
+Field chips(std::string path, Lens lens, QString label, QString help);
+Field rows(std::string path, QString label, QString help, std::vector<Field> cells);
+// The cell `value` edits "/value", which is the value of each key.
+Field keyed(std::string path, QString label, QString help, Field value);
+Field links(application::EdgeType edges, QString label, QString help);
+
+Condition has(std::string path);
+Condition lacks(std::string path);
+Condition is(std::string path, Json value);
+Condition isNot(std::string path, Json value);
+
+struct Column {
+    int weight = 1;
+    std::vector<Field> fields = {};
+};
+struct Page {
+    QString title = {};
+    std::vector<Column> columns = {};
+};
+
+} // namespace maqueta::views::form

@@ -1,0 +1,28 @@
+// These tables say which pages and fields each kind has.
+#pragma once
+
+#include "views/editor/fields/field.h"
+
+namespace maqueta::views::form {
+
+// Every kind has at least one page. `container` is the path of the chosen container.
+std::vector<Page> pagesOf(const application::ObjectId& id, const std::string& container);
+
+// Returns whether the kind is a pod or makes pods.
+bool hasPods(const application::ObjectId& id);
+// Returns the path of the template of its pods. That of a pod is empty.
+std::string podPath(const application::ObjectId& id);
+
+// The tables share these.
+std::vector<Page> workloadPages(const application::ObjectId& id, const std::string& container);
+Page placementPage(const std::string& pod);
+std::vector<Page> servicePages();
+std::vector<Page> ingressPages();
+std::vector<Page> policyPages();
+// It has the labels, then these fields, the annotations and what is known about the object.
+Page detailsPage(std::vector<Field> more = {});
+Field nodeTerms(std::string path, QString label, QString help);
+Options protocols();
+Options taintEffects();
+
+} // namespace maqueta::views::form

@@ -1,0 +1,130 @@
+// This page has what the scheduler reads in a pod.
+#include "api/names.h"
+#include "views/editor/fields/forms.h"
+#include "views/editor/fields/lenses.h"
+#include "views/editor/fields/offers.h"
+
+namespace maqueta::views::form {
+namespace {
+
+// clang-format off
+class PlacementForm {
+    Q_DECLARE_TR_FUNCTIONS(PlacementForm)
+
+public:
+    explicit PlacementForm(const std::string& pod) : pod_(pod), spec_(pod + "/spec") {}
+
+    Page page() const { return {tr("Placement"), {{1, byNodes()}, {1, byPods()}}}; }
+
+private:
+    static constexpr const char* must = "/requiredDuringSchedulingIgnoredDuringExecution";
+    static constexpr const char* should = "/preferredDuringSchedulingIgnoredDuringExecution";
+
+    static Field weight() {
+        return line("/weight", wholeNumber(), tr("Weight"),
+            tr("A wish with a higher weight, from 1 to 100, counts for more.")).needed().wide(1);
+    }
+    static Field place(const std::string& term) {
+        return line(term + "/topologyKey", tr("Place"),
+            tr("Nodes with the same value of this label count as one place."))
+            .offering(Options{{api::names::labelHostname.data(), tr("a node")},
+                              {api::names::labelZone.data(), tr("a zone")}}).needed().wide(3);
+    }
+    static Field pods(const std::string& term) {
+        return line(term + "/labelSelector", joined(labelSelector()), tr("Pods with"))
+            .offering(podLabels).needed();
+    }
+    // A new row is about the workload's own pods, and waits for its place.
+    auto ownPods(const std::string& term, const char* rest) const {
+        return [own = pod_ + "/metadata/labels", term, rest](const Context& context) {
+            Json row = Json::parse(rest);
+            writeAt(row, term + "/labelSelector/matchLabels", valueAt(context.manifest, own));
+            return row;
+        };
+    }
+    Field rule(const char* affinity, QString label, QString help) const {
+        return rows(spec_ + affinity + must, std::move(label), std::move(help),
+            {pods({}), place({})}).startingWith(ownPods({}, "{}"));
+    }
+    Field wish(const char* affinity, QString label, QString help) const {
+        const std::string term = "/podAffinityTerm";
+        return rows(spec_ + affinity + should, std::move(label), std::move(help),
+            {pods(term), place(term), weight()}).startingWith(ownPods(term, R"({"weight": 100})"));
+    }
+
+    std::vector<Field> byNodes() const {
+        const std::string affinity = spec_ + "/affinity/nodeAffinity";
+        return {
+            chips(spec_ + "/nodeSelector", labels(), tr("Node selector"),
+                tr("The pods run only on nodes that have all of these labels."))
+                .offering(nodeLabels).hint(tr("any node")),
+            rows(spec_ + "/tolerations", tr("Tolerations"),
+                tr("The pods may run on a node in spite of a taint that matches one of these "
+                   "rows."),
+                {line("/key", tr("Taint")).offering(taintKeys).needed().wide(3),
+                 line("/value", tr("Value")).hint(tr("any")).then([](Json& row) {
+                     row["operator"] = row.contains("value") ? "Equal" : "Exists";
+                 }),
+                 choice("/effect", anyEffect(), tr("Effect")).wide(3).then([](Json& row) {
+                     if (valueAt(row, "/effect") != "NoExecute") row.erase("tolerationSeconds");
+                 }),
+                 line("/tolerationSeconds", wholeNumber(), tr("For (s)"),
+                    tr("The pods are evicted this many seconds after the taint has come."))
+                    .when(is("/effect", "NoExecute")).wide(1)})
+                .startingWith(R"({"operator": "Exists"})"),
+            nodeTerms(affinity + must + "/nodeSelectorTerms", tr("Node affinity, required"),
+                tr("The pods run only on nodes that match one of these rows.")),
+            rows(affinity + should, tr("Node affinity, preferred"),
+                tr("The scheduler prefers nodes that match these rows, and takes others if it "
+                   "must."),
+                {line("/preference/matchExpressions", joined(nodeRequirements()),
+                    FormText::tr("Nodes with")).offering(nodeLabels).needed().wide(5), weight()})
+                .startingWith(R"({"weight": 100})"),
+            line(spec_ + "/schedulerName", tr("Scheduler"),
+                tr("Only the scheduler of this name places the pods.")).offering(schedulers)
+                .hint("default-scheduler"),
+            line(spec_ + "/nodeName", tr("Fixed node"),
+                tr("The pods go to this node, and no scheduler is asked.")).offering(nodeNames)
+                .besidePrevious(),
+            line(spec_ + "/priorityClassName", tr("Priority class"),
+                tr("A pod of higher priority may push others off a full node.")).besidePrevious()};
+    }
+    static Options anyEffect() {
+        Options options = taintEffects();
+        options.insert(options.begin(), {{}, tr("any")});
+        return options;
+    }
+
+    std::vector<Field> byPods() const {
+        return {
+            rows(spec_ + "/topologySpreadConstraints", tr("Spread"),
+                tr("The scheduler keeps the numbers of these pods in all places close together."),
+                {pods({}), place({}),
+                 line("/maxSkew", wholeNumber(), tr("Skew"),
+                    tr("One place may have this many pods more than another.")).needed().wide(1),
+                 choice("/whenUnsatisfiable",
+                    {{"DoNotSchedule", tr("wait")}, {"ScheduleAnyway", tr("run anyway")}},
+                    tr("Otherwise"), tr("This says what a pod does that would exceed the skew."))})
+                .startingWith(ownPods({}, R"({"maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule"})")),
+            rule("/affinity/podAntiAffinity", tr("Pod anti-affinity, required"),
+                tr("A pod never goes to a place where one of these pods runs.")),
+            wish("/affinity/podAntiAffinity", tr("Pod anti-affinity, preferred"),
+                tr("The scheduler avoids places where one of these pods runs.")),
+            rule("/affinity/podAffinity", tr("Pod affinity, required"),
+                tr("A pod only goes to a place where one of these pods runs.")),
+            wish("/affinity/podAffinity", tr("Pod affinity, preferred"),
+                tr("The scheduler prefers places where one of these pods runs."))};
+    }
+
+    std::string pod_;
+    std::string spec_;
+};
+// clang-format on
+
+} // namespace
+
+Page placementPage(const std::string& pod) {
+    return PlacementForm(pod).page();
+}
+
+} // namespace maqueta::views::form

@@ -1,0 +1,41 @@
+// The editors are made of these small controls, and the form's style sheet gives them their look.
+#pragma once
+
+#include "views/style/theme.h"
+
+#include <QLabel>
+
+#include <string_view>
+
+class QMenu;
+class QToolButton;
+
+namespace maqueta::views::form {
+
+QString formStyleSheet(Theme theme);
+
+// It shows plain text on one line, and gives way when room is short.
+class ElidedLabel : public QLabel {
+public:
+    ElidedLabel(const QString& words, QWidget* parent);
+    QSize minimumSizeHint() const override { return {0, QLabel::minimumSizeHint().height()}; }
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+};
+
+// `look` selects a rule of the style sheet.
+QLabel* wrappedLabel(const QString& words, const char* look, QWidget* parent);
+QToolButton* formButton(const QString& words, const char* look, QWidget* parent);
+// Sets a property that the style sheet reads.
+void mark(QWidget* widget, const char* property, bool on);
+QPixmap kindPixmap(std::string_view kind, int side, Theme theme);
+
+// The menu deletes itself when it closes. One without entries says so.
+QMenu* menuBelow(QWidget* widget);
+void popUp(QMenu* menu);
+
+// The widget may be in the middle of an event, so it is deleted later.
+void retire(QWidget* widget);
+
+} // namespace maqueta::views::form

@@ -1,0 +1,142 @@
+#include "views/editor/form/field_editor.h"
+
+#include "views/editor/form/chips_editor.h"
+#include "views/editor/form/controls.h"
+#include "views/editor/form/form.h"
+#include "views/editor/form/links_editor.h"
+#include "views/editor/form/rows_editor.h"
+#include "views/editor/form/small_editors.h"
+#include "views/style/as_is.h"
+
+#include <QLabel>
+#include <QMenu>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+namespace maqueta::views::form {
+
+FieldEditor* FieldEditor::make(const Setting& setting) {
+    switch (setting.field.editor) {
+    case Editor::Line:
+    case Editor::Number: return new LineEditor(setting);
+    case Editor::Text:
+    case Editor::HiddenText: return new TextEditor(setting);
+    case Editor::Choice: return new ChoiceEditor(setting);
+    case Editor::Switch: return new SwitchEditor(setting);
+    case Editor::Chips: return new ChipsEditor(setting);
+    case Editor::Rows: return new RowsEditor(setting);
+    case Editor::Links: return new LinksEditor(setting);
+    case Editor::Facts: break;
+    }
+    return new FactsView(setting);
+}
+
+FieldEditor::FieldEditor(const Setting& setting)
+    : QWidget(setting.parent)
+    , field_(setting.field)
+    , form_(setting.form)
+    , outer_(setting.outer)
+    , column_(new QVBoxLayout(this))
+    , label_(new ElidedLabel(field_.label, this)) {
+    setToolTip(paragraphAsIs(field_.help));
+    column_->setContentsMargins({});
+    column_->setSpacing(2);
+    column_->addWidget(label_);
+    if (field_.editor == Editor::Rows || field_.editor == Editor::Links)
+        label_->setProperty("list", !outer_);
+}
+
+void FieldEditor::setBody(QWidget* body, QWidget* input) {
+    body_ = body;
+    column_->addWidget(body);
+    input->setAccessibleName(outer_ ? outer_->field_.label + ": " + field_.label : field_.label);
+    input->setAccessibleDescription(field_.help);
+    setFocusProxy(input);
+}
+
+void FieldEditor::setLabelShown(bool shown) {
+    label_->setVisible(shown);
+}
+
+void FieldEditor::present(const Json& scope, const std::string& at) {
+    pointer_ = at + field_.path;
+    if (!pointer_.empty()) focusProxy()->setObjectName(QString::fromStdString(pointer_));
+    const Json& value = valueAt(scope, field_.path);
+    const bool ownValue = !outer_ && !field_.path.empty();
+    mark(body_, "previewed", ownValue && form_.previews(field_.path));
+    if (outer_ || ownValue) value_ = value;
+    writable_ = canWriteAt(scope, field_.path);
+    redisplay();
+    setVisible(field_.isShownIn(scope));
+}
+
+void FieldEditor::redisplay() {
+    const Json shown = field_.lens.show ? field_.lens.show(value_, form_.context()) : Json(true);
+    const bool expressed = writable_ && !shown.is_null();
+    if (!expressed && !toYaml_) {
+        toYaml_ = formButton(FormText::tr("in the YAML"), "toYaml", this);
+        toYaml_->setAccessibleName(field_.label + ": " + toYaml_->text());
+        toYaml_->setToolTip(FormText::tr("The form cannot show this value, and leaves it alone."));
+        toYaml_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+        column_->insertWidget(1, toYaml_);
+        connect(toYaml_, &QToolButton::clicked, &form_, &Form::yamlWanted);
+    }
+    if (toYaml_) toYaml_->setVisible(!expressed);
+    body_->setVisible(expressed);
+    expressed ? display(shown) : takeBack();
+}
+
+std::optional<Reading> FieldEditor::read(const Json& entered) {
+    outermost()->forgive();
+    Reading reading = field_.lens.read(entered, value_, form_.context());
+    if (reading.complaint.isEmpty()) return reading;
+    blame(reading.complaint);
+    return std::nullopt;
+}
+
+void FieldEditor::submit(const Reading& reading) {
+    if (reading.act)
+        form_.ask(*reading.act, this);
+    else if (reading.value != value_)
+        Q_EMIT changed(reading.value);
+    redisplay();
+}
+
+void FieldEditor::enter(const Json& entered) {
+    if (const auto reading = read(entered)) submit(*reading);
+}
+
+void FieldEditor::blame(const QString& words) {
+    mark(body_, "wrong", true);
+    if (words.isEmpty()) return;
+    FieldEditor* top = outermost();
+    if (!top->message_) {
+        top->message_ = wrappedLabel({}, "wrong", top);
+        top->column_->addWidget(top->message_);
+    }
+    const QString before = top->message_->text();
+    top->message_->setText(before.isEmpty() ? words : before + '\n' + words);
+    top->message_->show();
+    focusProxy()->setAccessibleDescription(words);
+    form_.reveal(top->message_);
+}
+
+void FieldEditor::forgive() {
+    for (FieldEditor* each : findChildren<FieldEditor*>() << this) {
+        mark(each->body_, "wrong", false);
+        each->focusProxy()->setAccessibleDescription(each->field_.help);
+    }
+    if (!message_) return;
+    message_->clear();
+    message_->hide();
+}
+
+void FieldEditor::suggest(QWidget* below, const std::function<void(const QString&)>& take) {
+    QMenu* menu = menuBelow(below);
+    for (const Option& option : field_.offer(form_.context()))
+        menu->addAction(menuAsIs(option.value + '\t' + option.words), this,
+                        [take, option] { take(option.value); });
+    popUp(menu);
+}
+
+} // namespace maqueta::views::form

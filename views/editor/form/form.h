@@ -1,0 +1,112 @@
+// The form shows the pages of one object, and turns each change of a field into one act. Until the
+// API has answered it shows the object as it will be, so that the next change builds on that.
+#pragma once
+
+#include "views/editor/edit_answer.h"
+#include "views/editor/fields/field.h"
+#include "views/style/theme.h"
+
+#include <QPointer>
+#include <QWidget>
+
+#include <deque>
+
+class QLabel;
+class QStackedWidget;
+
+namespace maqueta::views::form {
+
+class ContainerChoice;
+class FieldEditor;
+class Notice;
+
+class Form : public QWidget {
+    Q_OBJECT
+
+public:
+    explicit Form(QWidget* parent = nullptr);
+    ~Form() override;
+
+    // What is typed for the object before is applied first.
+    void setObject(const Facts& facts);
+    void setCluster(std::shared_ptr<const cluster::Picture> picture,
+                    std::shared_ptr<const application::Graph> graph);
+    void setSchedulers(const QStringList& names) { context_.schedulers = names; }
+    void setPreview(const cluster::EditObjects& act);
+    void setTheme(Theme theme);
+    // Takes the answer to the oldest editWanted() that has had none.
+    void showAnswer(const EditAnswer& answer);
+
+    QStringList titles() const;
+    int page() const { return page_; }
+    void showPage(int index);
+    // An empty pointer names the first field. A field of a row exists only with its row.
+    bool hasField(const std::string& pointer) const { return pageOf(pointer) >= 0; }
+    void focusField(const std::string& pointer);
+
+    // The editors use these.
+    const Context& context() const { return context_; }
+    Theme theme() const { return theme_; }
+    bool isPresenting() const { return presenting_; }
+    // Returns whether the preview changes the value at this path.
+    bool previews(const std::string& path) const;
+    void ask(const cluster::Intervention& act, FieldEditor* origin);
+    // Removes the messages of all fields that no longer hold what was refused.
+    void forgiveSettled();
+    void reveal(QWidget* widget);
+
+Q_SIGNALS:
+    void editWanted(const maqueta::cluster::EditObjects& act);
+    void actWanted(const maqueta::cluster::Intervention& act); // It is no request to the API.
+    void partWanted(const maqueta::views::Part& part);
+    void yamlWanted();
+    void pagesChanged(); // There are other titles, or another page is shown.
+
+protected:
+    void changeEvent(QEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    struct Sent {
+        application::ObjectId id;
+        cluster::EditObjects act;
+        QPointer<FieldEditor> origin;
+    };
+
+    const Json& expected() const;
+    void leave();
+    void rebuild();
+    QWidget* buildPage(const Page& page);
+    void present();
+    void write(FieldEditor* editor, const Json& value);
+    void choose(const std::string& container);
+    void showRefusal(const Sent& sent, const EditAnswer& answer);
+    int pageOf(const std::string& pointer) const;
+    FieldEditor* editorAt(const std::string& pointer) const;
+    void showOwner();
+    void showHelp(const QWidget* focused);
+
+    Context context_;
+    Json stored_; // The cluster has this manifest.
+    Theme theme_ = Theme::Light;
+    bool presenting_ = false;
+    std::vector<Page> pages_;
+    int page_ = 0;
+    std::vector<FieldEditor*> editors_; // They are the outermost ones of the pages that are built.
+    std::deque<Sent> sent_;
+
+    Notice* owner_;
+    Notice* refusal_;
+    QStackedWidget* stack_;
+    ContainerChoice* containers_;
+    QLabel* help_;
+};
+
+// Returns the object of a part. That of a machine is its Node.
+ObjectReference objectOf(const Part& part);
+// Returns what the act makes of the object, or null when it does not write it.
+const Json& resultFor(const application::ObjectId& id, const cluster::EditObjects& act);
+// Returns whether the act creates, changes or deletes the object.
+bool touches(const cluster::EditObjects& act, const application::ObjectId& id);
+
+} // namespace maqueta::views::form

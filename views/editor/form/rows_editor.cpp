@@ -1,0 +1,251 @@
+#include "views/editor/form/rows_editor.h"
+
+#include "views/editor/form/controls.h"
+#include "views/editor/form/form.h"
+
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QToolButton>
+
+#include <algorithm>
+
+namespace maqueta::views::form {
+namespace {
+
+// A row that came without a needed cell is not held up for it.
+bool isComplete(const Field& list, const Json& row, const Json& stored) {
+    const auto isFilled = [&](const Field& cell) {
+        if (!cell.isShownIn(row)) return true;
+        const Json& value = valueAt(row, cell.path);
+        if (cell.editor == Editor::Rows && stored.is_null())
+            return std::all_of(value.begin(), value.end(),
+                               [&](const Json& inner) { return isComplete(cell, inner, {}); });
+        const bool excused =
+            !stored.is_null() && cell.isShownIn(stored) && valueAt(stored, cell.path).is_null();
+        return !cell.required || !value.is_null() || excused;
+    };
+    return !row.empty() && std::all_of(list.cells.begin(), list.cells.end(), isFilled);
+}
+
+} // namespace
+
+struct RowsEditor::Row : QFrame {
+    using QFrame::QFrame;
+
+    const Json& shown() const { return draft.is_null() ? stored : draft; }
+    bool holdsFocus() const { return isAncestorOf(window()->focusWidget()); }
+
+    Json stored; // It is null for a row that the manifest does not have.
+    Json draft;
+    std::vector<FieldEditor*> cells;
+    ElidedLabel* aboveCross = nullptr;
+};
+
+RowsEditor::RowsEditor(const Setting& setting) : FieldEditor(setting) {
+    auto* all = new QWidget(this);
+    list_ = new QVBoxLayout(all);
+    list_->setContentsMargins({});
+    list_->setSpacing(4);
+    add_ = formButton(FormText::tr("+ Add"), "step", all);
+    remark_ = new ElidedLabel({}, all);
+    auto* last = new QHBoxLayout;
+    last->addWidget(add_);
+    last->addWidget(remark_, 1);
+    list_->addLayout(last);
+    setBody(all, add_);
+    add_->setAccessibleName(FormText::tr("Add to %1").arg(field().label));
+    connect(add_, &QToolButton::clicked, this, &RowsEditor::add);
+}
+
+bool RowsEditor::isKeyed() const {
+    return field().lens.show(Json::object(), {}).is_array();
+}
+
+RowsEditor::Row* RowsEditor::makeRow() {
+    auto* row = new Row(body());
+    auto* line = new QHBoxLayout(row);
+    line->setContentsMargins({});
+    line->setSpacing(6);
+    for (const Field& cell : field().cells) {
+        FieldEditor* editor = make({cell, form(), this, row});
+        if (cell.editor == Editor::Rows) row->setProperty("look", "rule");
+        if (cell.weight > 0) editor->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+        line->addWidget(editor, cell.weight, Qt::AlignTop);
+        row->cells.push_back(editor);
+        connect(editor, &FieldEditor::changed, this, [this, row, editor](const Json& value) {
+            Json next = row->shown();
+            editor->field().write(next, value);
+            row->draft = next == row->stored ? Json() : next;
+            send();
+        });
+    }
+    auto* end = new QVBoxLayout;
+    end->setSpacing(2);
+    end->addWidget(row->aboveCross = new ElidedLabel({}, row));
+    QToolButton* cross = formButton("×", "step", row);
+    cross->setAccessibleName(FormText::tr("Remove this row of %1").arg(field().label));
+    cross->setToolTip(cross->accessibleName());
+    end->addWidget(cross);
+    end->addStretch();
+    line->addLayout(end);
+    connect(cross, &QToolButton::clicked, this, [this, row] { remove(row); });
+    row->stackUnder(add_); // Tab follows this order.
+    list_->insertWidget(list_->count() - 1, row);
+    rows_.push_back(row);
+    return row;
+}
+
+// Each entry keeps its row where that is possible, so that the focus and half-typed text stay with
+// it. The rows of a map also keep their order, although its keys are sorted.
+void RowsEditor::match(const Json& entries) {
+    std::vector<Row*> ordered(entries.size()), left = rows_;
+    const bool keyed = isKeyed();
+    const std::function<bool(const Row&, const Json&)> likenesses[] = {
+        [](const Row& row, const Json& entry) { return row.stored == entry; },
+        [](const Row& row, const Json& entry) {
+            const std::string& path = row.cells.front()->field().path;
+            return !row.stored.is_null() && valueAt(row.stored, path) == valueAt(entry, path);
+        },
+        [](const Row& row, const Json&) { return !row.stored.is_null(); }};
+    for (const auto& isLike : likenesses)
+        for (std::size_t i = 0; i < ordered.size(); ++i) {
+            if (ordered[i]) continue;
+            const auto found = std::find_if(left.begin(), left.end(),
+                                            [&](Row* row) { return isLike(*row, entries[i]); });
+            if (found == left.end()) continue;
+            ordered[i] = *found;
+            left.erase(found);
+        }
+    for (std::size_t i = 0; i < ordered.size(); ++i) {
+        if (!ordered[i]) ordered[i] = makeRow();
+        ordered[i]->stored = entries[i];
+    }
+    for (Row* row : left) {
+        row->stored = nullptr;
+        if (!row->draft.is_null()) {
+            ordered.push_back(row);
+            continue;
+        }
+        if (row->holdsFocus()) add_->setFocus();
+        std::erase(rows_, row);
+        retire(row);
+    }
+    if (keyed || ordered == rows_) return;
+    rows_ = ordered;
+    for (Row* row : rows_) {
+        list_->removeWidget(row);
+        list_->insertWidget(list_->count() - 1, row);
+        row->stackUnder(add_);
+    }
+}
+
+void RowsEditor::display(const Json& shown) {
+    match(shown);
+    presentRows();
+}
+
+// A row repeats the labels only when its cells differ from those above.
+void RowsEditor::presentRows() {
+    QStringList above;
+    bool waits = false;
+    for (std::size_t i = 0; i < rows_.size(); ++i) {
+        Row* row = rows_[i];
+        const Json shown = row->shown();
+        const std::string at = pointer() + (isKeyed() ? stepTo(textAt(shown, "/key").toStdString())
+                                                      : '/' + std::to_string(i));
+        QStringList names;
+        for (FieldEditor* cell : row->cells) {
+            cell->present(shown, at);
+            if (!cell->isHidden()) names << cell->field().label;
+        }
+        const bool labelled =
+            std::exchange(above, names) != names || row->property("look").isValid();
+        for (FieldEditor* cell : row->cells) cell->setLabelShown(labelled);
+        row->aboveCross->setVisible(labelled);
+        row->show();
+        waits = waits || (!row->draft.is_null() && !isComplete(field(), row->draft, row->stored));
+    }
+    remark_->setText(waits           ? FormText::tr("A row waits until it is complete.")
+                     : rows_.empty() ? field().placeholder
+                                     : QString());
+}
+
+void RowsEditor::add() {
+    leave();
+    Row* row = makeRow();
+    row->draft = field().newRow(form().context());
+    presentRows();
+    const auto first = std::find_if(row->cells.begin(), row->cells.end(), [&](FieldEditor* cell) {
+        return !cell->isHidden() && valueAt(row->draft, cell->field().path).is_null();
+    });
+    (first == row->cells.end() ? row->cells.front() : *first)->setFocus();
+    form().reveal(add_);
+}
+
+void RowsEditor::remove(Row* row) {
+    for (FieldEditor* cell : row->cells) cell->takeBack();
+    if (row->holdsFocus()) add_->setFocus();
+    std::erase(rows_, row);
+    retire(row);
+    send();
+}
+
+void RowsEditor::send() {
+    Json entries = Json::array();
+    std::vector<Row*> ready;
+    for (Row* row : rows_) {
+        const bool goes = !row->draft.is_null() && isComplete(field(), row->draft, row->stored);
+        if (goes) ready.push_back(row);
+        if (goes || !row->stored.is_null()) entries.push_back(goes ? row->draft : row->stored);
+    }
+    const std::optional<Reading> reading = read(entries);
+    if (!reading) return presentRows();
+    sent_.clear();
+    for (Row* row : ready) {
+        sent_.push_back({row, row->draft});
+        row->stored = std::exchange(row->draft, nullptr);
+    }
+    submit(*reading);
+}
+
+bool RowsEditor::holds() const {
+    return std::any_of(rows_.begin(), rows_.end(), [](const Row* row) {
+        return !row->draft.is_null() ||
+               std::any_of(row->cells.begin(), row->cells.end(),
+                           [](FieldEditor* cell) { return cell->holds(); });
+    });
+}
+
+void RowsEditor::leave() {
+    for (Row* row : std::vector(rows_))
+        for (FieldEditor* cell : row->cells) cell->leave();
+}
+
+void RowsEditor::keepRefused() {
+    for (const SentRow& sent : std::exchange(sent_, {})) {
+        const auto found = std::find(rows_.begin(), rows_.end(), sent.row.data());
+        Row* row = found == rows_.end() ? makeRow() : *found;
+        if (row->draft.is_null()) row->draft = sent.draft;
+    }
+}
+
+void RowsEditor::takeBack() {
+    for (Row* row : rows_) {
+        row->draft = nullptr;
+        for (FieldEditor* cell : row->cells) cell->takeBack();
+    }
+}
+
+// Escape in a cell that has nothing to take back gives up the draft of its row.
+void RowsEditor::keyPressEvent(QKeyEvent* event) {
+    const auto row = std::find_if(rows_.begin(), rows_.end(), [](const Row* each) {
+        return each->holdsFocus() && !each->draft.is_null();
+    });
+    if (event->key() != Qt::Key_Escape || row == rows_.end())
+        return FieldEditor::keyPressEvent(event);
+    (*row)->draft = nullptr;
+    redisplay();
+    form().forgiveSettled();
+}
+
+} // namespace maqueta::views::form
