@@ -9,6 +9,7 @@
 #include "api/walk.h"
 #include "app/session/label_facts.h"
 #include "application/graph.h"
+#include "document/manifests.h"
 #include "history/history.h"
 #include "manifest/as_manifest.h"
 #include "manifest/write_yaml.h"
@@ -137,6 +138,7 @@ private:
         const base::Json json = api::encodeForApi(object, kv->modRevision);
         out_.yaml = q(manifest::writeYaml(json));
         out_.manifest = std::make_shared<const base::Json>(manifest::asManifest(object));
+        out_.source = q(document::originalText(object, history_));
         addLabelFacts(out_, root.table, picture_, graph_);
         if (reference.is(api::Kind::Deployment)) replicaSetRows(root.table, object);
         accountRows(root.table, object.meta.ns.str());

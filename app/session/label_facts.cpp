@@ -2,7 +2,7 @@
 
 #include "api/codec/parts.h"
 #include "api/walk.h"
-#include "application/graph.h"
+#include "application/pod_selector.h"
 #include "cluster/picture/picture.h"
 #include "views/canvas/object_ids.h"
 
@@ -69,16 +69,13 @@ private:
     };
 
     std::optional<api::LabelSelector> selectorOf(const base::Json& spec) const {
-        using api::Kind;
         const views::ObjectReference& object = facts_.part.object;
-        if (object.is(Kind::NetworkPolicy)) return api::codec::selectorAt(spec, "podSelector");
-        if (object.is(Kind::Service) || object.is(Kind::ReplicationController)) {
-            const api::StringMap labels = api::codec::stringMapAt(spec, "selector");
-            return labels.empty() ? std::nullopt : std::optional(api::LabelSelector{labels, {}});
-        }
-        const bool ofPods = object.is(Kind::PodDisruptionBudget) || spec.contains("template");
-        if (!ofPods || !spec.contains("selector")) return {};
-        return api::codec::selectorAt(spec, "selector");
+        if (object.is(api::Kind::ReplicationController))
+            return api::LabelSelector{api::codec::stringMapAt(spec, "selector"), {}};
+        if (spec.contains("template") && spec.contains("selector"))
+            return api::codec::selectorAt(spec, "selector");
+        const application::Node* node = graph_ ? graph_->find(views::idOf(object)) : nullptr;
+        return node ? application::PodSelector(*node).selector() : std::nullopt;
     }
 
     void addLabels(const QString& name, const base::Json& metadata) {

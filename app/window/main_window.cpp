@@ -41,6 +41,8 @@ MainWindow::MainWindow(Preferences& preferences, const QString& file)
     setStatusBar(status_);
     files_ = new DocumentFiles(session_, preferences_, recovery_, this);
     pictures_ = new PictureSaver(session_, preferences_, canvas_, this);
+    editing_ =
+        new EditorConnections(session_, *acts_, {canvas_, caption_, inspector_, dock_}, this);
     makeTopBar();
     connectSession();
     connectViews();
@@ -59,10 +61,7 @@ MainWindow::MainWindow(Preferences& preferences, const QString& file)
     scope_.system = preferences_.settings().value("systemPods", false).toBool();
     session_.setScope(scope_);
     connectFiles();
-    if (file.isEmpty())
-        session_.openDefault();
-    else
-        session_.open(file);
+    openFirst(file);
     qApp->installEventFilter(this);
 }
 
@@ -216,15 +215,10 @@ void MainWindow::showMoment() {
     canvas_->setFrame(frame);
     canvas_->setForkNote(forkNote(*moment));
     if (frame.picture) {
-        subjects_->setPicture(*frame.picture);
+        subjects_->setPicture(*frame.picture, frame.application.get());
         showRequest(*frame.picture);
     }
-    // The invitation at the power switch is not on this board, so the sentence invites.
-    if (canvas_->subject() == cluster::Subject::Traffic && !frame.invitation.machine.isEmpty() &&
-        !frame.picture->services.empty() && frame.caption.beat == 0)
-        frame.caption = {tr("How does a request find its way?"),
-                         tr("Right-click a sign, or drag a pod to one.")};
-    caption_->setCaption(frame.caption);
+    editing_->setMoment(*moment);
     lessons_->setPlaying(moment->lesson.id);
     question_->setState(moment->lesson);
     showTime(*moment);
@@ -244,8 +238,7 @@ void MainWindow::showRequest(const cluster::Picture& picture) {
     if (presenting_) makeRoomForPanel(); // a request that is followed takes room, too
     if (picture.request.empty() || picture.request.front().began == followed_) return;
     followed_ = picture.request.front().began;
-    canvas_->setSubject(cluster::Subject::Traffic);
-    subjects_->setSubject(cluster::Subject::Traffic);
+    showSubject(cluster::Subject::Traffic);
 }
 
 // Another version made the document: what it ran can be read, and is not run again.
@@ -258,7 +251,7 @@ void MainWindow::showWhereRecorded(const Moment& moment) {
 
 views::Part MainWindow::selected() const {
     const auto parts = canvas_->selection();
-    return parts.isEmpty() ? views::Part{} : parts.constFirst();
+    return parts.isEmpty() ? inspected_ : parts.constFirst();
 }
 
 QPoint MainWindow::centreOfCanvas() const {
@@ -271,7 +264,7 @@ void MainWindow::select(const QVector<views::Part>& parts) {
     if (answer >= 0) session_.answerQuestion(answer);
     canvas_->setVictims({});
     acts_->setSelection(parts);
-    inspect(parts.size() == 1 ? part : views::Part{});
+    inspect(parts.size() == 1 && part.kind != views::Part::Kind::Note ? part : views::Part{});
     if (!inspected_) inspector_->setSelection(parts);
     inspector_->setVisible(inspectorDocked_ || (part && inspector_->isVisible()));
     // It opens on a wide screen, or beside a picture that keeps its size, once a double click
@@ -287,36 +280,36 @@ void MainWindow::openInspectorBeside() {
         return inspectSoon_.start(QApplication::doubleClickInterval());
     const bool room =
         width() >= roomyWidth || canvas_->keepsItsSizeIn(canvas_->width() - inspector_->width());
-    if (inspected_ && room) inspector_->show();
+    // The Edit panel says the same, and the application has it.
+    const bool edited = dock_->isOpen(DockPages::Page::Edit) ||
+                        (canvas_->subject() == cluster::Subject::Application &&
+                         inspected_.kind != views::Part::Kind::Visitors);
+    if (inspected_ && room && !edited) inspector_->show();
+}
+
+// The part need not be on this subject.
+void MainWindow::goToPart(const views::Part& part) {
+    if (!canvas_->boxOf(part).isNull()) return canvas_->showPart(part);
+    canvas_->select({});
+    select({part});
 }
 
 void MainWindow::inspect(const views::Part& part) {
     inspected_ = part;
     inspectedYaml_.clear();
     session_.inspect(part);
+    editing_->setPart(part);
 }
 
 void MainWindow::showInspected(const Inspection& facts) {
     if (facts.part != inspected_) return; // on its way when another one was chosen
     inspector_->setFacts(facts);
+    editing_->setFacts(facts);
     inspectedYaml_ = facts.yaml;
     QVector<views::Part> victims;
     for (const views::RoomOnNode& room : facts.reasons.room)
         if (room.best || room.happened) victims += room.victims;
     canvas_->setVictims(victims);
-}
-
-void MainWindow::contextMenu(const views::Part& part, QPoint at) {
-    QMenu menu(this);
-    if (part) {
-        menu.addAction(tr("What is it?"), this, [this, part] {
-            inspector_->show();
-            inspect(part);
-        });
-        menu.addSeparator();
-    }
-    acts_->fillMenu(menu, part, at);
-    menu.exec(at);
 }
 
 void MainWindow::jumpTo(quint64 seq) {
@@ -393,6 +386,7 @@ void MainWindow::keyPressEvent(QKeyEvent* event) {
         if (presenting_) return registry_->action("present")->trigger();
         if (canvas_->selection().isEmpty()) session_.closeRequest();
         canvas_->select({});
+        select({}); // This subject may not draw what is selected.
     }
     // On the canvas it counts when it is released, because holding it pans.
     if (event->key() == Qt::Key_Space && !event->isAutoRepeat() && !canvas_->hasFocus())

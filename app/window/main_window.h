@@ -6,6 +6,7 @@
 #include "app/window/actions/action_registry.h"
 #include "app/window/actions/acts.h"
 #include "app/window/actions/time_acts.h"
+#include "app/window/editing/editor_connections.h"
 #include "app/window/files/document_files.h"
 #include "app/window/files/picture_saver.h"
 #include "app/window/panels/compare_pane.h"
@@ -35,7 +36,7 @@ class MainWindow : public QMainWindow {
     Q_OBJECT
 
 public:
-    // Opens the file, or the default cluster when there is none.
+    // Opens the file, or the default cluster when there is none. Manifests get an empty cluster.
     MainWindow(Preferences& preferences, const QString& file);
     ~MainWindow() override;
 
@@ -80,11 +81,16 @@ private:
     void showWhereRecorded(const Moment& moment);
     void showTime(const Moment& moment);
     void select(const QVector<views::Part>& parts);
+    void goToPart(const views::Part& part);
     void inspect(const views::Part& part);
     void openInspectorBeside();
     void closeInspector();
     void showInspected(const Inspection& facts);
     void contextMenu(const views::Part& part, QPoint at);
+    void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at);
+    void useOnSelection(const QString& item);
+    void openFirst(const QString& file);
+    void openEmpty();
     void jumpTo(quint64 seq);
     void applyTheme();
     void applyMotion();
@@ -133,6 +139,7 @@ private:
     views::LessonStrip* lessons_;
     views::QuestionBar* question_;
     views::FocusRing focusRing_;
+    EditorConnections* editing_ = nullptr;
     RecoveryBar* recovery_ = nullptr;
     DocumentFiles* files_ = nullptr;
     PictureSaver* pictures_ = nullptr;

@@ -48,6 +48,7 @@ std::vector<Action> MainWindow::actionTable() {
     using views::Arrangement;
     using Lanes = views::TimelineBar::Lanes;
     using Page = DockPages::Page;
+    using NoteKind = diagram::Note::Kind;
     using Id = std::string_view;
     const auto submenu = Action::submenu;
     const auto separator = Action::separator;
@@ -66,6 +67,13 @@ std::vector<Action> MainWindow::actionTable() {
         };
     };
     const auto subject = [this](Subject which) { return [=, this] { showSubject(which); }; };
+    const auto onBoard = [this](const Action::Run& run) {
+        return [=, this] {
+            showSubject(Subject::Application);
+            run();
+        };
+    };
+    const auto note = [this](NoteKind kind) { return [=, this] { editing_->addNote(kind); }; };
     const auto page = [this](Page which) { return [=, this] { dock_->togglePage(which); }; };
     const auto arranged = [this](Arrangement how) { return [=, this] { arrange(how); }; };
     const auto aligned = [this](Alignment how) { return [=, this] { canvas_->align(how); }; };
@@ -105,6 +113,8 @@ std::vector<Action> MainWindow::actionTable() {
         submenu("new", "file", tr("New")),
         {"newShop", "new", tr("Running cluster with a shop"), {QKeySequence::New},
          [this] { files_->leave([this] { session_.openDefault(); }); }},
+        {"newEmpty", "new", tr("Empty cluster, to build an application"), {ctrlShift | Qt::Key_N},
+         [this] { files_->leave([this] { openEmpty(); }); }},
         {"newUsual", "new", tr("From power-on: 3 control planes, 4 workers"), {}, powerOn(3, 4)},
         {"newSmall", "new", tr("From power-on: 1 control plane, 2 workers"), {}, powerOn(1, 2)},
         {"newLarge", "new", tr("From power-on: 5 control planes, 10 workers"), {}, powerOn(5, 10)},
@@ -118,6 +128,8 @@ std::vector<Action> MainWindow::actionTable() {
         separator("file"),
         {"save", "file", tr("Save"), {QKeySequence::Save}, [this] { files_->save(); }},
         {"saveAs", "file", tr("Save as…"), {ctrlShift | Qt::Key_S}, [this] { files_->saveAs(); }},
+        {.id = "saveManifests", .menu = "file", .text = tr("Save as manifests…"),
+         .run = [this] { files_->saveAsManifests(); }, .keywords = "manifests.yaml"},
         {.id = "export", .menu = "file", .text = tr("Export the picture…"),
          .keys = {ctrl | Qt::Key_E}, .run = [this] { session_.askPicture(); },
          .buttonText = tr("Export")},
@@ -142,6 +154,24 @@ std::vector<Action> MainWindow::actionTable() {
          .run = [this] { session_.redo(); }, .buttonText = "↷ " + tr("Redo")},
         submenu("history", "edit", tr("History")),
         provider("history", [this](QMenu& menu) { timeActs_->fillHistory(menu); }),
+        separator("edit"),
+        {.id = "editObject", .menu = "edit", .text = tr("Edit the object…"),
+         .keys = {ctrl | Qt::Key_J}, .run = [this] { editing_->edit(selected()); },
+         .keywords = "edit selector probe limits env toleration affinity"},
+        {.id = "editYaml", .menu = "edit", .text = tr("Edit its YAML…"),
+         .keys = {ctrlShift | Qt::Key_Y}, .run = [this] { editing_->editYaml(selected()); },
+         .keywords = "yaml"},
+        {.id = "editLabels", .menu = "edit", .text = tr("Edit its labels…"),
+         .run = [this] { editing_->edit(selected(), "/metadata/labels"); },
+         .keywords = "label labels"},
+        {.id = "editTaints", .menu = "edit", .text = tr("Edit the taints of a worker…"),
+         .run = [this] { editing_->editTaints(selected()); }, .keywords = "taint taints"},
+        {.id = "expose", .menu = "edit", .text = tr("Expose a workload…"),
+         .run = [this] { acts_->askExpose(selected(), centreOfCanvas()); }, .keywords = "expose"},
+        separator("edit"),
+        {"addNote", "edit", tr("Add a note"), {ctrlShift | Qt::Key_T}, note(NoteKind::Text)},
+        {"addArrow", "edit", tr("Add an arrow"), {ctrlShift | Qt::Key_A}, note(NoteKind::Arrow)},
+        {"addFrame", "edit", tr("Add a frame"), {ctrlShift | Qt::Key_F}, note(NoteKind::Frame)},
         separator("edit"),
         {"copy", "edit", tr("Copy"), {QKeySequence::Copy}, [this] { copySelected(); }},
         {"copyPicture", "edit", tr("Copy the picture"), {ctrlShift | Qt::Key_C},
@@ -168,6 +198,12 @@ std::vector<Action> MainWindow::actionTable() {
         {"workloads", "view", tr("Workloads"), {Qt::Key_2}, subject(Subject::Workloads)},
         {"traffic", "view", tr("Traffic"), {Qt::Key_3}, subject(Subject::Traffic)},
         {"application", "view", tr("Application"), {Qt::Key_4}, subject(Subject::Application)},
+        {"tidyUp", "view", tr("Tidy up the application"), {ctrl | Qt::Key_L},
+         onBoard([this] { canvas_->tidyUp(); })},
+        {"nextProblem", "view", tr("Next problem"), {Qt::Key_F8},
+         onBoard([this] { canvas_->showProblem(1); })},
+        {"previousProblem", "view", tr("Previous problem"), {Qt::SHIFT | Qt::Key_F8},
+         onBoard([this] { canvas_->showProblem(-1); })},
         separator("view"),
         submenu("namespace", "view", tr("Namespace")),
         provider("namespace", [this](QMenu& menu) { fillNamespaces(menu); }),
@@ -179,6 +215,7 @@ std::vector<Action> MainWindow::actionTable() {
         {"inspector", "view", tr("Inspector"), {ctrl | Qt::Key_I},
          [this] { inspectorDocked_ = !inspectorDocked_; inspector_->setVisible(inspectorDocked_); },
          [this] { return inspectorDocked_; }},
+        {"editPanel", "view", tr("Edit panel"), {}, page(Page::Edit)},
         {"events", "view", tr("Events"), {ctrlShift | Qt::Key_E}, page(Page::Events)},
         {"queue", "view", tr("Scheduling queue"), {ctrlShift | Qt::Key_Q}, page(Page::Queue)},
         {"lesson", "view", tr("Lesson"), {}, page(Page::Lesson)},
@@ -286,7 +323,12 @@ std::vector<Action> MainWindow::actionTable() {
         handledByView(tr("Tab, Enter"), tr("Walk through the parts, open one")),
         handledByView(tr("Menu"), tr("What can be done with the part")),
         handledByView(tr("Del"), tr("Delete the part, heal the fault")),
-        handledByView("F2", tr("Rename the branch")),
+        handledByView("F2", tr("Rename the object or the branch")),
+        handledByView(tr("W, Tab, Enter"), tr("Draw an arrow: begin, choose, apply")),
+        handledByView(tr("Ctrl+Enter"), tr("Apply the YAML, end a note")),
+        handledByView(tr("Ctrl+Space"), tr("Complete a field in YAML")),
+        handledByView(tr("Ctrl+Shift + arrows"), tr("Resize a note, aim an arrow")),
+        handledByView(tr("Alt+Shift + arrows"), tr("Move the tail of an arrow")),
         handledByView("Esc", tr("Cancel, deselect, stop presenting")),
         handledByView(tr("Ctrl + arrows"), tr("Move the selected cards")),
         handledByView(tr("Drag"), tr("Select several machines")),
@@ -349,7 +391,7 @@ void MainWindow::fillSelected(QMenu& menu) {
     const views::Part part = selected();
     if (!part) return;
     menu.addSeparator();
-    acts_->fillMenu(*menu.addMenu(tr("What is selected")), part, centreOfCanvas());
+    fillPartMenu(*menu.addMenu(tr("What is selected")), part, centreOfCanvas());
 }
 
 void MainWindow::fillLessons(QMenu& menu) {

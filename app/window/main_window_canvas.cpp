@@ -27,8 +27,16 @@ void MainWindow::connectCanvas() {
     connect(acts_, &Acts::began, this, [this] { caption_->notify({}, false); });
     connect(acts_, &Acts::cutAsked, canvas_, &CanvasView::beginCut);
     connect(canvas_, &CanvasView::activated, this, [this](const views::Part& part) {
+        if (canvas_->subject() == cluster::Subject::Application && !part.object.kind.isEmpty())
+            return editing_->edit(part);
         inspector_->show();
         inspect(part);
+    });
+    connect(editing_, &EditorConnections::partWanted, this, &MainWindow::goToPart);
+    connect(editing_, &EditorConnections::subjectWanted, this, &MainWindow::showSubject);
+    connect(editing_, &EditorConnections::namespaceWanted, this, [this](const QString& ns) {
+        scope_.ns = ns.toStdString();
+        showScope();
     });
     connect(canvas_, &CanvasView::renameWanted, this, &MainWindow::rename);
     connect(canvas_, &CanvasView::dragBegan, this, [this](const views::DragItem& item) {
@@ -51,15 +59,38 @@ void MainWindow::connectCanvas() {
     connect(canvas_, &CanvasView::refused, this,
             [this](const QString& why) { caption_->notify(why, true); });
     connect(canvas_, &CanvasView::placed, palette_, &views::PaletteView::disarm);
-    connect(palette_, &views::PaletteView::used, this, [this](const QString& item) {
-        acts_->use(views::itemNamed(item), selected(), centreOfCanvas());
-    });
+    connect(palette_, &views::PaletteView::used, this, &MainWindow::useOnSelection);
     connect(palette_, &views::PaletteView::armedChanged, this, [this](const QString& item) {
         canvas_->arm(views::itemNamed(item));
         caption_->notify(item.isEmpty() ? QString()
                                         : tr("Now click where it shall go. Escape leaves it."),
                          false);
     });
+}
+
+void MainWindow::useOnSelection(const QString& item) {
+    const views::DragItem used = views::itemNamed(item);
+    if (const auto* note = std::get_if<views::NewNote>(&used)) return editing_->addNote(note->kind);
+    if (!canvas_->use(used)) acts_->use(used, selected(), centreOfCanvas());
+}
+
+void MainWindow::contextMenu(const views::Part& part, QPoint at) {
+    QMenu menu(this);
+    if (part && part.kind != views::Part::Kind::Note) {
+        menu.addAction(tr("What is it?"), this, [this, part] {
+            inspector_->show();
+            inspect(part);
+        });
+        menu.addSeparator();
+    }
+    fillPartMenu(menu, part, at);
+    menu.exec(at);
+}
+
+void MainWindow::fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) {
+    canvas_->fillMenu(menu, part);
+    menu.addSeparator();
+    acts_->fillMenu(menu, part, at);
 }
 
 QString MainWindow::forkNote(const Moment& moment) {

@@ -6,6 +6,8 @@
 #include "app/window/main_window.h"
 #include "app/window/panels/panels.h"
 #include "app/window/preferences/preferences_dialog.h"
+#include "application/graph.h"
+#include "views/canvas/object_ids.h"
 #include "views/canvas/words.h"
 #include "views/lessons/lesson_words.h"
 #include "views/palette/palette_entries.h"
@@ -17,25 +19,56 @@
 
 namespace maqueta::app {
 
+void MainWindow::openFirst(const QString& file) {
+    if (file.isEmpty()) return session_.openDefault();
+    const views::DragItem item = views::itemOfFile(file);
+    if (std::get<views::DroppedFile>(item).holds != views::DroppedFile::Holds::Manifests)
+        return session_.open(file);
+    session_.openEmpty();
+    showSubject(cluster::Subject::Application);
+    connect(
+        files_, &DocumentFiles::opened, this, [this, file] { acts_->applyFiles({file}); },
+        Qt::SingleShotConnection);
+}
+
+// The panel is open from the start, so that the board keeps its size while one builds.
+void MainWindow::openEmpty() {
+    session_.openEmpty();
+    showSubject(cluster::Subject::Application);
+    dock_->showPage(DockPages::Page::Edit);
+    canvas_->setFocus();
+}
+
 void MainWindow::findAction() {
     std::vector<Findable> all = registry_->findables();
-    for (const views::Part& part : canvas_->parts()) {
-        const QString name = views::partName(part);
-        all.push_back({name, tr("on the canvas"), [this, part] {
+    const QVector<views::Part> parts = canvas_->parts();
+    for (const views::Part& part : parts)
+        all.push_back({views::partName(part), tr("on the canvas"), [this, part] {
                            canvas_->setFocus();
                            canvas_->select({part});
                            canvas_->setFocusedPart(part);
                        }});
-    }
+    if (const auto graph = canvas_->currentFrame().application)
+        for (const application::Node& node : graph->nodes)
+            if (const views::Part part = views::partOf(node.id); !parts.contains(part))
+                all.push_back({views::partName(part), tr("in the cluster"),
+                               [this, part] { goToPart(part); }});
     for (const views::PaletteGroup& group : views::paletteGroups())
-        for (const views::PaletteEntry& entry : group.entries)
-            all.push_back({entry.name, tr("in the palette"), [this, item = entry.item] {
-                               canvas_->setFocus();
-                               if (selected())
-                                   acts_->use(views::itemNamed(item), selected(), centreOfCanvas());
-                               else
-                                   palette_->arm(item);
-                           }});
+        for (const views::PaletteEntry& entry : group.entries) {
+            const bool object =
+                std::holds_alternative<views::NewObject>(views::itemNamed(entry.item));
+            const auto use = [this, object, item = entry.item] {
+                canvas_->setFocus();
+                object || selected() ? useOnSelection(item) : palette_->arm(item);
+            };
+            // The menu "Create" has the kinds, too, but does not join them to the selection.
+            const auto twin = std::ranges::find(all, entry.name, &Findable::name);
+            const Findable line{entry.name, tr("in the palette"), use, entry.keywords};
+            if (object && twin != all.end())
+                *twin = line;
+            else
+                all.push_back(line);
+        }
     (new FindAction(std::move(all), this))->openOver(this);
 }
 
@@ -93,6 +126,8 @@ void MainWindow::applyTextSize() {
 void MainWindow::showSubject(cluster::Subject subject) {
     canvas_->setSubject(subject);
     subjects_->setSubject(subject);
+    session_.setBuilding(subject == cluster::Subject::Application);
+    showLessons();
     showMoment();
     canvas_->setFocus();
 }
@@ -154,15 +189,18 @@ void MainWindow::makeLessonCards() {
     showLessons();
 }
 
-// Not while presenting; and where there is little room, not beside the dock. The same holds for the
-// subjects' tabs, whose keys go on working.
+// The lessons' cards give way while presenting, to the application, and to the dock where there is
+// little room. There the subjects' tabs give way, too, unless somebody edits; their keys go on.
 void MainWindow::showLessons() {
     const bool panel = makeRoomForPanel();
+    const bool board = canvas_->subject() == cluster::Subject::Application;
+    const bool editing = dock_->isOpen(DockPages::Page::Edit);
     const bool room = height() >= (dock_->openPage() ? roomyHeight : smallHeight);
-    subjects_->setVisible(room && height() >= lowHeight && !panel);
+    subjects_->setVisible((room || board || editing) && height() >= lowHeight && !panel);
+    timeline_->setCrowded(board || editing);
     const bool crowded = views::panelScale() > 1 && height() < views::scaled(lowHeight);
     lessons_->setVisible(preferences_.settings().value("lessons", !crowded).toBool() &&
-                         !presenting_ && room);
+                         !presenting_ && room && !board);
 }
 
 } // namespace maqueta::app

@@ -216,7 +216,7 @@ private Q_SLOTS:
         };
         stage_.canvas()->select({});
         const QStringList plain = entries("cluster");
-        QCOMPARE(plain.constFirst(), "Deploy…");
+        QCOMPARE(plain.constFirst(), "Create");
         QCOMPARE(plain.constLast(), "Let kubectl in…");
         stage_.canvas()->select({{.kind = Part::Kind::Machine, .machine = "worker-2"}});
         QCOMPARE(entries("cluster"), plain + QStringList({"", "What is selected"}));

@@ -365,10 +365,10 @@ private:
         auto* acts = stage_.window().findChild<app::Acts*>();
         QVERIFY(acts);
         const QPoint at = stage_.window().mapToGlobal(QPoint(400, 300));
-        acts->askDeployment(at);
-        checkOpened("Deploy");
-        acts->askPod(at);
-        checkOpened("Create a pod");
+        acts->askExpose({}, at);
+        checkOpened("Expose");
+        acts->askWorker(at);
+        checkOpened("Add a worker");
         stage_.canvas()->setFocusedPart({});
         checkKey(Qt::Key_F2); // the branch's name
         checkKey(Qt::Key_F1); // the sheet of keys

@@ -11,10 +11,10 @@
 #include "views/glossary/glossary.h"
 #include "views/style/fonts.h"
 #include "views/terminal/shell_view.h"
+#include "window/real_display.h"
 
 #include <QApplication>
 #include <QProcess>
-#include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTextDocumentFragment>
@@ -33,8 +33,6 @@ constexpr int settleMs = 120;
 constexpr int dragSteps = 12;
 constexpr int busyThreads = 6;
 constexpr int hastyClicks = 12;
-
-bool displayRuns = false; // set by main, before there is an application
 
 } // namespace
 
@@ -115,7 +113,7 @@ private:
 
 private Q_SLOTS:
     void initTestCase() {
-        if (!displayRuns) return;
+        if (!tests::displayRuns) return;
         QApplication::setStyle("Fusion");
         QApplication::setFont(views::textFont(13));
         preferences_ = std::make_unique<app::Preferences>();
@@ -129,7 +127,7 @@ private Q_SLOTS:
         QTest::qWait(settleMs);
     }
     void init() {
-        if (!displayRuns) QSKIP("Xvfb or xdotool is missing: the real window was not tried");
+        if (!tests::displayRuns) QSKIP("Xvfb or xdotool is missing: the real window was not tried");
     }
     void cleanupTestCase() { window_.reset(); }
 
@@ -164,8 +162,6 @@ private Q_SLOTS:
 
     // A heading is nothing to drag, whatever was dragged before it.
     void aHeadingOfThePaletteIsNotDragged() {
-        window_->palette()->setOpen(true); // with headings
-        QTest::qWait(settleMs);
         const QRect worker = window_->palette()->reveal("worker");
         const auto global = [&](QPoint p) {
             return window_->palette()->viewport()->mapToGlobal(p);
@@ -173,13 +169,11 @@ private Q_SLOTS:
         const QPoint ground = window_->canvas()->viewport()->mapToGlobal(QPoint(20, 300));
         drag(global(worker.center()), ground);
         QTRY_VERIFY_WITH_TIMEOUT(picture().machine("worker-6") != nullptr, longestMs);
-        drag(global(worker.center() + QPoint(0, worker.height())), ground);
+        drag(global(worker.center() - QPoint(0, worker.height())), ground);
         QTest::qWait(settleMs);
         QVERIFY(picture().machine("worker-7") == nullptr);
         xdotool({"key", "ctrl+z"});
         QTRY_VERIFY_WITH_TIMEOUT(picture().machine("worker-6") == nullptr, longestMs);
-        window_->palette()->setOpen(false);
-        QTest::qWait(settleMs);
     }
 
     void aClickOnItsSwitchCutsTheLeadersPowerAndAnotherIsElected() {
@@ -260,12 +254,12 @@ private Q_SLOTS:
         drag(window_->palette()->viewport()->mapToGlobal(
                  window_->palette()->reveal("deployment").center()),
              window_->canvas()->viewport()->mapToGlobal(QPoint(40, 300)));
-        QTRY_VERIFY_WITH_TIMEOUT(QApplication::activePopupWidget(), longestMs);
-        xdotool({"key", "Return"});
+        QTRY_VERIFY_WITH_TIMEOUT(window_->dock()->isVisible(), longestMs);
         QTRY_COMPARE_WITH_TIMEOUT(window_->session().latest()->edits.size(), 1U, longestMs);
         QVERIFY(playing());
         xdotool({"key", "space"});
         QTRY_VERIFY_WITH_TIMEOUT(!playing(), 10'000);
+        window_->dock()->close();
     }
 
     void spacePlaysAfterAPanelIsClosed() {
@@ -324,30 +318,9 @@ private Q_SLOTS:
     }
 };
 
-static int runOnADisplay(int argc, char** argv) {
-    QTemporaryDir config;
-    qputenv("XDG_CONFIG_HOME", config.path().toUtf8());
-    QProcess server;
-    if (!QStandardPaths::findExecutable("Xvfb").isEmpty() &&
-        !QStandardPaths::findExecutable("xdotool").isEmpty()) {
-        server.start("Xvfb",
-                     {"-displayfd", "1", "-screen", "0", "1366x768x24", "-nolisten", "tcp"});
-        if (server.waitForStarted() && server.waitForReadyRead(20'000)) {
-            displayRuns = true;
-            qputenv("DISPLAY", ":" + server.readLine().trimmed());
-            qputenv("QT_QPA_PLATFORM", "xcb");
-        }
-    }
-    int result = 1;
-    {
-        QApplication application(argc, argv);
-        RealWindowTest test;
-        result = QTest::qExec(&test, argc, argv);
-    }
-    server.terminate();
-    server.waitForFinished();
-    return result;
+static int runRealWindow(int argc, char** argv) {
+    return tests::runOnADisplay<RealWindowTest>(argc, argv);
 }
 
-MAQUETA_TEST_MAIN(runOnADisplay)
+MAQUETA_TEST_MAIN(runRealWindow)
 #include "real_window_test.moc"

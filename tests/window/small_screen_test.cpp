@@ -99,7 +99,7 @@ private Q_SLOTS:
         QVERIFY2(wrong_.isEmpty(), qPrintable("\n  " + wrong_.join("\n  ")));
     }
 
-    void theFindBoxKnowsWhatTheNarrowPaletteLeavesOut() {
+    void theFindBoxKnowsWhatThePaletteFoldsAway() {
         stage_.key(Qt::Key_K, Qt::ControlModifier);
         auto* letters = stage_.window().findChild<app::FindAction*>()->findChild<QLineEdit*>();
         QTest::keyClicks(letters, "clock");

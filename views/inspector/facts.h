@@ -105,11 +105,13 @@ struct Facts {
     QString yaml;                        // empty = there is no such object
     // It is the object as a person would write it, and so the `before` of an edit. It may be null.
     std::shared_ptr<const base::Json> manifest;
+    QString source; // The object stood so in its file. It is empty once it has changed.
     friend bool sameFacts(const Facts& a, const Facts& b) {
         return a.part == b.part && a.title == b.title && a.subtitle == b.subtitle &&
                a.about == b.about && a.rows == b.rows && a.chips == b.chips &&
                a.selects == b.selects && a.problems == b.problems && a.missing == b.missing &&
                a.lacks == b.lacks && a.reasons == b.reasons && a.yaml == b.yaml &&
+               a.source == b.source &&
                (a.manifest && b.manifest ? *a.manifest == *b.manifest : a.manifest == b.manifest) &&
                a.events.size() == b.events.size() &&
                (a.events.empty() || a.events.front().seq == b.events.front().seq);

@@ -179,8 +179,8 @@ std::vector<Findable> ActionRegistry::findables() const {
         } else if (QAction* command = actions_[i]; row.run && command->isEnabled()) {
             QStringList detail{joinMenuPath(path), row.keysText()};
             detail.removeAll(QString());
-            out.push_back(
-                {row.text, detail.join(QStringLiteral(" · ")), [command] { command->trigger(); }});
+            out.push_back({row.text, detail.join(QStringLiteral(" · ")),
+                           [command] { command->trigger(); }, QLatin1String(row.keywords)});
         }
     }
     return out;

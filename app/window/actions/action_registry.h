@@ -26,9 +26,10 @@ struct Action {
     QString text = {};
     QList<QKeySequence> keys = {}; // The menu shows the first one.
     Run run = {};
-    Checked checked = {};    // A command that has this function shows a tick.
-    QString buttonText = {}; // The top bar shows it in place of the text.
-    QString viewKeys = {};   // A view handles these keys itself, so they are only shown.
+    Checked checked = {};      // A command that has this function shows a tick.
+    QString buttonText = {};   // The top bar shows it in place of the text.
+    QString viewKeys = {};     // A view handles these keys itself, so they are only shown.
+    const char* keywords = ""; // The search also finds it by these words of Kubernetes.
     Fill fill = {};
     Kind kind = Kind::Command;
 
@@ -51,6 +52,7 @@ struct Findable {
     QString name;
     QString detail; // It says where the thing is, or which key it has.
     std::function<void()> run;
+    QString keywords = {};
 };
 
 class ActionRegistry : public QObject {

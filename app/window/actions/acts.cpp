@@ -2,6 +2,7 @@
 
 #include "app/window/dialogs/import_review.h"
 #include "views/chrome/chrome.h"
+#include "views/style/as_is.h"
 #include "views/style/glyphs.h"
 #include "views/style/trace_words.h"
 
@@ -125,6 +126,12 @@ void Acts::fillMenu(QMenu& menu, const Part& part, QPoint at) {
     case Part::Kind::Visitors: fillTrafficMenu(menu, part, at); break;
     case Part::Kind::Snapshot: fillSnapshotMenu(menu, part, at); break;
     case Part::Kind::Shelf: fillShelfMenu(menu); break;
+    case Part::Kind::Edge:
+    case Part::Kind::Problem:
+        addEditEntry(menu, views::objectPart(part.object),
+                     tr("Edit %1…").arg(views::menuAsIs(part.object.name)));
+        break;
+    case Part::Kind::Note: break;
     default: fillGroundMenu(menu, at); break;
     }
     sign(menu);
@@ -138,6 +145,7 @@ void Acts::fillMachineMenu(QMenu& menu, const Part& part, QPoint at) {
     if (m->exists) fillHardwareMenu(menu, part, at, *now, *m);
     if (!m->registered) return;
     menu.addSeparator();
+    addEditEntry(menu, part, kubectl(tr("Edit its labels, taints, zone and size…")));
     if (m->unschedulable)
         menu.addAction(kubectl(tr("Uncordon")), this, [=, this] {
             act(cluster::Cordon{name, false});
@@ -157,9 +165,8 @@ void Acts::fillMachineMenu(QMenu& menu, const Part& part, QPoint at) {
         act(cluster::DeleteObject{"Node", "", name, {}});
     });
     menu.addSeparator();
-    menu.addAction(kubectl(tr("Deploy…")), this, [=, this] { askDeployment(at); });
-    menu.addAction(kubectl(tr("Create a pod on this node (nodeName)…")), this,
-                   [=, this] { askPod(at, part.machine); });
+    menu.addAction(kubectl(tr("Create a pod on this node (nodeName)")), this,
+                   [=, this] { create(api::Kind::Pod, {}, part.machine); });
 }
 
 void Acts::fillHardwareMenu(QMenu& menu, const Part& part, QPoint at, const cluster::Picture& now,
@@ -239,14 +246,15 @@ void Acts::fillProcessMenu(QMenu& menu, const Part& part) {
 }
 
 void Acts::fillGroundMenu(QMenu& menu, QPoint at) {
-    menu.addAction(kubectl(tr("Deploy…")), this, [=, this] { askDeployment(at); });
-    menu.addAction(kubectl(tr("Create a pod…")), this, [=, this] { askPod(at); });
+    fillCreateMenu(menu);
     menu.addAction(kubectl(tr("Apply files…")), this, [=, this] { askFiles(); });
     menu.addAction(tr("Who may talk to whom…"), this, &Acts::showWhoTalks);
     menu.addSeparator();
     menu.addAction(hands(tr("Add a worker")), this,
                    [=, this] { addMachine(cluster::Role::Worker); });
-    menu.addAction(kubectl(tr("Let the cluster order workers…")), this,
+    menu.addAction(hands(tr("Add a worker of another size or zone…")), this,
+                   [=, this] { askWorker(at); });
+    menu.addAction(kubectl(tr("Let the cluster order workers (Cluster Autoscaler)…")), this,
                    [=, this] { askAutoscaler(at); });
     menu.addAction(
         hands(withWarning(tr("Add a control-plane machine"), cluster::Role::ControlPlane)), this,
@@ -287,6 +295,9 @@ void Acts::remove(const Part& part, QPoint at) {
     case Part::Kind::Object:
         act(cluster::DeleteObject{part.object.kind.toStdString(), ns, name, {}});
         break;
+    case Part::Kind::Visitors:
+        act(cluster::SetVisitors{.name = part.visitors.toStdString(), .to = {}, .perSecond = 0});
+        break;
     case Part::Kind::Machine: {
         const std::string node = part.machine.toStdString();
         QMenu menu(window_);
@@ -312,9 +323,10 @@ void Acts::remove(const Part& part, QPoint at) {
 }
 
 void Acts::use(const views::DragItem& item, const Part& target, QPoint at, bool pinned) {
+    if (std::holds_alternative<views::NewNote>(item)) return; // The canvas draws it.
     if (const auto role = views::newMachineOf(item)) return addMachine(*role);
     if (const auto* what = std::get_if<views::NewObject>(&item))
-        return askWorkload(what->kind, at, pinned ? target.machine : QString());
+        return create(what->kind, target, pinned ? target.machine : QString());
     if (const auto* trouble = std::get_if<views::Trouble>(&item))
         return misbehave(target, trouble->how);
     if (std::holds_alternative<views::NewVisitors>(item)) return askVisitors(target, at);
@@ -370,8 +382,10 @@ void Acts::askFiles() {
 void Acts::applyFiles(const QStringList& paths) {
     if (paths.isEmpty()) return;
     auto* review = new ImportReview(session_, paths, window_);
-    connect(review, &ImportReview::applied, this,
-            [this](const cluster::ApplyObjects& objects) { act(objects); });
+    connect(review, &ImportReview::applied, this, [this](const cluster::ApplyObjects& objects) {
+        act(objects);
+        Q_EMIT manifestsApplied();
+    });
 }
 
 } // namespace maqueta::app

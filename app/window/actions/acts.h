@@ -47,13 +47,20 @@ public:
     void addMachine(cluster::Role role);
     void showWhoTalks();
 
-    void askDeployment(QPoint at, const QString& node = {});
-    void askPod(QPoint at, const QString& node = {});
+    // Makes a new object at once, and joins it to the target where it can. Its pods go to `node`.
+    void create(api::Kind kind, const views::Part& target = {}, const QString& node = {});
+    // Offers a Service for a workload or for that of a pod. For any other part it asks for which.
+    void askExpose(const views::Part& part, QPoint at);
+    void askWorker(QPoint at);
     void askFiles();
     void applyFiles(const QStringList& paths);
 
 Q_SIGNALS:
     void began(); // something is done to the cluster
+    void creating(maqueta::api::Kind kind);
+    void editWanted(const maqueta::cluster::EditObjects& act);
+    void formWanted(const maqueta::views::Part& part);
+    void manifestsApplied();
     void refused(const QString& why);
     void openAsked(const QString& path);       // in the place of what is open
     void cutAsked(const QStringList& oneSide); // to be drawn on the canvas
@@ -91,7 +98,8 @@ private:
     void askRemoval(const QString& machine, QPoint at);
     void takeAway(const QString& machine, QPoint at);
     void askUsage(const views::Part& part, QPoint at);
-    void askWorkload(api::Kind kind, QPoint at, const QString& node);
+    void fillCreateMenu(QMenu& menu);
+    void addEditEntry(QMenu& menu, const views::Part& part, const QString& text);
     // Faults that sit at such a place, each as an entry.
     void fillFaults(QMenu& menu, cluster::FaultPlace place, const cluster::Fault& where);
     void useFile(const views::DroppedFile& file);
@@ -107,7 +115,9 @@ private:
     // With what should be known before a machine of that role joins.
     QString withWarning(const QString& text, cluster::Role role) const;
     void act(cluster::Intervention what);
-    // Null when there is none.
+    void edit(const cluster::EditObjects& what);
+    // These two return null when there is none.
+    std::shared_ptr<const application::Graph> graph() const;
     std::shared_ptr<const cluster::Picture> picture() const;
     const cluster::MachinePicture* machine(const cluster::Picture& picture,
                                            const QString& name) const;

@@ -2,13 +2,17 @@
 #include "app/window/actions/acts.h"
 #include "app/window/dialogs/popover.h"
 #include "app/window/dialogs/who_talks_box.h"
+#include "cluster/load/day_curve.h"
 #include "views/style/as_is.h"
 
+#include <QComboBox>
 #include <QFormLayout>
 #include <QMenu>
 #include <QSpinBox>
+#include <QTime>
 
 #include <algorithm>
+#include <cmath>
 
 namespace maqueta::app {
 
@@ -38,9 +42,7 @@ void Acts::fillTrafficMenu(QMenu& menu, const Part& part, QPoint at) {
                     menu.addAction(hands(tr("Follow one of them")), this, [this, to = each.to] {
                         act(cluster::SendRequest{.pod = {}, .workload = {}, .to = to});
                     });
-        menu.addAction(hands(tr("Send them away")), this, [=, this] {
-            act(cluster::SetVisitors{.name = name, .to = {}, .perSecond = 0});
-        });
+        menu.addAction(hands(tr("Send them away")), this, [=, this] { remove(part, at); });
         return;
     }
     menu.addAction(hands(tr("Visitors…")), this, [=, this] { askVisitors(part, at); });
@@ -93,16 +95,43 @@ void Acts::request(const Part& from, const std::string& ns, const std::string& s
 // Those of a sign are called after it: its menu and a drop change the same ones.
 void Acts::askVisitors(const Part& part, QPoint at) {
     if (!part.object.is(api::Kind::Service) && !part.object.is(api::Kind::Ingress)) {
-        Q_EMIT refused(tr("Visitors go to a Service: drop them on its sign, under Traffic."));
+        Q_EMIT refused(
+            tr("Visitors go to a Service: drop them on its sign, under Traffic or Application."));
         return;
     }
     auto* form =
         new Popover(tr("Visitors of %1").arg(part.object.name), tr("Let them come"), window_);
     auto* rate = form->number(0, 100'000, 10, tr(" per s"));
+    auto* curve = new QComboBox(form);
+    curve->addItems({tr("Steady"), tr("With the hours of a day")});
+    auto* present = new QLabel(form);
+    present->setObjectName(QStringLiteral("soft"));
+    present->setWordWrap(true);
     form->form()->addRow(tr("Visits"), rate);
+    form->form()->addRow(tr("Curve"), curve);
+    form->form()->addRow(present);
+    const auto wish = [=, this] {
+        return cluster::SetVisitors{.name = part.object.name.toStdString(),
+                                    .to = aimOf(part),
+                                    .perSecond = rate->value(),
+                                    .curve = cluster::SetVisitors::Curve(curve->currentIndex())};
+    };
+    const auto tell = [=, this] {
+        const sim::Time now = picture()->now;
+        const QTime clock = QTime(0, 0).addSecs(int(std::fmod(now.seconds(), 24 * 3600)));
+        present->setText(
+            tr("It is %1 in the cluster: %2 per s come now, and %3 per s in the evening.")
+                .arg(clock.toString(QStringLiteral("HH:mm")))
+                .arg(cluster::rateOf(wish(), now))
+                .arg(rate->value()));
+        present->setVisible(curve->currentIndex() > 0 && rate->value() > 0);
+        form->fitForm();
+    };
+    connect(rate, &QSpinBox::valueChanged, form, tell);
+    connect(curve, &QComboBox::currentIndexChanged, form, tell);
+    tell();
     form->onDone([=, this]() -> QString {
-        act(cluster::SetVisitors{
-            .name = part.object.name.toStdString(), .to = aimOf(part), .perSecond = rate->value()});
+        act(wish());
         return {};
     });
     form->openAt(at);

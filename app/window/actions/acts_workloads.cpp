@@ -43,6 +43,7 @@ Present presentOf(const cluster::Picture* now, const Part& part) {
 void Acts::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
     const std::string ns = part.object.ns.toStdString();
     const std::string name = part.object.name.toStdString();
+    addEditEntry(menu, part, kubectl(tr("Edit…")));
     menu.addAction(kubectl(tr("Delete the pod")), this, [=, this] {
         act(cluster::DeleteObject{"Pod", ns, name, {}});
     });
@@ -53,7 +54,10 @@ void Acts::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
     fillPrograms(menu, part, at);
     const auto now = picture();
     const cluster::PodPicture* pod = now ? now->pod(ns, name) : nullptr;
-    if (!pod || pod->workloadKind == "Pod") return;
+    if (!pod || pod->workloadKind == "Pod") {
+        menu.addAction(kubectl(tr("Expose…")), this, [=, this] { askExpose(part, at); });
+        return;
+    }
     const Part owner = views::objectPart(pod->workloadKind, pod->ns, pod->workload);
     views::addHeading(menu, QStringLiteral("%1 %2").arg(owner.object.kind, owner.object.name));
     fillWorkloadMenu(menu, owner, at);
@@ -61,6 +65,9 @@ void Acts::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
 
 void Acts::fillWorkloadMenu(QMenu& menu, const Part& part, QPoint at) {
     const QString& kind = part.object.kind;
+    addEditEntry(menu, part, kubectl(tr("Edit…")));
+    if (views::makesPods(part.object))
+        menu.addAction(kubectl(tr("Expose…")), this, [=, this] { askExpose(part, at); });
     if (part.object.is(api::Kind::Service) || part.object.is(api::Kind::Ingress))
         return fillTrafficMenu(menu, part, at);
     if (isOneOf(kind, {"Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"}))
@@ -79,8 +86,11 @@ void Acts::fillWorkloadMenu(QMenu& menu, const Part& part, QPoint at) {
         menu.addAction(kubectl(tr("Undo the rollout") + QLatin1Char('\t') +
                                QKeySequence(undoRolloutKey).toString(QKeySequence::NativeText)),
                        this, [=, this] { undoRollout(part); });
-    fillRequests(menu, part);
-    fillPrograms(menu, part, at);
+    // A custom object may own pods, too.
+    if (views::makesPods(part.object) || part.object.apiKind() == api::Kind::Other) {
+        fillRequests(menu, part);
+        fillPrograms(menu, part, at);
+    }
     menu.addAction(kubectl(tr("Delete the %1").arg(kind)), this, [=, this] { remove(part, at); });
 }
 

@@ -72,11 +72,17 @@ void FindAction::openOver(QWidget* window) {
 
 void FindAction::match(const QString& letters) {
     std::vector<std::pair<int, std::size_t>> found;
-    for (std::size_t i = 0; i < all_.size(); ++i)
-        if (const int fit = fitness(letters, all_[i].name); fit >= 0) {
-            const bool whole = all_[i].name.compare(letters, Qt::CaseInsensitive) == 0;
-            found.emplace_back(whole ? -1 : fit, i);
-        }
+    for (std::size_t i = 0; i < all_.size(); ++i) {
+        const Findable& one = all_[i];
+        const int fit = fitness(letters, one.name + ' ' + one.keywords);
+        if (one.name.compare(letters, Qt::CaseInsensitive) == 0)
+            found.emplace_back(-2, i);
+        else if (!letters.isEmpty() &&
+                 one.keywords.split(' ').contains(letters, Qt::CaseInsensitive))
+            found.emplace_back(-1, i);
+        else if (fit >= 0)
+            found.emplace_back(fit, i);
+    }
     std::stable_sort(found.begin(), found.end(),
                      [](const auto& a, const auto& b) { return a.first < b.first; });
     list_->clear();

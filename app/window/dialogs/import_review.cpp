@@ -102,7 +102,8 @@ void ImportReview::take(std::shared_ptr<const manifest::Review> review) {
 void ImportReview::apply() {
     const std::vector<base::Json> objects = review_->objects();
     if (objects.empty()) return;
-    Q_EMIT applied({.objects = objects, .title = called().toStdString()});
+    Q_EMIT applied(
+        {.objects = objects, .title = called().toStdString(), .texts = review_->texts()});
     accept();
 }
 

@@ -92,6 +92,9 @@ void DocumentFiles::begin() {
         Q_EMIT pathChanged();
         if (onceSaved_) std::exchange(onceSaved_, nullptr)();
     });
+    connect(&session_, &Session::manifestsSaved, this, [this](const QString& path) {
+        Q_EMIT told(tr("The manifests are saved to %1").arg(path));
+    });
     connect(&session_, &Session::saveFailed, this, [this](const QString&, const QString& why) {
         onceSaved_ = nullptr;
         Q_EMIT refused(why);
@@ -191,10 +194,11 @@ void DocumentFiles::askAboutReadOnly(const QString& path) {
 }
 
 void DocumentFiles::chooseAndOpen() {
-    const QString path = QFileDialog::getOpenFileName(
-        window_, tr("Open"), {},
-        tr("Maqueta documents, and pictures that hold one (*.maqueta *.svg *.png)") +
-            QStringLiteral(";;") + documentFilter());
+    const QString path =
+        QFileDialog::getOpenFileName(window_, tr("Open"), {},
+                                     tr("Documents, manifests, and pictures that hold a document "
+                                        "(*.maqueta *.yaml *.yml *.json *.svg *.png)") +
+                                         QStringLiteral(";;") + documentFilter());
     if (!path.isEmpty()) Q_EMIT chosen(path);
 }
 
@@ -226,6 +230,17 @@ void DocumentFiles::saveAs() {
         session_.save(path);
     else
         onceSaved_ = nullptr;
+}
+
+// The document keeps its own file, and stays as changed as it is.
+void DocumentFiles::saveAsManifests() {
+    QFileDialog dialog(window_, tr("Save as manifests"), {}, tr("Manifests (*.yaml *.yml)"));
+    dialog.setAcceptMode(QFileDialog::AcceptSave);
+    dialog.setDefaultSuffix(QStringLiteral("yaml"));
+    dialog.selectFile(path_.isEmpty() ? QStringLiteral("application.yaml")
+                                      : QFileInfo(path_).completeBaseName() + ".yaml");
+    if (dialog.exec() == QDialog::Accepted)
+        session_.saveManifests(dialog.selectedFiles().constFirst());
 }
 
 void DocumentFiles::showKeptWork() {

@@ -32,6 +32,7 @@ public:
     void chooseAndOpen();
     void saveAs();
     void save();
+    void saveAsManifests();
     // Asks about changes that are not saved. Returns whether the document may be left now. When the
     // person chose to save first, it returns false and calls `onceSaved` after that.
     bool mayLeave(std::function<void()> onceSaved);

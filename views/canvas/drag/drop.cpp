@@ -206,6 +206,36 @@ DropVerdict newMember(bool etcd, const cluster::Picture& picture) {
 
 } // namespace
 
+Part partnerOfNew(api::Kind kind, const Part& target, const cluster::Picture& picture) {
+    using api::Kind;
+    if (kind == Kind::Ingress) return target.object.is(Kind::Service) ? target : Part{};
+    if (isWorkload(kind) || kind == Kind::PersistentVolume || kind == Kind::ResourceQuota ||
+        kind == Kind::Namespace)
+        return {};
+    if (target.kind == Part::Kind::Pod) {
+        const auto* pod =
+            picture.pod(target.object.ns.toStdString(), target.object.name.toStdString());
+        return pod ? objectPart(pod->workloadKind, pod->ns, pod->workload) : Part{};
+    }
+    return target.kind == Part::Kind::Object && makesPods(target.object) ? target : Part{};
+}
+
+std::vector<application::ObjectId> servicesWithVisitors(const cluster::Picture& picture) {
+    std::vector<application::ObjectId> services;
+    for (const cluster::VisitorsPicture& group : picture.visitors)
+        if (const QStringList to = toQString(group.to).split('/');
+            to.size() > 2 && to[0] == u"service")
+            services.push_back(
+                {"Service", to[1].toStdString(), to[2].section(':', 0, 0).toStdString()});
+    return services;
+}
+
+bool makesPods(const ObjectReference& object) {
+    const api::Kind kind = object.apiKind();
+    return isWorkload(kind) || kind == api::Kind::ReplicaSet ||
+           kind == api::Kind::ReplicationController;
+}
+
 DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::Picture& picture,
                       const DropContext& context) {
     const auto* broken = std::get_if<NewFault>(&item);
@@ -229,11 +259,14 @@ DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::P
     if (isWorkload(item))
         return workload(target, picture,
                         std::holds_alternative<NewObject>(item) ? context : DropContext{});
-    if (const auto* object = std::get_if<NewObject>(&item))
-        return {true,
-                DropText::tr("A new %1 appears under Application")
-                    .arg(toQString(api::info(object->kind).name)),
-                true};
+    if (const auto* object = std::get_if<NewObject>(&item)) {
+        const QString kind = toQString(api::info(object->kind).name);
+        if (const Part partner = partnerOfNew(object->kind, target, picture))
+            return {true, DropText::tr("Create a new %1 for %2").arg(kind, partner.object.name)};
+        return {true, DropText::tr("Create a new %1").arg(kind), true};
+    }
+    if (std::holds_alternative<NewNote>(item))
+        return {true, DropText::tr("Draw it here: it changes nothing in the cluster"), true};
     if (const auto* trouble = std::get_if<Trouble>(&item))
         return program(*trouble, target, picture);
     const bool onService = target.object.is(api::Kind::Service);

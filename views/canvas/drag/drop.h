@@ -1,6 +1,7 @@
 // What can be dropped where, and what the label at the pointer says before release.
 #pragma once
 
+#include "application/object_id.h"
 #include "cluster/picture/picture.h"
 #include "views/canvas/drag/drag_item.h"
 #include "views/canvas/part.h"
@@ -35,6 +36,14 @@ struct DropContext {
         return nullptr;
     }
 };
+
+// Returns the object that a new one of this kind is joined to when it is dropped on the target: a
+// Service for an Ingress, and for most others a workload, also through one of its pods. It returns
+// none where the new object stands alone.
+Part partnerOfNew(api::Kind kind, const Part& target, const cluster::Picture& picture);
+// A new policy keeps these Services open.
+std::vector<application::ObjectId> servicesWithVisitors(const cluster::Picture& picture);
+bool makesPods(const ObjectReference& object);
 
 // `target` may be none: empty ground.
 DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::Picture& picture,

@@ -1,0 +1,73 @@
+#include "app/window/editing/subject_caption.h"
+
+#include "application/graph.h"
+#include "views/canvas/object_ids.h"
+#include "views/style/trace_words.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace maqueta::app {
+namespace {
+
+struct SubjectText {
+    Q_DECLARE_TR_FUNCTIONS(SubjectText)
+};
+
+// It tells the selected problem, else the first of the selected object, else the first of all.
+SubjectCaption problemCaption(const std::vector<application::Problem>& problems,
+                              const views::Part& selected) {
+    const application::ObjectId object = views::idOf(selected.object),
+                                to = views::idOf(selected.to);
+    auto told = std::find_if(problems.begin(), problems.end(), [&](const auto& problem) {
+        return problem.object == object &&
+               (selected.kind == views::Part::Kind::Object || problem.target == to);
+    });
+    if (told == problems.end()) told = problems.begin();
+    // The first clause is the essence.
+    const QString says = views::sentenceText(told->message);
+    const qsizetype pause = says.indexOf(QRegularExpression(QStringLiteral("[,:] ")));
+    const qsizetype bold = pause < 0 ? says.size() : pause + 1;
+    return {{says.left(bold), says.mid(bold + 1), int(told - problems.begin()) + 1,
+             int(problems.size())},
+            views::CaptionStrip::Counts::Problems};
+}
+
+SubjectCaption trafficCaption(const views::Frame& frame) {
+    if (frame.picture->services.empty())
+        return {.caption = {SubjectText::tr("There is no Service yet."),
+                            SubjectText::tr("A Service gives pods one address.")},
+                .offer = hasWorkloads(frame) ? SubjectText::tr("Expose a workload…")
+                                             : SubjectText::tr("Create a Service")};
+    // The invitation at the power switch is not on this board, so the sentence invites.
+    if (frame.invitation.machine.isEmpty() || frame.caption.beat != 0) return {frame.caption};
+    return {{SubjectText::tr("How does a request find its way?"),
+             SubjectText::tr("Right-click a sign, or drag a pod to one.")}};
+}
+
+} // namespace
+
+bool hasWorkloads(const views::Frame& frame) {
+    return frame.application &&
+           std::ranges::any_of(frame.application->nodes, [](const application::Node& node) {
+               return node.as<application::Workload>() != nullptr;
+           });
+}
+
+SubjectCaption captionOfSubject(cluster::Subject subject, const views::Frame& frame,
+                                const views::Part& selected) {
+    if (subject == cluster::Subject::Traffic) return trafficCaption(frame);
+    if (subject != cluster::Subject::Application || !frame.application) return {frame.caption};
+    if (!frame.application->problems.empty())
+        return problemCaption(frame.application->problems, selected);
+    if (!hasWorkloads(frame))
+        return {{SubjectText::tr("Build an application."),
+                 SubjectText::tr("Drag a Deployment from the palette, or drop manifests here.")}};
+    if (frame.invitation.machine.isEmpty() || frame.caption.beat != 0) return {frame.caption};
+    return {{SubjectText::tr("This is how the application is built."),
+             SubjectText::tr("Click a thing to edit it, or drag from its handle to join it.")}};
+}
+
+} // namespace maqueta::app
