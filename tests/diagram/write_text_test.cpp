@@ -1,6 +1,7 @@
 // The text formats of a diagram: well-formed whatever names hold, each thing of the picture in them
 // once, and the same bytes every time. draw.io is read back with an XML reader; DOT is given to
 // Graphviz where that is installed.
+#include "application/graph_stories.h"
 #include "diagram/export/write_text.h"
 #include "test_program.h"
 
@@ -116,6 +117,43 @@ QMap<QString, Cell> cellsOf(const std::string& text) {
     }
     if (xml.hasError()) qFatal("line %lld: %s", xml.lineNumber(), qPrintable(xml.errorString()));
     return cells;
+}
+
+// An Ingress leads to web, which asks a fenced db and a Service that is missing.
+std::shared_ptr<const application::Graph> writtenApplication(const std::string& name = "pages") {
+    using namespace tests::graphs;
+    Manifests manifests = parsed(
+        workload("web", "env: [{name: URLS, value: 'db:5432,gone:80'}], envFrom: [{configMapRef: "
+                        "{name: pages}}]") +
+        object("v1", "ConfigMap", "pages") + service("web", "{port: 80, targetPort: 8080}") +
+        workload("db", "", "", "StatefulSet") + service("db", "{port: 5432}") +
+        policy("fence", "db", "ingress: [{from: [{podSelector: {}}]}]") +
+        object("networking.k8s.io/v1", "Ingress", "entry",
+               "spec: {defaultBackend: {service: {name: web, port: {number: 80}}}}") +
+        object("batch/v1", "CronJob", "backup", "spec: {schedule: '0 3 * * *'}") +
+        object("v1", "Namespace", "default") + object("v1", "ServiceAccount", "robot"));
+    manifests[0]["spec"]["template"]["spec"]["containers"][0]["envFrom"][0]["configMapRef"]
+             ["name"] = manifests[1]["metadata"]["name"] = name;
+    return application::graphOf(manifests);
+}
+
+diagram::LayoutOptions pageOfApplication() {
+    diagram::LayoutOptions options;
+    options.subject = cluster::Subject::Application;
+    options.pageWidth = 760;
+    return options;
+}
+
+diagram::Outline outlineWith(const Picture& picture, const diagram::LayoutOptions& options,
+                             const std::shared_ptr<const application::Graph>& graph) {
+    return diagram::outlineOf(picture, diagram::layoutOf(picture, options, graph),
+                              {.only = {}, .local = {}, .layout = options, .graph = graph});
+}
+
+bool hasArrow(const QMap<QString, Cell>& cells, const QString& from, const QString& to) {
+    return std::any_of(cells.begin(), cells.end(), [&](const Cell& cell) {
+        return cell.source == from && cell.target == to && cells[from].vertex && cells[to].vertex;
+    });
 }
 
 } // namespace
@@ -327,6 +365,134 @@ private Q_SLOTS:
         const QList<QByteArray> graph = graphviz.readLine().split(' '); // graph SCALE WIDTH HEIGHT
         QVERIFY(graph.size() >= 4);
         QVERIFY2(graph[2].toDouble() < 18, graph[2].constData()); // inches: legible on a wide page
+    }
+
+    void everyFormatHasTheUnitsAndArrowsOfTheApplication() {
+        const diagram::Outline outline = outlineWith({}, pageOfApplication(), writtenApplication());
+        const auto cells = cellsOf(diagram::writeDrawIo(outline));
+        const QString dot = QString::fromStdString(diagram::writeDot(outline));
+        const QString mermaid = QString::fromStdString(diagram::writeMermaid(outline));
+        const auto number = [&](const char* id) {
+            return std::ranges::find(outline.shapes, id, &diagram::Shape::id) -
+                   outline.shapes.begin();
+        };
+        const std::pair<const char*, const char*> arrows[] = {
+            {"Ingress/default/entry", "Service/default/web"},
+            {"Service/default/web", "Deployment/default/web"},
+            {"Deployment/default/web", "Service/default/db"},
+            {"Deployment/default/web", "problem/Deployment/default/web"},
+            {"Service/default/db", "StatefulSet/default/db"}};
+        for (const auto& [from, to] : arrows) {
+            QVERIFY2(hasArrow(cells, from, to), to);
+            QVERIFY2(dot.contains(QStringLiteral("\"%1\" -> \"%2\"").arg(from, to)), to);
+            QVERIFY2(mermaid.contains(QRegularExpression(
+                         QStringLiteral("n%1 -.*[>x] n%2\n").arg(number(from)).arg(number(to)))),
+                     to);
+        }
+        QCOMPARE(cells["Service/default/web"].parent, cells["Deployment/default/web"].parent);
+        QCOMPARE(cells["ConfigMap/default/pages"].parent, QString("Deployment/default/web"));
+        for (const char* words : {":80→8080", "ConfigMap pages", "NetworkPolicy fence", "gone :80"})
+            QVERIFY2(dot.contains(words) && mermaid.contains(words), words);
+        QVERIFY(graphvizReads(dot.toStdString()));
+    }
+
+    void whateverTheNameOfAnObjectHolds_data() { whateverANameHolds_data(); }
+    void whateverTheNameOfAnObjectHolds() {
+        QFETCH(QByteArray, name);
+        const auto graph = writtenApplication(name.toStdString());
+        diagram::LayoutOptions options = pageOfApplication();
+        options.notes = {{.subject = options.subject, .text = name.toStdString()}};
+        const diagram::Outline outline = outlineWith({}, options, graph);
+        QVERIFY(cellsOf(diagram::writeDrawIo(outline)).contains("Deployment/default/web"));
+        QVERIFY(graphvizReads(diagram::writeDot(outline)));
+        for (const QString& line :
+             QString::fromStdString(diagram::writeMermaid(outline)).split('\n'))
+            QVERIFY2(line.count('"') == 0 || line.count('"') == 2, qPrintable(line));
+        QVERIFY(
+            base::parseJson(diagram::writeJson(diagram::boardOf(nullptr, options, graph)), "a"));
+    }
+
+    void jsonHasEveryObjectOnceAndNoBoxOnAnother() {
+        const base::Json json = base::Json::parse(diagram::writeJson(
+            diagram::boardOf(nullptr, pageOfApplication(), writtenApplication())));
+        QStringList lines;
+        QList<QRectF> boxes;
+        for (const base::Json& node : json["nodes"]) {
+            const base::Json& at = node["box"];
+            if (at.is_null()) {
+                lines << QString::fromStdString(node["id"].get<std::string>());
+                continue;
+            }
+            const QRectF box(at[0].get<double>(), at[1].get<double>(), at[2].get<double>(),
+                             at[3].get<double>());
+            for (const QRectF& other : boxes) QVERIFY(!box.intersects(other));
+            boxes << box;
+        }
+        QCOMPARE(boxes.size(), 6);
+        QCOMPARE(lines.join(' '),
+                 "ConfigMap/default/pages Namespace/default NetworkPolicy/default/fence");
+        QCOMPARE(json["left_out"], base::Json::array({"ServiceAccount/default/robot"}));
+        QCOMPARE(json["edges"].size(), 6U);
+        QCOMPARE(json["edges"].back(), base::Json({{"from", "Service/default/web"},
+                                                   {"to", "Deployment/default/web"},
+                                                   {"type", "selects"},
+                                                   {"port", 8080}}));
+        QCOMPARE(json["problems"][0]["object"], "Deployment/default/web");
+    }
+
+    void thePictureOfTheMachinesJoinsServicesPodsAndClaims() {
+        application::Graph graph = *writtenApplication();
+        const application::ObjectId claim{"PersistentVolumeClaim", "default", "data-db-0"};
+        std::get<application::Workload>(graph.nodes.back().facts).madeClaims = {claim};
+        graph.nodes.insert(std::ranges::lower_bound(graph.nodes, claim, {}, &application::Node::id),
+                           {.id = claim, .facts = application::Claim{1024}});
+        Picture picture = clusterOf(2);
+        addPod(picture, "db-0", 5, "db");
+        picture.pods[3].workloadKind = "StatefulSet";
+        picture.services.push_back(
+            {.ns = "default", .name = "db", .type = "ClusterIP", .address = {}, .ports = {}});
+        diagram::LayoutOptions options;
+        options.onPaper = true;
+        for (const auto subject : {cluster::Subject::ControlPlane, cluster::Subject::Workloads,
+                                   cluster::Subject::Traffic}) {
+            options.subject = subject;
+            const diagram::Outline outline =
+                outlineWith(picture, options, std::make_shared<const application::Graph>(graph));
+            const auto cells = cellsOf(diagram::writeDrawIo(outline));
+            QVERIFY(hasArrow(cells, "plate/Service/default/db", "plate/StatefulSet/default/db"));
+            QVERIFY(hasArrow(cells, "pod/default/db-0", "claim/default/data-db-0"));
+            QCOMPARE(cells["plate/CronJob/default/backup"].value, "CronJob backup\n0 3 * * *");
+            const std::string dot = diagram::writeDot(outline);
+            QVERIFY(dot.find("\"plate/StatefulSet/default/db\" -- \"pod/default/db-0\"") !=
+                    dot.npos);
+            QVERIFY(graphvizReads(dot));
+        }
+    }
+
+    void notesHoldOnToTheirShapesInDrawIo() {
+        for (const auto& [subject, thing, cell] :
+             {std::tuple(cluster::Subject::Application, "Service/default/db", "Service/default/db"),
+              std::tuple(cluster::Subject::ControlPlane, "Machine/cp-1", "machine/cp-1")}) {
+            diagram::LayoutOptions options;
+            options.subject = subject;
+            using Kind = diagram::Note::Kind;
+            options.notes = {
+                {.id = 1, .subject = subject, .text = "Look <here>", .from = {thing, {0, -400}}},
+                {.id = 2,
+                 .kind = Kind::Arrow,
+                 .subject = subject,
+                 .from = {"Note/1"},
+                 .to = {thing}},
+                {.id = 3, .kind = Kind::Frame, .subject = subject, .around = {thing}}};
+            const diagram::Outline outline =
+                outlineWith(clusterOf(2), options, writtenApplication());
+            const auto cells = cellsOf(diagram::writeDrawIo(outline));
+            QCOMPARE(cells["Note/1"].value, "Look <here>");
+            QCOMPARE(cells["Note/1"].parent, cell);
+            QVERIFY(hasArrow(cells, "Note/1", cell));
+            QCOMPARE(cells["Note/3/frame"].parent, cell);
+            QVERIFY(diagram::writeDot(outline).find("Note/") == std::string::npos);
+        }
     }
 
     void theSamePictureIsTheSameText() {

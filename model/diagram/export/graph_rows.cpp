@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 namespace maqueta::diagram {
 namespace {
@@ -43,6 +44,7 @@ Family::Family(const Outline& outline) : children(outline.shapes.size()) {
     for (std::size_t i = 0; i < outline.shapes.size(); ++i) {
         if (outline.shapes[i].kind == ShapeKind::Zone)
             continue; // an area without anything of its own
+        if (outline.shapes[i].shown == Shown::WherePlaced) continue;
         if (const auto parent = outline.shapes[i].parent)
             children[*parent].push_back(i);
         else
@@ -51,12 +53,43 @@ Family::Family(const Outline& outline) : children(outline.shapes.size()) {
 }
 
 bool isGroup(const Shape& shape) {
-    return shape.kind == ShapeKind::Machine || shape.kind == ShapeKind::Tray;
+    return shape.kind == ShapeKind::Machine || shape.kind == ShapeKind::Tray ||
+           shape.kind == ShapeKind::Frame || shape.kind == ShapeKind::Unit;
 }
 
-Below rowsWithin(const std::vector<std::size_t>& children) {
+std::vector<std::string> linesOf(const Shape& shape) {
+    std::vector<std::string> lines{shape.name, shape.detail};
+    lines.insert(lines.end(), shape.rows.begin(), shape.rows.end());
+    std::erase(lines, "");
+    return lines;
+}
+
+Below rowsWithin(const Shape& group, const std::vector<std::size_t>& children) {
     Below out;
-    inRows(children, columnsWithin(children), out);
+    if (group.kind == ShapeKind::Machine || group.kind == ShapeKind::Tray)
+        inRows(children, columnsWithin(children), out);
+    return out;
+}
+
+Below rowsOfUnits(const Outline& outline, const Family& family) {
+    constexpr double unitsInRow = 4;
+    std::vector<bool> joined(outline.shapes.size());
+    for (const Line& line : outline.lines) {
+        const auto from = outline.shapes[line.from].parent, to = outline.shapes[line.to].parent;
+        if (line.shown != Shown::WherePlaced && from && to && from != to)
+            joined[*from] = joined[*to] = true;
+    }
+    std::map<std::optional<std::size_t>, std::vector<std::size_t>> byFrame;
+    for (std::size_t i = 0; i < outline.shapes.size(); ++i)
+        if (outline.shapes[i].kind == ShapeKind::Unit && !joined[i] && !family.children[i].empty())
+            byFrame[outline.shapes[i].parent].push_back(i);
+    Below out;
+    for (const auto& [frame, units] : byFrame)
+        inRows(units, std::max(unitsInRow, std::sqrt(static_cast<double>(units.size()))), out);
+    for (auto& [upper, lower] : out) {
+        upper = family.children[upper].back();
+        lower = family.children[lower].front();
+    }
     return out;
 }
 
@@ -68,7 +101,10 @@ Below rowsOfMachines(const Outline& outline, const Family& family) {
     const auto bottomOf = [&](std::size_t s) { return isFull(s) ? family.children[s].back() : s; };
     std::vector<std::size_t> above, below; // the network
     Below out;
+    std::vector<bool> reached(outline.shapes.size());
     for (const Line& line : outline.lines) {
+        if (line.shown == Shown::WherePlaced) continue;
+        reached[line.to] = true;
         if (isFull(line.from)) out.emplace_back(bottomOf(line.from), topOf(line.to));
         const bool fromNetwork = outline.shapes[line.from].kind == ShapeKind::Network;
         const bool toNetwork = outline.shapes[line.to].kind == ShapeKind::Network;
@@ -82,12 +118,8 @@ Below rowsOfMachines(const Outline& outline, const Family& family) {
     // Plates follow in rows of their own; those that are asked stand below whoever asks them.
     constexpr std::size_t platesInRow = 5;
     std::vector<std::size_t> plates;
-    for (const std::size_t root : family.roots) {
-        const auto leadsHere = [&](const Line& line) { return line.to == root; };
-        if (outline.shapes[root].id.starts_with("plate/") &&
-            std::none_of(outline.lines.begin(), outline.lines.end(), leadsHere))
-            plates.push_back(root);
-    }
+    for (const std::size_t root : family.roots)
+        if (outline.shapes[root].id.starts_with("plate/") && !reached[root]) plates.push_back(root);
     for (std::size_t i = 0; !below.empty() && i < std::min(platesInRow, plates.size()); ++i)
         out.emplace_back(bottomOf(below.back()), plates[i]);
     inRows(plates, platesInRow, out);

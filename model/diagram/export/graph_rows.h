@@ -10,7 +10,8 @@
 
 namespace maqueta::diagram {
 
-// A family knows what is on each shape, and which shapes stand alone.
+// A family knows what is on each shape, and which shapes stand alone. It leaves out what only
+// draw.io shows.
 struct Family {
     explicit Family(const Outline& outline);
     std::vector<std::vector<std::size_t>> children;
@@ -18,11 +19,15 @@ struct Family {
 };
 
 bool isGroup(const Shape& shape);
+// Returns the name, the detail and the rows.
+std::vector<std::string> linesOf(const Shape& shape);
 
 // In each of these pairs the second shape has to stand below the first.
 using Below = std::vector<std::pair<std::size_t, std::size_t>>;
 
-Below rowsWithin(const std::vector<std::size_t>& children);
+Below rowsWithin(const Shape& group, const std::vector<std::size_t>& children);
+// Units that no arrow joins to another stand in rows.
+Below rowsOfUnits(const Outline& outline, const Family& family);
 // The machines stand in rows above and below the network. What a machine's line leads to stands
 // below all that is in the machine.
 Below rowsOfMachines(const Outline& outline, const Family& family);

@@ -2,6 +2,7 @@
 
 #include "base/sentence.h"
 #include "base/utf8.h"
+#include "diagram/export/outline_draft.h"
 #include "diagram/layout/calls.h"
 #include "diagram/layout/pod_grid.h"
 
@@ -33,7 +34,17 @@ public:
         , only_(options.only.begin(), options.only.end()) {}
 
     Outline build() {
-        out_.bounds = layout_.bounds;
+        draft_.outline.bounds = layout_.bounds;
+        if (const auto* shown = layout_.as<ApplicationLayout>())
+            outlineBoard(draft_, *shown->board, options_);
+        else
+            machines();
+        if (only_.empty()) outlineNotes(draft_, picture_, layout_, options_.layout);
+        return std::move(draft_.outline);
+    }
+
+private:
+    void machines() {
         countPods();
         if (only_.empty()) {
             zones();
@@ -47,10 +58,8 @@ public:
         for (const ControlPlaneCard& card : layout_.controlPlanes()) controlPlane(card);
         if (const Tray* shown = layout_.tray()) tray(*shown);
         for (const WorkerCard& card : layout_.workers) worker(card);
-        return std::move(out_);
+        if (only_.empty()) outlineStructure(draft_, picture_, options_);
     }
-
-private:
     std::string say(const base::Sentence& sentence) const {
         return options_.local ? sentence.text(options_.local) : sentence.text();
     }
@@ -58,29 +67,12 @@ private:
     bool wanted(const std::string& name) const { return only_.empty() || only_.contains(name); }
     static std::string called(const PodPicture& pod) { return pod.ns + "/" + pod.name; }
 
-    // Two of one id: the later one gets the first number that makes it nobody else's.
-    std::string ownId(std::string_view id) {
-        const std::string plain = plainText(id);
-        std::string own = plain;
-        while (!ids_.insert(own).second) {
-            const auto [times, first] = times_.try_emplace(plain, 1);
-            own = plain + "#" + std::to_string(++times->second);
-        }
-        return own;
-    }
-    std::size_t add(Shape shape) {
-        shape.id = ownId(shape.id);
-        shape.name = plainText(shape.name);
-        shape.detail = plainText(shape.detail);
-        shape.workload = plainText(shape.workload);
-        out_.shapes.push_back(std::move(shape));
-        return out_.shapes.size() - 1;
-    }
+    std::size_t add(Shape shape) { return draft_.add(std::move(shape)); }
     void line(std::string_view id, std::optional<std::size_t> from, std::optional<std::size_t> to,
               const Road& road, bool broken = false) {
         if (from && to)
-            out_.lines.push_back(
-                {.id = ownId(id), .from = *from, .to = *to, .road = road, .broken = broken});
+            draft_.add(Line{
+                .id = std::string(id), .from = *from, .to = *to, .road = road, .broken = broken});
     }
     // Nothing gets to it: its cable is out, or a cut of the network runs through its ramp.
     bool cutOff(std::uint32_t index) const {
@@ -161,7 +153,7 @@ private:
     void outline(const WorkloadsLayout& workloads) {
         if (!only_.empty()) return;
         for (const WorkloadPlate& plate : workloads.plates) {
-            Shape shape = plateShape(plate.kind, plate.ns, plate.name, plate.box);
+            Shape shape = plateShape({plate.kind, plate.ns, plate.name}, plate.box);
             const auto ready =
                 std::count_if(plate.pods.begin(), plate.pods.end(), [&](std::uint32_t index) {
                     return stateOf(picture_.pods[index]) == ShapeState::Good;
@@ -170,18 +162,11 @@ private:
             add(std::move(shape));
         }
     }
-    void outline(const ApplicationLayout&) {}
+    void outline(const ApplicationLayout&) {} // It has no machines.
     void outline(const TrafficLayout&) {} // It has only signs, which other subjects have on paper.
 
-    static Shape plateShape(const std::string& kind, const std::string& ns, const std::string& name,
-                            const Box& box) {
-        return {.id = "plate/" + kind + "/" + ns + "/" + name,
-                .kind = ShapeKind::Plate,
-                .name = kind + " " + name,
-                .box = box};
-    }
     Shape signShape(const Sign& sign) const {
-        Shape shape = plateShape(sign.kindName(), sign.ns, sign.name, sign.box);
+        Shape shape = plateShape({sign.kindName(), sign.ns, sign.name}, sign.box);
         switch (sign.kind) {
         case Sign::Kind::Visitors:
             shape.kind = ShapeKind::Pill;
@@ -197,7 +182,7 @@ private:
     }
     void signsAndNotes() {
         if (const SignBand* band = layout_.signs()) {
-            const std::size_t first = out_.shapes.size();
+            const std::size_t first = draft_.outline.shapes.size();
             for (const Sign& sign : band->signs) add(signShape(sign));
             calls(*band, first);
         }
@@ -219,12 +204,16 @@ private:
         const auto arrow = [&](std::size_t from, std::size_t number) {
             const auto to = places.find(number);
             if (to == places.end()) return;
-            out_.lines.push_back({.id = ownId("asks/" + out_.shapes[first + from].id + "/" +
-                                              band.signs[to->second].name),
-                                  .from = first + from,
-                                  .to = first + to->second,
-                                  .road = roadOf(band, from, to->second),
-                                  .says = asks});
+            const Road road = roadOf(band, from, to->second);
+            draft_.add(Line{.id = "asks/" + draft_.outline.shapes[first + from].id + "/" +
+                                  band.signs[to->second].name,
+                            .from = first + from,
+                            .to = first + to->second,
+                            .road = road,
+                            .says = asks,
+                            .kind = LineKind::Arrow,
+                            // Arrows that go over other signs lie too close together for a word.
+                            .quiet = road.points.size() > 2});
         };
         for (std::size_t i = 0; i < std::min(band.signs.size(), asking.visitors.size()); ++i)
             if (band.signs[i].kind == Sign::Kind::Visitors && asking.visitors[i])
@@ -327,17 +316,21 @@ private:
 
     void pod(const PodPicture& pod, const PodSlot& slot, std::optional<std::size_t> parent) {
         if (!parent && !wanted(called(pod))) return;
+        // Other pods have a hash in their name, which says nothing to a reader.
+        const bool numbered = pod.workloadKind == "StatefulSet" || pod.workloadKind == "Pod";
         add({.id = "pod/" + called(pod),
              .kind = ShapeKind::Pod,
              .state = stateOf(pod),
-             .name = slot.standsFor > 1 ? labelOf(pod, slot) : pod.name,
+             .name = slot.standsFor > 1 ? labelOf(pod, slot)
+                     : numbered         ? pod.name
+                                        : pod.workload,
              .detail = pod.reason.empty() ? pod.phase : pod.phase + " · " + pod.reason,
              .box = {slot.at.x - slot.radius, slot.at.y - slot.radius, 2 * slot.radius,
                      2 * slot.radius},
              .parent = parent,
              .workload = pod.workload,
              .label = slot.name,
-             .shortName = plainText(labelOf(pod, slot))});
+             .shortName = labelOf(pod, slot)});
     }
     void unseen(std::size_t count, const std::string& of, std::size_t parent, const Box& box) {
         if (count == 0) return;
@@ -401,12 +394,10 @@ private:
     const Layout& layout_;
     const OutlineOptions& options_;
     std::set<std::string> only_;
-    std::set<std::string> ids_;
-    std::map<std::string, int> times_; // of an id that others have, too
     std::map<std::uint32_t, std::map<std::string, int>> podsOf_;
     std::optional<std::size_t> network_;
     std::optional<std::size_t> balancer_;
-    Outline out_;
+    OutlineDraft draft_;
 };
 
 } // namespace

@@ -1,8 +1,8 @@
-// The diagram as plain boxes and lines with names: what text formats are written from. It has what
-// the layout shows: a box a machine, process, pod, zone and area, a line a road; where workers are
-// too many for single pods, it counts them.
+// An outline is the diagram as plain boxes and lines with names, and text formats are written from
+// it. It has what the layout shows. Where workers are too many for single pods, it counts them.
 #pragma once
 
+#include "diagram/board/board.h"
 #include "diagram/layout/layout.h"
 
 #include <cstddef>
@@ -22,8 +22,31 @@ enum class ShapeKind : std::uint8_t {
     Plate, // a workload or a Service in the band above the network
     Process,
     Pod,
-    Note
+    Note,
+    // A board has these.
+    Frame,
+    Unit,
+    Ingress,
+    Sign,
+    Card,
+    Sheet,
+    Claim,
+    Volume,
+    Fence,
+    Problem,
+    Words,
+    Glyph,
+    Rule,
+    // People drew these.
+    NoteSheet,
+    NoteFrame
 };
+
+enum class LineKind : std::uint8_t { Road, Arrow, Tie, NoteArrow, NoteLeader };
+
+// draw.io keeps the places of the layout. Mermaid and DOT lay out by themselves, so they have no
+// use for ornaments, and need lines for what nearness and colour say.
+enum class Shown : std::uint8_t { Always, WherePlaced, WhereUnplaced };
 
 // How it is, where that decides its look.
 enum class ShapeState : std::uint8_t { Good, Leads, Waiting, Trouble, Off };
@@ -41,22 +64,32 @@ struct Shape {
     std::string workload = {};              // of a pod
     PodName label = PodName::None;          // where a pod's label stands in the layout
     std::string shortName = {};             // what that label says
+    std::vector<std::string> rows = {};     // These lines follow the detail.
+    // With these, draw.io writes them in their place and style, and neither name nor detail.
+    std::optional<Label> words = {};
+    std::string glyph = {}; // It is the data of an SVG path.
+    std::optional<int> hue = {};
+    Shown shown = Shown::Always;
 };
 
 struct Line {
-    std::string id;       // nobody else's either: "ramp/worker-1"
+    std::string id = {};  // nobody else's either: "ramp/worker-1"
     std::size_t from = 0; // indices of shapes
     std::size_t to = 0;
-    Road road;           // from edge to edge
+    Road road = {};      // It leads from edge to edge, where the picture draws one.
     bool broken = false; // nothing gets through
-    // Who asks whom: an arrow with its word. It has a road where the canvas draws it, too.
     std::string says = {};
+    LineKind kind = LineKind::Road;
+    bool quiet = false; // Its place has no room for what it says.
+    std::optional<int> hue = {};
+    Shown shown = Shown::Always;
 };
 
 struct Outline {
     Box bounds;
     std::vector<Shape> shapes; // what lies below comes first
     std::vector<Line> lines;
+    bool directed = false; // Every line is an arrow, as on a board.
 };
 
 struct OutlineOptions {
@@ -64,6 +97,12 @@ struct OutlineOptions {
     // them; empty = everything.
     std::vector<std::string> only;
     LocalPattern local; // none = English
+    // The layout was made with these. They bring people's notes, and the language of problems.
+    LayoutOptions layout = {};
+    // With it, the subjects that show machines also show how the application is built.
+    std::shared_ptr<const application::Graph> graph = {};
+    // It returns the glyph of a kind as the data of an SVG path, within 20 x 20 around the origin.
+    std::function<std::string(const std::string&)> glyph = {};
 };
 
 Outline outlineOf(const cluster::Picture& picture, const Layout& layout,

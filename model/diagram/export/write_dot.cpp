@@ -14,93 +14,125 @@ std::string dotString(std::string_view text) {
 }
 
 // In labels Graphviz also reads entities: "&amp;".
-std::string dotLabel(const Shape& shape) {
-    const auto line = [](std::string_view text) {
-        std::string out;
-        for (const char c : text) {
-            if (c == '&') {
-                out += "&amp;";
-                continue;
-            }
+std::string dotLabel(const std::vector<std::string>& lines) {
+    std::string out;
+    for (const std::string& line : lines) {
+        if (!out.empty()) out += "\\n";
+        for (const char c : line) {
             if (c == '"' || c == '\\') out += '\\';
             out += c;
+            if (c == '&') out += "amp;";
         }
-        return out;
-    };
-    return "\"" + line(shape.name) + (shape.detail.empty() ? "" : "\\n" + line(shape.detail)) +
-           "\"";
+    }
+    return '"' + out + '"';
 }
 
-std::string dotNode(const Shape& shape) {
-    std::string out = dotString(shape.id) + " [label=" + dotLabel(shape);
-    switch (shape.kind) {
-    case ShapeKind::Pod: out += ", shape=hexagon, style=solid"; break;
+const char* dotLookOf(ShapeKind kind) {
+    switch (kind) {
+    case ShapeKind::Pod: return ", height=0.3, fontsize=10";
+    // The machines stand in the order of their lines.
     case ShapeKind::Network:
-        out += ", style=\"rounded,filled\", fillcolor=\"#E6ECF6\", width=8";
-        break;
-    case ShapeKind::Note: out += ", shape=plaintext"; break;
-    default: break;
+        return ", style=\"rounded,filled\", fillcolor=\"#E6ECF6\", width=8, ordering=out";
+    case ShapeKind::Note: return ", shape=plaintext";
+    case ShapeKind::Sign: return ", shape=cds, style=filled, fillcolor=\"#E6ECF6\", margin=0.16";
+    case ShapeKind::Ingress: return ", shape=house, style=solid";
+    case ShapeKind::Sheet: return ", shape=note, style=solid";
+    case ShapeKind::Claim:
+    case ShapeKind::Volume: return ", shape=cylinder, style=solid";
+    case ShapeKind::Problem: return ", style=\"rounded,dashed\"";
+    default: return "";
     }
-    if (shape.state != ShapeState::Good)
-        out += std::string(", color=\"") + colourOf(shape.state) + "\"";
-    if (shape.state == ShapeState::Off)
-        out += shape.kind == ShapeKind::Pod ? ", style=dashed" : ", style=\"rounded,dashed\"";
-    return out + "];\n";
 }
+
+class DotWriter {
+public:
+    explicit DotWriter(const Outline& outline) : outline_(outline), family_(outline) {}
+
+    std::string write() {
+        out_ = outline_.directed ? "digraph application {\n" : "graph cluster {\n";
+        out_ +=
+            "    graph [compound=true, rankdir=TB, ranksep=0.3, fontname=\"Inter,sans-serif\"];\n"
+            "    node [shape=box, style=rounded, fontname=\"Inter,sans-serif\", "
+            "fontsize=11, color=\"#7A8699\"];\n"
+            "    edge [color=\"#7A8AA0\", fontname=\"Inter,sans-serif\", fontsize=10];\n";
+        for (const std::size_t root : family_.roots) shape(root, "    ");
+        unseen(outline_.directed ? rowsOfUnits(outline_, family_)
+                                 : rowsOfMachines(outline_, family_),
+               "    ");
+        for (const Line& each : outline_.lines)
+            if (each.shown != Shown::WherePlaced) line(each);
+        return out_ + "}\n";
+    }
+
+private:
+    bool isCluster(std::size_t index) const {
+        return isGroup(outline_.shapes[index]) && !family_.children[index].empty();
+    }
+    static std::string clusterName(std::size_t index) {
+        return dotString("cluster_" + std::to_string(index));
+    }
+    std::string link(std::size_t from, std::size_t to) const {
+        return dotString(outline_.shapes[from].id) + (outline_.directed ? " -> " : " -- ") +
+               dotString(outline_.shapes[to].id);
+    }
+    void unseen(const Below& rows, const std::string& indent) {
+        for (const auto& [upper, lower] : rows)
+            out_ += indent + link(upper, lower) + " [style=invis];\n";
+    }
+
+    void shape(std::size_t index, const std::string& indent) {
+        const Shape& shown = outline_.shapes[index];
+        const std::string label = "label=" + dotLabel(linesOf(shown));
+        const std::string colour = std::string("color=\"") + colourOf(shown.state) + '"';
+        const char* dashed = "style=\"rounded,dashed\"";
+        if (!isCluster(index)) {
+            out_ += indent + dotString(shown.id) + " [" + label + dotLookOf(shown.kind);
+            if (shown.state != ShapeState::Good) out_ += ", " + colour;
+            if (shown.state == ShapeState::Off) out_.append(", ").append(dashed);
+            out_ += "];\n";
+            return;
+        }
+        const std::string inner = indent + "    ";
+        const char* style = shown.kind == ShapeKind::Unit    ? "peripheries=0; margin=2"
+                            : shown.state == ShapeState::Off ? dashed
+                                                             : "style=rounded";
+        out_ += indent + "subgraph " + clusterName(index) + " {\n" + inner + label + "; " + style +
+                "; " + colour + ";\n";
+        for (const std::size_t child : family_.children[index]) shape(child, inner);
+        unseen(rowsWithin(shown, family_.children[index]), inner);
+        out_ += indent + "}\n";
+    }
+
+    // A line ends at a node; where that is in a cluster, it is cut at the cluster's edge.
+    void line(const Line& shown) {
+        std::string how;
+        const auto add = [&](const std::string& what) { how += (how.empty() ? "" : ", ") + what; };
+        if (isCluster(shown.from)) add("ltail=" + clusterName(shown.from));
+        if (isCluster(shown.to)) add("lhead=" + clusterName(shown.to));
+        if (shown.kind == LineKind::Road) add("penwidth=3");
+        // A tie that ordered the rows would pull the pods out of their columns.
+        if (shown.kind == LineKind::Tie) add("style=dotted, constraint=false");
+        if (shown.kind == LineKind::Arrow && !outline_.directed) add("dir=forward");
+        if (shown.broken)
+            add("style=dashed, color=\"#C0223B\"");
+        else if (shown.hue)
+            add(std::string("color=\"") + colourOfHue(*shown.hue) + '"');
+        if (!shown.says.empty()) add("label=" + dotLabel({shown.says}));
+        out_ += "    " +
+                link(isCluster(shown.from) ? family_.children[shown.from].back() : shown.from,
+                     isCluster(shown.to) ? family_.children[shown.to].front() : shown.to) +
+                (how.empty() ? "" : " [" + how + "]") + ";\n";
+    }
+
+    const Outline& outline_;
+    const Family family_;
+    std::string out_;
+};
 
 } // namespace
 
 std::string writeDot(const Outline& outline) {
-    const Family family(outline);
-    std::string out =
-        "graph cluster {\n"
-        "    graph [compound=true, rankdir=TB, ranksep=0.3, fontname=\"Inter,sans-serif\"];\n"
-        "    node [shape=box, style=rounded, fontname=\"Inter,sans-serif\", "
-        "fontsize=11, color=\"#7A8699\"];\n"
-        "    edge [color=\"#7A8AA0\", penwidth=3];\n";
-    const auto unseen = [&](std::size_t upper, std::size_t lower) {
-        return dotString(outline.shapes[upper].id) + " -- " + dotString(outline.shapes[lower].id) +
-               " [style=invis];\n";
-    };
-    // A line ends at a node; where that is in a cluster, it is cut at the cluster's edge.
-    const auto isCluster = [&](std::size_t shape) {
-        return isGroup(outline.shapes[shape]) && !family.children[shape].empty();
-    };
-    for (const std::size_t root : family.roots) {
-        const Shape& shape = outline.shapes[root];
-        if (!isCluster(root)) {
-            out += "    " + dotNode(shape);
-            continue;
-        }
-        out += "    subgraph " + dotString("cluster_" + std::to_string(root)) + " {\n" +
-               "        label=" + dotLabel(shape) +
-               "; style=" + (shape.state == ShapeState::Off ? "\"rounded,dashed\"" : "rounded") +
-               "; color=\"" + colourOf(shape.state) + "\";\n";
-        for (const std::size_t child : family.children[root])
-            out += "        " + dotNode(outline.shapes[child]);
-        for (const auto& [upper, lower] : rowsWithin(family.children[root]))
-            out += "        " + unseen(upper, lower);
-        out += "    }\n";
-    }
-    for (const auto& [upper, lower] : rowsOfMachines(outline, family))
-        out += "    " + unseen(upper, lower);
-    for (const Line& line : outline.lines) {
-        const auto end = [&](std::size_t shape, bool lowest) {
-            if (!isCluster(shape)) return dotString(outline.shapes[shape].id);
-            const std::vector<std::size_t>& in = family.children[shape];
-            return dotString(outline.shapes[lowest ? in.back() : in.front()].id);
-        };
-        std::string how;
-        const auto add = [&](const std::string& what) { how += (how.empty() ? "" : ", ") + what; };
-        if (isCluster(line.from)) add("ltail=" + dotString("cluster_" + std::to_string(line.from)));
-        if (isCluster(line.to)) add("lhead=" + dotString("cluster_" + std::to_string(line.to)));
-        if (line.broken) add("style=dashed, color=\"#C0223B\"");
-        if (!line.says.empty())
-            add("dir=forward, penwidth=1, fontsize=10, label=" + dotString(line.says));
-        out += "    " + end(line.from, true) + " -- " + end(line.to, false) +
-               (how.empty() ? "" : " [" + how + "]") + ";\n";
-    }
-    return out + "}\n";
+    return DotWriter(outline).write();
 }
 
 } // namespace maqueta::diagram

@@ -1,3 +1,5 @@
+#include "base/base64.h"
+#include "diagram/export/graph_rows.h"
 #include "diagram/export/write_text.h"
 
 #include <array>
@@ -45,6 +47,66 @@ std::string geometry(const Box& box) {
 constexpr const char* hues[] = {"#DCE8FA", "#FBE6D3", "#E6DFF7", "#DDF1E2",
                                 "#FADDE6", "#D9F0F2", "#F4EDCB", "#E8E2DC"};
 
+// draw.io sets words in the middle of what the spacings leave of their box.
+std::string wordsStyleOf(const Label& words, const Box& box) {
+    if (words.text.empty()) return "noLabel=1;";
+    const double down = 2 * (words.at.y - 0.35 * words.style.px) - box.h;
+    std::string style = "verticalAlign=middle;spacing=0;spacingTop=" + number(std::max(down, 0.0)) +
+                        ";spacingBottom=" + number(std::max(-down, 0.0)) +
+                        ";fontSize=" + number(words.style.px) + ";";
+    switch (words.align) {
+    case Label::Align::Left: style += "align=left;spacingLeft=" + number(words.at.x); break;
+    case Label::Align::Middle: style += "align=center"; break;
+    case Label::Align::Right: style += "align=right;spacingRight=" + number(box.w - words.at.x);
+    }
+    style += words.style.weight >= 600 ? ";fontStyle=1;" : ";";
+    if (words.style.soft) style += "fontColor=#4A5565;";
+    if (words.style.mono) style += "fontFamily=JetBrains Mono,monospace;";
+    return style;
+}
+
+std::string glyphStyleOf(const Shape& shape) {
+    if (shape.glyph.empty()) return "shape=sumEllipse;strokeWidth=2;fillColor=#FFFFFF;";
+    // A semicolon would end the style, so draw.io leaves out the word "base64".
+    return "shape=image;strokeColor=none;image=data:image/svg+xml," +
+           base::encodeBase64("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"-10 -10 20 20\">"
+                              "<path fill=\"none\" stroke=\"#10151C\" stroke-width=\"1.5\" "
+                              "stroke-linejoin=\"round\" stroke-linecap=\"round\" d=\"" +
+                              xml(shape.glyph) + "\"/></svg>") +
+           ";";
+}
+
+// Returns the style of what a board or a person has drawn.
+std::string drawnStyleOf(const Shape& shape) {
+    const std::string round = "rounded=1;absoluteArcSize=1;";
+    switch (shape.kind) {
+    case ShapeKind::Frame: return round + "arcSize=24;fillColor=#EEF2F8;container=1;collapsible=0;";
+    case ShapeKind::Unit: return "group;strokeColor=none;fillColor=none;connectable=0;";
+    case ShapeKind::Ingress: return round + "arcSize=36;fillColor=#FFFFFF;";
+    case ShapeKind::Sign:
+        return "shape=singleArrow;arrowWidth=1;arrowSize=" +
+               number(8 / std::max(8.0, shape.box.w), 10'000) + ";fillColor=#E6ECF6;";
+    case ShapeKind::Card: return round + "arcSize=16;fillColor=#FFFFFF;";
+    case ShapeKind::Sheet: return "shape=note;size=8;fillColor=#FFFFFF;strokeColor=#1D8FE8;";
+    case ShapeKind::Claim:
+    case ShapeKind::Volume: return "shape=cylinder3;size=4;boundedLbl=0;fillColor=#FFFFFF;";
+    case ShapeKind::Fence:
+        return round + "arcSize=26;shape=ext;double=1;fillColor=none;strokeColor=#10151C;";
+    case ShapeKind::Problem:
+        return shape.words ? "fillColor=none;strokeColor=none;"
+                           : round + "arcSize=12;dashed=1;fillColor=#FFFFFF;whiteSpace=wrap;";
+    case ShapeKind::Glyph: return glyphStyleOf(shape) + "connectable=0;";
+    case ShapeKind::Rule: return "shape=line;strokeColor=#D5DBE5;connectable=0;";
+    case ShapeKind::NoteSheet:
+        return round + "arcSize=8;fillColor=#FFF6D6;strokeColor=#B8952E;align=left;"
+                       "verticalAlign=middle;spacingLeft=6;";
+    case ShapeKind::NoteFrame:
+        return round + "arcSize=20;dashed=1;fillColor=none;strokeColor=#8A6A00;pointerEvents=0;";
+    default: return "fillColor=none;strokeColor=none;";
+    }
+}
+
+// Of two values for one key, draw.io takes the later one.
 std::string styleOf(const Shape& shape, std::size_t hue) {
     std::string style = "fontFamily=Inter;fontColor=#10151C;fontSize=" + std::to_string(nameSize);
     style += ";strokeColor=" + std::string(colourOf(shape.state)) + ";";
@@ -76,7 +138,9 @@ std::string styleOf(const Shape& shape, std::size_t hue) {
         break;
     case ShapeKind::Pod:
         style += "shape=hexagon;perimeter=hexagonPerimeter2;direction=south;size=0.25;fillColor=" +
-                 std::string(hues[hue % std::size(hues)]) +
+                 std::string(!shape.hue                       ? hues[hue % std::size(hues)]
+                             : shape.state == ShapeState::Off ? "none"
+                                                              : colourOfHue(*shape.hue)) +
                  (shape.label == PodName::Behind
                       ? ";labelPosition=right;align=left;spacingLeft=4;"
                         "verticalLabelPosition=middle;verticalAlign=middle;fontSize="
@@ -89,15 +153,44 @@ std::string styleOf(const Shape& shape, std::size_t hue) {
                  "whiteSpace=wrap;overflow=hidden;fontSize=" +
                  std::to_string(detailSize) + ";";
         break;
+    default: style += drawnStyleOf(shape);
     }
-    return style;
+    // The visitors of a page are a glyph and a word without an edge.
+    if (shape.kind == ShapeKind::Pill && shape.words && shape.words->align == Label::Align::Left)
+        style += "strokeColor=none;fillColor=none;";
+    return shape.words ? style + wordsStyleOf(*shape.words, shape.box) : style;
 }
 
 // A pod is called by its workload, where the canvas has the name, too; its own name is in its id.
 std::string labelOf(const Shape& shape) {
     if (shape.kind == ShapeKind::Pod)
         return shape.label == PodName::None ? std::string() : shape.shortName;
-    return shape.detail.empty() ? shape.name : shape.name + "\n" + shape.detail;
+    if (shape.words) return shape.words->text.empty() ? shape.name : shape.words->text;
+    std::string label;
+    for (const std::string& line : linesOf(shape))
+        label.append(label.empty() ? "" : "\n").append(line);
+    return label;
+}
+
+std::string styleOf(const Line& line) {
+    std::string style =
+        "rounded=1;verticalAlign=bottom;fontSize=" + std::to_string(detailSize) + ";";
+    switch (line.kind) {
+    case LineKind::Road: style += "endArrow=none;strokeWidth=4;strokeColor=#7A8AA0;"; break;
+    case LineKind::Tie:
+    case LineKind::Arrow:
+        // A sign that lies on its card is joined to it by a line without a length.
+        style += line.road.points.empty() || line.road.length() > 0 ? "endArrow=block;"
+                                                                    : "endArrow=none;";
+        style.append("endSize=5;strokeWidth=1.5;jumpStyle=gap;strokeColor=")
+            .append(line.hue ? colourOfHue(*line.hue) : "#4A5565")
+            .append(";");
+        if (line.road.points.size() > 2) style += "edgeStyle=orthogonalEdgeStyle;";
+        break;
+    case LineKind::NoteArrow: style += "endArrow=block;strokeWidth=2;strokeColor=#8A6A00;"; break;
+    case LineKind::NoteLeader: style += "endArrow=none;dashed=1;strokeColor=#8A6A00;"; break;
+    }
+    return line.broken ? style + "dashed=1;strokeColor=#C0223B;" : style;
 }
 
 // Where on the edge of a box a road meets it, as parts of its width and height.
@@ -127,8 +220,14 @@ public:
             return s.kind == ShapeKind::Zone || s.kind == ShapeKind::Network;
         };
         while (next < outline_.shapes.size() && isGround(outline_.shapes[next])) vertex(next++);
-        for (const Line& line : outline_.lines) edge(line);
+        const auto liesBelow = [&](const Line& line) {
+            return !outline_.directed && line.shown == Shown::Always;
+        };
+        for (const Line& line : outline_.lines)
+            if (liesBelow(line)) edge(line);
         for (; next < outline_.shapes.size(); ++next) vertex(next);
+        for (const Line& line : outline_.lines)
+            if (!liesBelow(line) && line.shown != Shown::WhereUnplaced) edge(line);
         return out_ + "      </root>\n    </mxGraphModel>\n  </diagram>\n</mxfile>\n";
     }
 
@@ -154,16 +253,13 @@ private:
         const Shape& from = outline_.shapes[line.from];
         const Shape& to = outline_.shapes[line.to];
         const auto& points = line.road.points;
-        std::string style = "endArrow=none;rounded=1;strokeWidth=4;strokeColor=#7A8AA0;";
-        if (!line.says.empty())
-            style = "endArrow=open;rounded=1;strokeColor=#10151C;verticalAlign=bottom;fontSize=" +
-                    std::to_string(detailSize) + ";";
-        if (line.broken) style += "dashed=1;strokeColor=#C0223B;";
+        std::string style = styleOf(line);
         std::string way;
         if (points.size() >= 2) {
             // A road may be drawn from either end.
-            const bool same = distance(points.front(), from.box.centre()) <=
-                              distance(points.front(), to.box.centre());
+            const bool same =
+                line.kind != LineKind::Road || distance(points.front(), from.box.centre()) <=
+                                                   distance(points.front(), to.box.centre());
             const std::vector<Point> walk =
                 same ? points : std::vector<Point>(points.rbegin(), points.rend());
             style += meets("exit", from.box, walk.front()) + meets("entry", to.box, walk.back());
@@ -171,9 +267,8 @@ private:
                 way += "<mxPoint x=\"" + number(walk[i].x) + "\" y=\"" + number(walk[i].y) + "\"/>";
         }
         if (!way.empty()) way = "<Array as=\"points\">" + way + "</Array>";
-        // Arrows that go over other signs lie too close together for a word.
         const std::string word =
-            line.says.empty() || !way.empty() ? "" : "\" value=\"" + xml(line.says);
+            line.says.empty() || line.quiet ? "" : "\" value=\"" + xml(line.says);
         out_ += "        <mxCell id=\"" + xml(line.id) + word + "\" style=\"" + style +
                 "\" edge=\"1\" parent=\"1\" source=\"" + xml(from.id) + "\" target=\"" +
                 xml(to.id) + "\"><mxGeometry relative=\"1\" as=\"geometry\">" + way +

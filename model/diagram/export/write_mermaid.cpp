@@ -38,8 +38,9 @@ std::string mermaidText(std::string_view text) {
 
 // `between`: the second line of a group's title would lie under what stands in the group.
 std::string mermaidLabel(const Shape& shape, const char* between = "<br/>") {
-    std::string label = mermaidText(shape.name);
-    if (!shape.detail.empty()) label += between + mermaidText(shape.detail);
+    std::string label;
+    for (const std::string& line : linesOf(shape))
+        label.append(label.empty() ? "" : between).append(mermaidText(line));
     return "\"" + (label.empty() ? " " : label) + "\"";
 }
 
@@ -51,7 +52,13 @@ std::string mermaidNode(const Shape& shape, std::size_t index) {
     case ShapeKind::Pod: open = "{{", close = "}}"; break;
     case ShapeKind::Network:
     case ShapeKind::Pill: open = "([", close = "])"; break;
-    case ShapeKind::Process: open = "(", close = ")"; break;
+    case ShapeKind::Process:
+    case ShapeKind::Card:
+    case ShapeKind::Problem: open = "(", close = ")"; break;
+    case ShapeKind::Sign: open = ">"; break;
+    case ShapeKind::Ingress: open = "[/", close = "\\]"; break;
+    case ShapeKind::Claim:
+    case ShapeKind::Volume: open = "[(", close = ")]"; break;
     default: break;
     }
     std::string out = numbered(index) + open + label + close;
@@ -59,35 +66,47 @@ std::string mermaidNode(const Shape& shape, std::size_t index) {
     return out;
 }
 
+std::string mermaidShape(const Outline& outline, const Family& family, std::size_t index,
+                         const std::string& indent) {
+    const Shape& shape = outline.shapes[index];
+    const std::vector<std::size_t>& children = family.children[index];
+    if (!isGroup(shape) || children.empty()) return indent + mermaidNode(shape, index) + "\n";
+    if (shape.kind == ShapeKind::Unit && children.size() == 1)
+        return mermaidShape(outline, family, children.front(), indent);
+    const std::string inner = indent + "    ";
+    std::string out = indent + "subgraph " + numbered(index) + "[" + mermaidLabel(shape, " · ") +
+                      "]\n" + inner + "direction TB\n"; // Without lines it would lie on its side.
+    for (const std::size_t child : children) out += mermaidShape(outline, family, child, inner);
+    for (const auto& [upper, lower] : rowsWithin(shape, children))
+        out += inner + numbered(upper) + " ~~~ " + numbered(lower) + "\n";
+    out += indent + "end\n";
+    if (const std::string name = shape.kind == ShapeKind::Unit ? "unit" : classOf(shape);
+        !name.empty())
+        out += indent + "class " + numbered(index) + " " + name + "\n";
+    return out;
+}
+
+std::string mermaidLink(const Line& line) {
+    if (line.kind == LineKind::Tie) return " -.- ";
+    if (line.kind == LineKind::Road) return line.broken ? " -. \"x\" .- " : " --- ";
+    if (line.says.empty()) return line.broken ? " -.-x " : " --> ";
+    const std::string says = '"' + mermaidText(line.says) + '"';
+    return line.broken ? " -. " + says + " .-x " : " -- " + says + " --> ";
+}
+
 } // namespace
 
 std::string writeMermaid(const Outline& outline) {
     const Family family(outline);
     std::string out = "flowchart TB\n";
-    for (const std::size_t root : family.roots) {
-        const Shape& shape = outline.shapes[root];
-        if (!isGroup(shape) || family.children[root].empty()) {
-            out += "    " + mermaidNode(shape, root) + "\n";
-            continue;
-        }
-        out += "    subgraph " + numbered(root) + "[" + mermaidLabel(shape, " · ") + "]\n" +
-               "        direction TB\n"; // a group without lines of its own would lie on its side
-        for (const std::size_t child : family.children[root])
-            out += "        " + mermaidNode(outline.shapes[child], child) + "\n";
-        for (const auto& [upper, lower] : rowsWithin(family.children[root]))
-            out += "        " + numbered(upper) + " ~~~ " + numbered(lower) + "\n";
-        out += "    end\n";
-        if (const std::string name = classOf(shape); !name.empty())
-            out += "    class " + numbered(root) + " " + name + "\n";
-    }
-    for (const Line& line : outline.lines) {
-        const std::string way = !line.says.empty() ? " -- \"" + mermaidText(line.says) + "\" --> "
-                                : line.broken      ? " -. \"x\" .- "
-                                                   : " --- ";
-        out += "    " + numbered(line.from) + way + numbered(line.to) + "\n";
-    }
-    for (const auto& [upper, lower] : rowsOfMachines(outline, family))
+    for (const std::size_t root : family.roots) out += mermaidShape(outline, family, root, "    ");
+    for (const Line& line : outline.lines)
+        if (line.shown != Shown::WherePlaced)
+            out += "    " + numbered(line.from) + mermaidLink(line) + numbered(line.to) + "\n";
+    for (const auto& [upper, lower] :
+         outline.directed ? rowsOfUnits(outline, family) : rowsOfMachines(outline, family))
         out += "    " + numbered(upper) + " ~~~ " + numbered(lower) + "\n";
+    if (outline.directed) out += "    classDef unit fill:none,stroke:none\n";
     const auto look = [&](const char* name, ShapeState state, const char* more) {
         out += std::string("    classDef ") + name + " stroke:" + colourOf(state) + more + "\n";
     };

@@ -18,6 +18,9 @@ std::string writeMermaid(const Outline& outline);
 // The language of Graphviz (https://graphviz.org/doc/info/lang.html): a cluster a machine.
 std::string writeDot(const Outline& outline);
 
+// Returns the objects of a board with their boxes, its edges, its problems and what is left out.
+std::string writeJson(const Board& board, const LocalPattern& local = {});
+
 // All formats draw the line around a shape in this colour.
 constexpr const char* colourOf(ShapeState state) {
     switch (state) {
@@ -28,6 +31,13 @@ constexpr const char* colourOf(ShapeState state) {
     case ShapeState::Off: return "#9AA3AF";
     }
     return "";
+}
+
+// Pods and calls have the hue of their workload. From the ninth on, hues come again.
+constexpr const char* colourOfHue(int hue) {
+    constexpr const char* colours[] = {"#3B6FB6", "#B5651D", "#7257AE", "#2E8B57",
+                                       "#B23A6B", "#5E7D8A", "#8C7A1E", "#0A8F8F"};
+    return colours[static_cast<std::size_t>(hue) % std::size(colours)];
 }
 
 } // namespace maqueta::diagram

@@ -1,0 +1,41 @@
+// A draft is an outline while it is made. It keeps ids apart and texts plain, whichever of the
+// functions below adds to it.
+#pragma once
+
+#include "diagram/export/outline.h"
+
+#include <map>
+#include <set>
+
+namespace maqueta::diagram {
+
+class OutlineDraft {
+public:
+    std::size_t add(Shape shape);
+    void add(Line line);
+    // Returns the first shape that was added with this id.
+    std::optional<std::size_t> find(const std::string& id) const;
+
+    Outline outline;
+
+private:
+    std::string ownId(std::string_view id);
+
+    std::set<std::string> ids_;
+    std::map<std::string, int> times_; // So many have asked for this id.
+    std::map<std::string, std::size_t> shapes_;
+};
+
+// Adds the groups, units and arrows of the subject Application.
+void outlineBoard(OutlineDraft& draft, const Board& board, const OutlineOptions& options);
+// Joins the Services of another subject to their workloads, and those to their pods and claims.
+// What its layout has no place for stands in rows below it.
+void outlineStructure(OutlineDraft& draft, const cluster::Picture& picture,
+                      const OutlineOptions& options);
+void outlineNotes(OutlineDraft& draft, const cluster::Picture& picture, const Layout& layout,
+                  const LayoutOptions& options);
+
+// Returns the shape of a workload, a Service or an Ingress on a subject that is no board.
+Shape plateShape(const application::ObjectId& id, const Box& box);
+
+} // namespace maqueta::diagram

@@ -1,0 +1,83 @@
+// People's notes, arrows and frames hold on to their shapes in draw.io, as they do in the window.
+#include "diagram/export/outline_draft.h"
+#include "diagram/notes/placed_note.h"
+
+namespace maqueta::diagram {
+namespace {
+
+std::optional<std::size_t> shapeOfThing(const OutlineDraft& draft, const std::string& thing) {
+    if (thing.empty()) return std::nullopt;
+    constexpr std::string_view visitors = "Visitors/";
+    if (const auto onBoard = draft.find(thing)) return onBoard;
+    if (thing.starts_with(visitors))
+        return draft.find(plateShape({"Visitors", "", thing.substr(visitors.size())}, {}).id);
+    if (const auto plate = draft.find("plate/" + thing)) return plate;
+    // "Machine/worker-1" is the shape "machine/worker-1".
+    return draft.find(static_cast<char>(thing.front() | ' ') + thing.substr(1));
+}
+
+// An end that holds on to nothing gets a shape without a size.
+std::size_t endOfNote(OutlineDraft& draft, const PlacedNote& placed, const Anchor& anchor,
+                      Point at) {
+    if (const auto shape = shapeOfThing(draft, anchor.thing)) return *shape;
+    return draft.add(Shape{.id = thingOf(placed.note) + "/end",
+                           .kind = ShapeKind::Words,
+                           .name = {},
+                           .box = {at.x, at.y, 0, 0},
+                           .shown = Shown::WherePlaced});
+}
+
+void addShapesOfNote(OutlineDraft& draft, const PlacedNote& placed) {
+    const Note& note = placed.note;
+    // A shape moves with its parent.
+    std::optional<std::size_t> parent;
+    if (note.kind != Note::Kind::Arrow && note.around.size() < 2)
+        parent = shapeOfThing(draft, note.around.empty() ? note.from.thing : note.around.front());
+    if (!placed.frame.empty())
+        parent = draft.add(Shape{.id = thingOf(note) + "/frame",
+                                 .kind = ShapeKind::NoteFrame,
+                                 .name = {},
+                                 .box = placed.frame,
+                                 .parent = parent,
+                                 .shown = Shown::WherePlaced});
+    if (!placed.sheet.empty())
+        draft.add(Shape{.id = thingOf(note),
+                        .kind = ShapeKind::NoteSheet,
+                        .name = {},
+                        .box = placed.sheet,
+                        .parent = parent,
+                        .rows = placed.lines,
+                        .shown = Shown::WherePlaced});
+}
+
+void addLinesOfNote(OutlineDraft& draft, const PlacedNote& placed) {
+    const Note& note = placed.note;
+    if (const std::vector<Point>& way = placed.line.points; way.size() >= 2)
+        draft.add(Line{.id = thingOf(note) + "/arrow",
+                       .from = endOfNote(draft, placed, note.from, way.front()),
+                       .to = endOfNote(draft, placed, note.to, way.back()),
+                       .road = placed.line,
+                       .kind = LineKind::NoteArrow,
+                       .shown = Shown::WherePlaced});
+    const std::optional<std::size_t> sheet = draft.find(thingOf(note));
+    if (const std::vector<Point>& way = placed.leader.points; way.size() >= 2 && sheet)
+        draft.add(
+            Line{.id = thingOf(note) + "/leader",
+                 .from = *sheet,
+                 .to = endOfNote(draft, placed,
+                                 note.kind == Note::Kind::Text ? note.from : Anchor(), way.back()),
+                 .road = placed.leader,
+                 .kind = LineKind::NoteLeader,
+                 .shown = Shown::WherePlaced});
+}
+
+} // namespace
+
+void outlineNotes(OutlineDraft& draft, const cluster::Picture& picture, const Layout& layout,
+                  const LayoutOptions& options) {
+    const std::vector<PlacedNote> notes = placeNotes(picture, layout, options);
+    for (const PlacedNote& placed : notes) addShapesOfNote(draft, placed);
+    for (const PlacedNote& placed : notes) addLinesOfNote(draft, placed);
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,80 @@
+#include "diagram/export/write_text.h"
+
+#include <cmath>
+#include <set>
+
+namespace maqueta::diagram {
+namespace {
+
+using OrderedJson = nlohmann::ordered_json;
+
+const char* jsonNameOf(application::EdgeType type) {
+    switch (type) {
+    case application::EdgeType::Routes: return "routes";
+    case application::EdgeType::Selects: return "selects";
+    case application::EdgeType::Calls: return "calls";
+    case application::EdgeType::Uses: return "uses";
+    case application::EdgeType::Scales: return "scales";
+    case application::EdgeType::Protects: return "protects";
+    }
+    return "";
+}
+
+// Quarters are exact in binary, so boxes that touch do not overlap when a reader adds them up.
+OrderedJson jsonBoxOf(const Box& box) {
+    const auto quarter = [](double value) { return std::round(value * 4) / 4; };
+    const double x = quarter(box.x), y = quarter(box.y);
+    return {x, y, quarter(box.right()) - x, quarter(box.bottom()) - y};
+}
+
+// Frames and fences surround other boxes, so they have none of their own.
+bool hasOwnBox(const Element& element) {
+    using Form = Element::Form;
+    for (const Form form :
+         {Form::Ingress, Form::Sign, Form::Card, Form::Sheet, Form::Claim, Form::Volume})
+        if (element.form == form) return !element.folded;
+    return false;
+}
+
+// Each item has a line of its own, so that two files can be compared line by line.
+std::string jsonListOf(const char* name, const std::vector<OrderedJson>& items) {
+    std::string text = std::string("  \"") + name + "\": [";
+    for (const OrderedJson& item : items)
+        text.append(&item == items.data() ? "\n    " : ",\n    ")
+            .append(item.dump(-1, ' ', false, OrderedJson::error_handler_t::replace));
+    return text + (items.empty() ? "]" : "\n  ]");
+}
+
+} // namespace
+
+std::string writeJson(const Board& board, const LocalPattern& local) {
+    const application::Graph& graph = *board.graph;
+    std::map<application::ObjectId, Box> boxes;
+    for (const Element& element : board.elements)
+        if (hasOwnBox(element)) boxes.emplace(element.id, element.box);
+    std::vector<OrderedJson> nodes, edges, problems, leftOut;
+    std::set<application::ObjectId> joined;
+    for (const application::Edge& edge : graph.edges) {
+        edges.push_back(
+            {{"from", edge.from.text()}, {"to", edge.to.text()}, {"type", jsonNameOf(edge.type)}});
+        if (edge.port != 0) edges.back()["port"] = edge.port;
+        joined.insert({edge.from, edge.to});
+    }
+    for (const application::Node& node : graph.nodes) {
+        const auto box = boxes.find(node.id);
+        // A claim that a template made, and its volume, are the line of that template.
+        if (node.generated && box == boxes.end() && !joined.contains(node.id)) continue;
+        nodes.push_back({{"id", node.id.text()},
+                         {"box", box == boxes.end() ? OrderedJson() : jsonBoxOf(box->second)}});
+    }
+    for (const application::Problem& problem : graph.problems)
+        problems.push_back(
+            {{"object", problem.object.text()},
+             {"message", local ? problem.message.text(local) : problem.message.text()}});
+    leftOut.reserve(graph.leftOut.size());
+    for (const application::ObjectId& id : graph.leftOut) leftOut.emplace_back(id.text());
+    return "{\n" + jsonListOf("nodes", nodes) + ",\n" + jsonListOf("edges", edges) + ",\n" +
+           jsonListOf("problems", problems) + ",\n" + jsonListOf("left_out", leftOut) + "\n}\n";
+}
+
+} // namespace maqueta::diagram
