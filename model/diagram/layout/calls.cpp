@@ -1,9 +1,11 @@
 #include "diagram/layout/calls.h"
 
+#include "application/graph.h"
 #include "cluster/load/visitors.h"
 #include "traffic/ingress.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <string_view>
 
@@ -100,6 +102,27 @@ Asking whoAsks(const cluster::Picture& picture) {
     Asked asked(picture);
     asked.ingresses();
     asked.calls();
+    return asked.take();
+}
+
+Asking whoAsks(const cluster::Picture& picture, const application::Graph& graph) {
+    using application::EdgeType;
+    std::map<application::ObjectId, std::size_t> numbers;
+    for (const cluster::ServicePicture& service : picture.services)
+        numbers.emplace(application::ObjectId{"Service", service.ns, service.name}, numbers.size());
+    for (const cluster::IngressPicture& ingress : picture.ingresses)
+        numbers.emplace(application::ObjectId{"Ingress", ingress.ns, ingress.name}, numbers.size());
+    // An Ingress asks through its own sign, and a workload through the first of its Services.
+    std::map<application::ObjectId, std::vector<std::size_t>> signsOf;
+    for (const auto& [id, number] : numbers) signsOf[id] = {number};
+    for (const application::Edge& edge : graph.edges)
+        if (edge.type == EdgeType::Selects && numbers.contains(edge.from))
+            signsOf[edge.to].push_back(numbers[edge.from]);
+    Asked asked(picture);
+    for (const application::Edge& edge : graph.edges)
+        if ((edge.type == EdgeType::Calls || edge.type == EdgeType::Routes) &&
+            numbers.contains(edge.to) && !signsOf[edge.from].empty())
+            asked.add(signsOf[edge.from].front(), numbers[edge.to]);
     return asked.take();
 }
 

@@ -9,6 +9,10 @@
 #include <utility>
 #include <vector>
 
+namespace maqueta::application {
+struct Graph;
+}
+
 namespace maqueta::diagram {
 
 // Signs are numbered: first the picture's Services, then its Ingresses.
@@ -20,6 +24,8 @@ struct Asking {
     bool between(std::size_t from, std::size_t to) const;
 };
 Asking whoAsks(const cluster::Picture& picture);
+// The graph knows more calls than the pods do, and no rule that leads nowhere.
+Asking whoAsks(const cluster::Picture& picture, const application::Graph& graph);
 
 // The Ingress of that number; nullptr when it is a Service.
 const cluster::IngressPicture* ingressAt(const cluster::Picture& picture, std::size_t sign);

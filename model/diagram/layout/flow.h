@@ -1,6 +1,7 @@
 // Boxes of different widths in rows, as words in a paragraph: each is as wide as its name needs.
 #pragma once
 
+#include "diagram/layout/card_grid.h"
 #include "diagram/layout/geometry.h"
 
 #include <vector>
@@ -19,6 +20,13 @@ struct MoreNote {
     std::size_t count = 0;
     Box box;
 };
+
+// Small words have this size on a page.
+inline constexpr double pageWords = 13;
+
+// Returns columns of equal cells that fill a page's width, in rows of about the same length. A cell
+// is at least `least` wide where the page allows it. The cells have no height yet.
+CardGrid gridAcross(double width, std::size_t cells, double least, double gap = cardGap);
 
 struct Flow {
     Box firstRow;

@@ -25,7 +25,10 @@ void addGutters(const Box& box, std::vector<double>& out) {
 } // namespace
 
 FrameBuilder::FrameBuilder(const cluster::Picture& of, const LayoutOptions& with, double wordSize)
-    : picture(of), options(with), words(wordSize), width_(wide(baseWidth)) {}
+    : picture(of)
+    , options(with)
+    , words(onPage() ? pageWords : wordSize)
+    , width_(onPage() ? with.pageWidth : wide(baseWidth)) {}
 
 void FrameBuilder::sizeWorkers(WorkerRows rows) {
     // A Node object without a machine gets a card, too. That card has no switch and no ramp.
@@ -34,10 +37,20 @@ void FrameBuilder::sizeWorkers(WorkerRows rows) {
             workers_.push_back(i);
     rows_ = rows;
     look_ = lookFor(workers_.size(), options);
-    workerGrid_ = workerGridOf(picture, workers_, look_, rows, words);
+    workerGrid_ = onPage() ? workerGridOnPage(picture, workers_, look_, rows, width_)
+                           : workerGridOf(picture, workers_, look_, rows, words);
     workerGrid_.cellW = wide(workerGrid_.cellW);
     if (!workers_.empty())
         widenTo(workerGrid_.width(std::min(workers_.size(), workerGrid_.columns)));
+}
+
+double FrameBuilder::placeTray(Tray& tray, double y) const {
+    const auto waits = [](const cluster::PodPicture& pod) {
+        return pod.look == cluster::PodLook::Waiting || pod.look == cluster::PodLook::Assigned;
+    };
+    if (onPage() && std::none_of(picture.pods.begin(), picture.pods.end(), waits)) return y;
+    tray.box = {centre() - 155, y, 310, 32};
+    return tray.box.bottom() + cardGap;
 }
 
 void FrameBuilder::placeHighway(const Box& box) {
@@ -71,7 +84,7 @@ WorkerCard FrameBuilder::workerCard(std::uint32_t machine, const Box& cell) cons
     card.box = placed(cell, machine);
     const Box& b = card.box;
     card.entry = {b.centre().x, b.y};
-    if (look_ == WorkerLook::Cards && rows_.proxyRow) {
+    if (look_ == WorkerLook::Cards && rows_.proxyRow && !onPage()) {
         // A request goes into the card there: behind the name.
         constexpr double beside = 14;
         const double name = titleWidth(hostOf(picture.machines[card.machine].spec.name), 16, words);
@@ -81,7 +94,7 @@ WorkerCard FrameBuilder::workerCard(std::uint32_t machine, const Box& cell) cons
     if (look_ == WorkerLook::Cards) {
         card.power = {b.x + 6, b.y + 8, 40, 32};
         card.ear = {b.right() - earInside, b.y + cardEdge};
-        const double floor = haveFloor(picture) ? floorHeight : 0;
+        const double floor = haveFloor(picture) && !onPage() ? floorHeight : 0;
         // Nothing stands between the rules of a node and its pods: a request passes there.
         const bool proxy = rows_.proxyRow;
         const double bars = proxy ? b.bottom() - floor - 40 : b.y + 46;
@@ -105,8 +118,10 @@ WorkerCard FrameBuilder::workerCard(std::uint32_t machine, const Box& cell) cons
 
 void FrameBuilder::placeWorkers() {
     const double y = layout.highway.bottom() + rampHeight;
-    const auto boxes = block(workerGrid_, workers_.size(), y);
-    for (std::size_t i = 0; i < boxes.size(); ++i)
+    // On a page the last row keeps to the columns, so that its ramps find their gutters.
+    const std::size_t full = workerGrid_.rows(workers_.size()) * workerGrid_.columns;
+    const auto boxes = block(workerGrid_, onPage() ? full : workers_.size(), y);
+    for (std::size_t i = 0; i < workers_.size(); ++i)
         layout.workers.push_back(workerCard(workers_[i], boxes[i]));
     for (WorkerCard& card : layout.workers) {
         if (!picture.machines[card.machine].exists) continue;
@@ -165,6 +180,10 @@ void FrameBuilder::finish() {
     for (const ZoneArea& zone : layout.zones) all = united(all, zone.box);
     for (const auto& card : layout.controlPlanes()) all = united(all, card.box);
     for (const auto& card : layout.workers) all = united(all, card.box);
+    if (onPage()) {
+        layout.bounds = all;
+        return;
+    }
     const bool haveSigns = !picture.services.empty() || !picture.ingresses.empty();
     if (options.onPaper && !layout.signs() && haveSigns) {
         layout.paperSigns = placeSigns(picture, bandAt(all.bottom() + rampHeight), layout.more);

@@ -17,7 +17,11 @@ public:
     FrameBuilder(const cluster::Picture& of, const LayoutOptions& with, double wordSize);
 
     void sizeWorkers(WorkerRows rows);
-    void widenTo(double least) { width_ = std::max(width_, least); }
+    void widenTo(double least) { width_ = onPage() ? width_ : std::max(width_, least); }
+    // A page cannot grow, so what stands beside the cards takes this much of their width.
+    void narrowBy(double length) { width_ -= length; }
+    // Centres the tray at that height, and returns the y below it. A page has no empty tray.
+    double placeTray(Tray& tray, double y) const;
     // Both lanes lie in the middle of the box.
     void placeHighway(const Box& box);
     // Places the cards, their ramps and the legend. Ramps pass beside the cards that are there.
@@ -25,12 +29,14 @@ public:
     // Adds gaps, pods, zones and the signs of a picture on paper, and measures the bounds.
     void finish();
 
+    bool onPage() const { return options.pageWidth > 0; }
     double width() const { return width_; }
     double centre() const { return left + width_ / 2; }
     double wide(double length) const { return length * options.wider; }
     Band bandAt(double y) const { return {left, y, width_, words, options.onPaper}; }
     // Returns the box of a highway that reaches beyond the cards at both ends.
     Box across(double y, double height) const {
+        if (onPage()) return {left, y, options.pageWidth, height};
         return {left - highwayEnd, y, width_ + 2 * highwayEnd, height};
     }
     // Returns the boxes of n cells, with each row centred.
@@ -43,7 +49,8 @@ public:
 
     const cluster::Picture& picture;
     const LayoutOptions& options;
-    const double words; // Small words are drawn this large at most.
+    const double words;                        // Small words are drawn this large at most.
+    const application::Graph* graph = nullptr; // A page takes its calls from here.
     Layout layout;
 
 private:

@@ -183,7 +183,7 @@ double RowDemand::height(double words) const {
     return rows + lineHeight(words) - barsApart + 1;
 }
 
-RowDemand rowDemandOf(const cluster::Picture& picture) {
+RowDemand rowDemandOf(const cluster::Picture& picture, bool onPage) {
     constexpr std::size_t mostMachines = 50; // more have small cards, without names
     constexpr double countWidth = 30;        // " × 12"
     RowDemand demand;
@@ -191,7 +191,7 @@ RowDemand rowDemandOf(const cluster::Picture& picture) {
     std::vector<std::map<std::string_view, std::size_t>> rows(picture.machines.size());
     for (const cluster::PodPicture& pod : picture.pods) {
         const auto machine = static_cast<std::size_t>(pod.machine);
-        if (pod.machine >= 0 && pod.workloadKind != "DaemonSet" &&
+        if (pod.machine >= 0 && (onPage || pod.workloadKind != "DaemonSet") &&
             picture.machines[machine].spec.role == cluster::Role::Worker)
             ++rows[machine][pod.workload];
     }
@@ -201,7 +201,8 @@ RowDemand rowDemandOf(const cluster::Picture& picture) {
             widest = std::max(widest,
                               wordWidth(name, smallWords, 1) + (pods > mostInRow ? countWidth : 0));
         const std::size_t lines = widest <= shortName ? (ofCard.size() + 1) / 2 : ofCard.size();
-        demand.lines = std::clamp(lines, demand.lines, mostRowLines);
+        demand.lines = onPage ? std::max(ofCard.size(), demand.lines)
+                              : std::clamp(lines, demand.lines, mostRowLines);
         demand.widestName = std::max(demand.widestName, widest);
     }
     return demand;

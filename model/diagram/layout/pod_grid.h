@@ -24,7 +24,8 @@ struct RowDemand {
     double height(double words) const;
     friend bool operator==(const RowDemand&, const RowDemand&) = default;
 };
-RowDemand rowDemandOf(const cluster::Picture& picture);
+// On a page every workload has a line of its own, however many there are.
+RowDemand rowDemandOf(const cluster::Picture& picture, bool onPage = false);
 
 // Whether cards have a floor, where the pods of DaemonSets stand: the same on every card.
 bool haveFloor(const cluster::Picture& picture);

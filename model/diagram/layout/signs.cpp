@@ -1,5 +1,6 @@
 #include "diagram/layout/signs.h"
 
+#include "diagram/layered/layered.h"
 #include "diagram/layout/calls.h"
 #include "diagram/layout/word_width.h"
 
@@ -185,6 +186,50 @@ SignBand placeSigns(const cluster::Picture& picture, const Band& band,
         edge.road = goesOver(edge) ? roadOver(from, to, top, ++lane)
                                    : Road{{{from.right() + 4, y}, {to.x - 4, y}}};
     }
+    return out;
+}
+
+SignBand placeSignsOnPage(const cluster::Picture& picture, const application::Graph* graph,
+                          const Band& band) {
+    constexpr double leastSign = 176, besideName = 46, roomForHeads = 30;
+    const Asking asking = graph ? whoAsks(picture, *graph) : whoAsks(picture);
+    SignBand out;
+    for (const cluster::VisitorsPicture& visitors : picture.visitors)
+        out.signs.push_back({.kind = Sign::Kind::Visitors, .ns = {}, .name = visitors.name});
+    const std::size_t pills = out.signs.size();
+    for (std::size_t i = 0; i < picture.services.size() + picture.ingresses.size(); ++i)
+        out.signs.push_back(signAt(picture, i));
+    for (std::size_t i = 0; i < pills; ++i)
+        if (asking.visitors[i]) out.callEdges.push_back({i, pills + *asking.visitors[i], {}});
+    for (const auto& [from, to] : asking.asks)
+        if (from != to) out.callEdges.push_back({pills + from, pills + to, {}});
+
+    layered::Input input{.pageWidth = band.width};
+    for (const Sign& sign : out.signs)
+        input.blocks.push_back(
+            {.key = sign.kindName() + '/' + sign.ns + '/' + sign.name,
+             .width = std::max(leastSign, besideName + wordWidth(sign.name, 15, 1.02)),
+             .height = wideSign});
+    for (const CallEdge& edge : out.callEdges)
+        input.links.push_back({.from = edge.from,
+                               .to = edge.to,
+                               .tail = {input.blocks[edge.from].width, wideSign / 2},
+                               .head = {0, wideSign / 2},
+                               .headRoom = roomForHeads,
+                               .dropLength = roomForHeads});
+    const layered::Placement placement = layered::place(input);
+    std::vector<layered::Route> routes = layered::route(input, placement);
+    Box all = placement.bounds;
+    for (const layered::Route& route : routes)
+        for (const Point p : route.road.points) all = united(all, {p.x - 1, p.y - 1, 2, 2});
+    const Point shift{band.x + (band.width - all.w) / 2 - all.x, band.y - all.y};
+    for (std::size_t i = 0; i < out.signs.size(); ++i)
+        out.signs[i].box = placement.boxes[i].movedBy(shift);
+    for (std::size_t i = 0; i < routes.size(); ++i) {
+        for (const Point p : routes[i].road.points) out.callEdges[i].road.to(p + shift);
+        for (const Point p : routes[i].gaps) out.callEdges[i].gaps.push_back(p + shift);
+    }
+    out.bottom = band.y + all.h;
     return out;
 }
 

@@ -8,6 +8,10 @@
 #include <string>
 #include <vector>
 
+namespace maqueta::application {
+struct Graph;
+}
+
 namespace maqueta::diagram {
 
 struct Sign {
@@ -26,6 +30,7 @@ struct Sign {
 struct CallEdge {
     std::size_t from = 0, to = 0; // These are indices into SignBand::signs.
     Road road;
+    std::vector<Point> gaps = {}; // Another arrow crosses it here.
 };
 
 struct SignBand {
@@ -37,5 +42,9 @@ struct SignBand {
 
 // Adds a note to `more` when some signs find no room.
 SignBand placeSigns(const cluster::Picture& picture, const Band& band, std::vector<MoreNote>& more);
+// On a page every sign and every call has room: they stand in the columns of the layered layout.
+// The calls are those of the graph where there is one, so that addresses count, too.
+SignBand placeSignsOnPage(const cluster::Picture& picture, const application::Graph* graph,
+                          const Band& band);
 
 } // namespace maqueta::diagram

@@ -1,5 +1,6 @@
 #include "diagram/layout/worker_grid.h"
 
+#include "diagram/layout/flow.h"
 #include "diagram/layout/pod_grid.h"
 #include "diagram/layout/word_width.h"
 
@@ -64,6 +65,33 @@ CardGrid workerGridOf(const cluster::Picture& picture, const std::vector<std::ui
     if (n == 5 || n == 6) grid.columns = grid.width(n) <= widestRowOfWorkers ? n : 3;
     if (n > 8) grid.columns = columnsFor(n, grid.cellW, workerHeight, cardGap, 2);
     grid.cellH = workerCardHeight(picture, extra, rows.height(words), n <= grid.columns);
+    return grid;
+}
+
+CardGrid workerGridOnPage(const cluster::Picture& picture,
+                          const std::vector<std::uint32_t>& workers, WorkerLook look,
+                          WorkerRows extra, double width) {
+    constexpr double leastCard = 210, badge = 100, besidePods = 20, podsAt = 88;
+    const bool cards = look == WorkerLook::Cards;
+    const RowDemand rows = rowDemandOf(picture, true);
+    double least = cards ? std::max(leastCard, rows.width(pageWords) + besidePods) : 112;
+    for (const std::uint32_t index : workers) {
+        const cluster::MachinePicture& m = picture.machines[index];
+        const double name = wordWidth(m.spec.name, cards ? 15 : pageWords, cards ? 1 : 1.12);
+        const double zone =
+            m.spec.zone.empty() ? 0 : wordWidth("zone " + m.spec.zone, pageWords, 1);
+        const double last = !m.ready || !m.on || m.unschedulable ? badge
+                            : extra.kubelet                      ? earInside
+                                                                 : pageNameAt;
+        least = std::max(least, cards ? pageNameAt + name + zone + last + 12 : name + 32);
+    }
+    const bool tiles = look == WorkerLook::Tiles;
+    CardGrid grid =
+        tiles ? gridAcross(width, workers.size(), 14, 2) : gridAcross(width, workers.size(), least);
+    grid.cellH = tiles ? grid.cellW : 78;
+    if (cards)
+        grid.cellH = podsAt + std::max(usualPodArea - 14, rows.height(pageWords)) +
+                     (extra.proxyRow ? proxyRow + 5 : 0);
     return grid;
 }
 

@@ -17,7 +17,10 @@ QString sufferer(const cluster::FaultPicture& fault, const cluster::Picture& pic
     return {};
 }
 
-constexpr double besideWords = 12 + 28; // before them, and the x behind them
+// The x that heals the fault stands behind the words, but not on paper.
+double besideWordsIn(const Look& look) {
+    return look.paper ? 12 + 10 : 12 + 28;
+}
 
 } // namespace
 
@@ -26,7 +29,8 @@ QString FaultItem::words(const cluster::FaultPicture& fault, const cluster::Pict
 }
 
 double FaultItem::width(const Look& look, const QString& words) {
-    return textWidth(look, words, {.px = 12, .weight = semiBold, .ink = {}}) + besideWords + 2;
+    return textWidth(look, words, {.px = 12, .weight = semiBold, .ink = {}}) + besideWordsIn(look) +
+           2;
 }
 
 QString FaultItem::spoken() const {
@@ -43,11 +47,14 @@ void FaultItem::draw(Drawing& d) {
     const Tone tone = FaultItem::tone(fault);
     const QRectF b = box();
     d.pill(b, look(Tone::Panel), look(tone), look.stroke(1.8));
-    const QPointF cross(b.right() - 14, b.center().y());
-    d.dot(cross, 8, hovered() ? look(tone) : QColor());
-    d.strokeAt(cross, crossGlyph(3.6), look(hovered() ? Tone::Panel : Tone::Ink), look.stroke(1.8));
+    if (!look.paper) {
+        const QPointF cross(b.right() - 14, b.center().y());
+        d.dot(cross, 8, hovered() ? look(tone) : QColor());
+        d.strokeAt(cross, crossGlyph(3.6), look(hovered() ? Tone::Panel : Tone::Ink),
+                   look.stroke(1.8));
+    }
     Words words{.px = 12, .weight = semiBold, .ink = look(Tone::Ink), .above = true};
-    const double room = b.width() - besideWords;
+    const double room = b.width() - besideWordsIn(look);
     // Of a process with its name, where that has room; the tip says it whole.
     for (const QString& text : {FaultItem::words(fault, canvas().picture()), faultName(fault)}) {
         if (!d.fits(text, words, room)) continue;

@@ -68,6 +68,7 @@ void ZonesItem::draw(Drawing& d) {
 
 void RoadsItem::drawRoad(Drawing& d, const diagram::Road& road, double width, bool broken) {
     const Look& look = d.look();
+    if (look.paper) width /= 2; // On white they would be the heaviest ink.
     if (!broken) {
         d.stroke(toQt(road, 6), look(Tone::Ramp), look.stroke(width));
         return;
@@ -101,7 +102,7 @@ void RoadsItem::draw(Drawing& d) {
             drawRoad(d, card.ramp, 6, broken(card.machine) || cutOff(card.machine));
     }
     // The posts of signs: Services and Ingresses are rules beside the road.
-    if (const auto* shown = layout.as<diagram::TrafficLayout>()) {
+    if (const auto* shown = layout.as<diagram::TrafficLayout>(); shown && !d.look().paper) {
         for (const diagram::Sign& sign : shown->band.signs) {
             if (sign.kind == diagram::Sign::Kind::Visitors) continue;
             const double x = sign.box.x + 22;
@@ -454,6 +455,7 @@ QString TrayItem::spoken() const {
 void TrayItem::draw(Drawing& d) {
     const Look& look = d.look();
     const QRectF b = box();
+    if (b.isEmpty()) return;
     d.box(b, 16, look(Tone::Canvas), look(Tone::Border), look.stroke(1.4), Qt::CustomDashLine);
     const Words name{.px = 13, .weight = medium, .ink = look(Tone::InkSoft)};
     // A pod that is leaving begins beside the name, too.

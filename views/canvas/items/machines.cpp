@@ -1,5 +1,6 @@
 #include "views/canvas/items/machines.h"
 
+#include "diagram/layout/worker_grid.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/motion.h"
 #include "views/canvas/words.h"
@@ -84,6 +85,7 @@ void MachineItem::drawGround(Drawing& d) {
 
 void MachineItem::drawSwitch(Drawing& d, QPointF at) {
     const Look& look = d.look();
+    if (look.paper) return;
     const bool on = machine().on;
     d.strokeAt(at, powerGlyph(), look(on ? Tone::InkSoft : Tone::NotReady), look.stroke(2));
     if (on)
@@ -134,6 +136,20 @@ void MachineItem::drawBadge(Drawing& d, QPointF right, const QString& text, Tone
     d.text({pill.center().x(), pill.center().y() + d.look().px(12) * 0.36}, text, words);
 }
 
+double MachineItem::drawPageHead(Drawing& d, double line, double& right) {
+    Tone tone = Tone::Running;
+    const QString says =
+        machine().exists && !machine().on ? CanvasText::tr("off") : badge(tone, true);
+    if (!says.isEmpty()) {
+        drawBadge(d, {right + 4, line - 5}, says, machine().on ? tone : Tone::NotReady);
+        right -= d.width(says, {.px = 12, .weight = semiBold}) + badgeRoom;
+    }
+    const double x = box().x() + diagram::pageNameAt;
+    Words name{.px = 15, .weight = semiBold, .ink = d(Tone::Ink), .widest = right - x};
+    if (!d.fits(toQString(machine().spec.name), name, right - x)) name.px = 13;
+    return x + d.text({x, line}, toQString(machine().spec.name), name);
+}
+
 // --- control plane
 
 void ControlPlaneItem::draw(Drawing& d) {
@@ -143,6 +159,11 @@ void ControlPlaneItem::draw(Drawing& d) {
     const QRectF b = box();
     const auto* card = canvas().layout().controlPlane(index());
     if (card && card->store) return drawStore(d, *card);
+    if (look.paper) {
+        double right = b.right() - 12;
+        drawPageHead(d, b.y() + 25, right);
+        return;
+    }
     const bool slim = card && card->slim;
     const Detail detail = look.detail();
     const QPointF power(b.right() - 44, b.y() + 20);
@@ -326,7 +347,7 @@ void PillItem::draw(Drawing& d) {
                              QStringLiteral(":6443")};
     const Words words{
         .px = 14, .weight = medium, .ink = look(Tone::Ink), .align = Qt::AlignHCenter};
-    const double taken = machine().on ? 0 : 44; // by the switch
+    const double taken = machine().on || look.paper ? 0 : 44; // by the switch
     const QString text = d.firstThatFits(ways, words, b.width() - 20 - taken);
     d.text({b.center().x() - taken / 2, b.center().y() + look.px(14) * 0.36}, text, words);
     if (!machine().on) drawSwitch(d, {b.right() - 40, b.center().y()});

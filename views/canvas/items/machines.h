@@ -31,6 +31,9 @@ protected:
     QString badgeBeside(Drawing& d, double room, Tone& tone) const;
     QString saysReady() const;
     void drawBadge(Drawing& d, QPointF right, const QString& text, Tone tone);
+    // A card on paper has its whole name at this baseline, and its badge at `right`, which then
+    // moves left of it. Returns where the name ends.
+    double drawPageHead(Drawing& d, double line, double& right);
 
 private:
     std::uint32_t machine_ = 0;
@@ -56,6 +59,7 @@ protected:
 
 private:
     void drawHeader(Drawing& d);
+    void drawHeaderOnPage(Drawing& d, const diagram::WorkerCard& card);
     void drawFloor(Drawing& d, const QRectF& floor);
     void drawRequests(Drawing& d, const diagram::WorkerCard& card);
     void drawBar(Drawing& d, const QRectF& trough, const QString& name, double requested,

@@ -23,6 +23,7 @@ QString ShelfItem::spoken() const {
 void ShelfItem::draw(Drawing& d) {
     const Look& look = d.look();
     const QRectF b = box();
+    if (b.isEmpty()) return;
     d.box(b, 10, look(Tone::Panel), border(look, Tone::Border));
     d.strokeAt({b.x() + 23, b.center().y()}, cameraGlyph(), look(Tone::InkSoft), look.stroke(1.8));
     // Up to the first photo; the camera speaks for itself where its name has no room.
@@ -55,7 +56,7 @@ void PhotoItem::draw(Drawing& d) {
     const auto* s = snapshotOf(canvas().picture(), part().snapshot);
     if (!s) return;
     d.box(b, 6, look(Tone::Canvas), border(look, Tone::Border));
-    const bool both = look.px(12) <= 14;
+    const bool both = look.px(12) <= 14 && !look.paper;
     const Words words{
         .px = 12, .weight = semiBold, .ink = look(Tone::Ink), .widest = b.width() - 12};
     const QString revision = revisionText(s->revision);

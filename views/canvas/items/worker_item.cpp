@@ -88,6 +88,27 @@ void WorkerItem::drawHeader(Drawing& d) {
         d.text({zoneX, b.y() + 28}, textOf(toQString(m.spec.zone)), zone);
 }
 
+void WorkerItem::drawHeaderOnPage(Drawing& d, const diagram::WorkerCard& card) {
+    const double line = box().y() + 28, edge = box().right() - 12;
+    double right = edge;
+    const double nameEnd = drawPageHead(d, line, right);
+    const auto* kubelet = kubeletOf(canvas().picture(), index());
+    if (right == edge && kubelet && canvas().layout().as<diagram::ControlPlaneLayout>()) {
+        const double x = card.ear.x + 4;
+        d.strokeAt({x, line - 6}, earGlyph(), d(kubelet->running ? Tone::Running : Tone::NotReady),
+                   1.9);
+        d.text({x + 15, line}, QStringLiteral("kubelet"), {.weight = medium, .ink = d(Tone::Ink)});
+        right = x - 4;
+    }
+    const Words soft{.ink = d(Tone::InkSoft)};
+    const QString zone = toQString(machine().spec.zone);
+    if (!zone.isEmpty())
+        d.text(
+            {nameEnd + 8, line},
+            d.firstThatFits({CanvasText::tr("zone %1").arg(zone), zone}, soft, right - nameEnd - 8),
+            soft);
+}
+
 // The solid bar is what was promised, the needle what is used.
 void WorkerItem::drawBar(Drawing& d, const QRectF& trough, const QString& name, double requested,
                          double used) {
@@ -186,7 +207,7 @@ void WorkerItem::draw(Drawing& d) {
         return;
     }
     if (!card->floor.empty()) drawFloor(d, toQt(card->floor));
-    drawHeader(d);
+    d.look().paper ? drawHeaderOnPage(d, *card) : drawHeader(d);
     if (!card->proxy.empty()) drawProxy(d, canvas(), index(), toQt(card->proxy));
     drawRequests(d, *card);
     if (card->podsUnseen > 0)

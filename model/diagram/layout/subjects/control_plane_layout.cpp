@@ -1,6 +1,7 @@
 #include "diagram/layout/subjects/control_plane_layout.h"
 
 #include "diagram/layout/frame_builder.h"
+#include "diagram/layout/word_width.h"
 
 #include <algorithm>
 
@@ -20,6 +21,7 @@ constexpr double slimPlane = 300;  // in rows of up to four: its name beside wha
 constexpr double slimStore = 260;
 // A card of external etcd is this high: it has one chip on one line.
 constexpr double storeHeight = 46;
+constexpr double storeNameShare = 0.4; // The name takes this part of such a card's width.
 constexpr double highwayHeight = 64;
 constexpr double machineLaneAt = 30; // below the highway's edge: the lane's name lies between
 constexpr double podLaneAt = 53;
@@ -35,11 +37,13 @@ public:
 
     void build() {
         sort();
-        frame_.sizeWorkers({});
-        chooseGrids();
+        if (frame_.onPage()) frame_.narrowBy(FrameBuilder::highwayEnd);
+        frame_.sizeWorkers({.kubelet = true});
+        frame_.onPage() ? chooseGridsOfPage() : chooseGrids();
         top();
+        if (frame_.onPage()) clearTopOfPage();
         controlPlanes();
-        middle();
+        frame_.onPage() ? middleOfPage() : middle();
         frame_.placeWorkers();
         roads();
         frame_.finish();
@@ -91,6 +95,38 @@ private:
                                        frame_.wide(widestCard));
     }
 
+    // Each card has room for its whole name, and for a badge where the API has something to say.
+    void chooseGridsOfPage() {
+        constexpr double leastCard = 224, besideName = 26, badge = 92;
+        double plane = leastCard, store = leastCard;
+        for (const std::uint32_t index : controlPlanes_) {
+            const cluster::MachinePicture& m = frame_.picture.machines[index];
+            const bool calm = m.ready && m.on && !m.unschedulable;
+            plane =
+                std::max(plane, wordWidth(m.spec.name, 15, 1.04) + besideName + (calm ? 0 : badge));
+        }
+        for (const std::uint32_t index : stores_)
+            store = std::max(store, (wordWidth(frame_.picture.machines[index].spec.name, 16, 1.06) +
+                                     besideName) /
+                                        storeNameShare);
+        cpGrid_ = gridAcross(frame_.width(), controlPlanes_.size(), plane);
+        cpGrid_.cellH = external() ? 123 : 150;
+        cpGrid_.rowGap = 2 * cardGap;
+        storeGrid_ = gridAcross(frame_.width(), stores_.size(), store);
+        storeGrid_.cellH = storeHeight;
+    }
+
+    // A page has no client and no empty shelf.
+    void clearTopOfPage() {
+        out_.clientMachine = -1;
+        out_.client = out_.camera = {};
+        out_.clientRoad = {};
+        if (out_.photos.empty())
+            out_.shelf = {};
+        else
+            out_.loadBalancer.x = FrameBuilder::left;
+    }
+
     void top() {
         out_.client = {FrameBuilder::left, 10, frame_.wide(150), 36};
         out_.loadBalancer = {frame_.centre() - frame_.wide(128), 10, frame_.wide(256), 36};
@@ -109,7 +145,7 @@ private:
             ControlPlaneCard card;
             card.machine = controlPlanes_[i];
             card.box = frame_.placed(boxes[i], card.machine);
-            card.slim = controlPlanes_.size() > 3;
+            card.slim = controlPlanes_.size() > 3 || frame_.onPage();
             const Box& b = card.box;
             card.power = {b.right() - 56, b.y + 4, 52, 32};
             placeChips(card);
@@ -132,8 +168,8 @@ private:
             card.slim = card.store = true;
             const Box& b = card.box;
             card.power = {b.right() - 56, b.y + 7, 52, 32};
-            const double chipX = b.x + 0.4 * b.w;
-            const Box chip{chipX, b.y + 11, b.right() - 62 - chipX, 24};
+            const double chipX = b.x + storeNameShare * b.w;
+            const Box chip{chipX, b.y + 11, b.right() - (frame_.onPage() ? 10 : 62) - chipX, 24};
             card.chips[static_cast<std::size_t>(Chip::Etcd)] = chip;
             card.entry = {chip.centre().x, b.y};
             card.exit = {chip.centre().x, b.bottom()};
@@ -170,11 +206,24 @@ private:
     }
     bool external() const { return frame_.picture.etcdRole == Role::Etcd; }
 
+    double moreLamps() const {
+        const std::size_t members = external() ? stores_.size() : controlPlanes_.size();
+        return lampRoom * static_cast<double>(std::clamp<std::size_t>(members, 3, 7) - 3);
+    }
+
+    // The tray has a row of its own while pods wait, and the network has one lane without
+    // addresses.
+    void middleOfPage() {
+        double y = middleTop_;
+        out_.rail = {FrameBuilder::left, y, 324 + moreLamps(), 32};
+        out_.gauge = {out_.rail.right() + 10, y - 1, 240, 34};
+        y = frame_.placeTray(out_.tray, out_.rail.bottom() + cardGap);
+        frame_.placeHighway(frame_.across(y, 30));
+    }
+
     void middle() {
         const double y = middleTop_;
-        const std::size_t members = external() ? stores_.size() : controlPlanes_.size();
-        const double lamps =
-            lampRoom * static_cast<double>(std::clamp<std::size_t>(members, 3, 7) - 3);
+        const double lamps = moreLamps();
         out_.rail = {FrameBuilder::left, y, frame_.wide(324) + lamps, 32};
         out_.tray.box = {frame_.centre() + 30 + lamps, y, frame_.wide(274), 32};
         out_.gauge = {out_.rail.right() + 10, y - 1, frame_.wide(222), 34};

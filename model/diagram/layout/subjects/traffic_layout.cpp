@@ -9,10 +9,13 @@ void layOutTraffic(FrameBuilder& frame) {
     constexpr double roadHeight = 44; // A followed request needs so much.
     frame.sizeWorkers({.proxyRow = true});
     auto& out = frame.layout.subject.emplace<TrafficLayout>();
-    out.band = placeSigns(frame.picture, frame.bandAt(12), frame.layout.more);
+    out.band = frame.onPage() ? placeSignsOnPage(frame.picture, frame.graph, frame.bandAt(8))
+                              : placeSigns(frame.picture, frame.bandAt(12), frame.layout.more);
     const double y = out.band.bottom;
     Box highway{FrameBuilder::left, y + postHeight, frame.width(), roadHeight};
-    if (!out.band.signs.empty() && out.band.signs.front().kind == Sign::Kind::Visitors) {
+    if (frame.onPage()) {
+        highway = frame.across(y + cardGap, 30);
+    } else if (!out.band.signs.empty() && out.band.signs.front().kind == Sign::Kind::Visitors) {
         const Box& pill = out.band.signs.front().box;
         highway.x += pill.w;
         highway.w -= pill.w;

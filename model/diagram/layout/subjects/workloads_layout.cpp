@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 #include <tuple>
+#include <utility>
 
 namespace maqueta::diagram {
 namespace {
@@ -92,6 +93,32 @@ double placePlates(const cluster::Picture& picture, const Band& band, WorkloadsL
     return below;
 }
 
+// The plates stand in columns of one width, and each namespace has rows and one area of its own.
+double placePlatesOnPage(const FrameBuilder& frame, WorkloadsLayout& layout) {
+    constexpr double besideName = 50, leastOnPage = 216, plateWithKind = 102;
+    std::vector<WorkloadPlate>& plates = layout.plates = byNamespace(platesOf(frame.picture));
+    const bool areas = !plates.empty() && plates.front().ns != plates.back().ns;
+    const double inset = areas ? aroundPlates : 0;
+    double least = leastOnPage;
+    for (const WorkloadPlate& plate : plates)
+        least = std::max(least, besideName + wordWidth(plate.name, 15, 1.04));
+    CardGrid grid = gridAcross(frame.width() - 2 * inset, plates.size(), least, 10);
+    grid.cellH = plateWithKind;
+    double y = 8;
+    for (std::size_t from = 0, to = 0; from < plates.size(); from = to) {
+        while (to < plates.size() && plates[to].ns == plates[from].ns) ++to;
+        const double top = std::exchange(y, y + (areas ? namespaceLine : 0));
+        const std::vector<Box> boxes = frame.block(grid, grid.rows(to - from) * grid.columns, y);
+        for (std::size_t i = from; i < to; ++i) plates[i].box = boxes[i - from];
+        y += grid.height(to - from) + inset;
+        if (areas)
+            layout.namespaces.push_back(
+                {plates[from].ns, {FrameBuilder::left, top, frame.width(), y - top}});
+        y += cardGap;
+    }
+    return y;
+}
+
 } // namespace
 
 std::vector<WorkloadPlate> platesOf(const cluster::Picture& picture) {
@@ -119,9 +146,10 @@ void layOutWorkloads(FrameBuilder& frame) {
     frame.sizeWorkers({.secondPodRow = true});
     frame.widenTo(widthForPlates(frame.picture, frame.words));
     auto& workloads = frame.layout.subject.emplace<WorkloadsLayout>();
-    const double y = placePlates(frame.picture, frame.bandAt(14), workloads, frame.layout.more);
-    workloads.tray.box = {frame.centre() - 155, y, 310, 32};
-    frame.placeHighway(frame.across(workloads.tray.box.bottom() + cardGap, thinHighway));
+    const double y =
+        frame.onPage() ? placePlatesOnPage(frame, workloads)
+                       : placePlates(frame.picture, frame.bandAt(14), workloads, frame.layout.more);
+    frame.placeHighway(frame.across(frame.placeTray(workloads.tray, y), thinHighway));
     frame.placeWorkers();
     frame.finish();
 }

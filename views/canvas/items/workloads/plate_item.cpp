@@ -1,5 +1,6 @@
 #include "views/canvas/items/workloads/plate_item.h"
 
+#include "application/graph.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/canvas/items/workloads/pod_item.h"
@@ -14,6 +15,7 @@ namespace {
 
 constexpr double plateInset = 12;
 constexpr double upperLine = 22;
+constexpr double kindLine = 16;
 constexpr double figureHeight = 44;
 constexpr double besideFigure = 10;
 constexpr double largePod = 14;
@@ -74,6 +76,11 @@ PlateItem::Count PlateItem::count() const {
 
 PlateItem::Lines PlateItem::lines(const Count& now) const {
     const QString number = CanvasText::tr("%1 of %2").arg(now.ready).arg(now.wanted);
+    if (const auto& graph = canvas().frame().application)
+        for (const application::Problem& problem : graph->problems)
+            if (problem.kind == application::Problem::Kind::Quota &&
+                problem.object == application::ObjectId{plate().kind, plate().ns, plate().name})
+                return {number, CanvasText::tr("a quota refuses"), CanvasText::tr("quota")};
     if (const cluster::AutoscalerPicture* s = scaler()) {
         const QString use =
             s->use.empty() ? CanvasText::tr("aim %1").arg(toQString(s->aim))
@@ -172,7 +179,10 @@ void PlateItem::drawHeader(Drawing& d) {
     const QString says = toQString(plate().kind);
     QStringList ways{says};
     if (scaler()) ways = {says + QStringLiteral(" · HPA"), QStringLiteral("HPA")};
-    if (const QString fits = d.firstThatFits(ways, kind, left); !fits.isEmpty())
+    // On paper every plate tells its kind, below the name.
+    if (look.paper)
+        d.text({nameX, baseline + kindLine}, ways.first(), {.ink = kind.ink, .widest = room});
+    else if (const QString fits = d.firstThatFits(ways, kind, left); !fits.isEmpty())
         d.text({b.right() - plateInset, baseline}, fits, kind);
 }
 

@@ -20,12 +20,18 @@ int ordinalOf(const cluster::PodPicture& pod) {
 }
 
 void drawMark(Drawing& d, QPointF at, double radius, const QString& sign, const QColor& ink) {
+    const double px = radius * (sign.size() < 3 ? 0.9 : 0.6);
+    if (d.look().paper) { // A figure has no text as small as this, so it gets the outline.
+        QPainterPath shape;
+        shape.addText(0, 0, textFont(px, semiBold), sign);
+        d.fill(shape.translated(at - shape.boundingRect().center()), ink);
+        return;
+    }
     Look plain = d.look();
     plain.scale = 100; // the pod alone decides how large its sign is
     plain.presenting = false;
     plain.letters = 1;
     Drawing free(d.painter(), plain);
-    const double px = radius * (sign.size() < 3 ? 0.9 : 0.6);
     free.text({at.x(), at.y() + px * 0.36}, sign,
               {.px = px, .weight = semiBold, .ink = ink, .align = Qt::AlignHCenter});
 }

@@ -1,11 +1,13 @@
 #include "views/canvas/items/workloads/sign_item.h"
 
+#include "application/graph.h"
 #include "cluster/load/visitors.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
+#include "views/style/trace_words.h"
 
 #include <algorithm>
 
@@ -19,6 +21,35 @@ constexpr double twoLines = 36;
 QString addressText(const cluster::ServicePicture& service) {
     return service.address == "None" ? CanvasText::tr("without an address")
                                      : toQString(service.address);
+}
+
+// Returns ":80 :53/UDP", and behind it shorter ways to say the same.
+QStringList portsTexts(const cluster::ServicePicture& service) {
+    if (service.type == "ExternalName")
+        return {toQString(service.address), toQString(service.type)};
+    QStringList ports, ways;
+    for (const std::string& port : service.ports)
+        ports << ':' + toQString(port).remove(QStringLiteral("/TCP"));
+    for (qsizetype shown = ports.size(); shown > 0; --shown) {
+        ways << ports.first(shown).join(' ');
+        if (shown < ports.size()) ways.last() += QStringLiteral(" +%1").arg(ports.size() - shown);
+    }
+    return ways;
+}
+
+// The head lies at the end of the road, in whichever direction that runs.
+void drawArrowOnPage(Drawing& d, const diagram::CallEdge& edge) {
+    const double length = edge.road.length();
+    if (length <= 0) return;
+    const QPointF tip = toQt(edge.road.at(1));
+    const double shaft = std::max(0.0, 1 - 7 / length);
+    const QPointF back = toQt(edge.road.at(shaft));
+    const QPointF aside = QPointF(back.y() - tip.y(), tip.x() - back.x()) * 0.5;
+    d.stroke(toQt(edge.road.upTo(shaft), 6), d(Tone::InkSoft), 1.4);
+    QPainterPath head(tip);
+    head.lineTo(back + aside);
+    head.lineTo(back - aside);
+    d.fill(head, d(Tone::InkSoft));
 }
 
 } // namespace
@@ -54,7 +85,9 @@ QString SignItem::spoken() const {
                                            : CanvasText::tr("%1 of %2").arg(s->ready).arg(s->all),
                  addressText(*s));
     if (const cluster::IngressPicture* i = ingress())
-        return QStringLiteral("Ingress %1: %2").arg(toQString(i->name), toQString(i->hosts()));
+        return QStringLiteral("Ingress %1: %2")
+            .arg(toQString(i->name),
+                 problem() ? sentenceText(problem()->message) : toQString(i->hosts()));
     return QStringLiteral("%1 %2: %3")
         .arg(CanvasText::tr("Visitors"), toQString(sign().name),
              visitorLines().join(QStringLiteral(", ")))
@@ -83,6 +116,33 @@ QPainterPath SignItem::outline(const QRectF& box, double /*round*/) const {
         path.lineTo(p);
     path.closeSubpath();
     return path;
+}
+
+const application::Problem* SignItem::problem() const {
+    if (const auto& graph = canvas().frame().application)
+        for (const application::Problem& each : graph->problems)
+            if (each.object == application::ObjectId{sign().kindName(), sign().ns, sign().name})
+                return &each;
+    return nullptr;
+}
+
+// A page gives the whole first line to the name, and tells ports instead of the address.
+void SignItem::drawServiceOnPage(Drawing& d, const cluster::ServicePicture& s) {
+    const QRectF b = box();
+    const std::string& hueName = s.workloads.empty() ? s.name : s.workloads.front();
+    d.fill(hexagon({b.x() + signInset + 7, b.y() + 15}, 8),
+           workloadHue(canvas().hueOf(hueName), d.look().theme));
+    const double x = b.x() + signInset + 20, line = b.bottom() - 9;
+    double right = b.right() - signTip;
+    d.text({x, b.y() + 20.5}, toQString(s.name),
+           {.px = 15, .weight = semiBold, .ink = d(Tone::Ink)});
+    if (s.type != "ExternalName") {
+        right -= 6 + d.text({right, line}, CanvasText::tr("%1 of %2").arg(s.ready).arg(s.all),
+                            {.weight = medium, .ink = d(Tone::Ink), .align = Qt::AlignRight});
+        if (s.ready == 0) drawNoEntry(d, {b.x() + signInset + 7, line - 4.5}, 6.5);
+    }
+    const Words ports{.ink = d(Tone::InkSoft), .mono = true};
+    d.text({x, line}, d.firstThatFits(portsTexts(s), ports, right - x), ports);
 }
 
 void SignItem::drawService(Drawing& d, const cluster::ServicePicture& s) {
@@ -133,7 +193,12 @@ void SignItem::drawIngress(Drawing& d, const cluster::IngressPicture& i) {
     arch.lineTo(gate.left(), gate.top() + 6);
     arch.arcTo(QRectF(gate.left(), gate.top(), gate.width(), 12), 180, -180);
     arch.lineTo(gate.bottomRight());
-    d.stroke(arch, look(Tone::Ink), look.stroke(2));
+    if (problem()) { // The crossed ring stands for a rule that leads nowhere.
+        d.dot(gate.center(), 7, look(Tone::Panel), look(Tone::Failed), look.stroke(1.6));
+        d.strokeAt(gate.center(), crossGlyph(3), look(Tone::Failed), look.stroke(1.6));
+    } else {
+        d.stroke(arch, look(Tone::Ink), look.stroke(2));
+    }
     const double x = b.x() + signInset + 20;
     const double widest = b.right() - signTip - x;
     const Words name{
@@ -141,10 +206,10 @@ void SignItem::drawIngress(Drawing& d, const cluster::IngressPicture& i) {
     d.text({x, line + look.px(name.px) * 0.36}, toQString(i.name), name);
     if (!tall || look.detail() == Detail::Small) return;
     const Words hosts{.px = 12, .ink = look(Tone::InkSoft)};
-    d.text({x, b.bottom() - 8},
-           d.firstThatFits({toQString(i.hosts()), QStringLiteral("Ingress")}, hosts,
-                           widest + signTip / 2),
-           hosts);
+    QStringList ways{toQString(i.hosts()), QStringLiteral("Ingress")};
+    if (const application::Problem* broken = problem(); broken && !look.paper)
+        ways.prepend(sentenceText(broken->title));
+    d.text({x, b.bottom() - 8}, d.firstThatFits(ways, hosts, widest + signTip / 2), hosts);
 }
 
 void SignItem::drawVisitors(Drawing& d) {
@@ -178,8 +243,9 @@ void SignItem::draw(Drawing& d) {
     const cluster::IngressPicture* gate = ingress();
     const cluster::RequestLeg* leg = canvas().followed();
     const bool asked = s && leg && s->ns == leg->serviceNs && s->name == leg->service;
-    const bool troubled = sign().kind == Kind::Visitors &&
-                          canvas().picture().visits(sign().name).answeredOfThousand < 1000;
+    const bool troubled = sign().kind == Kind::Visitors
+                              ? canvas().picture().visits(sign().name).answeredOfThousand < 1000
+                              : problem() != nullptr;
     const QPainterPath shape = outline(box(), corner());
     d.fill(shape, look(Tone::Panel));
     d.stroke(shape,
@@ -188,7 +254,7 @@ void SignItem::draw(Drawing& d) {
                       : border(look, Tone::Border),
              look.stroke(asked || troubled ? 2 : 1));
     if (s)
-        drawService(d, *s);
+        look.paper ? drawServiceOnPage(d, *s) : drawService(d, *s);
     else if (gate)
         drawIngress(d, *gate);
     else
@@ -201,6 +267,10 @@ void AsksItem::draw(Drawing& d) {
     const QString asks = CanvasText::tr("asks");
     if (const diagram::SignBand* band = canvas().layout().signs())
         for (const diagram::CallEdge& edge : band->callEdges) {
+            if (look.paper) {
+                drawArrowOnPage(d, edge);
+                continue;
+            }
             const std::vector<diagram::Point>& points = edge.road.points;
             const QPointF from = toQt(points.front()), to = toQt(points.back());
             const bool straight = points.size() == 2;

@@ -6,6 +6,10 @@
 #include "diagram/layout/layout.h"
 #include "views/canvas/items/part_item.h"
 
+namespace maqueta::application {
+struct Problem;
+}
+
 namespace maqueta::views {
 
 class SignItem final : public PartItem {
@@ -26,6 +30,8 @@ private:
     const diagram::Sign& sign() const;
     const cluster::ServicePicture* service() const;
     void drawService(Drawing& d, const cluster::ServicePicture& service);
+    void drawServiceOnPage(Drawing& d, const cluster::ServicePicture& service);
+    const application::Problem* problem() const; // It is null while nothing is wrong.
     const cluster::IngressPicture* ingress() const;
     void drawIngress(Drawing& d, const cluster::IngressPicture& ingress);
     void drawVisitors(Drawing& d);
