@@ -90,7 +90,7 @@ base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input) {
         // What the API server would refuse is refused before anything runs, with its place. What
         // the document did before may have defined more kinds.
         plan.review = manifest::review(*std::move(objects), nullptr,
-                                       plan.document.journal.path().empty()
+                                       plan.document.journal.path().empty() && !input.partOfWhole
                                            ? manifest::Definitions::AllKnown
                                            : manifest::Definitions::OthersMayExist);
         plan.review.warnings = std::move(warnings);
@@ -239,8 +239,8 @@ base::Result<std::vector<Checked>> runPlan(history::History& history, const Head
                     script.runTo(std::min(latest, history.now() + sim::milliseconds(500)));
                 !status)
                 return status.error();
-        if (base::Status status =
-                history.act(cluster::ApplyObjects{.objects = plan.objects, .title = plan.title});
+        if (base::Status status = history.act(cluster::ApplyObjects{
+                .objects = plan.objects, .title = plan.title, .texts = plan.review.texts()});
             !status)
             return status.error();
     }

@@ -19,6 +19,7 @@ struct HeadlessInput {
     std::vector<std::string> manifests; // files and folders
     std::string script;                 // a file of acts; empty = none
     std::optional<std::uint64_t> seed;
+    bool partOfWhole = false; // Other files may define the kinds that these manifests use.
 };
 
 // Everything that was asked for, read and checked. Nothing has run yet.

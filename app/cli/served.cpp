@@ -34,8 +34,8 @@ void ServedHistory::prepare(HeadlessPlan& plan) {
     tellOtherCourse(history_);
     if (plan.objects.empty()) return;
     const sim::Time begin = history_.now();
-    if (base::Status applied =
-            history_.act(cluster::ApplyObjects{.objects = plan.objects, .title = plan.title});
+    if (base::Status applied = history_.act(cluster::ApplyObjects{
+            .objects = plan.objects, .title = plan.title, .texts = plan.review.texts()});
         !applied) {
         complain(applied.error(), workFailed);
         return;

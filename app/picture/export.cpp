@@ -3,12 +3,16 @@
 #include "app/console/commands.h"
 #include "app/console/output.h"
 #include "app/console/progress_line.h"
+#include "app/input/manifests.h"
+#include "app/picture/design.h"
 #include "app/picture/export_options.h"
 #include "app/picture/picture_document.h"
 #include "app/platform/files.h"
 #include "app/playback/player.h"
-#include "manifest/cluster_objects.h"
+#include "document/manifests.h"
+#include "views/export/figure/figure_frame.h"
 #include "views/export/picture_export.h"
+#include "views/export/sheets.h"
 
 #include <QApplication>
 
@@ -17,15 +21,19 @@
 namespace maqueta::app {
 namespace {
 
+constexpr sim::Duration usualRun = sim::minutes(5);
+
 constexpr const char* help =
     R"(Usage: maqueta export [FILE] [--apply PATH]... [--script FILE] [--at 5m] --to OUT [OPTION]...
 
-Draws a cluster at a moment of its run.
+Draws a cluster at a moment of its run, or the application that manifests describe:
+
+  maqueta export --apply shop.yaml --subject application --to shop.svg
 
   FILE            a document (.maqueta), or a picture that holds one; without one, the default
                   cluster from power-on
-  --apply PATH    deploy the manifests of a file or folder once every node is Ready;
-                  they are all checked before anything runs. example:shop is built in
+  --apply PATH    deploy the manifests of a file, folder, chart or kustomization once every node is
+                  Ready; they are all checked before anything runs. example:shop is built in
   --script FILE   acts to carry out, and what is expected, as for maqueta run
   --at LENGTH     how long to run before the picture is taken, such as 90s or 5m (5m; with a FILE
                   and nothing to apply or carry out: its own moment)
@@ -37,12 +45,13 @@ Draws a cluster at a moment of its run.
                                 a film from that moment on
                     .drawio     shapes to edit, each where it stands
                     .mmd, .dot  text that Mermaid and Graphviz draw
+                    .json       the application: its boxes, arrows and problems
                     .yaml       what was deployed, as manifests to apply again
 
 How it is drawn, where it is (--subject and --only: the text formats, too, but .yaml):
 
   --theme T       light or dark (light)
-  --subject S     control-plane, workloads or traffic (control-plane): what stands above the network
+  --subject S     control-plane, workloads, traffic or application (control-plane)
   --only NAME     only this machine, or pod (NAMESPACE/NAME); may be given several times
   --view X,Y,W,H  only this part; at 100 %, one unit is one pixel
   --size WxH      in pixels (1600x1000, of a film 960x600; with --only and --view: as large as
@@ -55,7 +64,24 @@ How it is drawn, where it is (--subject and --only: the text formats, too, but .
   --film LENGTH   how long the film plays, up to 2m (8s)
   --fps N         its pictures a second, up to 25 (10)
 
-An .svg and a .png hold the document, so that they can be opened again:
+A figure for a document has a title, a legend, a foot and no text under 8 pt; a .png has 300 dpi.
+The application is always a figure. The other subjects are one with --title or --page:
+
+  --title TEXT    its title (the namespace, the file or the subject)
+  --page P        a4 (170 mm wide, as high as it needs), a4-landscape (257 mm) or slide (16:9) (a4)
+
+The application alone:
+
+  --namespace NAME  only this namespace; may be given several times
+  --group-by G      frames for each namespace, or for each value of the label G (namespace)
+  --no-state        the manifests as they are written: no run, no counts of ready pods
+
+An application that is higher than its page becomes an overview and a page for each group; in an
+.svg and a .png the pages stand one below the other. A namespace, an account or a definition that
+the manifests lack does not stop the picture. Without FILE, --script and --at the run ends when all
+pods are ready, and the cluster gets the workers that they need.
+
+An .svg and a .png of a run hold the document, so that they can be opened again:
 
   --no-document   without it
   --with-secrets  with the values of Secrets. Without them, the picture has their names and keys,
@@ -81,6 +107,143 @@ const char* secretsNotice(bool withValues, const history::Journal& journal) {
     return "The picture holds the values of Secrets.";
 }
 
+// A scene needs an application, though no window opens.
+class OffscreenApplication {
+public:
+    OffscreenApplication() {
+        if (!qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
+        qInstallMessageHandler(withoutSessionNoise);
+        application_.emplace(argc_, argv_);
+    }
+
+private:
+    int argc_ = 1;
+    char name_[8] = "maqueta";
+    char* argv_[2] = {name_, nullptr};
+    std::optional<QApplication> application_;
+};
+
+void tellLines(const QString& lines) {
+    if (!lines.isEmpty()) print(stderr, "%s\n", qPrintable(lines));
+}
+
+base::Status checkNamespaces(const views::Frame& frame, const views::PictureOptions& options) {
+    if (!options.figure || !frame.application) return {};
+    QStringList known;
+    for (const std::string& name : views::namespacesIn(*frame.application))
+        known << QString::fromStdString(name);
+    for (const std::string& name : options.figure->namespaces)
+        if (!known.contains(QString::fromStdString(name)))
+            return base::Error{.message = "--namespace " + name + " has nothing to draw" +
+                                          (known.isEmpty() ? "" : "; there is something in ") +
+                                          known.join(QStringLiteral(", ")).toStdString()};
+    return {};
+}
+
+void tellOfPicture(const views::Frame& frame, const ExportWish& wish) {
+    tellLines(views::leftOutText(frame, wish.options, wish.format));
+    const views::Nature nature = views::infoOf(wish.format).nature;
+    if (wish.options.figure && nature == views::Nature::Drawn)
+        tellLines(views::Sheets(frame, wish.options).remark());
+}
+
+// Writes the file, and says on standard error what it lacks. Only a film needs the player.
+int writeExport(const views::ExportSource& source, ExportWish& wish, const Player* player) {
+    auto only = partsCalled(wish.only, *source.frame.picture);
+    if (!only) return complain(only.error(), workFailed);
+    wish.options.only = *std::move(only);
+    if (base::Status known = checkNamespaces(source.frame, wish.options); !known)
+        return complain(known.error(), workFailed);
+    views::ExportOutcome outcome;
+    if (views::infoOf(wish.format).nature == views::Nature::Film) {
+        const auto played = filmPlayer(player->document(), wish.film);
+        if (!played) return complain(played.error(), workFailed);
+        outcome = exportFilm(**played, wish.options, wish.film, wish.format, wish.path);
+    } else {
+        outcome = views::exportPicture(source, wish.options, wish.format, wish.path,
+                                       platform::replaceFile);
+    }
+    if (outcome.kind == views::ExportOutcome::Kind::Failed)
+        return complain(base::Error{.message = outcome.why.toStdString()}, workFailed);
+    tellOfPicture(source.frame, wish);
+    if (!source.withoutSecrets.empty() && outcome.why.isEmpty())
+        print(stderr, "%s\n", secretsNotice(wish.options.secrets, player->history().journal()));
+    if (!outcome.why.isEmpty())
+        complain(base::Error{.message = outcome.why.toStdString()}, success);
+    return success;
+}
+
+int exportAsWritten(HeadlessPlan& plan, ExportWish& wish) {
+    const auto design = Design::of(plan, {});
+    if (!design) return complain(design.error(), workFailed);
+    printWarnings(plan.review.warnings);
+    tellLines(design->remarks().join('\n'));
+    const OffscreenApplication application;
+    views::ExportSource source;
+    source.frame.picture = std::make_shared<const cluster::Picture>();
+    source.frame.application = design->written();
+    return writeExport(source, wish, nullptr);
+}
+
+views::ExportSource sourceOf(Player& player, const ExportWish& wish) {
+    views::ExportSource source{.frame = player.moment()->frame};
+    source.frame.invitation = {};
+    if (views::infoOf(wish.format).nature == views::Nature::Objects) {
+        manifest::ClusterYaml yaml = document::manifestsOf(player.history());
+        source.objects = std::move(yaml.text);
+        for (const std::string& object : yaml.leftOut)
+            print(stderr, "Left out, because a picture did not hold its values: %s\n",
+                  object.c_str());
+    }
+    if (wish.options.document && views::infoOf(wish.format).opens)
+        putDocument(source, player.documentToKeep());
+    return source;
+}
+
+// `length` is empty when the person has not said how long to run.
+int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration> length) {
+    const bool scripted = !plan.script.file.empty();
+    history::History history = beginHistory(plan).value();
+    std::optional<Design> design;
+    if (wish.options.isPaperBoard() && !plan.objects.empty()) {
+        auto made = Design::of(plan, history.world().storeRoot());
+        if (!made) return complain(made.error(), workFailed);
+        design = *std::move(made);
+        tellLines(design->remarks().join('\n'));
+    }
+    tellReview(plan.review, history.world());
+    const sim::Time from = history.now();
+    std::vector<Checked> checks;
+    if (design && plan.file.empty() && !scripted && !length) {
+        const auto added = runUntilSettled(history, plan);
+        if (!added) return complain(added.error(), workFailed);
+        if (*added > 0) wish.options.figure->remarks << moreWorkersText(*added);
+        tellLines(wish.options.figure->remarks.join('\n'));
+    } else if (plan.file.empty() || !plan.title.empty() || scripted || length) {
+        auto run = runPlan(history, plan, length.value_or(usualRun));
+        if (!run) return complain(run.error(), workFailed);
+        checks = *std::move(run);
+    }
+
+    const OffscreenApplication application;
+    document::Document document = plan.document;
+    document.journal = history.journal();
+    document.cursor = history.now();
+    std::optional<ProgressLine> filming(std::in_place, "preparing the picture");
+    Player player(std::move(document), plan.configuration, std::move(history), std::ref(*filming));
+    filming.reset();
+    views::ExportSource source = sourceOf(player, wish);
+    if (design)
+        source.frame.application = design->graphIn(player.history().world().storeRoot(), scripted);
+    tellOtherCourse(player.history());
+    if (const int status = writeExport(source, wish, &player); status != success) return status;
+    const int status = complainOfChecks(checks, plan.script.file);
+    if (!scripted) return status;
+    if (base::Status answers = checkAnswers(player.history(), plan, from); !answers)
+        return complain(answers.error(), workFailed);
+    return status;
+}
+
 } // namespace
 
 int exportCommand(const std::vector<std::string>& words) {
@@ -92,79 +255,22 @@ int exportCommand(const std::vector<std::string>& words) {
     auto wish = exportWish(*arguments);
     if (!wish) return complainUsage("export", wish.error().message);
     const std::string file = arguments->positional().empty() ? "" : arguments->positional().front();
-    const auto at = arguments->value("--at");
-    auto length = parseDuration(at.value_or("5m"));
-    if (!length) return complainUsage("export", "--at: " + length.error().message);
-    const HeadlessInput input{.file = file,
+    std::optional<sim::Duration> length;
+    if (const auto at = arguments->value("--at")) {
+        const auto parsed = parseDuration(*at);
+        if (!parsed) return complainUsage("export", "--at: " + parsed.error().message);
+        length = *parsed;
+    }
+    auto plan = planHeadless({.file = file,
                               .manifests = arguments->values("--apply"),
                               .script = arguments->value("--script").value_or(""),
-                              .seed = {}};
-    auto plan = planHeadless(input);
+                              .seed = {},
+                              .partOfWhole = wish->options.isPaperBoard()});
     if (!plan) return complain(plan.error(), workFailed);
-    if (base::Status fits = plan->script.fitsInto(*length, "--at"); !fits)
+    if (base::Status fits = plan->script.fitsInto(length.value_or(usualRun), "--at"); !fits)
         return complain(fits.error(), workFailed);
-    history::History history = beginHistory(*plan).value();
-    tellReview(plan->review, history.world());
-    const sim::Time from = history.now();
-    const bool ownMoment = !file.empty() && input.manifests.empty() && input.script.empty() && !at;
-    std::vector<Checked> checks;
-    if (!ownMoment) {
-        auto run = runPlan(history, *plan, *length);
-        if (!run) return complain(run.error(), workFailed);
-        checks = *std::move(run);
-    }
-
-    if (!qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
-    qInstallMessageHandler(withoutSessionNoise);
-    int argc = 1;
-    char name[] = "maqueta";
-    char* argv[] = {name, nullptr};
-    QApplication application(argc, argv); // a scene needs it, though no window opens
-    document::Document document = plan->document;
-    document.journal = history.journal();
-    document.cursor = history.now();
-    std::optional<ProgressLine> filming(std::in_place, "preparing the picture");
-    Player player(std::move(document), plan->configuration, std::move(history), std::ref(*filming));
-    filming.reset();
-    views::ExportSource source{.frame = player.moment()->frame};
-    source.frame.invitation = {};
-    if (views::infoOf(wish->format).nature == views::Nature::Objects) {
-        manifest::ClusterYaml yaml = manifest::yamlToApply(player.history().world().storeRoot());
-        source.objects = std::move(yaml.text);
-        for (const std::string& object : yaml.leftOut)
-            print(stderr, "Left out, because a picture did not hold its values: %s\n",
-                  object.c_str());
-    }
-    if (wish->options.document && views::infoOf(wish->format).opens)
-        putDocument(source, player.documentToKeep());
-    tellOtherCourse(player.history());
-    auto only = partsCalled(wish->only, *source.frame.picture);
-    if (!only) return complain(only.error(), workFailed);
-    wish->options.only = *std::move(only);
-    const bool film = views::infoOf(wish->format).nature == views::Nature::Film;
-    views::ExportOutcome outcome;
-    if (film) {
-        const auto played = filmPlayer(player.document(), wish->film);
-        if (!played) return complain(played.error(), workFailed);
-        outcome = exportFilm(**played, wish->options, wish->film, wish->format, wish->path);
-    } else {
-        outcome = views::exportPicture(source, wish->options, wish->format, wish->path,
-                                       platform::replaceFile);
-    }
-    if (outcome.kind == views::ExportOutcome::Kind::Failed)
-        return complain(base::Error{.message = outcome.why.toStdString()}, workFailed);
-    if (const QString left = views::leftOutText(source.frame, wish->options, wish->format);
-        !left.isEmpty())
-        print(stderr, "%s\n", qPrintable(left));
-    if (!source.withoutSecrets.empty() && outcome.why.isEmpty())
-        print(stderr, "%s\n", secretsNotice(wish->options.secrets, player.history().journal()));
-    if (!outcome.why.isEmpty())
-        complain(base::Error{.message = outcome.why.toStdString()}, success);
-    const int status = complainOfChecks(checks, plan->script.file);
-    if (input.script.empty()) return status;
-    if (base::Status answers = checkAnswers(player.history(), *plan, from); !answers)
-        return complain(answers.error(), workFailed);
-    return status;
+    if (file.empty() && arguments->has("--no-state")) return exportAsWritten(*plan, *wish);
+    return exportRun(*plan, *wish, length);
 }
 
 } // namespace maqueta::app

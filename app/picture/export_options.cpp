@@ -2,8 +2,10 @@
 
 #include "views/canvas/words.h"
 
+#include <QDir>
 #include <QStringList>
 
+#include <algorithm>
 #include <cmath>
 #include <optional>
 
@@ -39,16 +41,24 @@ std::optional<QRectF> parseView(const std::string& text) {
     return view.width() >= 1 && view.height() >= 1 ? std::optional(view) : std::nullopt;
 }
 
+const char* firstGiven(const Arguments& arguments, std::initializer_list<const char*> names) {
+    for (const char* name : names)
+        if (arguments.has(name)) return name;
+    return nullptr;
+}
+
 // An option that is given and means nothing to the format; null = there is none.
 const char* uselessFor(const views::FormatInfo& info, const Arguments& arguments) {
-    const auto given = [&](std::initializer_list<const char*> names) -> const char* {
-        for (const char* name : names)
-            if (arguments.has(name)) return name;
-        return nullptr;
+    const auto given = [&](std::initializer_list<const char*> names) {
+        return firstGiven(arguments, names);
     };
     const bool film = info.nature == views::Nature::Film;
     if (!film)
         if (const char* name = given({"--film", "--fps"})) return name;
+    if (film || info.nature == views::Nature::Objects)
+        if (const char* name =
+                given({"--title", "--page", "--namespace", "--group-by", "--no-state"}))
+            return name;
     if (film && arguments.has("--transparent")) return "--transparent";
     if (!info.opens)
         if (const char* name = given({"--no-document", "--with-secrets"})) return name;
@@ -57,6 +67,62 @@ const char* uselessFor(const views::FormatInfo& info, const Arguments& arguments
                                   "--no-legend", "--no-caption"}))
         return name;
     return info.nature == views::Nature::Objects ? given({"--only", "--subject"}) : nullptr;
+}
+
+// The foot of a figure names its files without their folders, and in no particular order of theirs.
+QString sourceText(const Arguments& arguments) {
+    constexpr qsizetype mostNamed = 3;
+    QStringList names;
+    for (const auto& paths : {arguments.positional(), arguments.values("--apply")})
+        for (const std::string& path : paths)
+            names << QDir(QDir::cleanPath(QDir().absoluteFilePath(QString::fromStdString(path))))
+                         .dirName();
+    names.sort();
+    return names.size() > mostNamed ? QStringLiteral("%1 files").arg(names.size())
+                                    : names.join(QStringLiteral(", "));
+}
+
+// Returns why the options of a figure do not go with the others, or nothing when they do.
+std::string whyNoFigure(const Arguments& arguments, const views::FormatInfo& info,
+                        bool application) {
+    if (!application) {
+        if (const char* name = firstGiven(arguments, {"--namespace", "--group-by", "--no-state"}))
+            return std::string(name) + " needs --subject application";
+    }
+    const char* cause = application && info.nature != views::Nature::Film
+                            ? "--subject application"
+                            : firstGiven(arguments, {"--title", "--page"});
+    if (!cause) return {};
+    const auto against = [&](const char* name, const char* because) {
+        return std::string(name) + " does not go with " + cause + ": " + because;
+    };
+    if (arguments.has("--size")) return against("--size", "--page gives a figure its size");
+    if (const char* name = firstGiven(arguments, {"--only", "--view"}))
+        return against(name, "a figure shows its whole subject");
+    if (arguments.has("--no-caption")) return against("--no-caption", "a figure has no caption");
+    if (const char* name = firstGiven(arguments, {"--at", "--script"});
+        name && arguments.has("--no-state"))
+        return std::string(name) + " does not go with --no-state: nothing runs";
+    return {};
+}
+
+base::Result<views::FigureOptions> figureWish(const Arguments& arguments) {
+    const std::string name = arguments.value("--page").value_or("a4");
+    const auto& pages = views::figurePageTable;
+    const auto* page = std::find_if(pages.begin(), pages.end(),
+                                    [&](const views::PageInfo& each) { return each.name == name; });
+    if (page == pages.end())
+        return Error{.message = "--page is a4, a4-landscape or slide, not \"" + name + "\""};
+    views::FigureOptions figure{.page = page->page,
+                                .title = views::toQString(arguments.value("--title").value_or("")),
+                                .source = sourceText(arguments),
+                                .namespaces = arguments.values("--namespace"),
+                                .groupBy = arguments.value("--group-by"),
+                                .state = !arguments.has("--no-state")};
+    if (figure.groupBy == "")
+        return Error{.message = "--group-by is namespace, or the key of a label"};
+    if (figure.groupBy == "namespace") figure.groupBy = "";
+    return figure;
 }
 
 } // namespace
@@ -68,6 +134,11 @@ base::Result<Arguments> exportArguments(const std::vector<std::string>& words) {
                                     {"--to"},
                                     {"--theme"},
                                     {"--subject"},
+                                    {"--title"},
+                                    {"--page"},
+                                    {"--namespace"},
+                                    {"--group-by"},
+                                    {"--no-state", false},
                                     {"--size"},
                                     {"--scale"},
                                     {"--only"},
@@ -105,9 +176,19 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
     const std::string subject = arguments.value("--subject").value_or("control-plane");
     const auto named = cluster::subjectNamed(subject);
     if (!named)
-        return Error{.message = "--subject is control-plane, workloads or traffic, not \"" +
-                                subject + "\""};
+        return Error{.message =
+                         "--subject is control-plane, workloads, traffic or application, not \"" +
+                         subject + "\""};
     options.subject = *named;
+    const bool application = *named == cluster::Subject::Application;
+    if (const std::string why = whyNoFigure(arguments, *info, application); !why.empty())
+        return Error{.message = why};
+    if ((application && info->nature != views::Nature::Film) ||
+        firstGiven(arguments, {"--title", "--page"})) {
+        auto figure = figureWish(arguments);
+        if (!figure) return figure.error();
+        options.figure = *std::move(figure);
+    }
     options.transparent = arguments.has("--transparent");
     options.legend = !arguments.has("--no-legend");
     options.caption = !arguments.has("--no-caption");

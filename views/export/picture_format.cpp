@@ -1,9 +1,11 @@
 #include "views/export/picture_format.h"
 
 #include "diagram/export/write_text.h"
+#include "views/export/figure/figure_frame.h"
 #include "views/export/film_writer.h"
 #include "views/export/picture_export.h"
 #include "views/style/texts.h"
+#include "views/style/trace_words.h"
 
 #include <algorithm>
 

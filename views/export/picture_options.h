@@ -3,13 +3,18 @@
 
 #include "diagram/layout/layout.h"
 #include "views/canvas/part.h"
+#include "views/export/figure/figure_options.h"
 #include "views/style/theme.h"
 
 #include <QRectF>
 #include <QSize>
 #include <QVector>
 
+#include <optional>
+
 namespace maqueta::views {
+
+struct Written;
 
 struct PictureOptions {
     static constexpr double largestScale = 4;
@@ -29,6 +34,12 @@ struct PictureOptions {
     bool keepStrip = false; // also when it has none: in a film it does not come and go
     bool document = true;   // inside the picture, where there is room for one
     bool secrets = false;   // that document has the values of Secrets
+    // With these it is a figure for a document. Its page then decides the size and what is drawn.
+    std::optional<FigureOptions> figure = {};
+    std::vector<Written>* words =
+        nullptr; // It collects the texts of a figure, as Look::words does.
+
+    bool isPaperBoard() const { return figure && subject == cluster::Subject::Application; }
 };
 
 } // namespace maqueta::views

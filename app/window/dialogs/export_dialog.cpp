@@ -1,5 +1,7 @@
 #include "app/window/dialogs/export_dialog.h"
 
+#include "views/export/figure/figure_frame.h"
+#include "views/export/sheets.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
 
@@ -16,14 +18,22 @@
 namespace maqueta::app {
 namespace {
 
-constexpr QSize previewSize{440, 320};
-constexpr int previewDelay = 60;      // ms
+constexpr QSize previewSize{480, 480};
+constexpr int previewDelay = 60; // ms
+constexpr int typingDelay = 400; // ms
+constexpr int namespaceRows = 3;
 constexpr int squareSide = 8;         // of the board that stands for "nothing"
 constexpr int mostPreviewed = 20'000; // characters of a text
 constexpr int scales[] = {1, 2, 4};
 
 QString keyOf(const char* name) {
     return QStringLiteral("export/") + QLatin1String(name);
+}
+
+views::Page lastPage(const QSettings& kept) {
+    for (const views::PageInfo& info : views::figurePageTable)
+        if (kept.value(keyOf("page")).toString() == QLatin1String(info.name)) return info.page;
+    return views::Page::A4;
 }
 
 } // namespace
@@ -34,10 +44,15 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     , scene_(std::move(scene))
     , form_(new QFormLayout)
     , format_(new QComboBox(this))
+    , subject_(new QComboBox(this))
     , what_(new QComboBox(this))
+    , title_(new QLineEdit(scene_.title, this))
+    , page_(new QComboBox(this))
+    , namespaces_(new QListWidget(this))
     , theme_(new QComboBox(this))
     , scale_(new QComboBox(this))
     , length_(new QSpinBox(this))
+    , stateless_(new QCheckBox(tr("Without state: as it is written"), this))
     , transparent_(new QCheckBox(tr("Transparent: no ground"), this))
     , legend_(new QCheckBox(tr("Legend"), this))
     , caption_(new QCheckBox(tr("Caption below"), this))
@@ -61,25 +76,50 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     form_->setVerticalSpacing(10);
     left->addLayout(form_);
     addField(tr("Format"), format_);
+    addField(tr("Subject"), subject_);
     addField(tr("What"), what_);
+    addField(tr("Title"), title_);
+    addField(tr("Page"), page_);
+    addField(tr("Namespaces"), namespaces_);
     addField(tr("Theme"), theme_);
     addField(tr("Scale"), scale_);
     addField(tr("Length"), length_);
-    for (QComboBox* field : {format_, what_, theme_, scale_})
-        connect(field, &QComboBox::currentIndexChanged, this, &ExportDialog::changed);
+    namespaces_->setFixedHeight(namespaceRows * namespaces_->fontMetrics().height() * 3 / 2);
     length_->setRange(1, int(FilmOptions::longest));
     length_->setSuffix(tr(" s of film"));
-    for (QCheckBox* box : {transparent_, legend_, caption_, document_, secrets_}) {
+    for (QCheckBox* box : {stateless_, transparent_, legend_, caption_, document_, secrets_})
         form_->addRow(QString(), box);
-        connect(box, &QCheckBox::toggled, this, &ExportDialog::changed);
-    }
     left->addStretch();
     size_->setObjectName(QStringLiteral("soft"));
     left->addWidget(size_);
     leftOut_->setObjectName(QStringLiteral("soft"));
     leftOut_->setWordWrap(true);
+    leftOut_->setTextFormat(Qt::PlainText);
     left->addWidget(leftOut_);
     columns->addLayout(left);
+    addPreviews();
+    columns->addWidget(previews_, 1);
+    all->addLayout(columns, 1);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    QPushButton* go = buttons->addButton(tr("Export…"), QDialogButtonBox::AcceptRole);
+    go->setDefault(true);
+    all->addWidget(buttons);
+    connect(buttons, &QDialogButtonBox::accepted, this, &ExportDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    later_.setSingleShot(true);
+    connect(&later_, &QTimer::timeout, this, &ExportDialog::showPreview);
+    fill();
+    recall();
+    for (QComboBox* field : findChildren<QComboBox*>())
+        connect(field, &QComboBox::currentIndexChanged, this, &ExportDialog::changed);
+    for (QCheckBox* box : findChildren<QCheckBox*>())
+        connect(box, &QCheckBox::toggled, this, &ExportDialog::changed);
+    connect(namespaces_, &QListWidget::itemChanged, this, &ExportDialog::changed);
+    connect(title_, &QLineEdit::textChanged, this, [this] { later_.start(typingDelay); });
+    changed();
+}
+
+void ExportDialog::addPreviews() {
     preview_->setMinimumSize(previewSize);
     preview_->setAlignment(Qt::AlignCenter);
     text_->setReadOnly(true);
@@ -90,20 +130,6 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
         preview->setAccessibleName(tr("Preview"));
         previews_->addWidget(preview);
     }
-    columns->addWidget(previews_, 1);
-    all->addLayout(columns, 1);
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    QPushButton* go = buttons->addButton(tr("Export…"), QDialogButtonBox::AcceptRole);
-    go->setDefault(true);
-    all->addWidget(buttons);
-    connect(buttons, &QDialogButtonBox::accepted, this, &ExportDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    later_.setSingleShot(true);
-    later_.setInterval(previewDelay);
-    connect(&later_, &QTimer::timeout, this, &ExportDialog::showPreview);
-    fill();
-    recall();
-    changed();
 }
 
 void ExportDialog::addField(const QString& name, QWidget* field) {
@@ -116,6 +142,14 @@ void ExportDialog::addField(const QString& name, QWidget* field) {
 void ExportDialog::fill() {
     for (const views::FormatInfo& info : views::pictureFormats())
         format_->addItem(views::ExportText::tr(info.says), int(info.format));
+    subject_->addItems({tr("Control plane"), tr("Workloads"), tr("Traffic"), tr("Application")});
+    subject_->setCurrentIndex(int(scene_.subject));
+    for (const views::PageInfo& info : views::figurePageTable)
+        page_->addItem(views::ExportText::tr(info.says));
+    if (const auto& graph = scene_.source->frame.application)
+        for (const std::string& name : views::namespacesIn(*graph))
+            (new QListWidgetItem(QString::fromStdString(name), namespaces_))
+                ->setCheckState(Qt::Checked);
     theme_->addItem(tr("As in the window"), QStringLiteral("window"));
     theme_->addItem(tr("Light"), QStringLiteral("light"));
     theme_->addItem(tr("Dark"), QStringLiteral("dark"));
@@ -129,7 +163,8 @@ void ExportDialog::recall() {
     for (const views::FormatInfo& info : views::pictureFormats())
         if (name == QLatin1String(info.name)) choose(format_, format_->findData(int(info.format)));
     offerWhat();
-    choose(what_, what_->findData(kept.value(keyOf("what"), int(What::Everything)).toInt()));
+    choose(what_, what_->findData(kept.value(keyOf("form"), int(What::Figure)).toInt()));
+    page_->setCurrentIndex(int(lastPage(kept)));
     choose(theme_, theme_->findData(kept.value(keyOf("theme")).toString()));
     recallScale();
     transparent_->setChecked(kept.value(keyOf("transparent"), false).toBool());
@@ -149,7 +184,10 @@ void ExportDialog::recallScale() {
 void ExportDialog::accept() {
     QSettings& kept = preferences_.settings();
     kept.setValue(keyOf("format"), QLatin1String(views::infoOf(format()).name));
-    kept.setValue(keyOf("what"), what_->currentData());
+    // Other formats have no choice of a figure, and so say nothing of what the person prefers.
+    if (views::infoOf(format()).nature == views::Nature::Drawn)
+        kept.setValue(keyOf("form"), what_->currentData());
+    kept.setValue(keyOf("page"), QLatin1String(views::infoOf(figure().page).name));
     kept.setValue(keyOf("theme"), theme_->currentData());
     if (views::infoOf(format()).nature == views::Nature::Drawn)
         kept.setValue(keyOf("scale"), scale_->currentData());
@@ -161,6 +199,12 @@ void ExportDialog::accept() {
     QDialog::accept();
 }
 
+std::optional<views::FigureOptions> ExportDialog::lastFigure(Preferences& preferences) {
+    const QSettings& kept = preferences.settings();
+    if (kept.value(keyOf("form"), int(What::Figure)).toInt() != int(What::Figure)) return {};
+    return views::FigureOptions{.page = lastPage(kept)};
+}
+
 views::PictureFormat ExportDialog::format() const {
     return static_cast<views::PictureFormat>(format_->currentData().toInt());
 }
@@ -168,12 +212,16 @@ views::PictureFormat ExportDialog::format() const {
 views::PictureOptions ExportDialog::options() const {
     views::PictureOptions options;
     options.theme = scene_.theme;
-    options.subject = scene_.subject;
+    options.subject = subject();
     const QString theme = theme_->currentData().toString();
     if (theme == QLatin1String("light")) options.theme = views::Theme::Light;
     if (theme == QLatin1String("dark")) options.theme = views::Theme::Dark;
     switch (what()) {
     case What::Everything: break;
+    case What::Figure:
+        options.figure = figure();
+        options.theme = views::Theme::Light; // Paper is white, whatever the window is.
+        break;
     case What::Selected: options.only = scene_.selected; break;
     case What::View:
         options.view = scene_.view;
@@ -181,7 +229,8 @@ views::PictureOptions ExportDialog::options() const {
         options.zoom = scene_.zoom;
         break;
     }
-    if (views::infoOf(format()).pixels) options.pixelRatio = scale_->currentData().toInt();
+    if (views::infoOf(format()).pixels && !options.figure)
+        options.pixelRatio = scale_->currentData().toInt();
     options.transparent =
         transparent_->isChecked() && views::infoOf(format()).nature == views::Nature::Drawn;
     options.legend = legend_->isChecked();
@@ -195,18 +244,43 @@ ExportDialog::What ExportDialog::what() const {
     return static_cast<What>(what_->currentData().toInt());
 }
 
-// What there is, and what the format can say.
+cluster::Subject ExportDialog::subject() const {
+    return static_cast<cluster::Subject>(subject_->currentIndex());
+}
+
+views::FigureOptions ExportDialog::figure() const {
+    views::FigureOptions chosen{.page = static_cast<views::Page>(page_->currentIndex()),
+                                .title = title(),
+                                .source = scene_.name};
+    if (subject() != cluster::Subject::Application) return chosen;
+    chosen.state = !stateless_->isChecked();
+    for (int row = 0; row < namespaces_->count(); ++row)
+        if (namespaces_->item(row)->checkState() == Qt::Checked)
+            chosen.namespaces.push_back(namespaces_->item(row)->text().toStdString());
+    if (int(chosen.namespaces.size()) == namespaces_->count()) chosen.namespaces.clear();
+    return chosen;
+}
+
+// It offers what there is, and what the format can say.
 void ExportDialog::offerWhat() {
+    const QSignalBlocker quiet(what_), quietSubject(subject_);
+    // A form that was the only one on offer is nobody's choice.
+    const bool couldChoose = what_->findData(int(What::Figure)) >= 0;
     const QVariant before = what_->currentData();
-    const QSignalBlocker quiet(what_);
     what_->clear();
     const views::Nature nature = views::infoOf(format()).nature;
-    what_->addItem(tr("The whole cluster"), int(What::Everything));
-    if (!scene_.selected.isEmpty() && nature != views::Nature::Objects)
+    const bool board = subject() == cluster::Subject::Application;
+    const bool text = nature == views::Nature::Outline;
+    const bool seen = subject() == scene_.subject && nature != views::Nature::Objects;
+    if (nature == views::Nature::Drawn || (text && board))
+        what_->addItem(tr("A figure for a document"), int(What::Figure));
+    if (!text || !board)
+        what_->addItem(tr("The whole picture of the screen"), int(What::Everything));
+    if (seen && !board && !scene_.selected.isEmpty())
         what_->addItem(tr("What is selected"), int(What::Selected));
-    if (nature == views::Nature::Drawn || nature == views::Nature::Film)
-        what_->addItem(tr("The view as it is"), int(What::View));
-    what_->setCurrentIndex(std::max(0, what_->findData(before)));
+    if (seen && !text) what_->addItem(tr("The view as it is"), int(What::View));
+    if (couldChoose || before != int(What::Everything))
+        what_->setCurrentIndex(std::max(0, what_->findData(before)));
 }
 
 FilmOptions ExportDialog::film() const {
@@ -216,40 +290,57 @@ FilmOptions ExportDialog::film() const {
 }
 
 void ExportDialog::changed() {
-    if (sender() == format_) {
-        offerWhat();
-        recallScale();
-    }
+    if (sender() == format_ || sender() == subject_) offerWhat();
+    if (sender() == format_) recallScale();
+    showRows();
+    secrets_->setEnabled(document_->isChecked());
+    later_.start(previewDelay);
+}
+
+void ExportDialog::showRows() {
     const views::FormatInfo& info = views::infoOf(format());
     const bool film = info.nature == views::Nature::Film;
     const bool drawn = film || info.nature == views::Nature::Drawn;
+    const bool paper = what() == What::Figure;
+    const bool board = paper && subject() == cluster::Subject::Application;
+    form_->setRowVisible(subject_, info.nature != views::Nature::Objects);
     form_->setRowVisible(what_, info.nature != views::Nature::Objects);
-    form_->setRowVisible(theme_, drawn);
-    form_->setRowVisible(scale_, info.pixels);
+    form_->setRowVisible(title_, paper && drawn);
+    form_->setRowVisible(page_, paper);
+    form_->setRowVisible(namespaces_, board && namespaces_->count() > 1);
+    form_->setRowVisible(stateless_, board);
+    form_->setRowVisible(theme_, drawn && !paper);
+    form_->setRowVisible(scale_, info.pixels && !paper);
     form_->setRowVisible(length_, film);
     form_->setRowVisible(transparent_, drawn && !film);
     // A selection is drawn without what surrounds it.
     form_->setRowVisible(legend_, drawn && what() != What::Selected);
-    form_->setRowVisible(caption_, drawn);
+    form_->setRowVisible(caption_, drawn && !paper);
     form_->setRowVisible(document_, info.opens);
     form_->setRowVisible(secrets_, info.opens);
-    secrets_->setEnabled(document_->isChecked());
-    leftOut_->setText(views::leftOutText(scene_.source->frame, options(), format()));
-    leftOut_->setVisible(!leftOut_->text().isEmpty());
-    later_.start();
+    // No namespace at all would mean every one, so the last that is ticked stays ticked.
+    const bool one = figure().namespaces.size() == 1;
+    const QSignalBlocker quiet(namespaces_);
+    for (int row = 0; row < namespaces_->count(); ++row) {
+        QListWidgetItem* item = namespaces_->item(row);
+        item->setFlags(item->flags().setFlag(Qt::ItemIsUserCheckable,
+                                             !one || item->checkState() != Qt::Checked));
+    }
 }
 
 void ExportDialog::resizeEvent(QResizeEvent* event) {
     QDialog::resizeEvent(event);
-    later_.start();
+    later_.start(previewDelay);
 }
 
 void ExportDialog::showPreview() {
+    leftOut_->setText(views::leftOutText(scene_.source->frame, options(), format()));
     const views::Nature nature = views::infoOf(format()).nature;
     if (nature == views::Nature::Drawn || nature == views::Nature::Film)
         showPicture();
     else
         showText();
+    leftOut_->setVisible(!leftOut_->text().isEmpty());
 }
 
 // The beginning of it.
@@ -261,24 +352,37 @@ void ExportDialog::showText() {
     previews_->setCurrentWidget(text_);
 }
 
+void ExportDialog::showSize(const views::Sheets& sheets, const views::PictureOptions& shown) {
+    const QSize pixels = sheets.pixels(shown.pixelRatio);
+    const QString inPixels = tr("%1 × %2 pixels").arg(pixels.width()).arg(pixels.height());
+    if (!shown.figure) return size_->setText(inPixels);
+    const QSize paper = sheets.millimetres().toSize();
+    QString size = tr("%1 × %2 mm").arg(paper.width()).arg(paper.height());
+    if (views::infoOf(format()).pixels)
+        size = tr("%1, %2 at %3 dpi").arg(size, inPixels).arg(views::printDotsAnInch);
+    size_->setText(size);
+    leftOut_->setText((sheets.remark() + '\n' + leftOut_->text()).trimmed());
+    title_->setPlaceholderText(sheets.title());
+}
+
 void ExportDialog::showPicture() {
     previews_->setCurrentWidget(preview_);
-    views::PictureOptions shown = options();
-    const QSize whole = views::sizeOf(scene_.source->frame, shown);
-    if (whole.isEmpty()) {
+    const views::PictureOptions shown = options();
+    views::Sheets sheets(scene_.source->frame, shown);
+    if (sheets.count() == 0) {
         size_->clear();
         preview_->setText(tr("Nothing of what is selected is in the picture."));
         return;
     }
-    const QSize pixels = whole * shown.pixelRatio;
-    size_->setText(tr("%1 × %2 pixels").arg(pixels.width()).arg(pixels.height()));
+    showSize(sheets, shown);
+    sheets.keepFirst();
+    const QSize whole = sheets.pixels(1);
     // As it will be, made small: it keeps the proportions of the words, too.
     const QSize room = previews_->size();
     const double ratio = devicePixelRatioF();
     const double part = std::min(
         {1.0, double(room.width()) / whole.width(), double(room.height()) / whole.height()});
-    shown.pixelRatio = part * ratio;
-    QImage image = views::renderImage(scene_.source->frame, shown);
+    QImage image = sheets.image(part * ratio);
     image.setDevicePixelRatio(ratio);
     QPixmap board(image.size());
     board.setDevicePixelRatio(ratio);

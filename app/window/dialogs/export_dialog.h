@@ -13,12 +13,18 @@
 #include <QDialog>
 #include <QFormLayout>
 #include <QLabel>
+#include <QLineEdit>
+#include <QListWidget>
 #include <QPlainTextEdit>
 #include <QSpinBox>
 #include <QStackedWidget>
 #include <QTimer>
 
 #include <memory>
+
+namespace maqueta::views {
+class Sheets;
+}
 
 namespace maqueta::app {
 
@@ -31,6 +37,8 @@ struct ExportScene {
     double zoom = 1;  // of the view
     views::Theme theme = views::Theme::Light;
     cluster::Subject subject = cluster::Subject::ControlPlane;
+    QString name = {};  // The document is called so.
+    QString title = {}; // The person gave it to the last figure.
 };
 
 class ExportDialog : public QDialog {
@@ -43,33 +51,47 @@ public:
     views::PictureOptions options() const;
     FilmOptions film() const;
 
+    QString title() const { return title_->text(); }
+    // Returns the figure that was chosen last, or nothing when that was a picture of the screen.
+    static std::optional<views::FigureOptions> lastFigure(Preferences& preferences);
+
     void accept() override;
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    enum class What { Everything, Selected, View };
+    enum class What { Everything, Selected, View, Figure };
 
     void addField(const QString& name, QWidget* field);
+    void addPreviews();
     void fill();
     void recall();
     void recallScale();
     What what() const;
+    cluster::Subject subject() const;
+    views::FigureOptions figure() const;
     void changed();
+    void showRows();
     void offerWhat();
     void showPreview();
     void showText();
     void showPicture();
+    void showSize(const views::Sheets& sheets, const views::PictureOptions& shown);
 
     Preferences& preferences_;
     const ExportScene scene_;
     QFormLayout* form_;
     QComboBox* format_;
+    QComboBox* subject_;
     QComboBox* what_;
+    QLineEdit* title_;
+    QComboBox* page_;
+    QListWidget* namespaces_;
     QComboBox* theme_;
     QComboBox* scale_;
     QSpinBox* length_;
+    QCheckBox* stateless_;
     QCheckBox* transparent_;
     QCheckBox* legend_;
     QCheckBox* caption_;

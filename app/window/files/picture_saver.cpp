@@ -3,6 +3,7 @@
 #include "app/platform/files.h"
 #include "app/playback/player.h"
 #include "app/window/dialogs/export_dialog.h"
+#include "views/export/sheets.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
@@ -119,6 +120,12 @@ PictureSaver::PictureSaver(Session& session, Preferences& preferences, views::Ca
     connect(&session, &Session::pictureReady, this, &PictureSaver::ask);
 }
 
+void PictureSaver::setName(const QString& name) {
+    // A document that gets its first name is still the same one.
+    if (name != name_ && !name_.isEmpty()) title_.clear();
+    name_ = name;
+}
+
 void PictureSaver::ask(std::shared_ptr<const views::ExportSource> source) {
     const auto boxes = window_->findChildren<ExportDialog*>();
     if (std::any_of(boxes.cbegin(), boxes.cend(), [](const auto* box) { return box->isVisible(); }))
@@ -130,7 +137,9 @@ void PictureSaver::ask(std::shared_ptr<const views::ExportSource> source) {
                                      .wider = canvas_->wider(),
                                      .zoom = canvas_->zoom(),
                                      .theme = canvas_->theme(),
-                                     .subject = canvas_->subject()},
+                                     .subject = canvas_->subject(),
+                                     .name = name_,
+                                     .title = title_},
                                     window_);
     // It goes when all that it asked for is done: the boxes that follow have loops of their own.
     connect(dialog, &QDialog::finished, this, [this, dialog, source](int result) {
@@ -141,7 +150,8 @@ void PictureSaver::ask(std::shared_ptr<const views::ExportSource> source) {
 }
 
 void PictureSaver::write(const views::ExportSource& source, const ExportDialog& wish) {
-    const views::PictureOptions options = wish.options();
+    views::PictureOptions options = wish.options();
+    title_ = wish.title();
     const FilmOptions film = wish.film();
     const views::FormatInfo& info = views::infoOf(wish.format());
     const QString ending = QLatin1String(info.name);
@@ -165,6 +175,7 @@ void PictureSaver::write(const views::ExportSource& source, const ExportDialog& 
         return;
     }
     kept.setValue(QStringLiteral("export/folder"), QFileInfo(path).absolutePath());
+    if (typed->nature == views::Nature::Film) options.figure.reset();
     ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), window_);
     const auto outcome =
         typed->nature == views::Nature::Film
@@ -193,13 +204,21 @@ void PictureSaver::copy() {
     views::Frame frame = moment->frame;
     frame.invitation = {};
     views::PictureOptions options;
-    options.theme = canvas_->theme();
     options.subject = canvas_->subject();
-    options.size = canvas_->size();
-    options.pixelRatio = copiedPixels;
+    options.figure = ExportDialog::lastFigure(preferences_);
+    if (options.figure) {
+        options.figure->title = title_;
+        options.figure->source = name_;
+    } else {
+        options.theme = canvas_->theme();
+        options.size = canvas_->size();
+        options.pixelRatio = copiedPixels;
+    }
+    views::Sheets sheets(frame, options);
     auto* picture = new QMimeData;
-    picture->setImageData(views::renderImage(frame, options));
-    picture->setData(QStringLiteral("image/svg+xml"), views::renderSvg(frame, options));
+    if (const QImage image = sheets.image(options.pixelRatio); !image.isNull())
+        picture->setImageData(image);
+    picture->setData(QStringLiteral("image/svg+xml"), sheets.svg({}));
     QApplication::clipboard()->setMimeData(picture);
     Q_EMIT told(tr("The picture is on the clipboard"));
 }

@@ -21,7 +21,8 @@ public:
                  QWidget* window);
 
     // What the file is called when nobody says otherwise, without an ending.
-    void setName(const QString& name) { name_ = name; }
+    void setName(const QString& name);
+    // The clipboard gets a figure, unless the last export was a picture of the screen.
     void copy();
 
 Q_SIGNALS:
@@ -37,6 +38,7 @@ private:
     views::CanvasView* canvas_;
     QWidget* window_;
     QString name_;
+    QString title_; // The person gave it to the last figure of this document.
 };
 
 } // namespace maqueta::app

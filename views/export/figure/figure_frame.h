@@ -1,0 +1,17 @@
+// A figure is drawn from a frame in which nothing moves, and whose graph has only what was asked
+// for.
+#pragma once
+
+#include "application/graph.h"
+#include "views/canvas/frame.h"
+#include "views/export/picture_options.h"
+
+namespace maqueta::views {
+
+// The options must have a figure. The result always has a picture, a graph and a layout.
+Frame figureFrame(const Frame& frame, const PictureOptions& options);
+diagram::Layout frameLayout(const Frame& frame);
+// Returns the namespaces in which the graph has objects, sorted by name.
+std::vector<std::string> namespacesIn(const application::Graph& graph);
+
+} // namespace maqueta::views

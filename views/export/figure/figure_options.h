@@ -1,0 +1,53 @@
+// A figure is a picture for a document: it has a page, a title, a legend and a foot. These options
+// say what is on it.
+#pragma once
+
+#include <QStringList>
+
+#include <array>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace maqueta::views {
+
+// All pages have this scale, at which the smallest text of 13 units is 8.2 pt.
+inline constexpr double unitsAMillimetre = 760.0 / 170;
+inline constexpr int printDotsAnInch = 300;
+inline constexpr double figureMargin = 14; // It stays free at both sides of a page.
+
+enum class Page : quint8 { A4, A4Landscape, Slide };
+
+struct PageInfo {
+    Page page;
+    const char* name; // The command line and the settings use it.
+    const char* says; // It is translated in the context ExportText.
+    double width;     // Both sides are in units.
+    double height;
+    bool filled; // The figure always has this height. Otherwise it ends with its content.
+};
+
+// The two sheets of A4 leave a margin of 20 mm.
+inline constexpr std::array<PageInfo, 3> figurePageTable{{
+    {Page::A4, "a4", QT_TRANSLATE_NOOP("ExportText", "A4, 170 mm wide"), 760, 1149, false},
+    {Page::A4Landscape, "a4-landscape",
+     QT_TRANSLATE_NOOP("ExportText", "A4 landscape, 257 mm wide"), 1149, 760, false},
+    {Page::Slide, "slide", QT_TRANSLATE_NOOP("ExportText", "Slide, 16:9"), 1520, 855, true},
+}};
+
+constexpr const PageInfo& infoOf(Page page) {
+    return figurePageTable[static_cast<std::size_t>(page)];
+}
+
+struct FigureOptions {
+    Page page = Page::A4;
+    QString title = {};       // The figure finds one when this is empty.
+    QString source = {};      // The foot names these files.
+    QStringList remarks = {}; // They stand below the legend.
+    // The rest concerns the application alone.
+    std::vector<std::string> namespaces = {}; // All are drawn when this is empty.
+    std::optional<std::string> groupBy = {};  // It overrides LayoutOptions::groupBy of the frame.
+    bool state = true;
+};
+
+} // namespace maqueta::views

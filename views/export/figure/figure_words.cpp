@@ -1,0 +1,259 @@
+#include "views/export/figure/figure_words.h"
+
+#include "views/canvas/words.h"
+#include "views/export/figure/figure_frame.h"
+#include "views/style/texts.h"
+#include "views/style/trace_words.h"
+
+#include <QFileInfo>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace maqueta::views {
+namespace {
+
+constexpr qsizetype mostTroubles = 12;
+constexpr qsizetype mostKindsInFoot = 6;
+
+QString dotted(QStringList parts) {
+    parts.removeAll(QString());
+    return parts.join(QStringLiteral(" · "));
+}
+
+// The command line has no translator, and so no plural forms. Nothing is said of a count of 0.
+QString howMany(qsizetype count, const QString& one, const QString& several) {
+    return count == 0 ? QString() : count == 1 ? one : several.arg(count);
+}
+
+QString howManyOfKind(qsizetype count, QString kind) {
+    if (count != 1 && !kind.endsWith(QLatin1String("Endpoints"))) {
+        static const QRegularExpression finalY(QStringLiteral("(?<![aeiou])y$"));
+        if (kind.endsWith('s')) kind += 'e';
+        kind.replace(finalY, QStringLiteral("ie")) += 's';
+    }
+    return QStringLiteral("%1 %2").arg(count).arg(kind);
+}
+
+template <class Facts>
+qsizetype writtenNodes(const application::Graph& graph) {
+    return std::count_if(graph.nodes.begin(), graph.nodes.end(),
+                         [](const application::Node& n) { return !n.generated && n.as<Facts>(); });
+}
+
+application::ObjectId workloadOf(const cluster::PodPicture& pod) {
+    return {.kind = pod.workloadKind, .ns = pod.ns, .name = pod.workload};
+}
+
+// Counts the pods that are meant to stay, of all workloads or of those in a graph.
+QString readyPodsText(const cluster::Picture& picture, const application::Graph* graph) {
+    std::map<application::ObjectId, std::pair<int, int>> counts; // They are ready and wanted.
+    for (const cluster::PodPicture& pod : picture.pods) {
+        if (pod.look == cluster::PodLook::Succeeded) continue;
+        auto& [ready, wanted] = counts[workloadOf(pod)];
+        ready += pod.look == cluster::PodLook::Ready;
+        ++wanted;
+    }
+    for (const cluster::DeploymentPicture& d : picture.deployments)
+        counts[{.kind = "Deployment", .ns = d.ns, .name = d.name}].second = d.replicas;
+    for (const cluster::WorkloadPicture& w : picture.workloads)
+        counts[{.kind = w.kind, .ns = w.ns, .name = w.name}].second = w.wanted;
+    int ready = 0, wanted = 0;
+    for (const auto& [id, count] : counts) {
+        if (id.kind == "Job" || id.kind == "CronJob" || (graph && !graph->find(id))) continue;
+        ready += std::min(count.first, count.second);
+        wanted += count.second;
+    }
+    return wanted == 0 ? QString() : ExportText::tr("%1 of %2 pods ready").arg(ready).arg(wanted);
+}
+
+QString servicesText(qsizetype count) {
+    return howMany(count, ExportText::tr("1 Service"), ExportText::tr("%1 Services"));
+}
+
+QString workloadsText(qsizetype count) {
+    return howMany(count, ExportText::tr("1 workload"), ExportText::tr("%1 workloads"));
+}
+
+QString applicationCounts(const Frame& frame) {
+    const application::Graph& graph = *frame.application;
+    const std::vector<std::string> names = namespacesIn(graph);
+    const QString only = names.empty() ? QString() : toQString(names.front());
+    return dotted({howMany(qsizetype(names.size()), ExportText::tr("Namespace %1").arg(only),
+                           ExportText::tr("%1 namespaces")),
+                   servicesText(writtenNodes<application::Service>(graph)),
+                   workloadsText(writtenNodes<application::Workload>(graph)),
+                   graph.running ? readyPodsText(*frame.picture, &graph) : QString()});
+}
+
+QString clusterCounts(const Frame& frame) {
+    const cluster::Picture& picture = *frame.picture;
+    const auto machines = [&](cluster::Role role) {
+        return std::count_if(picture.machines.begin(), picture.machines.end(),
+                             [&](const auto& m) { return m.exists && m.spec.role == role; });
+    };
+    QString first = servicesText(qsizetype(picture.services.size()));
+    if (frame.options().subject == cluster::Subject::Workloads)
+        first = workloadsText(qsizetype(diagram::platesOf(picture).size()));
+    if (frame.options().subject == cluster::Subject::ControlPlane)
+        first = howMany(machines(cluster::Role::ControlPlane),
+                        ExportText::tr("1 control-plane machine"),
+                        ExportText::tr("%1 control-plane machines"));
+    return dotted({first,
+                   howMany(machines(cluster::Role::Worker), ExportText::tr("1 worker"),
+                           ExportText::tr("%1 workers")),
+                   readyPodsText(picture, nullptr)});
+}
+
+QString troubleOf(const std::string& name, const base::Sentence& why) {
+    return toQString(name) + QStringLiteral(": ") + sentenceText(why);
+}
+
+// A workload has one line, with the reason of its first pod that does not run. The board has told
+// the reason already where it is a problem of the graph.
+QStringList podTroubles(const Frame& frame) {
+    const application::Graph& graph = *frame.application;
+    const bool board = frame.options().subject == cluster::Subject::Application;
+    std::set<application::ObjectId> told;
+    for (const application::Problem& problem : graph.problems)
+        if (problem.kind == application::Problem::Kind::Data ||
+            problem.kind == application::Problem::Kind::Claim)
+            told.insert(problem.object);
+    QStringList lines;
+    for (const cluster::PodPicture& pod : frame.picture->pods) {
+        base::Sentence why = frame.picture->why(pod);
+        if (why.empty() || (board && !graph.find(workloadOf(pod)))) continue;
+        if (!told.insert(workloadOf(pod)).second) continue;
+        QString line = troubleOf(pod.workload, why);
+        lines << line.replace(toQString(pod.name), toQString(pod.workload));
+    }
+    return lines;
+}
+
+QStringList troublesIn(const Frame& frame) {
+    QStringList lines;
+    if (frame.options().subject != cluster::Subject::Application) {
+        const cluster::Picture& picture = *frame.picture;
+        for (const cluster::FaultPicture& fault : picture.faults) lines << sentenceText(fault.says);
+        for (const cluster::MachinePicture& machine : picture.machines)
+            if (const base::Sentence why = picture.why(machine); !why.empty() && machine.on)
+                lines << troubleOf(machine.spec.name, why);
+        for (const application::Problem& problem : frame.application->problems)
+            lines << sentenceText(problem.message);
+    }
+    lines << podTroubles(frame);
+    if (const qsizetype all = lines.size(); all > mostTroubles) {
+        lines.resize(mostTroubles - 1);
+        lines << ExportText::tr("%1 more problems have no room here.").arg(all - lines.size());
+    }
+    return lines;
+}
+
+QStringList applicationRemarks(const Frame& frame) {
+    const application::Graph& graph = *frame.application;
+    QStringList lines;
+    if (graph.nodes.empty()) lines << ExportText::tr("There is no application to draw.");
+    if (std::any_of(graph.edges.begin(), graph.edges.end(), [](const application::Edge& edge) {
+            return edge.type == application::EdgeType::Calls &&
+                   edge.origin != application::Origin::Annotation;
+        }))
+        lines << ExportText::tr("Calls are read from addresses in the pods’ configuration.");
+    if (graph.running && writtenNodes<application::Workload>(graph) > 0)
+        lines << ExportText::tr("The counts come from a model of the cluster.");
+    return lines;
+}
+
+QString applicationFoot(const application::Graph& graph, const FigureOptions& options) {
+    const qsizetype drawn = std::count_if(graph.nodes.begin(), graph.nodes.end(),
+                                          [](const auto& node) { return !node.generated; });
+    if (graph.leftOut.empty())
+        return howMany(drawn, ExportText::tr("1 object is drawn"),
+                       ExportText::tr("all %1 objects are drawn"));
+    return dotted({ExportText::tr("%1 of %2 objects are drawn")
+                       .arg(drawn)
+                       .arg(drawn + qsizetype(graph.leftOut.size())),
+                   notDrawnText(graph, options)});
+}
+
+QString clusterFoot(const Frame& frame) {
+    const cluster::Picture& picture = *frame.picture;
+    const bool signs = frame.options().subject == cluster::Subject::Traffic;
+    return dotted(
+        {ExportText::tr("the model of the cluster at %1").arg(views::clockText(picture.now)),
+         howMany(signs ? 0 : qsizetype(picture.services.size()),
+                 ExportText::tr("1 Service is not drawn"),
+                 ExportText::tr("%1 Services are not drawn"))});
+}
+
+} // namespace
+
+QString figureTitle(const Frame& frame, const FigureOptions& options) {
+    if (!options.title.trimmed().isEmpty()) return options.title;
+    switch (frame.options().subject) {
+    case cluster::Subject::ControlPlane: return ExportText::tr("Control plane");
+    case cluster::Subject::Workloads: return ExportText::tr("Workloads");
+    case cluster::Subject::Traffic: return ExportText::tr("Traffic");
+    case cluster::Subject::Application: break;
+    }
+    const std::vector<std::string> names = namespacesIn(*frame.application);
+    QString name = QFileInfo(options.source).completeBaseName();
+    static const QRegularExpression anyFile(
+        QStringLiteral("^(k8s|kubernetes|manifest|deploy$|install$|all$|base$)| "),
+        QRegularExpression::CaseInsensitiveOption);
+    if (name.contains(anyFile)) name.clear(); // Such a name says nothing of the application.
+    if (names.size() == 1 && names.front() != "default") name = toQString(names.front());
+    if (name.isEmpty()) return ExportText::tr("Application");
+    // A name of several words is spelled as its owners spell it.
+    if (!name.contains('-')) name[0] = name[0].toUpper();
+    return name;
+}
+
+QString notDrawnText(const application::Graph& graph, const FigureOptions& options) {
+    const std::vector<std::string>& chosen = options.namespaces;
+    std::map<std::string, qsizetype> kinds;
+    qsizetype roles = 0, elsewhere = 0, others = 0;
+    for (const application::ObjectId& id : graph.leftOut) {
+        const std::string& ns = id.kind == "Namespace" ? id.name : id.ns;
+        if (!chosen.empty() && !ns.empty() && std::count(chosen.begin(), chosen.end(), ns) == 0)
+            ++elsewhere;
+        else if (id.group.empty() &&
+                 (id.kind.ends_with("Role") || id.kind.ends_with("RoleBinding")))
+            ++roles;
+        else if (qsizetype(kinds.size()) < mostKindsInFoot || kinds.contains(id.kind))
+            ++kinds[id.kind];
+        else
+            ++others;
+    }
+    QStringList parts;
+    for (const auto& [kind, count] : kinds) parts << howManyOfKind(count, toQString(kind));
+    parts << howMany(others, ExportText::tr("1 other object"), ExportText::tr("%1 other objects"))
+          << howMany(elsewhere, ExportText::tr("1 object of another namespace"),
+                     ExportText::tr("%1 objects of other namespaces"));
+    parts.removeAll(QString());
+    if (parts.size() > 1) {
+        const QString last = parts.takeLast();
+        parts = {ExportText::tr("%1 and %2").arg(parts.join(QStringLiteral(", ")), last)};
+    }
+    const auto sentence = [](qsizetype count, const QString& what) {
+        if (count == 0) return QString();
+        return (count == 1 ? ExportText::tr("%1 is not drawn") : ExportText::tr("%1 are not drawn"))
+            .arg(what);
+    };
+    return dotted({sentence(roles, howMany(roles, ExportText::tr("1 role or binding"),
+                                           ExportText::tr("%1 roles and bindings"))),
+                   sentence(qsizetype(graph.leftOut.size()) - roles, parts.value(0))});
+}
+
+FigureWords figureWords(const Frame& frame, const FigureOptions& options) {
+    const bool board = frame.options().subject == cluster::Subject::Application;
+    return {.title = figureTitle(frame, options),
+            .counts = board ? applicationCounts(frame) : clusterCounts(frame),
+            .troubles = troublesIn(frame),
+            .remarks = (board ? applicationRemarks(frame) : QStringList()) + options.remarks,
+            .foot = dotted({options.source, board ? applicationFoot(*frame.application, options)
+                                                  : clusterFoot(frame)})};
+}
+
+} // namespace maqueta::views

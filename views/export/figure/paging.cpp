@@ -1,0 +1,234 @@
+#include "views/export/figure/paging.h"
+
+#include "diagram/board/board.h"
+#include "views/canvas/canvas_scene.h"
+#include "views/canvas/words.h"
+#include "views/export/figure/figure_frame.h"
+#include "views/export/figure/figure_page.h"
+#include "views/style/texts.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <set>
+#include <span>
+
+namespace maqueta::views {
+namespace {
+
+// A page that ends with its content may grow to so many times its height before a group is parted.
+constexpr double mostPageGrowth = 2;
+
+std::vector<QRectF> takenBy(const diagram::Board& board) {
+    std::vector<QRectF> taken;
+    for (const diagram::Element& element : board.elements) taken.push_back(toQt(element.box));
+    for (const diagram::Connector& connector : board.connectors) {
+        const std::vector<diagram::Point>& points = connector.road.points;
+        for (std::size_t i = 1; i < points.size(); ++i)
+            taken.push_back(QRectF(toQt(points[i - 1]), toQt(points[i])).normalized());
+    }
+    return taken;
+}
+
+// The part has these objects, and the Services that they ask as signs without anything behind them.
+std::shared_ptr<const application::Graph>
+graphOfPage(application::Graph graph, const std::set<application::ObjectId>& own,
+            const std::set<application::ObjectId>& asked) {
+    const auto isShown = [&](const auto& id) { return own.contains(id) || asked.contains(id); };
+    std::erase_if(graph.nodes, [&](const auto& node) { return !isShown(node.id); });
+    std::erase_if(graph.edges,
+                  [&](const auto& e) { return !own.contains(e.from) || !isShown(e.to); });
+    std::erase_if(graph.problems, [&](const auto& one) { return !own.contains(one.object); });
+    return std::make_shared<const application::Graph>(std::move(graph));
+}
+
+// Callers come right before those that they ask, so that few calls lead to another page.
+std::vector<std::size_t> unitsInCallOrder(const diagram::Board& board) {
+    std::vector<std::vector<std::size_t>> asked(board.units.size());
+    std::vector<bool> isAsked(board.units.size()), seen(board.units.size());
+    for (const diagram::Connector& connector : board.connectors) {
+        const auto from = board.elements[connector.from].unit;
+        const auto to = board.elements[connector.to].unit;
+        if (!from || !to || from == to) continue;
+        asked[*from].push_back(*to);
+        isAsked[*to] = true;
+    }
+    std::vector<std::size_t> order, open;
+    for (const bool roots : {false, true})
+        for (std::size_t unit = board.units.size(); unit-- > 0;)
+            if (isAsked[unit] != roots) open.push_back(unit);
+    while (!open.empty()) {
+        const std::size_t unit = open.back();
+        open.pop_back();
+        if (seen[unit]) continue;
+        seen[unit] = true;
+        order.push_back(unit);
+        open.insert(open.end(), asked[unit].rbegin(), asked[unit].rend());
+    }
+    return order;
+}
+
+class Paging {
+public:
+    Paging(const Frame& frame, const PictureOptions& options, const Progress& progress)
+        : frame_(frame)
+        , options_(options)
+        , progress_(progress)
+        , page_(infoOf(options.figure->page))
+        , words_(figureWords(frame, *options.figure))
+        , look_{.theme = options.theme, .words = options.words, .paper = true} {}
+
+    std::vector<std::unique_ptr<Sheet>> run() {
+        const auto scene = sceneOf(frame_);
+        auto whole = pageOf(scene, words_);
+        if (!scene->board() || whole->size().height() <= page_.height ||
+            !part(*scene->board(), *whole))
+            pages_.push_back(std::move(whole));
+        if (cancelled_) return {};
+        std::vector<std::unique_ptr<Sheet>> sheets;
+        for (auto& page : pages_) {
+            page->setNumber(sheets.size() + 1, pages_.size());
+            sheets.push_back(std::move(page));
+        }
+        return sheets;
+    }
+
+private:
+    using Ids = std::set<application::ObjectId>;
+
+    double tallest() const { return page_.height * (page_.filled ? 1 : mostPageGrowth); }
+
+    std::shared_ptr<CanvasScene> sceneOf(const Frame& frame) const {
+        auto scene = std::make_shared<CanvasScene>();
+        scene->setLook(look_);
+        scene->setFrame(frame);
+        return scene;
+    }
+
+    std::unique_ptr<FigurePage> pageOf(const std::shared_ptr<CanvasScene>& scene,
+                                       const FigureWords& words) const {
+        const diagram::Board* board = scene->board();
+        FigureDrawing drawing;
+        drawing.bounds = toQt(scene->layout().bounds);
+        drawing.taken = board ? takenBy(*board) : std::vector{drawing.bounds};
+        drawing.signs = board ? signsOfBoard(*board) : signsOfCluster(*scene);
+        for (const diagram::Note& note : scene->frame().options().notes)
+            if (const QRectF box = scene->boxOf({.kind = Part::Kind::Note, .note = note.id});
+                !box.isNull())
+                drawing.taken.push_back(box);
+        drawing.draw = [scene, all = drawing.bounds](QPainter& painter, const Progress& progress) {
+            return scene->paintInto(painter, all, false, progress);
+        };
+        return std::make_unique<FigurePage>(look_, std::move(drawing), words, options_);
+    }
+
+    void addOverview() {
+        diagram::LayoutOptions layout = frame_.options();
+        layout.larger = 2; // On paper this folds each group into one card.
+        layout.notes.clear();
+        Frame frame = frame_;
+        frame.layout = std::make_shared<const diagram::LayoutOptions>(std::move(layout));
+        FigureWords words = words_;
+        words.troubles.clear();
+        words.remarks << ExportText::tr("Each card is a group, which has a page of its own.");
+        pages_.push_back(pageOf(sceneOf(frame), words));
+    }
+
+    // Returns false when the application is better left on one page.
+    bool part(const diagram::Board& board, const FigurePage& whole) {
+        std::vector<Ids> ofUnit(board.units.size());
+        for (const diagram::Element& element : board.elements)
+            if (element.unit && board.graph->find(element.id))
+                ofUnit[*element.unit].insert(element.id);
+        std::map<std::string, std::vector<Ids>> groups;
+        for (const std::size_t unit : unitsInCallOrder(board))
+            if (!ofUnit[unit].empty()) groups[board.units[unit].group].push_back(ofUnit[unit]);
+        if (groups.empty() || (groups.size() == 1 && whole.size().height() <= tallest()))
+            return false;
+        for (const application::Node& node : board.graph->nodes) things_.insert(node.id.text());
+        if (groups.size() > 1) addOverview();
+        for (const auto& [group, units] : groups) deal(groups.size() > 1 ? group : "", units);
+        return true;
+    }
+
+    void deal(const std::string& group, std::span<const Ids> units) {
+        cancelled_ = cancelled_ || (progress_ && !progress_(0));
+        if (cancelled_) return;
+        Ids own;
+        for (const Ids& unit : units) own.insert(unit.begin(), unit.end());
+        auto page = pageOfObjects(group, std::move(own));
+        const double excess = page->size().height() / tallest();
+        if (excess <= 1 || units.size() == 1) {
+            pages_.push_back(std::move(page));
+            groundNotesPlaced_ = true;
+            return;
+        }
+        const std::size_t parts = std::min(units.size(), std::size_t(std::ceil(excess)));
+        for (std::size_t i = 0; i < parts; ++i) {
+            const std::size_t from = units.size() * i / parts, to = units.size() * (i + 1) / parts;
+            deal(group, units.subspan(from, to - from));
+        }
+    }
+
+    // A call to another page ends at the sign of its Service, which stands there without its card.
+    std::unique_ptr<FigurePage> pageOfObjects(const std::string& group, Ids own) const {
+        const application::Graph& graph = *frame_.application;
+        std::set<std::string> names;
+        for (const application::ObjectId& id : own) names.insert(id.ns);
+        for (const application::Node& node : graph.nodes)
+            if ((node.as<application::Quota>() && names.contains(node.id.ns)) ||
+                (node.as<application::Namespace>() && names.contains(node.id.name)))
+                own.insert(node.id);
+        Frame frame = frame_;
+        frame.application = graphOfPage(graph, own, {});
+        FigureWords words = figureWords(frame, *options_.figure);
+        words.title = words_.title;
+        if (!group.empty()) words.title += QStringLiteral(" · ") + toQString(group);
+        words.foot = words_.foot;
+
+        Ids asked;
+        for (const application::Edge& edge : graph.edges)
+            if (edge.to.kind == "Service" && own.contains(edge.from) && !own.contains(edge.to))
+                asked.insert(edge.to);
+        if (!asked.empty())
+            words.remarks << ExportText::tr("A Service without a card has it on another page.");
+        frame.application = graphOfPage(graph, own, asked);
+        frame.layout = std::make_shared<const diagram::LayoutOptions>(layoutWithNotesOf(own));
+        return pageOf(sceneOf(frame), words);
+    }
+
+    // A note goes to the page of the first object that it holds on to, and else to the first page.
+    diagram::LayoutOptions layoutWithNotesOf(const Ids& own) const {
+        std::set<std::string> here;
+        for (const application::ObjectId& id : own) here.insert(id.text());
+        diagram::LayoutOptions layout = frame_.options();
+        std::erase_if(layout.notes, [&](const diagram::Note& note) {
+            std::vector<std::string> held{note.to.thing, note.from.thing};
+            held.insert(held.end(), note.around.begin(), note.around.end());
+            for (const std::string& thing : held)
+                if (things_.contains(thing)) return !here.contains(thing);
+            return groundNotesPlaced_;
+        });
+        return layout;
+    }
+
+    const Frame& frame_;
+    const PictureOptions& options_;
+    const Progress& progress_;
+    const PageInfo& page_;
+    const FigureWords words_;
+    const Look look_;
+    std::set<std::string> things_; // Notes name the objects of the graph by these texts.
+    std::vector<std::unique_ptr<FigurePage>> pages_;
+    bool groundNotesPlaced_ = false;
+    bool cancelled_ = false;
+};
+
+} // namespace
+
+std::vector<std::unique_ptr<Sheet>> figurePages(const Frame& frame, const PictureOptions& options,
+                                                const Progress& progress) {
+    return Paging(frame, options, progress).run();
+}
+
+} // namespace maqueta::views

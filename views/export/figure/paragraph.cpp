@@ -1,0 +1,52 @@
+#include "views/export/figure/paragraph.h"
+
+#include "diagram/export/outline.h"
+
+#include <QTextLayout>
+
+#include <cmath>
+
+namespace maqueta::views {
+
+namespace {
+
+QStringList linesOfPhrase(const QString& phrase, const QFont& font, double width) {
+    QTextLayout layout(phrase, font);
+    QTextOption option;
+    option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    option.setUseDesignMetrics(true);
+    layout.setTextOption(option);
+    layout.beginLayout();
+    QStringList lines;
+    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
+        line.setLineWidth(width);
+        lines << phrase.mid(line.textStart(), line.textLength()).trimmed();
+    }
+    layout.endLayout();
+    return lines;
+}
+
+} // namespace
+
+Paragraph::Paragraph(const Look& look, const QString& text, const Words& words, double width)
+    : words_(words) {
+    const QString plain = QString::fromStdString(diagram::plainText(text.toStdString()));
+    const QString dot = QStringLiteral(" · ");
+    for (const QString& phrase : plain.split(dot, Qt::SkipEmptyParts)) {
+        if (!lines_.isEmpty() && textWidth(look, lines_.last() + dot + phrase, words) <= width)
+            lines_.last() += dot + phrase;
+        else
+            lines_ << linesOfPhrase(phrase, textFont(look.px(words.px), words.weight), width);
+    }
+}
+
+double Paragraph::lineHeight() const {
+    return std::round(1.35 * words_.px);
+}
+
+void Paragraph::draw(Drawing& d, QPointF topLeft) const {
+    for (qsizetype i = 0; i < lines_.size(); ++i)
+        d.text(topLeft + QPointF(0, words_.px + lineHeight() * double(i)), lines_[i], words_);
+}
+
+} // namespace maqueta::views

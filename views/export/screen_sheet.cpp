@@ -1,0 +1,152 @@
+#include "views/export/screen_sheet.h"
+
+#include "views/canvas/canvas_scene.h"
+#include "views/style/trace_words.h"
+
+#include <cmath>
+
+namespace maqueta::views {
+namespace {
+
+constexpr double stripHeight = 52;
+constexpr double largestPaperScale = 100; // a picture fills its page
+constexpr double narrowestStrip = 240;    // a sentence has no room in a narrower one
+constexpr double marginAround = 12;       // around what is selected
+constexpr int leastSide = 16;
+constexpr int mostSide = 16'384; // of a picture without a size of its own
+
+void drawCaption(Drawing& d, const Caption& caption, const QRectF& strip) {
+    const Look& look = d.look();
+    QPainterPath line(strip.topLeft());
+    line.lineTo(strip.topRight());
+    d.box(strip, 0, look(Tone::Panel));
+    d.stroke(line, look(Tone::Line), 1);
+    // Shrinks until both halves fit; below 12 px the second half is left out.
+    double px = 19;
+    const double room = strip.width() - 44;
+    const auto length = [&](double size) {
+        return d.width(caption.bold, {.px = size, .weight = semiBold, .ink = {}}) +
+               d.width(QStringLiteral(" ") + caption.rest, {.px = size, .ink = {}});
+    };
+    while (px > 12 && length(px) > room) px -= 1;
+    const double base = strip.center().y() + px * 0.36;
+    const double w = d.text({strip.x() + 22, base}, caption.bold,
+                            {.px = px, .weight = semiBold, .ink = look(Tone::Ink), .widest = room});
+    if (length(px) <= room)
+        d.text({strip.x() + 22 + w, base}, QStringLiteral(" ") + caption.rest,
+               {.px = px, .ink = look(Tone::Ink)});
+}
+
+class ScreenSheet final : public Sheet {
+public:
+    ScreenSheet(const Frame& frame, const PictureOptions& options)
+        : frame_(frame), options_(options) {
+        if (!frame.picture) return;
+        frame_.layout =
+            std::make_shared<const diagram::LayoutOptions>(screenLayout(frame, options));
+        scene_.setFrame(frame_);
+        scene_.setLook({.theme = options.theme, .scale = options.zoom});
+        scene_.showOnly(options.only);
+        source_ = wanted();
+        if (source_.isEmpty()) return;
+        const double wide =
+            options.size.isEmpty() ? source_.width() * options.zoom : double(options.size.width());
+        hasStrip_ = options.caption && wide >= narrowestStrip &&
+                    (options.keepStrip || !frame.caption.bold.isEmpty());
+        const double strip = hasStrip_ ? stripHeight : 0;
+        size_ = options.size;
+        if (size_.isEmpty()) {
+            const double most = mostSide / std::max(source_.width(), source_.height());
+            const double zoom = std::min(options.zoom, most);
+            size_ = {std::max(leastSide, int(std::ceil(source_.width() * zoom))),
+                     std::max(leastSide, int(std::ceil(source_.height() * zoom + strip)))};
+        }
+        page_ = QRectF(0, 0, size_.width(), std::max(1.0, size_.height() - strip));
+        if (isWhole()) {
+            const CanvasScene::Fit fit = scene_.fitInto(page_.size(), largestPaperScale);
+            scale_ = fit.scale;
+            source_ = fit.seen;
+            return;
+        }
+        scale_ = std::min(page_.width() / source_.width(), page_.height() / source_.height());
+        const QSizeF seen = page_.size() / scale_;
+        source_ = QRectF(source_.center().x() - seen.width() / 2,
+                         source_.center().y() - seen.height() / 2, seen.width(), seen.height());
+        scene_.setLook({.theme = options.theme, .scale = scale_});
+    }
+    QSizeF size() const override { return size_; }
+
+    bool draw(QPainter& painter, const Progress& progress) override {
+        painter.save();
+        painter.scale(scale_, scale_);
+        painter.translate(-source_.topLeft());
+        const bool all = scene_.paintInto(painter, source_, !options_.transparent, progress);
+        painter.restore();
+        if (!all) return false;
+        if (!hasStrip_) return true;
+        const Look look{.theme = options_.theme};
+        Drawing d(painter, look);
+        drawCaption(d, frame_.caption,
+                    {0, page_.bottom(), double(size_.width()), size_.height() - page_.bottom()});
+        return true;
+    }
+
+private:
+    bool isWhole() const { return options_.view.isNull() && options_.only.isEmpty(); }
+    QRectF wanted() const {
+        if (!options_.view.isNull()) return options_.view;
+        if (options_.only.isEmpty()) return scene_.extent();
+        QRectF box;
+        for (const Part& part : options_.only) box = box.united(boxOf(part));
+        return box.isEmpty()
+                   ? box
+                   : box.adjusted(-marginAround, -marginAround, marginAround, marginAround);
+    }
+    // A machine of many has no item of its own, and what sticks out of a card belongs to it.
+    QRectF boxOf(const Part& part) const {
+        QRectF box = scene_.boxOf(part);
+        if (part.kind != Part::Kind::Machine) return box;
+        const auto& machines = scene_.picture().machines;
+        for (std::size_t i = 0; i < machines.size(); ++i)
+            if (machines[i].spec.name == part.machine.toStdString())
+                box = box.united(toQt(scene_.layout().boxOf(static_cast<std::uint32_t>(i))));
+        const auto& faults = scene_.picture().faults;
+        for (std::size_t i = 0; i < faults.size(); ++i) {
+            const Part fault{.kind = Part::Kind::Fault, .fault = static_cast<quint32>(i)};
+            if (scene_.shows(fault) && box.intersects(scene_.boxOf(fault)))
+                box = box.united(scene_.boxOf(fault));
+        }
+        return box;
+    }
+
+    Frame frame_;
+    PictureOptions options_;
+    CanvasScene scene_;
+    QSize size_;
+    QRectF source_;
+    QRectF page_;
+    double scale_ = 1;
+    bool hasStrip_ = false;
+};
+
+} // namespace
+
+diagram::LayoutOptions screenLayout(const Frame& frame, const PictureOptions& options) {
+    using enum cluster::Subject;
+    diagram::LayoutOptions layout = frame.options();
+    // People move cards on the other two subjects alone.
+    if (options.subject == Workloads || options.subject == Traffic) layout.positions.clear();
+    layout.legend = options.legend;
+    layout.subject = options.subject;
+    layout.local = modelText;
+    if (!options.view.isNull()) layout.wider = options.wider;
+    // A view and a film show what the window shows.
+    layout.onPaper = options.view.isNull() && !options.keepStrip;
+    return layout;
+}
+
+std::unique_ptr<Sheet> screenSheet(const Frame& frame, const PictureOptions& options) {
+    return std::make_unique<ScreenSheet>(frame, options);
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,50 @@
+// Sheets are all pages of one export, and the files that can be made of them. A PDF has a page for
+// each sheet. An SVG and a PNG are one picture, so their sheets stand one below the other.
+#pragma once
+
+#include "views/canvas/frame.h"
+#include "views/export/picture_options.h"
+#include "views/export/sheet.h"
+
+#include <QByteArray>
+#include <QImage>
+
+#include <memory>
+#include <vector>
+
+namespace maqueta::views {
+
+class Sheets {
+public:
+    // There are no sheets when `progress` cancelled the work.
+    Sheets(const Frame& frame, const PictureOptions& options, const Progress& progress = {});
+
+    std::size_t count() const { return pages_.size(); }
+    const QString& title() const { return title_; }
+    void keepFirst();
+    // Returns the size of the largest sheet.
+    QSizeF millimetres() const;
+    // Tells where a figure is not one page of the size that was asked for. It is empty otherwise.
+    QString remark() const;
+    // A figure has the resolution of a print at a ratio of 1.
+    QSize pixels(double pixelRatio) const;
+    static bool fitsImage(QSize pixels);
+
+    // These return nothing when there is nothing to draw, or `progress` cancelled the work.
+    QImage image(double pixelRatio, const Progress& progress = {});
+    QByteArray svg(const Progress& progress);
+    QByteArray pdf(const Progress& progress);
+
+private:
+    QSizeF size() const;
+    double unitsAnInch() const;
+    double dotsAnInch() const;
+    bool drawPage(std::size_t page, QPainter& painter, const Progress& progress);
+    bool drawAll(QPainter& painter, const Progress& progress);
+
+    PictureOptions options_;
+    QString title_;
+    std::vector<std::unique_ptr<Sheet>> pages_;
+};
+
+} // namespace maqueta::views
