@@ -7,6 +7,7 @@
 #include "views/canvas/controls/board_controls.h"
 #include "views/canvas/notes/note_tool.h"
 #include "views/chrome/caption_strip.h"
+#include "views/editor/form/form.h"
 #include "views/inspector/inspector.h"
 
 #include <QApplication>
@@ -18,12 +19,6 @@ using views::CanvasView;
 using views::Part;
 
 namespace {
-
-// A machine is edited as its Node. The reference is empty for what is no object.
-views::ObjectReference editedObject(const Part& part) {
-    if (part.kind != Part::Kind::Machine) return part.object;
-    return {.kind = QStringLiteral("Node"), .name = part.machine};
-}
 
 bool subjectShows(Subject subject, api::Kind kind) {
     const bool sign = kind == api::Kind::Service || kind == api::Kind::Ingress;
@@ -153,7 +148,7 @@ void EditorConnections::openPanel() {
 }
 
 bool EditorConnections::bringUp(const Part& part) {
-    if (editedObject(part).kind.isEmpty()) {
+    if (views::form::objectOf(part).kind.isEmpty()) {
         views_.caption->notify(tr("Select an object or a worker first."), true);
         return false;
     }
@@ -166,12 +161,13 @@ void EditorConnections::edit(const Part& part, const QString& pointer) {
     const Part wanted = part; // `part` may be the member that bringUp() changes.
     if (!bringUp(wanted)) return;
     views_.dock->showPage(DockPages::Page::Edit);
-    views_.dock->editor()->focusField(editedObject(wanted), pointer);
+    views_.dock->editor()->focusField(views::form::objectOf(wanted), pointer);
 }
 
 void EditorConnections::editYaml(const Part& part) {
     if (!bringUp(part)) return;
     views_.dock->showPage(DockPages::Page::Edit);
+    views_.dock->editor()->focusYaml();
 }
 
 void EditorConnections::editTaints(const Part& part) {
