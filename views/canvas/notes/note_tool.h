@@ -6,6 +6,8 @@
 #pragma once
 
 #include "diagram/notes/hold_note.h"
+#include "views/canvas/drag/drag_item.h"
+#include "views/canvas/part.h"
 #include "views/canvas/wiring/canvas_tool.h"
 
 namespace maqueta::views {
