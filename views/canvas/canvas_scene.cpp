@@ -140,7 +140,13 @@ void CanvasScene::placePods() {
 
 void CanvasScene::bringIntoLine() {
     Sync(*this).run();
-    const auto gone = [&](const Part& part) { return boxOf(part).isNull(); };
+    const auto gone = [&](const Part& part) {
+        // On a board a pod may have given way to a number.
+        if (board() && part.kind == Part::Kind::Pod &&
+            picture().pod(part.object.ns.toStdString(), part.object.name.toStdString()))
+            return false;
+        return boxOf(part).isNull();
+    };
     marks_.selected.removeIf(gone);
     if (marks_.focused && gone(marks_.focused)) marks_.focused = {};
 }

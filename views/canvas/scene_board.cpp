@@ -23,7 +23,19 @@ const diagram::Board* CanvasScene::board() const {
 }
 
 void CanvasScene::setSeen(const QRectF& seen) {
-    if (std::exchange(seen_, seen) != seen && board()) Sync(*this).run();
+    const QRectF before = std::exchange(seen_, seen);
+    if (before == seen || !board()) return;
+    if (before.size() != seen.size()) return Sync(*this).run();
+    // A view that pans only takes the line of workers along.
+    const diagram::Point by{seen.x() - before.x(), seen.y() - before.y()};
+    const auto move = [&](const QString& key, diagram::Box& box) {
+        box = box.movedBy(by);
+        if (PartItem* item = items_.value(key)) item->place(box);
+    };
+    move(QStringLiteral("workers' road"), workerLine_.road);
+    for (WorkerLine::Pill& pill : workerLine_.pills)
+        move(QStringLiteral("pill:") + toQString(picture().machines[pill.machine].spec.name),
+             pill.box);
 }
 
 const application::Remedy* CanvasScene::remedyAt(QPointF at) const {

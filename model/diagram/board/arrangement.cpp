@@ -8,7 +8,9 @@ namespace maqueta::diagram {
 namespace {
 
 constexpr double widestUnit = 330;
+// Three columns of this width fit a page. Inside a frame they are a little narrower.
 constexpr double widthOnPaper = 196;
+constexpr double framedOnPaper = 186;
 // Whole units have at least this much room to their right and below them.
 constexpr Point roomAround{64, 20};
 // Folded units leave this much for the lines.
@@ -28,10 +30,12 @@ public:
         now_.asked = {options_.wider, options_.larger};
         const bool paper = survey_.onPaper();
         now_.fold = paper ? Fold::Arrow : Fold::Nothing;
-        for (const Plan& plan : plans_)
-            out_.pieces.push_back(compose(survey_, plan, now_.fold,
-                                          paper ? widthOnPaper : usualWidth(plan),
-                                          paper ? widthOnPaper : widestUnit));
+        for (const Plan& plan : plans_) {
+            const double onPage = plan.group.empty() ? widthOnPaper : framedOnPaper;
+            out_.pieces.push_back(
+                paper ? compose(survey_, plan, now_.fold, onPage, onPage)
+                      : compose(survey_, plan, now_.fold, usualWidth(plan), widestUnit));
+        }
         tie();
         now_.whole.input = inputOfPlans();
         if (!paper) now_.whole.input.places = rememberedPlaces();

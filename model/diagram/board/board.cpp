@@ -82,13 +82,12 @@ private:
     // Returns the index that the first element of the piece has on the board.
     std::size_t put(Piece& piece, Point corner, std::optional<std::size_t> unitIndex) {
         for (const auto& [id, host] : piece.folded)
-            board_.elements.push_back(
-                {.form = id.kind == "Pod" ? Element::Form::Pod : Element::Form::Line,
-                 .id = id,
-                 .box = piece.elements[host].box.movedBy(corner),
-                 .name = id.name,
-                 .unit = unitIndex,
-                 .folded = true});
+            board_.elements.push_back({.form = Element::Form::Line,
+                                       .id = id,
+                                       .box = piece.elements[host].box.movedBy(corner),
+                                       .name = id.name,
+                                       .unit = unitIndex,
+                                       .folded = true});
         const std::size_t first = board_.elements.size();
         for (Element& element : piece.elements) {
             element.box = element.box.movedBy(corner);
@@ -124,9 +123,10 @@ private:
                 sayAsks(made);
         } else if (edge && edge->type == application::EdgeType::Selects && edge->port > 0) {
             made.says = std::to_string(edge->port);
-        } else if (points[0].x == points[1].x &&
-                   survey_.say({MAQUETA_TEXT("Board", "every path")}) == made.says) {
-            made.label = Label{{11, 24}, "/  " + made.says, {.px = 13, .soft = true}};
+        } else if (board_.onPaper && points[0].x == points[1].x && made.says == "/") {
+            made.label = Label{{11, 24},
+                               survey_.say({MAQUETA_TEXT("Board", "every path")}),
+                               {.px = 13, .soft = true}};
         }
         for (const Point point : points)
             board_.bounds =
@@ -135,27 +135,36 @@ private:
         board_.connectors.push_back(std::move(made));
     }
 
-    // The word stands once at the root of a trunk, where no line comes near it.
+    // The word stands once for each caller: at the root of its trunk, or else before an arrowhead.
     void sayAsks(Connector& call) {
         if (arranged_.arrangement->fold > Fold::Nothing || call.problem || call.from == lastAsker_)
             return;
-        lastAsker_ = call.from;
-        const Label word{{5, -6}, survey_.say({MAQUETA_TEXT("Board", "asks")}), {.soft = true}};
+        const Label::Style style{.soft = true};
+        const std::string word = survey_.say({MAQUETA_TEXT("Board", "asks")});
+        const double width = labelWidth(word, style);
         const Point root = call.road.points.front();
-        const Box place{root.x + 3, root.y - 18, labelWidth(word.text, word.style) + 3, 16};
+        for (const Point at :
+             {root + Point{4, -6}, call.road.points.back() - Point{width + 6, 7}}) {
+            if (!isFree({at.x - 2, at.y - 12, width + 4, 15})) continue;
+            call.label = Label{at - root, word, style};
+            lastAsker_ = call.from;
+            return;
+        }
+    }
+
+    bool isFree(const Box& place) const {
         for (const layered::Route& route : arranged_.arrangement->routes)
             for (std::size_t k = 1; k < route.road.points.size(); ++k) {
                 const Point a = route.road.points[k - 1], b = route.road.points[k];
                 if (place.intersects({std::min(a.x, b.x), std::min(a.y, b.y), std::abs(a.x - b.x),
                                       std::abs(a.y - b.y)}))
-                    return;
+                    return false;
             }
-        if (std::ranges::none_of(shown_.placement.boxes,
-                                 [&](const Box& box) { return box.intersects(place); }) &&
-            std::ranges::none_of(shown_.placement.frames, [&](const layered::Frame& frame) {
-                return place.contains({frame.box.right(), place.y});
-            }))
-            call.label = word;
+        for (const layered::Frame& frame : shown_.placement.frames)
+            for (const double x : {frame.box.x, frame.box.right()})
+                if (place.intersects({x, frame.box.y, 0, frame.box.h})) return false;
+        return std::ranges::none_of(shown_.placement.boxes,
+                                    [&](const Box& box) { return box.intersects(place); });
     }
 
     void remark(Point corner, double px, const char* pattern) {

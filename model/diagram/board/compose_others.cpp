@@ -114,7 +114,7 @@ void Composer::rules(std::size_t arch) {
                            failing ? Label::Style{m_.soft.px, 600} : m_.soft);
         Piece::Exit exit{.element = arch,
                          .at = {host.box.right(), host.box.y + (plain ? top / 2 : top + row / 2)},
-                         .says = plain ? say(MAQUETA_TEXT("Board", "every path")) : path};
+                         .says = plain ? "/" : path};
         for (const std::size_t edge : survey_.from(plan_.main->id, application::EdgeType::Routes))
             if (graph_.edges[edge].to == rule.service &&
                 (!exit.edge || std::to_string(graph_.edges[edge].port) == rule.port))

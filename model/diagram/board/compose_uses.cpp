@@ -124,6 +124,7 @@ double Composer::volume(const Node* node, std::size_t claim, const Box& box) {
     const std::size_t made =
         add(Form::Volume, node ? node->id : ObjectId(), {box.x, box.y, box.w, drum + 2 * 15 + 4});
     at(made).hollow = !node;
+    at(made).icons.push_back({"PersistentVolume", {box.w / 2, drum / 2}, 36});
     const auto* facts = node ? node->as<application::Volume>() : nullptr;
     const auto write = [&](double below, const std::string& text, const Label::Style& style) {
         if (!text.empty() && labelWidth(text, style) <= box.w + betweenTags - 2)

@@ -27,6 +27,12 @@ std::string portsText(const application::Service& service, bool withTarget) {
     return text;
 }
 
+// Returns nothing for the usual kind of Service.
+std::string typeText(const Survey& survey, const application::Service& service) {
+    if (service.headless) return survey.say({MAQUETA_TEXT("Board", "headless")});
+    return service.type == "ClusterIP" ? "" : service.type;
+}
+
 // Returns the image without its registry and digest, and only its tag where it has that name.
 std::string imageText(const Survey& survey, std::string image, const std::string& workload) {
     constexpr std::size_t longestTag = 20;
@@ -102,8 +108,12 @@ void Composer::workloadInOneLine() {
         x > 0 ? add(Form::Sign, plan_.signs.back()->id, {0, 0, tab, m_.signHeight}) : 0;
     const std::size_t body = add(Form::Card, node.id, {x, 0, width_ - x, 0});
     Scribe words = scribe(body, 20, 6, m_.signHeight);
+    const std::string count = tallyText(true);
+    const double reserve = labelWidth("00/00", m_.plain);
     words.put(node.id.name, m_.name)
-        .putRight(tallyText(true), m_.plain, labelWidth("0/0", m_.plain));
+        .putRight(labelWidth(count, m_.plain) <= reserve + 1 ? count
+                                                             : count.substr(0, count.find('/')),
+                  m_.plain, reserve + 1);
     y_ = at(body).box.h = m_.signHeight + words.grown();
     const std::optional<Tally> tally = survey_.tallyOf(node.id);
     Element& pod = at(add(Form::Pod, {}, {x + 5, m_.signHeight / 2 - 6, 12, 12}));
@@ -126,9 +136,7 @@ std::size_t Composer::sign(const Node& node, double width, bool withTarget) {
     const auto& facts = *node.as<application::Service>();
     const std::size_t board = add(Form::Sign, node.id, {0, y_, width, 0});
     const std::string ports = portsText(facts, withTarget);
-    const std::string type = facts.headless              ? say(MAQUETA_TEXT("Board", "headless"))
-                             : facts.type == "ClusterIP" ? ""
-                                                         : facts.type;
+    const std::string type = typeText(survey_, facts);
     at(board).detail = portsText(facts, true) + (ports.empty() || type.empty() ? "" : " · ") + type;
     at(board).broken = std::ranges::any_of(plan_.problems, [&](std::size_t index) {
         return graph_.problems[index].object == node.id;
@@ -157,9 +165,7 @@ std::size_t Composer::sign(const Node& node, double width, bool withTarget) {
 
 void Composer::endpoints(Scribe& words, std::size_t element, const application::Service& service) {
     constexpr double noEntry = 18;
-    std::string type = service.headless              ? say(MAQUETA_TEXT("Board", "headless"))
-                       : service.type == "ClusterIP" ? ""
-                                                     : service.type;
+    const std::string type = typeText(survey_, service);
     if (!service.externalName.empty()) {
         words.putRight(type, m_.soft);
         return;
@@ -172,16 +178,17 @@ void Composer::endpoints(Scribe& words, std::size_t element, const application::
     const std::string none = say(MAQUETA_TEXT("Board", "no endpoint"));
     const Label::Style bold{m_.soft.px, 600};
     const double reserve =
-        std::max(labelWidth(counted(1000), m_.soft) - 7, labelWidth(none, bold) + noEntry);
-    if (service.endpoints != 0) {
-        words.putRight(service.endpoints ? counted(static_cast<std::size_t>(*service.endpoints))
-                                         : type,
-                       m_.soft, reserve);
+        std::max(labelWidth(counted(44), m_.soft), labelWidth(none, bold) + noEntry);
+    if (service.endpoints == 0) {
+        words.putRight(none, bold, reserve);
+        at(element).icons.push_back(
+            {"Refused", words.at() - Point{labelWidth(none, bold) + 11, 4.5}, 14});
         return;
     }
-    words.putRight(none, bold, reserve);
-    at(element).icons.push_back(
-        {"Refused", words.at() - Point{labelWidth(none, bold) + 11, 4.5}, 14});
+    const auto ready = static_cast<std::size_t>(service.endpoints.value_or(0));
+    const std::string text = service.endpoints ? counted(ready) : type;
+    words.putRight(labelWidth(text, m_.soft) <= reserve ? text : std::to_string(ready), m_.soft,
+                   reserve);
 }
 
 std::vector<std::size_t> Composer::signs(bool joined, bool fenced) {
@@ -233,11 +240,21 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
         h = row + words.grown() - (roomy ? 11 : 6);
     }
     const double row = roomy ? 42 : paper_ ? 30 : 26;
-    pods(body, h + row / 2);
+    // On paper the kind stands beside the image, or beside the pods where the image is long.
+    constexpr double forPods = 92;
+    const double kind = labelWidth(node.id.kind, m_.soft), inside = box.w - 19;
+    const bool besidePods = paper_ && labelWidth(image, m_.soft) + 5 + kind > inside &&
+                            kind + forPods <= inside && node.id.kind != "DaemonSet";
+    pods(body, h + row / 2, besidePods ? kind : 0);
+    if (besidePods)
+        at(body).labels.push_back(
+            {{box.w - 9, h + row / 2 + 4.7}, node.id.kind, m_.soft, Label::Align::Right});
     h += row;
     if (paper_) {
         Scribe words(at(body), shortfall_, {cardInset - 1, h + 9}, box.w - 9, m_.line);
-        h += 18 + words.sentence(image, m_.soft).putRight(node.id.kind, m_.soft).grown();
+        h += 18 + words.sentence(image, m_.soft)
+                      .putRight(besidePods ? "" : node.id.kind, m_.soft)
+                      .grown();
     }
     at(body).box.h = h;
     foot(body, policies);
@@ -261,6 +278,15 @@ std::string Composer::tallyText(bool brief) const {
             : node.id.kind == "Job" ? MAQUETA_TEXT("Board", "{ready} of {wanted} done")
                                     : MAQUETA_TEXT("Board", "{ready} of {wanted}"),
             {{"ready", std::to_string(tally->ready)}, {"wanted", std::to_string(tally->wanted)}});
+    if (node.id.kind == "CronJob" && !paper_ && !brief) {
+        const auto ended = [&](std::uint32_t pod) {
+            const cluster::PodLook look = survey_.picture()->pods[pod].look;
+            return look == cluster::PodLook::Succeeded || look == cluster::PodLook::Failed;
+        };
+        return say(std::ranges::all_of(survey_.podsOf(node.id), ended)
+                       ? MAQUETA_TEXT("Board", "waits")
+                       : MAQUETA_TEXT("Board", "runs now"));
+    }
     if (brief || node.id.kind == "Job" || node.id.kind == "Pod") return {};
     if (node.id.kind == "DaemonSet") return say(MAQUETA_TEXT("Board", "one per node"));
     const std::optional<std::int32_t> replicas = node.as<application::Workload>()->replicas;
@@ -269,7 +295,7 @@ std::string Composer::tallyText(bool brief) const {
 
 // The row has the same size whatever the pods do. Where they are too many, a number stands for
 // some.
-void Composer::pods(std::size_t body, double middle) {
+void Composer::pods(std::size_t body, double middle, double taken) {
     const Node& node = *plan_.main;
     const bool roomy = !gaveWay(Fold::Volumes);
     const std::optional<Tally> tally = survey_.tallyOf(node.id);
@@ -280,7 +306,7 @@ void Composer::pods(std::size_t body, double middle) {
     const std::string count = tallyText(false);
     const Box box = at(body).box;
     const double left = roomy ? cardInset + 1 : cardInset - 2;
-    const double room = box.w - left - cardInset - labelWidth(count, m_.strong) - 4;
+    const double room = box.w - left - cardInset - labelWidth(count, m_.strong) - taken - 4;
     double pitch = roomy ? (node.id.kind == "StatefulSet" ? 29 : 24) : 18;
     if (pitch * static_cast<double>(all) > room) pitch = 15;
     std::size_t shown = all;
@@ -303,10 +329,6 @@ void Composer::pods(std::size_t body, double middle) {
         if (node.id.kind != "Pod")
             pod.id = {"Pod", node.id.ns, survey_.picture()->pods[living[i]].name};
     }
-    if (shown < all)
-        for (const std::uint32_t pod : living.first(std::min<std::size_t>(living.size(), 100)))
-            foldAway({"Pod", node.id.ns, survey_.picture()->pods[pod].name},
-                     piece_.elements.size() - 1);
     const Point behind{left + pitch * static_cast<double>(shown) + 4, baseline};
     if (!rest.empty()) at(body).labels.push_back({behind, rest, m_.plain});
     if (count.empty()) return;

@@ -143,18 +143,26 @@ void Composer::problem(std::size_t index, double x) {
     Scribe words = scribe(reason, 0, 0, ring);
     words.icon(told.kind == application::Problem::Kind::Policy ? "Refused" : "Problem", ring);
     words.sentence(at(reason).name, m_.signName);
+    y_ += ring + words.grown();
+    // Below a unit there is less width, so the reason begins right below the ring.
+    const double left = plan_.main ? 0 : inset;
+    // Where the title is only the name of what is missing, the reason never gives way.
+    const bool named = !told.target.empty() && at(reason).name.starts_with(told.target.name);
     for (const base::Sentence& detail : told.details) {
         const std::string text = survey_.say(detail);
         at(reason).detail += (at(reason).detail.empty() ? "" : " ") + text;
-        if (paper_ || !gaveWay(Fold::Arrow))
-            words.newLine().sentence(text, {.px = m_.line > 16 ? 13.0 : 12.0, .soft = !paper_});
+        if (!paper_ && !named && gaveWay(Fold::Arrow)) continue;
+        Scribe more(at(reason), shortfall_, {left, y_ - at(reason).box.y + m_.line - 5}, width_ - x,
+                    m_.line);
+        y_ += m_.line +
+              more.sentence(text, {.px = m_.line > 16 ? 13.0 : 12.0, .soft = !paper_}).grown();
     }
-    y_ += at(reason).box.h = ring + words.grown();
+    at(reason).box.h = y_ - at(reason).box.y;
     if (!told.remedy || paper_ || gaveWay(Fold::Units)) return;
     const std::string label = survey_.say(told.remedy->label);
     const Label::Style style{m_.line > 16 ? 13.0 : 12.0, 500};
-    const double wide = std::min(labelWidth(label, style) + 24, width_ - x - inset);
-    const std::size_t button = add(Form::Button, told.object, {x + inset, y_ + 5, wide, 0});
+    const double wide = std::min(labelWidth(label, style) + 24, width_ - x - left);
+    const std::size_t button = add(Form::Button, told.object, {x + left, y_ + 5, wide, 0});
     at(button).problem = index;
     at(button).name = label;
     const double grown = scribe(button, 12, 8, m_.signHeight - 2).sentence(label, style).grown();

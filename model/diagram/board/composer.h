@@ -61,7 +61,8 @@ private:
     void posts(const std::vector<std::size_t>& above, std::size_t card, bool withPort);
     std::size_t card(const Box& box, bool named, const std::vector<std::size_t>& policies);
     std::string tallyText(bool brief) const;
-    void pods(std::size_t card, double middle);
+    // So much of the row is `taken` at its right end.
+    void pods(std::size_t card, double middle, double taken);
     void foot(std::size_t card, const std::vector<std::size_t>& policies);
     std::string scalerText(const Node& node, bool widest) const;
 

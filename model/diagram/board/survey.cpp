@@ -169,9 +169,12 @@ void Survey::planUnitOf(const application::Node& node) {
         house(service);
         plan.signs.push_back(sign);
     }
-    // The Service of the workload's own name stands next to the card.
-    std::ranges::stable_sort(plan.signs, {},
-                             [&](const auto* sign) { return sign->id.name == node.id.name; });
+    // The Service of the workload's own name stands next to the card. On a page those that are
+    // asked stand at the top, because their caller may stand right above them.
+    std::ranges::stable_sort(plan.signs, {}, [&](const auto* sign) {
+        const bool asked = onPaper() && to_.contains(sign->id);
+        return std::pair(!asked, sign->id.name == node.id.name);
+    });
     plans_.push_back(std::move(plan));
 }
 

@@ -90,6 +90,23 @@ bool sameWorkloads(const Picture& before, const Picture& now) {
                       [&](const auto& a, const auto& b) { return a.kind == b.kind && same(a, b); });
 }
 
+bool sameOnBoard(const Picture& before, const Picture& now) {
+    bool same = true;
+    const bool asMany = now.pods.compare(before.pods, [&](std::size_t i) {
+        same =
+            same && before.pods[i].look == now.pods[i].look && stands(before.pods[i], now.pods[i]);
+    });
+    return same && asMany && before.deployments == now.deployments &&
+           before.workloads == now.workloads && before.autoscalers == now.autoscalers &&
+           std::ranges::equal(
+               before.machines, now.machines,
+               [](const auto& a, const auto& b) { return stands(a, b) && a.ready == b.ready; }) &&
+           std::ranges::equal(before.visitors, now.visitors, [](const auto& a, const auto& b) {
+               return a.name == b.name && a.to == b.to && a.perSecond == b.perSecond &&
+                      a.answeredOfThousand == b.answeredOfThousand;
+           });
+}
+
 } // namespace
 
 Point Tray::placeOf(std::size_t nth) const {
@@ -97,8 +114,9 @@ Point Tray::placeOf(std::size_t nth) const {
 }
 
 LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& now) {
-    // A board has the state in its words, and finds out by itself what it can keep.
-    if (layout.as<ApplicationLayout>()) return LayoutReuse::None;
+    // A board has the state in its words. It finds out by itself which places it can keep.
+    if (layout.as<ApplicationLayout>())
+        return sameOnBoard(before, now) ? LayoutReuse::All : LayoutReuse::None;
     if (before.etcdRole != now.etcdRole || !allStand(before.machines, now.machines) ||
         !allStand(before.processes, now.processes) || !allStand(before.snapshots, now.snapshots) ||
         !allStand(before.faults, now.faults) || haveFloor(before) != haveFloor(now))

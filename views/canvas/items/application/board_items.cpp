@@ -71,7 +71,7 @@ const diagram::Element& ElementItem::element() const {
 void ElementItem::setIndex(std::size_t index) {
     index_ = index;
     place(element().box);
-    // Frames lie below the lines, and the lines between units below those units' small parts.
+    // Lines lie above frames and cards, and below the small parts of those cards.
     const ElementForm form = element().form;
     const Level level = form == ElementForm::Frame || element().folded ? Level::Ground
                         : form == ElementForm::Pod || form == ElementForm::Line || element().problem
@@ -214,13 +214,18 @@ QString ConnectorItem::spoken() const {
 void ConnectorItem::draw(Drawing& d) {
     const diagram::Board& board = *canvas().board();
     const Marks& marks = canvas().marks();
+    // Pointing at a workload or a Service picks its calls out of the others.
+    const bool ofHovered =
+        part().kind == Part::Kind::Edge && marks.hovered.kind == Part::Kind::Object &&
+        (marks.hovered.object == part().object || marks.hovered.object == part().to);
     const bool focused = part() && marks.hasKeys && marks.focused == part();
     if (focused)
         d.stroke(toQt(connector().road, 8 * board.larger), d.look()(Tone::Leader, 0.3),
                  9 * board.larger);
     drawEnlarged(d, toQt(connector().road.points.front()), board.larger,
                  inFocus() ? 1 : dimmedStrength(), [&](Drawing& inner) {
-                     paintConnector(inner, board, connector(), selected() || hovered());
+                     paintConnector(inner, board, connector(),
+                                    selected() || hovered() || ofHovered);
                  });
 }
 

@@ -252,12 +252,9 @@ void paintElement(Drawing& d, const diagram::Board& board, const diagram::Elemen
             d.stroke(straight({x, 0}, {x, box.height() - 1}), d(Tone::Ink), 1.6);
         break;
     }
-    case BoardForm::Volume:
-        paintDrum(d,
-                  {std::min(box.width() / 2,
-                            element.labels.empty() ? box.width() : element.labels[0].at.x),
-                   1},
-                  18, 24, element.hollow);
+    case BoardForm::Volume: // Its icon is the drum.
+        paintDrum(d, {element.icons.front().at.x, 1}, element.icons.front().size / 2, 24,
+                  element.hollow);
         break;
     case BoardForm::Pod: {
         const double r = box.height() / 2;
@@ -279,7 +276,8 @@ void paintElement(Drawing& d, const diagram::Board& board, const diagram::Elemen
     }
     if (element.share) paintQuotaBar(d, box, *element.share);
     for (const diagram::Icon& icon : element.icons)
-        paintIcon(d, icon, d(paper ? Tone::Ink : Tone::InkSoft));
+        if (element.form != BoardForm::Volume)
+            paintIcon(d, icon, d(paper ? Tone::Ink : Tone::InkSoft));
     for (const diagram::Label& label : element.labels) paintLabel(d, label);
 }
 
