@@ -30,7 +30,8 @@ class LayeredTest : public QObject {
 
     static void link(Input& input, std::size_t from, std::size_t to) {
         const diagram::layered::Block& caller = input.blocks[from];
-        input.links.push_back({from, to, {caller.width, caller.height - 15}, {0, 14}, 20, 28});
+        input.links.push_back(
+            {from, to, {caller.width, caller.height - 15}, {0, 14}, 20, to % 4 == 1 ? 0.0 : 28.0});
     }
 
     // A shop has a front that asks nearly everybody, and a checkout that asks many of the same.

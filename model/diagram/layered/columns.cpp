@@ -1,5 +1,6 @@
 #include "diagram/layered/columns.h"
 
+#include <numeric>
 #include <set>
 
 namespace maqueta::diagram::layered {
@@ -44,10 +45,14 @@ Piles pilesOf(const Digraph& graph, const std::vector<Below>& below, double step
         piles.graph.vertices.push_back(pile);
     }
     for (const Arc& arc : graph.arcs)
-        if (below[arc.from].vertex != arc.to)
+        if (below[arc.from].vertex == arc.to && arc.dropLength <= 0) {
+            Vertex& pile = piles.graph.vertices[piles.pileOf[arc.to]];
+            pile.calledFromOutside = pile.callsOutside = true; // Its line runs along both sides.
+        } else if (below[arc.from].vertex != arc.to) {
             piles.graph.arcs.push_back({piles.pileOf[arc.from], piles.pileOf[arc.to],
                                         arc.tail + piles.offset[arc.from],
                                         arc.head + piles.offset[arc.to]});
+        }
     return piles;
 }
 
@@ -100,7 +105,11 @@ void spreadLonePiles(Plan& plan, double highest, std::size_t mostColumns) {
         if (!linked[v]) lone += piles[v].height + rowGap;
     for (const double height : heights) lone -= highest - height;
     for (; lone > 0 && heights.size() < mostColumns; lone -= highest) heights.push_back(0);
-    for (std::size_t v = 0; v < piles.size(); ++v) {
+    // The highest says most, and so it comes first.
+    std::vector<std::size_t> order(piles.size());
+    std::iota(order.begin(), order.end(), std::size_t{0});
+    std::ranges::stable_sort(order, {}, [&](std::size_t v) { return -piles[v].height; });
+    for (const std::size_t v : order) {
         if (linked[v]) continue;
         const auto lowest = std::ranges::min_element(heights);
         plan.ranks[v] = static_cast<std::size_t>(lowest - heights.begin());
@@ -177,10 +186,15 @@ std::vector<Arc> dropsOf(const Digraph& graph) {
     for (const Arc& arc : graph.arcs) ++in[arc.to], ++out[arc.from];
     std::vector<Arc> drops;
     for (const Arc& arc : withoutCircles(graph))
-        if (arc.dropLength > 0 && in[arc.to] == 1 && !graph.vertices[arc.to].calledFromOutside)
+        if (in[arc.to] == 1 && !graph.vertices[arc.to].calledFromOutside &&
+            std::ranges::binary_search(graph.arcs, arc))
             drops.push_back(arc);
     std::ranges::stable_sort(drops, {}, [&](const Arc& arc) { return out[arc.from] > 1; });
     return drops;
+}
+
+Below belowOf(const Arc& arc) {
+    return {arc.to, arc.dropLength > 0 ? arc.dropLength : 2 * gridStep};
 }
 
 // Callees move below their callers until so many columns are enough. Where that does not do it,
@@ -193,12 +207,12 @@ Plan foldInto(const Digraph& graph, std::size_t columns) {
     if (plan.columns() > columns) {
         const std::vector<Arc> drops = dropsOf(graph);
         for (const Arc& arc : drops)
-            if (out[arc.from] == 1) below[arc.from] = {arc.to, arc.dropLength};
+            if (out[arc.from] == 1) below[arc.from] = belowOf(arc);
         plan = planOf(graph, below, 0);
         for (const Arc& arc : drops) {
             if (plan.columns() <= columns) break;
             if (below[arc.from].vertex != noIndex) continue;
-            below[arc.from] = {arc.to, arc.dropLength};
+            below[arc.from] = belowOf(arc);
             if (Plan other = planOf(graph, below, 0); other.columns() < plan.columns())
                 plan = std::move(other);
             else
@@ -221,7 +235,7 @@ std::vector<Box> arrangeForPage(const Digraph& graph, double pageWidth) {
     const Widths widths = widthsOf(plan);
     const auto gaps = static_cast<double>(std::max<std::size_t>(1, widths.columns.size() - 1));
     const double spare = std::clamp(std::floor((pageWidth - widths.total(pageGap)) / gaps), 0.0,
-                                    plan.arcs.empty() ? 0 : widestPageGap - pageGap);
+                                    widestPageGap - pageGap);
     std::vector<double> lefts{widths.gapBefore(0, pageGap)};
     for (std::size_t c = 0; c < widths.columns.size(); ++c)
         lefts.push_back(lefts.back() + widths.columns[c] + widths.gapBefore(c + 1, pageGap) +

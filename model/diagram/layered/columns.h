@@ -48,7 +48,7 @@ std::vector<Arc> withoutCircles(const Digraph& graph);
 std::vector<std::size_t> ranksOf(const std::vector<Vertex>& vertices, const std::vector<Arc>& arcs,
                                  double highest = std::numeric_limits<double>::infinity());
 // Orders each column so that few lines cross, and returns the top of each vertex. Vertices without
-// an arc come last in their column.
+// an arc come last in their column, the highest first.
 std::vector<double> topsOf(const std::vector<Vertex>& vertices, const std::vector<Arc>& arcs,
                            const std::vector<std::size_t>& ranks, bool onPage);
 // Returns the box of each vertex, right of and below the origin. Boxes stay within a `pageWidth`

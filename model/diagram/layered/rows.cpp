@@ -84,7 +84,8 @@ private:
         for (auto& column : columns_) {
             std::ranges::stable_sort(column, {}, [&](std::size_t c) {
                 const std::size_t shuffled = (c + 1) * (c + 7) * start * 7919 % 101;
-                return std::pair(cells_[c].alone(), cells_[c].alone() ? 0 : shuffled);
+                const Cell& cell = cells_[c];
+                return std::pair(cell.alone(), cell.alone() ? -cell.height : double(shuffled));
             });
             number(column);
         }

@@ -205,23 +205,29 @@ void keepCorners(Wire& wire) {
     wire.points = corners;
 }
 
+// Moves a run onto another, unless a wall is between them or a stretch would be turned round.
+bool moveOnto(Run& moves, const Run& stays, const std::vector<Box>& walls) {
+    const Box swept{std::min(stays.x, moves.x), moves.top, std::abs(moves.x - stays.x),
+                    moves.bottom - moves.top};
+    if (std::ranges::any_of(moves.x > stays.x ? moves.toLeft : moves.toRight,
+                            [&](double y) { return y < stays.top || y > stays.bottom; }) ||
+        std::ranges::any_of(walls, [&](const Box& wall) { return wall.intersects(swept); }))
+        return false;
+    moves.x = stays.x;
+    for (Point* point : moves.points) point->x = stays.x;
+    return true;
+}
+
 // Two upright runs of one trunk become one where they share a gap.
 void joinTrunks(std::vector<Wire>& wires, const std::vector<Box>& walls) {
     std::vector<Run> runs = runsOf(wires, false);
+    std::vector<bool> joined(runs.size()); // A run that has a partner must not leave it.
     for (std::size_t i = 0; i < runs.size(); ++i)
         for (std::size_t k = i + 1; k < runs.size() && runs[k].trunk == runs[i].trunk; ++k) {
-            const Run& stays = runs[i];
-            Run& moves = runs[k];
-            if (stays.x > moves.x || moves.top > stays.bottom || stays.top > moves.bottom) continue;
-            const Box swept{stays.x, moves.top, moves.x - stays.x, moves.bottom - moves.top};
-            // No stretch that arrives from the left may be turned round.
-            const bool turns = std::ranges::any_of(
-                moves.toLeft, [&](double y) { return y < stays.top || y > stays.bottom; });
-            if (turns ||
-                std::ranges::any_of(walls, [&](const Box& wall) { return wall.intersects(swept); }))
-                continue;
-            moves.x = stays.x;
-            for (Point* point : moves.points) point->x = stays.x;
+            if (runs[k].top > runs[i].bottom || runs[i].top > runs[k].bottom) continue;
+            if ((!joined[k] && moveOnto(runs[k], runs[i], walls)) ||
+                (!joined[i] && moveOnto(runs[i], runs[k], walls)))
+                joined[i] = joined[k] = true;
         }
     for (Wire& wire : wires) keepCorners(wire);
 }
