@@ -136,7 +136,7 @@ void EditorPanel::setFacts(const Facts& facts) {
     const bool other = facts.part != facts_.part || bool(facts.manifest) != bool(facts_.manifest);
     facts_ = facts;
     form_->setObject(facts);
-    yaml_->setObject(form::objectOf(facts.part), facts.manifest);
+    yaml_->setObject(form::objectOf(facts.part), facts.manifest, facts.source);
     if (other) showHead();
     other ? showTabs() : showContent();
     tryFocus();

@@ -189,6 +189,14 @@ std::string podPath(const application::ObjectId& id) {
     return id.kind == "CronJob" ? "/spec/jobTemplate/spec/template" : "/spec/template";
 }
 
+// The API keeps the address of a Service that an update leaves out, and says nothing. So a Service
+// is made anew when it becomes headless or stops being so.
+cluster::EditObjects actFor(const Json& before, const Json& after) {
+    const Condition headless = is("/spec/clusterIP", "None");
+    if (headless(before) != headless(after)) return {{{before, nullptr}, {nullptr, after}}};
+    return {{{before, after}}};
+}
+
 Page detailsPage(std::vector<Field> more) {
     more.insert(more.begin(), SmallForms::ownLabels());
     return {FormText::tr("Details"),

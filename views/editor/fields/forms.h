@@ -13,6 +13,9 @@ bool hasPods(const application::ObjectId& id);
 // Returns the path of the template of its pods. That of a pod is empty.
 std::string podPath(const application::ObjectId& id);
 
+// Returns the act that makes one manifest of the other.
+cluster::EditObjects actFor(const Json& before, const Json& after);
+
 // The tables share these.
 std::vector<Page> workloadPages(const application::ObjectId& id, const std::string& container);
 Page placementPage(const std::string& pod);

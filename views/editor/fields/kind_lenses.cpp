@@ -112,14 +112,19 @@ const application::Node* budgetOf(const Context& context) {
 
 // The text is "minAvailable=2" or "maxUnavailable=25%", and an empty one deletes the budget.
 Reading readBudget(const Json& entered, const Json&, const Context& context) {
-    cluster::ObjectEdit edit;
+    cluster::EditObjects act;
     if (const application::Node* budget = budgetOf(context)) {
-        edit = {*budget->manifest, *budget->manifest};
+        act.edits.push_back({*budget->manifest, *budget->manifest});
     } else {
         const auto made = application::wireNew(*context.graph, "PodDisruptionBudget", context.id);
         if (!made) return complaint(sentenceText(made.says));
-        edit = made.act.edits.front();
+        act = made.act;
     }
+    // The workload may get a label in the same act.
+    cluster::ObjectEdit& edit =
+        *std::find_if(act.edits.begin(), act.edits.end(), [](const auto& each) {
+            return valueAt(each.after, "/kind") == "PodDisruptionBudget";
+        });
     const QString rule = textAt(entered);
     for (const char* path : {"/spec/minAvailable", "/spec/maxUnavailable"})
         writeAt(edit.after, path, nullptr);
@@ -128,7 +133,7 @@ Reading readBudget(const Json& entered, const Json&, const Context& context) {
     else
         writeAt(edit.after, "/spec/" + rule.section('=', 0, 0).toStdString(),
                 numberOrText().read(rule.section('=', 1).toStdString(), {}, context).value);
-    return {.act = cluster::EditObjects{{edit}}};
+    return {.act = act};
 }
 
 } // namespace

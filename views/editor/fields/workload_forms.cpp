@@ -8,6 +8,17 @@ namespace {
 
 using application::EdgeType;
 
+// The API wants exactly one of a DaemonSet's surge and unavailable pods to be zero.
+std::function<void(Json&)> eitherOr(const std::string& changed, const std::string& other) {
+    return [changed, other](Json& manifest) {
+        const auto isZero = [&](const std::string& path) {
+            const Json& value = valueAt(manifest, path);
+            return value.is_null() ? path.ends_with("maxSurge") : value == 0 || value == "0%";
+        };
+        if (isZero(changed) == isZero(other)) writeAt(manifest, other, isZero(changed) ? 1 : 0);
+    };
+}
+
 // clang-format off
 class WorkloadForms {
     Q_DECLARE_TR_FUNCTIONS(WorkloadForms)
@@ -260,9 +271,12 @@ private:
                     tr("Changes of the template wait while this is on."))}}}};
     }
     Page daemonSetUpdates() const {
-        return {tr("Updates"),
-            {rolling("/spec/updateStrategy", {"OnDelete", tr("when they are deleted")}, "0", "1"),
-             pace(), {1, {history()}}}};
+        Column update =
+            rolling("/spec/updateStrategy", {"OnDelete", tr("when they are deleted")}, "0", "1");
+        Field &surge = update.fields[1], &unavailable = update.fields[2];
+        surge.after = eitherOr(surge.path, unavailable.path);
+        unavailable.after = eitherOr(unavailable.path, surge.path);
+        return {tr("Updates"), {std::move(update), pace(), {1, {history()}}}};
     }
     Page statefulSetUpdates() const {
         const std::string at = "/spec/updateStrategy";

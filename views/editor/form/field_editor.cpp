@@ -51,7 +51,7 @@ void FieldEditor::setBody(QWidget* body, QWidget* input) {
     column_->addWidget(body);
     input->setAccessibleName(outer_ ? outer_->field_.label + ": " + field_.label : field_.label);
     input->setAccessibleDescription(field_.help);
-    setFocusProxy(input);
+    input_ = input;
 }
 
 void FieldEditor::setLabelShown(bool shown) {
@@ -60,7 +60,7 @@ void FieldEditor::setLabelShown(bool shown) {
 
 void FieldEditor::present(const Json& scope, const std::string& at) {
     pointer_ = at + field_.path;
-    if (!pointer_.empty()) focusProxy()->setObjectName(QString::fromStdString(pointer_));
+    if (!pointer_.empty()) input_->setObjectName(QString::fromStdString(pointer_));
     const Json& value = valueAt(scope, field_.path);
     const bool ownValue = !outer_ && !field_.path.empty();
     mark(body_, "previewed", ownValue && form_.previews(field_.path));
@@ -117,14 +117,14 @@ void FieldEditor::blame(const QString& words) {
     const QString before = top->message_->text();
     top->message_->setText(before.isEmpty() ? words : before + '\n' + words);
     top->message_->show();
-    focusProxy()->setAccessibleDescription(words);
+    input_->setAccessibleDescription(words);
     form_.reveal(top->message_);
 }
 
 void FieldEditor::forgive() {
     for (FieldEditor* each : findChildren<FieldEditor*>() << this) {
         mark(each->body_, "wrong", false);
-        each->focusProxy()->setAccessibleDescription(each->field_.help);
+        each->input_->setAccessibleDescription(each->field_.help);
     }
     if (!message_) return;
     message_->clear();

@@ -30,6 +30,7 @@ public:
     const Field& field() const { return field_; }
     // It is the JSON pointer of the value, and also the object name of the input.
     const std::string& pointer() const { return pointer_; }
+    QWidget* input() const { return input_; }
     // `at` is the pointer of the scope.
     void present(const Json& scope, const std::string& at);
     void setLabelShown(bool shown);
@@ -79,6 +80,7 @@ private:
     QVBoxLayout* column_;
     QLabel* label_;
     QWidget* body_ = nullptr;
+    QWidget* input_ = nullptr; // It is no focus proxy, because Tab would stop at it twice.
     QToolButton* toYaml_ = nullptr;
     QLabel* message_ = nullptr;
 };

@@ -77,6 +77,7 @@ Form::Form(QWidget* parent)
     , stack_(new QStackedWidget(this))
     , containers_(new ContainerChoice(context_, this))
     , help_(new ElidedLabel({}, this)) {
+    setFocusPolicy(Qt::ClickFocus); // A click beside a field leaves it.
     refusal_->setObjectName(QStringLiteral("refusal"));
     help_->setObjectName(QStringLiteral("help"));
     help_->setMinimumHeight(24);
@@ -199,7 +200,7 @@ void Form::rebuild() {
         auto* scroller = new QScrollArea(stack_);
         scroller->setFrameShape(QFrame::NoFrame);
         scroller->setWidgetResizable(true);
-        scroller->setFocusPolicy(Qt::ClickFocus);
+        scroller->setFocusPolicy(Qt::NoFocus);
         scroller->setAccessibleName(each.title);
         stack_->addWidget(scroller);
     }
@@ -268,7 +269,7 @@ void Form::present() {
 void Form::write(FieldEditor* editor, const Json& value) {
     Json after = expected();
     editor->field().write(after, value);
-    if (after != expected()) ask(cluster::EditObjects{{{expected(), after}}}, editor);
+    if (after != expected()) ask(actFor(expected(), after), editor);
 }
 
 void Form::ask(const cluster::Intervention& act, FieldEditor* origin) {
@@ -357,8 +358,8 @@ void Form::focusField(const std::string& pointer) {
     for (FieldEditor* each : editors_)
         if (!editor && each->isVisibleTo(stack_)) editor = each;
     if (!editor) return;
-    editor->setFocus(Qt::TabFocusReason);
-    reveal(editor->focusProxy());
+    editor->input()->setFocus(Qt::TabFocusReason);
+    reveal(editor->input());
 }
 
 void Form::forgiveSettled() {

@@ -57,8 +57,9 @@ RowsEditor::RowsEditor(const Setting& setting) : FieldEditor(setting) {
     connect(add_, &QToolButton::clicked, this, &RowsEditor::add);
 }
 
+// Only the lens of a map makes rows of one.
 bool RowsEditor::isKeyed() const {
-    return field().lens.show(Json::object(), {}).is_array();
+    return field().lens.show(Json::object(), form().context()).is_array();
 }
 
 RowsEditor::Row* RowsEditor::makeRow() {
@@ -178,7 +179,7 @@ void RowsEditor::add() {
     const auto first = std::find_if(row->cells.begin(), row->cells.end(), [&](FieldEditor* cell) {
         return !cell->isHidden() && valueAt(row->draft, cell->field().path).is_null();
     });
-    (first == row->cells.end() ? row->cells.front() : *first)->setFocus();
+    (first == row->cells.end() ? row->cells.front() : *first)->input()->setFocus();
     form().reveal(add_);
 }
 

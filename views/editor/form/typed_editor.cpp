@@ -38,7 +38,7 @@ QToolButton* TypedEditor::addSuggestions() {
     more_->setFocusPolicy(Qt::NoFocus);
     more_->setAccessibleName(FormText::tr("Suggestions for %1").arg(field().label));
     connect(more_, &QToolButton::clicked, this, [this] {
-        setFocus();
+        input()->setFocus();
         suggest(box_, [this](const QString& value) {
             setText(value);
             apply();
@@ -51,7 +51,7 @@ void TypedEditor::showText(const QString& words) {
     const bool typing = holds();
     shown_ = words;
     // A refused text gives way when somebody else changes the value.
-    if (typing && (!refused_ || hasFocus() || words == replaced_)) return;
+    if (typing && (!refused_ || input()->hasFocus() || words == replaced_)) return;
     if (std::exchange(refused_, false)) forgive();
     if (text() != words) setText(words);
 }
@@ -107,7 +107,10 @@ bool TypedEditor::eventFilter(QObject* watched, QEvent* event) {
     }
     if (event->type() == QEvent::FocusOut) {
         const Qt::FocusReason reason = static_cast<QFocusEvent*>(event)->reason();
-        if (reason != Qt::PopupFocusReason && reason != Qt::ActiveWindowFocusReason) leave();
+        const bool comesBack = reason == Qt::PopupFocusReason ||
+                               reason == Qt::ActiveWindowFocusReason ||
+                               (reason == Qt::MouseFocusReason && more_ && more_->underMouse());
+        if (!comesBack) leave();
     }
     return FieldEditor::eventFilter(watched, event);
 }
