@@ -463,7 +463,7 @@ private Q_SLOTS:
             QVERIFY(hasArrow(cells, "pod/default/db-0", "claim/default/data-db-0"));
             QCOMPARE(cells["plate/CronJob/default/backup"].value, "CronJob backup\n0 3 * * *");
             const std::string dot = diagram::writeDot(outline);
-            QVERIFY(dot.find("\"plate/StatefulSet/default/db\" -- \"pod/default/db-0\"") !=
+            QVERIFY(dot.find("\"pod/default/db-0\" -- \"plate/StatefulSet/default/db\"") !=
                     dot.npos);
             QVERIFY(graphvizReads(dot));
         }

@@ -102,9 +102,13 @@ Below rowsOfMachines(const Outline& outline, const Family& family) {
     std::vector<std::size_t> above, below; // the network
     Below out;
     std::vector<bool> reached(outline.shapes.size());
+    std::map<std::size_t, std::size_t> next; // The last arrow of a shape leads there.
     for (const Line& line : outline.lines) {
         if (line.shown == Shown::WherePlaced) continue;
-        reached[line.to] = true;
+        if (line.kind == LineKind::Arrow) {
+            reached[line.to] = true;
+            next[line.from] = line.to;
+        }
         if (isFull(line.from)) out.emplace_back(bottomOf(line.from), topOf(line.to));
         const bool fromNetwork = outline.shapes[line.from].kind == ShapeKind::Network;
         const bool toNetwork = outline.shapes[line.to].kind == ShapeKind::Network;
@@ -120,9 +124,22 @@ Below rowsOfMachines(const Outline& outline, const Family& family) {
     std::vector<std::size_t> plates;
     for (const std::size_t root : family.roots)
         if (outline.shapes[root].id.starts_with("plate/") && !reached[root]) plates.push_back(root);
-    for (std::size_t i = 0; !below.empty() && i < std::min(platesInRow, plates.size()); ++i)
-        out.emplace_back(bottomOf(below.back()), plates[i]);
-    inRows(plates, platesInRow, out);
+    // The first row hangs from the fullest machine of the last row, and the next from its ends.
+    const auto lastRow = std::min(
+        below.size(), static_cast<std::size_t>(std::ceil(machinesInRow(outline, family, below))));
+    const auto fullest =
+        std::max_element(below.end() - static_cast<std::ptrdiff_t>(lastRow), below.end(),
+                         [&](std::size_t a, std::size_t b) {
+                             return family.children[a].size() < family.children[b].size();
+                         });
+    for (std::size_t i = 0; i < plates.size(); ++i) {
+        if (i >= platesInRow) {
+            const std::size_t upper = plates[i - platesInRow];
+            out.emplace_back(next.contains(upper) ? next[upper] : upper, plates[i]);
+        } else if (!below.empty()) {
+            out.emplace_back(bottomOf(*fullest), plates[i]);
+        }
+    }
     return out;
 }
 

@@ -197,7 +197,8 @@ private:
     // signs begin at `first`.
     void calls(const SignBand& band, std::size_t first) {
         const std::string asks = say({MAQUETA_TEXT("Outline", "asks")});
-        const Asking asking = whoAsks(picture_);
+        const Asking asking =
+            options_.graph ? whoAsks(picture_, *options_.graph) : whoAsks(picture_);
         std::map<std::size_t, std::size_t> places; // It maps a number of Asking to its sign.
         for (std::size_t i = 0; i < band.signs.size(); ++i)
             if (band.signs[i].kind != Sign::Kind::Visitors) places[band.signs[i].number] = i;

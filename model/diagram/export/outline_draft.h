@@ -19,11 +19,10 @@ public:
     Outline outline;
 
 private:
-    std::string ownId(std::string_view id);
+    std::string ownId(std::string_view id, std::optional<std::size_t> shape);
 
-    std::set<std::string> ids_;
-    std::map<std::string, int> times_; // So many have asked for this id.
-    std::map<std::string, std::size_t> shapes_;
+    std::map<std::string, std::optional<std::size_t>> ids_; // The id of a line has no shape.
+    std::map<std::string, int> times_;                      // So many have asked for this id.
 };
 
 // Adds the groups, units and arrows of the subject Application.

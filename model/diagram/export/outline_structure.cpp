@@ -23,7 +23,7 @@ public:
             if (const auto* facts = node.as<application::Workload>()) workload(node.id, *facts);
         for (const cluster::PodPicture& pod : picture_.pods)
             if (const auto shape = draft_.find("pod/" + pod.ns + '/' + pod.name))
-                join(plateOf({pod.workloadKind, pod.ns, pod.workload}), shape,
+                join(shape, plateOf({pod.workloadKind, pod.ns, pod.workload}),
                      {.kind = LineKind::Tie, .shown = Shown::WhereUnplaced});
         for (const application::Edge& edge : graph_.edges) {
             if (edge.type == application::EdgeType::Selects)

@@ -110,14 +110,14 @@ private:
         if (isCluster(shown.from)) add("ltail=" + clusterName(shown.from));
         if (isCluster(shown.to)) add("lhead=" + clusterName(shown.to));
         if (shown.kind == LineKind::Road) add("penwidth=3");
-        // A tie that ordered the rows would pull the pods out of their columns.
-        if (shown.kind == LineKind::Tie) add("style=dotted, constraint=false");
+        // A tie with a weight would pull the pods out of their columns.
+        if (shown.kind == LineKind::Tie) add("style=dotted, weight=0");
         if (shown.kind == LineKind::Arrow && !outline_.directed) add("dir=forward");
         if (shown.broken)
             add("style=dashed, color=\"#C0223B\"");
         else if (shown.hue)
             add(std::string("color=\"") + colourOfHue(*shown.hue) + '"');
-        if (!shown.says.empty()) add("label=" + dotLabel({shown.says}));
+        if (!shown.says.empty()) add("label=" + dotLabel({' ' + shown.says}));
         out_ += "    " +
                 link(isCluster(shown.from) ? family_.children[shown.from].back() : shown.from,
                      isCluster(shown.to) ? family_.children[shown.to].front() : shown.to) +
