@@ -55,8 +55,7 @@ MainWindow::MainWindow(Preferences& preferences, const QString& file)
         resize(QSize(1600, 1000).boundedTo(screen()->availableSize()));
         if (screen()->availableSize().height() < tallScreen) setWindowState(Qt::WindowMaximized);
     }
-    palette_->setOpen(
-        preferences_.settings().value("paletteNames", width() >= narrowWidth).toBool());
+    palette_->setOpen(preferences_.settings().value("paletteNames", true).toBool());
     session_.setMemoryBudget(std::size_t(preferences_.memoryBudget()) << 20);
     scope_.system = preferences_.settings().value("systemPods", false).toBool();
     session_.setScope(scope_);

@@ -115,11 +115,10 @@ private:
     QPoint centreOfCanvas() const;
     views::Part selected() const;
 
-    static constexpr int narrowWidth = 1200; // from here on the palette opens as a list
-    static constexpr int roomyWidth = 1500;  // and from here on the inspector opens by itself
-    static constexpr int roomyHeight = 850;  // from here on the lessons stay beside an open dock
-    static constexpr int lowHeight = 600;    // below it the subjects have keys alone
-    static constexpr int smallHeight = 480;  // below it they are in their menu only
+    static constexpr int roomyWidth = 1500; // from here on the inspector opens by itself
+    static constexpr int roomyHeight = 850; // from here on the lessons stay beside an open dock
+    static constexpr int lowHeight = 600;   // below it the subjects have keys alone
+    static constexpr int smallHeight = 480; // below it they are in their menu only
 
     Preferences& preferences_;
     Session session_;

@@ -88,9 +88,13 @@ void MainWindow::contextMenu(const views::Part& part, QPoint at) {
 }
 
 void MainWindow::fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) {
-    canvas_->fillMenu(menu, part);
-    menu.addSeparator();
+    // What the canvas offers matters most on an arrow and on a problem.
+    const bool line =
+        part.kind == views::Part::Kind::Edge || part.kind == views::Part::Kind::Problem;
+    if (line) canvas_->fillMenu(menu, part);
     acts_->fillMenu(menu, part, at);
+    menu.addSeparator();
+    if (!line) canvas_->fillMenu(menu, part);
 }
 
 QString MainWindow::forkNote(const Moment& moment) {

@@ -164,7 +164,7 @@ void MainWindow::resetLayout() {
         preferences_.settings().remove(QString::fromLatin1(key));
     showNormal();
     resize(QSize(1600, 1000).boundedTo(screen()->availableSize()));
-    palette_->setOpen(width() >= narrowWidth);
+    palette_->setOpen(true);
     closeInspector();
     dock_->close();
     canvas_->fit();

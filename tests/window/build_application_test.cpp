@@ -228,6 +228,11 @@ private:
             return !picture().visitors.empty() && picture().visitors.front().answered > 20 &&
                    graph().problems.empty();
         });
+        press({"Tidy up"});
+        await("callers on the left", [&] {
+            const auto left = [&](const Id& id) { return canvas()->boxOf(views::partOf(id)).x(); };
+            return left(ingress) < left(web) && left(web) < left(db);
+        });
         press({"File", "Save as manifests", "Save"});
         await("the file", [&] { return QFile::exists(home_.filePath("application.yaml")); });
     }

@@ -167,7 +167,8 @@ private Q_SLOTS:
                 QCOMPARE(each.machine, stage_.picture().machineIndex("worker-3"));
         app::Popover* form = formOf(pod(), "Expose…");
         QVERIFY(form);
-        form->findChildren<QComboBox*>().constLast()->setCurrentIndex(1);
+        for (QComboBox* box : form->findChildren<QComboBox*>())
+            if (box->isVisible()) box->setCurrentIndex(1);
         form->finish();
         QTRY_VERIFY_WITH_TIMEOUT(stage_.picture().service("default", "hello"), waitMs);
         QCOMPARE(stage_.picture().service("default", "hello")->type, "NodePort");
@@ -216,10 +217,12 @@ private Q_SLOTS:
                    "spec": {"selector": {"app": "nobody"}, "ports": [{"port": 80}]}}])");
         stage_.key(Qt::Key_2);
         Q_EMIT canvas()->activated(objectPart("Deployment", "default", "web"));
-        QTRY_VERIFY_WITH_TIMEOUT(
-            inspector()->findChild<QTextBrowser*>()->toPlainText().left(120).contains(
-                "exceeded quota"),
-            waitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(inspector()
+                                     ->findChild<QTextBrowser*>("overview")
+                                     ->toPlainText()
+                                     .left(120)
+                                     .contains("exceeded quota"),
+                                 waitMs);
         QVERIFY(inspector()
                     ->findChild<views::WhyPage*>()
                     ->findChildren<QLabel*>()

@@ -6,25 +6,16 @@
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 
+#include <QAbstractTextDocumentLayout>
 #include <QEvent>
 #include <QGridLayout>
-#include <QScrollBar>
+#include <QScrollArea>
 #include <QTabBar>
 
 #include <algorithm>
 #include <utility>
 
 namespace maqueta::views {
-namespace {
-
-// Keeps the place where somebody reads.
-void setHtml(QTextBrowser* page, const QString& html) {
-    const int at = page->verticalScrollBar()->value();
-    page->setHtml(html);
-    page->verticalScrollBar()->setValue(at);
-}
-
-} // namespace
 
 Inspector::Inspector(QWidget* parent)
     : QWidget(parent)
@@ -33,7 +24,6 @@ Inspector::Inspector(QWidget* parent)
     , close_(new QToolButton(this))
     , tabs_(new QTabWidget(this))
     , edit_(new QToolButton(this))
-    , chipArea_(new QScrollArea(this))
     , chips_(new ChipList(this))
     , overview_(new QTextBrowser(this))
     , why_(new WhyPage(this))
@@ -112,31 +102,28 @@ void Inspector::hideEvent(QHideEvent* event) {
     if (isHidden()) Q_EMIT shown(false); // and not only the window
 }
 
+// The text is as high as what it holds, so that it scrolls together with the chips.
 QWidget* Inspector::makeOverview() {
-    chipArea_->setWidget(chips_);
-    chipArea_->setWidgetResizable(true);
-    chipArea_->setFocusPolicy(Qt::NoFocus);
-    chipArea_->setFrameShape(QFrame::NoFrame);
-    chipArea_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    overview_->setObjectName(QStringLiteral("overview"));
     overview_->setFrameShape(QFrame::NoFrame);
-    auto* page = new QWidget(this);
+    overview_->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    overview_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    connect(overview_->document()->documentLayout(),
+            &QAbstractTextDocumentLayout::documentSizeChanged, this,
+            [this](const QSizeF& size) { overview_->setFixedHeight(int(size.height()) + 4); });
+    auto* page = new QWidget;
     auto* rows = new QVBoxLayout(page);
-    rows->setContentsMargins(0, 0, 0, 0);
-    rows->setSpacing(4);
-    rows->addWidget(chipArea_);
-    rows->addWidget(overview_, 1);
-    return page;
-}
-
-// Many chips scroll, so that the rows keep most of the page.
-void Inspector::fitChips() {
-    const int wanted = chips_->heightForWidth(tabs_->width());
-    chipArea_->setFixedHeight(std::min(wanted, height() / 3));
-    chipArea_->setVisible(wanted > 0);
-}
-
-void Inspector::resizeEvent(QResizeEvent*) {
-    fitChips();
+    rows->setContentsMargins(0, 0, 0, 6);
+    rows->setSpacing(0);
+    rows->addWidget(overview_);
+    rows->addWidget(chips_);
+    rows->addStretch();
+    auto* area = new QScrollArea(this);
+    area->setWidget(page);
+    area->setWidgetResizable(true);
+    area->setFrameShape(QFrame::NoFrame);
+    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    return area;
 }
 
 void Inspector::retranslate() {
@@ -242,11 +229,10 @@ void Inspector::showFacts(const Facts& facts) {
     };
     remarks(QStringLiteral("!"), tr("Missing"), facts.missing);
     remarks(QStringLiteral("○"), tr("Not simulated"), facts.lacks);
-    setHtml(overview_, html);
+    overview_->setHtml(html);
     why_->show(facts);
     events_->show(facts);
     chips_->show(facts);
-    fitChips();
     edit_->setVisible(facts.manifest != nullptr);
     for (const int page : {1, 2}) tabs_->setTabVisible(page, bool(facts.part));
 }

@@ -36,7 +36,6 @@ Q_SIGNALS:
 
 protected:
     void changeEvent(QEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void hideEvent(QHideEvent* event) override;
 
@@ -47,7 +46,6 @@ private:
     void showCurrent();
     Facts ofSelection() const;
     QWidget* makeOverview();
-    void fitChips();
 
     Facts facts_;
     QVector<Part> several_;
@@ -58,7 +56,6 @@ private:
     QToolButton* close_;
     QTabWidget* tabs_;
     QToolButton* edit_;
-    QScrollArea* chipArea_;
     ChipList* chips_;
     QTextBrowser* overview_;
     WhyPage* why_;

@@ -88,6 +88,7 @@ void PaletteList::startDrag(Qt::DropActions) {
     const QPoint home = viewport()->mapToGlobal(visualItemRect(item).center());
     if (drag->exec(Qt::CopyAction) == Qt::IgnoreAction)
         flyBack(drag->pixmap(), QCursor::pos(), home, window(), reducedMotion_);
+    clearSelection();
 }
 
 PaletteView::PaletteView(QWidget* parent)

@@ -10,7 +10,7 @@ namespace maqueta::app {
 
 KeysSheet::KeysSheet(const ActionRegistry& registry, QWidget* parent) : QDialog(parent) {
     // Short columns let a small screen show every key. A column ends only where a menu does.
-    constexpr qsizetype maxRows = 25;
+    constexpr qsizetype maxRows = 29;
     const std::vector<ActionRegistry::KeyHelp> lines = registry.keyHelp();
     std::vector<QStringList> columns(1);
     for (std::size_t i = 0; i < lines.size(); ++i) {

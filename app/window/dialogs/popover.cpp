@@ -113,7 +113,7 @@ void Popover::showAt(QPoint global) {
     show();
     if (form_->rowCount() > 0)
         if (QLayoutItem* first = form_->itemAt(0, QFormLayout::FieldRole))
-            if (first->widget()) first->widget()->setFocus();
+            if (first->widget()) first->widget()->setFocus(Qt::TabFocusReason);
 }
 
 void Popover::openOver(const QWidget& window) {

@@ -105,7 +105,9 @@ void EditorConnections::setPart(const Part& part) {
     light();
     if (!part) views_.dock->editor()->setFacts({});
     // The second click of a double click must still find the board as it was.
-    if (onBoard() && !part.object.kind.isEmpty() && !views_.dock->openPage())
+    // A problem has its remedy on the board, which keeps the room for it.
+    if (onBoard() && !part.object.kind.isEmpty() && part.kind != Part::Kind::Problem &&
+        !views_.dock->openPage())
         openSoon_.start(QApplication::doubleClickInterval());
     else
         openSoon_.stop();

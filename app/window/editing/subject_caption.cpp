@@ -62,9 +62,9 @@ SubjectCaption captionOfSubject(cluster::Subject subject, const views::Frame& fr
     if (subject != cluster::Subject::Application || !frame.application) return {frame.caption};
     if (!frame.application->problems.empty())
         return problemCaption(frame.application->problems, selected);
-    if (!hasWorkloads(frame))
-        return {{SubjectText::tr("Build an application."),
-                 SubjectText::tr("Drag a Deployment from the palette, or drop manifests here.")}};
+    if (frame.application->nodes.empty())
+        return {{SubjectText::tr("This cluster is empty."),
+                 SubjectText::tr("Its workers wait for pods.")}};
     if (frame.invitation.machine.isEmpty() || frame.caption.beat != 0) return {frame.caption};
     return {{SubjectText::tr("This is how the application is built."),
              SubjectText::tr("Click a thing to edit it, or drag from its handle to join it.")}};
