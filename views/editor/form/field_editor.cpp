@@ -122,7 +122,9 @@ void FieldEditor::blame(const QString& words) {
 }
 
 void FieldEditor::forgive() {
-    for (FieldEditor* each : findChildren<FieldEditor*>() << this) {
+    QList<FieldEditor*> all = findChildren<FieldEditor*>();
+    all << this;
+    for (FieldEditor* each : all) {
         mark(each->body_, "wrong", false);
         each->input_->setAccessibleDescription(each->field_.help);
     }
