@@ -69,6 +69,8 @@ private Q_SLOTS:
                 const std::vector<views::Written> words = wordsOf(scene, room);
                 QStringList texts;
                 for (const views::Written& word : words) {
+                    // The number of a StatefulSet's pod is part of its shape.
+                    if (word.wanted.size() == 1 && word.wanted[0].isDigit()) continue;
                     const QString where = QString("%1 in %2x%3")
                                               .arg(word.wanted)
                                               .arg(room.width())

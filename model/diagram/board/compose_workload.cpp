@@ -11,7 +11,12 @@ constexpr double cardInset = 11;
 constexpr double fenceWidth = 7;
 constexpr double signTip = 8;
 constexpr double firstPost = 24; // The arrow below the last sign runs at this x.
-constexpr double postPitch = 20; // The arrows of other signs pass at the right, so far apart.
+constexpr double postPitch = 10; // The arrows of other signs pass at the right, so far apart.
+
+// Returns the width that the arrows of the upper signs take.
+double besideSigns(std::size_t signs) {
+    return signs < 2 ? 0 : postPitch * static_cast<double>(signs + 1);
+}
 
 std::string portsText(const application::Service& service, bool withTarget) {
     constexpr std::size_t most = 3;
@@ -33,7 +38,8 @@ std::string typeText(const Survey& survey, const application::Service& service) 
     return service.type == "ClusterIP" ? "" : service.type;
 }
 
-// Returns the image without its registry and digest, and only its tag where it has that name.
+// Returns the image without its registry and digest. An image that is named as its workload shows
+// only its version.
 std::string imageText(const Survey& survey, std::string image, const std::string& workload) {
     constexpr std::size_t longestTag = 20;
     image = image.substr(0, image.find('@'));
@@ -41,7 +47,8 @@ std::string imageText(const Survey& survey, std::string image, const std::string
     const std::size_t colon = image.find(':');
     if (colon == std::string::npos) return image;
     if (image.size() - colon > longestTag) return image.substr(0, colon);
-    if (image.substr(0, colon) != workload) return image;
+    const std::size_t digit = image.find_first_of("0123456789", colon);
+    if (image.substr(0, colon) != workload || digit > colon + 2) return image;
     return survey.say({MAQUETA_TEXT("Board", "image {tag}"), {{"tag", image.substr(colon + 1)}}});
 }
 
@@ -60,8 +67,7 @@ void Composer::workload() {
     const std::vector<std::size_t> above = signs(joined, fenced);
     const bool toldAtGate = fenced && !gaveWay(Fold::Uses);
     if (toldAtGate) {
-        const double right =
-            width_ - postPitch * static_cast<double>(std::max<std::size_t>(above.size(), 1) - 1);
+        const double right = width_ - besideSigns(above.size());
         y_ += above.empty() ? 0 : 3;
         for (const std::size_t edge : policies) {
             const Node& policy = *graph_.find(graph_.edges[edge].from);
@@ -196,7 +202,7 @@ std::vector<std::size_t> Composer::signs(bool joined, bool fenced) {
     for (const Node* service : plan_.signs) {
         const bool last = service == plan_.signs.back();
         if (!above.empty()) y_ += joined ? 2 : 6;
-        const double shorter = joined ? 0 : postPitch * static_cast<double>(above.size());
+        const double shorter = joined ? 0 : besideSigns(plan_.signs.size());
         above.push_back(sign(*service, width_ - shorter,
                              paper_ || (!gaveWay(Fold::ArrowWords) && (fenced || !last))));
     }
@@ -205,11 +211,15 @@ std::vector<std::size_t> Composer::signs(bool joined, bool fenced) {
 }
 
 void Composer::posts(const std::vector<std::size_t>& above, std::size_t body, bool withPort) {
+    double x = width_ - postPitch;
     for (const std::size_t board : above) {
         const Box& box = at(board).box;
+        const double top = at(body).box.y, middle = box.centre().y;
         const bool last = board == above.back();
-        const double x = last ? firstPost : box.right() - signTip - 5;
-        Connector& post = connect(board, body, {{x, box.bottom()}, {x, at(body).box.y}});
+        Connector& post =
+            last ? connect(board, body, {{firstPost, box.bottom()}, {firstPost, top}})
+                 : connect(board, body, {{box.right(), middle}, {x, middle}, {x, top}});
+        x -= postPitch;
         for (const std::size_t edge : survey_.from(at(board).id, EdgeType::Selects)) {
             if (!post.edge) post.edge = edge;
             if (const std::int32_t port = graph_.edges[edge].port;
@@ -244,7 +254,8 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
     constexpr double forPods = 92;
     const double kind = labelWidth(node.id.kind, m_.soft), inside = box.w - 19;
     const bool besidePods = paper_ && labelWidth(image, m_.soft) + 5 + kind > inside &&
-                            kind + forPods <= inside && node.id.kind != "DaemonSet";
+                            kind + forPods <= inside && node.id.kind != "DaemonSet" &&
+                            node.id.kind != "CronJob";
     pods(body, h + row / 2, besidePods ? kind : 0);
     if (besidePods)
         at(body).labels.push_back(
@@ -287,7 +298,9 @@ std::string Composer::tallyText(bool brief) const {
                        ? MAQUETA_TEXT("Board", "waits")
                        : MAQUETA_TEXT("Board", "runs now"));
     }
-    if (brief || node.id.kind == "Job" || node.id.kind == "Pod") return {};
+    if (brief || node.id.kind == "Pod") return {};
+    if (node.id.kind == "Job") return say(MAQUETA_TEXT("Board", "runs once"));
+    if (node.id.kind == "CronJob") return say(MAQUETA_TEXT("Board", "on schedule"));
     if (node.id.kind == "DaemonSet") return say(MAQUETA_TEXT("Board", "one per node"));
     const std::optional<std::int32_t> replicas = node.as<application::Workload>()->replicas;
     return replicas ? "× " + std::to_string(*replicas) : "";
@@ -300,14 +313,18 @@ void Composer::pods(std::size_t body, double middle, double taken) {
     const bool roomy = !gaveWay(Fold::Volumes);
     const std::optional<Tally> tally = survey_.tallyOf(node.id);
     const auto living = paper_ ? std::span<const std::uint32_t>() : survey_.podsOf(node.id);
-    const std::int32_t wanted =
-        tally ? tally->wanted : node.as<application::Workload>()->replicas.value_or(1);
+    // A page with state shows no pod that it cannot count, such as that of a Job that is gone.
+    const std::int32_t wanted = tally ? tally->wanted
+                                : paper_ && survey_.picture()
+                                    ? 0
+                                    : node.as<application::Workload>()->replicas.value_or(1);
     const std::size_t all = std::max(living.size(), static_cast<std::size_t>(std::max(wanted, 0)));
     const std::string count = tallyText(false);
     const Box box = at(body).box;
     const double left = roomy ? cardInset + 1 : cardInset - 2;
     const double room = box.w - left - cardInset - labelWidth(count, m_.strong) - taken - 4;
-    double pitch = roomy ? (node.id.kind == "StatefulSet" ? 29 : 24) : 18;
+    double pitch = roomy ? 24 : 18;
+    if (node.id.kind == "StatefulSet") pitch += 4; // Each pod stands on a disk.
     if (pitch * static_cast<double>(all) > room) pitch = 15;
     std::size_t shown = all;
     std::string rest;
@@ -316,7 +333,10 @@ void Composer::pods(std::size_t body, double middle, double taken) {
         rest = "× " + std::to_string(all);
         if (paper_ || labelWidth(rest, m_.plain) + pitch + 6 > room) rest.clear();
     }
-    const double radius = std::min(pitch / 2 - 0.5, 12.5), baseline = middle + m_.strong.px * 0.36;
+    const double radius = std::min(pitch / 2 - 0.5, roomy    ? 13.0
+                                                    : paper_ ? 8.5
+                                                             : 10.0),
+                 baseline = middle + m_.strong.px * 0.36;
     for (std::size_t i = 0; i < shown; ++i) {
         const double x = box.x + left + pitch * static_cast<double>(i);
         Element& pod = at(add(Form::Pod, {}, {x, box.y + middle - radius, 2 * radius, 2 * radius}));
@@ -329,7 +349,7 @@ void Composer::pods(std::size_t body, double middle, double taken) {
         if (node.id.kind != "Pod")
             pod.id = {"Pod", node.id.ns, survey_.picture()->pods[living[i]].name};
     }
-    const Point behind{left + pitch * static_cast<double>(shown) + 4, baseline};
+    const Point behind{left + pitch * static_cast<double>(shown) + (shown > 0 ? 4 : 1), baseline};
     if (!rest.empty()) at(body).labels.push_back({behind, rest, m_.plain});
     if (count.empty()) return;
     at(body).labels.push_back(

@@ -126,10 +126,10 @@ void paintBody(Drawing& d, const diagram::Element& element, const QRectF& box, b
                bool hovered) {
     const BoardForm form = element.form;
     const bool door = form == BoardForm::Sign || form == BoardForm::Ingress;
-    Tone border = form == BoardForm::Sheet ? Tone::Leader
-                  : door && paper          ? Tone::InkSoft
-                  : door || paper          ? Tone::RoadLine
-                                           : Tone::Border;
+    Tone border = form == BoardForm::Sheet && !paper ? Tone::Leader
+                  : door && paper                    ? Tone::InkSoft
+                  : door || paper                    ? Tone::RoadLine
+                                                     : Tone::Border;
     if (hovered) border = Tone::Ink;
     if (element.hollow) border = Tone::Pending;
     if (element.broken) border = Tone::Failed;
@@ -138,10 +138,10 @@ void paintBody(Drawing& d, const diagram::Element& element, const QRectF& box, b
     const Tone ground = tinted                                 ? Tone::Road
                         : hovered && form == BoardForm::Button ? Tone::Hover
                                                                : Tone::Panel;
-    const double width = element.broken                               ? 2.2
-                         : form == BoardForm::Sheet || element.hollow ? 1.6
-                         : door                                       ? 1.3
-                                                                      : 1.1;
+    const double width = element.broken                             ? 2.2
+                         : border == Tone::Leader || element.hollow ? 1.6
+                         : door                                     ? 1.3
+                                                                    : 1.1;
     constexpr qint64 ofBoard = -20; // No other kept shape has a key that begins so.
     Stock::ShapeKey key{ofBoard,
                         qint64(form),
