@@ -84,7 +84,7 @@ private Q_SLOTS:
                     texts << word.wanted;
                 }
                 for (const char* name : {"web", "api", "cart", "search", "db", "Selects no pod"})
-                    QVERIFY2(texts.contains(name), name);
+                    QVERIFY2(texts.join(' ').contains(name), name);
             }
     }
 

@@ -113,7 +113,7 @@ void Composer::workloadInOneLine() {
     const std::size_t first =
         x > 0 ? add(Form::Sign, plan_.signs.back()->id, {0, 0, tab, m_.signHeight}) : 0;
     const std::size_t body = add(Form::Card, node.id, {x, 0, width_ - x, 0});
-    Scribe words = scribe(body, 20, 6, m_.signHeight);
+    Scribe words = scribe(body, 20, 9, m_.signHeight);
     const std::string count = tallyText(true);
     const double reserve = labelWidth("00/00", m_.plain);
     words.put(node.id.name, m_.name)
@@ -319,13 +319,19 @@ void Composer::pods(std::size_t body, double middle, double taken) {
                                     ? 0
                                     : node.as<application::Workload>()->replicas.value_or(1);
     const std::size_t all = std::max(living.size(), static_cast<std::size_t>(std::max(wanted, 0)));
-    const std::string count = tallyText(false);
+
     const Box box = at(body).box;
     const double left = roomy ? cardInset + 1 : cardInset - 2;
-    const double room = box.w - left - cardInset - labelWidth(count, m_.strong) - taken - 4;
+    constexpr double smallPitch = 15;
+    const auto roomBeside = [&](const std::string& text) {
+        return box.w - left - cardInset - labelWidth(text, m_.strong) - taken - 4;
+    };
+    shortfall_.needed = std::max(shortfall_.needed, smallPitch - roomBeside("00/00"));
+    const std::string count = tallyText(roomBeside(tallyText(false)) < smallPitch);
+    const double room = roomBeside(count);
     double pitch = roomy ? 24 : 18;
     if (node.id.kind == "StatefulSet") pitch += 4; // Each pod stands on a disk.
-    if (pitch * static_cast<double>(all) > room) pitch = 15;
+    if (pitch * static_cast<double>(all) > room) pitch = smallPitch;
     std::size_t shown = all;
     std::string rest;
     if (all > 1 && (gaveWay(Fold::Pods) || pitch * static_cast<double>(all) > room)) {

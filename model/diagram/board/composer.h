@@ -44,6 +44,7 @@ private:
     // The scribe's first line is centred in a row of that height.
     Scribe scribe(std::size_t element, double left, double right, double row);
     Connector& connect(std::size_t from, std::size_t to, std::vector<Point> points);
+    // Lines may end at the upper part of the element, which has that height.
     void enter(const std::string& key, std::size_t element, double height);
     void foldAway(const ObjectId& id, std::size_t into);
     void leave(std::size_t element, Point tail);

@@ -67,7 +67,7 @@ BoardControls::BoardControls(QWidget* parent)
         box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
         box->setMinimumContentsLength(2);
         row->addWidget(label);
-        row->addWidget(box, box == group_ ? 4 : 3);
+        row->addWidget(box, box == group_ ? 8 : 5);
     }
     row->addWidget(tidy_);
     connect(group_, &QComboBox::activated, this,

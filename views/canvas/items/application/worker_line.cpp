@@ -79,7 +79,13 @@ double WorkerRoadItem::larger() const {
     return canvas().workerLine().larger;
 }
 
+QRectF WorkerRoadItem::boundingRect() const {
+    const double around = box().height() / 4;
+    return box().adjusted(-2 * around, -around / 2, canvas().seen().width(), around);
+}
+
 void WorkerRoadItem::draw(Drawing& d) {
+    d.painter().fillRect(boundingRect(), d(Tone::Canvas)); // A board that is panned passes below.
     const WorkerLine& line = canvas().workerLine();
     drawEnlarged(d, box().topLeft(), larger(), 1, [&](Drawing& inner) {
         const QRectF road({}, box().size() / larger());

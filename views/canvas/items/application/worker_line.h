@@ -34,6 +34,7 @@ public:
     explicit WorkerRoadItem(const CanvasScene& scene)
         : PartItem(scene, {.kind = Part::Kind::Network}, Level::Bridge) {}
     QString spoken() const override;
+    QRectF boundingRect() const override; // It is the whole foot of the view.
 
 protected:
     void draw(Drawing& d) override;
