@@ -15,8 +15,8 @@ constexpr std::uint8_t lineAcross = 4, lineUpright = 8; // Another tree passes s
 constexpr std::uint8_t lineToRight = 16;                // Another tree cannot leave this step.
 
 // These costs are lengths: a way is rather so much longer.
-constexpr double costOfBend = 60;
-constexpr double costOfCrossing = 50;
+constexpr double costOfBend = 70;
+constexpr double costOfCrossing = 40;
 constexpr double costOfWall = 1e5;
 constexpr double shareOfTrunk = 0.25; // What is drawn already counts so much.
 
@@ -90,8 +90,8 @@ double Maze::costOfStep(std::uint32_t from, std::uint32_t to, std::uint32_t dire
 
 // This is A*, from every point of the tree at once. Returns the fork at which the new way ends.
 std::size_t Maze::grow(std::vector<Fork>& forks, Point head) {
-    // The estimate is a little too high, so the search does not try every way of equal length.
-    constexpr double greed = 1.15;
+    // In a large maze the estimate is a little too high, so that a good way is found soon.
+    const double greed = flags_.size() > 20'000 ? 1.2 : 1;
     const auto width = static_cast<std::uint32_t>(xs_.size());
     const State goal = nodeAt(head) * 4 + eastward;
     using Entry = std::tuple<float, float, State>; // the estimate, and the cost so far

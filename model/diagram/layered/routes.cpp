@@ -23,7 +23,7 @@ std::vector<Box> wallsOf(const Input& input, const Placement& placement) {
     for (const Frame& frame : placement.frames) {
         const auto group = std::ranges::find(input.groups, frame.group, &Group::key);
         const Group title = group == input.groups.end() ? Group{} : *group;
-        walls.push_back({frame.box.x, frame.box.y, title.leastWidth, title.headHeight - 8});
+        walls.push_back({frame.box.x, frame.box.y, title.leastWidth, title.headHeight});
     }
     std::erase_if(walls, [](const Box& wall) { return wall.empty(); });
     return walls;
