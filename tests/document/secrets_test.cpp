@@ -73,6 +73,18 @@ class SecretsTest : public QObject {
     }
 
 private Q_SLOTS:
+    void aSecretThatIsCommentedOutGoesToo() {
+        Story story(cluster::makeTopology(1, 1));
+        story.boot();
+        cluster::ApplyObjects act =
+            applied(R"({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}})");
+        act.texts = {"# kind: Secret\n# stringData: {pin: " + std::string(value) + "}\n---\n" +
+                     act.objects.front().dump()};
+        story.act(act);
+        story.run(sim::seconds(1));
+        checkWithout(story);
+    }
+
     void noActKeepsAValue_data() {
         QTest::addColumn<QString>("act");
         const auto row = [](const char* name, const cluster::Intervention& act) {
@@ -118,6 +130,11 @@ private Q_SLOTS:
         row("a release of Helm in a ConfigMap",
             request("POST", "/api/v1/namespaces/default/configmaps", "", R"({"metadata":
             {"name": "sh.helm.release.v1.a.v1"}, "data": {"release": "$BASE64"}})"));
+        const Json secret = till(R"(, "stringData": {"pin": "$PLAIN"})").objects.front();
+        row("an edit", cluster::EditObjects{{{till("").objects.front(), secret}}});
+        row("a deletion by the editor", cluster::EditObjects{{{.before = secret}}});
+        row("the text of a file",
+            cluster::ApplyObjects{.objects = {secret}, .title = "file", .texts = {secret.dump()}});
         row("a Secret in a custom object", applied(R"({"apiVersion": "garden.example/v1",
             "kind": "Shed", "metadata": {"name": "a"}, "spec": {"objects": [
             {"apiVersion": "v1", "kind": "Secret", "stringData": {"pin": "$PLAIN"}}]}})"));
