@@ -4,6 +4,8 @@
 #include "app/storage/snapshot_file.h"
 #include "base/base64.h"
 #include "cluster/model_number.h"
+#include "document/manifests.h"
+#include "document/notes_json.h"
 #include "document/packed.h"
 #include "document/save_point_text.h"
 #include "document/shown.h"
@@ -58,6 +60,42 @@ private Q_SLOTS:
         history::History again = tests::opened(*later);
         again.advance(again.now() + aSecond);
         QCOMPARE(tests::shown(again).dump(1), tests::expectedOf(file).dump(1));
+    }
+
+    void formatThreeKeepsPlacesNotesAndTexts() {
+        const document::Document document = loaded("notes.maqueta");
+        QCOMPARE(document.groupBy, "app");
+        QCOMPARE(document.layout.at("ConfigMap/default/made").second, 80.0);
+        QCOMPARE(document.notes.size(), 3U);
+        QCOMPARE(document.notes[0].text, "Año <b>2</b>\nof the shop");
+        QVERIFY(document.notes[1].to ==
+                (diagram::Anchor{"ConfigMap/default/settings", {0, 8}, {100, 8}, {1, 0}}));
+        QCOMPARE(document.notes[2].subject, cluster::Subject::Workloads);
+        QVERIFY(document::fromText(document::fileText(document), "a")->notes == document.notes);
+        const std::string yaml = document::manifestsOf(tests::opened(document)).text;
+        QVERIFY2(yaml.starts_with("# What the shop reads.") && yaml.find("name: made") != yaml.npos,
+                 yaml.c_str());
+    }
+
+    void aDamagedNoteIsNamed() {
+        const Json whole = document::toJson(loaded("notes.maqueta"));
+        const auto refusal = [&](const char* pointer, const Json& value) {
+            Json json = whole;
+            json[Json::json_pointer(pointer)] = value;
+            const auto read = document::fromJson(json, "a");
+            return read ? std::string("it opens") : read.error().message;
+        };
+        QCOMPARE(refusal("/notes", 1), "notes is not a list");
+        QCOMPARE(refusal("/notes/1", "x"), "note 2: is not an object");
+        QCOMPARE(refusal("/notes/1/id", 1), "note 2: another note has its id");
+        QCOMPARE(refusal("/notes/0/kind", "blot"),
+                 "note 1: kind is \"blot\", and can be: text, arrow, frame");
+        QCOMPARE(refusal("/notes/0/to/last", {1e300, 0}),
+                 "note 1: to: last does not lie on the canvas");
+        QCOMPARE(refusal("/notes/0/text", std::string(1001, 'x')),
+                 "note 1: its text has more than 1000 characters");
+        QCOMPARE(refusal("/notes", std::vector<Json>(document::mostNotes + 1)),
+                 "a document holds at most 1000 notes");
     }
 
     void aSnapshotOfTheFirstVersionIsRead() {

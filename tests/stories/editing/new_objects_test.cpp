@@ -15,7 +15,7 @@ class NewObjectsStory : public QObject {
     Q_OBJECT
 
     static constexpr const char* shop = R"(
-{apiVersion: v1, kind: ConfigMap, metadata: {name: conf}, data: {URL: "redis://db:pw@db:6379/db"}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: conf}, data: {URL: 'redis://db:pw@db:6379/db'}}
 ---
 {apiVersion: v1, kind: Secret, metadata: {name: keys}, stringData: {pin: "1"}}
 ---
@@ -167,7 +167,7 @@ private Q_SLOTS:
         }
         QCOMPARE(story.live("Service", "door", "/spec/selector"), R"({"app":"shop"})");
         QCOMPARE(story.live("ConfigMap", "options", "/data/URL"),
-                 R"("redis://db:pw@store:6379/db")");
+                 "\"redis://db:pw@store:6379/db\"");
         QCOMPARE(story.live("Deployment", "shop", "/spec/template/spec/containers/0/env/0/value"),
                  R"("store")");
         QCOMPARE(story.live("Deployment", "shop", "/spec/template/spec/containers/0/env/1/value"),
