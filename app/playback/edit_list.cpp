@@ -59,6 +59,7 @@ void EditList::addAct(std::uint64_t number, const history::Journal& journal) {
                        journal.branchOf(done_.back().act) == journal.branchOf(number);
     if (!joins) return add({.act = number});
     done_.back().more.push_back(number);
+    listed_.erase(done_.back().act);
     undone_.clear();
 }
 
@@ -99,6 +100,7 @@ void EditList::forgetGone(const history::Journal& journal) {
     };
     std::erase_if(done_, gone);
     std::erase_if(undone_, gone);
+    listed_.clear(); // The branches have other numbers now.
 }
 
 std::string EditList::nameOf(const Edit& edit, const history::Journal& journal) {
@@ -113,15 +115,18 @@ std::string EditList::nameOf(const Edit& edit, const history::Journal& journal) 
         .toStdString();
 }
 
-std::vector<EditInfo> EditList::list(const history::Journal& journal) const {
+std::vector<EditInfo> EditList::list(const history::Journal& journal) {
     std::vector<EditInfo> out;
     const auto add = [&](const Edit& edit, bool undone) {
-        EditInfo info{.text = nameOf(edit, journal), .at = {}, .branch = 0, .undone = undone};
-        if (edit.act != 0) {
-            info.at = journal.act(edit.act)->at;
-            info.branch = *journal.branchOf(edit.act);
-        }
-        out.push_back(std::move(info));
+        if (edit.act == 0)
+            out.push_back({.text = nameOf(edit, journal), .at = {}});
+        else if (const auto known = listed_.find(edit.act); known != listed_.end())
+            out.push_back(known->second);
+        else
+            out.push_back(listed_[edit.act] = {.text = nameOf(edit, journal),
+                                               .at = journal.act(edit.act)->at,
+                                               .branch = *journal.branchOf(edit.act)});
+        out.back().undone = undone;
     };
     for (const Edit& edit : done_) add(edit, false);
     for (auto edit = undone_.rbegin(); edit != undone_.rend(); ++edit) add(*edit, true);

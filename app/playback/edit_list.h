@@ -6,6 +6,7 @@
 #include "app/playback/moment.h"
 #include "diagram/notes/note.h"
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -61,11 +62,14 @@ public:
 
     // "power off worker-2", "move 3 machines": in the person's language.
     static std::string nameOf(const Edit& edit, const history::Journal& journal);
-    std::vector<EditInfo> list(const history::Journal& journal) const;
+    std::vector<EditInfo> list(const history::Journal& journal);
+    void forgetWords() { listed_.clear(); } // The language has changed.
 
 private:
     std::vector<Edit> done_;
     std::vector<Edit> undone_; // redo takes the last one
+    // Each frame lists all acts, and the sentence of an edit compares two manifests.
+    std::map<std::uint64_t, EditInfo> listed_;
 };
 
 } // namespace maqueta::app

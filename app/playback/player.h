@@ -132,7 +132,7 @@ public:
     std::uint64_t changes() const { return changes_; }
     const history::History& history() const { return history_; }
     std::shared_ptr<const Moment> moment();
-    void languageChanged() { lists_.forgetWords(); }
+    void languageChanged() { lists_.forgetWords(), edits_.forgetWords(); }
 
 private:
     // Time (player.cpp).

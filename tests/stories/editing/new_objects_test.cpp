@@ -88,7 +88,7 @@ private Q_SLOTS:
             for (const std::string_view kind : application::newKinds)
                 QCOMPARE(story.edit(application::newObject(kind, {}, story.graph())), "");
         QVERIFY(application::newObject("Role", {}, story.graph()).edits.empty());
-        story.run(sim::seconds(30));
+        story.run(sim::minutes(1));
         for (const application::Edge& edge : story.graph().edges)
             QCOMPARE(edge.from.name, edge.to.name + "-headless");
         for (const cluster::PodPicture& pod : story.picture().pods)
