@@ -113,7 +113,7 @@ class RandomEditsTest : public QObject {
             "64Mi", "nginx:2", "a=b", "/x", "A b!", "<b>x</b>", "50%", "99999999999"};
         const QList<FieldEditor*> fields = shownFields();
         if (fields.isEmpty()) return;
-        const QPointer<QWidget> input = anyOf(fields)->focusProxy();
+        const QPointer<QWidget> input = anyOf(fields)->input();
         if (!input || !input->isVisible() || !input->isEnabled()) return;
         input->setFocus();
         if (auto* choice = qobject_cast<QComboBox*>(input))
@@ -219,7 +219,7 @@ class RandomEditsTest : public QObject {
         views::form::Context context;
         context.id = selected_, context.manifest = truth, context.graph = graph_;
         for (FieldEditor* field : shownFields()) {
-            const auto* line = qobject_cast<QLineEdit*>(field->focusProxy());
+            const auto* line = qobject_cast<QLineEdit*>(field->input());
             const Json& value = views::form::valueAt(truth, field->pointer());
             // A cell may show a part of a value that its list has taken apart.
             if (!line || field->pointer().empty() ||
