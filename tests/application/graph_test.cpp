@@ -217,7 +217,10 @@ private Q_SLOTS:
         const std::string listens = "ports: [{containerPort: 80}], args: ['--metrics=:9090']";
         const Graph graph = graphFrom(
             workload("web", listens, "volumes: [{name: v, configMap: {name: kube-root-ca.crt}}]") +
-            service("web", "{port: 9090}") + workload("db", "", "", "StatefulSet") +
+            service("web", "{port: 9090}") + ingress("name: web, port: {number: 9090}") +
+            policy("fence", "web",
+                   "ingress: [{from: [{namespaceSelector: {matchLabels: {role: edge}}}]}]") +
+            workload("db", "", "", "StatefulSet") +
             object("v1", "Service", "first",
                    "spec: {selector: {statefulset.kubernetes.io/pod-name: db-0}}") +
             object("v1", "Service", "by-hand", "spec: {ports: [{port: 80}]}") +
@@ -293,6 +296,9 @@ private Q_SLOTS:
         row("not let in",
             served + asking("api:80") + policy("fence", "api", "ingress: [{ports: [{port: 80}]}]"),
             "NetworkPolicy fence does not let web call Service api.", "Let web in");
+        row("Ingress not let in",
+            served + ingress("name: api, port: {number: 80}") + policy("fence", "api", ""),
+            "NetworkPolicy fence does not let entry call Service api.", "Let entry in");
         row("not let out",
             served + asking("api:80") + policy("cage", "web", "policyTypes: [Egress]"),
             "NetworkPolicy cage does not let web call Service api.", "Let web out");

@@ -114,6 +114,17 @@ store::Table policyTableOf(const Findings& findings) {
     return table;
 }
 
+// Nobody knows where the controller of an Ingress runs. Such a policy may mean it.
+bool mayAdmitOtherNamespaces(const Findings& findings, const std::string& ns) {
+    bool may = false;
+    forEachIn(findings.entries(), "NetworkPolicy", ns, [&](const Entry& policy) {
+        for (const api::NetworkPolicyRule& rule : api::readNetworkPolicy(*policy.object).ingress)
+            for (const api::NetworkPolicyPeer& peer : rule.peers)
+                may = may || peer.namespaceSelector || peer.cidr.range;
+    });
+    return may;
+}
+
 class CallFinder {
 public:
     explicit CallFinder(Findings& findings)
@@ -127,6 +138,37 @@ public:
         else if (mention.address.sure && !api::isSystemObject(id->ns, id->name) &&
                  !namesItself(caller, mention))
             addMissingService(caller, mention, *id);
+    }
+
+    void followRules(const Entry& ingress) {
+        const ObjectId& id = ingress.node.id;
+        for (const IngressRule& rule : ingress.node.as<Ingress>()->rules) {
+            const Entry* called = findings_.find(rule.service);
+            if (!called) {
+                const std::string meant =
+                    nearestName(rule.service.name, findings_.namesOf("Service", id.ns));
+                findings_.add(missingService(id, rule.service, portNumberOf(rule.port)),
+                              meant.empty() ? creatingService(findings_, rule.service, rule.port)
+                                            : editingBackends(pointItAt(meant), ingress, rule,
+                                                              "name", meant));
+                continue;
+            }
+            const Service& service = *called->node.as<Service>();
+            const ServicePort* port = portOf(service, rule.port);
+            if (port || service.type == "ExternalName") {
+                Edge edge{EdgeType::Routes, id, rule.service,
+                          port ? port->port : portNumberOf(rule.port)};
+                if (port && !mayAdmitOtherNamespaces(findings_, id.ns))
+                    judge(ingress, findings_.selectedBy(*called), *port, edge);
+                findings_.add(std::move(edge));
+                continue;
+            }
+            const std::int32_t meant = meantPort(service, rule.port);
+            findings_.add(missingPort(id, *called, rule.port),
+                          meant == 0 ? nullptr
+                                     : editingBackends(usePort(std::to_string(meant)), ingress,
+                                                       rule, "port", {{"number", meant}}));
+        }
     }
 
 private:
@@ -184,15 +226,12 @@ private:
         }
         Edge edge{EdgeType::Calls, caller.node.id, called.node.id, port ? port->port : address.port,
                   mention.origin,  mention.found};
-        if (address.port == 0 && calls(edge.from, edge.to)) return;
+        // A bare name adds nothing to a call that is known with its port.
+        if (address.port == 0 && asked_.contains({edge.from, edge.to})) return;
         asked_.emplace(edge.from, edge.to);
         judge(caller, behind, port ? *port : ServicePort{.target = std::to_string(edge.port)},
               edge);
         findings_.add(std::move(edge));
-    }
-
-    bool calls(const ObjectId& from, const ObjectId& to) const {
-        return asked_.contains({from, to});
     }
 
     // A call is refused when no workload behind the Service may get it.
@@ -295,40 +334,14 @@ private:
 
 } // namespace
 
-void findRoutes(Findings& findings, const Entry& ingress) {
-    const ObjectId& id = ingress.node.id;
-    for (const IngressRule& rule : ingress.node.as<Ingress>()->rules) {
-        const Entry* called = findings.find(rule.service);
-        if (!called) {
-            const std::string meant =
-                nearestName(rule.service.name, findings.namesOf("Service", id.ns));
-            findings.add(missingService(id, rule.service, portNumberOf(rule.port)),
-                         meant.empty()
-                             ? creatingService(findings, rule.service, rule.port)
-                             : editingBackends(pointItAt(meant), ingress, rule, "name", meant));
-            continue;
-        }
-        const Service& service = *called->node.as<Service>();
-        const ServicePort* port = portOf(service, rule.port);
-        if (port || service.type == "ExternalName") {
-            findings.add(Edge{EdgeType::Routes, id, rule.service,
-                              port ? port->port : portNumberOf(rule.port)});
-            continue;
-        }
-        const std::int32_t meant = meantPort(service, rule.port);
-        findings.add(missingPort(id, *called, rule.port),
-                     meant == 0 ? nullptr
-                                : editingBackends(usePort(std::to_string(meant)), ingress, rule,
-                                                  "port", {{"number", meant}}));
-    }
-}
-
 void findCalls(Findings& findings, MentionCache& mentions) {
     CallFinder finder(findings);
-    for (const auto& [id, entry] : findings.entries())
-        if (entry.pod)
-            for (const Mention& mention : mentions.of(entry, findings.entries()))
-                finder.follow(entry, mention);
+    for (const auto& [id, entry] : findings.entries()) {
+        if (entry.node.as<Ingress>()) finder.followRules(entry);
+        if (!entry.pod) continue;
+        for (const Mention& mention : mentions.of(entry, findings.entries()))
+            finder.follow(entry, mention);
+    }
 }
 
 } // namespace maqueta::application::finding

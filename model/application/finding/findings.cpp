@@ -121,7 +121,6 @@ Graph link(const Entries& entries, MentionCache& mentions) {
             findSelected(findings, entry);
         if (node.as<Policy>()) findings.factsOf<Policy>(entry).says = policyWords(findings, entry);
         if (node.as<Autoscaler>()) findScaled(findings, entry);
-        if (node.as<Ingress>()) findRoutes(findings, entry);
         findUsed(findings, entry);
     }
     findVolumes(findings);

@@ -69,8 +69,7 @@ std::int32_t targetPortOf(const ServicePort& port, const api::Pod& pod);
 // These are in uses.cpp.
 void findUsed(Findings& findings, const Entry& workloadOrIngress);
 void findVolumes(Findings& findings);
-// These are in calls.cpp.
-void findRoutes(Findings& findings, const Entry& ingress);
+// This is in calls.cpp. It follows the rules of Ingresses, too.
 void findCalls(Findings& findings, MentionCache& mentions);
 // This is in policy_words.cpp.
 base::Sentence policyWords(const Findings& findings, const Entry& policy);

@@ -105,7 +105,7 @@ Below rowsOfMachines(const Outline& outline, const Family& family) {
     std::map<std::size_t, std::size_t> next; // The last arrow of a shape leads there.
     for (const Line& line : outline.lines) {
         if (line.shown == Shown::WherePlaced) continue;
-        if (line.kind == LineKind::Arrow) {
+        if (line.kind == LineKind::Asks || line.kind == LineKind::Arrow) {
             reached[line.to] = true;
             next[line.from] = line.to;
         }

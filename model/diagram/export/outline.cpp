@@ -212,7 +212,7 @@ private:
                             .to = first + to->second,
                             .road = road,
                             .says = asks,
-                            .kind = LineKind::Arrow,
+                            .kind = LineKind::Asks,
                             // Arrows that go over other signs lie too close together for a word.
                             .quiet = road.points.size() > 2});
         };

@@ -42,7 +42,14 @@ enum class ShapeKind : std::uint8_t {
     NoteFrame
 };
 
-enum class LineKind : std::uint8_t { Road, Arrow, Tie, NoteArrow, NoteLeader };
+enum class LineKind : std::uint8_t {
+    Road,
+    Asks, // It leads from one sign beside the machines to another.
+    Arrow,
+    Tie, // It joins a pod to its workload.
+    NoteArrow,
+    NoteLeader
+};
 
 // draw.io keeps the places of the layout. Mermaid and DOT lay out by themselves, so they have no
 // use for ornaments, and need lines for what nearness and colour say.

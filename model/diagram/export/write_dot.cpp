@@ -112,7 +112,8 @@ private:
         if (shown.kind == LineKind::Road) add("penwidth=3");
         // A tie with a weight would pull the pods out of their columns.
         if (shown.kind == LineKind::Tie) add("style=dotted, weight=0");
-        if (shown.kind == LineKind::Arrow && !outline_.directed) add("dir=forward");
+        if (!outline_.directed && (shown.kind == LineKind::Asks || shown.kind == LineKind::Arrow))
+            add("dir=forward");
         if (shown.broken)
             add("style=dashed, color=\"#C0223B\"");
         else if (shown.hue)

@@ -177,6 +177,7 @@ std::string styleOf(const Line& line) {
         "rounded=1;verticalAlign=bottom;fontSize=" + std::to_string(detailSize) + ";";
     switch (line.kind) {
     case LineKind::Road: style += "endArrow=none;strokeWidth=4;strokeColor=#7A8AA0;"; break;
+    case LineKind::Asks: style += "endArrow=open;strokeColor=#10151C;"; break;
     case LineKind::Tie:
     case LineKind::Arrow:
         // A sign that lies on its card is joined to it by a line without a length.
