@@ -122,9 +122,12 @@ private Q_SLOTS:
             QVERIFY(note.sheet.x >= 0 && note.sheet.right() <= 760);
             for (const Box& box : taken) QVERIFY(!box.intersects(note.sheet));
             taken.push_back(note.sheet);
+            for (const diagram::PlacedNote& arrow : placed)
+                if (note.note.kind == Kind::Text && arrow.note.kind == Kind::Arrow)
+                    QVERIFY(!note.sheet.contains(arrow.line.at(0.5)));
         }
-        QCOMPARE(placed.front().number, 0);
-        QVERIFY(placed[11].number > 0); // It stands far away.
+        QCOMPARE(place({notes[0]}, row(), true).at(0).number, 0);
+        QVERIFY(placed.back().number > 0); // It stands far away.
     }
 
     void aNoteGoesToThePageThatHasItsThing() {

@@ -28,10 +28,16 @@ public:
         , paper_(options.onPaper || page_) {}
 
     std::vector<PlacedNote> run() {
-        // Arrows come last, because they may hold on to a text.
-        for (const Note::Kind kind : {Note::Kind::Frame, Note::Kind::Text, Note::Kind::Arrow})
+        // A text keeps clear of the lines that are there, and an arrow may hold on to a text.
+        const auto turnOf = [](const Note& note) {
+            if (note.kind != Note::Kind::Arrow) return note.kind == Note::Kind::Frame ? 0 : 2;
+            const auto isText = [](const std::string& name) { return name.starts_with("Note/"); };
+            return std::ranges::any_of(thingsHeldBy(note), isText) ? 3 : 1;
+        };
+        for (const int turn : {0, 1, 2, 3})
             for (const Note& note : options_.notes)
-                if (note.kind == kind && note.subject == options_.subject && !onAnotherPage(note))
+                if (note.subject == options_.subject && turnOf(note) == turn &&
+                    !onAnotherPage(note))
                     place(note);
         return std::move(placed_);
     }
@@ -106,7 +112,7 @@ private:
     }
 
     void placeArrow(PlacedNote& placed) {
-        constexpr double gap = 3, tailRoom = 6;
+        constexpr double gap = 3, tailRoom = 6, longestOnPage = 110;
         const Note& note = placed.note;
         const Box tailBox = things_.boxOf({note.from.thing});
         const Box headBox = things_.boxOf({note.to.thing});
@@ -115,6 +121,9 @@ private:
         const bool points = note.from.thing == note.to.thing && !tailBox.contains(placed.from);
         Box start = tailBox;
         if (points) {
+            if (const double length = distance(placed.to, placed.from);
+                page_ && length > longestOnPage)
+                placed.from = between(placed.to, placed.from, longestOnPage / length);
             start = {placed.from.x - half.x, placed.from.y - half.y, 2 * half.x, 2 * half.y};
             if (paper_) start = things_.freePlace(start.empty() ? grown(start, tailRoom) : start);
             placed.from = start.centre();
@@ -150,7 +159,7 @@ private:
 
     // Joins the boxes of the things for as long as no stranger comes to lie between them.
     std::vector<Box> piecesOf(const std::vector<std::string>& names) const {
-        constexpr double margin = 6;
+        constexpr double margin = 5, fence = 12;
         std::vector<Box> members;
         for (const std::string& name : names)
             if (const Thing* thing = things_.find(name)) members.push_back(thing->box);
@@ -171,7 +180,13 @@ private:
             });
             pieces.push_back(box);
         }
-        for (Box& piece : pieces) piece = grown(piece, margin);
+        for (Box& piece : pieces) {
+            // The fence around a card belongs inside, too.
+            for (const Thing& thing : things_.all)
+                if (thing.surrounds && liesWhollyIn(thing.box, grown(piece, fence)))
+                    piece = united(piece, thing.box);
+            piece = grown(piece, margin);
+        }
         return pieces;
     }
 
@@ -186,7 +201,20 @@ private:
             else
                 things_.others.push_back(placed.sheet);
         }
+        if (paper_) keepInSight(placed);
         placed_.push_back(std::move(placed));
+    }
+
+    void keepInSight(const PlacedNote& placed) {
+        constexpr int stretches = 12; // A slanting line is covered by a row of small boxes.
+        if (const Box& f = placed.frame; !f.empty())
+            things_.others.insert(things_.others.end(), {{f.x, f.y, f.w, 1},
+                                                         {f.x, f.bottom(), f.w, 1},
+                                                         {f.x, f.y, 1, f.h},
+                                                         {f.right(), f.y, 1, f.h}});
+        for (int i = 0; i < stretches && !placed.line.points.empty(); ++i)
+            things_.others.push_back(boxBetween(placed.line.at(i / double(stretches)),
+                                                placed.line.at((i + 1) / double(stretches))));
     }
 
     void lead(PlacedNote& placed, const Box& about) {

@@ -42,8 +42,8 @@ inline double sheetGrowth(double px) {
 std::string thingOf(const Note& note);
 std::vector<std::string> thingsHeldBy(const Note& note);
 
-// Places the notes of the layout's subject, for words of the size `px`. What lies below comes
-// first. On paper a sheet moves to the nearest place where it covers nothing.
+// Places the notes of the layout's subject, for words of the size `px`. On paper
+// a sheet moves to the nearest place where it covers nothing.
 std::vector<PlacedNote> placeNotes(Things things, const LayoutOptions& options,
                                    double px = noteWords);
 // It does the same, and costs nothing where the subject has no notes.

@@ -10,10 +10,6 @@ namespace {
 
 constexpr double titleOfSurround = 30; // A frame has its name in a strip of this height.
 
-bool liesWhollyIn(const Box& inner, const Box& outer) {
-    return outer.contains({inner.x, inner.y}) && outer.contains({inner.right(), inner.bottom()});
-}
-
 void keepRoadInSight(const Road& road, Things& things) {
     for (std::size_t i = 1; i < road.points.size(); ++i)
         things.others.push_back(boxBetween(road.points[i - 1], road.points[i]));

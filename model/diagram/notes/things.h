@@ -60,6 +60,9 @@ inline Box boxBetween(Point a, Point b) {
     return {std::min(a.x, b.x), std::min(a.y, b.y), std::max(1.0, std::abs(a.x - b.x)),
             std::max(1.0, std::abs(a.y - b.y))};
 }
+constexpr bool liesWhollyIn(const Box& inner, const Box& outer) {
+    return outer.contains({inner.x, inner.y}) && outer.contains({inner.right(), inner.bottom()});
+}
 constexpr Point nearestIn(const Box& box, Point point) {
     return {std::clamp(point.x, box.x, box.right()), std::clamp(point.y, box.y, box.bottom())};
 }

@@ -15,7 +15,8 @@ std::string_view firstCharacterOf(std::string_view text) {
 
 // wordWidth() knows the letters of names. A note may have any other, too.
 double widthOfCharacter(std::string_view character, double px) {
-    constexpr double twoBytes = 0.75, moreBytes = 1.25, widest = 1, digit = 0.66;
+    constexpr double twoBytes = 0.75, moreBytes = 1.25, widest = 1, digit = 0.66, space = 0.3;
+    if (character == " ") return px * space;
     if (character.size() > 1) return px * (character.size() == 2 ? twoBytes : moreBytes);
     if (std::string_view("MW@%m").find(character) != std::string_view::npos) return px * widest;
     if (character[0] >= '0' && character[0] <= '9') return px * digit;

@@ -144,8 +144,9 @@ QPainterPath NoteItem::outline(const QRectF& wanted, double round) const {
         return PartItem::outline(
             toQt(diagram::grown(note_.frame.empty() ? note_.sheet : note_.frame, wider)),
             note_.frame.empty() ? round : 10 + wider);
+    if (wider == 0) return lineOfNote(note_); // A selected arrow is drawn in ink.
     QPainterPathStroker band;
-    band.setWidth(16 + 2 * wider);
+    band.setWidth(8 + 2 * wider);
     band.setCapStyle(Qt::RoundCap);
     QPainterPath shape = band.createStroke(lineOfNote(note_));
     if (!note_.sheet.empty())

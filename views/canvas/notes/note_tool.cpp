@@ -1,5 +1,6 @@
 #include "views/canvas/notes/note_tool.h"
 
+#include "diagram/notes/wrap_text.h"
 #include "views/canvas/canvas_access.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
@@ -306,10 +307,13 @@ void NoteTool::type(const Gesture& gesture) {
 
 void NoteTool::follow() {
     if (!field_) return;
-    // The sheet has room for the caret, also on a line that is still empty.
+    // The field covers the sheet, so the picture changes only when the number of lines does.
     diagram::Note typed = gesture_->note;
-    typed.text = field_->toPlainText().toStdString() + '|';
     if (typed.width == 0) typed.width = diagram::usualSheetWidth;
+    const double px = scene().look().px(diagram::noteWords);
+    const double room = typed.width * diagram::sheetGrowth(px) - 2 * diagram::notePadding;
+    const std::string withCaret = field_->toPlainText().toStdString() + '|';
+    typed.text.assign(diagram::wrapNoteText(withCaret, px, room).size(), '\n');
     if (std::ranges::find(notes(), typed) == notes().end()) show(withNote(notes(), typed));
     if (const auto note = placed(notePart(typed.id)))
         field_->cover(view().mapFromScene(toQt(note->sheet)).boundingRect(), scene().look());
@@ -365,7 +369,7 @@ void NoteTool::drawView(Drawing& d) const {
         d.text({pill.left() + 8, pill.bottom() - 0.3 * pill.height()}, field_->hint(), words);
         return;
     }
-    const auto note = placed(view().selection().value(0));
+    const auto note = placed(gesture_ ? notePart(gesture_->note.id) : view().selection().value(0));
     if (!note) return;
     // A thing that the note holds on to is outlined, so one sees what a gesture will mean.
     if (gesture_ && gesture_->moved) {

@@ -268,14 +268,16 @@ void YamlEditor::showRemarks(const QVector<YamlRemark>& remarks, bool reveal) {
     message_->setObjectName(QLatin1String(wrong ? "wrong" : "soft"));
     message_->style()->unpolish(message_);
     message_->style()->polish(message_);
+    const bool caretInSight = edit_->viewport()->rect().contains(edit_->cursorRect());
     message_->setVisible(!lines.isEmpty());
+    layout()->activate(); // The message takes some of the text's height.
+    if (caretInSight && !lines.isEmpty()) edit_->ensureCursorVisible();
     showState();
     if (news && !lines.isEmpty()) {
         QAccessibleEvent alert(message_, QAccessible::Alert);
         QAccessible::updateAccessibility(&alert);
     }
     if (!reveal || edit_->remarks().isEmpty()) return;
-    layout()->activate(); // The message has taken some of the text's height.
     const int first = edit_->remarks().constFirst().line;
     edit_->reveal(first, first);
 }
