@@ -145,7 +145,7 @@ Note holdNewNote(Note note, const std::vector<std::string>& about, Point at, con
         return holdText(note, freePlaceBeside(there[0]->box, sheet, gap, things), there[0]->name,
                         things);
     case Note::Kind::Arrow: {
-        if (there.empty()) return holdArrow(note, at - Point{arrowLength, arrowLength}, at, things);
+        if (there.empty()) return holdArrow(note, at, at + Point{2 * arrowLength, 0}, things);
         const Thing &first = *there.front(), &last = *there.back();
         const Point tail =
             there.size() > 1 ? first.box.centre()
