@@ -130,6 +130,12 @@ class PicturesTest : public QObject {
         QVERIFY(vote != beats->rend());
         goTo(vote->at);
     }
+    void showTheApplication() {
+        stage_.window().registry().action("application")->trigger();
+        stage_.settle();
+        stage_.canvas()->select({views::objectPart("Deployment", "default", "web")});
+        stage_.window().registry().action("editObject")->trigger();
+    }
     // With UPDATE_GOLDEN set, it writes the file instead.
     static void compare(const QImage& seen, const QString& path) {
         if (qEnvironmentVariableIsSet("UPDATE_GOLDEN")) {
@@ -215,7 +221,7 @@ private Q_SLOTS:
     // packaging/screenshots.sh runs this with UPDATE_GOLDEN set.
     void theReadmeShowsTheWindowAsItIs_data() {
         QTest::addColumn<QString>("name");
-        for (const char* name : {"first-minute", "why", "election-dark"})
+        for (const char* name : {"first-minute", "why", "election-dark", "application"})
             QTest::newRow(name) << QString::fromLatin1(name);
     }
     void theReadmeShowsTheWindowAsItIs() {
@@ -225,7 +231,10 @@ private Q_SLOTS:
         goTo(sim::Time{} + sim::seconds(90));
         if (name == QLatin1String("why")) showWhyOfAPod();
         if (name == QLatin1String("election-dark")) showAnElection();
-        compare(picture({1366, 768}, QStringLiteral("en"), name.endsWith(QLatin1String("dark"))),
+        if (name == QLatin1String("application")) showTheApplication();
+        const QSize size =
+            name == QLatin1String("application") ? QSize(1600, 1000) : QSize(1366, 768);
+        compare(picture(size, QStringLiteral("en"), name.endsWith(QLatin1String("dark"))),
                 tests::sourcePath("resources/screenshots/%1.png").arg(name));
     }
 
