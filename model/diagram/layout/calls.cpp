@@ -54,6 +54,14 @@ std::optional<std::size_t> aimedAt(const cluster::Picture& picture, std::string_
     return std::nullopt;
 }
 
+// A port that goes by its name has the number 0 here.
+bool offersPort(const cluster::ServicePicture& service, std::int32_t port) {
+    const std::string wanted = std::to_string(port) + '/';
+    return port == 0 || service.ports.empty() ||
+           std::any_of(service.ports.begin(), service.ports.end(),
+                       [&](const std::string& each) { return each.starts_with(wanted); });
+}
+
 class Asked {
 public:
     explicit Asked(const cluster::Picture& picture) : picture_(picture) {}
@@ -77,8 +85,9 @@ public:
     void ingresses() {
         for (std::size_t i = 0; i < picture_.ingresses.size(); ++i)
             for (const cluster::IngressRulePicture& rule : picture_.ingresses[i].rules)
-                add(picture_.services.size() + i,
-                    serviceNamed(picture_, picture_.ingresses[i].ns, rule.service));
+                if (const auto to = serviceNamed(picture_, picture_.ingresses[i].ns, rule.service);
+                    to && offersPort(picture_.services[*to], rule.port))
+                    add(picture_.services.size() + i, to);
     }
     Asking take() {
         for (const cluster::VisitorsPicture& visitors : picture_.visitors)

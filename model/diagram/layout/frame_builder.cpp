@@ -27,7 +27,7 @@ void addGutters(const Box& box, std::vector<double>& out) {
 FrameBuilder::FrameBuilder(const cluster::Picture& of, const LayoutOptions& with, double wordSize)
     : picture(of)
     , options(with)
-    , words(onPage() ? pageWords : wordSize)
+    , words(wordSize)
     , width_(onPage() ? with.pageWidth : wide(baseWidth)) {}
 
 void FrameBuilder::sizeWorkers(WorkerRows rows) {

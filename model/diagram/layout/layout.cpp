@@ -13,8 +13,10 @@ namespace {
 
 using cluster::Picture;
 
-Layout layoutFor(const Picture& picture, const LayoutOptions& options, double words) {
+Layout layoutFor(const Picture& picture, const LayoutOptions& options, double words,
+                 const application::Graph* graph = nullptr) {
     FrameBuilder frame(picture, options, words);
+    frame.graph = graph;
     switch (options.subject) {
     case cluster::Subject::ControlPlane: layOutControlPlane(frame); break;
     case cluster::Subject::Workloads: layOutWorkloads(frame); break;
@@ -55,7 +57,8 @@ Layout layoutOf(const Picture& picture, const LayoutOptions& options,
                 const std::shared_ptr<const application::Graph>& graph) {
     if (options.subject == cluster::Subject::Application)
         return layoutAround(boardOf(&picture, options, graph), picture, options);
-    Layout layout = layoutFor(picture, options, largestWords(picture, options));
+    const double words = options.pageWidth > 0 ? pageWords : largestWords(picture, options);
+    Layout layout = layoutFor(picture, options, words, graph.get());
     makeRoomForNotes(picture, options, layout);
     return layout;
 }

@@ -78,11 +78,11 @@ CardGrid workerGridOnPage(const cluster::Picture& picture,
     for (const std::uint32_t index : workers) {
         const cluster::MachinePicture& m = picture.machines[index];
         const double name = wordWidth(m.spec.name, cards ? 15 : pageWords, cards ? 1 : 1.12);
-        const double zone =
-            m.spec.zone.empty() ? 0 : wordWidth("zone " + m.spec.zone, pageWords, 1);
-        const double last = !m.ready || !m.on || m.unschedulable ? badge
-                            : extra.kubelet                      ? earInside
-                                                                 : pageNameAt;
+        // Beside a badge the zone does without the word.
+        const bool calm = m.ready && m.on && !m.unschedulable;
+        const double zone = wordWidth(
+            calm && !m.spec.zone.empty() ? "zone " + m.spec.zone : m.spec.zone, pageWords, 1);
+        const double last = !calm ? badge : extra.kubelet ? earInside : pageNameAt;
         least = std::max(least, cards ? pageNameAt + name + zone + last + 12 : name + 32);
     }
     const bool tiles = look == WorkerLook::Tiles;
