@@ -38,6 +38,8 @@ takes minutes to fill.
   checkpoint_class, checkpoint_full   a copy of the world
   seek_class, seek_full               to any moment of the last ten minutes
   script_10k                          10,000 acts of a script, in processor time
+  layout_50, layout_500               the graph and the board of so many workloads, in
+                                      processor time
   boot_full, fill_full                all nodes Ready; then all pods Ready
   rss_full                            memory after ten steady minutes more
   snapshot_save_full, snapshot_restore_full
@@ -67,6 +69,10 @@ With a window, at 1920x1080 and drawn by the processor:
   start                               from the start of the program to its first frame
   input_to_paint_p99                  from a press on the timeline to the picture of
                                       that moment
+  frame_drag_p95                      a frame while a unit is moved or an arrow is drawn
+                                      among 50 workloads
+  export_application                  12 workloads from their manifests to an SVG, in
+                                      processor time
 
 Exit status: 0 success, 1 the work failed, 2 wrong usage.
 )";
@@ -204,6 +210,8 @@ constexpr auto benches = std::to_array<Bench>({
     {"checkpoint_class", checkpointClass},
     {"seek_class", seekClass},
     {"script_10k", script10k},
+    {"layout_50", layout50},
+    {"layout_500", layout500},
     {"boot_full", [](Lab& lab) { return inSeconds(lab.full.bootSeconds()); }},
     {"fill_full", [](Lab& lab) { return inSeconds(lab.full.fillSeconds()); }},
     {"rss_full", rssFull},

@@ -78,6 +78,13 @@ std::optional<Figure> script10k(Lab& lab);
 // How much longer `maqueta run` takes for ten times the work (growth.cpp).
 std::span<const Bench> growthBenches();
 
+// These measure the picture of an application (application.cpp). Its workloads stand in several
+// namespaces, have a Service each, and ask one another.
+std::vector<base::Json> seededApplication(int workloads);
+std::optional<Figure> layout50(Lab& lab);
+std::optional<Figure> layout500(Lab& lab);
+std::optional<Figure> exportApplication(Lab& lab);
+
 // A pod explained from a dump (explaining.cpp).
 std::optional<Figure> explain500(Lab& lab);
 

@@ -19,7 +19,9 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <cmath>
 #include <cstdio>
+#include <numbers>
 #include <numeric>
 
 namespace maqueta::app {
@@ -273,6 +275,62 @@ std::optional<Figure> inputToPaint(Lab&) {
     return Figure{quantile(taken, 0.99), "ms"};
 }
 
+// Presses the pointer there and moves it in a circle, one frame for each step. Escape gives up.
+bool dragInCircle(Stage& stage, QPointF from, std::vector<double>& taken) {
+    constexpr int steps = 200;
+    constexpr double radius = 180;
+    views::CanvasView* canvas = stage.window->canvas();
+    const auto send = [&](QEvent::Type type, QPointF at) {
+        QCoreApplication::postEvent(
+            canvas->viewport(),
+            new QMouseEvent(type, at, canvas->viewport()->mapToGlobal(at),
+                            type == QEvent::MouseMove ? Qt::NoButton : Qt::LeftButton,
+                            type == QEvent::MouseButtonRelease ? Qt::NoButton : Qt::LeftButton,
+                            Qt::NoModifier));
+    };
+    send(QEvent::MouseButtonPress, from);
+    for (int i = 1; i <= steps; ++i) {
+        const double angle = 2 * std::numbers::pi * i / (steps / 4.0);
+        stage.app.watch(stage.window.get());
+        send(QEvent::MouseMove, from + radius * QPointF(1 - std::cos(angle), std::sin(angle)));
+        canvas->viewport()->update(); // A unit keeps to the grid, so a step may change nothing.
+        if (!stage.waitFor([&] { return !stage.app.busyFrames.empty(); })) return false;
+        taken.push_back(stage.app.busyFrames.front());
+    }
+    QCoreApplication::postEvent(canvas, new QKeyEvent(QEvent::KeyPress, Qt::Key_Escape, {}));
+    send(QEvent::MouseButtonRelease, from);
+    QCoreApplication::processEvents();
+    return true;
+}
+
+std::optional<Figure> frameDrag(Lab&) {
+    useSoftwareRendering();
+    document::Document document;
+    document.topology = cluster::defaultTopology();
+    document.journal.add(sim::Time{} + sim::seconds(30),
+                         cluster::ApplyObjects{.objects = seededApplication(50), .title = "load"});
+    document.cursor = sim::Time{} + sim::seconds(90);
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(QStringLiteral("application.maqueta"));
+    if (!saveDocument(document, file.toStdString())) return {};
+    Stage stage(file);
+    stage.window->show();
+    views::CanvasView* canvas = stage.window->canvas();
+    canvas->setSubject(cluster::Subject::Application);
+    const views::Part card = views::objectPart("Deployment", "team-1", "service-20");
+    if (!stage.waitFor([&] { return !canvas->boxOf(card).isNull(); })) return {};
+    canvas->actualSize();
+    canvas->select({card});
+    canvas->centerOn(canvas->boxOf(card).center());
+    const QRectF box = canvas->mapFromScene(canvas->boxOf(card)).boundingRect();
+    std::vector<double> wired, moved;
+    if (!dragInCircle(stage, {box.right(), box.center().y()}, wired) ||
+        !dragInCircle(stage, box.topRight() + QPointF(-30, 6), moved))
+        return {};
+    const double wiring = quantile(wired, 0.95), moving = quantile(moved, 0.95);
+    return Figure{std::max(wiring, moving), "ms", {{"arrow_ms", wiring}, {"unit_ms", moving}}};
+}
+
 std::optional<Figure> start(Lab&) {
     useSoftwareRendering();
     std::vector<double> taken;
@@ -290,13 +348,15 @@ std::optional<Figure> start(Lab&) {
     return Figure{quantile(taken, 0.5), "ms"};
 }
 
-constexpr std::array<Bench, 6> benches{{
+constexpr std::array<Bench, 8> benches{{
     {"frame_class_p95", frameClass},
     {"frame_large_p95", frameLarge},
     {"pictures_class", picturesClass},
     {"pictures_large", picturesLarge},
     {"start", start},
     {"input_to_paint_p99", inputToPaint},
+    {"frame_drag_p95", frameDrag},
+    {"export_application", exportApplication},
 }};
 
 } // namespace

@@ -1,0 +1,132 @@
+// These figures tell how long the picture of an application takes: its layout, and its export.
+#include "app/bench/bench.h"
+#include "app/platform/child.h"
+#include "app/platform/folders.h"
+#include "app/platform/process.h"
+#include "application/graph_maker.h"
+#include "diagram/layout/layout.h"
+#include "sim/rng.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdio>
+#include <fstream>
+
+namespace maqueta::app {
+namespace {
+
+constexpr int workloadsANamespace = 13;
+
+std::string benchNamespaceOf(int workload) {
+    return "team-" + std::to_string(workload / workloadsANamespace);
+}
+
+// A workload asks later ones, mostly of its own namespace: 1.4 of them on average.
+base::Json benchAddresses(int workload, int workloads, sim::Rng& rng) {
+    base::Json variables = base::Json::array();
+    for (std::uint64_t calls = rng.below(5) < 2 ? 2 : 1; calls > 0; --calls) {
+        const std::uint64_t reach = rng.below(10) == 0 ? 3 * workloadsANamespace : 5;
+        const int asked = workload + 1 + static_cast<int>(rng.below(reach));
+        if (asked < workloads)
+            variables.push_back({{"name", "ADDRESS_" + std::to_string(calls)},
+                                 {"value", "service-" + std::to_string(asked) + "." +
+                                               benchNamespaceOf(asked) + ":80"}});
+    }
+    return variables;
+}
+
+template <class Measure>
+std::optional<double> medianOfFive(Measure measure) {
+    std::array<double, 5> seconds{};
+    for (double& each : seconds) {
+        const std::optional<double> taken = measure();
+        if (!taken) return {};
+        each = *taken;
+    }
+    std::ranges::sort(seconds);
+    return seconds[2];
+}
+
+std::optional<Figure> layoutOfWorkloads(int workloads) {
+    const std::vector<base::Json> manifests = seededApplication(workloads);
+    diagram::LayoutOptions options;
+    options.subject = cluster::Subject::Application;
+    const auto seconds = medianOfFive([&] {
+        const double begin = platform::threadSeconds();
+        diagram::layoutOf({}, options, application::graphOf(manifests));
+        return platform::threadSeconds() - begin;
+    });
+    return Figure{*seconds * 1e3, "ms"};
+}
+
+} // namespace
+
+std::vector<base::Json> seededApplication(int workloads) {
+    using base::Json;
+    sim::Rng rng(1);
+    std::vector<Json> objects;
+    for (int i = 0; i < workloads; ++i) {
+        const std::string name = "service-" + std::to_string(i), ns = benchNamespaceOf(i);
+        const auto add = [&](const char* version, const char* kind, const char* key, Json value) {
+            objects.push_back({{"apiVersion", version},
+                               {"kind", kind},
+                               {"metadata", {{"name", name}, {"namespace", ns}}},
+                               {key, std::move(value)}});
+        };
+        if (i % workloadsANamespace == 0)
+            objects.push_back(
+                {{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", {{"name", ns}}}});
+        const Json labels{{"app", name}};
+        Json container{{"name", "main"},
+                       {"image", name + ":1.0"},
+                       {"ports", Json::array({{{"containerPort", 8080}}})},
+                       {"env", benchAddresses(i, workloads, rng)}};
+        if (i % 3 == 0) {
+            add("v1", "ConfigMap", "data", {{"colour", "blue"}});
+            container["envFrom"] = Json::array({{{"configMapRef", {{"name", name}}}}});
+        }
+        add("v1", "Service", "spec",
+            {{"selector", labels}, {"ports", Json::array({{{"port", 80}, {"targetPort", 8080}}})}});
+        add("apps/v1", "Deployment", "spec",
+            {{"replicas", 2},
+             {"selector", {{"matchLabels", labels}}},
+             {"template",
+              {{"metadata", {{"labels", labels}}},
+               {"spec", {{"containers", Json::array({container})}}}}}});
+    }
+    return objects;
+}
+
+std::optional<Figure> layout50(Lab&) {
+    return layoutOfWorkloads(50);
+}
+
+std::optional<Figure> layout500(Lab&) {
+    return layoutOfWorkloads(500);
+}
+
+// The application has as many workloads as the online boutique, which is no part of the program.
+std::optional<Figure> exportApplication(Lab& lab) {
+    const platform::TemporaryFolder folder;
+    lab.error = "the application could not be exported";
+    if (!folder.isValid()) return {};
+    const std::string manifests = folder.filePath("application.yaml");
+    {
+        std::ofstream file(manifests);
+        for (const base::Json& object : seededApplication(12))
+            file << "---\n" << object.dump() << '\n';
+    }
+    const auto seconds = medianOfFive([&]() -> std::optional<double> {
+        const auto run = platform::runChild({platform::ownProgram().string(), "export", "--apply",
+                                             manifests, "--subject", "application", "--to",
+                                             folder.filePath("application.svg")},
+                                            std::chrono::minutes(1));
+        if (run && run->status != 0) std::fputs(run->errors.c_str(), stderr);
+        return run && run->status == 0 ? std::optional(run->seconds) : std::nullopt;
+    });
+    if (!seconds) return {};
+    lab.error.clear();
+    return Figure{*seconds, "s"};
+}
+
+} // namespace maqueta::app
