@@ -1,10 +1,12 @@
 #include "app/cli/headless.h"
 
+#include "api/walk.h"
 #include "app/console/arguments.h"
 #include "app/console/output.h"
 #include "app/console/progress_line.h"
 #include "app/input/manifests.h"
 #include "app/storage/document_file.h"
+#include "application/graph_maker.h"
 #include "base/utf8.h"
 #include "cluster/defaults.h"
 #include "document/picture_file.h"
@@ -181,6 +183,18 @@ void tellOtherCourse(const history::History& history) {
               "maqueta: acts of the document name %zu %s this run does not have: another "
               "pod of the same workload took the place\n",
               replaced, replaced == 1 ? "pod that" : "pods that");
+}
+
+void tellBrokenRules(const cluster::World& world) {
+    const store::Root root = world.storeRoot();
+    bool any = false; // The graph of a large cluster takes a while.
+    api::forEachKey(root.table, api::prefixOf(api::Kind::Ingress),
+                    [&](const auto&...) { any = true; });
+    if (!any) return;
+    const auto graph = application::GraphMaker().make(root, {});
+    for (const application::Problem& problem : graph->problems)
+        if (problem.object.kind == "Ingress" && problem.kind != application::Problem::Kind::Data)
+            print(stderr, "%s\n", problem.message.text().c_str());
 }
 
 base::Status checkAnswers(const history::History& history, const HeadlessPlan& plan,

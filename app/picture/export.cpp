@@ -147,8 +147,10 @@ void tellOfPicture(const views::Frame& frame, const ExportWish& wish) {
         tellLines(views::Sheets(frame, wish.options).remark());
 }
 
-// Writes the file, and says on standard error what it lacks. Only a film needs the player.
-int writeExport(const views::ExportSource& source, ExportWish& wish, const Player* player) {
+// Writes the file, and says on standard error what it lacks. The document is that of the run,
+// and is empty when nothing ran.
+int writeExport(const views::ExportSource& source, ExportWish& wish,
+                const document::Document& document) {
     auto only = partsCalled(wish.only, *source.frame.picture);
     if (!only) return complain(only.error(), workFailed);
     wish.options.only = *std::move(only);
@@ -156,7 +158,7 @@ int writeExport(const views::ExportSource& source, ExportWish& wish, const Playe
         return complain(known.error(), workFailed);
     views::ExportOutcome outcome;
     if (views::infoOf(wish.format).nature == views::Nature::Film) {
-        const auto played = filmPlayer(player->document(), wish.film);
+        const auto played = filmPlayer(document, wish.film);
         if (!played) return complain(played.error(), workFailed);
         outcome = exportFilm(**played, wish.options, wish.film, wish.format, wish.path);
     } else {
@@ -167,7 +169,7 @@ int writeExport(const views::ExportSource& source, ExportWish& wish, const Playe
         return complain(base::Error{.message = outcome.why.toStdString()}, workFailed);
     tellOfPicture(source.frame, wish);
     if (!source.withoutSecrets.empty() && outcome.why.isEmpty())
-        print(stderr, "%s\n", secretsNotice(wish.options.secrets, player->history().journal()));
+        print(stderr, "%s\n", secretsNotice(wish.options.secrets, document.journal));
     if (!outcome.why.isEmpty())
         complain(base::Error{.message = outcome.why.toStdString()}, success);
     return success;
@@ -182,22 +184,34 @@ int exportAsWritten(HeadlessPlan& plan, ExportWish& wish) {
     views::ExportSource source;
     source.frame.picture = std::make_shared<const cluster::Picture>();
     source.frame.application = design->written();
-    return writeExport(source, wish, nullptr);
+    return writeExport(source, wish, {});
 }
 
-views::ExportSource sourceOf(Player& player, const ExportWish& wish) {
-    views::ExportSource source{.frame = player.moment()->frame};
-    source.frame.invitation = {};
+views::ExportSource sourceOf(const document::Document& document, history::History& history,
+                             const ExportWish& wish) {
+    views::ExportSource source;
     if (views::infoOf(wish.format).nature == views::Nature::Objects) {
-        manifest::ClusterYaml yaml = document::manifestsOf(player.history());
+        manifest::ClusterYaml yaml = document::manifestsOf(history);
         source.objects = std::move(yaml.text);
         for (const std::string& object : yaml.leftOut)
             print(stderr, "Left out, because a picture did not hold its values: %s\n",
                   object.c_str());
     }
     if (wish.options.document && views::infoOf(wish.format).opens)
-        putDocument(source, player.documentToKeep());
+        putDocument(source, document::kept(document, history));
     return source;
+}
+
+// A player runs the cluster a second time, for the film that the frame belongs to.
+views::Frame frameOfPlayer(document::Document document, const HeadlessPlan& plan,
+                           history::History history) {
+    ProgressLine line("preparing the picture");
+    views::Frame frame =
+        Player(std::move(document), plan.configuration, std::move(history), std::ref(line))
+            .moment()
+            ->frame;
+    frame.invitation = {};
+    return frame;
 }
 
 // `length` is empty when the person has not said how long to run.
@@ -229,19 +243,20 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
     document::Document document = plan.document;
     document.journal = history.journal();
     document.cursor = history.now();
-    std::optional<ProgressLine> filming(std::in_place, "preparing the picture");
-    Player player(std::move(document), plan.configuration, std::move(history), std::ref(*filming));
-    filming.reset();
-    views::ExportSource source = sourceOf(player, wish);
-    if (design)
-        source.frame.application = design->graphIn(player.history().world().storeRoot(), scripted);
-    tellOtherCourse(player.history());
-    if (const int status = writeExport(source, wish, &player); status != success) return status;
+    views::ExportSource source = sourceOf(document, history, wish);
+    tellOtherCourse(history);
+    tellBrokenRules(history.world());
+    const base::Status answers = scripted ? checkAnswers(history, plan, from) : base::Status();
+    const auto drawn = design ? design->graphIn(history.world().storeRoot(), scripted) : nullptr;
+    // Manifests alone have no notes, and their figure needs no film.
+    if (design && plan.file.empty())
+        source.frame.picture = std::make_shared<const cluster::Picture>(history.world().picture());
+    else
+        source.frame = frameOfPlayer(document, plan, std::move(history));
+    if (drawn) source.frame.application = drawn;
+    if (const int status = writeExport(source, wish, document); status != success) return status;
     const int status = complainOfChecks(checks, plan.script.file);
-    if (!scripted) return status;
-    if (base::Status answers = checkAnswers(player.history(), plan, from); !answers)
-        return complain(answers.error(), workFailed);
-    return status;
+    return answers ? status : complain(answers.error(), workFailed);
 }
 
 } // namespace

@@ -86,6 +86,8 @@ QString sourceText(const Arguments& arguments) {
 std::string whyNoFigure(const Arguments& arguments, const views::FormatInfo& info,
                         bool application) {
     if (!application) {
+        if (info.format == views::PictureFormat::Json)
+            return "a .json file describes the application, so it needs --subject application";
         if (const char* name = firstGiven(arguments, {"--namespace", "--group-by", "--no-state"}))
             return std::string(name) + " needs --subject application";
     }

@@ -3,6 +3,7 @@
 #include "app/program.h"
 #include "test_program.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -20,8 +21,135 @@ class ExportCommandTest : public maqueta::tests::ProgramTest {
             "journal": {"current": 0, "branches": [{"name": "main", "acts": [
                 {"act": "power-off", "machine": "w", "number": 1, "atNs": 30000000000}]}]}})";
     }
+    // This file of a larger whole lacks its namespace, its account and a definition. Its pods are
+    // too large for the default cluster.
+    static QByteArray webFile() {
+        return R"(apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: shop}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      serviceAccountName: clerk
+      containers:
+      - {name: web, image: "web:1", resources: {requests: {cpu: 6}},
+         envFrom: [{configMapRef: {name: pages}}]}
+---
+{apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: web, namespace: shop}}
+)";
+    }
+    static QByteArray restFile() {
+        return R"(apiVersion: v1
+kind: Service
+metadata: {name: web, namespace: shop}
+spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: search, namespace: shop}
+spec: {selector: {app: finder}, ports: [{port: 80}]}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: pages, namespace: shop}}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: reader, namespace: shop}}
+)";
+    }
+    Ending draw(const QStringList& more) const {
+        write("web.yaml", webFile());
+        write("rest.yaml", restFile());
+        return run(
+            QStringList{"--subject", "application", "--apply", "web.yaml", "--apply", "rest.yaml"} +
+            more);
+    }
 
 private Q_SLOTS:
+    void theJsonHasEveryObject_data() {
+        QTest::addColumn<QStringList>("more");
+        QTest::newRow("after a run") << QStringList();
+        QTest::newRow("as written") << QStringList("--no-state");
+    }
+    void theJsonHasEveryObject() {
+        QFETCH(QStringList, more);
+        const Ending ending = draw(more + QStringList{"--to", "a.json"});
+        QVERIFY2(ending.status == 0, qPrintable(ending.errors));
+        for (const char* lacking : {"Namespace shop", "ServiceAccount clerk", "of Certificate"})
+            QVERIFY2(ending.errors.contains(lacking), qPrintable(ending.errors));
+        const QJsonObject json = QJsonDocument::fromJson(read("a.json")).object();
+        QStringList nodes, edges;
+        for (const QJsonValue node : json["nodes"].toArray())
+            nodes << node["id"].toString() + (node["box"].isNull() ? " inside" : "");
+        for (const QJsonValue edge : json["edges"].toArray())
+            edges << QStringLiteral("%1 %2 %3 %4")
+                         .arg(edge["from"].toString(), edge["type"].toString(),
+                              edge["to"].toString())
+                         .arg(edge["port"].toInt());
+        nodes.sort();
+        edges.sort();
+        QCOMPARE(nodes, QStringList({"ConfigMap/shop/pages inside", "Deployment/shop/web",
+                                     "Service/shop/search", "Service/shop/web"}));
+        QCOMPARE(edges, QStringList({"Deployment/shop/web uses ConfigMap/shop/pages 0",
+                                     "Service/shop/web selects Deployment/shop/web 8080"}));
+        QCOMPARE(json["left_out"].toArray(),
+                 QJsonArray({"Certificate/shop/web", "Role/shop/reader"}));
+        const QJsonArray problems = json["problems"].toArray();
+        QCOMPARE(problems.size(), 1);
+        QCOMPARE(problems[0]["object"].toString(), QString("Service/shop/search"));
+        QVERIFY(problems[0]["message"].toString().contains("finder"));
+    }
+
+    void aDesignGetsItsWorkersAndTheSameBytesInAnyOrder() {
+        for (const QString ending : {".svg", ".pdf"}) {
+            QCOMPARE(draw({"--to", "a" + ending}).status, 0);
+            QCOMPARE(run({"--subject", "application", "--apply", "rest.yaml", "--apply", "web.yaml",
+                          "--to", "b" + ending})
+                         .status,
+                     0);
+            QVERIFY(read("a" + ending) == read("b" + ending));
+        }
+        QVERIFY(!read("a.pdf").contains("CreationDate"));
+        QVERIFY(read("a.svg").contains("2 of 2 pods ready"));
+        QVERIFY(read("a.svg").contains("2 more workers"));
+        // The picture holds its document, from which the manifests can be drawn without state.
+        QCOMPARE(run({"a.svg", "--subject", "application", "--no-state", "--no-document", "--title",
+                      "Plan B", "--to", "c.svg"})
+                     .status,
+                 0);
+        QVERIFY(read("c.svg").contains(">Plan B<") && read("c.svg").contains(">search<"));
+        QVERIFY(!read("c.svg").contains("ready"));
+    }
+
+    void aRuleThatLeadsNowhereIsToldAndMarked() {
+        write("gate.yaml", R"(apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: gate}
+spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
+                                backend: {service: {name: web, port: {number: 8080}}}}]}}]}
+---
+{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{port: 80}]}}
+)");
+        for (const Ending& ending : {start({"run", "--apply", "gate.yaml", "--for", "30s"}),
+                                     run({"--apply", "gate.yaml", "--at", "30s", "--subject",
+                                          "traffic", "--to", "a.svg"})}) {
+            QCOMPARE(ending.status, 0);
+            QVERIFY2(ending.errors.contains("Ingress gate asks for port 8080"),
+                     qPrintable(ending.errors));
+        }
+        QVERIFY(read("a.svg").contains("web has no port 8080") &&
+                !read("a.svg").contains(">asks<"));
+    }
+
+    void onlyATitleOrAPageMakesAFigureOfAnotherSubject() {
+        QCOMPARE(run({"--at", "20s", "--to", "screen.svg"}).errors, QString());
+        QVERIFY(read("screen.svg").contains("0 0 1600 1000") &&
+                read("screen.svg").contains("kubectl"));
+        QCOMPARE(run({"--at", "20s", "--title", "Ours", "--no-document", "--to", "a.svg"}).errors,
+                 QString());
+        QVERIFY(read("a.svg").contains(R"(width="170mm")") && !read("a.svg").contains("kubectl"));
+    }
+
     void itWritesAllFormats_data() {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QByteArray>("begins");
@@ -170,6 +298,21 @@ private Q_SLOTS:
             "there is no pod called default/web");
         row("too large", {"--at", "1s", "--to", "a.png", "--size", "16000x16000", "--scale", "4"},
             1, "64000 × 64000 pixels are too many");
+        const auto board = [](const QStringList& more) {
+            return QStringList{"--to", "a.png", "--subject", "application"} + more;
+        };
+        row("data of machines", {"--to", "a.json"}, 2, "it needs --subject application");
+        row("namespace of machines", {"--to", "a.png", "--namespace", "shop"}, 2,
+            "--namespace needs --subject application");
+        row("page", board({"--page", "a3"}), 2, "--page is a4, a4-landscape or slide");
+        row("two sizes", {"--to", "a.png", "--page", "a4", "--size", "900x900"}, 2,
+            "--size does not go with --page");
+        row("no run", board({"--no-state", "--at", "1m"}), 2, "--at does not go with --no-state");
+        row("title of manifests", {"--to", "a.yaml", "--title", "A"}, 2,
+            "--title says nothing about a .yaml file");
+        row("no such namespace",
+            board({"--apply", "example:shop", "--no-state", "--namespace", "x"}), 1,
+            "--namespace x has nothing to draw; there is something in default");
         row("no such folder", {"--at", "1s", "--to", "no/such/a.pdf"}, 1,
             "no/such/a.pdf cannot be");
     }

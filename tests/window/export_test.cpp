@@ -74,6 +74,41 @@ private Q_SLOTS:
         const QString path = stage_.folder() + "/one.svg";
         exportTo(path);
         QVERIFY(read(path).contains("worker-4"));
+        QVERIFY(read(path).contains(R"(width="170mm")"));
+    }
+
+    void theApplicationLeavesWithATitleAndOnAPage() {
+        openBox();
+        field("Subject")->setCurrentIndex(field("Subject")->findText("Application"));
+        field("Page")->setCurrentIndex(field("Page")->findText("Slide, 16:9"));
+        QVERIFY(!field("Theme")->isVisible() && !mark("Caption below")->isVisible());
+        QLineEdit* title = nullptr;
+        for (auto* edit : box()->findChildren<QLineEdit*>())
+            if (edit->accessibleName() == QLatin1String("Title")) title = edit;
+        QTest::keyClicks(title, "Our <shop>");
+        mark("Without state: as it is written")->setChecked(true);
+        const auto tells = [&](const QString& text) {
+            const auto labels = box()->findChildren<QLabel*>();
+            return std::any_of(labels.begin(), labels.end(),
+                               [&](auto* l) { return l->text() == text; });
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(tells(QString::fromUtf8("340 × 191 mm")), waitMs);
+        QVERIFY(box()->height() <= 700 && box()->width() <= 1366);
+        const QString path = stage_.folder() + "/slide.svg";
+        exportTo(path);
+        QVERIFY(read(path).contains(">Our &lt;shop&gt;<") && !read(path).contains("pods ready"));
+        QTRY_VERIFY_WITH_TIMEOUT(!box(), waitMs);
+
+        openBox();
+        QCOMPARE(field("Page")->currentText(), QString("Slide, 16:9"));
+        field("Format")->setCurrentIndex(
+            field("Format")->findText("The application as data (JSON)"));
+        QCOMPARE(field("Subject")->currentText(), QString("Application"));
+        QTRY_VERIFY_WITH_TIMEOUT(
+            box()->findChild<QPlainTextEdit*>()->toPlainText().contains("Service/default/web"),
+            waitMs);
+        QTest::keyClick(box(), Qt::Key_Escape);
+        QTRY_VERIFY_WITH_TIMEOUT(!box(), waitMs);
     }
 
     void everyFieldHasANameForScreenReaders() {
@@ -90,8 +125,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!preview().isNull(), waitMs);
         const QSize whole = preview().size();
         field("Format")->setCurrentIndex(field("Format")->findText("Pixel picture (PNG)"));
-        QVERIFY(field("Scale")->isVisible());
         field("What")->setCurrentIndex(field("What")->findText("What is selected"));
+        QVERIFY(field("Scale")->isVisible());
         field("Theme")->setCurrentIndex(field("Theme")->findText("Dark"));
         field("Scale")->setCurrentIndex(field("Scale")->findText("4×"));
         mark("Caption below")->setChecked(false);

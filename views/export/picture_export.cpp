@@ -6,6 +6,7 @@
 #include "views/export/figure/figure_words.h"
 #include "views/export/screen_sheet.h"
 #include "views/export/sheets.h"
+#include "views/style/kind_glyphs.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
@@ -34,6 +35,18 @@ QString whyNoImage(const Sheets& sheets, double pixelRatio) {
 
 std::string outlinePattern(const char* pattern) {
     return QCoreApplication::translate("Outline", pattern).toStdString();
+}
+
+// Returns the glyph of a kind as the data of an SVG path.
+std::string glyphPathData(const std::string& kind) {
+    const QPainterPath path = kindGlyph(kind);
+    QString data;
+    for (int i = 0; i < path.elementCount(); ++i) {
+        const QPainterPath::Element point = path.elementAt(i);
+        data += point.isMoveTo() ? 'M' : point.isLineTo() ? 'L' : point.isCurveTo() ? 'C' : ' ';
+        data += QString::number(point.x, 'f', 1) + ' ' + QString::number(point.y, 'f', 1);
+    }
+    return data.toStdString();
 }
 
 // As an outline is asked for it: a process by its machine.
@@ -98,7 +111,11 @@ diagram::Outline renderOutline(const Frame& frame, const PictureOptions& options
     else
         shown.layout = std::make_shared<const diagram::LayoutOptions>(screenLayout(frame, options));
     const diagram::Layout layout = frameLayout(shown);
-    diagram::OutlineOptions wanted{.only = {}, .local = outlinePattern};
+    diagram::OutlineOptions wanted{.only = {},
+                                   .local = outlinePattern,
+                                   .layout = shown.options(),
+                                   .graph = shown.application,
+                                   .glyph = glyphPathData};
     for (const Part& part : options.only) wanted.only.push_back(outlineName(part));
     return diagram::outlineOf(*shown.picture, layout, wanted);
 }

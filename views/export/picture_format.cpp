@@ -41,6 +41,14 @@ Encoded encodeOutline(const ExportSource& source, const PictureOptions& options,
     return {QByteArray::fromStdString(asText(outline))};
 }
 
+Encoded encodeBoard(const ExportSource& source, const PictureOptions& options, const Progress&) {
+    if (!options.isPaperBoard())
+        return {.why = ExportText::tr("JSON describes only the figure of the application")};
+    const diagram::Layout layout = frameLayout(figureFrame(source.frame, options));
+    const diagram::Board& board = *layout.as<diagram::ApplicationLayout>()->board;
+    return {QByteArray::fromStdString(diagram::writeJson(board, modelText))};
+}
+
 Encoded encodeObjects(const ExportSource& source, const PictureOptions&, const Progress&) {
     if (source.objects.empty())
         return {.why = ExportText::tr("nothing was deployed at that moment")};
@@ -104,6 +112,12 @@ constexpr FormatInfo formatTable[] = {
      .name = "dot",
      .otherEnd = "gv",
      .says = QT_TRANSLATE_NOOP("ExportText", "Graph as text (DOT)"),
+     .nature = Nature::Outline},
+    {.format = Json,
+     .write = encodeBoard,
+     .name = "json",
+     .otherEnd = nullptr,
+     .says = QT_TRANSLATE_NOOP("ExportText", "The application as data (JSON)"),
      .nature = Nature::Outline},
     {.format = Yaml,
      .write = encodeObjects,

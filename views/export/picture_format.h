@@ -15,7 +15,19 @@ struct ExportSource;
 struct PictureOptions;
 
 // Yaml stays the last one, so that the table can tell when it lacks a row.
-enum class PictureFormat : quint8 { Svg, Pdf, Png, Gif, Webm, Mp4, DrawIo, Mermaid, Dot, Yaml };
+enum class PictureFormat : quint8 {
+    Svg,
+    Pdf,
+    Png,
+    Gif,
+    Webm,
+    Mp4,
+    DrawIo,
+    Mermaid,
+    Dot,
+    Json,
+    Yaml
+};
 
 // What a file of a format is made of.
 enum class Nature : quint8 {

@@ -9,9 +9,11 @@
 #include "views/style/texts.h"
 
 #include <QBuffer>
+#include <QHashFunctions>
 #include <QPageSize>
 #include <QPainter>
 #include <QPdfWriter>
+#include <QScopeGuard>
 #include <QSvgGenerator>
 
 #include <algorithm>
@@ -63,7 +65,8 @@ Sheets::Sheets(const Frame& frame, const PictureOptions& options, const Progress
         const Frame still = figureFrame(frame, options);
         title_ = QString::fromStdString(
             diagram::plainText(figureTitle(still, *options.figure).toStdString()));
-        pages_ = figurePages(still, options, progress);
+        pages_ = figurePages(still, options,
+                             [&](double part) { return complete_ = !progress || progress(part); });
     } else if (auto sheet = screenSheet(frame, options); !sheet->size().isEmpty()) {
         pages_.push_back(std::move(sheet));
     }
@@ -97,7 +100,9 @@ QSizeF Sheets::millimetres() const {
 QString Sheets::remark() const {
     if (!options_.figure) return {};
     QStringList lines;
-    if (pages_.size() > 1)
+    if (!complete_)
+        lines << ExportText::tr("The figure has many pages.");
+    else if (pages_.size() > 1)
         lines << ExportText::tr("The figure has %1 pages. In an SVG or a PNG they stand one below "
                                 "the other.")
                      .arg(pages_.size());
@@ -182,6 +187,9 @@ QByteArray Sheets::svg(const Progress& progress) {
 
 QByteArray Sheets::pdf(const Progress& progress) {
     if (pages_.empty()) return {};
+    // Qt writes the fonts in the order of a hash table. Tables that exist keep their own seed.
+    QHashSeed::setDeterministicGlobalSeed();
+    const auto randomAgain = qScopeGuard(QHashSeed::resetRandomGlobalSeed);
     QByteArray bytes;
     QBuffer buffer(&bytes);
     buffer.open(QIODevice::WriteOnly);

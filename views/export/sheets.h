@@ -16,7 +16,7 @@ namespace maqueta::views {
 
 class Sheets {
 public:
-    // There are no sheets when `progress` cancelled the work.
+    // Only the first sheets are there when `progress` cancelled the work.
     Sheets(const Frame& frame, const PictureOptions& options, const Progress& progress = {});
 
     std::size_t count() const { return pages_.size(); }
@@ -44,6 +44,7 @@ private:
 
     PictureOptions options_;
     QString title_;
+    bool complete_ = true;
     std::vector<std::unique_ptr<Sheet>> pages_;
 };
 

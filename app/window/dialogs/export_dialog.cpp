@@ -5,6 +5,7 @@
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
 
+#include <QDeadlineTimer>
 #include <QDialogButtonBox>
 #include <QHBoxLayout>
 #include <QLocale>
@@ -19,8 +20,9 @@ namespace maqueta::app {
 namespace {
 
 constexpr QSize previewSize{480, 480};
-constexpr int previewDelay = 60; // ms
-constexpr int typingDelay = 400; // ms
+constexpr int previewDelay = 60;    // ms
+constexpr int typingDelay = 400;    // ms
+constexpr int longestPreview = 200; // ms
 constexpr int namespaceRows = 3;
 constexpr int squareSide = 8;         // of the board that stands for "nothing"
 constexpr int mostPreviewed = 20'000; // characters of a text
@@ -264,6 +266,8 @@ views::FigureOptions ExportDialog::figure() const {
 // It offers what there is, and what the format can say.
 void ExportDialog::offerWhat() {
     const QSignalBlocker quiet(what_), quietSubject(subject_);
+    if (format() == views::PictureFormat::Json)
+        subject_->setCurrentIndex(int(cluster::Subject::Application));
     // A form that was the only one on offer is nobody's choice.
     const bool couldChoose = what_->findData(int(What::Figure)) >= 0;
     const QVariant before = what_->currentData();
@@ -304,6 +308,7 @@ void ExportDialog::showRows() {
     const bool paper = what() == What::Figure;
     const bool board = paper && subject() == cluster::Subject::Application;
     form_->setRowVisible(subject_, info.nature != views::Nature::Objects);
+    subject_->setEnabled(info.format != views::PictureFormat::Json);
     form_->setRowVisible(what_, info.nature != views::Nature::Objects);
     form_->setRowVisible(title_, paper && drawn);
     form_->setRowVisible(page_, paper);
@@ -353,13 +358,12 @@ void ExportDialog::showText() {
 }
 
 void ExportDialog::showSize(const views::Sheets& sheets, const views::PictureOptions& shown) {
-    const QSize pixels = sheets.pixels(shown.pixelRatio);
-    const QString inPixels = tr("%1 × %2 pixels").arg(pixels.width()).arg(pixels.height());
-    if (!shown.figure) return size_->setText(inPixels);
+    if (const QSize pixels = sheets.pixels(shown.pixelRatio); !shown.figure)
+        return size_->setText(tr("%1 × %2 pixels").arg(pixels.width()).arg(pixels.height()));
     const QSize paper = sheets.millimetres().toSize();
     QString size = tr("%1 × %2 mm").arg(paper.width()).arg(paper.height());
     if (views::infoOf(format()).pixels)
-        size = tr("%1, %2 at %3 dpi").arg(size, inPixels).arg(views::printDotsAnInch);
+        size = tr("%1 at %2 dpi").arg(size).arg(views::printDotsAnInch);
     size_->setText(size);
     leftOut_->setText((sheets.remark() + '\n' + leftOut_->text()).trimmed());
     title_->setPlaceholderText(sheets.title());
@@ -368,7 +372,10 @@ void ExportDialog::showSize(const views::Sheets& sheets, const views::PictureOpt
 void ExportDialog::showPicture() {
     previews_->setCurrentWidget(preview_);
     const views::PictureOptions shown = options();
-    views::Sheets sheets(scene_.source->frame, shown);
+    // A preview shows the first page, so it does not wait for all the others.
+    const QDeadlineTimer patience(longestPreview);
+    views::Sheets sheets(scene_.source->frame, shown,
+                         [&](double) { return !patience.hasExpired(); });
     if (sheets.count() == 0) {
         size_->clear();
         preview_->setText(tr("Nothing of what is selected is in the picture."));

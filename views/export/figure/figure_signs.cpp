@@ -3,7 +3,6 @@
 #include "diagram/board/board.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/application/board_painter.h"
-#include "views/canvas/items/request_item.h"
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/canvas/items/workloads/pod_item.h"
 #include "views/canvas/items/workloads/pod_signs.h"
@@ -81,7 +80,7 @@ void addPodSigns(std::vector<FigureSign>& signs, const CanvasScene& scene) {
     if (old) add(ExportText::tr("pod of an older template"), ready, true);
     if (fence)
         signs.push_back({ExportText::tr("network policy"), [](Drawing& d, QPointF at) {
-                             drawFence(d, {at - QPointF(10, 8), QSizeF(20, 16)});
+                             d.box({at - QPointF(8, 8), QSizeF(16, 16)}, 3, {}, d(Tone::Ink));
                          }});
     if (const diagram::SignBand* band = scene.layout().signs(); band && !closed)
         closed =

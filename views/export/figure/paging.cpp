@@ -9,7 +9,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <map>
 #include <set>
 #include <span>
 
@@ -84,10 +83,9 @@ public:
         if (!scene->board() || whole->size().height() <= page_.height ||
             !part(*scene->board(), *whole))
             pages_.push_back(std::move(whole));
-        if (cancelled_) return {};
         std::vector<std::unique_ptr<Sheet>> sheets;
         for (auto& page : pages_) {
-            page->setNumber(sheets.size() + 1, pages_.size());
+            if (!cancelled_) page->setNumber(sheets.size() + 1, pages_.size());
             sheets.push_back(std::move(page));
         }
         return sheets;
@@ -140,19 +138,26 @@ private:
         for (const diagram::Element& element : board.elements)
             if (element.unit && board.graph->find(element.id))
                 ofUnit[*element.unit].insert(element.id);
-        std::map<std::string, std::vector<Ids>> groups;
-        for (const std::size_t unit : unitsInCallOrder(board))
-            if (!ofUnit[unit].empty()) groups[board.units[unit].group].push_back(ofUnit[unit]);
+        std::vector<std::pair<std::string, std::vector<Ids>>> groups;
+        for (const std::size_t unit : unitsInCallOrder(board)) {
+            if (ofUnit[unit].empty()) continue;
+            const std::string& key = board.units[unit].group;
+            auto group = std::ranges::find(groups, key, [](const auto& one) { return one.first; });
+            if (group == groups.end()) group = groups.insert(groups.end(), {key, {}});
+            group->second.push_back(ofUnit[unit]);
+        }
         if (groups.empty() || (groups.size() == 1 && whole.size().height() <= tallest()))
             return false;
         for (const application::Node& node : board.graph->nodes) things_.insert(node.id.text());
         if (groups.size() > 1) addOverview();
-        for (const auto& [group, units] : groups) deal(groups.size() > 1 ? group : "", units);
+        // The key of a group has its name behind a slash.
+        for (const auto& [key, units] : groups)
+            deal(groups.size() > 1 ? key.substr(key.find('/') + 1) : "", units);
         return true;
     }
 
     void deal(const std::string& group, std::span<const Ids> units) {
-        cancelled_ = cancelled_ || (progress_ && !progress_(0));
+        cancelled_ = cancelled_ || (!pages_.empty() && progress_ && !progress_(0));
         if (cancelled_) return;
         Ids own;
         for (const Ids& unit : units) own.insert(unit.begin(), unit.end());
@@ -185,13 +190,14 @@ private:
         words.title = words_.title;
         if (!group.empty()) words.title += QStringLiteral(" · ") + toQString(group);
         words.foot = words_.foot;
+        if (!pages_.empty()) words.remarks.clear(); // The first page has made them.
 
         Ids asked;
         for (const application::Edge& edge : graph.edges)
             if (edge.to.kind == "Service" && own.contains(edge.from) && !own.contains(edge.to))
                 asked.insert(edge.to);
         if (!asked.empty())
-            words.remarks << ExportText::tr("A Service without a card has it on another page.");
+            words.remarks << ExportText::tr("A Service without a card is on another page, too.");
         frame.application = graphOfPage(graph, own, asked);
         frame.layout = std::make_shared<const diagram::LayoutOptions>(layoutWithNotesOf(own));
         return pageOf(sceneOf(frame), words);

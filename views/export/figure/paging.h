@@ -12,7 +12,8 @@
 
 namespace maqueta::views {
 
-// The frame comes from figureFrame(). There are no pages when `progress` cancelled the work.
+// The frame comes from figureFrame(). Only the first pages are there when `progress` cancelled
+// the work.
 std::vector<std::unique_ptr<Sheet>> figurePages(const Frame& frame, const PictureOptions& options,
                                                 const Progress& progress);
 

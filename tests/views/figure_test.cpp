@@ -1,0 +1,256 @@
+// Figures for documents: what is written on their pages, where, and how large.
+#include "application/graph_maker.h"
+#include "manifest/manifest.h"
+#include "stage.h"
+#include "test_program.h"
+#include "views/export/picture_export.h"
+#include "views/export/sheets.h"
+#include "views/style/drawing.h"
+
+#include <QRegularExpression>
+#include <QTest>
+#include <QXmlStreamReader>
+
+using namespace maqueta;
+using cluster::Subject;
+using views::Page;
+
+namespace {
+
+// Returns a Deployment and its Service, whose pods ask that address.
+QString figureUnit(const QString& ns, const QString& name, const QString& asks = {}) {
+    return QStringLiteral(R"(---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: %2, namespace: %1}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: %2}}
+  template:
+    metadata: {labels: {app: %2}}
+    spec: {containers: [{name: main, image: "%2:1.0", env: [{name: NEXT_ADDR, value: "%3"}]}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: %2, namespace: %1}
+spec: {selector: {app: %2}, ports: [{port: 80, targetPort: 8080}]}
+)")
+        .arg(ns, name, asks);
+}
+
+// Each unit asks the next one.
+QString figureChain(const QString& ns, int units) {
+    const auto name = [&](int i) { return QStringLiteral("%1-part-%2").arg(ns).arg(i); };
+    QString yaml;
+    for (int i = 0; i < units; ++i)
+        yaml += figureUnit(ns, name(i), i + 1 < units ? name(i + 1) + ":80" : QString());
+    return yaml;
+}
+
+std::vector<base::Json> figureObjects(const QString& yaml) {
+    std::vector<base::Json> objects;
+    const auto read = manifest::readManifestText(yaml.toStdString(), "test.yaml");
+    for (const manifest::ManifestObject& each : read.value()) objects.push_back(each.json);
+    return objects;
+}
+
+views::Frame frameOfManifests(const QString& yaml) {
+    views::Frame frame;
+    frame.picture = std::make_shared<const cluster::Picture>();
+    frame.application = application::graphOf(figureObjects(yaml));
+    return frame;
+}
+
+// This is a figure after it was drawn as an SVG, in which a unit of the page is one of the device.
+struct DrawnFigure {
+    DrawnFigure(const views::Frame& frame, Subject subject, views::FigureOptions figure = {}) {
+        views::Sheets sheets(frame,
+                             {.subject = subject, .figure = std::move(figure), .words = &words});
+        svg = sheets.svg({});
+        pages = sheets.count();
+        millimetres = sheets.millimetres().toSize();
+        for (const views::Written& word : words) texts << word.shown;
+    }
+    bool says(const QString& text) const { return texts.join(' ').contains(text); }
+    // Returns what a reader would stumble over.
+    QString flaws() const {
+        QStringList found;
+        const double width = millimetres.width() * views::unitsAMillimetre;
+        for (auto word = words.begin(); word != words.end(); ++word) {
+            if (word->shown.isEmpty()) continue;
+            if (word->px < 13) found << "too small: " + word->shown;
+            if (word->shown != word->wanted) found << "cut: " + word->wanted;
+            if (word->ink.left() < 0 || word->ink.right() > width)
+                found << "outside: " + word->shown;
+            for (auto other = words.begin(); other != word; ++other)
+                if (other->ink.intersects(word->ink)) found << word->shown + " on " + other->shown;
+        }
+        return found.join("; ");
+    }
+
+    std::vector<views::Written> words;
+    QStringList texts;
+    QByteArray svg;
+    std::size_t pages = 0;
+    QSize millimetres;
+};
+
+} // namespace
+
+class FigureTest : public QObject {
+    Q_OBJECT
+
+    const QString shop_ = figureUnit("shop", "web", "recommendationservice:80") +
+                          figureUnit("shop", "recommendationservice");
+
+private Q_SLOTS:
+    void eachPageHasItsSizeAndCanBeRead() {
+        const views::Frame frame = frameOfManifests(shop_ + figureChain("shop", 5));
+        for (const auto& [page, width] :
+             {std::pair{Page::A4, 170}, {Page::A4Landscape, 257}, {Page::Slide, 340}}) {
+            const DrawnFigure figure(frame, Subject::Application, {.page = page});
+            QCOMPARE(figure.flaws(), QString());
+            QCOMPARE(figure.millimetres.width(), width);
+            QCOMPARE(figure.pages, std::size_t(1));
+            QVERIFY(figure.texts.contains("Shop") &&
+                    figure.texts.contains("recommendationservice"));
+            QVERIFY(figure.says("Namespace shop · 7 Services · 7 workloads"));
+            QVERIFY(figure.says("all 14 objects are drawn"));
+        }
+        QVERIFY(DrawnFigure(frame, Subject::Application).svg.contains(R"(width="170mm")"));
+        QVERIFY(DrawnFigure(frame, Subject::Application, {.page = Page::Slide})
+                    .svg.contains(R"(width="340mm" height="191.25mm")"));
+    }
+
+    void aPngIsWhiteAndHasThePixelsOfAPrint() {
+        const QImage image =
+            views::renderImage(frameOfManifests(shop_),
+                               {.subject = Subject::Application, .figure = views::FigureOptions{}});
+        QCOMPARE(image.width(), 2008);
+        QCOMPARE(qRound(image.dotsPerMeterX() * 0.0254), 300);
+        QCOMPARE(image.pixel(3, image.height() / 2), qRgb(255, 255, 255));
+    }
+
+    void theLegendHasOnlyWhatIsThere() {
+        const DrawnFigure plain(frameOfManifests(figureUnit("shop", "web")), Subject::Application);
+        QVERIFY(plain.says("Service, port"));
+        for (const char* absent : {"asks", "leads nowhere", "Secret", "ready", "Calls are read"})
+            QVERIFY2(!plain.says(absent), absent);
+        const DrawnFigure more(
+            frameOfManifests(
+                shop_ + figureUnit("shop", "lost", "nobody:80") +
+                "---\n{apiVersion: v1, kind: Secret, metadata: {name: key, namespace: shop}}"),
+            Subject::Application);
+        for (const char* there : {"asks", "leads nowhere", "Secret", "Calls are read"})
+            QVERIFY2(more.says(there), there);
+        QVERIFY(!more.says("ConfigMap"));
+    }
+
+    void theFootNamesWhatIsLeftOut() {
+        const QString roles = R"(---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: a, namespace: shop}}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: b}}
+)";
+        QVERIFY(
+            DrawnFigure(frameOfManifests(shop_ + roles), Subject::Application,
+                        {.source = "shop.yaml"})
+                .says("shop.yaml · 4 of 6 objects are drawn · 2 roles and bindings are not drawn"));
+        const DrawnFigure one(frameOfManifests(shop_ + figureUnit("bank", "till")),
+                              Subject::Application, {.namespaces = {"bank"}});
+        QVERIFY(one.says("4 objects of other namespaces are not drawn"));
+        QVERIFY(one.says("till") && !one.says("web"));
+    }
+
+    void aLongTitleWrapsAndStaysText() {
+        const QString title =
+            "<b>R&D</b> " + QString("of the shop ").repeated(12) + QString(90, 'x');
+        const DrawnFigure figure(frameOfManifests(shop_), Subject::Application, {.title = title});
+        QCOMPARE(figure.flaws(), QString());
+        QCOMPARE(figure.millimetres.width(), 170);
+        QXmlStreamReader xml(figure.svg);
+        QStringList titles;
+        while (!xml.atEnd())
+            if (xml.readNext() == QXmlStreamReader::StartElement &&
+                xml.name() == QLatin1String("title"))
+                titles << xml.readElementText();
+        QVERIFY2(!xml.hasError(), qPrintable(xml.errorString()));
+        QCOMPARE(titles, QStringList(title));
+    }
+
+    void whatDoesNotFitGetsAnOverviewAndAPageForEachGroup() {
+        views::Frame frame = frameOfManifests(figureChain("north", 11) + figureChain("south", 11) +
+                                              figureChain("west", 11) +
+                                              figureUnit("west", "gate", "north-part-0.north:80"));
+        diagram::LayoutOptions layout;
+        layout.notes = {{.id = 1,
+                         .subject = Subject::Application,
+                         .text = "Mind this",
+                         .from = {.thing = "Deployment/south/south-part-3"}}};
+        frame.layout = std::make_shared<const diagram::LayoutOptions>(layout);
+        const DrawnFigure figure(frame, Subject::Application, {.title = "Realm"});
+        QCOMPARE(figure.flaws(), QString());
+        QCOMPARE(figure.pages, std::size_t(4));
+        QVERIFY(figure.says("Each card is a group") && figure.says("4 / 4"));
+        QCOMPARE(figure.texts.count("north-part-0"), 2); // The page of west has its sign, too.
+        QCOMPARE(figure.texts.count("Mind this"), 1);
+        const qsizetype note = figure.texts.indexOf("Mind this");
+        QVERIFY(figure.texts.indexOf("Realm · south") < note &&
+                note < figure.texts.indexOf("Realm · west"));
+        const QByteArray pdf = views::renderPdf(
+            frame, {.subject = Subject::Application, .figure = views::FigureOptions{}});
+        QCOMPARE(pdf.count("/Type /Page\n"), 4);
+    }
+
+    void aGroupThatIsTooLargeIsDealtOutToSlides() {
+        const DrawnFigure figure(frameOfManifests(figureChain("shop", 60)), Subject::Application,
+                                 {.page = Page::Slide});
+        QVERIFY(figure.pages > 1);
+        QCOMPARE(figure.millimetres, QSize(340, 191));
+        QCOMPARE(figure.flaws(), QString());
+        QCOMPARE(figure.texts.count("Deployment"), 60);
+    }
+
+    void theOtherSubjectsAreFiguresToo_data() {
+        QTest::addColumn<int>("planes");
+        QTest::addColumn<int>("workers");
+        QTest::addColumn<int>("etcd");
+        QTest::newRow("a class's cluster") << 3 << 4 << 0;
+        QTest::newRow("twelve workers and external etcd") << 2 << 12 << 3;
+    }
+    void theOtherSubjectsAreFiguresToo() {
+        QFETCH(int, planes);
+        QFETCH(int, workers);
+        QFETCH(int, etcd);
+        tests::Stage stage(cluster::makeTopology(planes, workers, etcd));
+        stage.story().boot();
+        stage.act(cluster::ApplyObjects{
+            .objects =
+                figureObjects(QString(shop_).replace("namespace: shop", "namespace: default") +
+                              figureChain("default", 9)),
+            .title = "shop"});
+        stage.run(sim::seconds(20));
+        stage.act(cluster::PowerOff{"worker-2"});
+        stage.run(sim::seconds(1));
+        views::Frame frame = stage.here();
+        frame.application = application::GraphMaker().make(stage.story().world().storeRoot(), {});
+        frame.caption.bold = "The last thing that happened";
+        for (const Subject subject : {Subject::ControlPlane, Subject::Workloads, Subject::Traffic})
+            for (const Page page : {Page::A4, Page::Slide}) {
+                const DrawnFigure figure(frame, subject, {.page = page});
+                QCOMPARE(figure.flaws(), QString());
+                QCOMPARE(figure.millimetres.width(), page == Page::A4 ? 170 : 340);
+                QVERIFY(figure.says("recommendationservice") && figure.says("What is wrong"));
+                QVERIFY(figure.texts.contains(QStringLiteral("worker-%1").arg(workers)));
+                for (const char* absent :
+                     {"kubectl", "Snapshots", "Waiting", "The last thing", "10."})
+                    QVERIFY2(!figure.says(absent), absent);
+                QCOMPARE(figure.says("etcd's leader"), subject == Subject::ControlPlane);
+                QCOMPARE(figure.texts.contains(":80"), subject == Subject::Traffic);
+                QCOMPARE(figure.texts.contains("asks"), subject == Subject::Traffic);
+            }
+    }
+};
+
+MAQUETA_TEST(FigureTest)
+#include "figure_test.moc"
