@@ -126,7 +126,7 @@ maqueta_layers()
 # A test is built with another number of the model: its own function takes the place of this one.
 set_source_files_properties(model/cluster/model_number.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # A run spends no time in these layers, and a higher level would only take longer to compile.
-foreach(layer document manifest lessons)
+foreach(layer document manifest lessons application)
     target_compile_options(maqueta_${layer} PRIVATE $<$<CONFIG:Release>:-O1>)
 endforeach()
 if(TARGET maqueta_api)
