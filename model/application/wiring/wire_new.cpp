@@ -101,7 +101,8 @@ Wire joinNew(const Graph& graph, const Node& made, const Node& onto, Use use,
     // A claim that becomes a template is no object of its own.
     if (!made.as<Claim>() || onto.id.kind != "StatefulSet" || use == Use::Files) draft.change(made);
     if (made.as<Policy>()) return fenceIn(draft, made, onto, visited);
-    return join(draft, from, to, use);
+    // A new StatefulSet takes the claim that it is dropped on, and no template.
+    return join(draft, from, to, onto.as<Claim>() ? Use::Files : use);
 }
 
 Wire standAlone(const ObjectId& made, cluster::EditObjects act) {

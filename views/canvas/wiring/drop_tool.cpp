@@ -5,7 +5,6 @@
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/wiring/board_edits.h"
 #include "views/canvas/wiring/board_geometry.h"
-#include "views/canvas/words.h"
 #include "views/style/kind_glyphs.h"
 
 #include <algorithm>
@@ -23,21 +22,11 @@ QSizeF sizeOfNew(const cluster::EditObjects& act) {
         .size();
 }
 
-std::vector<application::ObjectId> visitedServices(const cluster::Picture& picture) {
-    std::vector<application::ObjectId> services;
-    for (const cluster::VisitorsPicture& group : picture.visitors)
-        if (const QStringList to = toQString(group.to).split('/');
-            to.size() > 2 && to[0] == u"service")
-            services.push_back(
-                {"Service", to[1].toStdString(), to[2].section(':', 0, 0).toStdString()});
-    return services;
-}
-
 } // namespace
 
 application::Wire DropTool::judge(const application::ObjectId& id, application::Use use) const {
     return application::wireNew(*scene().board()->graph, kind_, id, use,
-                                visitedServices(scene().picture()));
+                                servicesWithVisitors(scene().picture()));
 }
 
 bool DropTool::begin(const DragItem& item) {
