@@ -31,6 +31,15 @@ constexpr double smallestScale = 0.08;
 constexpr double largestScale = 4;
 constexpr double largestFitted = 1.6;
 
+// Returns the shortest shift that brings a box into a room, or else its top left corner.
+QPointF shiftInto(const QRectF& room, const QRectF& box) {
+    const auto shift = [](double low, double high, double least, double most) {
+        return std::max(least - low, std::min(0.0, most - high));
+    };
+    return {shift(box.left(), box.right(), room.left(), room.right()),
+            shift(box.top(), box.bottom(), room.top(), room.bottom())};
+}
+
 } // namespace
 
 CanvasView::CanvasView(QWidget* parent)
@@ -117,18 +126,27 @@ std::shared_ptr<const diagram::LayoutOptions> CanvasView::shownOptions() {
 // The picture must not shrink below the pointer, and a board holds still while all of it is seen.
 void CanvasView::followExtent() {
     if (gesture_ == Gesture::MoveCards || busyTool() || !std::exchange(outgrown_, false)) return;
-    if (fitted_ && (!boardIsInSight() || edits_->arriving()))
+    if (fitted_ && (edits_->arriving() || !keepBoardInSight()))
         fit();
     else
         seenChanged();
 }
 
-bool CanvasView::boardIsInSight() const {
+QRectF CanvasView::roomForBoard() const {
+    QRectF room = seen();
+    if (const QRectF workers = boxOf({.kind = Part::Kind::Network});
+        scene_->board() && !workers.isNull())
+        room.setBottom(workers.top());
+    return room;
+}
+
+bool CanvasView::keepBoardInSight() {
     if (!scene_->board()) return false;
-    QRectF room = seen().adjusted(-1, -1, 1, 1);
-    if (const QRectF workers = boxOf({.kind = Part::Kind::Network}); !workers.isNull())
-        room.setBottom(workers.top() + 1);
-    return room.contains(toQt(scene_->layout().bounds));
+    const QRectF room = roomForBoard().adjusted(-1, -1, 1, 1), all = toQt(scene_->layout().bounds);
+    if (all.width() > room.width() || all.height() > room.height()) return false;
+    setSceneRect(sceneRect().translated(-shiftInto(room, all)));
+    seenChanged();
+    return true;
 }
 
 void CanvasView::preview(diagram::LayoutOptions options) {
@@ -234,6 +252,8 @@ bool CanvasView::keepsItsSizeIn(int width) const {
 void CanvasView::seenChanged() {
     scene_->setSeen(seen());
     minimap_->setSeen(seen());
+    if (!scene_->empty())
+        for (CanvasTool* tool : std::as_const(tools_)) tool->follow();
 }
 
 void CanvasView::fit() {
@@ -286,7 +306,7 @@ void CanvasView::resizeEvent(QResizeEvent* event) {
     if (fitted_ && !(byPanel && edits_->building())) return fit();
     setSceneRect(QRectF(sceneRect().topLeft(), QSizeF(viewport()->size()) / zoom()));
     seenChanged();
-    if (fitted_ && !boardIsInSight()) fit();
+    if (fitted_ && !keepBoardInSight()) fit();
 }
 
 void CanvasView::showEvent(QShowEvent* event) {
@@ -314,19 +334,11 @@ QString CanvasView::spoken(const Part& part) const {
 
 void CanvasView::reveal(const QRectF& box) {
     if (fitted_ || box.isNull()) return;
-    const QRect wanted = mapFromScene(box).boundingRect().adjusted(-12, -12, 12, 12);
-    QRect room = viewport()->rect();
     // The line of workers lies over the foot of a board, and goes where the view goes.
-    if (const QRectF workers = boxOf({.kind = Part::Kind::Network});
-        scene_->board() && !workers.isNull()) {
-        if (workers.contains(box)) return;
-        room.setBottom(mapFromScene(workers.topLeft()).y());
-    }
-    const auto shift = [](int low, int high, int least, int most) {
-        return low < least ? least - low : high > most ? most - high : 0;
-    };
-    const QPoint by(shift(wanted.left(), wanted.right(), room.left(), room.right()),
-                    shift(wanted.top(), wanted.bottom(), room.top(), room.bottom()));
+    if (scene_->board() && boxOf({.kind = Part::Kind::Network}).contains(box)) return;
+    const double air = 12 / zoom();
+    const QPoint by =
+        (shiftInto(roomForBoard(), box.adjusted(-air, -air, air, air)) * zoom()).toPoint();
     if (!by.isNull()) pan(by);
 }
 

@@ -73,6 +73,8 @@ public:
     // A canvas of that width would show the picture as large as it is.
     bool keepsItsSizeIn(int width) const;
 
+    // Returns what is in sight, without the line of workers below a board.
+    QRectF roomForBoard() const;
     void pan(QPoint by); // The picture moves by so many pixels.
     // Pans as little as it takes to see a box of the scene, unless everything is in sight.
     void reveal(const QRectF& box);
@@ -206,7 +208,8 @@ private:
     }
     std::shared_ptr<const diagram::LayoutOptions> shownOptions();
     void followExtent();
-    bool boardIsInSight() const;
+    // Shifts the view as little as it takes. Returns false when only another zoom would do.
+    bool keepBoardInSight();
     void hover(QPoint viewportPoint);
     bool isFar(QPoint at) const; // from where the button was pressed: a drag, no click
     void beginDrag(QPoint globalPosition);

@@ -112,7 +112,10 @@ Wire bindVolume(Draft& draft, const Node& claim, const Node& volume) {
         return draft.refuse(
             MAQUETA_TEXT("Refusals", "{from} has the volume {name}, and keeps it for life"),
             {{"name", claim.as<Claim>()->volume.name}});
-    if (!draft.sources(volume.id, EdgeType::Uses).empty() ||
+    const auto hasIt = [&](const Node& other) {
+        return other.as<Claim>() && other.as<Claim>()->volume == volume.id;
+    };
+    if (std::any_of(draft.graph().nodes.begin(), draft.graph().nodes.end(), hasIt) ||
         !treeAt(*volume.manifest, "spec.claimRef").is_null())
         return draft.refuse(MAQUETA_TEXT("Refusals", "{to} belongs to another claim"));
     if (volume.as<Volume>()->bytes < claim.as<Claim>()->bytes)

@@ -39,6 +39,8 @@ class WiringStory : public QObject {
         return wire.made;
     }
     static bool joined(const application::Graph& graph, const Id& from, const Id& to) {
+        if (const auto* claim = graph.find(from)->as<application::Claim>())
+            return claim->volume == to;
         return std::any_of(graph.edges.begin(), graph.edges.end(),
                            [&](const auto& edge) { return edge.from == from && edge.to == to; });
     }
@@ -249,7 +251,8 @@ items:
         QCOMPARE(story.live("Deployment", "web", "/spec/template/spec/containers/0/env"),
                  R"([{"name":"THEME","value":"cart"}])");
         const Wire stays = application::unwire(story.graph(), web, id("Service", "mail"));
-        QVERIFY2(!stays && words(stays).contains("stands in the command"), qPrintable(words(stays)));
+        QVERIFY2(!stays && words(stays).contains("stands in the command"),
+                 qPrintable(words(stays)));
         QCOMPARE(send(story, application::unwire(story.graph(), id("Ingress", "in"), cart)), "");
 
         const Wire scaled = application::wireNew(story.graph(), "HorizontalPodAutoscaler", web);

@@ -185,16 +185,17 @@ private Q_SLOTS:
             letGo(nameOf(taken));
             QCOMPARE(movedSince(before), QStringList());
         }
-        const QPoint left = nameOf(web_) - QPoint(70, 0);
-        pull(nameOf(web_), left);
-        letGo(left);
+        const QPoint below(nameOf(web_).x(),
+                           canvas()->mapFromScene(0, board().whole.bottom() + 60).y());
+        pull(nameOf(web_), below);
+        letGo(below);
         QCOMPARE(movedSince(before), QStringList{"Deployment/default/web"});
         const diagram::Point moved = board().places.at(web_.text());
         QVERIFY(std::abs(std::remainder(moved.x, views::gridStep)) < 0.01);
         canvas()->select({views::partOf(web_)});
-        stage_.key(Qt::Key_Left, Qt::ControlModifier);
-        key(Qt::Key_Left, Qt::ControlModifier);
-        QCOMPARE(board().places.at(web_.text()).x, moved.x - 2 * views::gridStep);
+        stage_.key(Qt::Key_Down, Qt::ControlModifier);
+        key(Qt::Key_Down, Qt::ControlModifier);
+        QCOMPARE(board().places.at(web_.text()).y, moved.y + 2 * views::gridStep);
 
         key(Qt::Key_L, Qt::ControlModifier);
         QCOMPARE(movedSince(before), QStringList());
@@ -205,10 +206,10 @@ private Q_SLOTS:
     }
 
     void aKindStandsWhereItIsDroppedAndIsRenamedThere() {
-        canvas()->zoomBy(0.7);
+        canvas()->zoomBy(0.6);
         const Places before = board().places;
         const double zoom = canvas()->zoom();
-        const QPointF ground(board().bounds.x - 130,
+        const QPointF ground(board().bounds.right() + 130,
                              canvas()->boxOf(views::partOf(web_)).center().y());
         QVERIFY(dropKind("deployment", canvas()->mapFromScene(ground)));
         const Id made{"Deployment", "default", "hello"}, renamed{"Deployment", "default", "shop"};

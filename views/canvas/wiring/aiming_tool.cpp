@@ -58,8 +58,18 @@ AimingTool::Target AimingTool::targetAt(QPoint at) const {
 }
 
 void AimingTool::beginAiming(QPointF near) {
+    near_ = near;
+    aimedOn_ = scene().board()->arrangement;
     glowing_ = takers(near);
     judged_ = false;
+}
+
+// A zoom or a panel that opens gives the elements other boxes.
+void AimingTool::follow() {
+    if (!aimedOn_ || aimedOn_ == scene().board()->arrangement) return;
+    beginAiming(near_);
+    for (const Target& end : glowing_)
+        if (end.id == target_.id) target_ = end;
 }
 
 void AimingTool::aimAt(const Target& target, Qt::KeyboardModifiers held) {
@@ -91,6 +101,7 @@ application::Wire AimingTool::finishAiming() {
 
 void AimingTool::cancel() {
     glowing_.clear();
+    aimedOn_ = nullptr;
     target_ = {};
     label_ = {};
     judged_ = false;

@@ -7,7 +7,7 @@
 #include "views/canvas/wiring/wire_label.h"
 
 namespace maqueta::diagram {
-struct Element;
+struct Arrangement;
 }
 
 namespace maqueta::views {
@@ -17,6 +17,7 @@ public:
     using CanvasTool::CanvasTool;
 
     void cancel() override;
+    void follow() override;
     void drawScene(Drawing& d) const override;
 
 protected:
@@ -47,6 +48,8 @@ protected:
 private:
     application::Use use_ = application::Use::Environment;
     bool judged_ = false;
+    QPointF near_;
+    std::shared_ptr<const diagram::Arrangement> aimedOn_; // It is null while nothing glows.
 };
 
 } // namespace maqueta::views

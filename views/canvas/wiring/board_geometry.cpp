@@ -1,5 +1,6 @@
 #include "views/canvas/wiring/board_geometry.h"
 
+#include "diagram/board/arrangement.h"
 #include "views/canvas/arrange.h"
 #include "views/canvas/object_ids.h"
 #include "views/style/drawing.h"
@@ -67,14 +68,29 @@ application::ObjectId namespaceNear(const diagram::Board& board, QPointF at) {
     return nearest;
 }
 
-Obstacles::Obstacles(const diagram::Board& board, const std::string& group,
+std::vector<QRectF> roomsOfUnits(const diagram::Board& board, double wider) {
+    std::map<std::string_view, QSizeF> whole;
+    if (board.arrangement)
+        for (const diagram::layered::Block& block : board.arrangement->whole.input.blocks)
+            whole[block.key] = {block.width * wider, block.height};
+    std::vector<QRectF> rooms;
+    for (const diagram::Unit& unit : board.units) {
+        const QRectF shown = toQt(unit.box);
+        rooms.emplace_back(shown.topLeft(), shown.size().expandedTo(whole[unit.key]));
+    }
+    return rooms;
+}
+
+Obstacles::Obstacles(const diagram::Board& board, double wider, const std::string& group,
                      const std::set<std::string>& leave)
     : framed_(!group.empty()) {
     std::map<std::string, QRectF> frames;
-    for (const diagram::Unit& unit : board.units) {
+    const std::vector<QRectF> rooms = roomsOfUnits(board, wider);
+    for (std::size_t i = 0; i < rooms.size(); ++i) {
+        const diagram::Unit& unit = board.units[i];
         // An empty frame is a unit, and takes the first one of its group.
         if (leave.contains(unit.key) || unit.key == group) continue;
-        const QRectF box = toQt(unit.box);
+        const QRectF& box = rooms[i];
         units_.push_back(box + aroundUnits);
         if (unit.group.empty())
             strangers_.push_back(box);

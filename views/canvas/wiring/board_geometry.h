@@ -23,12 +23,16 @@ application::ObjectId objectOfPart(const diagram::Board& board, const Part& part
 // Returns the namespace whose frame or object is nearest, or an empty id.
 application::ObjectId namespaceNear(const diagram::Board& board, QPointF at);
 
+// Returns the room that each unit needs, in the order of Board::units. A unit whose details have
+// given way keeps room for them.
+std::vector<QRectF> roomsOfUnits(const diagram::Board& board, double wider);
+
 enum class Obstacle : quint8 { None, Unit, Frame };
 // These are the things that keep a unit of one group from standing somewhere.
 class Obstacles {
 public:
     // The units that `leave` are in nobody's way.
-    Obstacles(const diagram::Board& board, const std::string& group,
+    Obstacles(const diagram::Board& board, double wider, const std::string& group,
               const std::set<std::string>& leave = {});
     Obstacle at(const QRectF& box) const;
 

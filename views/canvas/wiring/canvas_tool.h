@@ -41,7 +41,7 @@ public:
     // A screen reader says this after the part's description.
     virtual QString hintFor(const Part&) const { return {}; }
     virtual void fillMenu(QMenu&, const Part&) {}
-    // The scene has a new frame.
+    // The scene has a new frame, or another part of it is in sight.
     virtual void follow() {}
 
     // The first draws in units of the scene, and the second in pixels of the viewport.

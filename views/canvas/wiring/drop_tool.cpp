@@ -5,7 +5,6 @@
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/wiring/board_edits.h"
 #include "views/canvas/wiring/board_geometry.h"
-#include "views/style/kind_glyphs.h"
 
 #include <algorithm>
 
@@ -44,7 +43,13 @@ QRectF DropTool::freeBoxAt(QPointF at, const application::ObjectId& ns) const {
     const bool framed = scene().frame().options().groupBy.empty() && kind_ != "PersistentVolume";
     const std::string group = kind_ == "Namespace" ? "new" : framed ? ns.text() : "";
     const double wider = scene().wider();
-    const QPointF corner = at - QPointF(size_.width(), size_.height()) / 2;
+    // The unit and its frame stay in sight, so that the view need not follow them.
+    const QRectF sight = view().roomForBoard() -
+                         QMarginsF(32 * wider, 48 * board.larger, 32 * wider, 28 * board.larger);
+    const QPointF middle = at - QPointF(size_.width(), size_.height()) / 2;
+    const QPointF corner(
+        std::max(sight.left(), std::min(middle.x(), sight.right() - size_.width())),
+        std::max(sight.top(), std::min(middle.y(), sight.bottom() - size_.height())));
     const QPointF place = onGrid({corner.x() / wider, corner.y()});
     std::vector<QPoint> steps;
     for (int y = -farthestGhost; y <= farthestGhost; ++y)
@@ -52,7 +57,7 @@ QRectF DropTool::freeBoxAt(QPointF at, const application::ObjectId& ns) const {
     std::stable_sort(steps.begin(), steps.end(), [](QPoint a, QPoint b) {
         return QPoint::dotProduct(a, a) < QPoint::dotProduct(b, b);
     });
-    const Obstacles obstacles(board, group);
+    const Obstacles obstacles(board, wider, group);
     for (const QPoint step : steps) {
         const QPointF there = place + QPointF(step) * gridStep;
         const QRectF box({there.x() * wider, there.y()}, size_);
@@ -107,12 +112,7 @@ void DropTool::cancel() {
 
 void DropTool::follow() {
     if (active() && (!scene().board() || !scene().board()->graph)) cancel();
-}
-
-void DropTool::drawScene(Drawing& d) const {
-    AimingTool::drawScene(d);
-    if (!ghost_.isNull())
-        d.strokeAt(ghost_.center(), kindGlyph(kind_), d(Tone::Leader), kindGlyphPen, 1.2);
+    AimingTool::follow();
 }
 
 void DropTool::drawView(Drawing& d) const {

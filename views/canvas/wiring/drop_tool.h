@@ -23,7 +23,6 @@ public:
 
     void cancel() override;
     void follow() override;
-    void drawScene(Drawing& d) const override;
     void drawView(Drawing& d) const override;
 
 private:

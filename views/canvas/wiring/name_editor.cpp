@@ -42,8 +42,8 @@ void NameEditor::follow() {
     const QRectF box = view().boxOf(partOf(named_));
     if (!scene().board() || box.isNull()) return cancel();
     const QRect seen = view().mapFromScene(box).boundingRect();
-    field_->setGeometry(seen.x() + 2, seen.y() + 2, std::clamp(seen.width() - 4, 160, 260),
-                        field_->sizeHint().height());
+    field_->setGeometry(seen.x() - 2, seen.y() - 2, std::clamp(seen.width() + 4, 160, 320),
+                        field_->sizeHint().height() + 4);
 }
 
 void NameEditor::apply() {

@@ -83,15 +83,17 @@ QPointF UnitMover::inScene(QPointF shift) const {
 }
 
 Obstacle UnitMover::obstacle(QPointF shift) const {
+    const diagram::Board& board = *scene().board();
+    const std::vector<QRectF> rooms = roomsOfUnits(board, scene().wider());
     std::map<std::string, Obstacles> ofGroup;
-    for (const diagram::Unit& unit : scene().board()->units) {
+    for (std::size_t i = 0; i < rooms.size(); ++i) {
+        const diagram::Unit& unit = board.units[i];
         if (!moving_.contains(unit.key)) continue;
-        const QRectF box = toQt(unit.box).translated(inScene(shift));
-        if (const Obstacle found =
-                ofGroup.try_emplace(unit.group, *scene().board(), unit.group, moving_)
-                    .first->second.at(box);
-            found != Obstacle::None)
-            return found;
+        const Obstacles& others =
+            ofGroup.try_emplace(unit.group, board, scene().wider(), unit.group, moving_)
+                .first->second;
+        const Obstacle found = others.at(rooms[i].translated(inScene(shift)));
+        if (found != Obstacle::None) return found;
     }
     return Obstacle::None;
 }

@@ -42,6 +42,8 @@ diagram::Road wireRoad(QPointF from, bool across, const QRectF& to, double bend)
 } // namespace
 
 WireTool::WireTool(CanvasView& canvas, BoardEdits& edits) : AimingTool(canvas), edits_(edits) {
+    canvas.installEventFilter(this);
+    canvas.viewport()->installEventFilter(this);
     scrolling_.setInterval(16);
     connect(&scrolling_, &QTimer::timeout, this, [this] { scrollAtEdge(); });
 }
@@ -178,6 +180,14 @@ void WireTool::cancel() {
 
 void WireTool::follow() {
     if (busy() && !startsAt(from_)) cancel();
+    AimingTool::follow();
+}
+
+bool WireTool::eventFilter(QObject*, QEvent* event) {
+    if (event->type() == QEvent::Leave || event->type() == QEvent::DragEnter) hovered_ = {};
+    // Without the keyboard, nobody could end an arrow that W has begun.
+    if (event->type() == QEvent::FocusOut && busy() && !pressed_) cancel();
+    return false;
 }
 
 // --- the keyboard
@@ -277,7 +287,7 @@ void WireTool::fillMenu(QMenu& menu, const Part& part) {
             if (scene().board()) edits_.send(removal(part));
         });
     else if (startsAt(objectOfPart(*scene().board(), part)))
-        menu.addAction(DropText::tr("Draw an arrow") + QStringLiteral("\tW"), this, [this, part] {
+        menu.addAction(DropText::tr("Connect…") + QStringLiteral("\tW"), this, [this, part] {
             view().setFocus();
             beginAt(part);
         });

@@ -31,6 +31,9 @@ public:
     void drawScene(Drawing& d) const override;
     void drawView(Drawing& d) const override;
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     struct Handle {
         application::ObjectId id;
