@@ -79,7 +79,10 @@ CanvasView::CanvasView(QWidget* parent)
     setMinimumSize(240, 120);
 }
 
-CanvasView::~CanvasView() = default;
+// A tool must not hear the events that a dying widget still sends.
+CanvasView::~CanvasView() {
+    qDeleteAll(std::exchange(tools_, {}));
+}
 
 void CanvasView::setFrame(const Frame& frame) {
     // What was moved has arrived; until then the picture shows where it goes.

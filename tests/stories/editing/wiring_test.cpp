@@ -228,9 +228,11 @@ private Q_SLOTS:
 apiVersion: v1
 kind: List
 items:
-- {apiVersion: v1, kind: Service, metadata: {name: cart}, spec: {ports: [{name: a, port: 80}, {name: b, port: 7070}]}}
+- {apiVersion: v1, kind: Service, metadata: {name: cart},
+   spec: {ports: [{name: a, port: 80}, {name: b, port: 7070}]}}
 - {apiVersion: v1, kind: Service, metadata: {name: mail}, spec: {ports: [{port: 25}]}}
-- {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: in}, spec: {defaultBackend: {service: {name: cart, port: {number: 80}}}}}
+- {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: in},
+   spec: {defaultBackend: {service: {name: cart, port: {number: 80}}}}}
 - apiVersion: apps/v1
   kind: Deployment
   metadata: {name: web}
@@ -240,7 +242,8 @@ items:
       metadata: {labels: {app: web}}
       spec:
         containers:
-        - {name: web, image: nginx, args: ["--smtp=mail:25"], env: [{name: CART_ADDR, value: "cart:7070"}, {name: THEME, value: cart}]}
+        - {name: web, image: nginx, args: ["--smtp=mail:25"],
+           env: [{name: CART_ADDR, value: "cart:7070"}, {name: THEME, value: cart}]}
 )");
         const Id web = id("Deployment", "web"), cart = id("Service", "cart");
         const Wire declared = application::wire(story.graph(), web, cart);

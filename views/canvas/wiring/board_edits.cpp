@@ -84,8 +84,9 @@ void BoardEdits::showResult() {
     if (!taken_ || !scene().board()) return;
     if (!taken_.made.empty() && view().boxOf(partOf(taken_.made)).isNull()) return;
     const application::Wire wire = std::exchange(taken_, {});
-    if (!wire.made.empty()) view().showPart(partOf(wire.made));
     // What was just made keeps the keyboard, so that F2 renames it.
+    if (!wire.made.empty())
+        view().showPart(partOf(wire.made));
     else if (!wire.asked.empty())
         Q_EMIT view().fieldWanted(partOf(wire.asked), QString::fromStdString(wire.askedField));
 }
@@ -95,11 +96,13 @@ void BoardEdits::watchStructure() {
     std::vector<std::string> keys;
     for (const auto& place : board.places) keys.push_back(place.first);
     const std::size_t links = board.graph ? board.graph->edges.size() : 0;
-    if (keys == keys_ && links == links_) return;
+    const std::string& groupBy = scene().frame().options().groupBy;
+    const bool regrouped = std::exchange(groupBy_, groupBy) != groupBy;
+    if (keys == keys_ && links == links_ && !regrouped) return;
     const bool another =
         keys_.size() > 1 && std::none_of(keys_.begin(), keys_.end(),
                                          [&](auto& key) { return board.places.contains(key); });
-    if (another) building_ = false;
+    if (another || regrouped) building_ = false;
     keys_ = std::move(keys);
     links_ = links;
     changedAt_ = scene().picture().now;

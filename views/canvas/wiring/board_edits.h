@@ -36,6 +36,7 @@ private:
 
     std::vector<std::string> keys_;
     std::size_t links_ = 0;
+    std::string groupBy_;
     sim::Time changedAt_;
     bool atRest_ = false;
     bool building_ = false;
