@@ -264,6 +264,11 @@ private Q_SLOTS:
             before = board.arrangement->fold;
         }
         QCOMPARE(before, diagram::Fold::Units);
+        diagram::LayoutOptions smallest = optionsFor(0, 3.4, 3);
+        smallest.selected = "Service/shop/search";
+        const diagram::Board selected = boardOf(shop(), smallest);
+        QCOMPARE(selected.arrangement->fold, diagram::Fold::Units);
+        QVERIFY(find(selected, Form::Button, "Point it at search"));
     }
 
     void manyUnitsShowOnlyTheCallsOfTheSelection() {

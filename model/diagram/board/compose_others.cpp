@@ -132,21 +132,28 @@ void Composer::rules(std::size_t arch) {
 void Composer::visitors() {
     const cluster::VisitorsPicture& people = survey_.picture()->visitors[*plan_.visitors];
     const bool roomy = !gaveWay(Fold::Volumes);
-    y_ = roomy ? 48 : 38;
+    // Their name is only needed to tell several groups apart.
+    const std::string called = survey_.picture()->visitors.size() > 1 ? people.name : "";
+    const double middle = roomy ? 24 : 19, between = called.empty() ? 0 : 15;
+    y_ = 2 * middle + between;
     Element& pill = at(add(Form::Visitors, {"Visitors", "", people.name}, {0, 0, width_, y_}));
-    if (people.name == "visitors") pill.name = say(MAQUETA_TEXT("Board", "Visitors"));
+    pill.name = say(MAQUETA_TEXT("Board", "Visitors"));
     const auto rateOf = [&](const std::string& n) {
         return say(MAQUETA_TEXT("Board", "{n} per s"), {{"n", n}});
     };
     pill.detail = rateOf(people.perSecond < 10'000 ? std::to_string(people.perSecond)
                                                    : std::to_string(people.perSecond / 1000) + 'k');
     pill.broken = mostlyFail(people);
-    shortfall_.needed =
-        std::max(labelWidth(pill.name, m_.signName), labelWidth(rateOf("000"), m_.soft)) +
-        (roomy ? 26 : 16) - width_;
-    pill.labels = {
-        {{width_ / 2, y_ / 2 - 3}, pill.name, m_.signName, Label::Align::Middle},
-        {{width_ / 2, y_ / 2 + (roomy ? 14 : 12)}, pill.detail, m_.soft, Label::Align::Middle}};
+    shortfall_.needed = std::max({labelWidth(pill.name, m_.signName), labelWidth(called, m_.plain),
+                                  labelWidth(rateOf("000"), m_.soft)}) +
+                        (roomy ? 26 : 16) - width_;
+    pill.labels = {{{width_ / 2, middle - 3}, pill.name, m_.signName, Label::Align::Middle},
+                   {{width_ / 2, middle + between + (roomy ? 14 : 12)},
+                    pill.detail,
+                    m_.soft,
+                    Label::Align::Middle}};
+    if (!called.empty())
+        pill.labels.push_back({{width_ / 2, middle + 12}, called, m_.plain, Label::Align::Middle});
     piece_.exits.push_back({0, {width_, y_ / 2}, survey_.aimOf(*plan_.visitors).text()});
 }
 

@@ -146,19 +146,21 @@ void Composer::problem(std::size_t index, double x) {
     y_ += ring + words.grown();
     // Below a unit there is less width, so the reason begins right below the ring.
     const double left = plan_.main ? 0 : inset;
-    // Where the title is only the name of what is missing, the reason never gives way.
+    // The reason stays where the title is only the name of what is missing, and all stays while the
+    // problem or its object is selected.
     const bool named = !told.target.empty() && at(reason).name.starts_with(told.target.name);
+    const bool selected = survey_.options().selected == told.object.text();
     for (const base::Sentence& detail : told.details) {
         const std::string text = survey_.say(detail);
         at(reason).detail += (at(reason).detail.empty() ? "" : " ") + text;
-        if (!paper_ && !named && gaveWay(Fold::Arrow)) continue;
+        if (!paper_ && !named && !selected && gaveWay(Fold::Arrow)) continue;
         Scribe more(at(reason), shortfall_, {left, y_ - at(reason).box.y + m_.line - 5}, width_ - x,
                     m_.line);
         y_ += m_.line +
               more.sentence(text, {.px = m_.line > 16 ? 13.0 : 12.0, .soft = !paper_}).grown();
     }
     at(reason).box.h = y_ - at(reason).box.y;
-    if (!told.remedy || paper_ || gaveWay(Fold::Units)) return;
+    if (!told.remedy || paper_ || (gaveWay(Fold::Units) && !selected)) return;
     const std::string label = survey_.say(told.remedy->label);
     const Label::Style style{m_.line > 16 ? 13.0 : 12.0, 500};
     const double wide = std::min(labelWidth(label, style) + 24, width_ - x - left);
