@@ -231,7 +231,9 @@ QString PodItem::spoken() const {
 void PodItem::drawTraffic(Drawing& d, const cluster::PodPicture& pod) {
     const double r = slot_.radius;
     const QPointF at = toQt(slot_.at);
-    if (!pod.policies.empty()) {
+    if (!pod.policies.empty() && d.look().paper) { // A double line would lie on the names there.
+        d.box({at.x() - r - 1.5, at.y() - r - 1.5, 2 * r + 3, 2 * r + 3}, 3, {}, d(Tone::Ink));
+    } else if (!pod.policies.empty()) {
         const bool named = slot_.name == diagram::PodName::Below && d.look().podNamesFit();
         const double side =
             named ? std::max(r + 5, std::min(slot_.nameRoom / 2 - 3, 1.5 * r)) : r + 3;
