@@ -4,6 +4,7 @@
 #include "api/kinds/namespace.h"
 #include "api/system_objects.h"
 #include "application/finding/remedies.h"
+#include "traffic/ingress.h"
 #include "traffic/policies.h"
 
 #include <algorithm>
@@ -114,9 +115,13 @@ store::Table policyTableOf(const Findings& findings) {
     return table;
 }
 
-// Nobody knows where the controller of an Ingress runs. Such a policy may mean it.
-bool mayAdmitOtherNamespaces(const Findings& findings, const std::string& ns) {
-    bool may = false;
+// The controller of an Ingress runs in this namespace, or a policy admits others where it may run.
+bool mayAdmitController(const Findings& findings, const std::string& ns) {
+    store::Table table;
+    for (const char* kind : {"Deployment", "DaemonSet", "Service"})
+        forEachIn(findings.entries(), kind, ns,
+                  [&](const Entry& entry) { table.set(entry.object->key(), {entry.object}); });
+    bool may = !traffic::ingressControllerOf(table).service.empty();
     forEachIn(findings.entries(), "NetworkPolicy", ns, [&](const Entry& policy) {
         for (const api::NetworkPolicyRule& rule : api::readNetworkPolicy(*policy.object).ingress)
             for (const api::NetworkPolicyPeer& peer : rule.peers)
@@ -158,7 +163,7 @@ public:
             if (port || service.type == "ExternalName") {
                 Edge edge{EdgeType::Routes, id, rule.service,
                           port ? port->port : portNumberOf(rule.port)};
-                if (port && !mayAdmitOtherNamespaces(findings_, id.ns))
+                if (port && judgesIngressesOf(id.ns))
                     judge(ingress, findings_.selectedBy(*called), *port, edge);
                 findings_.add(std::move(edge));
                 continue;
@@ -203,6 +208,13 @@ private:
             std::ranges::count(topLevelDomains, last) == 0)
             return inNamespace;
         return std::nullopt;
+    }
+
+    bool judgesIngressesOf(const std::string& ns) {
+        if (policies_.none()) return false;
+        const auto [known, fresh] = judgedIngresses_.try_emplace(ns);
+        if (fresh) known->second = !mayAdmitController(findings_, ns);
+        return known->second;
     }
 
     static bool namesItself(const Entry& caller, const Mention& mention) {
@@ -330,6 +342,7 @@ private:
     Findings& findings_;
     traffic::Policies policies_;
     std::set<std::pair<ObjectId, ObjectId>> asked_;
+    std::map<std::string, bool> judgedIngresses_; // Its keys are namespaces.
 };
 
 } // namespace
