@@ -157,8 +157,12 @@ std::size_t Composer::sign(const Node& node, double width, bool withTarget) {
     } else if (gaveWay(Fold::Pods)) {
         words.tryRight(ports, m_.code);
     } else {
-        words.put(ports, m_.code);
-        if (!gaveWay(Fold::Volumes)) endpoints(words, board, facts);
+        // The target port has left the arrow, and stands here where that costs no room.
+        const std::string both = portsText(facts, true);
+        words.put(gaveWay(Fold::ArrowWords) && labelWidth(both, m_.code) <= words.room() ? both
+                                                                                         : ports,
+                  m_.code);
+        endpoints(words, board, facts);
     }
     if (!facts.externalName.empty() && !gaveWay(Fold::Units)) {
         at(board).detail += ' ' + facts.externalName;
@@ -173,7 +177,10 @@ void Composer::endpoints(Scribe& words, std::size_t element, const application::
     constexpr double noEntry = 18;
     const std::string type = typeText(survey_, service);
     if (!service.externalName.empty()) {
-        words.putRight(type, m_.soft);
+        if (gaveWay(Fold::Volumes))
+            words.tryRight(type, m_.soft);
+        else
+            words.putRight(type, m_.soft);
         return;
     }
     const auto counted = [&](std::size_t n) {
@@ -185,6 +192,7 @@ void Composer::endpoints(Scribe& words, std::size_t element, const application::
     const Label::Style bold{m_.soft.px, 600};
     const double reserve =
         std::max(labelWidth(counted(44), m_.soft), labelWidth(none, bold) + noEntry);
+    if (gaveWay(Fold::Volumes) && reserve + 6 > words.room()) return;
     if (service.endpoints == 0) {
         words.putRight(none, bold, reserve);
         at(element).icons.push_back(

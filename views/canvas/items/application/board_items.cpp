@@ -95,8 +95,12 @@ QRectF ElementItem::boundingRect() const {
 
 QPainterPath ElementItem::outline(const QRectF& around, double) const {
     if (element().form == ElementForm::Button) return {}; // Its reason has the mark.
-    const double more = element().form == ElementForm::Dangling ? 3 * larger() : 0;
-    return outlineOf(element(), around.adjusted(-more, -more, more, more), larger());
+    // Words without a box of their own reach to its edges.
+    const bool reason = element().form == ElementForm::Dangling;
+    const double wider =
+        reason || (element().form == ElementForm::Line && !element().folded) ? 3 * larger() : 0;
+    const double higher = reason ? wider : 0;
+    return outlineOf(element(), around.adjusted(-wider, -higher, wider, higher), larger());
 }
 
 // A frame is taken by its title, so that the ground inside stays free for gestures.
