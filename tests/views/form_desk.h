@@ -4,6 +4,7 @@
 
 #include "api/codec/codec.h"
 #include "api/codec/parts.h"
+#include "api/defaulting/without_defaults.h"
 #include "api/patching/changes.h"
 #include "api/registry/registry.h"
 #include "application/editing/new_object.h"
@@ -98,6 +99,10 @@ public:
                 return each;
         return nullptr;
     }
+    void press(const QString& words) const {
+        QVERIFY2(button(words), qPrintable(words));
+        button(words)->click();
+    }
     static void type(QWidget* input, const QString& text) {
         QVERIFY(input);
         input->setFocus();
@@ -141,7 +146,8 @@ private:
         if (edit.before.is_null()) return api::prepareCreate(context, kind, edit.after);
         context.name = id.name;
         const api::ObjectRef& old = objects_.at(id);
-        const Json body = api::withChanges(kind, api::encode(*old, 1), edit.before, edit.after);
+        const Json bare = api::withoutDefaults(kind, api::encode(*old, 1), nullptr);
+        const Json body = api::withChanges(kind, bare, edit.before, edit.after);
         return api::prepareUpdate(context, {old, 1}, body, api::Subresource::None);
     }
 

@@ -41,7 +41,7 @@ class FormTest : public QObject {
         for (const auto& [end, sample] : samples)
             if (field.path.ends_with(end)) return sample;
         if (field.label == "At most") return "4";
-        return field.editor == Editor::Number ? "3" : "secrets";
+        return field.editor == Editor::Number ? "4" : "secrets";
     }
 
     static QList<FieldEditor*> editorsBelow(const QWidget* widget) {
@@ -78,7 +78,7 @@ class FormTest : public QObject {
             for (int i = box->count() - 1; i >= 0; --i) {
                 box->setCurrentIndex(i);
                 expectAccepted(desk);
-                QCOMPARE(box->currentIndex(), i);
+                QVERIFY2(box->currentIndex() == i, qPrintable(field.label));
             }
         } else if (auto* check = qobject_cast<QCheckBox*>(input)) {
             for (const bool on : {true, false}) {
@@ -132,8 +132,8 @@ private Q_SLOTS:
                 if (!editor->isVisible()) continue;
                 expectHelp(editor->field());
                 useField(desk, editor);
-                QVERIFY2(!QTest::currentTestFailed() && !editor->holds(),
-                         qPrintable(editor->field().label + ": " + Desk::messagesIn(editor)));
+                const QString said = editor->field().label + ": " + Desk::messagesIn(editor);
+                QVERIFY2(!editor->holds(), qPrintable(said));
             }
             for (const QWidget* widget : desk.panel.findChildren<QWidget*>())
                 if (widget->isVisible() && (widget->focusPolicy() & Qt::TabFocus))
@@ -259,7 +259,7 @@ private Q_SLOTS:
         QTest::keyClick(replicas, Qt::Key_Escape);
         QVERIFY(replicas->text() == "2" && Desk::messagesIn(&desk.panel).isEmpty());
 
-        for (int i = 0; i < 3; ++i) desk.button("Replicas: one more")->click();
+        for (int i = 0; i < 3; ++i) desk.press("Replicas: one more");
         desk.answer();
         QCOMPARE(desk.at("/spec/replicas"), "5");
     }
@@ -268,7 +268,7 @@ private Q_SLOTS:
         Desk desk;
         desk.drop("Service");
         Desk::enter(desk.input("/spec/selector"), "app=web tier=front");
-        desk.button("Selector: tier=front")->click();
+        desk.press("Selector: tier=front");
         QCOMPARE(desk.input("/spec/selector")->text(), "tier=front");
         desk.answer();
         Desk::enter(desk.input("/spec/selector"), "layer=no good");
@@ -292,19 +292,19 @@ private Q_SLOTS:
         desk.changeElsewhere(first + "/env", Json::array({odd}));
         desk.open("Variables");
         QVERIFY(desk.button("From: in the YAML"));
-        desk.button("Add to Variables")->click();
+        desk.press("Add to Variables");
         const std::string row = first + "/env/1", source = row + "/valueFrom/secretKeyRef";
         QVERIFY(desk.input(row + "/name")->hasFocus());
         desk.input<QComboBox>(row + "/valueFrom")->setCurrentText("Secret");
         Desk::enter(desk.input(row + "/name"), "PASSWORD");
-        Desk::enter(desk.input(source + "/name"), "login");
+        Desk::enter(desk.input(source + "/key"), "word");
         desk.changeElsewhere("/spec/replicas", 3);
         QVERIFY(desk.asked.empty());
-        Desk::enter(desk.input(source + "/key"), "no key");
+        Desk::enter(desk.input(source + "/name"), "no name");
         QVERIFY(!desk.answer().isEmpty());
-        QVERIFY(desk.input(source + "/key")->hasFocus());
-        QCOMPARE(desk.input(source + "/key")->text(), "no key");
-        Desk::enter(desk.input(source + "/key"), "word");
+        QVERIFY(desk.input(source + "/name")->hasFocus());
+        QCOMPARE(desk.input(source + "/name")->text(), "no name");
+        Desk::enter(desk.input(source + "/name"), "login");
         QCOMPARE(desk.answer(), "");
         QCOMPARE(desk.at(source), R"({"key":"word","name":"login"})");
         QCOMPARE(desk.at(first + "/env/0"), QString::fromStdString(odd.dump()));
@@ -316,11 +316,11 @@ private Q_SLOTS:
         desk.drop("Secret");
         for (const auto* text : desk.panel.findChildren<QPlainTextEdit*>())
             QVERIFY(!text->toPlainText().contains("change-me"));
-        desk.button("Show")->click();
+        desk.press("Show");
         QCOMPARE(desk.input<QPlainTextEdit>("/data/PASSWORD/value")->toPlainText(), "change-me");
 
         // The new key sorts first, and its row stays under the hands.
-        desk.button("Add to Data")->click();
+        desk.press("Add to Data");
         QTest::keyClicks(QApplication::focusWidget(), "A");
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         desk.answer();
@@ -357,19 +357,19 @@ private Q_SLOTS:
         QVERIFY(desk.button("Uses: settings, as environment"));
         desk.panel.setPreview({});
         QVERIFY(!desk.button("Uses: settings, as environment"));
-        desk.button("Uses")->click();
+        desk.press("Uses: + Add");
         choose("settings\tas files");
         QCOMPARE(desk.answer(), "");
         QVERIFY(desk.button("Uses: settings, as files"));
-        desk.button("Remove settings")->click();
+        desk.press("Remove settings");
         desk.answer();
         QCOMPARE(desk.at(pod + "/volumes"), "null");
 
         desk.select(service);
         QVERIFY(!Desk::messagesIn(&desk.panel).isEmpty());
-        desk.button("Point it at hello")->click();
+        desk.press("Point it at " + QString::fromStdString(web.name));
         desk.answer();
-        QCOMPARE(desk.at("/spec/selector"), R"({"app":"hello"})");
+        QCOMPARE(desk.at("/spec/selector/app"), '"' + QString::fromStdString(web.name) + '"');
         QCOMPARE(Desk::messagesIn(&desk.panel), "");
     }
 

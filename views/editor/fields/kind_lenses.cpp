@@ -1,4 +1,5 @@
 // Each of these lenses shows one structure of Kubernetes as a short text.
+#include "api/defaulting/defaults.h"
 #include "application/wiring/wire.h"
 #include "base/quantity.h"
 #include "views/editor/fields/lenses.h"
@@ -153,6 +154,18 @@ Lens portNumbers() {
         return numbers.join(QLatin1String(", ")).toStdString();
     };
     return textLens(shown, readPorts);
+}
+
+Lens pullPolicy() {
+    const auto shown = [](const Json& value, const Context& context) -> Json {
+        if (!value.is_null()) return trimmedText().show(value, context);
+        Json pod;
+        pod["spec"]["containers"][0]["image"] =
+            textAt(context.manifest, context.container + "/image").toStdString();
+        api::applyDefaults(api::Kind::Pod, pod);
+        return valueAt(pod, "/spec/containers/0/imagePullPolicy");
+    };
+    return {shown, trimmedText().read};
 }
 
 Lens backendPort() {

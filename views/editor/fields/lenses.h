@@ -43,6 +43,7 @@ QStringList termsOf(const QString& text);
 // These know one part of Kubernetes (kind_lenses.cpp).
 Lens probe(); // It reads "GET /ready 8080", "TCP 5432", "gRPC 9000" and "run cat /tmp/ok".
 Lens portNumbers();
+Lens pullPolicy(); // Its default depends on the image.
 Lens backendPort();
 Lens utilization(std::string resource); // The value is the list of an autoscaler's metrics.
 // These two leave the manifest alone, and ask for an act on something else.

@@ -118,7 +118,7 @@ public:
     }
 
     static std::vector<Page> ingress() {
-        const Field paths = rows("/http/paths", tr("Paths"),
+        const Field paths = rows("/http/paths", tr("Path"),
             tr("The longest path that matches a request decides which Service gets it."),
             {line("/path", tr("Path")).needed().wide(3),
              choice("/pathType", {{"Prefix", tr("and below")}, {"Exact", tr("exactly")},
@@ -147,11 +147,11 @@ public:
     static std::vector<Page> policy() {
         const Field in = rows("/spec/ingress", tr("Lets in"),
             tr("A connection comes in when one rule allows both its caller and its port."),
-            {peers("/from", tr("From")), ports()})
+            {peers("/from", tr("Caller")), ports()})
             .then([](Json& spec) { judgeDirection(spec, "Ingress", "/spec/ingress"); });
         const Field out = rows("/spec/egress", tr("Lets out"),
             tr("A connection goes out when one rule allows both its target and its port."),
-            {peers("/to", tr("To")), ports()})
+            {peers("/to", tr("Destination")), ports()})
             .then([](Json& spec) { judgeDirection(spec, "Egress", "/spec/egress"); });
         return {{FormText::tr("Basics"), {
             {1, {chips("/spec/podSelector", labelSelector(), tr("Selector"),
@@ -182,7 +182,7 @@ private:
             .hint(tr("anybody")).wide(4);
     }
     static Field ports() {
-        return rows("/ports", tr("Ports"),
+        return rows("/ports", tr("Port"),
             tr("These are ports of the pods, and not those of their Service."),
             {line("/port", numberOrText(), tr("Port")).offering(containerPorts).needed(),
              choice("/protocol", protocols(), tr("Protocol"))})

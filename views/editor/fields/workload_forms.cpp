@@ -110,10 +110,10 @@ private:
                  line(in_ + "/name", tr("Name"),
                     tr("Logs and events call the container by this name.")),
                  choice(in_ + "/imagePullPolicy",
-                    {{"", tr("by its tag")}, {"IfNotPresent", tr("if missing")},
-                     {"Always", tr("always")}, {"Never", tr("never")}}, tr("Pull the image"),
+                    {{"IfNotPresent", tr("if missing")}, {"Always", tr("always")},
+                     {"Never", tr("never")}}, tr("Pull the image"),
                     tr("This says when the kubelet fetches the image before a start."))
-                    .besidePrevious()}},
+                    .through(pullPolicy()).besidePrevious()}},
             {4, {cpuRequest(),
                  line(in_ + "/resources/limits/cpu", cores(), tr("CPU limit"),
                     tr("A container that wants more CPU than this is slowed down."))

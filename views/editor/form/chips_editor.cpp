@@ -146,7 +146,7 @@ void ChipsEditor::keyPressEvent(QKeyEvent* event) {
 // The chips flow in lines, and the input takes the rest of the last one.
 void ChipsEditor::arrange() {
     constexpr int gap = 3;
-    const int high = scaled(20), button = scaled(22), width = box()->width();
+    const int high = scaled(20), button = add_->sizeHint().width(), width = box()->width();
     QPoint at(gap, gap);
     const auto fit = [&](int wanted) {
         if (at.x() > gap && at.x() + wanted > width - gap) at = {gap, at.y() + high + gap};

@@ -16,7 +16,7 @@ namespace maqueta::views::form {
 QString formStyleSheet(Theme theme) {
     QString sheet = QStringLiteral(R"(
 QLabel { color: @soft; }
-QLabel[list="true"], QLabel[look="name"] { color: @ink; font-weight: 600; }
+QLabel[look="name"] { color: @ink; font-weight: 600; }
 QLabel[look="plain"] { color: @ink; }
 QLabel[look="wrong"] { color: @fail; }
 QFrame[look="box"], QComboBox, QToolButton[look="toYaml"] { background: @panel;
@@ -37,6 +37,7 @@ QToolButton[look="link"] { color: @ink; text-decoration: underline; padding: 0; 
 QFrame[look="chip"] { background: @hover; border-radius: 5px; }
 QFrame[look="chip"] QToolButton { min-height: 0; padding: 0; }
 QToolButton[look="term"] { color: @ink; font-family: "JetBrains Mono"; }
+QToolButton[look="add"] { min-height: 0; }
 QFrame[look="rule"] { border: 0; border-left: 2px solid @border; padding-left: 8px; }
 QFrame[look="notice"] { background: @hover; }
 QCheckBox { min-height: @linepx; padding: 1px 2px; }
@@ -85,6 +86,7 @@ QToolButton* formButton(const QString& words, const char* look, QWidget* parent)
     button->setProperty("look", look);
     button->setText(menuAsIs(words));
     button->setFocusPolicy(Qt::TabFocus);
+    button->setMaximumHeight(scaled(24));
     return button;
 }
 

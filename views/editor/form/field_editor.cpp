@@ -7,6 +7,7 @@
 #include "views/editor/form/rows_editor.h"
 #include "views/editor/form/small_editors.h"
 #include "views/style/as_is.h"
+#include "views/style/fonts.h"
 
 #include <QLabel>
 #include <QMenu>
@@ -42,8 +43,6 @@ FieldEditor::FieldEditor(const Setting& setting)
     column_->setContentsMargins({});
     column_->setSpacing(2);
     column_->addWidget(label_);
-    if (field_.editor == Editor::Rows || field_.editor == Editor::Links)
-        label_->setProperty("list", !outer_);
 }
 
 void FieldEditor::setBody(QWidget* body, QWidget* input) {
@@ -54,8 +53,38 @@ void FieldEditor::setBody(QWidget* body, QWidget* input) {
     input_ = input;
 }
 
+QToolButton* FieldEditor::setListBody(const QString& add) {
+    QToolButton* button = formButton(add, "add", this);
+    button->setMaximumHeight(scaled(20));
+    remark_ = new ElidedLabel({}, this);
+    remark_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    auto* all = new QWidget(this);
+    list_ = new QVBoxLayout(all);
+    list_->setContentsMargins({});
+    list_->setSpacing(4);
+    setBody(all, button);
+    auto* line = new QHBoxLayout;
+    line->setSpacing(6);
+    if (outer_) {
+        label_->hide();
+        button->raise(); // Tab follows this order.
+    } else {
+        label_->setProperty("look", "name");
+        column_->removeWidget(label_);
+        line->addWidget(label_);
+    }
+    line->addWidget(button);
+    line->addWidget(remark_, 1);
+    column_->insertLayout(outer_ ? -1 : 0, line);
+    return button;
+}
+
+void FieldEditor::setRemark(const QString& words) {
+    remark_->setText(words);
+}
+
 void FieldEditor::setLabelShown(bool shown) {
-    label_->setVisible(shown);
+    label_->setVisible(shown && !list_);
 }
 
 void FieldEditor::present(const Json& scope, const std::string& at) {
@@ -83,6 +112,7 @@ void FieldEditor::redisplay() {
     }
     if (toYaml_) toYaml_->setVisible(!expressed);
     body_->setVisible(expressed);
+    if (list_) input_->setVisible(expressed);
     expressed ? display(shown) : takeBack();
 }
 

@@ -56,6 +56,11 @@ protected:
 
     // `input` takes the focus, and is `body` or lies in it.
     void setBody(QWidget* body, QWidget* input);
+    // A list has a button that adds to it, and a remark. They stand beside its label, which saves a
+    // line. A list in a row has no label, and has them at its end.
+    QToolButton* setListBody(const QString& add);
+    QVBoxLayout* list() const { return list_; }
+    void setRemark(const QString& words);
     virtual void display(const Json& shown) = 0;
     // Returns nothing when the lens complains, and shows the complaint.
     std::optional<Reading> read(const Json& entered);
@@ -79,6 +84,8 @@ private:
     bool writable_ = true;
     QVBoxLayout* column_;
     QLabel* label_;
+    QVBoxLayout* list_ = nullptr;
+    QLabel* remark_ = nullptr;
     QWidget* body_ = nullptr;
     QWidget* input_ = nullptr; // It is no focus proxy, because Tab would stop at it twice.
     QToolButton* toYaml_ = nullptr;

@@ -27,7 +27,7 @@ QString remarkOn(const application::Edge& edge) {
     if (!edge.refusedBy.empty()) return FormText::tr("not let in");
     if (edge.origin == Origin::Environment) return FormText::tr("as environment");
     if (edge.origin == Origin::Files) return FormText::tr("as files");
-    return edge.found.empty() ? QString::fromStdString(edge.to.kind) : sentenceText(edge.found);
+    return sentenceText(edge.found);
 }
 
 QString nameSeenFrom(const ObjectId& from, const ObjectId& to) {
@@ -44,18 +44,14 @@ bool endsEdges(const application::Node& node, EdgeType type) {
 
 } // namespace
 
-LinksEditor::LinksEditor(const Setting& setting) : FieldEditor(setting) {
-    auto* all = new QWidget(this);
-    list_ = new QVBoxLayout(all);
-    list_->setContentsMargins({});
-    list_->setSpacing(4);
-    setBody(all, add_ = formButton(FormText::tr("+ Add"), "step", all));
-    // The other edges follow from one selector or reference, so a new one replaces the old.
+LinksEditor::LinksEditor(const Setting& setting)
+    : FieldEditor(setting), add_(setListBody(FormText::tr("+ Add"))) {
+    // Other kinds have one selector or reference, so a new edge replaces the old one.
     const EdgeType type = field().edges;
     if (!hasPods(form().context().id) && type != EdgeType::Routes)
         add_->setText(FormText::tr("Choose…"));
     add_->setObjectName(type == EdgeType::Calls ? QStringLiteral("asks") : QStringLiteral("links"));
-    list_->addWidget(add_);
+    add_->setAccessibleName(field().label + ": " + add_->text());
     connect(add_, &QToolButton::clicked, this, &LinksEditor::offerTargets);
 }
 
@@ -121,8 +117,7 @@ void LinksEditor::display(const Json&) {
     for (const Link& link : links_) lines_ << makeLink(link);
     for (const Trouble& trouble : troubles_) lines_ << makeTrouble(trouble);
     for (QWidget* line : lines_) {
-        list_->insertWidget(list_->count() - 1, line);
-        line->stackUnder(add_); // Tab follows this order.
+        list()->addWidget(line);
         line->show();
     }
 }
@@ -131,7 +126,7 @@ QWidget* LinksEditor::makeLink(const Link& link) {
     auto* box = new QFrame(body());
     box->setProperty("look", "box");
     box->setProperty("previewed", link.previewed);
-    QToolButton* name = formButton(link.name, "name", box);
+    QToolButton* name = formButton(' ' + link.name, "name", box);
     name->setIcon(kindPixmap(link.to.kind, scaled(16), form().theme()));
     name->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     name->setMinimumWidth(1);
@@ -139,6 +134,7 @@ QWidget* LinksEditor::makeLink(const Link& link) {
     auto* remark = new ElidedLabel(link.remark, box);
     remark->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     remark->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    remark->setToolTip(shownAsIs(link.remark));
     if (link.wrong) remark->setProperty("look", "wrong");
     QToolButton* cross = formButton("×", "step", box);
     cross->setAccessibleName(FormText::tr("Remove %1").arg(link.name));

@@ -39,7 +39,6 @@ private:
     void offerTargets();
     void carryOut(const application::Wire& wire);
 
-    QVBoxLayout* list_;
     QToolButton* add_;
     std::vector<Link> links_;
     std::vector<Trouble> troubles_;

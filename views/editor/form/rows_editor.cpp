@@ -41,18 +41,9 @@ struct RowsEditor::Row : QFrame {
     ElidedLabel* aboveCross = nullptr;
 };
 
-RowsEditor::RowsEditor(const Setting& setting) : FieldEditor(setting) {
-    auto* all = new QWidget(this);
-    list_ = new QVBoxLayout(all);
-    list_->setContentsMargins({});
-    list_->setSpacing(4);
-    add_ = formButton(FormText::tr("+ Add"), "step", all);
-    remark_ = new ElidedLabel({}, all);
-    auto* last = new QHBoxLayout;
-    last->addWidget(add_);
-    last->addWidget(remark_, 1);
-    list_->addLayout(last);
-    setBody(all, add_);
+RowsEditor::RowsEditor(const Setting& setting)
+    : FieldEditor(setting)
+    , add_(setListBody(outer() ? "+ " + field().label : FormText::tr("+ Add"))) {
     add_->setAccessibleName(FormText::tr("Add to %1").arg(field().label));
     connect(add_, &QToolButton::clicked, this, &RowsEditor::add);
 }
@@ -90,8 +81,7 @@ RowsEditor::Row* RowsEditor::makeRow() {
     end->addStretch();
     line->addLayout(end);
     connect(cross, &QToolButton::clicked, this, [this, row] { remove(row); });
-    row->stackUnder(add_); // Tab follows this order.
-    list_->insertWidget(list_->count() - 1, row);
+    list()->addWidget(row);
     rows_.push_back(row);
     return row;
 }
@@ -134,9 +124,9 @@ void RowsEditor::match(const Json& entries) {
     if (keyed || ordered == rows_) return;
     rows_ = ordered;
     for (Row* row : rows_) {
-        list_->removeWidget(row);
-        list_->insertWidget(list_->count() - 1, row);
-        row->stackUnder(add_);
+        list()->removeWidget(row);
+        list()->addWidget(row);
+        row->raise(); // Tab follows this order.
     }
 }
 
@@ -166,9 +156,9 @@ void RowsEditor::presentRows() {
         row->show();
         waits = waits || (!row->draft.is_null() && !isComplete(field(), row->draft, row->stored));
     }
-    remark_->setText(waits           ? FormText::tr("A row waits until it is complete.")
-                     : rows_.empty() ? field().placeholder
-                                     : QString());
+    setRemark(waits           ? FormText::tr("A row waits until it is complete.")
+              : rows_.empty() ? field().placeholder
+                              : QString());
 }
 
 void RowsEditor::add() {
@@ -180,7 +170,7 @@ void RowsEditor::add() {
         return !cell->isHidden() && valueAt(row->draft, cell->field().path).is_null();
     });
     (first == row->cells.end() ? row->cells.front() : *first)->input()->setFocus();
-    form().reveal(add_);
+    form().reveal(row);
 }
 
 void RowsEditor::remove(Row* row) {

@@ -35,9 +35,7 @@ private:
     void send();
     bool isKeyed() const;
 
-    QVBoxLayout* list_;
     QToolButton* add_;
-    QLabel* remark_;
     std::vector<Row*> rows_;
     std::vector<SentRow> sent_;
 };

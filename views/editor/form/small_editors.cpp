@@ -64,6 +64,7 @@ void SwitchEditor::display(const Json& shown) {
 
 FactsView::FactsView(const Setting& setting)
     : FieldEditor(setting), table_(wrappedLabel({}, "plain", this)) {
+    label()->setProperty("look", "name");
     table_->setTextFormat(Qt::RichText);
     table_->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     table_->setFocusPolicy(Qt::StrongFocus);
