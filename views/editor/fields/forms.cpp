@@ -166,7 +166,7 @@ private:
                     .offering(zones),
                  toggle("/spec/unschedulable", true, tr("Cordoned"),
                     tr("A cordoned node keeps its pods and gets no new ones."))}},
-            {3, {ownLabels()}},
+            {5, {ownLabels()}},
             {4, {rows("/spec/taints", tr("Taints"),
                     tr("A taint keeps away every pod that does not tolerate it."),
                     {line("/key", tr("Key")).needed().wide(3), line("/value", tr("Value")),

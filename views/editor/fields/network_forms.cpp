@@ -105,7 +105,7 @@ public:
                  toggle("/spec/clusterIP", "None", tr("Headless"),
                     tr("A headless Service has no address, and the DNS answers with those of its "
                        "pods."))
-                    .when([inside](const Json& spec) { return inside(spec) && !hasNodePorts(spec); })
+                    .when([inside](const Json& it) { return inside(it) && !hasNodePorts(it); })
                     .then([](Json& spec) { writeAt(spec, "/spec/clusterIPs", nullptr); })}},
             {6, {ports(false), ports(true)}},
             {3, {links(EdgeType::Selects, tr("Leads to"),
@@ -132,7 +132,8 @@ public:
             {2, {rows("/spec/rules", tr("Rules"),
                     tr("A rule takes the requests for one host name, or for all if it has none."),
                     {line("/host", tr("Host")).hint(tr("every host")), Field(paths).wide(7)})
-                    .startingWith(R"({"http": {"paths": [{"path": "/", "pathType": "Prefix"}]}})")}},
+                    .startingWith(
+                        R"({"http": {"paths": [{"path": "/", "pathType": "Prefix"}]}})")}},
             {1, {line("/spec/ingressClassName", tr("Class"),
                     tr("The class says which ingress controller carries out these rules.")),
                  rows("/spec/tls", "TLS",

@@ -18,6 +18,10 @@ Options optionsOf(const Offered& values) {
     return options;
 }
 
+std::string labelTerm(const std::string& key, const std::string& value) {
+    return key + '=' + value;
+}
+
 template <class Kind, class Collect>
 Options fromNeighbours(const Context& context, Collect collect) {
     Offered values;
@@ -62,7 +66,7 @@ Options keysOfData(const Context& context) {
 
 Options podLabels(const Context& context) {
     return fromNeighbours<application::Workload>(context, [](const auto& each, Offered& values) {
-        for (const auto& [key, value] : each.podLabels) values.insert(key + '=' + value);
+        for (const auto& [key, value] : each.podLabels) values.insert(labelTerm(key, value));
     });
 }
 
@@ -93,7 +97,8 @@ Options nodeNames(const Context& context) {
 Options nodeLabels(const Context& context) {
     return fromMachines(context, [](const auto& each, Offered& values) {
         for (const auto& [key, value] : each.labels)
-            if (!key.ends_with("/os") && !key.ends_with("/arch")) values.insert(key + '=' + value);
+            if (!key.ends_with("/os") && !key.ends_with("/arch"))
+                values.insert(labelTerm(key, value));
     });
 }
 

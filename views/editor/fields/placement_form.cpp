@@ -105,7 +105,8 @@ private:
                  choice("/whenUnsatisfiable",
                     {{"DoNotSchedule", tr("wait")}, {"ScheduleAnyway", tr("run anyway")}},
                     tr("Otherwise"), tr("This says what a pod does that would exceed the skew."))})
-                .startingWith(ownPods({}, R"({"maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule"})")),
+                .startingWith(
+                    ownPods({}, R"({"maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule"})")),
             rule("/affinity/podAntiAffinity", tr("Pod anti-affinity, required"),
                 tr("A pod never goes to a place where one of these pods runs.")),
             wish("/affinity/podAntiAffinity", tr("Pod anti-affinity, preferred"),

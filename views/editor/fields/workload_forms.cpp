@@ -55,7 +55,8 @@ private:
                 tr("The pods read these objects, and do not start while one is missing.")),
             links(EdgeType::Calls, tr("Asks"),
                 tr("The pods ask these Services before they answer."))}};
-        return {FormText::tr("Basics"), {std::move(first), {4, isBatch() ? work() : serving()}, last}};
+        return {FormText::tr("Basics"),
+                {std::move(first), {4, isBatch() ? work() : serving()}, last}};
     }
     std::vector<Field> serving() const {
         std::vector<Field> fields;
@@ -288,7 +289,8 @@ private:
             pace(),
             {1, {choice("/spec/podManagementPolicy",
                     {{"OrderedReady", tr("one after another")}, {"Parallel", tr("all at once")}},
-                    tr("Start pods"), tr("In order, each pod waits until the one before is ready.")),
+                    tr("Start pods"),
+                    tr("In order, each pod waits until the one before is ready.")),
                  history()}}}};
     }
 

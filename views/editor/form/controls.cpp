@@ -22,9 +22,9 @@ QLabel[look="wrong"] { color: @fail; }
 QFrame[look="box"], QComboBox, QToolButton[look="toYaml"] { background: @panel;
     border: 1px solid @border; border-radius: 7px; min-height: @linepx; }
 QComboBox { padding: 0 0 0 8px; }
-QLineEdit, QPlainTextEdit { background: transparent; border: 0; border-radius: 0; min-height: @linepx;
-    padding: 0 6px; font-family: "JetBrains Mono"; selection-background-color: @lead;
-    selection-color: @panel; }
+QLineEdit, QPlainTextEdit { background: transparent; border: 0; border-radius: 0;
+    min-height: @linepx; padding: 0 6px; font-family: "JetBrains Mono";
+    selection-background-color: @lead; selection-color: @panel; }
 QPlainTextEdit { padding: 0 4px; }
 QFrame[look="box"][previewed="true"], QComboBox[previewed="true"] { background: @tint;
     border: 1px dashed @lead; }

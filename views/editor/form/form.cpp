@@ -116,11 +116,12 @@ void Form::setObject(const Facts& facts) {
     const application::ObjectId id =
         facts.manifest ? idOf(objectOf(facts.part)) : application::ObjectId{};
     const bool other = id != context_.id;
-    if (!other && (id.empty() || (*facts.manifest == stored_ && facts.rows == context_.facts)))
-        return;
+    auto known = facts.rows;
+    for (const Lack& lack : facts.lacks) known.emplace_back(tr("Not simulated"), lack.says);
+    if (!other && (id.empty() || (*facts.manifest == stored_ && known == context_.facts))) return;
     if (other) leave();
     stored_ = facts.manifest ? *facts.manifest : Json();
-    context_.facts = facts.rows;
+    context_.facts = std::move(known);
     if (!other) return present();
     context_.id = id;
     context_.container = hasPods(id) ? podPath(id) + "/spec/containers/0" : std::string();

@@ -181,9 +181,9 @@ void LinksEditor::offerTargets() {
             menu->addAction(icon, menuAsIs(name + '\t' + how), this,
                             [this, wire] { carryOut(wire); });
         };
-        const bool data = kind == "ConfigMap" || kind == "Secret";
-        add(plain, data ? FormText::tr("as environment") : QString::fromStdString(kind));
-        if (data) add(wireFor(Use::Files), FormText::tr("as files"));
+        const bool keys = kind == "ConfigMap" || kind == "Secret";
+        add(plain, keys ? FormText::tr("as environment") : QString::fromStdString(kind));
+        if (keys) add(wireFor(Use::Files), FormText::tr("as files"));
     };
     for (const application::Node& node : graph->nodes)
         if (endsEdges(node, field().edges))

@@ -230,7 +230,7 @@ void TextEditor::fitHeight() {
     input_->ensurePolished();
     const int lines = std::min(input_->blockCount(), mostLines);
     input_->document()->setDocumentMargin(3);
-    input_->setFixedHeight(std::max(scaled(24), lines * input_->fontMetrics().lineSpacing() + 8));
+    input_->setFixedHeight(std::max(scaled(24), lines * input_->fontMetrics().lineSpacing() + 7));
     input_->setVerticalScrollBarPolicy(input_->blockCount() > mostLines ? Qt::ScrollBarAlwaysOn
                                                                         : Qt::ScrollBarAlwaysOff);
 }
