@@ -264,7 +264,7 @@ void MainWindow::select(const QVector<views::Part>& parts) {
     canvas_->setVictims({});
     acts_->setSelection(parts);
     inspect(parts.size() == 1 && part.kind != views::Part::Kind::Note ? part : views::Part{});
-    if (!inspected_) inspector_->setSelection(parts);
+    if (!inspected_) inspector_->setSelection(parts.size() > 1 ? parts : QVector<views::Part>{});
     inspector_->setVisible(inspectorDocked_ || (part && inspector_->isVisible()));
     // It opens on a wide screen, or beside a picture that keeps its size, once a double click
     // cannot follow any more; where there is less room Enter, a double click or Ctrl+I opens it.

@@ -485,6 +485,7 @@ private Q_SLOTS:
             {"fault:corrupt-log", machinePart("worker-1")},
             {"cable", {.kind = Part::Kind::Network}},
             {"partition", machinePart("worker-1")}};
+        stage_.settle(); // The canvas judges by the picture that it has.
         const std::size_t edits = stage_.now().edits.size();
         for (const auto& [item, target] : wrong) {
             const auto verdict = views::judgeDrop(views::itemNamed(QString::fromLatin1(item)),

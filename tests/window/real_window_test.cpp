@@ -237,8 +237,9 @@ private Q_SLOTS:
         };
         drag(at(moment->frame.movieMs), at(moment->shown / 2));
         QTRY_VERIFY_WITH_TIMEOUT(picture().now < newest, longestMs);
-        const double seen = window_->session().latest()->frame.movieMs;
-        QVERIFY(std::abs(seen - moment->shown / 2) < moment->shown * 0.05);
+        const auto seen = [&] { return window_->session().latest()->frame.movieMs; };
+        QTRY_VERIFY2(std::abs(seen() - moment->shown / 2) < moment->shown * 0.05,
+                     qPrintable(QString("%1 of %2").arg(seen()).arg(moment->shown)));
         // The saved cursor is where the picture stands.
         saved();
         const auto document =

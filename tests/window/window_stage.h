@@ -12,6 +12,7 @@
 #include <QTest>
 #include <QTimer>
 
+#include <deque>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -62,7 +63,13 @@ public:
     QString folder() const { return home_.path(); }
     views::CanvasView* canvas() const { return window_->canvas(); }
     app::Session& session() const { return window_->session(); }
-    const app::Moment& now() const { return *session().latest(); }
+    // The session replaces its moment at any time, so the last ones are held for those who read.
+    const app::Moment& now() const {
+        auto moment = session().latest();
+        if (held_.empty() || held_.back() != moment) held_.push_back(std::move(moment));
+        if (held_.size() > 16) held_.pop_front();
+        return *held_.back();
+    }
     const cluster::Picture& picture() const { return *now().frame.picture; }
 
     void key(Qt::Key key, Qt::KeyboardModifiers modifiers = {}) {
@@ -130,6 +137,7 @@ public:
     }
 
 private:
+    mutable std::deque<std::shared_ptr<const app::Moment>> held_;
     QTemporaryDir home_;
     std::unique_ptr<app::Preferences> preferences_;
     std::unique_ptr<app::MainWindow> window_;

@@ -13,6 +13,16 @@ constexpr int chipGap = 4;
 constexpr int chipIndent = 8; // The text of the page above begins here.
 constexpr int chipPadding = 24;
 
+// A long label breaks behind its prefix or its key, and else where the line is full.
+QString chipLines(const QString& text) {
+    constexpr qsizetype longest = 32;
+    if (text.size() <= longest) return text;
+    const QString line = text.left(longest);
+    const qsizetype mark = std::max(line.lastIndexOf('/'), line.lastIndexOf('='));
+    const qsizetype end = mark > 0 ? mark + 1 : longest;
+    return text.left(end) + '\n' + chipLines(text.mid(end));
+}
+
 QStringList chipTexts(const std::vector<ChipRow>& rows) {
     QStringList texts;
     for (const ChipRow& row : rows) {
@@ -49,7 +59,7 @@ void ChipList::makeWidgets() {
             auto* button = new QToolButton(this);
             button->setObjectName(QStringLiteral("chip"));
             button->setCheckable(true);
-            button->setText(menuAsIs(chip.text));
+            button->setText(menuAsIs(chipLines(chip.text)));
             button->setAccessibleName(row.name + QStringLiteral(": ") + chip.text);
             button->setToolTip(shownAsIs(tr("A click lights what carries %1.").arg(chip.text)));
             connect(button, &QToolButton::clicked, this, [this, button] { press(button); });
@@ -81,7 +91,6 @@ void ChipList::resizeEvent(QResizeEvent*) {
     flow(width(), true);
 }
 
-// A chip that is too long for a line shortens its own text in the middle.
 int ChipList::flow(int width, bool place) const {
     const int room = std::max(chipPadding, width - chipIndent);
     QPoint at(chipIndent, 0);
@@ -94,7 +103,7 @@ int ChipList::flow(int width, bool place) const {
             at = {chipIndent, bottom + (name ? 2 : 1) * chipGap};
         if (place) widget->setGeometry({at, size});
         at.rx() += size.width() + chipGap;
-        bottom = at.y() + size.height();
+        bottom = std::max(bottom, at.y() + size.height());
     }
     return bottom;
 }
