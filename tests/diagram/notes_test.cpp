@@ -74,6 +74,15 @@ private Q_SLOTS:
         QCOMPARE(waiting.remark, "C is not in the picture.");
     }
 
+    void onlyASmallPictureOnAScreenCutsAText() {
+        diagram::LayoutOptions options;
+        options.notes = {made(Kind::Text, {"A"}, "One\nTwo")};
+        QCOMPARE(diagram::placeNotes(row(), options, 20).at(0).lines.size(), std::size_t(2));
+        QCOMPARE(diagram::placeNotes(row(), options, 40).at(0).lines.back(), "One…");
+        options.onPaper = true;
+        QCOMPARE(diagram::placeNotes(row(), options, 40).at(0).lines.size(), std::size_t(2));
+    }
+
     void aTextHoldsOnToWhatItsGripIsPutOn() {
         const Note note = made(Kind::Text, {"A"}, "It is slow.");
         QCOMPARE(pulled(note, {}, {400, 0}).from.thing, "A");

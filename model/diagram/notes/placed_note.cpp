@@ -96,6 +96,11 @@ private:
         placed.remarkFrom = placed.lines.size();
         for (std::string& line : wrapNoteText(placed.remark, px_, room))
             placed.lines.push_back(std::move(line));
+        // Words keep their size on a screen, so in a small picture a text would cover too much.
+        if (!paper_ && px_ > 2 * noteWords && placed.lines.size() > 1) {
+            placed.lines.resize(1);
+            placed.lines[0] += "…";
+        }
         if (placed.lines.empty() && note.kind != Note::Kind::Text) return;
         double needed = note.width > 0 || placed.lines.empty() ? room : px_;
         for (const std::string& line : placed.lines)

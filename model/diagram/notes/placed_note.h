@@ -36,7 +36,7 @@ struct PlacedNote {
 
 // A sheet is so much wider than at 100 % when its words have the size `px`.
 inline double sheetGrowth(double px) {
-    return std::clamp(px / noteWords, 1.0, 1.5);
+    return std::max(std::clamp(px / noteWords, 1.0, 1.5), 0.75 * px / noteWords);
 }
 // Returns the name under which an arrow holds on to a text.
 std::string thingOf(const Note& note);

@@ -8,6 +8,11 @@
 namespace maqueta::views {
 namespace {
 
+// Lines grow as the sheets do, so a small picture keeps them.
+double noteStroke(const Drawing& d, double width) {
+    return width * diagram::sheetGrowth(d.look().px(diagram::noteWords));
+}
+
 QPainterPath lineOfNote(const diagram::PlacedNote& note) {
     QPainterPath path = toQt(note.line, 0);
     if (!note.frame.empty()) path.addRoundedRect(toQt(note.frame), 10, 10);
@@ -23,13 +28,13 @@ void drawNoteArrow(Drawing& d, const diagram::Road& line, const QColor& ink) {
     path.lineTo(back.p1());
     path.lineTo(back.p1() + QLineF::fromPolar(length, back.angle() - barbAngle).p2());
     // The rim sets it off from the lines that it crosses.
-    d.stroke(path, d(Tone::Panel), d.look().stroke(5.4));
-    d.stroke(path, ink, d.look().stroke(2.4));
+    d.stroke(path, d(Tone::Panel), noteStroke(d, 5.4));
+    d.stroke(path, ink, noteStroke(d, 2.4));
 }
 
 void drawNoteSheet(Drawing& d, const diagram::PlacedNote& note, const QColor& ink) {
     const QRectF sheet = toQt(note.sheet);
-    d.box(sheet, 3, sheetColour(d.look().theme), ink, d.look().stroke(1));
+    d.box(sheet, 3, sheetColour(d.look().theme), ink, noteStroke(d, 1));
     const double px = d.look().px(diagram::noteWords);
     QPointF baseline =
         sheet.topLeft() + QPointF(diagram::notePadding, diagram::notePadding / 2 + px);
@@ -44,8 +49,8 @@ void drawNoteSheet(Drawing& d, const diagram::PlacedNote& note, const QColor& in
 
 void drawNoteLeader(Drawing& d, const diagram::PlacedNote& note, const QColor& ink) {
     if (note.number == 0) {
-        d.stroke(toQt(note.leader, 0), ink, d.look().stroke(1.2));
-        d.dot(toQt(note.leader.points.back()), 3, ink);
+        d.stroke(toQt(note.leader, 0), ink, noteStroke(d, 1.2));
+        d.dot(toQt(note.leader.points.back()), noteStroke(d, 3), ink);
         return;
     }
     const double px = d.look().px(diagram::noteWords);
@@ -73,7 +78,7 @@ QColor sheetColour(Theme theme) {
 
 void drawNote(Drawing& d, const diagram::PlacedNote& note) {
     const QColor ink = workloadHue(2, d.look().theme);
-    if (!note.frame.empty()) d.stroke(lineOfNote(note), ink, d.look().stroke(2), {5, 3, 0.1, 3});
+    if (!note.frame.empty()) d.stroke(lineOfNote(note), ink, noteStroke(d, 2), {5, 3, 0.1, 3});
     if (!note.line.points.empty()) drawNoteArrow(d, note.line, ink);
     if (!note.sheet.empty()) drawNoteSheet(d, note, ink);
     if (!note.leader.points.empty()) drawNoteLeader(d, note, ink);

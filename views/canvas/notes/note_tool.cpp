@@ -198,7 +198,10 @@ void NoteTool::cancel() {
 QString NoteTool::tipAt(QPoint at) const {
     if (const auto grip = gripAt(at); grip && grip->kind == diagram::Grip::Kind::Hold)
         return tr("Drag this to what the note is about.");
-    return hintFor(view().partAt(at));
+    const auto note = placed(view().partAt(at));
+    if (!note) return {};
+    const QString words = QString::fromStdString(note->note.text + '\n' + note->remark).trimmed();
+    return (words + QLatin1String("\n\n") + hintFor(notePart(note->note.id))).trimmed();
 }
 
 std::optional<Qt::CursorShape> NoteTool::cursorAt(QPoint at) const {
@@ -314,10 +317,14 @@ void NoteTool::follow() {
     const double px = scene().look().px(diagram::noteWords);
     const double room = typed.width * diagram::sheetGrowth(px) - 2 * diagram::notePadding;
     const std::string withCaret = field_->toPlainText().toStdString() + '|';
-    typed.text.assign(diagram::wrapNoteText(withCaret, px, room).size(), '\n');
+    const std::size_t rows = diagram::wrapNoteText(withCaret, px, room).size();
+    typed.text.assign(rows, '\n');
     if (std::ranges::find(notes(), typed) == notes().end()) show(withNote(notes(), typed));
-    if (const auto note = placed(notePart(typed.id)))
-        field_->cover(view().mapFromScene(toQt(note->sheet)).boundingRect(), scene().look());
+    const auto note = placed(notePart(typed.id));
+    if (!note) return;
+    QRectF sheet = toQt(note->sheet); // A small picture gives it one line, and the field needs all.
+    sheet.setHeight(double(rows) * px * diagram::noteLine + diagram::notePadding);
+    field_->cover(view().mapFromScene(sheet).boundingRect(), scene().look());
 }
 
 void NoteTool::finishTyping() {
