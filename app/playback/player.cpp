@@ -168,7 +168,7 @@ void Player::play() {
 
 void Player::pause() {
     cancelRun();
-    playing_ = waitsForEdit_ = false;
+    playing_ = waitsForEdit_ = pausedByUndo_ = false;
     pauseAt_.reset();
 }
 

@@ -177,6 +177,7 @@ private:
     bool playing_ = false;
     bool awaited_ = false; // by a client
     bool waitsForEdit_ = false;
+    bool pausedByUndo_ = false; // Then the next edit plays on.
     AwaitedEdits awaitedEdits_;
     std::optional<double> storyRate_; // It comes back when the building ends.
     std::optional<double> pauseAt_;   // a step that runs

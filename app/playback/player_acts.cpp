@@ -105,9 +105,11 @@ Reply Player::undo() {
     if (edit.act == 0) {
         answer.text = undoneOnCanvas(edit, history_.journal()).toStdString();
     } else {
+        const bool played = playing_ || pausedByUndo_;
         for (auto number = edit.more.rbegin(); number != edit.more.rend(); ++number)
             undoAct(*number);
         answer = undoAct(edit.act);
+        pausedByUndo_ = played;
     }
     edits_.undid();
     setChanged();

@@ -114,7 +114,10 @@ private Q_SLOTS:
         player.setSpeed(diagram::Pacing::Story, 2);
         player.setBuilding(true);
         for (int i = 0; i < 9; ++i) player.edit(fresh("Secret", "s" + std::to_string(i)));
+        player.play();
+        player.undo();
         player.edit(fresh("Deployment", "hello"));
+        QVERIFY(player.playing());
         play(player, 10'000, 100);
         QCOMPARE(player.moment()->frame.picture->deployments.front().available, 2);
         player.setBuilding(false);

@@ -10,7 +10,6 @@ namespace {
 
 using base::Json;
 
-constexpr std::string_view headlessSuffix = "-headless";
 constexpr std::size_t longestLabel = 63; // RFC 1123
 
 struct NewKind {
@@ -40,7 +39,8 @@ constexpr NewKind newKindTable[] = {
     {"ConfigMap", "settings", R"({"data": {"GREETING": "hello"}})"},
     {"Secret", "credentials", R"({"stringData": {"PASSWORD": "change-me"}})"},
     {"PersistentVolumeClaim", "data",
-     R"({"spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}})"},
+     R"({"spec": {"accessModes": ["ReadWriteOnce"],
+                  "resources": {"requests": {"storage": "1Gi"}}}})"},
     // Only a claim that names this class is bound to the volume.
     {"PersistentVolume", "disk",
      R"({"spec": {"accessModes": ["ReadWriteOnce"], "capacity": {"storage": "1Gi"},
@@ -83,16 +83,16 @@ std::string firstFreeName(const std::string& wanted, const auto& isTaken) {
 // A word that stands nowhere is no name, no label and no reference that waits for its object.
 std::string unusedWord(const Graph& graph, const std::string& ns, const std::string& wanted) {
     std::set<std::string> used;
-    const auto near = [&](const ObjectId& id) { return ns.empty() || id.ns == ns; };
+    const auto beside = [&](const ObjectId& id) { return ns.empty() || id.ns == ns; };
     for (const Node& node : graph.nodes) {
-        if (!near(node.id)) continue;
+        if (!beside(node.id)) continue;
         used.insert(node.id.name);
         if (node.manifest) addShortTexts(*node.manifest, used);
     }
     for (const ObjectId& id : graph.leftOut)
-        if (near(id)) used.insert(id.name);
+        if (beside(id)) used.insert(id.name);
     for (const Problem& problem : graph.problems)
-        if (near(problem.target)) used.insert(problem.target.name);
+        if (beside(problem.target)) used.insert(problem.target.name);
     return firstFreeName(wanted, [&](const std::string& name) { return used.contains(name); });
 }
 
@@ -155,7 +155,7 @@ cluster::EditObjects newObject(std::string_view kind, const std::string& ns, con
     if (kind == "ResourceQuota") object["spec"]["hard"]["pods"] = roomyPodQuota(graph, home);
     if (kind != "StatefulSet") return {{{.after = object}}};
 
-    const std::string headless = freeName(graph, "Service", home, name + headlessSuffix.data());
+    const std::string headless = freeName(graph, "Service", home, name + "-headless");
     object["spec"]["serviceName"] = headless;
     Json service = newObject("Service", home, graph, headless).edits.front().after;
     service["spec"]["clusterIP"] = "None";

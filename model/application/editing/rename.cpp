@@ -203,13 +203,13 @@ private:
     bool ownsLabel(const Node& node, const std::string& key) const {
         return std::ranges::none_of(graph_.nodes, [&](const Node& other) {
             if (&other == &node || !other.manifest) return false;
-            const bool near = other.id.ns == node.id.ns;
-            if (const Workload* workload = other.as<Workload>(); workload && near) {
+            const bool beside = other.id.ns == node.id.ns;
+            if (const Workload* workload = other.as<Workload>(); workload && beside) {
                 const auto same = workload->podLabels.find(key);
                 if (same != workload->podLabels.end() && same->second == node.id.name) return true;
             }
-            const bool stays = near ? other.id.kind == "Pod" || other.id.kind == "Job"
-                                    : other.as<Policy>() != nullptr;
+            const bool stays = beside ? other.id.kind == "Pod" || other.id.kind == "Job"
+                                      : other.as<Policy>() != nullptr;
             if (!stays) return false;
             Json copy = *other.manifest;
             replaceLabel(copy, key, node.id.name, {});

@@ -165,11 +165,14 @@ base::Result<std::vector<Errand>> editErrands(const EditObjects& act, std::uint6
     for (const ObjectEdit& edit : act.edits) {
         auto errand = editErrand(edit, number);
         if (!errand) return errand.error();
-        // A pod that is made again at once cannot linger, as with `kubectl replace --force`.
-        if (errand->type == Errand::Type::Create && errand->kind == api::Kind::Pod)
-            for (Errand& earlier : errands)
-                if (earlier.title == errand->title && earlier.ns == errand->ns)
-                    earlier.graceSeconds = 0;
+        // An object that is deleted and created again is replaced, as by `kubectl replace --force`.
+        for (Errand& earlier : errands) {
+            if (earlier.type != Errand::Type::Delete || earlier.title != errand->title ||
+                earlier.ns != errand->ns)
+                continue;
+            errand->force = true;
+            if (earlier.kind == api::Kind::Pod) earlier.graceSeconds = 0;
+        }
         errands.push_back(*std::move(errand));
     }
     return errands;

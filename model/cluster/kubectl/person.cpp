@@ -144,7 +144,9 @@ void Person::onReply(const api::Response& response, PersonOutbox& out) {
     if (front().type == Errand::Type::Client)
         return finish(response, clientVerb(*front().request), out);
     const bool repeated = stage_ == Stage::Reading && response.failure.reason == "ConnectionReset";
-    const bool unreachable = (response.code == 0 && !repeated) || response.code == 503 ||
+    // A finalizer keeps a replaced object for a moment.
+    const bool lingers = front().ofEdit && front().force && response.code == 409;
+    const bool unreachable = lingers || (response.code == 0 && !repeated) || response.code == 503 ||
                              awaitsDefinition(front(), response);
     if (unreachable && ++attempt_ < options_.attempts) return pause(options_.retryEvery, out);
     const Errand& e = front();

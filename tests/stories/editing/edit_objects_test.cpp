@@ -1,6 +1,7 @@
 // An edit goes through the API and changes only what differs. What was built leaves as manifests.
 #include "stories/editing/editing_story.h"
 
+#include "application/editing/new_object.h"
 #include "document/replay.h"
 #include "test_program.h"
 
@@ -98,7 +99,8 @@ spec:
 ---
 {apiVersion: example.org/v1, kind: Gadget, metadata: {name: mine}, spec: {size: 3, hue: red}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: p, labels: {a: b}}, spec: {containers: [{name: c, image: "a:1"}]}}
+{apiVersion: v1, kind: Pod, metadata: {name: p, labels: {a: b}},
+ spec: {containers: [{name: c, image: "a:1"}]}}
 ---
 {apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {a: "1", b: "2"}}
 )");
@@ -114,11 +116,13 @@ spec:
         QCOMPARE(story.live("Node", "worker-1", "/metadata/labels/disk"), "null");
         QCOMPARE(story.live("Node", "worker-1", "/spec/taints"), "null");
         QCOMPARE(story.change("Pod", "p", R"({"metadata": {"labels": null}, "spec": {
-            "containers": [{"name": "c", "image": "a:2"}], "tolerations": [{"key": "k", "operator": "Exists"}]}})"),
+            "containers": [{"name": "c", "image": "a:2"}],
+            "tolerations": [{"key": "k", "operator": "Exists"}]}})"),
                  "");
         QCOMPARE(story.written("Pod", "p").dump(),
                  Json::parse(R"({"apiVersion": "v1", "kind": "Pod",
-            "metadata": {"name": "p", "namespace": "default"}, "spec": {"containers": [{"name": "c", "image": "a:2"}],
+            "metadata": {"name": "p", "namespace": "default"},
+            "spec": {"containers": [{"name": "c", "image": "a:2"}],
             "tolerations": [{"key": "k", "operator": "Exists"}]}})")
                      .dump());
         Json typed =
@@ -134,6 +138,16 @@ spec:
                 {{{.before = pod}, {.after = pod}, {.before = story.written("Gadget", "mine")}}}),
             "");
         QVERIFY(story.stored("Pod", "p") && !story.stored("Gadget", "mine"));
+    }
+
+    void anObjectIsReplacedOnceItsFinalizerHasLetItGo() {
+        EditingStory story;
+        const Json claim = application::newObject("PersistentVolumeClaim", {}, {}).edits[0].after;
+        QCOMPARE(story.edit({{{.after = claim}}}), "");
+        Json other = claim;
+        other["spec"]["storageClassName"] = "slow";
+        QCOMPARE(story.edit({{{.before = claim}, {.after = other}}}), "");
+        QCOMPARE(story.written("PersistentVolumeClaim", "data").dump(), other.dump());
     }
 
     void theFirstRefusalEndsTheAct() {
@@ -292,7 +306,8 @@ spec:
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata: {name: web}
-spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, minReplicas: 3, maxReplicas: 4}
+spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web},
+       minReplicas: 3, maxReplicas: 4}
 )";
         story.open(file);
         QVERIFY(story.runUntilAvailable("web", 3));

@@ -46,12 +46,14 @@ spec:
     metadata: {labels: {app: db}}
     spec: {containers: [{name: c, image: "redis:7", ports: [{containerPort: 6379}]}]}
   volumeClaimTemplates:
-  - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+  - {metadata: {name: data},
+     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: peers},
  spec: {clusterIP: None, selector: {app: db}, ports: [{port: 6379}]}}
 ---
-{apiVersion: v1, kind: Service, metadata: {name: db}, spec: {selector: {app: db}, ports: [{port: 6379}]}}
+{apiVersion: v1, kind: Service, metadata: {name: db},
+ spec: {selector: {app: db}, ports: [{port: 6379}]}}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: front},
  spec: {type: NodePort, selector: {app: web}, ports: [{port: 80, nodePort: 30080}]}}
@@ -64,7 +66,8 @@ spec:
 ---
 {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: fence},
  spec: {podSelector: {matchLabels: {app: db}},
-        ingress: [{from: [{podSelector: {matchExpressions: [{key: app, operator: In, values: [web]}]}}]}]}}
+        ingress: [{from: [{podSelector: {matchExpressions: [
+            {key: app, operator: In, values: [web]}]}}]}]}}
 )";
 
     static std::string renamed(EditingStory& story, const char* kind, const char* from,

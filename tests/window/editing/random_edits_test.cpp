@@ -127,7 +127,8 @@ class RandomEditsTest : public QObject {
     }
     void typeInYaml() {
         static const Json values = Json::parse(
-            R"([null, null, null, 0, 2, 3, -1, "x", "web", "yes", "1Gi", true, 1.5, [], {}, [{}], {"a": "b"}])");
+            R"([null, null, null, 0, 2, 3, -1, "x", "web", "yes", "1Gi",
+                true, 1.5, [], {}, [{}], {"a": "b"}])");
         const auto read = manifest::parseYaml(yaml()->text().toStdString(), {});
         if (!read || read->empty()) return;
         Json object = read->front().json;
