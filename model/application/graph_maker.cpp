@@ -48,6 +48,8 @@ api::ObjectRef asStored(base::Json json, api::Kind kind, const ObjectId& id) {
     return api::codec::fromTree(kind, body->tree);
 }
 
+} // namespace
+
 // The objects of a graph are entries, or else they are left out.
 struct GraphObjects {
     Entries entries;
@@ -78,6 +80,8 @@ struct GraphObjects {
         std::erase_if(leftOut, [&](const ObjectId& id) { return entries.contains(id); });
     }
 };
+
+namespace {
 
 // Keeps the nodes that are shown, and the volumes of their claims. Returns the ids of the others
 // that a person wrote.
