@@ -1,14 +1,11 @@
 #include "application/graph_maker.h"
 
-#include "api/codec/parts.h"
-#include "api/codec/versions.h"
-#include "api/defaulting/defaults.h"
 #include "api/kinds/event.h"
 #include "api/kinds/resource_quota.h"
 #include "api/patching/patch.h"
-#include "api/schema/tree.h"
 #include "api/walk.h"
 #include "application/finding/findings.h"
+#include "application/finding/objects.h"
 #include "application/finding/quota_refusal.h"
 #include "cluster/picture/picture.h"
 #include "manifest/cluster_objects.h"
@@ -19,69 +16,7 @@
 namespace maqueta::application {
 namespace {
 
-using finding::Entries;
 using finding::Entry;
-
-// Returns the group and the kind of each custom object that belongs to no namespace.
-std::set<std::pair<std::string, std::string>>
-clusterWideKindsOf(const std::vector<base::Json>& manifests) {
-    std::set<std::pair<std::string, std::string>> kinds;
-    for (const base::Json& json : manifests)
-        if (const base::Json& spec = api::codec::at(json, "spec");
-            api::codec::at(json, "kind") == "CustomResourceDefinition" &&
-            api::codec::at(spec, "scope") == "Cluster")
-            kinds.emplace(api::codec::textAt(spec, "group").str(),
-                          api::codec::textAt(api::codec::at(spec, "names"), "kind").str());
-    return kinds;
-}
-
-// Returns the object as the API would store it. Fields of a wrong type are left out.
-api::ObjectRef asStored(base::Json json, api::Kind kind, const ObjectId& id) {
-    if (kind == api::Kind::Other || id.name.empty()) return {};
-    json["metadata"]["namespace"] = id.ns;
-    const std::string version = api::codec::textAt(json, "apiVersion").str();
-    auto body = api::codec::readBody(json, {});
-    if (const auto* type = api::codec::schemaOf(kind, version); !body && type)
-        body = api::codec::readBody(api::schema::readWhatFits(json, *type), {.expected = kind});
-    if (!body) return {};
-    api::applyDefaults(kind, body->tree);
-    return api::codec::fromTree(kind, body->tree);
-}
-
-} // namespace
-
-// The objects of a graph are entries, or else they are left out.
-struct GraphObjects {
-    Entries entries;
-    std::set<ObjectId> leftOut;
-
-    GraphObjects() = default;
-    explicit GraphObjects(const std::vector<base::Json>& manifests) {
-        const auto clusterWide = clusterWideKindsOf(manifests);
-        for (const base::Json& json : manifests) {
-            const base::Json& meta = api::codec::at(json, "metadata");
-            const std::string version = api::codec::textAt(json, "apiVersion").str();
-            ObjectId id{api::codec::textAt(json, "kind").str(),
-                        api::codec::textAt(meta, "namespace").str(),
-                        api::codec::textAt(meta, "name").str()};
-            if (id.empty()) continue;
-            const api::Kind kind = api::findKind(version, id.kind);
-            if (kind == api::Kind::Other) id.group = version.substr(0, version.find('/'));
-            if (id.ns.empty()) id.ns = "default";
-            if (kind == api::Kind::Other ? clusterWide.contains({id.group, id.kind})
-                                         : !api::info(kind).namespaced)
-                id.ns.clear();
-            const api::ObjectRef object = asStored(json, kind, id);
-            if (object && finding::hasSign(*object))
-                entries.insert_or_assign(id, finding::readEntry(object));
-            else
-                leftOut.insert(id);
-        }
-        std::erase_if(leftOut, [&](const ObjectId& id) { return entries.contains(id); });
-    }
-};
-
-namespace {
 
 // Keeps the nodes that are shown, and the volumes of their claims. Returns the ids of the others
 // that a person wrote.
@@ -120,7 +55,7 @@ bool isWrittenByPerson(const api::Object& object) {
 } // namespace
 
 std::shared_ptr<const Graph> graphOf(const std::vector<base::Json>& manifests) {
-    const GraphObjects objects(manifests);
+    const finding::Objects objects = finding::objectsOf(manifests);
     finding::MentionCache mentions;
     Graph graph = finding::link(objects.entries, mentions);
     graph.leftOut.assign(objects.leftOut.begin(), objects.leftOut.end());
@@ -140,8 +75,8 @@ Graph restricted(const Graph& graph, const std::vector<std::string>& namespaces)
 // The graph is made in two steps. Edges and problems follow from the manifests alone, so they are
 // found again only when one has changed. The state is then written into a copy.
 struct GraphMaker::Memory {
-    GraphObjects further;
-    GraphObjects objects;
+    finding::Objects further;
+    finding::Objects objects;
     finding::MentionCache mentions;
     store::Table table;
     cluster::PictureScope scope;
@@ -308,7 +243,7 @@ struct GraphMaker::Memory {
 
 GraphMaker::GraphMaker(const std::vector<base::Json>& further)
     : memory_(std::make_unique<Memory>()) {
-    memory_->further = GraphObjects(further);
+    memory_->further = finding::objectsOf(further);
     memory_->objects = memory_->further;
 }
 GraphMaker::GraphMaker(GraphMaker&&) noexcept = default;

@@ -16,14 +16,21 @@ std::optional<std::size_t> shapeOfThing(const OutlineDraft& draft, const std::st
     return draft.find(static_cast<char>(thing.front() | ' ') + thing.substr(1));
 }
 
-// An end that holds on to nothing gets a shape without a size.
+// A page may cut a frame into pieces, and each has its own shapes.
+std::string idOfPiece(const PlacedNote& placed) {
+    return thingOf(placed.note) + (placed.piece == 0 ? "" : '/' + std::to_string(placed.piece));
+}
+
+// An end that does not lie on a thing gets a shape without a size, which moves with its thing.
 std::size_t endOfNote(OutlineDraft& draft, const PlacedNote& placed, const Anchor& anchor,
                       Point at) {
-    if (const auto shape = shapeOfThing(draft, anchor.thing)) return *shape;
-    return draft.add(Shape{.id = thingOf(placed.note) + "/end",
+    const std::optional<std::size_t> shape = shapeOfThing(draft, anchor.thing);
+    if (shape && anchor.offset == Point{}) return *shape;
+    return draft.add(Shape{.id = idOfPiece(placed) + "/end",
                            .kind = ShapeKind::Words,
                            .name = {},
                            .box = {at.x, at.y, 0, 0},
+                           .parent = shape,
                            .shown = Shown::WherePlaced});
 }
 
@@ -34,14 +41,14 @@ void addShapesOfNote(OutlineDraft& draft, const PlacedNote& placed) {
     if (note.kind != Note::Kind::Arrow && note.around.size() < 2)
         parent = shapeOfThing(draft, note.around.empty() ? note.from.thing : note.around.front());
     if (!placed.frame.empty())
-        parent = draft.add(Shape{.id = thingOf(note) + "/frame",
+        parent = draft.add(Shape{.id = idOfPiece(placed) + "/frame",
                                  .kind = ShapeKind::NoteFrame,
                                  .name = {},
                                  .box = placed.frame,
                                  .parent = parent,
                                  .shown = Shown::WherePlaced});
     if (!placed.sheet.empty())
-        draft.add(Shape{.id = thingOf(note),
+        draft.add(Shape{.id = idOfPiece(placed),
                         .kind = ShapeKind::NoteSheet,
                         .name = {},
                         .box = placed.sheet,
@@ -53,19 +60,20 @@ void addShapesOfNote(OutlineDraft& draft, const PlacedNote& placed) {
 void addLinesOfNote(OutlineDraft& draft, const PlacedNote& placed) {
     const Note& note = placed.note;
     if (const std::vector<Point>& way = placed.line.points; way.size() >= 2)
-        draft.add(Line{.id = thingOf(note) + "/arrow",
+        draft.add(Line{.id = idOfPiece(placed) + "/arrow",
                        .from = endOfNote(draft, placed, note.from, way.front()),
                        .to = endOfNote(draft, placed, note.to, way.back()),
                        .road = placed.line,
                        .kind = LineKind::NoteArrow,
                        .shown = Shown::WherePlaced});
-    const std::optional<std::size_t> sheet = draft.find(thingOf(note));
+    const std::optional<std::size_t> sheet = draft.find(idOfPiece(placed));
     if (const std::vector<Point>& way = placed.leader.points; way.size() >= 2 && sheet)
         draft.add(
-            Line{.id = thingOf(note) + "/leader",
+            Line{.id = idOfPiece(placed) + "/leader",
                  .from = *sheet,
                  .to = endOfNote(draft, placed,
-                                 note.kind == Note::Kind::Text ? note.from : Anchor(), way.back()),
+                                 note.kind == Note::Kind::Text ? Anchor{note.from.thing} : Anchor(),
+                                 way.back()),
                  .road = placed.leader,
                  .kind = LineKind::NoteLeader,
                  .shown = Shown::WherePlaced});
