@@ -41,18 +41,6 @@ void MainWindow::openEmpty() {
 
 void MainWindow::findAction() {
     std::vector<Findable> all = registry_->findables();
-    const QVector<views::Part> parts = canvas_->parts();
-    for (const views::Part& part : parts)
-        all.push_back({views::partName(part), tr("on the canvas"), [this, part] {
-                           canvas_->setFocus();
-                           canvas_->select({part});
-                           canvas_->setFocusedPart(part);
-                       }});
-    if (const auto graph = canvas_->currentFrame().application)
-        for (const application::Node& node : graph->nodes)
-            if (const views::Part part = views::partOf(node.id); !parts.contains(part))
-                all.push_back({views::partName(part), tr("in the cluster"),
-                               [this, part] { goToPart(part); }});
     for (const views::PaletteGroup& group : views::paletteGroups())
         for (const views::PaletteEntry& entry : group.entries) {
             const bool object =
@@ -69,6 +57,23 @@ void MainWindow::findAction() {
             else
                 all.push_back(line);
         }
+    // A Service and its workload often have one name, so the kind is said and searched, too.
+    const auto add = [&](const views::Part& part, const QString& where, Action::Run run) {
+        const QString& kind = part.object.kind;
+        all.push_back({views::partName(part), kind.isEmpty() ? where : kind + " · " + where,
+                       std::move(run), kind});
+    };
+    const QVector<views::Part> parts = canvas_->parts();
+    for (const views::Part& part : parts)
+        add(part, tr("on the canvas"), [this, part] {
+            canvas_->setFocus();
+            canvas_->select({part});
+            canvas_->setFocusedPart(part);
+        });
+    if (const auto graph = canvas_->currentFrame().application)
+        for (const application::Node& node : graph->nodes)
+            if (const views::Part part = views::partOf(node.id); !parts.contains(part))
+                add(part, tr("in the cluster"), [this, part] { goToPart(part); });
     (new FindAction(std::move(all), this))->openOver(this);
 }
 

@@ -182,7 +182,7 @@ private Q_SLOTS:
         const auto deployment = [](const char* name) {
             return objectPart("Deployment", "default", name);
         };
-        firstFound("two", true);
+        firstFound("budget two", true);
         QTRY_COMPARE_WITH_TIMEOUT(lit(), QVector<Part>({deployment("cart"), deployment("mail")}),
                                   waitMs);
         stage_.key(Qt::Key_3);
