@@ -39,7 +39,7 @@ Draws a cluster at a moment of its run, or the application that manifests descri
                   and nothing to apply or carry out: its own moment)
   --to OUT        where to write it; its ending says in which format:
                     .svg  shapes and text as they are, at any size
-                    .pdf  the same on one page; its text can be selected
+                    .pdf  the same on pages; its text can be selected
                     .png  pixels
                     .gif, .webm, .mp4
                                 a film from that moment on

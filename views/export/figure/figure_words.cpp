@@ -123,10 +123,11 @@ QStringList podTroubles(const Frame& frame) {
             told.insert(problem.object);
     QStringList lines;
     for (const cluster::PodPicture& pod : frame.picture->pods) {
-        base::Sentence why = frame.picture->why(pod);
+        const base::Sentence why = frame.picture->why(pod);
         if (why.empty() || (board && !graph.find(workloadOf(pod)))) continue;
         if (!told.insert(workloadOf(pod)).second) continue;
-        QString line = troubleOf(pod.workload, why);
+        // The scheduler goes on to say why preemption does not help, which adds nothing here.
+        QString line = troubleOf(pod.workload, why).section(QStringLiteral(" preemption: "), 0, 0);
         lines << line.replace(toQString(pod.name), toQString(pod.workload));
     }
     return lines;
@@ -154,7 +155,6 @@ QStringList troublesIn(const Frame& frame) {
 QStringList applicationRemarks(const Frame& frame) {
     const application::Graph& graph = *frame.application;
     QStringList lines;
-    if (graph.nodes.empty()) lines << ExportText::tr("There is no application to draw.");
     if (std::any_of(graph.edges.begin(), graph.edges.end(), [](const application::Edge& edge) {
             return edge.type == application::EdgeType::Calls &&
                    edge.origin != application::Origin::Annotation;
