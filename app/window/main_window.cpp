@@ -237,7 +237,7 @@ void MainWindow::showRequest(const cluster::Picture& picture) {
     if (presenting_) makeRoomForPanel(); // a request that is followed takes room, too
     if (picture.request.empty() || picture.request.front().began == followed_) return;
     followed_ = picture.request.front().began;
-    showSubject(cluster::Subject::Traffic);
+    setSubject(cluster::Subject::Traffic);
 }
 
 // Another version made the document: what it ran can be read, and is not run again.

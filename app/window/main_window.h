@@ -95,7 +95,8 @@ private:
     void applyTheme();
     void applyMotion();
     void applyTextSize();
-    void showSubject(cluster::Subject subject);
+    void setSubject(cluster::Subject subject);
+    void showSubject(cluster::Subject subject); // It also gives the canvas the focus.
     void showScope();
     void letClientsIn();
     void showGlossary();

@@ -128,11 +128,15 @@ void MainWindow::applyTextSize() {
     makeLessonCards();
 }
 
-void MainWindow::showSubject(cluster::Subject subject) {
+void MainWindow::setSubject(cluster::Subject subject) {
     canvas_->setSubject(subject);
     subjects_->setSubject(subject);
     session_.setBuilding(subject == cluster::Subject::Application);
     showLessons();
+}
+
+void MainWindow::showSubject(cluster::Subject subject) {
+    setSubject(subject);
     showMoment();
     canvas_->setFocus();
 }

@@ -177,7 +177,8 @@ private Q_SLOTS:
 
     void aSelectorAndAChipLightWhatTheyMatch() {
         apply(R"([{"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
-            "metadata": {"name": "two"}, "spec": {"minAvailable": 1, "selector": {"matchExpressions":
+            "metadata": {"name": "two"},
+            "spec": {"minAvailable": 1, "selector": {"matchExpressions":
             [{"key": "app", "operator": "In", "values": ["cart", "mail"]}]}}}])");
         const auto deployment = [](const char* name) {
             return objectPart("Deployment", "default", name);
@@ -236,6 +237,28 @@ private Q_SLOTS:
         }
         QCOMPARE(canvas()->subject(), Subject::Application);
         QVERIFY2(told.contains("exceeded quota") && told.contains("app=nobody"), qPrintable(told));
+    }
+
+    void theBoardsControlsGroupAndNarrowIt() {
+        apply(R"([{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "other"}},
+            {"apiVersion": "v1", "kind": "Secret", "metadata":
+             {"name": "key", "namespace": "other"}}])");
+        stage_.key(Qt::Key_4);
+        stage_.settle();
+        const auto choose = [&](const QString& text) {
+            for (QComboBox* box : canvas()->findChildren<QComboBox*>())
+                if (const int row = box->findText(text); row >= 0) {
+                    box->setCurrentIndex(row);
+                    Q_EMIT box->activated(row);
+                }
+        };
+        choose("app");
+        QTRY_COMPARE_WITH_TIMEOUT(canvas()->currentFrame().options().groupBy, "app", waitMs);
+        const Part web = objectPart("Deployment", "default", "web");
+        QVERIFY(canvas()->parts().contains(web));
+        choose("other");
+        QTRY_VERIFY_WITH_TIMEOUT(!canvas()->parts().contains(web), waitMs);
+        QVERIFY(canvas()->parts().contains(objectPart("Secret", "other", "key")));
     }
 
     void aRefusedEditIsSaidInTheCaption() {

@@ -43,6 +43,7 @@ struct DropContext {
 Part partnerOfNew(api::Kind kind, const Part& target, const cluster::Picture& picture);
 // A new policy keeps these Services open.
 std::vector<application::ObjectId> servicesWithVisitors(const cluster::Picture& picture);
+// Says whether the object is a pod, or of a built-in kind that makes pods.
 bool makesPods(const ObjectReference& object);
 
 // `target` may be none: empty ground.
