@@ -140,7 +140,9 @@ class RandomEditsTest : public QObject {
             place = &*std::next(place->begin(), depth == 0 ? std::min(last, chance_.bounded(12))
                                                            : chance_.bounded(last + 1));
         }
-        *place = anyOf(values);
+        // Most changes by chance are refused, and a label is more often taken.
+        if (chance_.bounded(3) == 0) place = &object["metadata"]["labels"]["tier"];
+        *place = place->is_string() && chance_.bounded(2) == 0 ? Json("other") : anyOf(values);
         auto* text = yaml()->findChild<QPlainTextEdit*>();
         text->setFocus();
         text->selectAll();
