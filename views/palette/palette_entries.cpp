@@ -117,7 +117,7 @@ QString paletteText(const char* text) {
 }
 
 std::vector<PaletteEntry> entriesOfRows(std::span<const PaletteRow> rows) {
-    std::vector<PaletteEntry> entries;
+    std::vector<PaletteEntry> offered;
     for (const PaletteRow& row : rows) {
         PaletteEntry entry{toQString(row.item), paletteText(row.name), paletteText(row.tip),
                            toQString(row.name)};
@@ -128,23 +128,23 @@ std::vector<PaletteEntry> entriesOfRows(std::span<const PaletteRow> rows) {
             for (const std::string_view word : {kind.name, kind.plural, kind.shortName})
                 entry.keywords += ' ' + toQString(word);
         }
-        entries.push_back(std::move(entry));
+        offered.push_back(std::move(entry));
     }
-    return entries;
+    return offered;
 }
 
 // The table of faults has their texts, so a new fault needs no row here.
 std::vector<PaletteEntry> breakingEntries() {
-    std::vector<PaletteEntry> entries = entriesOfRows(breakingRows);
+    std::vector<PaletteEntry> offered = entriesOfRows(breakingRows);
     std::vector<cluster::FaultInfo> faults(cluster::allFaults().begin(),
                                            cluster::allFaults().end());
     std::stable_sort(faults.begin(), faults.end(),
                      [](const auto& a, const auto& b) { return a.category < b.category; });
     for (const cluster::FaultInfo& fault : faults)
-        entries.push_back({QStringLiteral("fault:") + toQString(fault.name),
+        offered.push_back({QStringLiteral("fault:") + toQString(fault.name),
                            faultText(fault.texts.palette), faultText(fault.texts.toolTip),
                            toQString(fault.texts.palette)});
-    return entries;
+    return offered;
 }
 
 } // namespace
