@@ -277,7 +277,7 @@ std::optional<Figure> inputToPaint(Lab&) {
 
 // Presses the pointer there and moves it in a circle, one frame for each step. Escape gives up.
 bool dragInCircle(Stage& stage, QPointF from, std::vector<double>& taken) {
-    constexpr int steps = 200;
+    constexpr int moves = 200;
     constexpr double radius = 180;
     views::CanvasView* canvas = stage.window->canvas();
     const auto send = [&](QEvent::Type type, QPointF at) {
@@ -289,8 +289,8 @@ bool dragInCircle(Stage& stage, QPointF from, std::vector<double>& taken) {
                             Qt::NoModifier));
     };
     send(QEvent::MouseButtonPress, from);
-    for (int i = 1; i <= steps; ++i) {
-        const double angle = 2 * std::numbers::pi * i / (steps / 4.0);
+    for (int i = 1; i <= moves; ++i) {
+        const double angle = 2 * std::numbers::pi * i / (moves / 4.0);
         stage.app.watch(stage.window.get());
         send(QEvent::MouseMove, from + radius * QPointF(1 - std::cos(angle), std::sin(angle)));
         canvas->viewport()->update(); // A unit keeps to the grid, so a step may change nothing.
