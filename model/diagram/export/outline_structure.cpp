@@ -21,9 +21,10 @@ public:
     void run() {
         for (const application::Node& node : graph_.nodes)
             if (const auto* facts = node.as<application::Workload>()) workload(node.id, *facts);
-        for (const cluster::PodPicture& pod : picture_.pods)
-            if (const auto shape = draft_.find("pod/" + pod.ns + '/' + pod.name))
-                join(shape, plateOf({pod.workloadKind, pod.ns, pod.workload}),
+        if (picture_.pods.size() <= mostTies)
+            for (const cluster::PodPicture& pod : picture_.pods)
+                join(draft_.find("pod/" + pod.ns + '/' + pod.name),
+                     plateOf({pod.workloadKind, pod.ns, pod.workload}),
                      {.kind = LineKind::Tie, .shown = Shown::WhereUnplaced});
         for (const application::Edge& edge : graph_.edges) {
             if (edge.type == application::EdgeType::Selects)
@@ -37,6 +38,8 @@ public:
 private:
     // So many shapes are added below the picture. A reader gains nothing from more.
     static constexpr std::size_t mostAdded = 300;
+    // More lines from pods would be a tangle, and each pod has the name of its workload.
+    static constexpr std::size_t mostTies = 16;
 
     std::optional<std::size_t> plateOf(const application::ObjectId& id) const {
         return draft_.find(plateShape(id, {}).id);

@@ -110,8 +110,8 @@ private:
         if (isCluster(shown.from)) add("ltail=" + clusterName(shown.from));
         if (isCluster(shown.to)) add("lhead=" + clusterName(shown.to));
         if (shown.kind == LineKind::Road) add("penwidth=3");
-        // A tie with a weight would pull the pods out of their columns.
-        if (shown.kind == LineKind::Tie) add("style=dotted, weight=0");
+        // A tie that counted in the layout would shuffle the machines.
+        if (shown.kind == LineKind::Tie) add("style=dotted, constraint=false");
         if (!outline_.directed && (shown.kind == LineKind::Asks || shown.kind == LineKind::Arrow))
             add("dir=forward");
         if (shown.broken)
