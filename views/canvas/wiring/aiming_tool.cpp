@@ -119,9 +119,9 @@ void AimingTool::drawScene(Drawing& d) const {
               pixels(2.5));
 }
 
-void AimingTool::drawLabel(Drawing& d, const WireLabel& label) const {
+void AimingTool::drawLabel(Drawing& d, const WireLabel& label, const QRectF& spared) const {
     drawWireLabel(d, label, view().mapFromScene(target_.box).boundingRect(),
-                  view().viewport()->rect());
+                  view().viewport()->rect(), view().viewportTransform().mapRect(spared));
 }
 
 } // namespace maqueta::views

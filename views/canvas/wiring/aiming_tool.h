@@ -35,7 +35,7 @@ protected:
     void beginAiming(QPointF near);
     void aimAt(const Target& target, Qt::KeyboardModifiers held);
     application::Wire finishAiming();
-    void drawLabel(Drawing& d, const WireLabel& label) const;
+    void drawLabel(Drawing& d, const WireLabel& label, const QRectF& spared = {}) const;
 
     // Returns so many pixels as units of the scene.
     double pixels(double count) const;

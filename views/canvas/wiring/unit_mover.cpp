@@ -17,7 +17,7 @@ namespace {
 constexpr double frameTitleHeight = 32;
 
 QString obstacleText(Obstacle obstacle) {
-    return obstacle == Obstacle::Unit ? DropText::tr("Something else stands there")
+    return obstacle == Obstacle::Unit ? DropText::tr("There is no room for it here")
                                       : DropText::tr("Each frame keeps its own objects inside");
 }
 

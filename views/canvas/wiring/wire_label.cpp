@@ -9,20 +9,27 @@ namespace {
 
 constexpr double labelPad = 14, labelGap = 14, labelKeyPad = 7;
 
-QRectF labelPlace(QSizeF size, const QRectF& beside, const QRectF& view) {
+QRectF labelPlace(QSizeF size, const QRectF& beside, const QRectF& view, const QRectF& spared) {
     const QRectF room = view.adjusted(8, 8, -8, -8);
     const double middle = beside.center().y() - size.height() / 2;
-    QRectF box;
-    for (const QPointF corner : {QPointF(beside.left(), beside.bottom() + labelGap),
-                                 QPointF(beside.right() + labelGap, middle),
-                                 QPointF(beside.left(), beside.top() - labelGap - size.height()),
-                                 QPointF(beside.left() - labelGap - size.width(), middle)}) {
-        box = QRectF(corner, size);
-        box.moveLeft(std::max(room.left(), std::min(box.left(), room.right() - size.width())));
-        box.moveTop(std::max(room.top(), std::min(box.top(), room.bottom() - size.height())));
-        if (!box.intersects(beside)) break;
-    }
-    return box;
+    const auto covered = [](const QRectF& part) { return part.width() * part.height(); };
+    QRectF best;
+    double least = 0;
+    for (const QRectF& near : {beside, beside | spared})
+        for (const QPointF corner : {QPointF(beside.left(), near.bottom() + labelGap),
+                                     QPointF(near.right() + labelGap, middle),
+                                     QPointF(beside.left(), near.top() - labelGap - size.height()),
+                                     QPointF(near.left() - labelGap - size.width(), middle)}) {
+            QRectF box(corner, size);
+            box.moveLeft(std::max(room.left(), std::min(box.left(), room.right() - size.width())));
+            box.moveTop(std::max(room.top(), std::min(box.top(), room.bottom() - size.height())));
+            const double hidden =
+                4 * covered(box & beside.adjusted(-4, -4, 4, 4)) + covered(box & spared);
+            if (!best.isNull() && hidden >= least) continue;
+            best = box;
+            least = hidden;
+        }
+    return best;
 }
 
 } // namespace
@@ -37,7 +44,8 @@ WireLabel labelOfWire(const application::Wire& wire) {
     return label;
 }
 
-void drawWireLabel(Drawing& d, const WireLabel& label, const QRectF& beside, const QRectF& view) {
+void drawWireLabel(Drawing& d, const WireLabel& label, const QRectF& beside, const QRectF& view,
+                   const QRectF& spared) {
     if (label.says.isEmpty()) return;
     const QColor ink = d(Tone::Canvas);
     const double widest = view.width() - 4 * labelPad, row = d.look().px(13) + 7;
@@ -49,8 +57,9 @@ void drawWireLabel(Drawing& d, const WireLabel& label, const QRectF& beside, con
     for (const auto& [key, does] : label.keys)
         keys += d.width(key, body) + d.width(does, body) + 3 * labelKeyPad + labelGap;
     const double rows = 1 + double(label.lines.size()) + (label.keys.isEmpty() ? 0 : 1.4);
-    const QRectF box = labelPlace(
-        {std::min(widest, std::max(width, keys)) + 2 * labelPad, rows * row + 18}, beside, view);
+    const QRectF box =
+        labelPlace({std::min(widest, std::max(width, keys)) + 2 * labelPad, rows * row + 18},
+                   beside, view, spared);
     d.box(box, 8, d(Tone::Ink));
 
     QPointF at(box.x() + labelPad, box.y() + row + 4);

@@ -22,7 +22,8 @@ struct WireLabel {
 };
 
 WireLabel labelOfWire(const application::Wire& wire);
-// It stands beside a box of the viewport, and covers it only where no side has room.
-void drawWireLabel(Drawing& d, const WireLabel& label, const QRectF& beside, const QRectF& view);
+// It stands beside a box of the viewport, and covers as little of it and of `spared` as it can.
+void drawWireLabel(Drawing& d, const WireLabel& label, const QRectF& beside, const QRectF& view,
+                   const QRectF& spared = {});
 
 } // namespace maqueta::views

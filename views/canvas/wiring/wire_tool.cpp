@@ -27,12 +27,16 @@ diagram::Road wireRoad(QPointF from, bool across, const QRectF& to, double bend)
     const auto go = [&](double x, double y) { road.to(diagram::Point{x, y}); };
     go(from.x(), from.y());
     go(out.x(), out.y());
-    if (out.x() < to.left() || out.x() > to.right()) {
+    if (!across && to.bottom() < out.y()) {
+        go(to.center().x(), out.y());
+        go(to.center().x(), to.bottom());
+    } else if (out.x() < to.left() || out.x() > to.right()) {
         const double side = out.x() < to.left() ? to.left() : to.right();
         const double turn = across ? std::max(out.x(), (out.x() + side) / 2) : out.x();
         go(turn, out.y());
-        go(turn, to.center().y());
-        go(side, to.center().y());
+        const double level = across ? to.center().y() : std::max(out.y(), to.center().y());
+        go(turn, level);
+        go(side, level);
     } else {
         go(out.x(), out.y() < to.center().y() ? to.top() : to.bottom());
     }
@@ -298,7 +302,7 @@ void WireTool::fillMenu(QMenu& menu, const Part& part) {
 void WireTool::drawArrow(Drawing& d) const {
     const std::vector<Handle> own = handlesOf(from_);
     if (own.empty()) return;
-    const bool asks = target_.id.kind == "Service" || target_.id.kind == "NetworkPolicy";
+    const bool asks = target_.id.kind == "Service" || target_.box.top() < own.front().at.y();
     const Handle start = (pressed_ ? pressed_->asks : asks) ? own.back() : own.front();
     const diagram::Road road = wireRoad(start.at, start.asks, target_.box, pixels(wireBend));
     const bool refused = !wire_ && !target_.id.empty();
@@ -316,12 +320,13 @@ void WireTool::drawArrow(Drawing& d) const {
 }
 
 void WireTool::drawView(Drawing& d) const {
+    if (!busy()) return;
     WireLabel label = label_;
     if (!pressed_)
         label.keys = decltype(label.keys){{DropText::tr("Tab"), DropText::tr("next")},
                                           {DropText::tr("Enter"), DropText::tr("apply")}} +
                      label.keys;
-    drawLabel(d, label);
+    drawLabel(d, label, view().boxOf(partOf(from_)));
 }
 
 void WireTool::drawScene(Drawing& d) const {
