@@ -9,6 +9,7 @@
 
 #include <QAction>
 #include <QBoxLayout>
+#include <QClipboard>
 #include <QLineEdit>
 #include <QRandomGenerator>
 #include <QScrollBar>
@@ -332,6 +333,21 @@ private Q_SLOTS:
         key(Qt::Key_Delete);
         apply();
         QCOMPARE(sent_.size(), std::size_t(1)); // An empty text deletes nothing.
+    }
+
+    void aLongValueThatIsPastedIsFoldedAndMeansTheSame() {
+        const QString word(5000, 'a');
+        caretBehind("image: nginx");
+        key(Qt::Key_Return);
+        text_->insertPlainText("workingDir: ");
+        QApplication::clipboard()->setText(word);
+        text_->paste();
+        QVERIFY(!editor_->text().contains(word));
+        apply();
+        QVERIFY(sent_.at(0).edits.at(0).after ==
+                with(web(), "/spec/template/spec/containers/0/workingDir", word.toStdString()));
+        const QString literal = "page: |\n  key: " + word;
+        QCOMPARE(views::withLongValuesFolded(literal, 0), literal);
     }
 
     void aMegabyteIsShownAndTypedInto() {

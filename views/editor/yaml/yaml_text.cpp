@@ -1,6 +1,7 @@
 #include "views/editor/yaml/yaml_text.h"
 
 #include "manifest/write_yaml.h"
+#include "views/editor/yaml/yaml_tokens.h"
 
 #include <QHash>
 #include <QSet>
@@ -97,6 +98,21 @@ QString yamlTextOf(const base::Json& manifest) {
         text.replace(at, value.key().size(), quotedOverLines(*value, indent + 2));
     }
     return text;
+}
+
+QString withLongValuesFolded(const QString& pasted, int column) {
+    QStringList lines = pasted.split('\n');
+    YamlScanState state;
+    for (QString& line : lines) {
+        const QVector<YamlToken> tokens = scanYamlLine(line, state);
+        const YamlToken last = tokens.value(tokens.size() - 1);
+        const QString value = line.mid(last.from, last.length).trimmed();
+        if (last.kind == YamlToken::Kind::Value && value.size() > longestYamlLine &&
+            value.front() != '"' && value.front() != '\'')
+            line = line.left(last.from) + quotedOverLines(value, column + last.from);
+        column = 0;
+    }
+    return lines.join('\n');
 }
 
 QVector<int> addedLines(const QString& before, const QString& after) {

@@ -1,8 +1,10 @@
 #include "views/editor/yaml/yaml_text_edit.h"
 
 #include "views/editor/yaml/yaml_completer.h"
+#include "views/editor/yaml/yaml_text.h"
 #include "views/editor/yaml/yaml_tokens.h"
 
+#include <QMimeData>
 #include <QPainter>
 #include <QScopedValueRollback>
 #include <QScrollBar>
@@ -216,6 +218,18 @@ void YamlTextEdit::focusInEvent(QFocusEvent* event) {
 void YamlTextEdit::mousePressEvent(QMouseEvent* event) {
     setTabChangesFocus(false);
     QPlainTextEdit::mousePressEvent(event);
+}
+
+// A value is folded only where it stands alone: inside another, quotes would become a part of it.
+void YamlTextEdit::insertFromMimeData(const QMimeData* source) {
+    QTextCursor caret = textCursor();
+    caret.beginEditBlock();
+    caret.removeSelectedText();
+    const YamlCaret at = yamlCaretAt(text(), caret.position());
+    const bool alone = at.place != YamlCaret::Place::None && at.from == at.to;
+    caret.insertText(alone ? withLongValuesFolded(source->text(), at.from) : source->text());
+    caret.endEditBlock();
+    setTextCursor(caret);
 }
 
 // --- painting
