@@ -132,6 +132,8 @@ class BoardTest : public QObject {
                     box.bottom() > e.box.bottom() + 1)
                     return label.text + " sticks out of " + e.name;
                 if (label.style.px < (board.onPaper ? 13 : 12)) return label.text + " is too small";
+                if (e.form == Form::Frame && label.at.y != e.labels.front().at.y)
+                    return "the title of " + e.name + " wraps";
                 words.emplace_back(label.text, box);
             }
             using enum diagram::Element::Form;
@@ -285,8 +287,9 @@ private Q_SLOTS:
         options.selected = "Service/a/app3";
         QCOMPARE(callsOn(boardOf(all, options)), std::size_t{2});
         QCOMPARE(callsOn(boardOf(all, optionsFor(732))), std::size_t{28});
-        QVERIFY(
-            find(boardOf(all, optionsFor(0, 12, 4)), Form::Card, "b")); // The groups have folded.
+        const diagram::Board groups = boardOf(all, optionsFor(0, 60, 4));
+        QVERIFY(find(groups, Form::Card, "b"));
+        QVERIFY(groups.bounds.h < groups.whole.h + 1);
     }
 
     void aLabelGroupsUnitsAndOneAloneHasNoFrame() {

@@ -181,7 +181,9 @@ private:
         const LayoutOptions& options = survey_.options();
         double k = arranged_.arrangement->larger;
         // The cards of groups stand in the middle of the room that the whole board takes.
-        if (arranged_.overview && !board_.onPaper) k = options.larger;
+        if (arranged_.overview && !board_.onPaper)
+            k = std::min({options.larger, board_.whole.w * options.wider / board_.bounds.w,
+                          board_.whole.h / board_.bounds.h});
         board_.larger = k;
         const Point shift =
             arranged_.overview && !board_.onPaper

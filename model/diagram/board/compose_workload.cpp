@@ -10,8 +10,9 @@ namespace {
 constexpr double cardInset = 11;
 constexpr double fenceWidth = 7;
 constexpr double signTip = 8;
-constexpr double firstPost = 24; // The arrow below the last sign runs at this x.
-constexpr double postPitch = 10; // The arrows of other signs pass at the right, so far apart.
+constexpr double forEndpoints = 110; // A sign needs about so much for their number.
+constexpr double firstPost = 24;     // The arrow below the last sign runs at this x.
+constexpr double postPitch = 10;     // The arrows of other signs pass at the right, so far apart.
 
 // Returns the width that the arrows of the upper signs take.
 double besideSigns(std::size_t signs) {
@@ -159,8 +160,8 @@ std::size_t Composer::sign(const Node& node, double width, bool withTarget) {
     } else {
         // The target port has left the arrow, and stands here where that costs no room.
         const std::string both = portsText(facts, true);
-        words.put(gaveWay(Fold::ArrowWords) && labelWidth(both, m_.code) <= words.room() ? both
-                                                                                         : ports,
+        const double room = words.room() - (gaveWay(Fold::Volumes) ? 0 : forEndpoints);
+        words.put(gaveWay(Fold::ArrowWords) && labelWidth(both, m_.code) <= room ? both : ports,
                   m_.code);
         endpoints(words, board, facts);
     }

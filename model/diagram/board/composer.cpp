@@ -16,8 +16,10 @@ Piece widened(const Survey& survey, const Plan& plan, Fold fold, double least, d
         Composer composer(survey, plan, fold, width);
         Piece piece = build(composer);
         const Shortfall& lack = composer.shortfall();
-        const double more = std::max(lack.needed, std::min(lack.wanted, most - width));
-        if (more < 0.5 || tries == mostTries) return piece;
+        // Words that fit exactly would wrap by a rounding error, so they get a little more.
+        const double wanted = lack.wanted > 0 ? std::min(lack.wanted + 0.5, most - width) : 0;
+        const double more = std::max(lack.needed > 0.5 ? lack.needed : 0, wanted);
+        if (more < 0.01 || tries == mostTries) return piece;
         width += more;
     }
 }
@@ -35,9 +37,9 @@ Piece composeFrame(const Survey& survey, const std::string& group, Fold fold) {
 }
 
 Piece composeGroup(const Survey& survey, const std::string& group) {
-    constexpr double width = 196;
+    const double width = survey.onPaper() ? 196 : 140;
     const GroupPlan rest{.name = survey.say({MAQUETA_TEXT("Board", "In no group")})};
-    return widened(survey, {.key = group}, Fold::Arrow, width, width, [&](Composer& c) {
+    return widened(survey, {.key = group}, Fold::Arrow, width, 196, [&](Composer& c) {
         return c.overview(group.empty() ? rest : survey.groups().at(group));
     });
 }
