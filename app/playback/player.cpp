@@ -163,6 +163,7 @@ void Player::play() {
     cancelRun();
     skipQuestion();
     playing_ = true;
+    pausedByUndo_ = false;
     pauseAt_.reset(); // of a step that still runs
 }
 

@@ -141,6 +141,7 @@ Reply Player::redo() {
     const std::optional<Edit> edit = edits_.nextRedo(history_.journal());
     if (!edit) return {};
     Reply answer;
+    const bool played = pausedByUndo_;
     changeCanvas(edit->after);
     if (edit->act == 0) {
         answer.text = QCoreApplication::translate("Player", "Again: %1.")
@@ -151,6 +152,9 @@ Reply Player::redo() {
         for (const std::uint64_t number : edit->more) redoAct(number);
     }
     edits_.redid(*edit);
+    pausedByUndo_ = played;
+    // Whoever builds wants to see the pods of the last edit start.
+    if (played && storyRate_ && !edits_.nextRedo(history_.journal())) play();
     setChanged();
     return answer;
 }

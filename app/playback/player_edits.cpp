@@ -40,7 +40,7 @@ Reply Player::edit(cluster::EditObjects what) {
         return {.ok = false, .text = views::errorText(status.error()).toStdString()};
     edits_.attach(changeCanvas(afterRenaming(document_, what)));
     awaitedEdits_.await(history_, std::move(what));
-    if (std::exchange(pausedByUndo_, false)) play();
+    if (pausedByUndo_) play();
     waitsForEdit_ = !goToAnswer(edits_.done().back().act);
     return told;
 }

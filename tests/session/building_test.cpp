@@ -116,6 +116,8 @@ private Q_SLOTS:
         for (int i = 0; i < 9; ++i) player.edit(fresh("Secret", "s" + std::to_string(i)));
         player.play();
         player.undo();
+        QVERIFY(!player.playing() && player.redo().ok && player.playing());
+        player.undo();
         player.edit(fresh("Deployment", "hello"));
         QVERIFY(player.playing());
         play(player, 10'000, 100);
