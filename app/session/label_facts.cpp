@@ -13,6 +13,8 @@
 namespace maqueta::app {
 namespace {
 
+constexpr std::size_t mostRingedPods = 300;
+
 api::StringMap stringMapOf(const application::Labels& labels) {
     api::StringMap map;
     for (const auto& [key, value] : labels) map.set(api::Text(key), api::Text(value));
@@ -25,7 +27,10 @@ class LabelReader {
 public:
     LabelReader(views::Facts& facts, const store::Table& table, const cluster::Picture& picture,
                 const application::Graph* graph)
-        : facts_(facts), table_(table), graph_(graph) {
+        : facts_(facts)
+        , table_(table)
+        , graph_(graph)
+        , large_(picture.pods.size() > mostRingedPods) {
         for (const cluster::PodPicture& pod : picture.pods)
             if (const store::KeyValue* kv =
                     table.find(api::keyOf(api::Kind::Pod, pod.ns, pod.name)))
@@ -87,19 +92,19 @@ private:
         if (!row.chips.empty()) facts_.chips.push_back(std::move(row));
     }
 
-    // An empty namespace stands for all. A workload stands for its pods when all of them match,
-    // which keeps the list short in a large cluster.
+    // An empty namespace stands for all. A pod that is named gets a ring. In a large cluster a
+    // workload stands for its pods when all of them match, because each item searches the list.
     QVector<views::Part> podsOf(const api::LabelSelector& selector, const std::string& ns) const {
         QVector<views::Part> parts;
         const auto matches = [&](const Labelled& each) { return selector.matches(each.labels); };
         for (const auto& [workload, pods] : workloads_) {
             if (!ns.empty() && workload.ns != ns) continue;
-            if (std::all_of(pods.begin(), pods.end(), matches)) {
-                parts << views::partOf(workload);
-                continue;
-            }
+            const bool whole = std::all_of(pods.begin(), pods.end(), matches);
+            if (whole) parts << views::partOf(workload);
+            if (whole && large_) continue;
             for (const Labelled& each : pods)
-                if (matches(each)) parts << views::objectPart("Pod", workload.ns, each.pod);
+                if (!each.pod.empty() && matches(each))
+                    parts << views::objectPart("Pod", workload.ns, each.pod);
         }
         return parts;
     }
@@ -123,6 +128,7 @@ private:
     views::Facts& facts_;
     const store::Table& table_;
     const application::Graph* graph_;
+    bool large_;
     std::map<application::ObjectId, std::vector<Labelled>> workloads_;
 };
 

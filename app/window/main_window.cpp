@@ -159,7 +159,9 @@ void MainWindow::connectFiles() {
 
 void MainWindow::connectDock() {
     connect(dock_, &views::BottomDock::pageChanged, this, [this] {
-        if (presenting_ && dock_->openPage()) closeInspector();
+        // The Edit panel tells what the inspector does, and the picture needs the room.
+        const bool edits = dock_->isOpen(DockPages::Page::Edit) && !inspectorDocked_;
+        if (edits || (presenting_ && dock_->openPage())) closeInspector();
         showLessons();
         showMoment();
     });

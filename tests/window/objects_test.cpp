@@ -180,17 +180,22 @@ private Q_SLOTS:
             "metadata": {"name": "two"},
             "spec": {"minAvailable": 1, "selector": {"matchExpressions":
             [{"key": "app", "operator": "In", "values": ["cart", "mail"]}]}}}])");
-        const auto deployment = [](const char* name) {
-            return objectPart("Deployment", "default", name);
+        const auto withPods = [&](std::initializer_list<const char*> names) {
+            QVector<Part> parts;
+            for (const char* name : names) {
+                parts << objectPart("Deployment", "default", name);
+                for (const cluster::PodPicture& pod : stage_.picture().pods)
+                    if (pod.workload == name) parts << objectPart("Pod", pod.ns, pod.name);
+            }
+            return parts;
         };
         firstFound("budget two", true);
-        QTRY_COMPARE_WITH_TIMEOUT(lit(), QVector<Part>({deployment("cart"), deployment("mail")}),
-                                  waitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(lit(), withPods({"cart", "mail"}), waitMs);
         stage_.key(Qt::Key_3);
         canvas()->select({objectPart("Service", "default", "web")});
-        QTRY_COMPARE_WITH_TIMEOUT(lit(), QVector<Part>{deployment("web")}, waitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(lit(), withPods({"web"}), waitMs);
         stage_.key(Qt::Key_1);
-        QCOMPARE(lit(), QVector<Part>{deployment("web")});
+        QCOMPARE(lit(), withPods({"web"}));
         stage_.key(Qt::Key_Escape);
         QVERIFY(lit().isEmpty());
 
