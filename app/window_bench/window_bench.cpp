@@ -316,13 +316,17 @@ std::optional<Figure> frameDrag(Lab&) {
     Stage stage(file);
     stage.window->show();
     views::CanvasView* canvas = stage.window->canvas();
+    if (!stage.waitFor([&] { return canvas->currentFrame().application != nullptr; })) return {};
     canvas->setSubject(cluster::Subject::Application);
-    const views::Part card = views::objectPart("Deployment", "team-1", "service-20");
-    if (!stage.waitFor([&] { return !canvas->boxOf(card).isNull(); })) return {};
-    canvas->actualSize();
-    canvas->select({card});
-    canvas->centerOn(canvas->boxOf(card).center());
-    const QRectF box = canvas->mapFromScene(canvas->boxOf(card)).boundingRect();
+    canvas->actualSize(); // Where all of it is in sight, its units are folded.
+    const QVector<views::Part> parts = canvas->parts();
+    const auto card = std::find_if(parts.begin(), parts.end(), [&](const views::Part& part) {
+        return part.kind == views::Part::Kind::Object && part.object.is(api::Kind::Deployment) &&
+               canvas->seen().adjusted(0, 100, -300, -200).contains(canvas->boxOf(part));
+    });
+    if (card == parts.end()) return {};
+    canvas->select({*card});
+    const QRectF box = canvas->mapFromScene(canvas->boxOf(*card)).boundingRect();
     std::vector<double> wired, moved;
     if (!dragInCircle(stage, {box.right(), box.center().y()}, wired) ||
         !dragInCircle(stage, box.topRight() + QPointF(-30, 6), moved))
