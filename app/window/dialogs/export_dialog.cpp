@@ -19,7 +19,8 @@
 namespace maqueta::app {
 namespace {
 
-constexpr QSize previewSize{480, 480};
+constexpr QSize previewSize{480, 360};
+constexpr QSize exportBoxSize{900, 620};
 constexpr int previewDelay = 60;    // ms
 constexpr int typingDelay = 400;    // ms
 constexpr int longestPreview = 200; // ms
@@ -93,14 +94,17 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
         form_->addRow(QString(), box);
     left->addStretch();
     size_->setObjectName(QStringLiteral("soft"));
-    left->addWidget(size_);
     leftOut_->setObjectName(QStringLiteral("soft"));
     leftOut_->setWordWrap(true);
     leftOut_->setTextFormat(Qt::PlainText);
-    left->addWidget(leftOut_);
     columns->addLayout(left);
     addPreviews();
-    columns->addWidget(previews_, 1);
+    auto* right = new QVBoxLayout;
+    right->setSpacing(10);
+    right->addWidget(previews_, 1);
+    right->addWidget(size_);
+    right->addWidget(leftOut_);
+    columns->addLayout(right, 1);
     all->addLayout(columns, 1);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     QPushButton* go = buttons->addButton(tr("Export…"), QDialogButtonBox::AcceptRole);
@@ -119,6 +123,7 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     connect(namespaces_, &QListWidget::itemChanged, this, &ExportDialog::changed);
     connect(title_, &QLineEdit::textChanged, this, [this] { later_.start(typingDelay); });
     changed();
+    resize(sizeHint().expandedTo(exportBoxSize));
 }
 
 void ExportDialog::addPreviews() {
@@ -365,7 +370,7 @@ void ExportDialog::showSize(const views::Sheets& sheets, const views::PictureOpt
     if (views::infoOf(format()).pixels)
         size = tr("%1 at %2 dpi").arg(size).arg(views::printDotsAnInch);
     size_->setText(size);
-    leftOut_->setText((sheets.remark() + '\n' + leftOut_->text()).trimmed());
+    leftOut_->setText(sheets.remark()); // The figure's foot tells what is left out.
     title_->setPlaceholderText(sheets.title());
 }
 
