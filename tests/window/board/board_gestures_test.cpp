@@ -225,6 +225,12 @@ private Q_SLOTS:
         QVERIFY(!graph().find(made));
         QVERIFY(canvas()->boxOf(views::partOf(renamed)).contains(ground));
 
+        // What is dropped right beside a unit takes the nearest free place, and pushes nobody.
+        QVERIFY(dropKind("ingress", rectOf(renamed).topLeft() - QPoint(20, 20)));
+        QVERIFY(graph().find({"Ingress", "default", "entry"}));
+        QVERIFY(canvas()->boxOf(views::partOf(renamed)).contains(ground));
+        QCOMPARE(movedSince(before), QStringList());
+
         QVERIFY(dropKind("secret", nameOf(renamed)));
         QVERIFY(edge(renamed, {"Secret", "default", "shop-secret"}));
         QVERIFY(!dropKind("ingress", rectOf(settings_).center()));

@@ -13,8 +13,9 @@ namespace {
 
 using ElementForm = diagram::Element::Form;
 
-constexpr QMarginsF aroundUnits{8, 8, 8, 8};
-constexpr QMarginsF frameAroundUnits{16, 36, 16, 16};
+// The layout pushes apart what is closer. Both grow with the words of a board that is zoomed out.
+constexpr QMarginsF aroundUnits{9, 9, 9, 9};
+constexpr QMarginsF frameAroundUnits{21, 41, 21, 21};
 
 double distanceToBox(const diagram::Box& box, QPointF at) {
     return std::hypot(std::max({box.x - at.x(), at.x() - box.right(), 0.0}),
@@ -83,7 +84,7 @@ std::vector<QRectF> roomsOfUnits(const diagram::Board& board, double wider) {
 
 Obstacles::Obstacles(const diagram::Board& board, double wider, const std::string& group,
                      const std::set<std::string>& leave)
-    : framed_(!group.empty()) {
+    : framed_(!group.empty()), frame_(frameAroundUnits * board.larger) {
     std::map<std::string, QRectF> frames;
     const std::vector<QRectF> rooms = roomsOfUnits(board, wider);
     for (std::size_t i = 0; i < rooms.size(); ++i) {
@@ -91,17 +92,17 @@ Obstacles::Obstacles(const diagram::Board& board, double wider, const std::strin
         // An empty frame is a unit, and takes the first one of its group.
         if (leave.contains(unit.key) || unit.key == group) continue;
         const QRectF& box = rooms[i];
-        units_.push_back(box + aroundUnits);
+        units_.push_back(box + aroundUnits * board.larger);
         if (unit.group.empty())
             strangers_.push_back(box);
         else
             (unit.group == group ? own_ : frames[unit.group]) |= box;
     }
-    for (const auto& frame : frames) strangers_.push_back(frame.second + frameAroundUnits);
+    for (const auto& frame : frames) strangers_.push_back(frame.second + frame_);
     // What the frame reaches over already is no reason to refuse a move.
     if (!own_.isNull())
         std::erase_if(strangers_, [&](const QRectF& other) {
-            const bool overlaps = other.intersects(own_ + frameAroundUnits);
+            const bool overlaps = other.intersects(own_ + frame_);
             if (overlaps) units_.push_back(other);
             return overlaps;
         });
@@ -114,8 +115,8 @@ Obstacle Obstacles::at(const QRectF& box) const {
     };
     if (hit(units_, box)) return Obstacle::Unit;
     // A frame grows with its unit, and must not reach over what belongs to another.
-    return hit(strangers_, framed_ ? (own_ | box) + frameAroundUnits : box) ? Obstacle::Frame
-                                                                            : Obstacle::None;
+    return hit(strangers_, framed_ ? (own_ | box) + frame_ : box) ? Obstacle::Frame
+                                                                  : Obstacle::None;
 }
 
 QPointF onGrid(QPointF point) {

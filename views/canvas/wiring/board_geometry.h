@@ -38,6 +38,7 @@ public:
 
 private:
     bool framed_;
+    QMarginsF frame_;
     QRectF own_; // The other units of the group stand here.
     std::vector<QRectF> units_;
     std::vector<QRectF> strangers_; // These are other frames, and units without one.

@@ -11,7 +11,8 @@
 namespace maqueta::views {
 namespace {
 
-constexpr int farthestGhost = 14; // The ghost looks for room within so many steps of the grid.
+constexpr int farthestGhost = 20; // The ghost looks for room within so many steps of the grid.
+constexpr QMarginsF roomToGrow{8, 8, 16, 32}; // A new unit soon gets a rule or a line.
 
 QSizeF sizeOfNew(const cluster::EditObjects& act) {
     std::vector<base::Json> manifests;
@@ -33,7 +34,8 @@ bool DropTool::begin(const DragItem& item) {
     if (!made || !scene().board() || !scene().board()->graph) return false;
     kind_ = api::info(made->kind).name;
     size_ = sizeOfNew(judge({}, {}).act);
-    size_.rwidth() *= scene().wider();
+    const double larger = scene().board()->larger;
+    size_ = {size_.width() * std::max(scene().wider(), larger), size_.height() * larger};
     if (kind_ != "Namespace" && kind_ != "ResourceQuota") beginAiming(view().seen().center());
     return true;
 }
@@ -46,7 +48,8 @@ QRectF DropTool::freeBoxAt(QPointF at, const application::ObjectId& ns) const {
     // The unit and its frame stay in sight, so that the view need not follow them.
     const QRectF sight = view().roomForBoard() -
                          QMarginsF(32 * wider, 48 * board.larger, 32 * wider, 28 * board.larger);
-    const QPointF middle = at - QPointF(size_.width(), size_.height()) / 2;
+    const QPointF middle =
+        at - QPointF(size_.width(), std::min(size_.height(), 48 * board.larger)) / 2;
     const QPointF corner(
         std::max(sight.left(), std::min(middle.x(), sight.right() - size_.width())),
         std::max(sight.top(), std::min(middle.y(), sight.bottom() - size_.height())));
@@ -61,7 +64,7 @@ QRectF DropTool::freeBoxAt(QPointF at, const application::ObjectId& ns) const {
     for (const QPoint step : steps) {
         const QPointF there = place + QPointF(step) * gridStep;
         const QRectF box({there.x() * wider, there.y()}, size_);
-        if (obstacles.at(box) == Obstacle::None) return box;
+        if (obstacles.at(box + roomToGrow) == Obstacle::None) return box;
     }
     return {};
 }

@@ -198,7 +198,11 @@ bool WireTool::eventFilter(QObject*, QEvent* event) {
 
 void WireTool::beginAt(const Part& part) {
     if (!scene().board() || busy()) return;
-    const application::ObjectId id = objectOfPart(*scene().board(), part);
+    application::ObjectId id = objectOfPart(*scene().board(), part);
+    // A pod stands for the card that it is in.
+    if (const auto under = wireEndsAt(*scene().board(), view().boxOf(part).center());
+        id.empty() && part.kind == Part::Kind::Pod && !under.empty())
+        id = under.front()->id;
     if (!startsAt(id)) {
         Q_EMIT view().refused(
             DropText::tr("An arrow starts at a workload, a Service, an Ingress or a rule. "
@@ -206,13 +210,13 @@ void WireTool::beginAt(const Part& part) {
         return;
     }
     edits_.settle();
-    view().select({part});
+    view().showPart(partOf(id));
     from_ = id;
     beginAiming(handlesOf(id).front().at);
     if (!glowing_.empty()) return choose(1, {});
     cancel();
-    Q_EMIT view().refused(
-        DropText::tr("Nothing on the board can take an arrow from %1.").arg(part.object.name));
+    Q_EMIT view().refused(DropText::tr("Nothing on the board can take an arrow from %1.")
+                              .arg(QString::fromStdString(id.name)));
 }
 
 void WireTool::choose(int step, Qt::KeyboardModifiers held) {
