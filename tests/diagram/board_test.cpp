@@ -288,7 +288,7 @@ private Q_SLOTS:
         QCOMPARE(callsOn(boardOf(all, options)), std::size_t{2});
         QCOMPARE(callsOn(boardOf(all, optionsFor(732))), std::size_t{28});
         const diagram::Board groups = boardOf(all, optionsFor(0, 60, 4));
-        QVERIFY(find(groups, Form::Card, "b"));
+        QVERIFY(find(groups, Form::Line, "app20")->box == find(groups, Form::Card, "b")->box);
         QVERIFY(groups.bounds.h < groups.whole.h + 1);
     }
 

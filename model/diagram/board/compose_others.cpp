@@ -231,6 +231,10 @@ Piece Composer::overview(const GroupPlan& group) {
         if (plan.group != plan_.key) continue;
         troubles += plan.problems.size();
         if (!plan.main) continue;
+        if (!paper_) { // In a window the card stands for its units, so that they can be found.
+            foldAway(plan.main->id, 0);
+            for (const Node* each : plan.signs) foldAway(each->id, 0);
+        }
         workloads += plan.main->as<application::Workload>() ? 1U : 0U;
         services += plan.main->as<application::Service>() ? 1 : plan.signs.size();
         if (const auto tally = survey_.tallyOf(plan.main->id))
