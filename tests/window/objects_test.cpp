@@ -152,6 +152,14 @@ private Q_SLOTS:
         QVERIFY(dock()->isOpen(app::DockPages::Page::Edit));
     }
 
+    void theApplicationsCaptionSaysWhatWasDone() {
+        stage_.key(Qt::Key_4);
+        firstFound("configmap", true);
+        QTRY_VERIFY2_WITH_TIMEOUT(caption().startsWith("You did this: create") &&
+                                      caption().contains("settings"),
+                                  qPrintable(caption()), waitMs);
+    }
+
     void shiftPinsAWorkloadAndExposeGivesItAService() {
         const Part worker{.kind = Part::Kind::Machine, .machine = "worker-3"};
         QVERIFY(dropItem("deployment", stage_.centreOf(worker), Qt::ShiftModifier));

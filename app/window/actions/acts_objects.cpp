@@ -125,7 +125,7 @@ void Acts::askExpose(const Part& part, QPoint at) {
         edit(*made);
         return {};
     });
-    form->openAt(at);
+    form->openBeside(at);
 }
 
 void Acts::askWorker(QPoint at) {

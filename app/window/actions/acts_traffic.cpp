@@ -134,7 +134,7 @@ void Acts::askVisitors(const Part& part, QPoint at) {
         act(wish());
         return {};
     });
-    form->openAt(at);
+    form->openBeside(at);
 }
 
 } // namespace maqueta::app

@@ -31,6 +31,8 @@ public:
     void fitForm();
     // At that height, at the edge of the window where the inspector stands.
     void openAt(QPoint global);
+    // It opens next to the thing that was pointed at.
+    void openBeside(QPoint global) { showAt(global + QPoint(32, 16)); }
     void openOver(const QWidget& window);
     void finish();
 

@@ -136,7 +136,7 @@ void EditorConnections::setMoment(const Moment& moment) {
 void EditorConnections::showCaption(const Moment& moment) {
     const Subject subject = views_.canvas->subject();
     const SubjectCaption said = moment.lesson.id.isEmpty()
-                                    ? captionOfSubject(subject, moment.frame, part_)
+                                    ? captionOfSubject(subject, moment, part_)
                                     : SubjectCaption{moment.frame.caption};
     views_.caption->setCaption(said.caption, said.counts);
     views_.caption->setOffer(said.offer);

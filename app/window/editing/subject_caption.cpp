@@ -35,6 +35,24 @@ SubjectCaption problemCaption(const std::vector<application::Problem>& problems,
             views::CaptionStrip::Counts::Problems};
 }
 
+// The way of a request through the control plane is not on the board. So the act itself is told,
+// until the story comes to what follows from it.
+QString lastActToTell(const Moment& moment) {
+    const sim::Time now = moment.frame.picture->now;
+    const auto act =
+        std::find_if(moment.edits.rbegin(), moment.edits.rend(),
+                     [&](const auto& edit) { return !edit.undone && edit.at && *edit.at <= now; });
+    if (act == moment.edits.rend()) return {};
+    const diagram::MovieMap& film = *moment.frame.film;
+    for (auto told = moment.captions->rbegin(); told != moment.captions->rend(); ++told) {
+        const auto movie = film.movieOf(told->first);
+        if (!movie || *movie > moment.frame.movieMs) continue;
+        if (film.simulatedAt(*movie) > *act->at + sim::milliseconds(500)) return {};
+        break;
+    }
+    return QString::fromStdString(act->text);
+}
+
 SubjectCaption trafficCaption(const views::Frame& frame) {
     if (frame.picture->services.empty())
         return {.caption = {SubjectText::tr("There is no Service yet."),
@@ -56,8 +74,9 @@ bool hasWorkloads(const views::Frame& frame) {
            });
 }
 
-SubjectCaption captionOfSubject(cluster::Subject subject, const views::Frame& frame,
+SubjectCaption captionOfSubject(cluster::Subject subject, const Moment& moment,
                                 const views::Part& selected) {
+    const views::Frame& frame = moment.frame;
     if (subject == cluster::Subject::Traffic) return trafficCaption(frame);
     if (subject != cluster::Subject::Application || !frame.application) return {frame.caption};
     if (!frame.application->problems.empty())
@@ -65,6 +84,8 @@ SubjectCaption captionOfSubject(cluster::Subject subject, const views::Frame& fr
     if (frame.application->nodes.empty())
         return {{SubjectText::tr("This cluster is empty."),
                  SubjectText::tr("Its workers wait for pods.")}};
+    if (const QString done = lastActToTell(moment); !done.isEmpty())
+        return {{SubjectText::tr("You did this:"), done + '.'}};
     if (frame.invitation.machine.isEmpty() || frame.caption.beat != 0) return {frame.caption};
     return {{SubjectText::tr("This is how the application is built."),
              SubjectText::tr("Click a thing to edit it, or drag from its handle to join it.")}};

@@ -2,6 +2,7 @@
 // and a subject that is empty says how to fill it.
 #pragma once
 
+#include "app/playback/moment.h"
 #include "views/chrome/caption_strip.h"
 
 namespace maqueta::app {
@@ -12,7 +13,7 @@ struct SubjectCaption {
     QString offer = {}; // A button with this text makes a Service.
 };
 
-SubjectCaption captionOfSubject(cluster::Subject subject, const views::Frame& frame,
+SubjectCaption captionOfSubject(cluster::Subject subject, const Moment& moment,
                                 const views::Part& selected);
 bool hasWorkloads(const views::Frame& frame);
 
