@@ -207,10 +207,11 @@ private Q_SLOTS:
 
     void aKindStandsWhereItIsDroppedAndIsRenamedThere() {
         canvas()->zoomBy(0.6);
+        canvas()->pan({0, -120});
         const Places before = board().places;
         const double zoom = canvas()->zoom();
-        const QPointF ground(board().bounds.right() + 130,
-                             canvas()->boxOf(views::partOf(web_)).center().y());
+        const QPointF ground(canvas()->boxOf(views::partOf(web_)).center().x(),
+                             board().bounds.bottom() + 100);
         QVERIFY(dropKind("deployment", canvas()->mapFromScene(ground)));
         const Id made{"Deployment", "default", "hello"}, renamed{"Deployment", "default", "shop"};
         QVERIFY(canvas()->boxOf(views::partOf(made)).contains(ground));
