@@ -39,6 +39,7 @@ QFrame[look="chip"] QToolButton { min-height: 0; padding: 0; }
 QToolButton[look="term"] { color: @ink; font-family: "JetBrains Mono"; }
 QToolButton[look="add"] { min-height: 0; }
 QFrame[look="rule"] { border: 0; border-left: 2px solid @border; padding-left: 8px; }
+QFrame[look="foot"] { border-top: 1px solid @hover; }
 QFrame[look="notice"] { background: @hover; }
 QCheckBox { min-height: @linepx; padding: 1px 2px; }
 )");

@@ -80,9 +80,11 @@ Form::Form(QWidget* parent)
     setFocusPolicy(Qt::ClickFocus); // A click beside a field leaves it.
     refusal_->setObjectName(QStringLiteral("refusal"));
     help_->setObjectName(QStringLiteral("help"));
-    help_->setMinimumHeight(24);
+    help_->setMinimumHeight(scaled(24));
     stack_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    auto* foot = new QHBoxLayout;
+    auto* below = new QFrame(this);
+    below->setProperty("look", "foot");
+    auto* foot = new QHBoxLayout(below);
     foot->setContentsMargins(18, 0, 12, 0);
     foot->setSpacing(12);
     foot->addWidget(help_, 1);
@@ -93,7 +95,7 @@ Form::Form(QWidget* parent)
     column->addWidget(owner_);
     column->addWidget(refusal_);
     column->addWidget(stack_, 1);
-    column->addLayout(foot);
+    column->addWidget(below);
     connect(containers_, &ContainerChoice::chosen, this, &Form::choose);
     connect(containers_, &ContainerChoice::changed, this,
             [this](const Json& after, const std::string& container) {
