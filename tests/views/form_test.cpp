@@ -454,8 +454,8 @@ private Q_SLOTS:
             for (const Field& cell : field.cells) use(cell);
         };
         for (const std::string_view kind : application::newKinds)
-            for (const Page& page : pagesOf({std::string(kind)}, "/container"))
-                for (const Column& column : page.columns)
+            for (const auto& page : pagesOf({std::string(kind)}, "/container"))
+                for (const auto& column : page.columns)
                     for (const Field& field : column.fields) use(field);
 
         Desk desk;
