@@ -35,6 +35,7 @@ class RandomEditsTest : public QObject {
     using FieldEditor = views::form::FieldEditor;
     static constexpr int allEdits = 2000;
     static constexpr int editsOfOneCluster = 100;
+    static constexpr int editsOfOnePainting = 20;
     static constexpr std::size_t mostObjects = 12;
 
     tests::WindowStage stage_;
@@ -77,7 +78,10 @@ class RandomEditsTest : public QObject {
         graph_ = session().latest()->frame.application;
     }
     void openCluster() {
-        session().openEmpty();
+        session().openNew(cluster::makeTopology(1, 2));
+        // The film is made four of its seconds ahead after each edit, and a slow one costs little.
+        session().setSpeed(diagram::Pacing::Clock, 0.1);
+        session().seek(sim::Time{sim::seconds(15).ns});
         session().pause();
         catchUp();
         cluster::ApplyObjects file{.objects = {}, .title = "file"};
@@ -95,6 +99,8 @@ class RandomEditsTest : public QObject {
         stage_.canvas()->select({views::partOf(id)});
         catchUp();
         if (!panel()->isVisible()) stage_.window().findChild<views::BottomDock*>()->open(panel());
+    }
+    void turnPage() {
         auto* tabs = panel()->findChild<QTabBar*>("editTabs");
         // The last two tabs are Why? and Events.
         if (tabs->count() > 2) tabs->setCurrentIndex(chance_.bounded(tabs->count() - 2));
@@ -111,6 +117,7 @@ class RandomEditsTest : public QObject {
         static constexpr const char* words[] = {
             "",     "0",       "1",   "2",  "3",    "-1",       "web", "db",         "100m",
             "64Mi", "nginx:2", "a=b", "/x", "A b!", "<b>x</b>", "50%", "99999999999"};
+        if (chance_.bounded(4) == 0) turnPage();
         const QList<FieldEditor*> fields = shownFields();
         if (fields.isEmpty()) return;
         const QPointer<QWidget> input = anyOf(fields)->input();
@@ -187,11 +194,13 @@ class RandomEditsTest : public QObject {
                             : actOnBoard(way);
         if (!act.edits.empty()) Q_EMIT stage_.canvas()->editWanted(act);
     }
-    // What was refused stays in sight until the person gives it up.
+    // What was refused stays in sight until the person gives it up. A refused row stays here, and
+    // is not compared.
     void giveUpRefused() {
         yaml()->discard();
         for (FieldEditor* field : shownFields())
-            if (field->holds()) field->takeBack();
+            if (field->holds() && field->field().editor != views::form::Editor::Rows)
+                field->takeBack();
     }
 
     // --- what must agree
@@ -224,6 +233,7 @@ class RandomEditsTest : public QObject {
         for (FieldEditor* field : shownFields()) {
             const auto* line = qobject_cast<QLineEdit*>(field->input());
             const Json& value = views::form::valueAt(truth, field->pointer());
+            if (field->outermost() != field && field->outermost()->holds()) continue;
             // A cell may show a part of a value that its list has taken apart.
             if (!line || field->pointer().empty() ||
                 (value.is_null() && field->outermost() != field))
@@ -263,7 +273,7 @@ class RandomEditsTest : public QObject {
                                            "cut", "remedy", "expose", "rename", "delete"});
         if (graph_->nodes.size() > mostObjects) way = "delete";
         if (graph_->nodes.empty()) way = "create";
-        if (!graph_->nodes.empty() && (!graph_->find(selected_) || chance_.bounded(2) == 0))
+        if (!graph_->nodes.empty() && (!graph_->find(selected_) || chance_.bounded(8) == 0))
             select(anyOf(graph_->nodes).id);
         const std::string before = manifests();
         const std::size_t steps = stepsDone();
@@ -298,6 +308,7 @@ private Q_SLOTS:
         stage_.key(Qt::Key_4);
         for (int i = 0; i < edits; ++i) {
             if (i % editsOfOneCluster == 0) openCluster();
+            stage_.window().setUpdatesEnabled(i % editsOfOnePainting == 0);
             oneEdit();
             if (QTest::currentTestFailed())
                 return qInfo("edit %d, of %s, after: %s", i, selected_.text().c_str(),
