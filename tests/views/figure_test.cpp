@@ -12,8 +12,6 @@
 #include <QXmlStreamReader>
 
 using namespace maqueta;
-using cluster::Subject;
-using views::Page;
 
 namespace {
 
@@ -63,7 +61,8 @@ views::Frame frameOfManifests(const QString& yaml) {
 
 // This is a figure after it was drawn as an SVG, in which a unit of the page is one of the device.
 struct DrawnFigure {
-    DrawnFigure(const views::Frame& frame, Subject subject, views::FigureOptions figure = {}) {
+    DrawnFigure(const views::Frame& frame, cluster::Subject subject,
+                views::FigureOptions figure = {}) {
         views::Sheets sheets(frame,
                              {.subject = subject, .figure = std::move(figure), .words = &words});
         svg = sheets.svg({});
@@ -106,9 +105,10 @@ class FigureTest : public QObject {
 private Q_SLOTS:
     void eachPageHasItsSizeAndCanBeRead() {
         const views::Frame frame = frameOfManifests(shop_ + figureChain("shop", 5));
-        for (const auto& [page, width] :
-             {std::pair{Page::A4, 170}, {Page::A4Landscape, 257}, {Page::Slide, 340}}) {
-            const DrawnFigure figure(frame, Subject::Application, {.page = page});
+        for (const auto& [page, width] : {std::pair{views::Page::A4, 170},
+                                          {views::Page::A4Landscape, 257},
+                                          {views::Page::Slide, 340}}) {
+            const DrawnFigure figure(frame, cluster::Subject::Application, {.page = page});
             QCOMPARE(figure.flaws(), QString());
             QCOMPARE(figure.millimetres.width(), width);
             QCOMPARE(figure.pages, std::size_t(1));
@@ -117,22 +117,23 @@ private Q_SLOTS:
             QVERIFY(figure.says("Namespace shop · 7 Services · 7 workloads"));
             QVERIFY(figure.says("all 14 objects are drawn"));
         }
-        QVERIFY(DrawnFigure(frame, Subject::Application).svg.contains(R"(width="170mm")"));
-        QVERIFY(DrawnFigure(frame, Subject::Application, {.page = Page::Slide})
+        QVERIFY(DrawnFigure(frame, cluster::Subject::Application).svg.contains(R"(width="170mm")"));
+        QVERIFY(DrawnFigure(frame, cluster::Subject::Application, {.page = views::Page::Slide})
                     .svg.contains(R"(width="340mm" height="191.25mm")"));
     }
 
     void aPngIsWhiteAndHasThePixelsOfAPrint() {
         const QImage image =
-            views::renderImage(frameOfManifests(shop_),
-                               {.subject = Subject::Application, .figure = views::FigureOptions{}});
+            views::renderImage(frameOfManifests(shop_), {.subject = cluster::Subject::Application,
+                                                         .figure = views::FigureOptions{}});
         QCOMPARE(image.width(), 2008);
         QCOMPARE(qRound(image.dotsPerMeterX() * 0.0254), 300);
         QCOMPARE(image.pixel(3, image.height() / 2), qRgb(255, 255, 255));
     }
 
     void theLegendHasOnlyWhatIsThere() {
-        const DrawnFigure plain(frameOfManifests(figureUnit("shop", "web")), Subject::Application);
+        const DrawnFigure plain(frameOfManifests(figureUnit("shop", "web")),
+                                cluster::Subject::Application);
         QVERIFY(plain.says("Service, port"));
         for (const char* absent : {"asks", "leads nowhere", "Secret", "ready", "Calls are read"})
             QVERIFY2(!plain.says(absent), absent);
@@ -140,7 +141,7 @@ private Q_SLOTS:
             frameOfManifests(
                 shop_ + figureUnit("shop", "lost", "nobody:80") +
                 "---\n{apiVersion: v1, kind: Secret, metadata: {name: key, namespace: shop}}"),
-            Subject::Application);
+            cluster::Subject::Application);
         for (const char* there : {"asks", "leads nowhere", "Secret", "Calls are read"})
             QVERIFY2(more.says(there), there);
         QVERIFY(!more.says("ConfigMap"));
@@ -153,11 +154,11 @@ private Q_SLOTS:
 {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: b}}
 )";
         QVERIFY(
-            DrawnFigure(frameOfManifests(shop_ + roles), Subject::Application,
+            DrawnFigure(frameOfManifests(shop_ + roles), cluster::Subject::Application,
                         {.source = "shop.yaml"})
                 .says("shop.yaml · 4 of 6 objects are drawn · 2 roles and bindings are not drawn"));
         const DrawnFigure one(frameOfManifests(shop_ + figureUnit("bank", "till")),
-                              Subject::Application, {.namespaces = {"bank"}});
+                              cluster::Subject::Application, {.namespaces = {"bank"}});
         QVERIFY(one.says("4 objects of other namespaces are not drawn"));
         QVERIFY(one.says("till") && !one.says("web"));
     }
@@ -165,7 +166,8 @@ private Q_SLOTS:
     void aLongTitleWrapsAndStaysText() {
         const QString title =
             "<b>R&D</b> " + QString("of the shop ").repeated(12) + QString(90, 'x');
-        const DrawnFigure figure(frameOfManifests(shop_), Subject::Application, {.title = title});
+        const DrawnFigure figure(frameOfManifests(shop_), cluster::Subject::Application,
+                                 {.title = title});
         QCOMPARE(figure.flaws(), QString());
         QCOMPARE(figure.millimetres.width(), 170);
         QXmlStreamReader xml(figure.svg);
@@ -184,11 +186,11 @@ private Q_SLOTS:
                                               figureUnit("west", "gate", "north-part-0.north:80"));
         diagram::LayoutOptions layout;
         layout.notes = {{.id = 1,
-                         .subject = Subject::Application,
+                         .subject = cluster::Subject::Application,
                          .text = "Mind this",
                          .from = {.thing = "Deployment/south/south-part-3"}}};
         frame.layout = std::make_shared<const diagram::LayoutOptions>(layout);
-        const DrawnFigure figure(frame, Subject::Application, {.title = "Realm"});
+        const DrawnFigure figure(frame, cluster::Subject::Application, {.title = "Realm"});
         QCOMPARE(figure.flaws(), QString());
         QCOMPARE(figure.pages, std::size_t(4));
         QVERIFY(figure.says("Each card is a group") && figure.says("4 / 4"));
@@ -198,13 +200,13 @@ private Q_SLOTS:
         QVERIFY(figure.texts.indexOf("Realm · south") < note &&
                 note < figure.texts.indexOf("Realm · west"));
         const QByteArray pdf = views::renderPdf(
-            frame, {.subject = Subject::Application, .figure = views::FigureOptions{}});
+            frame, {.subject = cluster::Subject::Application, .figure = views::FigureOptions{}});
         QCOMPARE(pdf.count("/Type /Page\n"), 4);
     }
 
     void aGroupThatIsTooLargeIsDealtOutToSlides() {
-        const DrawnFigure figure(frameOfManifests(figureChain("shop", 60)), Subject::Application,
-                                 {.page = Page::Slide});
+        const DrawnFigure figure(frameOfManifests(figureChain("shop", 60)),
+                                 cluster::Subject::Application, {.page = views::Page::Slide});
         QVERIFY(figure.pages > 1);
         QCOMPARE(figure.millimetres, QSize(340, 191));
         QCOMPARE(figure.flaws(), QString());
@@ -235,19 +237,21 @@ private Q_SLOTS:
         views::Frame frame = stage.here();
         frame.application = application::GraphMaker().make(stage.story().world().storeRoot(), {});
         frame.caption.bold = "The last thing that happened";
-        for (const Subject subject : {Subject::ControlPlane, Subject::Workloads, Subject::Traffic})
-            for (const Page page : {Page::A4, Page::Slide}) {
+        for (const cluster::Subject subject :
+             {cluster::Subject::ControlPlane, cluster::Subject::Workloads,
+              cluster::Subject::Traffic})
+            for (const views::Page page : {views::Page::A4, views::Page::Slide}) {
                 const DrawnFigure figure(frame, subject, {.page = page});
                 QCOMPARE(figure.flaws(), QString());
-                QCOMPARE(figure.millimetres.width(), page == Page::A4 ? 170 : 340);
+                QCOMPARE(figure.millimetres.width(), page == views::Page::A4 ? 170 : 340);
                 QVERIFY(figure.says("recommendationservice") && figure.says("What is wrong"));
                 QVERIFY(figure.texts.contains(QStringLiteral("worker-%1").arg(workers)));
                 for (const char* absent :
                      {"kubectl", "Snapshots", "Waiting", "The last thing", "10."})
                     QVERIFY2(!figure.says(absent), absent);
-                QCOMPARE(figure.says("etcd's leader"), subject == Subject::ControlPlane);
-                QCOMPARE(figure.texts.contains(":80"), subject == Subject::Traffic);
-                QCOMPARE(figure.texts.contains("asks"), subject == Subject::Traffic);
+                QCOMPARE(figure.says("etcd's leader"), subject == cluster::Subject::ControlPlane);
+                QCOMPARE(figure.texts.contains(":80"), subject == cluster::Subject::Traffic);
+                QCOMPARE(figure.texts.contains("asks"), subject == cluster::Subject::Traffic);
             }
     }
 };
