@@ -14,8 +14,9 @@ namespace maqueta::tests {
 
 class WordChecks : public QObject {
 protected:
-    static constexpr double slack = 1.5;  // of a pixel's rounding
-    static constexpr int tabMargins = 14; // beside its text, as the sheet of styles has them
+    static constexpr double slack = 1.5;     // of a pixel's rounding
+    static constexpr int tabMargins = 14;    // beside its text, as the sheet of styles has them
+    static constexpr int editTabMargins = 9; // The Edit panel sets its many tabs closer.
 
     static QString where(const QWidget* widget) {
         QStringList names;
@@ -47,6 +48,7 @@ protected:
     void checkTabs(const QWidget* root) {
         for (const QTabBar* bar : root->findChildren<QTabBar*>()) {
             if (!bar->isVisible()) continue;
+            const int margins = bar->objectName() == "editTabs" ? editTabMargins : tabMargins;
             QFont heavy = bar->font();
             heavy.setWeight(QFont::DemiBold);
             for (int i = 0; i < bar->count(); ++i) {
@@ -54,14 +56,14 @@ protected:
                 const bool chosen = i == bar->currentIndex();
                 const QFontMetrics metrics = chosen ? QFontMetrics(heavy) : bar->fontMetrics();
                 const int need = metrics.horizontalAdvance(bar->tabText(i));
-                const int room = bar->tabRect(i).width() - tabMargins;
+                const int room = bar->tabRect(i).width() - margins;
                 if (need > room)
                     complain(QStringLiteral("the tab \"%1\" is cut: it needs %2 of %3 px in %4")
                                  .arg(bar->tabText(i))
                                  .arg(need)
                                  .arg(room)
                                  .arg(where(bar)));
-                if (bar->tabRect(i).right() - tabMargins > bar->rect().right())
+                if (bar->tabRect(i).right() - margins > bar->rect().right())
                     complain(QStringLiteral("the tab \"%1\" leaves its bar").arg(bar->tabText(i)));
             }
         }
@@ -82,7 +84,9 @@ protected:
             const QString text = lineOf(widget);
             if (text.isEmpty() || !widget->isVisible() || widget->window() != root) continue;
             QString plain = text;
-            const int need = widget->fontMetrics().horizontalAdvance(plain.remove('&'));
+            int need = 0;
+            for (const QString& line : plain.remove('&').split('\n'))
+                need = std::max(need, widget->fontMetrics().horizontalAdvance(line));
             if (need > widget->contentsRect().width() + 1)
                 complain(QStringLiteral("\"%1\" is cut: it needs %2 of %3 px in %4")
                              .arg(text)
