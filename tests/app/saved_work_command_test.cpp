@@ -71,7 +71,7 @@ private Q_SLOTS:
 
         QCOMPARE(start(words + QStringList{"whole.svg", "--with-secrets"}).status, 0);
         QCOMPARE(start({"export", "whole.svg", "--to", "whole.yaml"}).errors, "");
-        QVERIFY(read("whole.yaml").contains("pin: b3Blbg=="));
+        QVERIFY(read("whole.yaml").contains("stringData: {pin: open}"));
     }
 
     void controlCharactersAreShownAsSigns() {
