@@ -35,8 +35,8 @@ struct Table {
         const auto& below = layers.at(from).below;
         if (std::find(below.begin(), below.end(), to) != below.end()) return true;
         // The folders of app/ share the arrows that lead from "app" into model/.
-        return from.starts_with("app/") && to != "views" && !to.starts_with("app") &&
-               hasArrow("app", to);
+        return from.starts_with("app/") && to != "views" && to != "app" &&
+               !to.starts_with("app/") && hasArrow("app", to);
     }
     // What is wrong with an arrow that must not be; the caller knows that it must not.
     std::string describe(const std::string& from, const std::string& to) const {
