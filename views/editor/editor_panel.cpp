@@ -190,10 +190,9 @@ void EditorPanel::setSchedulers(const QStringList& names) {
 
 void EditorPanel::setTheme(Theme theme) {
     theme_ = theme;
-    setStyleSheet(
-        QStringLiteral("#editTabs::tab { margin-right: 7px; } #editRule { background: %1; } "
-                       "#editBeside { border-left: 1px solid %1; }")
-            .arg(colour(Tone::Line, theme).name()));
+    setStyleSheet(QStringLiteral("#editRule { background: %1; } "
+                                 "#editBeside { border-left: 1px solid %1; }")
+                      .arg(colour(Tone::Line, theme).name()));
     why_->setTheme(theme);
     events_->setTheme(theme);
     yaml_->setTheme(theme);
