@@ -221,10 +221,13 @@ void RowsEditor::keepRefused() {
 }
 
 void RowsEditor::takeBack() {
+    Json entries = Json::array();
     for (Row* row : rows_) {
         row->draft = nullptr;
         for (FieldEditor* cell : row->cells) cell->takeBack();
+        if (!row->stored.is_null()) entries.push_back(row->stored);
     }
+    display(entries);
 }
 
 // Escape in a cell that has nothing to take back gives up the draft of its row.
