@@ -147,7 +147,8 @@ bool CanvasView::keepBoardInSight() {
     if (!scene_->board()) return false;
     const QRectF room = roomForBoard().adjusted(-1, -1, 1, 1), all = toQt(scene_->layout().bounds);
     if (all.width() > room.width() || all.height() > room.height()) return false;
-    setSceneRect(sceneRect().translated(-shiftInto(room, all)));
+    const double air = std::min(14 / zoom(), (room.width() - all.width()) / 2);
+    setSceneRect(sceneRect().translated(-shiftInto(room, all.adjusted(-air, 0, air, 0))));
     seenChanged();
     return true;
 }
