@@ -96,8 +96,10 @@ private Q_SLOTS:
         const cluster::SnapshotPicture& loaded = stage_.picture().snapshots[1];
         QCOMPARE(loaded.file, std::string("one.snapshot"));
         QCOMPARE(loaded.revision, stage_.picture().snapshots[0].revision);
+        stage_.settle(); // The window enables Undo and Redo when it has shown the moment.
         stage_.key(Qt::Key_Z, Qt::ControlModifier);
         QTRY_COMPARE_WITH_TIMEOUT(shelf(), 1U, waitMs);
+        stage_.settle();
         stage_.key(Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
         QTRY_COMPARE_WITH_TIMEOUT(shelf(), 2U, waitMs);
     }

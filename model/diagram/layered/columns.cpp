@@ -62,19 +62,6 @@ std::vector<bool> linkedOf(const Digraph& graph) {
     return linked;
 }
 
-// A vertex without arcs goes to the foot of the pile that it wants to be near.
-void pileUpNear(const Digraph& graph, std::vector<Below>& below) {
-    const std::vector<bool> linked = linkedOf(graph);
-    for (std::size_t v = 0; v < graph.vertices.size(); ++v) {
-        std::size_t foot = graph.vertices[v].near;
-        if (linked[v] || foot == noIndex) continue;
-        while (foot != v && below[foot].vertex != noIndex) foot = below[foot].vertex;
-        std::size_t own = v; // Two vertices may want to be near each other.
-        while (own != foot && own != noIndex) own = below[own].vertex;
-        if (own == noIndex) below[foot] = {v, rowGap};
-    }
-}
-
 struct Plan {
     Piles piles;
     std::vector<Arc> arcs; // They have no circle.
@@ -83,9 +70,8 @@ struct Plan {
     std::size_t columns() const { return 1 + *std::ranges::max_element(ranks); }
 };
 
-Plan planOf(const Digraph& graph, std::vector<Below> below, double step,
+Plan planOf(const Digraph& graph, const std::vector<Below>& below, double step,
             double highest = std::numeric_limits<double>::infinity()) {
-    pileUpNear(graph, below);
     Plan plan{pilesOf(graph, below, step), {}, {}};
     plan.arcs = withoutCircles(plan.piles.graph);
     plan.ranks = ranksOf(plan.piles.graph.vertices, plan.arcs, highest);

@@ -21,7 +21,6 @@ inline double upToGrid(double length) {
 struct Vertex {
     double width = 0;
     double height = 0;
-    std::size_t near = noIndex; // It stands below that vertex if it has no arc.
     bool calledFromOutside = false;
     bool callsOutside = false;
 };

@@ -16,8 +16,6 @@ struct Block {
     std::string group = {}; // Blocks of one group share a frame. An empty group has no frame.
     double width = 0;
     double height = 0;
-    // A block without links stands below the block with this key, where that is possible.
-    std::string near = {};
     friend bool operator==(const Block&, const Block&) = default;
 };
 

@@ -43,13 +43,14 @@ public:
         , boxes_(input.blocks.size())
         , placed_(input.blocks.size())
         , partyOf_(input.blocks.size()) {
+        std::map<std::string, std::size_t> byKey;
         for (std::size_t b = 0; b < in_.blocks.size(); ++b) {
-            byKey_.emplace(in_.blocks[b].key, b);
+            byKey.emplace(in_.blocks[b].key, b);
             boxes_[b] = {0, 0, in_.blocks[b].width, in_.blocks[b].height};
         }
         std::map<std::string, Party> framed;
         for (const Group& group : in_.groups) framed[group.key].group = group;
-        for (const auto& [key, b] : byKey_) {
+        for (const auto& [key, b] : byKey) {
             const std::string& group = in_.blocks[b].group;
             framed[group].group.key = group;
             framed[group].blocks.push_back(b);
@@ -122,11 +123,7 @@ private:
         Indices local(boxes_.size(), noIndex);
         for (std::size_t v = 0; v < blocks.size(); ++v) local[blocks[v]] = v;
         Digraph graph;
-        for (const std::size_t b : blocks) {
-            const auto near = byKey_.find(in_.blocks[b].near);
-            graph.vertices.push_back(
-                {boxes_[b].w, boxes_[b].h, near == byKey_.end() ? noIndex : local[near->second]});
-        }
+        for (const std::size_t b : blocks) graph.vertices.push_back({boxes_[b].w, boxes_[b].h});
         for (const Link& link : in_.links) {
             const std::size_t from = local[link.from], to = local[link.to];
             if (from != noIndex && to != noIndex)
@@ -355,14 +352,14 @@ private:
             double cost = (whole.w - all.w) * 0.6 + (whole.h - all.h) * 1.3 + 0.1 * box.y +
                           0.02 * box.x + 2 * (all.x - whole.x) + 4 * (all.y - whole.y);
             cost += std::max(whole.w / 2.2, whole.h) + (hitsOthers(party, grown) ? 1e7 : 0);
-            if (cost < least) cost += costOfLines(piece, inPiece, by);
+            if (cost < least) cost += costOfLines(inPiece, by);
             if (cost < least) least = cost, best = by;
         }
         return best;
     }
 
     // Lines should be short, run to the right, and cross few others.
-    double costOfLines(const Indices& piece, const std::vector<bool>& inPiece, Point by) const {
+    double costOfLines(const std::vector<bool>& inPiece, Point by) const {
         const auto at = [&](std::size_t b, Point offset) {
             return Point{boxes_[b].x, boxes_[b].y} + offset + (inPiece[b] ? by : Point{});
         };
@@ -379,10 +376,6 @@ private:
                     segmentsCross(tail, head, at(other.from, other.tail), at(other.to, other.head)))
                     cost += 200;
         }
-        for (const std::size_t b : piece)
-            if (const auto near = byKey_.find(in_.blocks[b].near);
-                near != byKey_.end() && placed_[near->second])
-                cost += distance(at(b, {}), at(near->second, {0, boxes_[near->second].h}));
         return cost;
     }
 
@@ -390,7 +383,6 @@ private:
     std::vector<Box> boxes_;
     std::vector<bool> placed_;
     Indices partyOf_;
-    std::map<std::string, std::size_t> byKey_;
     std::vector<Party> parties_;
 };
 

@@ -52,7 +52,7 @@ public:
 
     // Sweeps find a local best only, so a small graph is tried from several starts.
     std::vector<Cell> best() {
-        const std::size_t starts = std::clamp<std::size_t>(1600 / cells_.size(), 1, 60);
+        const std::size_t starts = std::clamp<std::size_t>(1000 / cells_.size(), 1, 60);
         std::vector<Cell> found;
         double least = std::numeric_limits<double>::infinity();
         for (std::size_t start = 0; start < starts; ++start) {
