@@ -180,9 +180,8 @@ private:
         for (diagram::PlacedNote& note :
              diagram::placeNotes(s_.picture(), s_.layout_, s_.layoutOptions(), px)) {
             const quint32 id = note.note.id;
-            keep<NoteItem>(QStringLiteral("note:%1:%2").arg(id).arg(note.piece), [&] {
-                return new NoteItem(s_, id);
-            })->setNote(std::move(note));
+            const QString key = QStringLiteral("note:%1:%2").arg(id).arg(note.piece);
+            keep<NoteItem>(key, [&] { return new NoteItem(s_, id); })->setNote(std::move(note));
         }
     }
     void network() {

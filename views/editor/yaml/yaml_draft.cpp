@@ -27,8 +27,10 @@ application::ObjectId identifyDocument(base::Json& json, const application::Obje
     }
     const std::string usual = edited.ns.empty() && kind != api::Kind::Other ? "default" : edited.ns;
     const base::Json given = metadata.value("namespace", base::Json());
-    id.ns = given.is_string() && given != "" ? given.get<std::string>() : usual;
-    if (!id.ns.empty() && (given.is_null() || given == "")) metadata["namespace"] = id.ns;
+    const std::string written = given.is_string() ? given.get<std::string>() : std::string();
+    id.ns = written.empty() ? usual : written;
+    if (!id.ns.empty() && written.empty() && (given.is_null() || given.is_string()))
+        metadata["namespace"] = id.ns;
     return id;
 }
 
