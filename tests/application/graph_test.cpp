@@ -170,6 +170,10 @@ private Q_SLOTS:
         row("bucket", variable("BACKUP_URL", "s3://db/dumps"), "");
         row("a name", variable("DATABASE_NAME", "db"), "");
         row("listening", variable("LISTEN_ADDR", "http://any:8080"), "");
+        row("this machine", variable("DB_HOST", "localhost"), "");
+        row("binding", variable("BIND_HOST", "everywhere"), "");
+        row("no host", variable("MAIL_SERVER", "none"), "");
+        row("outside host", variable("DB_HOST", "db.example.com"), "");
         row("no proxy", variable("NO_PROXY", "db:5432,api.back.svc"), "");
         row("itself", variable("PUBLIC_URL", "http://web:99"), "");
         row("certificate", "args: ['--host=db,db.default.svc']", "");
@@ -272,6 +276,14 @@ private Q_SLOTS:
             "Deployment web names Service apis, which does not exist.", "Point it at api");
         row("other namespace", workload("back/api") + service("back/api") + asking("http://api"),
             "Deployment web names Service api, which does not exist.", "Point it at api.back");
+        row("misspelt host", served + workload("web", variable("API_HOST", "apo")),
+            "Deployment web names Service apo, which does not exist.", "Point it at api");
+        row("host in another namespace",
+            workload("back/api") + service("back/api") +
+                workload("web", variable("API_HOST", "api")),
+            "Deployment web names Service api, which does not exist.", "Point it at api.back");
+        row("host without a Service", api + workload("web", variable("API_SERVER", "api")),
+            "Deployment web names Service api, which does not exist.", "Create the Service");
         row("no Service", api + asking("api:80"),
             "Deployment web names Service api, which does not exist.", "Create the Service");
         row("ConfigMap", reading("configMapKeyRef: {name: setings, key: colour}"),

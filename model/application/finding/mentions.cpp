@@ -47,9 +47,27 @@ std::string expanded(std::string_view text, const Variables& variables) {
     return out.append(text);
 }
 
+constexpr std::string_view hostVariableEnds[] = {"HOST", "HOSTNAME", "ADDR", "ADDRESS", "SERVER"};
+// These values are switches, blanks to fill in, or names of the machine itself.
+constexpr std::string_view valuesOfNoHost[] = {
+    "all",      "any",           "auto",         "changeme", "default",
+    "disabled", "empty",         "enabled",      "false",    "local",
+    "loopback", "ip6-localhost", "ip6-loopback", "nil",      "no",
+    "none",     "null",          "off",          "on",       "placeholder",
+    "todo",     "true",          "undefined",    "unset",    "yes"};
+
+// DB_HOST=mysq can only mean a Service, even when no port stands beside it.
+bool holdsOnlyHost(const std::string& name, const std::string& value, const Address& address) {
+    const std::size_t bar = name.rfind('_');
+    return bar != std::string::npos && value == address.host &&
+           value.find('.') == std::string::npos &&
+           std::ranges::count(hostVariableEnds, std::string_view(name).substr(bar + 1)) > 0 &&
+           std::ranges::count(valuesOfNoHost, std::string_view(value)) == 0;
+}
+
 // DB_HOST and PGHOST have their ports in DB_PORT and PGPORT.
 const Variable* portBeside(const std::string& name, const Variables& variables) {
-    for (const std::string_view end : {"HOST", "HOSTNAME", "ADDR", "ADDRESS", "SERVER"}) {
+    for (const std::string_view end : hostVariableEnds) {
         if (!name.ends_with(end) || name == end) continue;
         const auto port = variables.find(name.substr(0, name.size() - end.size()) + "PORT");
         if (port != variables.end()) return &port->second;
@@ -152,6 +170,7 @@ private:
             if (variable.source.holder.empty()) continue;
             for (Address& address : addressesIn(variable.value, name, TextSort::Value)) {
                 Mention source = variable.source;
+                if (holdsOnlyHost(name, variable.value, address)) address.sure = true;
                 const Variable* beside = portBeside(name, variables);
                 const std::int32_t port = beside ? portNumberOf(beside->value) : 0;
                 if (port != 0 && (address.port == 0 || address.portImplied)) {
