@@ -115,6 +115,15 @@ public:
         for (const auto& [id, after] : after_) {
             const Json& before = *graph_.find(id)->manifest;
             if (after == before || std::ranges::count(renamed_, id) > 0) continue;
+            for (const char* field : {"serviceName", "volumeName"})
+                if (at(at(before, "spec"), field) != at(at(after, "spec"), field))
+                    return base::refusal(
+                        {MAQUETA_TEXT(
+                             "Refusals",
+                             "{kind} {other} names it in {field}, and that field cannot change"),
+                         {{"kind", id.kind},
+                          {"other", id.name},
+                          {"field", std::string("spec.") + field}}});
             if (isFixed(id, before, after))
                 return base::refusal(
                     {MAQUETA_TEXT("Refusals", "{kind} {other} names it, and that cannot change"),
@@ -135,11 +144,8 @@ private:
     }
 
     static bool isFixed(const ObjectId& id, const Json& before, const Json& after) {
-        const auto differs = [&](const char* field) {
-            return at(at(before, "spec"), field) != at(at(after, "spec"), field);
-        };
         if (id.kind == "Pod" || id.kind == "Job") return at(before, "spec") != at(after, "spec");
-        return at(before, "immutable") == true || differs("serviceName") || differs("volumeName");
+        return at(before, "immutable") == true;
     }
 
     void pointAt(const ObjectId& id, const std::string& name) {

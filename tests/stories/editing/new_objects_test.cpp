@@ -193,7 +193,7 @@ private Q_SLOTS:
         QCOMPARE(renamed(story, "StatefulSet", "db", "x"),
                  "the claims of db carry its name, so its pods would start with empty disks");
         QCOMPARE(renamed(story, "Service", "peers", "x"),
-                 "StatefulSet db names it, and that cannot change");
+                 "StatefulSet db names it in spec.serviceName, and that field cannot change");
         QCOMPARE(renamed(story, "Service", "front", "db"), "the name db is taken");
         QVERIFY(!renamed(story, "PersistentVolumeClaim", "data-db-0", "x").empty());
         QCOMPARE(story.edit(application::newObject("Namespace", {}, story.graph())), "");
