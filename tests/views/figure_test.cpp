@@ -163,6 +163,19 @@ private Q_SLOTS:
         QVERIFY(one.says("till") && !one.says("web"));
     }
 
+    void callsAcrossTheBorderOfANamespaceAreCounted() {
+        const views::Frame frame =
+            frameOfManifests(shop_ + figureUnit("bank", "till", "web.shop:80") +
+                             figureUnit("post", "van", "till.bank:80"));
+        const auto figureOf = [&](std::vector<std::string> namespaces) {
+            return DrawnFigure(frame, cluster::Subject::Application,
+                               {.namespaces = std::move(namespaces)});
+        };
+        QVERIFY(figureOf({"bank"}).says("2 calls to or from other namespaces are not drawn."));
+        QVERIFY(figureOf({"shop"}).says("1 call to or from another namespace is not drawn."));
+        QVERIFY(!figureOf({}).says("to or from"));
+    }
+
     void aLongTitleWrapsAndStaysText() {
         const QString title =
             "<b>R&D</b> " + QString("of the shop ").repeated(12) + QString(90, 'x');

@@ -161,8 +161,12 @@ ExportOutcome exportPicture(const ExportSource& source, const PictureOptions& op
 
 QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFormat format) {
     if (infoOf(format).nature == Nature::Objects || !frame.picture) return {};
-    if (options.isPaperBoard())
-        return notDrawnText(*figureFrame(frame, options).application, *options.figure);
+    if (options.isPaperBoard()) {
+        QStringList told{notDrawnText(*figureFrame(frame, options).application, *options.figure)};
+        if (frame.application) told << crossingCallsText(*frame.application, *options.figure);
+        told.removeAll(QString());
+        return told.join('\n');
+    }
     if (options.subject == cluster::Subject::Application) return {};
     QStringList kinds;
     for (const auto& [kind, count] : frame.picture->keptKinds)

@@ -65,7 +65,11 @@ Sheets::Sheets(const Frame& frame, const PictureOptions& options, const Progress
         const Frame still = figureFrame(frame, options);
         title_ = QString::fromStdString(
             diagram::plainText(figureTitle(still, *options.figure).toStdString()));
-        pages_ = figurePages(still, options,
+        if (options.isPaperBoard() && frame.application) {
+            const QString calls = crossingCallsText(*frame.application, *options.figure);
+            if (!calls.isEmpty()) options_.figure->remarks << calls;
+        }
+        pages_ = figurePages(still, options_,
                              [&](double part) { return complete_ = !progress || progress(part); });
     } else if (auto sheet = screenSheet(frame, options); !sheet->size().isEmpty()) {
         pages_.push_back(std::move(sheet));

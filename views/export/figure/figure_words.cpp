@@ -246,6 +246,18 @@ QString notDrawnText(const application::Graph& graph, const FigureOptions& optio
                    sentence(qsizetype(graph.leftOut.size()) - roles, parts.value(0))});
 }
 
+QString crossingCallsText(const application::Graph& whole, const FigureOptions& options) {
+    const auto chosen = [&](const application::ObjectId& id) {
+        return std::ranges::count(options.namespaces, id.ns) > 0;
+    };
+    const auto crosses = [&](const application::Edge& edge) {
+        return edge.type == application::EdgeType::Calls && chosen(edge.from) != chosen(edge.to);
+    };
+    return howMany(std::ranges::count_if(whole.edges, crosses),
+                   ExportText::tr("1 call to or from another namespace is not drawn."),
+                   ExportText::tr("%1 calls to or from other namespaces are not drawn."));
+}
+
 FigureWords figureWords(const Frame& frame, const FigureOptions& options) {
     const bool board = frame.options().subject == cluster::Subject::Application;
     return {.title = figureTitle(frame, options),

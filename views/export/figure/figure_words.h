@@ -20,5 +20,8 @@ FigureWords figureWords(const Frame& frame, const FigureOptions& options);
 QString figureTitle(const Frame& frame, const FigureOptions& options);
 // Returns "8 roles and bindings are not drawn", or nothing when every object is drawn.
 QString notDrawnText(const application::Graph& graph, const FigureOptions& options);
+// Counts the calls that join a chosen namespace with another one. It alone takes the whole graph,
+// because that of the figure has lost them. It returns nothing when there is no such call.
+QString crossingCallsText(const application::Graph& whole, const FigureOptions& options);
 
 } // namespace maqueta::views
