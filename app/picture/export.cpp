@@ -9,6 +9,7 @@
 #include "app/picture/picture_document.h"
 #include "app/platform/files.h"
 #include "app/playback/player.h"
+#include "diagram/board/board.h"
 #include "document/manifests.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/export/picture_export.h"
@@ -16,6 +17,7 @@
 
 #include <QApplication>
 
+#include <algorithm>
 #include <cstdio>
 
 namespace maqueta::app {
@@ -140,7 +142,29 @@ base::Status checkNamespaces(const views::Frame& frame, const views::PictureOpti
     return {};
 }
 
+// Says why --group-by gave no frame. It returns nothing when there is one.
+QString whyNothingIsGrouped(const views::Frame& frame, const views::PictureOptions& options) {
+    const std::string label = options.isPaperBoard() ? options.figure->groupBy.value_or("") : "";
+    if (label.empty()) return {};
+    const views::Frame still = views::figureFrame(frame, options);
+    const diagram::Board board =
+        diagram::boardOf(still.picture.get(), still.options(), still.application);
+    if (std::ranges::any_of(board.units, [](const auto& unit) { return !unit.group.empty(); }))
+        return {};
+    const auto hasLabel = [&](const application::Node& node) {
+        const auto* workload = node.as<application::Workload>();
+        if (workload && workload->podLabels.contains(label)) return true;
+        return node.labels.contains(label) &&
+               (workload || node.as<application::Service>() || node.as<application::Ingress>());
+    };
+    return QString::fromStdString("--group-by " + label + " gives no frame, because " +
+                                  (std::ranges::any_of(still.application->nodes, hasLabel)
+                                       ? "no two workloads have the same value of this label."
+                                       : "no workload, Service or Ingress has this label."));
+}
+
 void tellOfPicture(const views::Frame& frame, const ExportWish& wish) {
+    tellLines(whyNothingIsGrouped(frame, wish.options));
     tellLines(views::leftOutText(frame, wish.options, wish.format));
     const views::Nature nature = views::infoOf(wish.format).nature;
     if (wish.options.figure && nature == views::Nature::Drawn)

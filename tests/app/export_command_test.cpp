@@ -121,6 +121,27 @@ private Q_SLOTS:
         QVERIFY(!read("c.svg").contains("ready"));
     }
 
+    void aLabelThatGivesNoFrameIsExplained() {
+        const auto errorsOf = [&](const char* label) {
+            return run({"--subject", "application", "--apply", "pair.yaml", "--no-state",
+                        "--group-by", label, "--to", "pair.json"})
+                .errors;
+        };
+        write("pair.yaml", R"(apiVersion: v1
+kind: Pod
+metadata: {name: a, labels: {app: a, tier: back}}
+spec: {containers: [{name: main, image: "a:1"}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: b, labels: {app: b, tier: back}}
+spec: {containers: [{name: main, image: "b:1"}]}
+)");
+        QVERIFY(errorsOf("team").contains("no workload, Service or Ingress has this label"));
+        QVERIFY(errorsOf("app").contains("no two workloads have the same value"));
+        QVERIFY(!errorsOf("tier").contains("gives no frame"));
+    }
+
     void aRuleThatLeadsNowhereIsToldAndMarked() {
         write("gate.yaml", R"(apiVersion: networking.k8s.io/v1
 kind: Ingress
