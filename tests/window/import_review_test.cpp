@@ -95,6 +95,17 @@ private Q_SLOTS:
         QVERIFY(!applied().join(' ').contains("late.yaml"));
     }
 
+    void aMissingNamespaceComesWithTheFile() {
+        dropFile(write("part.yaml", QByteArray(clean).replace("plain}", "part, namespace: prod}")));
+        QTRY_VERIFY_WITH_TIMEOUT(isOpen(), waitMs);
+        QVERIFY2(text().contains("Also created") && text().contains("Namespace prod") &&
+                     !text().contains("Refused"),
+                 qPrintable(text()));
+        QTest::mouseClick(button("Apply"), Qt::LeftButton);
+        QTRY_VERIFY_WITH_TIMEOUT(applied().join(' ').contains("part.yaml"), waitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!box(), waitMs);
+    }
+
     void whatIsRightOfAFileCanBeAppliedAlone() {
         dropFile(write("both.yaml", QByteArray(wrong) + "---\n" + stored));
         QTRY_VERIFY_WITH_TIMEOUT(isOpen(), waitMs);

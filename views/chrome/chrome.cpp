@@ -102,6 +102,7 @@ QPushButton { background: @panel; color: @ink; border: 1px solid @line2; border-
     padding: 6px 14px; }
 QPushButton:hover { background: @hover; }
 QPushButton:default { background: @ink; color: @canvas; border-color: @ink; }
+QPushButton:disabled { background: @panel; color: @ink3; border-color: @line; }
 QProgressBar { background: @hover; border: 0; border-radius: 4px; }
 QProgressBar::chunk { background: @lead; border-radius: 4px; }
 QScrollBar:vertical { background: transparent; width: 10px; }

@@ -35,6 +35,16 @@ QString kindOf(const manifest::ReviewedObject& object) {
     return asWords(object.manifest.json["kind"].get_ref<const std::string&>());
 }
 
+// The session adds the namespaces that the files need and the cluster lacks.
+QStringList addedNamespaces(const manifest::Review& review) {
+    QStringList names;
+    for (const manifest::ReviewedObject& object : review.accepted)
+        if (object.kind == api::Kind::Namespace && object.manifest.file.empty() &&
+            object.manifest.line == 0)
+            names << nameIn(object.title);
+    return names;
+}
+
 } // namespace
 
 ImportReview::ImportReview(Session& session, QStringList files, QWidget* parent)
@@ -80,7 +90,7 @@ ImportReview::ImportReview(Session& session, QStringList files, QWidget* parent)
 void ImportReview::take(std::shared_ptr<const manifest::Review> review) {
     const bool first = !review_;
     review_ = std::move(review);
-    if (first && review_->isPlain()) {
+    if (first && review_->isPlain() && addedNamespaces(*review_).isEmpty()) {
         apply();
         // No box told what the file brings.
         QStringList brought;
@@ -213,6 +223,12 @@ QString ImportReview::page() const {
     if (!review_->warnings.empty()) {
         heading(QStringLiteral("!"), views::Tone::Pending, tr("Warnings"));
         errors(review_->warnings);
+    }
+    if (const QStringList added = addedNamespaces(*review_); !added.isEmpty()) {
+        heading(QStringLiteral("+"), views::Tone::Running, tr("Also created"));
+        for (const QString& name : added)
+            line(QStringLiteral("Namespace <b>%1</b>").arg(name.toHtmlEscaped()),
+                 tr("The files use this namespace, and the cluster does not have it yet."));
     }
     const auto any = [&](bool stored) {
         return std::any_of(review_->accepted.begin(), review_->accepted.end(),
