@@ -6,6 +6,7 @@
 #include "views/canvas/object_ids.h"
 #include "window/window_stage.h"
 
+#include <QLineEdit>
 #include <QSignalSpy>
 
 using namespace maqueta;
@@ -220,6 +221,14 @@ private Q_SLOTS:
         QCOMPARE(canvas()->zoom(), zoom);
 
         key(Qt::Key_F2);
+        QTest::keyClicks(QApplication::focusWidget(), "My_DB");
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+        stage_.settle();
+        // The name is refused, and comes back to be mended.
+        auto* field = canvas()->findChild<QLineEdit*>("nameEditor");
+        QTRY_VERIFY_WITH_TIMEOUT(field->hasFocus(), tests::waitMs);
+        QCOMPARE(field->text(), QString("My_DB"));
+        field->selectAll();
         QTest::keyClicks(QApplication::focusWidget(), "shop");
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         stage_.settle();

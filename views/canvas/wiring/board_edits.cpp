@@ -19,16 +19,19 @@ constexpr sim::Duration structureRest = sim::seconds(2);
 
 } // namespace
 
-void BoardEdits::send(const application::Wire& wire, std::optional<diagram::Point> place) {
+void BoardEdits::send(const application::Wire& wire, std::optional<diagram::Point> place,
+                      std::function<void()> refused) {
     const QString words = labelOfWire(wire).says;
     if (!wire) {
         announce(view(), words);
         Q_EMIT view().refused(words);
+        if (refused) refused();
         return;
     }
     settle();
     if (place) Q_EMIT view().placesSettled({{wire.made.text(), *place}});
     sent_ = wire;
+    ifRefused_ = std::move(refused);
     Q_EMIT view().editWanted(wire.act);
 }
 
@@ -75,7 +78,10 @@ void BoardEdits::answer(const EditAnswer& said) {
     const application::Wire wire = std::exchange(sent_, {});
     if (!wire) return;
     announce(view(), said.ok ? labelOfWire(wire).text() : said.message);
-    if (!said.ok) return;
+    if (!said.ok) {
+        if (ifRefused_) ifRefused_();
+        return;
+    }
     taken_ = wire;
     showResult();
 }

@@ -7,6 +7,8 @@
 #include "views/canvas/arrange.h"
 #include "views/canvas/wiring/canvas_tool.h"
 
+#include <functional>
+
 namespace maqueta::views {
 
 struct EditAnswer;
@@ -16,7 +18,9 @@ public:
     using CanvasTool::CanvasTool;
 
     // Sends the act, or says why there is none. The unit that it makes gets the place, if given.
-    void send(const application::Wire& wire, std::optional<diagram::Point> place = {});
+    // `refused` is called when there is no act, or when the API refuses it.
+    void send(const application::Wire& wire, std::optional<diagram::Point> place = {},
+              std::function<void()> refused = {});
     // The moves are one step of undo.
     void moveUnits(const CardMoves& moves);
     void tidyUp();
@@ -42,6 +46,7 @@ private:
     bool building_ = false;
     application::Wire sent_;  // The API has not answered it yet.
     application::Wire taken_; // The board does not show it yet.
+    std::function<void()> ifRefused_;
 };
 
 } // namespace maqueta::views

@@ -50,13 +50,20 @@ void NameEditor::apply() {
     const application::ObjectId id = named_;
     application::ObjectId renamed = id;
     renamed.name = field_->text().trimmed().toStdString();
+    // Whoever has left the field is not called back.
+    const auto again = [this, id, typed = field_->text(), entered = field_->hasFocus()] {
+        if (entered && view().hasFocus() && open(partOf(id))) field_->setText(typed);
+    };
     cancel();
     if (renamed == id || renamed.name.empty()) return;
     const auto act = application::rename(*scene().board()->graph, id, renamed.name);
-    if (!act) return edits_.send({.says = base::verbatim(errorText(act.error()).toStdString())});
+    if (!act)
+        return edits_.send({.says = base::verbatim(errorText(act.error()).toStdString())}, {},
+                           again);
     const QString says = DropText::tr("%1 is now called %2")
                              .arg(QString::fromStdString(id.name), field_->text().trimmed());
-    edits_.send({.act = *act, .says = base::verbatim(says.toStdString()), .made = renamed});
+    edits_.send({.act = *act, .says = base::verbatim(says.toStdString()), .made = renamed}, {},
+                again);
 }
 
 void NameEditor::cancel() {

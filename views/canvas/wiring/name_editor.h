@@ -1,5 +1,6 @@
 // The name editor renames an object in its place on the board. F2 opens it, Enter or leaving it
-// applies the name, and Escape leaves the name as it was.
+// applies the name, and Escape leaves the name as it was. A name that is refused after Enter
+// comes back to be mended.
 #pragma once
 
 #include "application/object_id.h"
