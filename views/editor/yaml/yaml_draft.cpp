@@ -66,6 +66,24 @@ QString sayWhatIsMade(const application::ObjectId& made, const application::Obje
         .arg(named(made), named(edited));
 }
 
+// A field that is not in the text has no line of its own, so the remark has to name it.
+QString sayCauseInText(const EditAnswer::Cause& cause, const base::Json& written) {
+    const base::Json* at = &written;
+    QStringList absent;
+    for (QString step : cause.pointer.split(u'/', Qt::SkipEmptyParts)) {
+        step.replace(QLatin1String("~1"), QLatin1String("/"));
+        step.replace(QLatin1String("~0"), QLatin1String("~"));
+        if (absent.isEmpty() && at->is_array() && step.toUInt() < at->size())
+            at = &(*at)[std::size_t{step.toUInt()}];
+        else if (absent.isEmpty() && at->contains(step.toStdString()))
+            at = &(*at)[step.toStdString()];
+        else
+            absent << step;
+    }
+    return absent.isEmpty() ? cause.message
+                            : absent.join(u'.') + QStringLiteral(": ") + cause.message;
+}
+
 } // namespace
 
 YamlVerdict YamlDraft::judge(bool objectExists) const {
@@ -114,7 +132,8 @@ void YamlDraft::hear(const YamlVerdict& sent, const EditAnswer& answer) {
         return whole ? -1 : sent.lines[refused].find(pointer.toStdString()).line - 1;
     };
     for (const EditAnswer::Cause& cause : answer.causes)
-        refusal.append({lineOf(cause.pointer), cause.message});
+        refusal.append(
+            {lineOf(cause.pointer), sayCauseInText(cause, sent.act.edits[refused].after)});
     if (refusal.isEmpty()) refusal.append({lineOf({}), answer.message});
 }
 
