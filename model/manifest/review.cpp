@@ -85,6 +85,13 @@ void Review::remarkFor(const store::Root& cluster) {
 Review review(std::vector<ManifestObject> manifests, const store::Root* cluster,
               Definitions definitions) {
     Review out;
+    // The sentence does not say this field. The window puts it above the refusal.
+    const auto refuse = [&](const ManifestObject& object, std::string_view pointer,
+                            base::Sentence why) {
+        why.fields.emplace_back("refusedObject", object.json.value("kind", "") + " " +
+                                                     object.json["metadata"].value("name", ""));
+        out.refused.push_back(object.errorAt(pointer, std::move(why)));
+    };
     std::vector<std::pair<ManifestObject, cluster::Errand>> asked;
     for (ManifestObject& manifest : manifests) {
         auto errands =
@@ -92,7 +99,7 @@ Review review(std::vector<ManifestObject> manifests, const store::Root* cluster,
         if (errands)
             asked.emplace_back(std::move(manifest), std::move(errands->front()));
         else
-            out.refused.push_back(manifest.errorAt("/spec/replicas", errands.error().sentence));
+            refuse(manifest, "/spec/replicas", errands.error().sentence);
     }
     std::stable_partition(asked.begin(), asked.end(),
                           [](const auto& pair) { return cluster::comesFirst(pair.second); });
@@ -100,8 +107,7 @@ Review review(std::vector<ManifestObject> manifests, const store::Root* cluster,
     for (auto& [manifest, errand] : asked) {
         const auto refusal = run.apply(errand);
         if (refusal && !(refusal->unknownKind && definitions == Definitions::OthersMayExist)) {
-            out.refused.push_back(
-                manifest.errorAt(pointerOfField(refusal->field), base::verbatim(refusal->message)));
+            refuse(manifest, pointerOfField(refusal->field), base::verbatim(refusal->message));
             continue;
         }
         const base::Text key =

@@ -109,6 +109,9 @@ private Q_SLOTS:
     void whatIsRightOfAFileCanBeAppliedAlone() {
         dropFile(write("both.yaml", QByteArray(wrong) + "---\n" + stored));
         QTRY_VERIFY_WITH_TIMEOUT(isOpen(), waitMs);
+        QVERIFY2(text().contains("Pod wrong"), qPrintable(text()));
+        QCOMPARE(box()->findChild<QLabel*>("soft")->text(),
+                 QString("The cluster refuses one object. The model only keeps one object."));
         QVERIFY(button("Apply the rest"));
         QTest::mouseClick(button("Apply the rest"), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(applied().join(' ').contains("both.yaml"), waitMs);

@@ -148,12 +148,19 @@ void ImportReview::retranslate() {
     const auto stored = std::count_if(review_->accepted.begin(), review_->accepted.end(),
                                       [](const auto& object) { return object.isStored(); });
     const auto runs = static_cast<int>(review_->accepted.size()) - static_cast<int>(stored);
+    const auto objects = [](qsizetype count) {
+        return count == 1 ? tr("one object") : tr("%1 objects").arg(count);
+    };
     QStringList summary;
-    if (!review_->refused.empty()) summary << tr("refused: %1").arg(review_->refused.size());
-    if (runs > 0) summary << tr("run: %1").arg(runs);
-    if (stored > 0) summary << tr("only kept: %1").arg(stored);
+    // A file that cannot be read is one refusal, but no object.
+    if (!review_->refused.empty())
+        summary << (review_->accepted.empty()
+                        ? tr("Nothing can be applied.")
+                        : tr("The cluster refuses %1.").arg(objects(std::ssize(review_->refused))));
+    if (runs > 0) summary << tr("The model runs %1.").arg(objects(runs));
+    if (stored > 0) summary << tr("The model only keeps %1.").arg(objects(stored));
     title_->setText(called());
-    summary_->setText(summary.join(QStringLiteral(" · ")));
+    summary_->setText(summary.join(QLatin1Char(' ')));
     cancel_->setText(tr("Cancel"));
     const bool any = !review_->accepted.empty();
     apply_->setText(any && !review_->refused.empty() ? tr("Apply the rest") : tr("Apply"));
@@ -192,6 +199,10 @@ QString ImportReview::page() const {
             local.line = local.column = 0;
             QString place = error.file.empty() ? QString() : shortName(error.file);
             if (error.line > 0) place += QStringLiteral(":%1").arg(error.line);
+            for (const auto& [field, value] : error.sentence.fields)
+                if (field == "refusedObject")
+                    html += QStringLiteral("<p style=\"margin:10px 0 0 18px\"><b>%1</b></p>")
+                                .arg(asWords(value).toHtmlEscaped());
             line(views::errorText(local).toHtmlEscaped(), place);
         }
     };
@@ -238,6 +249,9 @@ QString ImportReview::page() const {
         heading(QStringLiteral("●"), views::Tone::Running, tr("Runs"));
         kinds(false);
     }
+    std::map<std::string, QString> kindByTitle;
+    for (const manifest::ReviewedObject& object : review_->accepted)
+        kindByTitle[object.title] = kindOf(object);
     const auto remarks = [&](bool missing, const QString& sign, views::Tone tone,
                              const QString& title) {
         bool begun = false;
@@ -248,8 +262,11 @@ QString ImportReview::page() const {
             begun = true;
             QStringList where;
             for (const manifest::ToldRemark::Place& place : remark.places) {
-                const QString name = nameIn(place.title) + QStringLiteral(" ") +
-                                     asWords(place.field).section(QLatin1Char('.'), -1);
+                QString name = kindByTitle[place.title] + QLatin1Char(' ') + nameIn(place.title);
+                // The sentence names what is missing, so the field would add nothing.
+                if (!missing)
+                    name += QStringLiteral(" (%1)").arg(
+                        asWords(place.field).section(QLatin1Char('.'), -1));
                 if (!where.contains(name)) where << name;
             }
             line(shortList(where).toHtmlEscaped(), views::sentenceText(remark.says));
