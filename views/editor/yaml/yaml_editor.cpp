@@ -4,6 +4,7 @@
 #include "views/canvas/object_ids.h"
 #include "views/editor/yaml/yaml_text.h"
 #include "views/editor/yaml/yaml_text_edit.h"
+#include "views/editor/yaml/yaml_tokens.h"
 #include "views/style/colours.h"
 
 #include <QAccessible>
@@ -29,6 +30,21 @@ bool canShowSource(const QString& source) {
         if (line.size() > longestYamlLine) return false;
     const auto objects = manifest::readManifestText(source.toStdString(), {});
     return objects && objects->size() == 1;
+}
+
+// An object that has changed is written anew, with only the comment that stands above it.
+bool hasInnerComment(const QString& text) {
+    if (!text.contains(u'#')) return false;
+    YamlScanState state;
+    bool inside = false;
+    for (const QStringView line : QStringView(text).tokenize(u'\n'))
+        for (const YamlToken& token : scanYamlLine(line, state)) {
+            if (token.kind != YamlToken::Kind::Comment)
+                inside = token.kind != YamlToken::Kind::Separator;
+            else if (inside)
+                return true;
+        }
+    return false;
 }
 
 } // namespace
@@ -286,7 +302,9 @@ void YamlEditor::showState() {
     const bool typed = isTyped();
     apply_->setVisible(typed);
     discard_->setVisible(typed);
+    const bool loses = typed && hasInnerComment(drafts_.at(id_).text);
     hint_->setText(isAwaited() ? tr("Waiting for the API…")
+                   : loses     ? tr("Apply drops inner comments")
                    : typed     ? tr("Not applied yet")
                    : preview_  ? tr("Preview")
                    : manifest_ ? tr("Type here or in the form. Ctrl+Enter applies.")
