@@ -10,6 +10,7 @@
 #include <QAction>
 #include <QBoxLayout>
 #include <QClipboard>
+#include <QLabel>
 #include <QLineEdit>
 #include <QRandomGenerator>
 #include <QScrollBar>
@@ -313,6 +314,25 @@ private Q_SLOTS:
         caretBehind("replica");
         type("z");
         QTRY_VERIFY(text_->remarks().value(0).says.contains("no field spec.replicazs"));
+    }
+
+    void aMissingFieldIsNamedAndALostCommentIsToldBeforehand() {
+        const auto warns = [&] {
+            for (const QLabel* label : editor_->findChildren<QLabel*>())
+                if (label->text().contains("drops inner comments")) return true;
+            return false;
+        };
+        caretBehind("replicas: ");
+        type("1");
+        QVERIFY(!warns());
+        caretBehind("replicas: 12");
+        text_->insertPlainText(" # for the exams");
+        QTRY_VERIFY(warns());
+        apply();
+        editor_->showAnswer(
+            {.object = {"Deployment", "shop", "web"},
+             .causes = {{"/spec/template/spec/containers/0/ports", "Required value"}}});
+        QCOMPARE(text_->remarks().value(0).says, QString("ports: Required value"));
     }
 
     void anotherNameOrDocumentMakesAnotherObjectAndSaysSo() {
