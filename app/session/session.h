@@ -152,6 +152,7 @@ public:
 Q_SIGNALS:
     void changed();                                   // latest() is another one
     void opened(const QString& path, bool recovered); // "" = no file
+    void openedWhileBuilding(); // It follows opened() when the document ends with an edit.
     void openFailed(const QString& path, const QString& why);
     void opening(const QString& path, double part, const QString& length); // part: 0 to 1
     void openCancelled();

@@ -21,6 +21,15 @@ namespace {
 constexpr std::chrono::milliseconds openingUntold{700}; // most documents are open by then
 constexpr std::chrono::milliseconds openingToldEvery{100};
 
+// Visitors who came after it belong to the building.
+bool endsWithEdit(const history::Journal& journal) {
+    bool edit = false;
+    for (const history::Act* act : journal.path())
+        if (!std::holds_alternative<cluster::SetVisitors>(act->what))
+            edit = std::holds_alternative<cluster::EditObjects>(act->what);
+    return edit;
+}
+
 } // namespace
 
 std::unique_ptr<Player> Session::read(const QString& path) {
@@ -62,6 +71,7 @@ void Session::open(const QString& path) {
         const bool picture = isPictureFile(path.toStdString());
         if (!picture) file_ = std::move(seen);
         Q_EMIT opened(picture ? QString() : path, false);
+        if (endsWithEdit(player_->history().journal())) Q_EMIT openedWhileBuilding();
     });
 }
 
@@ -86,6 +96,7 @@ void Session::openKept(const QString& path, const QString& before) {
         if (taken) autosaved_ = player_->changes();
         publish();
         Q_EMIT opened({}, true);
+        if (endsWithEdit(player_->history().journal())) Q_EMIT openedWhileBuilding();
     });
 }
 

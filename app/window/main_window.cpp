@@ -140,6 +140,8 @@ void MainWindow::connectFiles() {
         canvas_->select({});
         select({});
     });
+    connect(&session_, &Session::openedWhileBuilding, this,
+            [this] { showSubject(cluster::Subject::Application); });
     connect(files_, &DocumentFiles::pathChanged, this, [this] {
         showMoment(); // The status line says whether the document has a file.
         setTitle();
