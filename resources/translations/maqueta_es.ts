@@ -2,6 +2,189 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="es" sourcelanguage="en">
 <context>
+    <name>Application</name>
+    <message>
+        <source>{name} has no port {port}</source>
+        <translation>{name} no tiene el puerto {port}</translation>
+    </message>
+    <message>
+        <source>It has {ports}.</source>
+        <translation>Tiene {ports}.</translation>
+    </message>
+    <message>
+        <source>{ownKind} {own} asks for port {port}, which Service {name} does not have.</source>
+        <translation>{ownKind} {own} pide el puerto {port}, que el Service {name} no tiene.</translation>
+    </message>
+    <message>
+        <source>The policy {policy} refuses it.</source>
+        <translation>La política {policy} lo rechaza.</translation>
+    </message>
+    <message>
+        <source>NetworkPolicy {policy} does not let {name} call Service {service}.</source>
+        <translation>La NetworkPolicy {policy} no deja que {name} llame al Service {service}.</translation>
+    </message>
+    <message>
+        <source>{name} is not let out</source>
+        <translation>{name} no puede salir</translation>
+    </message>
+    <message>
+        <source>{name} is not let in</source>
+        <translation>{name} no puede entrar</translation>
+    </message>
+    <message>
+        <source>Let {name} out</source>
+        <translation>Dejar salir a {name}</translation>
+    </message>
+    <message>
+        <source>Let {name} in</source>
+        <translation>Dejar entrar a {name}</translation>
+    </message>
+    <message>
+        <source>keep {count}</source>
+        <translation>mantener {count}</translation>
+    </message>
+    <message>
+        <source>lose at most {count}</source>
+        <translation>perder {count} como mucho</translation>
+    </message>
+    <message>
+        <source>no limit</source>
+        <translation>sin límite</translation>
+    </message>
+    <message>
+        <source>in the key {key} of the ConfigMap {name}</source>
+        <translation>en la clave {key} del ConfigMap {name}</translation>
+    </message>
+    <message>
+        <source>in the annotation {name}</source>
+        <translation>en la anotación {name}</translation>
+    </message>
+    <message>
+        <source>in the variable {name}</source>
+        <translation>en la variable {name}</translation>
+    </message>
+    <message>
+        <source>in the command of the container {name}</source>
+        <translation>en el comando del contenedor {name}</translation>
+    </message>
+    <message>
+        <source>lets nobody in</source>
+        <translation>no deja entrar a nadie</translation>
+    </message>
+    <message>
+        <source>lets everybody in</source>
+        <translation>deja entrar a todos</translation>
+    </message>
+    <message>
+        <source>lets in only {names}</source>
+        <translation>solo deja entrar a {names}</translation>
+    </message>
+    <message>
+        <source>lets nothing out</source>
+        <translation>no deja salir nada</translation>
+    </message>
+    <message>
+        <source>lets everything out</source>
+        <translation>deja salir todo</translation>
+    </message>
+    <message>
+        <source>lets out only to {names}</source>
+        <translation>solo deja salir hacia {names}</translation>
+    </message>
+    <message>
+        <source>The quota {quota} refuses</source>
+        <translation>La cuota {quota} lo rechaza</translation>
+    </message>
+    <message>
+        <source>A quota refuses the pods of {kind} {name}: {words}</source>
+        <translation>Una cuota rechaza los pods de {kind} {name}: {words}</translation>
+    </message>
+    <message>
+        <source>Raise the quota</source>
+        <translation>Subir la cuota</translation>
+    </message>
+    <message>
+        <source>No claim has this name.</source>
+        <translation>Ningún claim tiene este nombre.</translation>
+    </message>
+    <message>
+        <source>No {kind} has this name.</source>
+        <translation>Ningún {kind} tiene este nombre.</translation>
+    </message>
+    <message>
+        <source>{ownKind} {own} names {kind} {name}, which does not exist.</source>
+        <translation>{ownKind} {own} nombra {kind} {name}, que no existe.</translation>
+    </message>
+    <message>
+        <source>Create the claim</source>
+        <translation>Crear el claim</translation>
+    </message>
+    <message>
+        <source>Create the {kind}</source>
+        <translation>Crear el {kind}</translation>
+    </message>
+    <message>
+        <source>Point it at {name}</source>
+        <translation>Apuntar a {name}</translation>
+    </message>
+    <message>
+        <source>Use port {port}</source>
+        <translation>Usar el puerto {port}</translation>
+    </message>
+    <message>
+        <source>Selects no pod</source>
+        <translation>No selecciona ningún pod</translation>
+    </message>
+    <message>
+        <source>It looks for {selector}.</source>
+        <translation>Busca {selector}.</translation>
+    </message>
+    <message>
+        <source>{kind} {name} selects no pod: it looks for {selector}.</source>
+        <translation>{kind} {name} no selecciona ningún pod: busca {selector}.</translation>
+    </message>
+    <message>
+        <source>{name} has {labels}.</source>
+        <translation>{name} tiene {labels}.</translation>
+    </message>
+    <message>
+        <source>No container has port {port}</source>
+        <translation>Ningún contenedor tiene el puerto {port}</translation>
+    </message>
+    <message>
+        <source>{name} listens on {ports}.</source>
+        <translation>{name} escucha en {ports}.</translation>
+    </message>
+    <message>
+        <source>Service {service} leads to port {port}, which no container of {name} has.</source>
+        <translation>El Service {service} lleva al puerto {port}, que no tiene ningún contenedor de {name}.</translation>
+    </message>
+    <message>
+        <source>Add port {port} to {name}</source>
+        <translation>Añadir el puerto {port} a {name}</translation>
+    </message>
+    <message>
+        <source>No key {key}</source>
+        <translation>Falta la clave {key}</translation>
+    </message>
+    <message>
+        <source>{name} does not have it.</source>
+        <translation>{name} no la tiene.</translation>
+    </message>
+    <message>
+        <source>{ownKind} {own} reads the key {key}, which {kind} {name} does not have.</source>
+        <translation>{ownKind} {own} lee la clave {key}, que {kind} {name} no tiene.</translation>
+    </message>
+    <message>
+        <source>Add the key</source>
+        <translation>Añadir la clave</translation>
+    </message>
+    <message>
+        <source>Use the key {meant}</source>
+        <translation>Usar la clave {meant}</translation>
+    </message>
+</context>
+<context>
     <name>Beats</name>
     <message>
         <source>{verb}</source>
@@ -470,6 +653,157 @@
     <message>
         <source>are all answered again: {count} were not</source>
         <translation>vuelven a recibir respuesta todos: {count} no la tuvieron</translation>
+    </message>
+</context>
+<context>
+    <name>Board</name>
+    <message>
+        <source>There is no application yet.</source>
+        <translation>Aún no hay ninguna aplicación.</translation>
+    </message>
+    <message>
+        <source>Drag a Deployment from the palette to here, or open manifests with Ctrl+O.</source>
+        <translation>Arrastra hasta aquí un Deployment de la paleta, o abre manifiestos con Ctrl+O.</translation>
+    </message>
+    <message>
+        <source>There are too many calls to draw. Select a unit to see its calls.</source>
+        <translation>Hay demasiadas llamadas para dibujarlas. Selecciona una unidad para ver las suyas.</translation>
+    </message>
+    <message>
+        <source>every path</source>
+        <translation>cualquier ruta</translation>
+    </message>
+    <message>
+        <source>asks</source>
+        <translation>pide</translation>
+    </message>
+    <message>
+        <source>Visitors</source>
+        <translation>Visitantes</translation>
+    </message>
+    <message>
+        <source>all else</source>
+        <translation>lo demás</translation>
+    </message>
+    <message>
+        <source>{n} per s fail</source>
+        <translation>{n} por s fallan</translation>
+    </message>
+    <message>
+        <source>{n} per s</source>
+        <translation>{n} por s</translation>
+    </message>
+    <message>
+        <source>{ready} of {wanted}</source>
+        <translation>{ready} de {wanted}</translation>
+    </message>
+    <message>
+        <source>namespace</source>
+        <translation>namespace</translation>
+    </message>
+    <message>
+        <source>{n} workload</source>
+        <translation>{n} carga</translation>
+    </message>
+    <message>
+        <source>{n} workloads</source>
+        <translation>{n} cargas</translation>
+    </message>
+    <message>
+        <source>{n} Service</source>
+        <translation>{n} Service</translation>
+    </message>
+    <message>
+        <source>{n} Services</source>
+        <translation>{n} Services</translation>
+    </message>
+    <message>
+        <source>{ready} of {wanted} ready</source>
+        <translation>{ready} de {wanted} listos</translation>
+    </message>
+    <message>
+        <source>{n} problem</source>
+        <translation>{n} problema</translation>
+    </message>
+    <message>
+        <source>{n} problems</source>
+        <translation>{n} problemas</translation>
+    </message>
+    <message>
+        <source>env</source>
+        <translation>entorno</translation>
+    </message>
+    <message>
+        <source>files</source>
+        <translation>archivos</translation>
+    </message>
+    <message>
+        <source>pull</source>
+        <translation>descarga</translation>
+    </message>
+    <message>
+        <source>no volume</source>
+        <translation>sin volumen</translation>
+    </message>
+    <message>
+        <source>headless</source>
+        <translation>headless</translation>
+    </message>
+    <message>
+        <source>image {tag}</source>
+        <translation>imagen {tag}</translation>
+    </message>
+    <message>
+        <source>{n} endpoint</source>
+        <translation>{n} endpoint</translation>
+    </message>
+    <message>
+        <source>{n} endpoints</source>
+        <translation>{n} endpoints</translation>
+    </message>
+    <message>
+        <source>no endpoint</source>
+        <translation>sin endpoints</translation>
+    </message>
+    <message>
+        <source>No Service leads here</source>
+        <translation>Ningún Service lleva aquí</translation>
+    </message>
+    <message>
+        <source>{ready} of {wanted} done</source>
+        <translation>{ready} de {wanted} listos</translation>
+    </message>
+    <message>
+        <source>waits</source>
+        <translation>espera</translation>
+    </message>
+    <message>
+        <source>runs now</source>
+        <translation>corre ahora</translation>
+    </message>
+    <message>
+        <source>runs once</source>
+        <translation>corre una vez</translation>
+    </message>
+    <message>
+        <source>on schedule</source>
+        <translation>según horario</translation>
+    </message>
+    <message>
+        <source>one per node</source>
+        <translation>uno por nodo</translation>
+    </message>
+    <message>
+        <source>{least} to {most}, at {aim}</source>
+        <translation>{least} a {most}, al {aim}</translation>
+    </message>
+    <message>
+        <source>In no group</source>
+        <translation>Sin grupo</translation>
+    </message>
+    <message>
+        <source>{name} is not in the picture.</source>
+        <translation>{name} no está en la imagen.</translation>
     </message>
 </context>
 <context>
@@ -1210,6 +1544,98 @@
     <message>
         <source>CPU %1 % · Memory %2 %</source>
         <translation>CPU %1 % · Memoria %2 %</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>vacía</translation>
+    </message>
+    <message>
+        <source>1 namespace</source>
+        <translation>1 namespace</translation>
+    </message>
+    <message>
+        <source>%1 namespaces</source>
+        <translation>%1 namespaces</translation>
+    </message>
+    <message>
+        <source>1 problem</source>
+        <translation>1 problema</translation>
+    </message>
+    <message>
+        <source>%1 problems</source>
+        <translation>%1 problemas</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Aplicación</translation>
+    </message>
+    <message>
+        <source>%1 leads to %2</source>
+        <translation>%1 lleva a %2</translation>
+    </message>
+    <message>
+        <source>%1 selects the pods of %2</source>
+        <translation>%1 selecciona los pods de %2</translation>
+    </message>
+    <message>
+        <source>%1 asks %2</source>
+        <translation>%1 pregunta a %2</translation>
+    </message>
+    <message>
+        <source>%1 uses %2</source>
+        <translation>%1 usa %2</translation>
+    </message>
+    <message>
+        <source>Remedy: %1</source>
+        <translation>Remedio: %1</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <translation>apagada</translation>
+    </message>
+    <message>
+        <source>a quota refuses</source>
+        <translation>una cuota lo rechaza</translation>
+    </message>
+    <message>
+        <source>quota</source>
+        <translation>cuota</translation>
+    </message>
+    <message>
+        <source>a note</source>
+        <translation>una nota</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Nota</translation>
+    </message>
+    <message>
+        <source>Note on %1</source>
+        <translation>Nota sobre %1</translation>
+    </message>
+    <message>
+        <source>Frame</source>
+        <translation>Marco</translation>
+    </message>
+    <message>
+        <source>Frame around %1</source>
+        <translation>Marco alrededor de %1</translation>
+    </message>
+    <message>
+        <source>Arrow from %1 to %2</source>
+        <translation>Flecha de %1 a %2</translation>
+    </message>
+    <message>
+        <source>Arrow</source>
+        <translation>Flecha</translation>
+    </message>
+    <message>
+        <source>Arrow at %1</source>
+        <translation>Flecha hacia %1</translation>
+    </message>
+    <message>
+        <source>Problem of %1</source>
+        <translation>Problema de %1</translation>
     </message>
 </context>
 <context>
@@ -2299,6 +2725,114 @@
         <source>Pods never move. To follow a request, drop it on the sign of a Service</source>
         <translation>Los pods no se mueven. Para seguir una petición, suéltalo en el letrero de un Service</translation>
     </message>
+    <message>
+        <source>Create a new %1 for %2</source>
+        <translation>Crear un objeto %1 para %2</translation>
+    </message>
+    <message>
+        <source>Create a new %1</source>
+        <translation>Crear un objeto %1</translation>
+    </message>
+    <message>
+        <source>Draw it here: it changes nothing in the cluster</source>
+        <translation>Dibújalo aquí: no cambia nada en el clúster</translation>
+    </message>
+    <message>
+        <source>Shift</source>
+        <translation>Mayús</translation>
+    </message>
+    <message>
+        <source>Esc</source>
+        <translation>Esc</translation>
+    </message>
+    <message>
+        <source>cancel</source>
+        <translation>cancelar</translation>
+    </message>
+    <message>
+        <source>New name of %1</source>
+        <translation>Nuevo nombre de %1</translation>
+    </message>
+    <message>
+        <source>%1 is now called %2</source>
+        <translation>%1 se llama ahora %2</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>Cambiar el nombre</translation>
+    </message>
+    <message>
+        <source>Send visits along this call</source>
+        <translation>Enviar visitas por esta llamada</translation>
+    </message>
+    <message>
+        <source>The application has no problem.</source>
+        <translation>La aplicación no tiene ningún problema.</translation>
+    </message>
+    <message>
+        <source>No visits follow this call. Select it and press Enter to send them.</source>
+        <translation>Ninguna visita sigue esta llamada. Selecciónala y pulsa Intro para enviarlas.</translation>
+    </message>
+    <message>
+        <source>Enter applies the remedy: %1</source>
+        <translation>Intro aplica el remedio: %1</translation>
+    </message>
+    <message>
+        <source>There is no room for it here</source>
+        <translation>Aquí no hay sitio</translation>
+    </message>
+    <message>
+        <source>Each frame keeps its own objects inside</source>
+        <translation>Cada marco guarda dentro sus propios objetos</translation>
+    </message>
+    <message>
+        <source>An arrow starts at a workload, a Service, an Ingress or a rule. Select one first.</source>
+        <translation>Una flecha sale de una carga de trabajo, un Service, un Ingress o una regla. Selecciona uno primero.</translation>
+    </message>
+    <message>
+        <source>Nothing on the board can take an arrow from %1.</source>
+        <translation>Nada en el tablero admite una flecha de %1.</translation>
+    </message>
+    <message>
+        <source>Drag from here to a Service that %1 is to ask.</source>
+        <translation>Arrastra desde aquí hasta un Service al que deba llamar %1.</translation>
+    </message>
+    <message>
+        <source>Drag from here to what %1 is to select or use.</source>
+        <translation>Arrastra desde aquí hasta lo que %1 deba seleccionar o usar.</translation>
+    </message>
+    <message>
+        <source>The Delete key removes this arrow: %1</source>
+        <translation>La tecla Supr quita esta flecha: %1</translation>
+    </message>
+    <message>
+        <source>W draws an arrow from it. Tab chooses its end, and Enter applies it.</source>
+        <translation>W traza una flecha desde aquí. Tab elige su destino e Intro la aplica.</translation>
+    </message>
+    <message>
+        <source>Remove this arrow</source>
+        <translation>Quitar esta flecha</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation>Conectar…</translation>
+    </message>
+    <message>
+        <source>Tab</source>
+        <translation>Tab</translation>
+    </message>
+    <message>
+        <source>next</source>
+        <translation>siguiente</translation>
+    </message>
+    <message>
+        <source>Enter</source>
+        <translation>Intro</translation>
+    </message>
+    <message>
+        <source>apply</source>
+        <translation>aplicar</translation>
+    </message>
 </context>
 <context>
     <name>Expectations</name>
@@ -2500,6 +3034,306 @@
     <message>
         <source>Left out, because it is simulated in part or not at all: %1</source>
         <translation>Omitido, porque se simula solo en parte o no se simula: %1</translation>
+    </message>
+    <message>
+        <source>What is wrong</source>
+        <translation>Qué va mal</translation>
+    </message>
+    <message>
+        <source>How to read it</source>
+        <translation>Cómo se lee</translation>
+    </message>
+    <message>
+        <source>A4, 170 mm wide</source>
+        <translation>A4, 170 mm de ancho</translation>
+    </message>
+    <message>
+        <source>A4 landscape, 257 mm wide</source>
+        <translation>A4 apaisado, 257 mm de ancho</translation>
+    </message>
+    <message>
+        <source>Slide, 16:9</source>
+        <translation>Diapositiva, 16:9</translation>
+    </message>
+    <message>
+        <source>Service, port → port of its pods</source>
+        <translation>Service, puerto → puerto de sus pods</translation>
+    </message>
+    <message>
+        <source>ready pod</source>
+        <translation>pod listo</translation>
+    </message>
+    <message>
+        <source>pod that is not ready</source>
+        <translation>pod que no está listo</translation>
+    </message>
+    <message>
+        <source>asks, in the caller’s colour</source>
+        <translation>pregunta, con el color de quien llama</translation>
+    </message>
+    <message>
+        <source>leads nowhere</source>
+        <translation>no lleva a ninguna parte</translation>
+    </message>
+    <message>
+        <source>a policy refuses the call</source>
+        <translation>una política rechaza la llamada</translation>
+    </message>
+    <message>
+        <source>network policy</source>
+        <translation>política de red</translation>
+    </message>
+    <message>
+        <source>volume claim</source>
+        <translation>solicitud de volumen</translation>
+    </message>
+    <message>
+        <source>volume</source>
+        <translation>volumen</translation>
+    </message>
+    <message>
+        <source>autoscaler</source>
+        <translation>autoescalador</translation>
+    </message>
+    <message>
+        <source>disruption budget</source>
+        <translation>presupuesto de interrupciones</translation>
+    </message>
+    <message>
+        <source>quota</source>
+        <translation>cuota</translation>
+    </message>
+    <message>
+        <source>visitors</source>
+        <translation>visitantes</translation>
+    </message>
+    <message>
+        <source>pod that waits for a node</source>
+        <translation>pod que espera un nodo</translation>
+    </message>
+    <message>
+        <source>pod that has not started</source>
+        <translation>pod que no ha arrancado</translation>
+    </message>
+    <message>
+        <source>pod that is not heard of</source>
+        <translation>pod del que no hay noticias</translation>
+    </message>
+    <message>
+        <source>pod that is being deleted</source>
+        <translation>pod que se está borrando</translation>
+    </message>
+    <message>
+        <source>pod that has finished</source>
+        <translation>pod que ha terminado</translation>
+    </message>
+    <message>
+        <source>pod that has failed</source>
+        <translation>pod que ha fallado</translation>
+    </message>
+    <message>
+        <source>ready pod, in its workload’s colour</source>
+        <translation>pod listo, con el color de su carga</translation>
+    </message>
+    <message>
+        <source>pod of an older template</source>
+        <translation>pod de una plantilla anterior</translation>
+    </message>
+    <message>
+        <source>gets no requests</source>
+        <translation>no recibe peticiones</translation>
+    </message>
+    <message>
+        <source>stands by</source>
+        <translation>está en reserva</translation>
+    </message>
+    <message>
+        <source>does not run</source>
+        <translation>no se ejecuta</translation>
+    </message>
+    <message>
+        <source>requested by pods</source>
+        <translation>solicitado por los pods</translation>
+    </message>
+    <message>
+        <source>in use</source>
+        <translation>en uso</translation>
+    </message>
+    <message>
+        <source>pod</source>
+        <translation>pod</translation>
+    </message>
+    <message>
+        <source>Service, its ports and ready pods</source>
+        <translation>Service, sus puertos y sus pods listos</translation>
+    </message>
+    <message>
+        <source>%1 of %2 pods ready</source>
+        <translation>%1 de %2 pods listos</translation>
+    </message>
+    <message>
+        <source>1 Service</source>
+        <translation>1 Service</translation>
+    </message>
+    <message>
+        <source>%1 Services</source>
+        <translation>%1 Services</translation>
+    </message>
+    <message>
+        <source>1 workload</source>
+        <translation>1 carga de trabajo</translation>
+    </message>
+    <message>
+        <source>%1 workloads</source>
+        <translation>%1 cargas de trabajo</translation>
+    </message>
+    <message>
+        <source>Namespace %1</source>
+        <translation>Namespace %1</translation>
+    </message>
+    <message>
+        <source>%1 namespaces</source>
+        <translation>%1 namespaces</translation>
+    </message>
+    <message>
+        <source>1 control-plane machine</source>
+        <translation>1 máquina del plano de control</translation>
+    </message>
+    <message>
+        <source>%1 control-plane machines</source>
+        <translation>%1 máquinas del plano de control</translation>
+    </message>
+    <message>
+        <source>1 worker</source>
+        <translation>1 worker</translation>
+    </message>
+    <message>
+        <source>%1 workers</source>
+        <translation>%1 workers</translation>
+    </message>
+    <message>
+        <source>%1 more problems have no room here.</source>
+        <translation>Aquí no caben otros %1 problemas.</translation>
+    </message>
+    <message>
+        <source>Calls are read from addresses in the pods’ configuration.</source>
+        <translation>Las llamadas se leen de las direcciones en la configuración de los pods.</translation>
+    </message>
+    <message>
+        <source>The counts come from a model of the cluster.</source>
+        <translation>Las cifras proceden de un modelo del clúster.</translation>
+    </message>
+    <message>
+        <source>1 object is drawn</source>
+        <translation>se dibuja 1 objeto</translation>
+    </message>
+    <message>
+        <source>all %1 objects are drawn</source>
+        <translation>se dibujan los %1 objetos</translation>
+    </message>
+    <message>
+        <source>%1 of %2 objects are drawn</source>
+        <translation>se dibujan %1 de %2 objetos</translation>
+    </message>
+    <message>
+        <source>the model of the cluster at %1</source>
+        <translation>el modelo del clúster en el instante %1</translation>
+    </message>
+    <message>
+        <source>1 Service is not drawn</source>
+        <translation>no se dibuja 1 Service</translation>
+    </message>
+    <message>
+        <source>%1 Services are not drawn</source>
+        <translation>no se dibujan %1 Services</translation>
+    </message>
+    <message>
+        <source>Control plane</source>
+        <translation>Control plane</translation>
+    </message>
+    <message>
+        <source>Workloads</source>
+        <translation>Cargas</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>Tráfico</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Aplicación</translation>
+    </message>
+    <message>
+        <source>1 other object</source>
+        <translation>1 objeto más</translation>
+    </message>
+    <message>
+        <source>%1 other objects</source>
+        <translation>%1 objetos más</translation>
+    </message>
+    <message>
+        <source>1 object of another namespace</source>
+        <translation>1 objeto de otro namespace</translation>
+    </message>
+    <message>
+        <source>%1 objects of other namespaces</source>
+        <translation>%1 objetos de otros namespaces</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 y %2</translation>
+    </message>
+    <message>
+        <source>%1 is not drawn</source>
+        <translation>no se dibuja %1</translation>
+    </message>
+    <message>
+        <source>%1 are not drawn</source>
+        <translation>no se dibujan %1</translation>
+    </message>
+    <message>
+        <source>1 role or binding</source>
+        <translation>1 rol o vinculación</translation>
+    </message>
+    <message>
+        <source>%1 roles and bindings</source>
+        <translation>%1 roles y vinculaciones</translation>
+    </message>
+    <message>
+        <source>1 call to or from another namespace is not drawn.</source>
+        <translation>No se dibuja 1 llamada hacia o desde otro namespace.</translation>
+    </message>
+    <message>
+        <source>%1 calls to or from other namespaces are not drawn.</source>
+        <translation>No se dibujan %1 llamadas hacia o desde otros namespaces.</translation>
+    </message>
+    <message>
+        <source>Each card is a group, which has a page of its own.</source>
+        <translation>Cada tarjeta es un grupo, que tiene su propia página.</translation>
+    </message>
+    <message>
+        <source>A Service without a card is on another page, too.</source>
+        <translation>Un Service sin tarjeta está también en otra página.</translation>
+    </message>
+    <message>
+        <source>JSON describes only the figure of the application</source>
+        <translation>JSON solo describe la figura de la aplicación</translation>
+    </message>
+    <message>
+        <source>The application as data (JSON)</source>
+        <translation>La aplicación como datos (JSON)</translation>
+    </message>
+    <message>
+        <source>The figure has many pages.</source>
+        <translation>La figura tiene muchas páginas.</translation>
+    </message>
+    <message>
+        <source>The figure has %1 pages. In an SVG or a PNG they stand one below the other.</source>
+        <translation>La figura tiene %1 páginas. En un SVG o un PNG van una debajo de otra.</translation>
+    </message>
+    <message>
+        <source>The figure needs %1 × %2 mm, and its page has %3 × %4 mm.</source>
+        <translation>La figura necesita %1 × %2 mm, y su página tiene %3 × %4 mm.</translation>
     </message>
 </context>
 <context>
@@ -2754,6 +3588,197 @@
     <message>
         <source>little fits through</source>
         <translation>cabe poco a la vez</translation>
+    </message>
+</context>
+<context>
+    <name>FormText</name>
+    <message>
+        <source>Key</source>
+        <translation>Clave</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Detalles</translation>
+    </message>
+    <message>
+        <source>Basics</source>
+        <translation>Básico</translation>
+    </message>
+    <message>
+        <source>Nodes with</source>
+        <translation>Nodos con</translation>
+    </message>
+    <message>
+        <source>Write GET /ready 8080, TCP 8080, gRPC 8080 or run and a command.</source>
+        <translation>Escribe GET /ready 8080, TCP 8080, gRPC 8080 o run y un comando.</translation>
+    </message>
+    <message>
+        <source>The container names no port. Add one here: %1 8080</source>
+        <translation>El contenedor no indica ningún puerto. Añade uno aquí: %1 8080</translation>
+    </message>
+    <message>
+        <source>This can be changed, but not taken away.</source>
+        <translation>Esto se puede cambiar, pero no quitar.</translation>
+    </message>
+    <message>
+        <source>Each namespace needs a row of its own.</source>
+        <translation>Cada namespace necesita su propia fila.</translation>
+    </message>
+    <message>
+        <source>“%1” is no label. Write key=value, such as app=web.</source>
+        <translation>«%1» no es una etiqueta. Escribe clave=valor, como app=web.</translation>
+    </message>
+    <message>
+        <source>“%1” is no amount of CPU. Write cores (0.5) or thousandths (500m).</source>
+        <translation>«%1» no es una cantidad de CPU. Escribe núcleos (0.5) o milésimas (500m).</translation>
+    </message>
+    <message>
+        <source>“%1” is no size. Write 512Mi or 2Gi.</source>
+        <translation>«%1» no es un tamaño. Escribe 512Mi o 2Gi.</translation>
+    </message>
+    <message>
+        <source>A small m means thousandths of a byte. Write %1Mi.</source>
+        <translation>Una m minúscula significa milésimas de byte. Escribe %1Mi.</translation>
+    </message>
+    <message>
+        <source>Without a unit these are %1 bytes. Write %1Mi or %1Gi.</source>
+        <translation>Sin unidad son %1 bytes. Escribe %1Mi o %1Gi.</translation>
+    </message>
+    <message>
+        <source>A quote is opened and not closed.</source>
+        <translation>Hay unas comillas sin cerrar.</translation>
+    </message>
+    <message>
+        <source>Only a shell understands %1. Write sh -c &apos;…&apos; around it.</source>
+        <translation>Solo un shell entiende %1. Escríbelo dentro de sh -c &apos;…&apos;.</translation>
+    </message>
+    <message>
+        <source>%1 is too large.</source>
+        <translation>%1 es demasiado grande.</translation>
+    </message>
+    <message>
+        <source>“%1” is no whole number.</source>
+        <translation>«%1» no es un número entero.</translation>
+    </message>
+    <message>
+        <source>“%1” is no amount. Write 10, 500m or 2Gi.</source>
+        <translation>«%1» no es una cantidad. Escribe 10, 500m o 2Gi.</translation>
+    </message>
+    <message>
+        <source>The key %1 stands twice.</source>
+        <translation>La clave %1 aparece dos veces.</translation>
+    </message>
+    <message>
+        <source>every namespace</source>
+        <translation>todos los namespaces</translation>
+    </message>
+    <message>
+        <source>a page answers</source>
+        <translation>una página responde</translation>
+    </message>
+    <message>
+        <source>the port is open</source>
+        <translation>el puerto está abierto</translation>
+    </message>
+    <message>
+        <source>the health service answers</source>
+        <translation>el servicio de salud responde</translation>
+    </message>
+    <message>
+        <source>a command succeeds</source>
+        <translation>un comando termina bien</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>ninguno</translation>
+    </message>
+    <message>
+        <source>keep at least %1</source>
+        <translation>mantener al menos %1</translation>
+    </message>
+    <message>
+        <source>take at most %1 away</source>
+        <translation>quitar como mucho %1</translation>
+    </message>
+    <message>
+        <source>Add to %1</source>
+        <translation>Añadir a %1</translation>
+    </message>
+    <message>
+        <source>key=value</source>
+        <translation>clave=valor</translation>
+    </message>
+    <message>
+        <source>Enter changes it, and Delete removes it.</source>
+        <translation>Intro lo cambia y Supr lo quita.</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>Quitar %1</translation>
+    </message>
+    <message>
+        <source>There is nothing to choose yet</source>
+        <translation>Todavía no hay nada que elegir</translation>
+    </message>
+    <message>
+        <source>in the YAML</source>
+        <translation>en el YAML</translation>
+    </message>
+    <message>
+        <source>The form cannot show this value, and leaves it alone.</source>
+        <translation>El formulario no puede mostrar este valor, y no lo toca.</translation>
+    </message>
+    <message>
+        <source>not let in</source>
+        <translation>no puede entrar</translation>
+    </message>
+    <message>
+        <source>as environment</source>
+        <translation>como entorno</translation>
+    </message>
+    <message>
+        <source>as files</source>
+        <translation>como archivos</translation>
+    </message>
+    <message>
+        <source>+ Add</source>
+        <translation>+ Añadir</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>Elegir…</translation>
+    </message>
+    <message>
+        <source>New %1</source>
+        <translation>%1 nuevo</translation>
+    </message>
+    <message>
+        <source>Remove this row of %1</source>
+        <translation>Quitar esta fila de %1</translation>
+    </message>
+    <message>
+        <source>A row waits until it is complete.</source>
+        <translation>Una fila espera hasta estar completa.</translation>
+    </message>
+    <message>
+        <source>Suggestions for %1</source>
+        <translation>Sugerencias para %1</translation>
+    </message>
+    <message>
+        <source>%1: one less</source>
+        <translation>%1: uno menos</translation>
+    </message>
+    <message>
+        <source>%1: one more</source>
+        <translation>%1: uno más</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Mostrar</translation>
+    </message>
+    <message>
+        <source>Hide</source>
+        <translation>Ocultar</translation>
     </message>
 </context>
 <context>
@@ -3412,6 +4437,22 @@
         <source>Calls</source>
         <translation>Llama a</translation>
     </message>
+    <message>
+        <source>Labels</source>
+        <translation>Etiquetas</translation>
+    </message>
+    <message>
+        <source>Labels of its pods</source>
+        <translation>Etiquetas de sus pods</translation>
+    </message>
+    <message>
+        <source>Selector</source>
+        <translation>Selector</translation>
+    </message>
+    <message>
+        <source>all pods</source>
+        <translation>todos los pods</translation>
+    </message>
 </context>
 <context>
     <name>Interventions</name>
@@ -3799,6 +4840,294 @@
         <source>yes: a pod&apos;s own node may always ask it</source>
         <translation>sí: el propio nodo de un pod siempre puede preguntarle</translation>
     </message>
+    <message>
+        <source>No pod is replaced.</source>
+        <translation>No se sustituye ningún pod.</translation>
+    </message>
+    <message>
+        <source>One pod is replaced.</source>
+        <translation>Se sustituye un pod.</translation>
+    </message>
+    <message>
+        <source>The {pods} pods are replaced, one by one.</source>
+        <translation>Los {pods} pods se sustituyen, uno a uno.</translation>
+    </message>
+    <message>
+        <source>The {pods} pods are replaced, all at once.</source>
+        <translation>Los {pods} pods se sustituyen, todos a la vez.</translation>
+    </message>
+    <message>
+        <source>The {pods} pods are replaced, up to {some} at a time.</source>
+        <translation>Los {pods} pods se sustituyen, hasta {some} a la vez.</translation>
+    </message>
+    <message>
+        <source>The rollout is paused, so the pods stay for now.</source>
+        <translation>El despliegue está en pausa, así que los pods siguen por ahora.</translation>
+    </message>
+    <message>
+        <source>All pods stop before the new ones start.</source>
+        <translation>Todos los pods se detienen antes de que arranquen los nuevos.</translation>
+    </message>
+    <message>
+        <source>Only the next Jobs get it.</source>
+        <translation>Solo lo reciben los próximos Jobs.</translation>
+    </message>
+    <message>
+        <source>The pods stay as they are until they are deleted.</source>
+        <translation>Los pods siguen como están hasta que se borren.</translation>
+    </message>
+    <message>
+        <source>The pods are replaced on several nodes at a time.</source>
+        <translation>Los pods se sustituyen en varios nodos a la vez.</translation>
+    </message>
+    <message>
+        <source>The pods are replaced, node by node.</source>
+        <translation>Los pods se sustituyen, nodo a nodo.</translation>
+    </message>
+    <message>
+        <source>The spec of a pod cannot change.</source>
+        <translation>La spec de un pod no puede cambiar.</translation>
+    </message>
+    <message>
+        <source>The pod is deleted and made anew.</source>
+        <translation>El pod se borra y se crea de nuevo.</translation>
+    </message>
+    <message>
+        <source>The template of a Job cannot change.</source>
+        <translation>La plantilla de un Job no puede cambiar.</translation>
+    </message>
+    <message>
+        <source>The Job is deleted, made anew, and runs again.</source>
+        <translation>El Job se borra, se crea de nuevo y vuelve a ejecutarse.</translation>
+    </message>
+    <message>
+        <source>Claim templates cannot change.</source>
+        <translation>Las plantillas de reclamación no pueden cambiar.</translation>
+    </message>
+    <message>
+        <source>The StatefulSet is deleted and made anew, so all its pods stop.</source>
+        <translation>El StatefulSet se borra y se crea de nuevo, así que todos sus pods se detienen.</translation>
+    </message>
+    <message>
+        <source>The class of a claim cannot change.</source>
+        <translation>La clase de una reclamación no puede cambiar.</translation>
+    </message>
+    <message>
+        <source>The empty claim is deleted and made anew.</source>
+        <translation>La reclamación vacía se borra y se crea de nuevo.</translation>
+    </message>
+    <message>
+        <source>The pod goes on running.</source>
+        <translation>El pod sigue ejecutándose.</translation>
+    </message>
+    <message>
+        <source>This changes the pod template.</source>
+        <translation>Esto cambia la plantilla de los pods.</translation>
+    </message>
+    <message>
+        <source>The policy {to} lets {from} out</source>
+        <translation>La política {to} deja salir a {from}</translation>
+    </message>
+    <message>
+        <source>{from} sends {path} to {to}</source>
+        <translation>{from} envía {path} a {to}</translation>
+    </message>
+    <message>
+        <source>It no longer selects {name}.</source>
+        <translation>Deja de seleccionar {name}.</translation>
+    </message>
+    <message>
+        <source>{to} declares no port, so the target port stays.</source>
+        <translation>{to} no declara ningún puerto, así que el puerto de destino no cambia.</translation>
+    </message>
+    <message>
+        <source>The Service {from} selects the pods of {to}</source>
+        <translation>El Service {from} selecciona los pods de {to}</translation>
+    </message>
+    <message>
+        <source>Visits follow the call from {from} to {address}</source>
+        <translation>Las visitas siguen la llamada de {from} a {address}</translation>
+    </message>
+    <message>
+        <source>{from} asks {address}</source>
+        <translation>{from} llama a {address}</translation>
+    </message>
+    <message>
+        <source>An Ingress is no pod, so its ports open to all.</source>
+        <translation>Un Ingress no es un pod, así que sus puertos se abren a todos.</translation>
+    </message>
+    <message>
+        <source>The policy {to} lets {from} in</source>
+        <translation>La política {to} deja entrar a {from}</translation>
+    </message>
+    <message>
+        <source>It lets in {names}.</source>
+        <translation>Deja entrar a {names}.</translation>
+    </message>
+    <message>
+        <source>The ports that visitors use stay open to all.</source>
+        <translation>Los puertos que usan los visitantes siguen abiertos a todos.</translation>
+    </message>
+    <message>
+        <source>It lets nobody in until an arrow leads to its gate.</source>
+        <translation>No deja entrar a nadie hasta que una flecha llegue a su puerta.</translation>
+    </message>
+    <message>
+        <source>The variable {name} is removed.</source>
+        <translation>Se quita la variable {name}.</translation>
+    </message>
+    <message>
+        <source>{from} no longer uses {to}</source>
+        <translation>{from} deja de usar {to}</translation>
+    </message>
+    <message>
+        <source>{from} no longer sends requests to {to}</source>
+        <translation>{from} deja de enviar peticiones a {to}</translation>
+    </message>
+    <message>
+        <source>The Service {from} loses its selector</source>
+        <translation>El Service {from} pierde su selector</translation>
+    </message>
+    <message>
+        <source>Nobody keeps its endpoints up to date.</source>
+        <translation>Nadie mantiene al día sus endpoints.</translation>
+    </message>
+    <message>
+        <source>{from} no longer asks {to}</source>
+        <translation>{from} deja de llamar a {to}</translation>
+    </message>
+    <message>
+        <source>{to} is the pattern, and is not mounted itself.</source>
+        <translation>{to} sirve de modelo y no se monta.</translation>
+    </message>
+    <message>
+        <source>Each pod of {from} gets a claim of its own, at {path}</source>
+        <translation>Cada pod de {from} recibe su propia reclamación, en {path}</translation>
+    </message>
+    <message>
+        <source>{from} reads {to} as environment</source>
+        <translation>{from} lee {to} como entorno</translation>
+    </message>
+    <message>
+        <source>as files</source>
+        <translation>como archivos</translation>
+    </message>
+    <message>
+        <source>{from} reads {to} as files in {path}</source>
+        <translation>{from} lee {to} como archivos en {path}</translation>
+    </message>
+    <message>
+        <source>one claim for all pods</source>
+        <translation>una reclamación para todos los pods</translation>
+    </message>
+    <message>
+        <source>Only pods of one node can share this claim.</source>
+        <translation>Solo los pods de un mismo nodo pueden compartir esta reclamación.</translation>
+    </message>
+    <message>
+        <source>{from} mounts {to} at {path}</source>
+        <translation>{from} monta {to} en {path}</translation>
+    </message>
+    <message>
+        <source>{to} gets the class and the modes of {from}.</source>
+        <translation>{to} recibe la clase y los modos de {from}.</translation>
+    </message>
+    <message>
+        <source>A claim keeps its volume for life.</source>
+        <translation>Una reclamación conserva su volumen de por vida.</translation>
+    </message>
+    <message>
+        <source>{from} is bound to the volume {to}</source>
+        <translation>{from} se vincula al volumen {to}</translation>
+    </message>
+    <message>
+        <source>{to} still needs the keys tls.crt and tls.key.</source>
+        <translation>A {to} aún le faltan las claves tls.crt y tls.key.</translation>
+    </message>
+    <message>
+        <source>{from} serves TLS with the certificate in {to}</source>
+        <translation>{from} sirve TLS con el certificado de {to}</translation>
+    </message>
+    <message>
+        <source>It needs CPU requests, so {to} gets 100m.</source>
+        <translation>Necesita peticiones de CPU, así que {to} recibe 100m.</translation>
+    </message>
+    <message>
+        <source>It keeps between {least} and {most} pods.</source>
+        <translation>Mantiene entre {least} y {most} pods.</translation>
+    </message>
+    <message>
+        <source>The autoscaler {from} scales {to}</source>
+        <translation>El autoescalador {from} escala {to}</translation>
+    </message>
+    <message>
+        <source>The budget {from} protects {to}</source>
+        <translation>El presupuesto {from} protege {to}</translation>
+    </message>
+    <message>
+        <source>The policy {from} protects {to}</source>
+        <translation>La política {from} protege {to}</translation>
+    </message>
+    <message>
+        <source>The pods of {name} get the label {key}={name}.</source>
+        <translation>Los pods de {name} reciben la etiqueta {key}={name}.</translation>
+    </message>
+    <message>
+        <source>The Service {to} is made for it, too.</source>
+        <translation>Para ello se crea también el Service {to}.</translation>
+    </message>
+    <message>
+        <source>New {kind} {name}</source>
+        <translation>Nuevo {kind} {name}</translation>
+    </message>
+    <message>
+        <source>New {kind} {name} in {ns}</source>
+        <translation>Nuevo {kind} {name} en {ns}</translation>
+    </message>
+    <message>
+        <source>The {kind} {name} is new.</source>
+        <translation>El {kind} {name} es nuevo.</translation>
+    </message>
+    <message>
+        <source>change {object}</source>
+        <translation>cambiar {object}</translation>
+    </message>
+    <message>
+        <source>change the {field} of {object}</source>
+        <translation>cambiar {field} de {object}</translation>
+    </message>
+    <message>
+        <source>change the {field} and the {other} of {object}</source>
+        <translation>cambiar {field} y {other} de {object}</translation>
+    </message>
+    <message>
+        <source>create {object}</source>
+        <translation>crear {object}</translation>
+    </message>
+    <message>
+        <source>create {object}, and {count} more</source>
+        <translation>crear {object}, y {count} más</translation>
+    </message>
+    <message>
+        <source>delete {object}, and {count} more</source>
+        <translation>borrar {object}, y {count} más</translation>
+    </message>
+    <message>
+        <source>change {object}, and {count} more</source>
+        <translation>cambiar {object}, y {count} más</translation>
+    </message>
+    <message>
+        <source>change nothing</source>
+        <translation>no cambiar nada</translation>
+    </message>
+    <message>
+        <source>rename {object} to {name}</source>
+        <translation>cambiar el nombre de {object} a {name}</translation>
+    </message>
+    <message>
+        <source>change {machine}</source>
+        <translation>cambiar {machine}</translation>
+    </message>
 </context>
 <context>
     <name>Kubectl</name>
@@ -4023,6 +5352,265 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
 </context>
 <context>
+    <name>NetworkForms</name>
+    <message>
+        <source>Port</source>
+        <translation>Puerto</translation>
+    </message>
+    <message>
+        <source>Callers reach the Service at this port.</source>
+        <translation>Quien llama llega al Service por este puerto.</translation>
+    </message>
+    <message>
+        <source>Port of the pods</source>
+        <translation>Puerto de los pods</translation>
+    </message>
+    <message>
+        <source>The Service passes connections on to this number or name of a port.</source>
+        <translation>El Service pasa las conexiones a este número o nombre de puerto.</translation>
+    </message>
+    <message>
+        <source>the same</source>
+        <translation>el mismo</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nombre</translation>
+    </message>
+    <message>
+        <source>Protocol</source>
+        <translation>Protocolo</translation>
+    </message>
+    <message>
+        <source>Node port</source>
+        <translation>Puerto del nodo</translation>
+    </message>
+    <message>
+        <source>Every node opens this port, and the API chooses one if you do not.</source>
+        <translation>Todos los nodos abren este puerto, y la API elige uno si no lo haces tú.</translation>
+    </message>
+    <message>
+        <source>Ports</source>
+        <translation>Puertos</translation>
+    </message>
+    <message>
+        <source>Each row leads one port of the Service to a port of its pods.</source>
+        <translation>Cada fila lleva un puerto del Service a un puerto de sus pods.</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Tipo</translation>
+    </message>
+    <message>
+        <source>The type says who can reach it: the cluster alone, or also those outside.</source>
+        <translation>El tipo dice quién llega a él: solo el clúster, o también los de fuera.</translation>
+    </message>
+    <message>
+        <source>External name</source>
+        <translation>Nombre externo</translation>
+    </message>
+    <message>
+        <source>The DNS answers with this name, and no pod is asked.</source>
+        <translation>El DNS responde con este nombre, y no se pregunta a ningún pod.</translation>
+    </message>
+    <message>
+        <source>Selector</source>
+        <translation>Selector</translation>
+    </message>
+    <message>
+        <source>The Service leads to the ready pods that have all of these labels.</source>
+        <translation>El Service lleva a los pods listos que tienen todas estas etiquetas.</translation>
+    </message>
+    <message>
+        <source>Headless</source>
+        <translation>Headless</translation>
+    </message>
+    <message>
+        <source>A headless Service has no address, and the DNS answers with those of its pods.</source>
+        <translation>Un Service headless no tiene dirección, y el DNS responde con las de sus pods.</translation>
+    </message>
+    <message>
+        <source>Leads to</source>
+        <translation>Lleva a</translation>
+    </message>
+    <message>
+        <source>The selector finds the pods of these workloads.</source>
+        <translation>El selector encuentra los pods de estas cargas de trabajo.</translation>
+    </message>
+    <message>
+        <source>to any pod</source>
+        <translation>a cualquier pod</translation>
+    </message>
+    <message>
+        <source>to the same pod</source>
+        <translation>al mismo pod</translation>
+    </message>
+    <message>
+        <source>A caller&apos;s next connection goes</source>
+        <translation>La siguiente conexión va</translation>
+    </message>
+    <message>
+        <source>With session affinity a caller&apos;s address decides which pod answers.</source>
+        <translation>Con afinidad de sesión, la dirección de quien llama decide qué pod responde.</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>Ruta</translation>
+    </message>
+    <message>
+        <source>The longest path that matches a request decides which Service gets it.</source>
+        <translation>La ruta más larga que coincide con una petición decide qué Service la recibe.</translation>
+    </message>
+    <message>
+        <source>and below</source>
+        <translation>y lo que sigue</translation>
+    </message>
+    <message>
+        <source>exactly</source>
+        <translation>exacta</translation>
+    </message>
+    <message>
+        <source>as the class says</source>
+        <translation>según la clase</translation>
+    </message>
+    <message>
+        <source>Match</source>
+        <translation>Coincidencia</translation>
+    </message>
+    <message>
+        <source>A prefix also matches every path below it.</source>
+        <translation>Un prefijo coincide también con todas las rutas que hay debajo.</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>Reglas</translation>
+    </message>
+    <message>
+        <source>A rule takes the requests for one host name, or for all if it has none.</source>
+        <translation>Una regla toma las peticiones de un nombre de host, o las de todos si no tiene ninguno.</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <translation>Host</translation>
+    </message>
+    <message>
+        <source>every host</source>
+        <translation>cualquier host</translation>
+    </message>
+    <message>
+        <source>Class</source>
+        <translation>Clase</translation>
+    </message>
+    <message>
+        <source>The class says which ingress controller carries out these rules.</source>
+        <translation>La clase dice qué controlador de ingress aplica estas reglas.</translation>
+    </message>
+    <message>
+        <source>These hosts are served over HTTPS with the certificate in the Secret.</source>
+        <translation>Estos hosts se sirven por HTTPS con el certificado del Secret.</translation>
+    </message>
+    <message>
+        <source>Hosts</source>
+        <translation>Hosts</translation>
+    </message>
+    <message>
+        <source>The rules send requests to these Services.</source>
+        <translation>Las reglas envían peticiones a estos Services.</translation>
+    </message>
+    <message>
+        <source>Lets in</source>
+        <translation>Deja entrar</translation>
+    </message>
+    <message>
+        <source>A connection comes in when one rule allows both its caller and its port.</source>
+        <translation>Una conexión entra cuando una regla permite su origen y su puerto.</translation>
+    </message>
+    <message>
+        <source>Caller</source>
+        <translation>Origen</translation>
+    </message>
+    <message>
+        <source>Lets out</source>
+        <translation>Deja salir</translation>
+    </message>
+    <message>
+        <source>A connection goes out when one rule allows both its target and its port.</source>
+        <translation>Una conexión sale cuando una regla permite su destino y su puerto.</translation>
+    </message>
+    <message>
+        <source>Destination</source>
+        <translation>Destino</translation>
+    </message>
+    <message>
+        <source>The policy fences in the pods that have all of these labels.</source>
+        <translation>La política cerca los pods que tienen todas estas etiquetas.</translation>
+    </message>
+    <message>
+        <source>all pods</source>
+        <translation>todos los pods</translation>
+    </message>
+    <message>
+        <source>what comes in</source>
+        <translation>lo que entra</translation>
+    </message>
+    <message>
+        <source>what goes out</source>
+        <translation>lo que sale</translation>
+    </message>
+    <message>
+        <source>both directions</source>
+        <translation>ambos sentidos</translation>
+    </message>
+    <message>
+        <source>Judges</source>
+        <translation>Controla</translation>
+    </message>
+    <message>
+        <source>In a direction that is judged, whatever no rule allows is refused.</source>
+        <translation>En un sentido controlado se rechaza todo lo que ninguna regla permite.</translation>
+    </message>
+    <message>
+        <source>Protects</source>
+        <translation>Protege</translation>
+    </message>
+    <message>
+        <source>A row means the pods that match in the namespaces that match; * stands for all.</source>
+        <translation>Una fila son los pods que coinciden en los namespaces que coinciden; * significa todos.</translation>
+    </message>
+    <message>
+        <source>Pods with</source>
+        <translation>Pods con</translation>
+    </message>
+    <message>
+        <source>In namespace</source>
+        <translation>En el namespace</translation>
+    </message>
+    <message>
+        <source>this one</source>
+        <translation>este</translation>
+    </message>
+    <message>
+        <source>Or addresses</source>
+        <translation>O direcciones</translation>
+    </message>
+    <message>
+        <source>A range such as 10.0.0.0/24 stands for addresses outside the cluster.</source>
+        <translation>Un rango como 10.0.0.0/24 representa direcciones de fuera del clúster.</translation>
+    </message>
+    <message>
+        <source>anybody</source>
+        <translation>cualquiera</translation>
+    </message>
+    <message>
+        <source>These are ports of the pods, and not those of their Service.</source>
+        <translation>Son puertos de los pods, y no los de su Service.</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <translation>cualquiera</translation>
+    </message>
+</context>
+<context>
     <name>Outline</name>
     <message>
         <source>Virtual network</source>
@@ -4220,14 +5808,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Donde ningún nodo tiene sitio, los pods menos importantes lo dejan</translation>
     </message>
     <message>
-        <source>Links</source>
-        <translation>Enlaces</translation>
-    </message>
-    <message>
-        <source>Disks and clocks</source>
-        <translation>Discos y relojes</translation>
-    </message>
-    <message>
         <source>etcd machine</source>
         <translation>Máquina de etcd</translation>
     </message>
@@ -4268,10 +5848,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Un Job una y otra vez, según el reloj</translation>
     </message>
     <message>
-        <source>Programs</source>
-        <translation>Programas</translation>
-    </message>
-    <message>
         <source>Stops answering</source>
         <translation>Deja de responder</translation>
     </message>
@@ -4310,6 +5886,317 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Drop them on the sign of a Service: people outside ask it for something</source>
         <translation>Suéltalos sobre la señal de un Service: gente de fuera le pide algo</translation>
+    </message>
+    <message>
+        <source>Ingress</source>
+        <translation>Ingress</translation>
+    </message>
+    <message>
+        <source>Leads visitors to Services, by host and path</source>
+        <translation>Lleva a los visitantes a los Services, según el host y la ruta</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>Service</translation>
+    </message>
+    <message>
+        <source>One address for the pods that it selects</source>
+        <translation>Una dirección para los pods que selecciona</translation>
+    </message>
+    <message>
+        <source>ConfigMap</source>
+        <translation>ConfigMap</translation>
+    </message>
+    <message>
+        <source>Settings that pods read as variables or as files</source>
+        <translation>Ajustes que los pods leen como variables o como archivos</translation>
+    </message>
+    <message>
+        <source>Secret</source>
+        <translation>Secret</translation>
+    </message>
+    <message>
+        <source>Passwords and keys that pods read as variables or as files</source>
+        <translation>Contraseñas y claves que los pods leen como variables o como archivos</translation>
+    </message>
+    <message>
+        <source>Volume claim (PVC)</source>
+        <translation>Reclamación (PVC)</translation>
+    </message>
+    <message>
+        <source>Asks for a disk that outlives its pod</source>
+        <translation>Pide un disco que dura más que su pod</translation>
+    </message>
+    <message>
+        <source>Volume (PV)</source>
+        <translation>Volumen (PV)</translation>
+    </message>
+    <message>
+        <source>A disk that a claim can take</source>
+        <translation>Un disco que una reclamación puede tomar</translation>
+    </message>
+    <message>
+        <source>Autoscaler (HPA)</source>
+        <translation>Autoescalador (HPA)</translation>
+    </message>
+    <message>
+        <source>Adds and removes the pods of a workload as its load changes</source>
+        <translation>Añade y quita pods de una carga de trabajo según cambia su uso</translation>
+    </message>
+    <message>
+        <source>Disruption budget</source>
+        <translation>Presupuesto (PDB)</translation>
+    </message>
+    <message>
+        <source>Says how many pods must stay while a node is drained</source>
+        <translation>Dice cuántos pods deben quedar mientras se vacía un nodo</translation>
+    </message>
+    <message>
+        <source>Network policy</source>
+        <translation>Política de red</translation>
+    </message>
+    <message>
+        <source>Says who may talk to the pods that it selects</source>
+        <translation>Dice quién puede hablar con los pods que selecciona</translation>
+    </message>
+    <message>
+        <source>Resource quota</source>
+        <translation>Cuota de recursos</translation>
+    </message>
+    <message>
+        <source>Limits what all pods of a namespace may ask for</source>
+        <translation>Limita lo que pueden pedir todos los pods de un namespace</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>Namespace</translation>
+    </message>
+    <message>
+        <source>A place with names, quotas and rights of its own</source>
+        <translation>Un lugar con nombres, cuotas y permisos propios</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Nota</translation>
+    </message>
+    <message>
+        <source>Drop it on a thing or on the ground, and write</source>
+        <translation>Suéltala sobre algo o sobre el fondo, y escribe</translation>
+    </message>
+    <message>
+        <source>Arrow</source>
+        <translation>Flecha</translation>
+    </message>
+    <message>
+        <source>Points at a thing, and changes nothing in the cluster</source>
+        <translation>Señala algo, y no cambia nada en el clúster</translation>
+    </message>
+    <message>
+        <source>Frame</source>
+        <translation>Marco</translation>
+    </message>
+    <message>
+        <source>Goes around things that belong together</source>
+        <translation>Rodea las cosas que van juntas</translation>
+    </message>
+    <message>
+        <source>Ways in</source>
+        <translation>Entradas</translation>
+    </message>
+    <message>
+        <source>What they use</source>
+        <translation>Lo que usan</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>Reglas</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>Notas</translation>
+    </message>
+</context>
+<context>
+    <name>PlacementForm</name>
+    <message>
+        <source>Placement</source>
+        <translation>Ubicación</translation>
+    </message>
+    <message>
+        <source>Weight</source>
+        <translation>Peso</translation>
+    </message>
+    <message>
+        <source>A wish with a higher weight, from 1 to 100, counts for more.</source>
+        <translation>Una preferencia con más peso, de 1 a 100, cuenta más.</translation>
+    </message>
+    <message>
+        <source>Place</source>
+        <translation>Lugar</translation>
+    </message>
+    <message>
+        <source>Nodes with the same value of this label count as one place.</source>
+        <translation>Los nodos con el mismo valor de esta etiqueta cuentan como un lugar.</translation>
+    </message>
+    <message>
+        <source>a node</source>
+        <translation>un nodo</translation>
+    </message>
+    <message>
+        <source>a zone</source>
+        <translation>una zona</translation>
+    </message>
+    <message>
+        <source>Pods with</source>
+        <translation>Pods con</translation>
+    </message>
+    <message>
+        <source>Node selector</source>
+        <translation>Selector de nodos</translation>
+    </message>
+    <message>
+        <source>The pods run only on nodes that have all of these labels.</source>
+        <translation>Los pods solo se ejecutan en nodos que tienen todas estas etiquetas.</translation>
+    </message>
+    <message>
+        <source>any node</source>
+        <translation>cualquier nodo</translation>
+    </message>
+    <message>
+        <source>Tolerations</source>
+        <translation>Tolerancias</translation>
+    </message>
+    <message>
+        <source>The pods may run on a node in spite of a taint that matches one of these rows.</source>
+        <translation>Los pods pueden ejecutarse en un nodo pese a un taint que coincida con una de estas filas.</translation>
+    </message>
+    <message>
+        <source>Taint</source>
+        <translation>Taint</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Valor</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <translation>cualquiera</translation>
+    </message>
+    <message>
+        <source>Effect</source>
+        <translation>Efecto</translation>
+    </message>
+    <message>
+        <source>For (s)</source>
+        <translation>Por (s)</translation>
+    </message>
+    <message>
+        <source>The pods are evicted this many seconds after the taint has come.</source>
+        <translation>Los pods se desalojan estos segundos después de que llegue el taint.</translation>
+    </message>
+    <message>
+        <source>Node affinity, required</source>
+        <translation>Afinidad de nodo, obligatoria</translation>
+    </message>
+    <message>
+        <source>The pods run only on nodes that match one of these rows.</source>
+        <translation>Los pods solo se ejecutan en nodos que coinciden con una de estas filas.</translation>
+    </message>
+    <message>
+        <source>Node affinity, preferred</source>
+        <translation>Afinidad de nodo, preferida</translation>
+    </message>
+    <message>
+        <source>The scheduler prefers nodes that match these rows, and takes others if it must.</source>
+        <translation>El scheduler prefiere los nodos que coinciden con estas filas, y toma otros si hace falta.</translation>
+    </message>
+    <message>
+        <source>Scheduler</source>
+        <translation>Scheduler</translation>
+    </message>
+    <message>
+        <source>Only the scheduler of this name places the pods.</source>
+        <translation>Solo el scheduler con este nombre coloca los pods.</translation>
+    </message>
+    <message>
+        <source>Fixed node</source>
+        <translation>Nodo fijo</translation>
+    </message>
+    <message>
+        <source>The pods go to this node, and no scheduler is asked.</source>
+        <translation>Los pods van a este nodo, sin preguntar a ningún scheduler.</translation>
+    </message>
+    <message>
+        <source>Priority class</source>
+        <translation>Clase de prioridad</translation>
+    </message>
+    <message>
+        <source>A pod of higher priority may push others off a full node.</source>
+        <translation>Un pod de mayor prioridad puede echar a otros de un nodo lleno.</translation>
+    </message>
+    <message>
+        <source>Spread</source>
+        <translation>Reparto</translation>
+    </message>
+    <message>
+        <source>The scheduler keeps the numbers of these pods in all places close together.</source>
+        <translation>El scheduler mantiene parecido el número de estos pods en todos los lugares.</translation>
+    </message>
+    <message>
+        <source>Skew</source>
+        <translation>Desvío</translation>
+    </message>
+    <message>
+        <source>One place may have this many pods more than another.</source>
+        <translation>Un lugar puede tener estos pods más que otro.</translation>
+    </message>
+    <message>
+        <source>wait</source>
+        <translation>esperar</translation>
+    </message>
+    <message>
+        <source>run anyway</source>
+        <translation>ejecutar igual</translation>
+    </message>
+    <message>
+        <source>Otherwise</source>
+        <translation>Si no</translation>
+    </message>
+    <message>
+        <source>This says what a pod does that would exceed the skew.</source>
+        <translation>Esto dice qué hace un pod que superaría el desvío.</translation>
+    </message>
+    <message>
+        <source>Pod anti-affinity, required</source>
+        <translation>Antiafinidad de pod, obligatoria</translation>
+    </message>
+    <message>
+        <source>A pod never goes to a place where one of these pods runs.</source>
+        <translation>Un pod nunca va a un lugar donde se ejecuta uno de estos pods.</translation>
+    </message>
+    <message>
+        <source>Pod anti-affinity, preferred</source>
+        <translation>Antiafinidad de pod, preferida</translation>
+    </message>
+    <message>
+        <source>The scheduler avoids places where one of these pods runs.</source>
+        <translation>El scheduler evita los lugares donde se ejecuta uno de estos pods.</translation>
+    </message>
+    <message>
+        <source>Pod affinity, required</source>
+        <translation>Afinidad de pod, obligatoria</translation>
+    </message>
+    <message>
+        <source>A pod only goes to a place where one of these pods runs.</source>
+        <translation>Un pod solo va a un lugar donde se ejecuta uno de estos pods.</translation>
+    </message>
+    <message>
+        <source>Pod affinity, preferred</source>
+        <translation>Afinidad de pod, preferida</translation>
+    </message>
+    <message>
+        <source>The scheduler prefers places where one of these pods runs.</source>
+        <translation>El scheduler prefiere los lugares donde se ejecuta uno de estos pods.</translation>
     </message>
 </context>
 <context>
@@ -4384,6 +6271,26 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
             <numerusform>%1 y %n más</numerusform>
             <numerusform>%1 y %n más</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The API has not answered.</source>
+        <translation>La API no ha respondido.</translation>
+    </message>
+    <message>
+        <source>group by namespace</source>
+        <translation>agrupar por namespace</translation>
+    </message>
+    <message>
+        <source>group by %1</source>
+        <translation>agrupar por %1</translation>
+    </message>
+    <message>
+        <source>move %1 units</source>
+        <translation>mover %1 unidades</translation>
+    </message>
+    <message>
+        <source>Undone: %1.</source>
+        <translation>Se ha deshecho: %1.</translation>
     </message>
 </context>
 <context>
@@ -5824,6 +7731,516 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>this line is the fence of a Markdown code block: keep only what stands between the fences</source>
         <translation>esta línea delimita un bloque de código de Markdown: deja solo lo que hay entre los delimitadores</translation>
     </message>
+    <message>
+        <source>{name} has no pods of its own to expose</source>
+        <translation>{name} no tiene pods propios que exponer</translation>
+    </message>
+    <message>
+        <source>the pods of {name} have no label to select</source>
+        <translation>los pods de {name} no tienen ninguna etiqueta que seleccionar</translation>
+    </message>
+    <message>
+        <source>{name} declares no port</source>
+        <translation>{name} no declara ningún puerto</translation>
+    </message>
+    <message>
+        <source>{kind} {other} names it in {field}, and that field cannot change</source>
+        <translation>{kind} {other} lo nombra en {field}, y ese campo no puede cambiar</translation>
+    </message>
+    <message>
+        <source>{kind} {other} names it, and that cannot change</source>
+        <translation>{kind} {other} lo nombra, y eso no se puede cambiar</translation>
+    </message>
+    <message>
+        <source>everything in {name} would be deleted with it</source>
+        <translation>todo lo que hay en {name} se borraría con él</translation>
+    </message>
+    <message>
+        <source>{name} is bound, and its data would not follow</source>
+        <translation>{name} está vinculado, y sus datos no lo seguirían</translation>
+    </message>
+    <message>
+        <source>the claims of {name} carry its name, so its pods would start with empty disks</source>
+        <translation>los claims de {name} llevan su nombre, así que sus pods arrancarían con discos vacíos</translation>
+    </message>
+    <message>
+        <source>{name} cannot be renamed here</source>
+        <translation>aquí no se puede cambiar el nombre de {name}</translation>
+    </message>
+    <message>
+        <source>the name {name} is taken</source>
+        <translation>el nombre {name} ya está en uso</translation>
+    </message>
+    <message>
+        <source>{name} would have to be made anew, and its retention policy would delete its claims</source>
+        <translation>Habría que crear {name} de nuevo, y su política de retención borraría sus reclamaciones</translation>
+    </message>
+    <message>
+        <source>{from} is wired to {to} already</source>
+        <translation>{from} ya está conectado con {to}</translation>
+    </message>
+    <message>
+        <source>{to} has no port</source>
+        <translation>{to} no tiene ningún puerto</translation>
+    </message>
+    <message>
+        <source>{from} is a name for something outside, and selects no pod</source>
+        <translation>{from} es un nombre para algo externo y no selecciona ningún pod</translation>
+    </message>
+    <message>
+        <source>{from} asks {to} already</source>
+        <translation>{from} ya llama a {to}</translation>
+    </message>
+    <message>
+        <source>{from} would ask itself without end</source>
+        <translation>{from} se llamaría a sí mismo sin fin</translation>
+    </message>
+    <message>
+        <source>{to} does not keep {from} out</source>
+        <translation>{to} no impide el paso a {from}</translation>
+    </message>
+    <message>
+        <source>The address of {to} stands {found}. Change it there.</source>
+        <translation>La dirección de {to} está {found}. Cámbiala allí.</translation>
+    </message>
+    <message>
+        <source>No field of {from} names {to}</source>
+        <translation>Ningún campo de {from} nombra a {to}</translation>
+    </message>
+    <message>
+        <source>{from} has the volume {name}, and keeps it for life</source>
+        <translation>{from} tiene el volumen {name} y lo conserva de por vida</translation>
+    </message>
+    <message>
+        <source>{from} needs a target. Point it at another workload, or delete it.</source>
+        <translation>{from} necesita un destino. Dirígelo a otra carga de trabajo o bórralo.</translation>
+    </message>
+    <message>
+        <source>An arrow joins two objects that exist</source>
+        <translation>Una flecha une dos objetos que existen</translation>
+    </message>
+    <message>
+        <source>{to} belongs to another claim</source>
+        <translation>{to} pertenece a otra reclamación</translation>
+    </message>
+    <message>
+        <source>{to} is smaller than what {from} asks for</source>
+        <translation>{to} es menor que lo que pide {from}</translation>
+    </message>
+    <message>
+        <source>A {kind} has no replicas to scale</source>
+        <translation>Un {kind} no tiene réplicas que escalar</translation>
+    </message>
+    <message>
+        <source>{to} has the autoscaler {name} already</source>
+        <translation>{to} ya tiene el autoescalador {name}</translation>
+    </message>
+    <message>
+        <source>{to} has the budget {name} already</source>
+        <translation>{to} ya tiene el presupuesto {name}</translation>
+    </message>
+    <message>
+        <source>{to} needs a Service before anybody can ask it</source>
+        <translation>{to} necesita un Service para que alguien pueda llamarlo</translation>
+    </message>
+    <message>
+        <source>This {kind} is in another namespace</source>
+        <translation>Este {kind} está en otro namespace</translation>
+    </message>
+    <message>
+        <source>Pods reach a volume only through a claim</source>
+        <translation>Los pods solo llegan a un volumen a través de una reclamación</translation>
+    </message>
+    <message>
+        <source>No field leads from this {one} to this {other}</source>
+        <translation>Ningún campo lleva de este {one} a este {other}</translation>
+    </message>
+    <message>
+        <source>{name} cannot take a new {kind}. Drop it on free ground.</source>
+        <translation>{name} no admite un {kind} nuevo. Suéltalo en un sitio libre.</translation>
+    </message>
+    <message>
+        <source>an edit cannot change the {field} of an object</source>
+        <translation>una edición no puede cambiar el campo {field} de un objeto</translation>
+    </message>
+    <message>
+        <source>the edit names no object</source>
+        <translation>la edición no nombra ningún objeto</translation>
+    </message>
+    <message>
+        <source>{name} does not lie on the canvas</source>
+        <translation>{name} no queda dentro del lienzo</translation>
+    </message>
+    <message>
+        <source>its text has more than {most} characters</source>
+        <translation>su texto tiene más de {most} caracteres</translation>
+    </message>
+    <message>
+        <source>a document holds at most {most} notes</source>
+        <translation>un documento admite como máximo {most} notas</translation>
+    </message>
+    <message>
+        <source>note {value}</source>
+        <translation>nota {value}</translation>
+    </message>
+    <message>
+        <source>another note has its id</source>
+        <translation>otra nota tiene su id</translation>
+    </message>
+</context>
+<context>
+    <name>SmallForms</name>
+    <message>
+        <source>Labels</source>
+        <translation>Etiquetas</translation>
+    </message>
+    <message>
+        <source>Selectors find this object by its labels.</source>
+        <translation>Los selectores encuentran este objeto por sus etiquetas.</translation>
+    </message>
+    <message>
+        <source>Annotations</source>
+        <translation>Anotaciones</translation>
+    </message>
+    <message>
+        <source>Annotations are notes for people and tools, and no selector reads them.</source>
+        <translation>Las anotaciones son notas para personas y herramientas, y ningún selector las lee.</translation>
+    </message>
+    <message>
+        <source>In the cluster</source>
+        <translation>En el clúster</translation>
+    </message>
+    <message>
+        <source>The cluster reports these facts, so they cannot be edited.</source>
+        <translation>El clúster informa de estos datos, así que no se pueden editar.</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Valor</translation>
+    </message>
+    <message>
+        <source>Immutable</source>
+        <translation>Inmutable</translation>
+    </message>
+    <message>
+        <source>Once this is on, the data cannot change until the object is made anew.</source>
+        <translation>Una vez activado, los datos no cambian hasta que el objeto se crea de nuevo.</translation>
+    </message>
+    <message>
+        <source>one node writes</source>
+        <translation>un nodo escribe</translation>
+    </message>
+    <message>
+        <source>one pod writes</source>
+        <translation>un pod escribe</translation>
+    </message>
+    <message>
+        <source>many nodes read</source>
+        <translation>varios nodos leen</translation>
+    </message>
+    <message>
+        <source>many nodes write</source>
+        <translation>varios nodos escriben</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Acceso</translation>
+    </message>
+    <message>
+        <source>A claim is bound only to a volume that allows its kind of access.</source>
+        <translation>Una reclamación solo se vincula a un volumen que permite su tipo de acceso.</translation>
+    </message>
+    <message>
+        <source>Storage class</source>
+        <translation>Clase de almacenamiento</translation>
+    </message>
+    <message>
+        <source>A claim and a volume fit together only when they name the same class.</source>
+        <translation>Una reclamación y un volumen solo encajan si indican la misma clase.</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>Datos</translation>
+    </message>
+    <message>
+        <source>Pods read each key as a variable or as a file; Shift+Enter starts a new line.</source>
+        <translation>Los pods leen cada clave como variable o como archivo; Mayús+Intro empieza otra línea.</translation>
+    </message>
+    <message>
+        <source>Type values as they are; the form writes them in base64, which hides them from nobody.</source>
+        <translation>Escribe los valores tal cual; el formulario los guarda en base64, que no los oculta a nadie.</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Tipo</translation>
+    </message>
+    <message>
+        <source>The type says which keys a Secret must have.</source>
+        <translation>El tipo dice qué claves debe tener un Secret.</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Tamaño</translation>
+    </message>
+    <message>
+        <source>The claim asks for a volume of at least this size.</source>
+        <translation>La reclamación pide un volumen de al menos este tamaño.</translation>
+    </message>
+    <message>
+        <source>Volume</source>
+        <translation>Volumen</translation>
+    </message>
+    <message>
+        <source>The data of the claim is kept on this volume.</source>
+        <translation>Los datos de la reclamación se guardan en este volumen.</translation>
+    </message>
+    <message>
+        <source>The volume serves a claim that asks for this much or less.</source>
+        <translation>El volumen sirve a una reclamación que pide esto o menos.</translation>
+    </message>
+    <message>
+        <source>keep the data</source>
+        <translation>conservar los datos</translation>
+    </message>
+    <message>
+        <source>delete the volume</source>
+        <translation>borrar el volumen</translation>
+    </message>
+    <message>
+        <source>When its claim goes</source>
+        <translation>Cuando se va su reclamación</translation>
+    </message>
+    <message>
+        <source>A volume that keeps its data is not given to another claim.</source>
+        <translation>Un volumen que conserva sus datos no se da a otra reclamación.</translation>
+    </message>
+    <message>
+        <source>Folder on the node</source>
+        <translation>Carpeta en el nodo</translation>
+    </message>
+    <message>
+        <source>The data lies in this folder of whichever node runs the pod.</source>
+        <translation>Los datos están en esta carpeta del nodo que ejecute el pod.</translation>
+    </message>
+    <message>
+        <source>Reachable from</source>
+        <translation>Accesible desde</translation>
+    </message>
+    <message>
+        <source>Pods that use the volume run only on nodes that match one of these rows.</source>
+        <translation>Los pods que usan el volumen solo se ejecutan en nodos que coinciden con una de estas filas.</translation>
+    </message>
+    <message>
+        <source>Fewest pods</source>
+        <translation>Mínimo de pods</translation>
+    </message>
+    <message>
+        <source>The autoscaler never asks for fewer pods than this.</source>
+        <translation>El autoescalador nunca pide menos pods que estos.</translation>
+    </message>
+    <message>
+        <source>Most pods</source>
+        <translation>Máximo de pods</translation>
+    </message>
+    <message>
+        <source>The autoscaler never asks for more pods than this.</source>
+        <translation>El autoescalador nunca pide más pods que estos.</translation>
+    </message>
+    <message>
+        <source>Seconds before it shrinks</source>
+        <translation>Segundos antes de reducir</translation>
+    </message>
+    <message>
+        <source>The load must stay low for this long before pods are taken away.</source>
+        <translation>La carga debe seguir baja este tiempo antes de que se quiten pods.</translation>
+    </message>
+    <message>
+        <source>CPU target</source>
+        <translation>Objetivo de CPU</translation>
+    </message>
+    <message>
+        <source>Pods are added while they use more than this share of the CPU that they request.</source>
+        <translation>Se añaden pods mientras usan más de esta parte de la CPU que piden.</translation>
+    </message>
+    <message>
+        <source>Memory target</source>
+        <translation>Objetivo de memoria</translation>
+    </message>
+    <message>
+        <source>Pods are added while they use more than this share of the memory that they request.</source>
+        <translation>Se añaden pods mientras usan más de esta parte de la memoria que piden.</translation>
+    </message>
+    <message>
+        <source>Scales</source>
+        <translation>Escala</translation>
+    </message>
+    <message>
+        <source>The autoscaler sets the replicas of this workload.</source>
+        <translation>El autoescalador fija las réplicas de esta carga de trabajo.</translation>
+    </message>
+    <message>
+        <source>Keep at least</source>
+        <translation>Mantener al menos</translation>
+    </message>
+    <message>
+        <source>A drain evicts no pod when fewer than this number or share would stay ready.</source>
+        <translation>Un drain no desaloja ningún pod si quedaran listos menos que este número o porcentaje.</translation>
+    </message>
+    <message>
+        <source>Or take at most</source>
+        <translation>O quitar como mucho</translation>
+    </message>
+    <message>
+        <source>A drain waits while this number or share of the pods is not ready.</source>
+        <translation>Un drain espera mientras este número o porcentaje de los pods no está listo.</translation>
+    </message>
+    <message>
+        <source>Selector</source>
+        <translation>Selector</translation>
+    </message>
+    <message>
+        <source>The budget counts the pods that have all of these labels.</source>
+        <translation>El presupuesto cuenta los pods que tienen todas estas etiquetas.</translation>
+    </message>
+    <message>
+        <source>Protects</source>
+        <translation>Protege</translation>
+    </message>
+    <message>
+        <source>The selector finds the pods of these workloads.</source>
+        <translation>El selector encuentra los pods de estas cargas de trabajo.</translation>
+    </message>
+    <message>
+        <source>All limits</source>
+        <translation>Todos los límites</translation>
+    </message>
+    <message>
+        <source>The API refuses whatever would take the namespace beyond one of these limits.</source>
+        <translation>La API rechaza lo que llevaría al namespace más allá de uno de estos límites.</translation>
+    </message>
+    <message>
+        <source>At most</source>
+        <translation>Como mucho</translation>
+    </message>
+    <message>
+        <source>Pods</source>
+        <translation>Pods</translation>
+    </message>
+    <message>
+        <source>The namespace may have this many pods that have not ended.</source>
+        <translation>El namespace puede tener estos pods sin terminar.</translation>
+    </message>
+    <message>
+        <source>CPU requested</source>
+        <translation>CPU solicitada</translation>
+    </message>
+    <message>
+        <source>All pods of the namespace together may request this much CPU.</source>
+        <translation>Todos los pods del namespace pueden pedir en total esta CPU.</translation>
+    </message>
+    <message>
+        <source>Memory requested</source>
+        <translation>Memoria solicitada</translation>
+    </message>
+    <message>
+        <source>All pods of the namespace together may request this much memory.</source>
+        <translation>Todos los pods del namespace pueden pedir en total esta memoria.</translation>
+    </message>
+    <message>
+        <source>CPU</source>
+        <translation>CPU</translation>
+    </message>
+    <message>
+        <source>The machine is switched off and on, and then reports this many cores.</source>
+        <translation>La máquina se apaga y se enciende, y entonces informa de estos núcleos.</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Memoria</translation>
+    </message>
+    <message>
+        <source>The machine is switched off and on, and then reports this much memory.</source>
+        <translation>La máquina se apaga y se enciende, y entonces informa de esta memoria.</translation>
+    </message>
+    <message>
+        <source>Zone</source>
+        <translation>Zona</translation>
+    </message>
+    <message>
+        <source>The machine is switched off, and starts again in this zone.</source>
+        <translation>La máquina se apaga y vuelve a arrancar en esta zona.</translation>
+    </message>
+    <message>
+        <source>Cordoned</source>
+        <translation>Cordon</translation>
+    </message>
+    <message>
+        <source>A cordoned node keeps its pods and gets no new ones.</source>
+        <translation>Un nodo acordonado conserva sus pods y no recibe otros.</translation>
+    </message>
+    <message>
+        <source>Taints</source>
+        <translation>Taints</translation>
+    </message>
+    <message>
+        <source>A taint keeps away every pod that does not tolerate it.</source>
+        <translation>Un taint aparta a todos los pods que no lo toleran.</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Clave</translation>
+    </message>
+    <message>
+        <source>Effect</source>
+        <translation>Efecto</translation>
+    </message>
+</context>
+<context>
+    <name>SubjectText</name>
+    <message>
+        <source>There is no Service yet.</source>
+        <translation>Aún no hay ningún Service.</translation>
+    </message>
+    <message>
+        <source>A Service gives pods one address.</source>
+        <translation>Un Service da a los pods una sola dirección.</translation>
+    </message>
+    <message>
+        <source>Expose a workload…</source>
+        <translation>Exponer una carga de trabajo (expose)…</translation>
+    </message>
+    <message>
+        <source>Create a Service</source>
+        <translation>Crear un Service</translation>
+    </message>
+    <message>
+        <source>How does a request find its way?</source>
+        <translation>¿Cómo encuentra su camino una petición?</translation>
+    </message>
+    <message>
+        <source>Right-click a sign, or drag a pod to one.</source>
+        <translation>Haz clic derecho en un cartel o arrastra un pod a uno.</translation>
+    </message>
+    <message>
+        <source>This cluster is empty.</source>
+        <translation>Este clúster está vacío.</translation>
+    </message>
+    <message>
+        <source>Its workers wait for pods.</source>
+        <translation>Sus workers esperan pods.</translation>
+    </message>
+    <message>
+        <source>You did this:</source>
+        <translation>Has hecho esto:</translation>
+    </message>
+    <message>
+        <source>This is how the application is built.</source>
+        <translation>Así está construida la aplicación.</translation>
+    </message>
+    <message>
+        <source>Click a thing to edit it, or drag from its handle to join it.</source>
+        <translation>Haz clic en algo para editarlo, o arrastra desde su tirador para unirlo.</translation>
+    </message>
 </context>
 <context>
     <name>TimelineText</name>
@@ -6047,6 +8464,600 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
 </context>
 <context>
+    <name>WorkloadForms</name>
+    <message>
+        <source>Image</source>
+        <translation>Imagen</translation>
+    </message>
+    <message>
+        <source>The container runs this image, and another one replaces the pods.</source>
+        <translation>El contenedor ejecuta esta imagen, y con otra se sustituyen los pods.</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <translation>Etiquetas</translation>
+    </message>
+    <message>
+        <source>Labels of its pods</source>
+        <translation>Etiquetas de sus pods</translation>
+    </message>
+    <message>
+        <source>Services, policies and budgets find pods by these labels.</source>
+        <translation>Los Services, las políticas y los presupuestos encuentran los pods por estas etiquetas.</translation>
+    </message>
+    <message>
+        <source>Uses</source>
+        <translation>Usa</translation>
+    </message>
+    <message>
+        <source>The pods read these objects, and do not start while one is missing.</source>
+        <translation>Los pods leen estos objetos, y no arrancan mientras falte uno.</translation>
+    </message>
+    <message>
+        <source>Asks</source>
+        <translation>Pregunta a</translation>
+    </message>
+    <message>
+        <source>The pods ask these Services before they answer.</source>
+        <translation>Los pods preguntan a estos Services antes de responder.</translation>
+    </message>
+    <message>
+        <source>Replicas</source>
+        <translation>Réplicas</translation>
+    </message>
+    <message>
+        <source>The controller keeps this many pods, unless an autoscaler sets the number.</source>
+        <translation>El controlador mantiene estos pods, salvo que un autoescalador fije el número.</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Puerto</translation>
+    </message>
+    <message>
+        <source>The program in the container listens on these ports.</source>
+        <translation>El programa del contenedor escucha en estos puertos.</translation>
+    </message>
+    <message>
+        <source>Disruption budget</source>
+        <translation>Presupuesto (PDB)</translation>
+    </message>
+    <message>
+        <source>A budget makes a drain wait, so that enough pods stay ready.</source>
+        <translation>Un presupuesto hace esperar a un drain, para que queden bastantes pods listos.</translation>
+    </message>
+    <message>
+        <source>Completions</source>
+        <translation>Sugerencias</translation>
+    </message>
+    <message>
+        <source>The Job is done when this many pods have succeeded.</source>
+        <translation>El Job termina cuando estos pods han acabado bien.</translation>
+    </message>
+    <message>
+        <source>At once</source>
+        <translation>A la vez</translation>
+    </message>
+    <message>
+        <source>The Job runs at most this many pods at the same time.</source>
+        <translation>El Job ejecuta como mucho estos pods al mismo tiempo.</translation>
+    </message>
+    <message>
+        <source>Schedule</source>
+        <translation>Horario</translation>
+    </message>
+    <message>
+        <source>The five parts say at which minute, hour, day, month and weekday a Job starts.</source>
+        <translation>Las cinco partes dicen en qué minuto, hora, día, mes y día de la semana empieza un Job.</translation>
+    </message>
+    <message>
+        <source>every minute</source>
+        <translation>cada minuto</translation>
+    </message>
+    <message>
+        <source>every five minutes</source>
+        <translation>cada cinco minutos</translation>
+    </message>
+    <message>
+        <source>every hour</source>
+        <translation>cada hora</translation>
+    </message>
+    <message>
+        <source>every night at three</source>
+        <translation>cada noche a las tres</translation>
+    </message>
+    <message>
+        <source>CPU requested</source>
+        <translation>CPU solicitada</translation>
+    </message>
+    <message>
+        <source>The scheduler reserves this much CPU on a node; 500m is half a core.</source>
+        <translation>El scheduler reserva esta CPU en un nodo; 500m es medio núcleo.</translation>
+    </message>
+    <message>
+        <source>Memory requested</source>
+        <translation>Memoria solicitada</translation>
+    </message>
+    <message>
+        <source>The scheduler reserves this much memory on a node, such as 256Mi or 2Gi.</source>
+        <translation>El scheduler reserva esta memoria en un nodo, por ejemplo 256Mi o 2Gi.</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>Comando</translation>
+    </message>
+    <message>
+        <source>This program runs in place of the image&apos;s own; quotes keep words together.</source>
+        <translation>Este programa se ejecuta en lugar del de la imagen; las comillas mantienen juntas las palabras.</translation>
+    </message>
+    <message>
+        <source>that of the image</source>
+        <translation>el de la imagen</translation>
+    </message>
+    <message>
+        <source>Container</source>
+        <translation>Contenedor</translation>
+    </message>
+    <message>
+        <source>Arguments</source>
+        <translation>Argumentos</translation>
+    </message>
+    <message>
+        <source>The program gets these arguments, and $(NAME) stands for a variable.</source>
+        <translation>El programa recibe estos argumentos, y $(NOMBRE) representa una variable.</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nombre</translation>
+    </message>
+    <message>
+        <source>Logs and events call the container by this name.</source>
+        <translation>Los logs y los eventos llaman al contenedor por este nombre.</translation>
+    </message>
+    <message>
+        <source>if missing</source>
+        <translation>si falta</translation>
+    </message>
+    <message>
+        <source>always</source>
+        <translation>siempre</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>nunca</translation>
+    </message>
+    <message>
+        <source>Pull the image</source>
+        <translation>Descargar la imagen</translation>
+    </message>
+    <message>
+        <source>This says when the kubelet fetches the image before a start.</source>
+        <translation>Esto dice cuándo descarga el kubelet la imagen antes de arrancar.</translation>
+    </message>
+    <message>
+        <source>CPU limit</source>
+        <translation>Límite de CPU</translation>
+    </message>
+    <message>
+        <source>A container that wants more CPU than this is slowed down.</source>
+        <translation>Un contenedor que quiere más CPU que esta se ralentiza.</translation>
+    </message>
+    <message>
+        <source>Memory limit</source>
+        <translation>Límite de memoria</translation>
+    </message>
+    <message>
+        <source>A container that uses more memory than this is killed.</source>
+        <translation>Un contenedor que usa más memoria que esta se termina a la fuerza.</translation>
+    </message>
+    <message>
+        <source>Ports</source>
+        <translation>Puertos</translation>
+    </message>
+    <message>
+        <source>A Service or a probe can ask for a port by its number or by its name.</source>
+        <translation>Un Service o una sonda puede pedir un puerto por su número o por su nombre.</translation>
+    </message>
+    <message>
+        <source>Number</source>
+        <translation>Número</translation>
+    </message>
+    <message>
+        <source>Protocol</source>
+        <translation>Protocolo</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Clave</translation>
+    </message>
+    <message>
+        <source>Variables</source>
+        <translation>Variables</translation>
+    </message>
+    <message>
+        <source>The container gets these variables when it starts, and never sees later changes.</source>
+        <translation>El contenedor recibe estas variables al arrancar, y no ve los cambios posteriores.</translation>
+    </message>
+    <message>
+        <source>a value</source>
+        <translation>un valor</translation>
+    </message>
+    <message>
+        <source>the pod</source>
+        <translation>el pod</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>De</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Valor</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>Campo</translation>
+    </message>
+    <message>
+        <source>All keys as variables</source>
+        <translation>Todas las claves como variables</translation>
+    </message>
+    <message>
+        <source>Each key of these objects becomes a variable of the same name.</source>
+        <translation>Cada clave de estos objetos se convierte en una variable del mismo nombre.</translation>
+    </message>
+    <message>
+        <source>no probe</source>
+        <translation>sin sonda</translation>
+    </message>
+    <message>
+        <source>Ready when</source>
+        <translation>Listo cuando</translation>
+    </message>
+    <message>
+        <source>A pod gets traffic only while this readiness probe succeeds.</source>
+        <translation>Un pod solo recibe tráfico mientras esta sonda de readiness tiene éxito.</translation>
+    </message>
+    <message>
+        <source>First after (s)</source>
+        <translation>Primera tras (s)</translation>
+    </message>
+    <message>
+        <source>The kubelet waits this many seconds before the first try.</source>
+        <translation>El kubelet espera estos segundos antes del primer intento.</translation>
+    </message>
+    <message>
+        <source>Every (s)</source>
+        <translation>Cada (s)</translation>
+    </message>
+    <message>
+        <source>The kubelet tries again after this many seconds.</source>
+        <translation>El kubelet lo intenta de nuevo tras estos segundos.</translation>
+    </message>
+    <message>
+        <source>Timeout (s)</source>
+        <translation>Espera (s)</translation>
+    </message>
+    <message>
+        <source>A try fails when it has no answer within this many seconds.</source>
+        <translation>Un intento falla si no tiene respuesta en estos segundos.</translation>
+    </message>
+    <message>
+        <source>Failures</source>
+        <translation>Fallos</translation>
+    </message>
+    <message>
+        <source>The probe has failed after this many failed tries in a row.</source>
+        <translation>La sonda ha fallado tras estos intentos fallidos seguidos.</translation>
+    </message>
+    <message>
+        <source>Probes</source>
+        <translation>Sondas</translation>
+    </message>
+    <message>
+        <source>Alive when</source>
+        <translation>Vivo cuando</translation>
+    </message>
+    <message>
+        <source>The kubelet restarts the container when this liveness probe fails.</source>
+        <translation>El kubelet reinicia el contenedor cuando falla esta sonda de liveness.</translation>
+    </message>
+    <message>
+        <source>Started when</source>
+        <translation>Arrancado cuando</translation>
+    </message>
+    <message>
+        <source>The other probes wait until this startup probe has succeeded once.</source>
+        <translation>Las otras sondas esperan hasta que esta sonda de arranque tiene éxito una vez.</translation>
+    </message>
+    <message>
+        <source>Object</source>
+        <translation>Objeto</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>Discos</translation>
+    </message>
+    <message>
+        <source>Volumes</source>
+        <translation>Volúmenes</translation>
+    </message>
+    <message>
+        <source>A volume belongs to the pod, and each container may mount it.</source>
+        <translation>Un volumen pertenece al pod, y cada contenedor puede montarlo.</translation>
+    </message>
+    <message>
+        <source>an empty folder</source>
+        <translation>una carpeta vacía</translation>
+    </message>
+    <message>
+        <source>a claim</source>
+        <translation>una reclamación</translation>
+    </message>
+    <message>
+        <source>Mounts</source>
+        <translation>Montajes</translation>
+    </message>
+    <message>
+        <source>The container sees the files of each volume in this folder.</source>
+        <translation>El contenedor ve los archivos de cada volumen en esta carpeta.</translation>
+    </message>
+    <message>
+        <source>Volume</source>
+        <translation>Volumen</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>Carpeta</translation>
+    </message>
+    <message>
+        <source>Read only</source>
+        <translation>Solo lectura</translation>
+    </message>
+    <message>
+        <source>Claim templates</source>
+        <translation>Plantillas de reclamación</translation>
+    </message>
+    <message>
+        <source>Each pod gets a claim of its own from each template, and keeps it.</source>
+        <translation>Cada pod recibe su propia reclamación de cada plantilla, y la conserva.</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Tamaño</translation>
+    </message>
+    <message>
+        <source>Storage class</source>
+        <translation>Clase de almacenamiento</translation>
+    </message>
+    <message>
+        <source>a few at a time</source>
+        <translation>poco a poco</translation>
+    </message>
+    <message>
+        <source>Replace pods</source>
+        <translation>Sustituir los pods</translation>
+    </message>
+    <message>
+        <source>The strategy says how pods follow a change of the template.</source>
+        <translation>La estrategia dice cómo siguen los pods un cambio de la plantilla.</translation>
+    </message>
+    <message>
+        <source>Surge</source>
+        <translation>Excedente</translation>
+    </message>
+    <message>
+        <source>An update may run this number or share of pods more than wanted.</source>
+        <translation>Una actualización puede ejecutar este número o porcentaje de pods de más.</translation>
+    </message>
+    <message>
+        <source>Unavailable</source>
+        <translation>No disponibles</translation>
+    </message>
+    <message>
+        <source>An update may leave this number or share of the wanted pods unavailable.</source>
+        <translation>Una actualización puede dejar no disponible este número o porcentaje de los pods deseados.</translation>
+    </message>
+    <message>
+        <source>Ready for at least (s)</source>
+        <translation>Listo al menos (s)</translation>
+    </message>
+    <message>
+        <source>A new pod counts as available once it has been ready for this many seconds.</source>
+        <translation>Un pod nuevo cuenta como disponible cuando lleva estos segundos listo.</translation>
+    </message>
+    <message>
+        <source>Time to end (s)</source>
+        <translation>Tiempo para terminar (s)</translation>
+    </message>
+    <message>
+        <source>A pod that is told to end is killed after this many seconds.</source>
+        <translation>Un pod al que se pide terminar se corta a la fuerza tras estos segundos.</translation>
+    </message>
+    <message>
+        <source>Revisions kept</source>
+        <translation>Revisiones guardadas</translation>
+    </message>
+    <message>
+        <source>This many old templates are kept, so that an update can be taken back.</source>
+        <translation>Se guardan estas plantillas antiguas, para poder deshacer una actualización.</translation>
+    </message>
+    <message>
+        <source>Updates</source>
+        <translation>Cambios</translation>
+    </message>
+    <message>
+        <source>all at once</source>
+        <translation>todos a la vez</translation>
+    </message>
+    <message>
+        <source>Deadline (s)</source>
+        <translation>Plazo (s)</translation>
+    </message>
+    <message>
+        <source>An update without progress is reported as failed after this many seconds.</source>
+        <translation>Una actualización que no avanza se da por fallida tras estos segundos.</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>En pausa</translation>
+    </message>
+    <message>
+        <source>Changes of the template wait while this is on.</source>
+        <translation>Los cambios de la plantilla esperan mientras esto está activado.</translation>
+    </message>
+    <message>
+        <source>when they are deleted</source>
+        <translation>cuando se borran</translation>
+    </message>
+    <message>
+        <source>From pod number</source>
+        <translation>Desde el pod número</translation>
+    </message>
+    <message>
+        <source>Pods with a lower number than this partition keep the old template.</source>
+        <translation>Los pods con un número menor que esta partición conservan la plantilla antigua.</translation>
+    </message>
+    <message>
+        <source>one after another</source>
+        <translation>uno tras otro</translation>
+    </message>
+    <message>
+        <source>Start pods</source>
+        <translation>Arrancar los pods</translation>
+    </message>
+    <message>
+        <source>In order, each pod waits until the one before is ready.</source>
+        <translation>En orden, cada pod espera a que el anterior esté listo.</translation>
+    </message>
+    <message>
+        <source>after a failure</source>
+        <translation>tras un fallo</translation>
+    </message>
+    <message>
+        <source>Restart containers</source>
+        <translation>Reiniciar los contenedores</translation>
+    </message>
+    <message>
+        <source>This says when the kubelet starts a container again that has ended.</source>
+        <translation>Esto dice cuándo vuelve a arrancar el kubelet un contenedor que ha terminado.</translation>
+    </message>
+    <message>
+        <source>Runs</source>
+        <translation>Corre</translation>
+    </message>
+    <message>
+        <source>Retries</source>
+        <translation>Reintentos</translation>
+    </message>
+    <message>
+        <source>The Job gives up after this many failures.</source>
+        <translation>El Job se rinde tras estos fallos.</translation>
+    </message>
+    <message>
+        <source>Suspended</source>
+        <translation>Suspendido</translation>
+    </message>
+    <message>
+        <source>Nothing new is started while this is on.</source>
+        <translation>No se arranca nada nuevo mientras esto está activado.</translation>
+    </message>
+    <message>
+        <source>The Job fails when it has run for this many seconds.</source>
+        <translation>El Job falla cuando lleva estos segundos en marcha.</translation>
+    </message>
+    <message>
+        <source>Deleted after (s)</source>
+        <translation>Borrar tras (s)</translation>
+    </message>
+    <message>
+        <source>The Job and its pods are deleted this many seconds after its end.</source>
+        <translation>El Job y sus pods se borran estos segundos después de su final.</translation>
+    </message>
+    <message>
+        <source>start another</source>
+        <translation>empezar otro</translation>
+    </message>
+    <message>
+        <source>wait</source>
+        <translation>esperar</translation>
+    </message>
+    <message>
+        <source>replace it</source>
+        <translation>sustituirlo</translation>
+    </message>
+    <message>
+        <source>While a Job still runs</source>
+        <translation>Mientras un Job sigue en marcha</translation>
+    </message>
+    <message>
+        <source>This says what happens when the next run is due too early.</source>
+        <translation>Esto dice qué pasa cuando la siguiente ejecución llega demasiado pronto.</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>Zona horaria</translation>
+    </message>
+    <message>
+        <source>The schedule is read in this time zone, such as Europe/Madrid.</source>
+        <translation>El horario se lee en esta zona horaria, por ejemplo Europe/Madrid.</translation>
+    </message>
+    <message>
+        <source>Jobs kept</source>
+        <translation>Jobs guardados</translation>
+    </message>
+    <message>
+        <source>This many Jobs that succeeded are kept with their pods.</source>
+        <translation>Se guardan estos Jobs que acabaron bien, con sus pods.</translation>
+    </message>
+    <message>
+        <source>Selector</source>
+        <translation>Selector</translation>
+    </message>
+    <message>
+        <source>The workload owns the pods that match, so its own pods must have these labels.</source>
+        <translation>La carga de trabajo posee los pods que coinciden, así que los suyos deben tener estas etiquetas.</translation>
+    </message>
+    <message>
+        <source>Headless Service</source>
+        <translation>Service headless</translation>
+    </message>
+    <message>
+        <source>Each pod gets a name of its own in the DNS below this Service.</source>
+        <translation>Cada pod recibe un nombre propio en el DNS bajo este Service.</translation>
+    </message>
+    <message>
+        <source>Service account</source>
+        <translation>Cuenta de servicio</translation>
+    </message>
+    <message>
+        <source>The pods speak to the API as this account, and have its roles.</source>
+        <translation>Los pods hablan con la API como esta cuenta, y tienen sus roles.</translation>
+    </message>
+</context>
+<context>
+    <name>YamlDraft</name>
+    <message>
+        <source>Kubernetes knows no field %1.</source>
+        <translation>Kubernetes no conoce el campo %1.</translation>
+    </message>
+    <message>
+        <source>%1 is gone. Apply makes it anew.</source>
+        <translation>%1 ya no existe. Aplicar lo crea de nuevo.</translation>
+    </message>
+    <message>
+        <source>Apply also makes %1.</source>
+        <translation>Aplicar también crea %1.</translation>
+    </message>
+    <message>
+        <source>Apply makes %1, and %2 stays: the API changes no name, namespace or kind. F2 on the board renames.</source>
+        <translation>Aplicar crea %1, y %2 se queda: la API no cambia el nombre, el namespace ni el tipo. F2 en el tablero cambia el nombre.</translation>
+    </message>
+    <message>
+        <source>The text has no object. Delete on the board removes one.</source>
+        <translation>El texto no tiene ningún objeto. Supr en el tablero borra uno.</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::Acts</name>
     <message>
         <source>Cut the power</source>
@@ -6093,10 +9104,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Borrar el objeto Node</translation>
     </message>
     <message>
-        <source>Deploy…</source>
-        <translation>Desplegar…</translation>
-    </message>
-    <message>
         <source>Crash it: its supervisor starts it again</source>
         <translation>Tumbarlo: su supervisor lo vuelve a arrancar</translation>
     </message>
@@ -6131,10 +9138,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Set image…</source>
         <translation>Cambiar la imagen…</translation>
-    </message>
-    <message>
-        <source>Create a pod…</source>
-        <translation>Crear un pod…</translation>
     </message>
     <message>
         <source>Apply files…</source>
@@ -6189,16 +9192,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Manifiestos (*.yaml *.yml *.json);;Todos los ficheros (*)</translation>
     </message>
     <message>
-        <source>Deploy</source>
-        <translation>Desplegar</translation>
-    </message>
-    <message>
         <source>Create</source>
         <translation>Crear</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>Nombre</translation>
     </message>
     <message>
         <source>Image</source>
@@ -6207,18 +9202,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Replicas</source>
         <translation>Réplicas</translation>
-    </message>
-    <message>
-        <source>CPU requested</source>
-        <translation>CPU solicitada</translation>
-    </message>
-    <message>
-        <source>Memory requested</source>
-        <translation>Memoria solicitada</translation>
-    </message>
-    <message>
-        <source>A name has lower-case letters, digits and hyphens, 63 at most.</source>
-        <translation>Un nombre lleva minúsculas, cifras y guiones, 63 como mucho.</translation>
     </message>
     <message>
         <source>Which image?</source>
@@ -6265,16 +9248,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Aislarla de las demás…</translation>
     </message>
     <message>
-        <source>Create a pod on this node (nodeName)…</source>
-        <translation>Crear un pod en este nodo (nodeName)…</translation>
-    </message>
-    <message>
         <source>Partition the network…</source>
         <translation>Partir la red…</translation>
-    </message>
-    <message>
-        <source>nodeName</source>
-        <translation>nodeName</translation>
     </message>
     <message>
         <source>Cut its power; its disk stays</source>
@@ -6315,18 +9290,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Watches that start again</source>
         <translation>Watches que empiezan de nuevo</translation>
-    </message>
-    <message>
-        <source>%1: by measured load</source>
-        <translation>%1: por carga medida</translation>
-    </message>
-    <message>
-        <source>%1: by requests</source>
-        <translation>%1: por lo solicitado</translation>
-    </message>
-    <message>
-        <source>Scheduler</source>
-        <translation>Scheduler</translation>
     </message>
     <message>
         <source>Snapshots of etcd (*.snapshot);;All files (*)</source>
@@ -6509,26 +9472,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>No volverá (taint out-of-service)</translation>
     </message>
     <message>
-        <source>New %1</source>
-        <translation>%1 nuevo</translation>
-    </message>
-    <message>
-        <source>Completions</source>
-        <translation>Terminaciones</translation>
-    </message>
-    <message>
-        <source>Disk of each pod</source>
-        <translation>Disco de cada pod</translation>
-    </message>
-    <message>
-        <source>Schedule</source>
-        <translation>Horario</translation>
-    </message>
-    <message>
-        <source>A schedule has five fields: minute, hour, day, month, weekday.</source>
-        <translation>Un horario tiene cinco campos: minuto, hora, día, mes y día de la semana.</translation>
-    </message>
-    <message>
         <source>Who is not started anew remembers revisions, and watches from there. When they are raised, its watches end and it lists again; when they are not, it hears nothing until the old number is reached, and misses what changed.</source>
         <translation>Quien no arranca de nuevo recuerda revisiones y vigila desde ahí. Si se suben, sus watches terminan y vuelve a listar; si no, no oye nada hasta llegar al número antiguo, y se pierde lo que cambió.</translation>
     </message>
@@ -6543,10 +9486,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>answers slowly</source>
         <translation>responde despacio</translation>
-    </message>
-    <message>
-        <source>Visitors go to a Service: drop them on its sign, under Traffic.</source>
-        <translation>Los visitantes van a un Service: suéltalos sobre su señal, en Tráfico.</translation>
     </message>
     <message>
         <source>Visitors of %1</source>
@@ -6597,8 +9536,116 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Pedir como máximo tantos workers</translation>
     </message>
     <message>
-        <source>Let the cluster order workers…</source>
-        <translation>Dejar que el clúster pida workers…</translation>
+        <source>Edit %1…</source>
+        <translation>Editar %1…</translation>
+    </message>
+    <message>
+        <source>Edit its labels, taints, zone and size…</source>
+        <translation>Editar sus etiquetas, taints, zona y tamaño…</translation>
+    </message>
+    <message>
+        <source>Create a pod on this node (nodeName)</source>
+        <translation>Crear un pod en este nodo (nodeName)</translation>
+    </message>
+    <message>
+        <source>Add a worker of another size or zone…</source>
+        <translation>Añadir un worker de otro tamaño o zona…</translation>
+    </message>
+    <message>
+        <source>Let the cluster order workers (Cluster Autoscaler)…</source>
+        <translation>Dejar que el clúster pida workers (Cluster Autoscaler)…</translation>
+    </message>
+    <message>
+        <source>ClusterIP: inside the cluster</source>
+        <translation>ClusterIP: dentro del clúster</translation>
+    </message>
+    <message>
+        <source>NodePort: on every node, too</source>
+        <translation>NodePort: también en cada nodo</translation>
+    </message>
+    <message>
+        <source>LoadBalancer: from outside</source>
+        <translation>LoadBalancer: desde fuera</translation>
+    </message>
+    <message>
+        <source>A Service leads to the pods of a workload: make one first.</source>
+        <translation>Un Service lleva a los pods de una carga de trabajo: crea una primero.</translation>
+    </message>
+    <message>
+        <source>Expose a workload</source>
+        <translation>Exponer una carga de trabajo</translation>
+    </message>
+    <message>
+        <source>Expose %1</source>
+        <translation>Exponer %1</translation>
+    </message>
+    <message>
+        <source>Make the Service</source>
+        <translation>Crear el Service</translation>
+    </message>
+    <message>
+        <source>Workload</source>
+        <translation>Carga de trabajo</translation>
+    </message>
+    <message>
+        <source>Port of the Service</source>
+        <translation>Puerto del Service</translation>
+    </message>
+    <message>
+        <source>Port of the pods</source>
+        <translation>Puerto de los pods</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Tipo</translation>
+    </message>
+    <message>
+        <source>New worker</source>
+        <translation>Worker nuevo</translation>
+    </message>
+    <message>
+        <source>Add it</source>
+        <translation>Añadirlo</translation>
+    </message>
+    <message>
+        <source>CPUs</source>
+        <translation>CPU</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Memoria</translation>
+    </message>
+    <message>
+        <source>Zone</source>
+        <translation>Zona</translation>
+    </message>
+    <message>
+        <source>Visitors go to a Service: drop them on its sign, under Traffic or Application.</source>
+        <translation>Los visitantes van a un Service: suéltalos sobre su señal, en Tráfico o en Aplicación.</translation>
+    </message>
+    <message>
+        <source>Steady</source>
+        <translation>Constante</translation>
+    </message>
+    <message>
+        <source>With the hours of a day</source>
+        <translation>Según las horas del día</translation>
+    </message>
+    <message>
+        <source>Curve</source>
+        <translation>Curva</translation>
+    </message>
+    <message>
+        <source>It is %1 in the cluster: %2 per s come now, and %3 per s in the evening.</source>
+        <translation>En el clúster son las %1: ahora llegan %2 por s, y al anochecer %3 por s.</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Editar…</translation>
+    </message>
+    <message>
+        <source>Expose…</source>
+        <translation>Exponer (expose)…</translation>
     </message>
 </context>
 <context>
@@ -6697,6 +9744,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>Terminal</source>
         <translation>Terminal</translation>
     </message>
+    <message>
+        <source>Edit</source>
+        <translation>Editar</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::DocumentFiles</name>
@@ -6757,10 +9808,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Abrir</translation>
     </message>
     <message>
-        <source>Maqueta documents, and pictures that hold one (*.maqueta *.svg *.png)</source>
-        <translation>Documentos de Maqueta e imágenes que llevan uno (*.maqueta *.svg *.png)</translation>
-    </message>
-    <message>
         <source>Save as</source>
         <translation>Guardar como</translation>
     </message>
@@ -6795,6 +9842,37 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Another version of Maqueta ran this: it can be read up to %1, and the cluster goes on from there.</source>
         <translation>Otra versión de Maqueta ejecutó esto: se puede leer hasta %1, y el clúster sigue desde ahí.</translation>
+    </message>
+    <message>
+        <source>The manifests are saved to %1</source>
+        <translation>Los manifiestos se han guardado en %1</translation>
+    </message>
+    <message>
+        <source>Documents, manifests, and pictures that hold a document (*.maqueta *.yaml *.yml *.json *.svg *.png)</source>
+        <translation>Documentos, manifiestos e imágenes que contienen un documento (*.maqueta *.yaml *.yml *.json *.svg *.png)</translation>
+    </message>
+    <message>
+        <source>Save as manifests</source>
+        <translation>Guardar como manifiestos</translation>
+    </message>
+    <message>
+        <source>Manifests (*.yaml *.yml)</source>
+        <translation>Manifiestos (*.yaml *.yml)</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::EditorConnections</name>
+    <message>
+        <source>Select an object or a worker first.</source>
+        <translation>Selecciona primero un objeto o un worker.</translation>
+    </message>
+    <message>
+        <source>Taints belong to a node: select a worker first.</source>
+        <translation>Los taints son de un nodo: selecciona primero un worker.</translation>
+    </message>
+    <message>
+        <source>The %1 %2 is made. Application (4) shows it.</source>
+        <translation>Se ha creado %1 %2. Se ve en Aplicación (4).</translation>
     </message>
 </context>
 <context>
@@ -6838,10 +9916,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Export…</source>
         <translation>Exportar…</translation>
-    </message>
-    <message>
-        <source>The whole cluster</source>
-        <translation>El clúster entero</translation>
     </message>
     <message>
         <source>What is selected</source>
@@ -6894,6 +9968,58 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>With the values of Secrets</source>
         <translation>Con los valores de los Secrets</translation>
+    </message>
+    <message>
+        <source>Without state: as it is written</source>
+        <translation>Sin estado: tal como está escrita</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>Vista</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>Título</translation>
+    </message>
+    <message>
+        <source>Page</source>
+        <translation>Página</translation>
+    </message>
+    <message>
+        <source>Namespaces</source>
+        <translation>Namespaces</translation>
+    </message>
+    <message>
+        <source>Control plane</source>
+        <translation>Control plane</translation>
+    </message>
+    <message>
+        <source>Workloads</source>
+        <translation>Cargas</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>Tráfico</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Aplicación</translation>
+    </message>
+    <message>
+        <source>A figure for a document</source>
+        <translation>Una figura para un documento</translation>
+    </message>
+    <message>
+        <source>The whole picture of the screen</source>
+        <translation>Toda la imagen de la pantalla</translation>
+    </message>
+    <message>
+        <source>%1 × %2 mm</source>
+        <translation>%1 × %2 mm</translation>
+    </message>
+    <message>
+        <source>%1 at %2 dpi</source>
+        <translation>%1 a %2 ppp</translation>
     </message>
 </context>
 <context>
@@ -6949,18 +10075,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Aplicar archivos</translation>
     </message>
     <message>
-        <source>refused: %1</source>
-        <translation>rechazado: %1</translation>
-    </message>
-    <message>
-        <source>run: %1</source>
-        <translation>corre: %1</translation>
-    </message>
-    <message>
-        <source>only kept: %1</source>
-        <translation>solo guardado: %1</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Cancelar</translation>
     </message>
@@ -6999,6 +10113,38 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Missing</source>
         <translation>Falta</translation>
+    </message>
+    <message>
+        <source>one object</source>
+        <translation>un objeto</translation>
+    </message>
+    <message>
+        <source>%1 objects</source>
+        <translation>%1 objetos</translation>
+    </message>
+    <message>
+        <source>Nothing can be applied.</source>
+        <translation>No se puede aplicar nada.</translation>
+    </message>
+    <message>
+        <source>The cluster refuses %1.</source>
+        <translation>El clúster rechaza %1.</translation>
+    </message>
+    <message>
+        <source>The model runs %1.</source>
+        <translation>El modelo ejecuta %1.</translation>
+    </message>
+    <message>
+        <source>The model only keeps %1.</source>
+        <translation>El modelo solo guarda %1.</translation>
+    </message>
+    <message>
+        <source>Also created</source>
+        <translation>También se crea</translation>
+    </message>
+    <message>
+        <source>The files use this namespace, and the cluster does not have it yet.</source>
+        <translation>Los archivos usan este namespace y el clúster aún no lo tiene.</translation>
     </message>
 </context>
 <context>
@@ -7499,14 +10645,6 @@ GPL-3.0-or-later</translation>
         <translation>Dejar entrar a kubectl…</translation>
     </message>
     <message>
-        <source>How does a request find its way?</source>
-        <translation>¿Cómo encuentra su camino una petición?</translation>
-    </message>
-    <message>
-        <source>Right-click a sign, or drag a pod to one.</source>
-        <translation>Haz clic derecho en un cartel o arrastra un pod a uno.</translation>
-    </message>
-    <message>
         <source>in the palette</source>
         <translation>en la paleta</translation>
     </message>
@@ -7537,10 +10675,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Delete the part, heal the fault</source>
         <translation>Borrar la pieza, reparar el fallo</translation>
-    </message>
-    <message>
-        <source>Rename the branch</source>
-        <translation>Cambiar el nombre de la rama</translation>
     </message>
     <message>
         <source>Cancel, deselect, stop presenting</source>
@@ -7613,6 +10747,118 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Timeline: zoom in, out, show all</source>
         <translation>Línea de tiempo: acercar, alejar, todo</translation>
+    </message>
+    <message>
+        <source>Empty cluster, to build an application</source>
+        <translation>Clúster vacío, para construir una aplicación</translation>
+    </message>
+    <message>
+        <source>Save as manifests…</source>
+        <translation>Guardar como manifiestos…</translation>
+    </message>
+    <message>
+        <source>Edit the object…</source>
+        <translation>Editar el objeto…</translation>
+    </message>
+    <message>
+        <source>Edit its YAML…</source>
+        <translation>Editar su YAML…</translation>
+    </message>
+    <message>
+        <source>Edit its labels…</source>
+        <translation>Editar sus etiquetas…</translation>
+    </message>
+    <message>
+        <source>Edit the taints of a worker…</source>
+        <translation>Editar los taints de un worker…</translation>
+    </message>
+    <message>
+        <source>Expose a workload…</source>
+        <translation>Exponer una carga de trabajo (expose)…</translation>
+    </message>
+    <message>
+        <source>Add a note</source>
+        <translation>Añadir una nota</translation>
+    </message>
+    <message>
+        <source>Add an arrow</source>
+        <translation>Añadir una flecha</translation>
+    </message>
+    <message>
+        <source>Add a frame</source>
+        <translation>Añadir un marco</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Aplicación</translation>
+    </message>
+    <message>
+        <source>Tidy up the application</source>
+        <translation>Ordenar la aplicación</translation>
+    </message>
+    <message>
+        <source>Next problem</source>
+        <translation>Problema siguiente</translation>
+    </message>
+    <message>
+        <source>Previous problem</source>
+        <translation>Problema anterior</translation>
+    </message>
+    <message>
+        <source>Edit panel</source>
+        <translation>Panel de edición</translation>
+    </message>
+    <message>
+        <source>Rename the object or the branch</source>
+        <translation>Renombrar el objeto o la rama</translation>
+    </message>
+    <message>
+        <source>W, Tab, Enter</source>
+        <translation>W, Tab, Intro</translation>
+    </message>
+    <message>
+        <source>Draw an arrow: begin, choose, apply</source>
+        <translation>Flecha: empezar, elegir, aplicar</translation>
+    </message>
+    <message>
+        <source>Ctrl+Enter</source>
+        <translation>Ctrl+Intro</translation>
+    </message>
+    <message>
+        <source>Apply the YAML, end a note</source>
+        <translation>Aplicar el YAML, acabar una nota</translation>
+    </message>
+    <message>
+        <source>Ctrl+Space</source>
+        <translation>Ctrl+Espacio</translation>
+    </message>
+    <message>
+        <source>Complete a field in YAML</source>
+        <translation>Completar un campo en YAML</translation>
+    </message>
+    <message>
+        <source>Ctrl+Shift + arrows</source>
+        <translation>Ctrl+Mayús + flechas</translation>
+    </message>
+    <message>
+        <source>Resize a note, aim an arrow</source>
+        <translation>Estirar una nota, apuntar una flecha</translation>
+    </message>
+    <message>
+        <source>Alt+Shift + arrows</source>
+        <translation>Alt+Mayús + flechas</translation>
+    </message>
+    <message>
+        <source>Move the tail of an arrow</source>
+        <translation>Mover la cola de una flecha</translation>
+    </message>
+    <message>
+        <source>This has no name of its own.</source>
+        <translation>Esto no tiene nombre propio.</translation>
+    </message>
+    <message>
+        <source>in the cluster</source>
+        <translation>en el clúster</translation>
     </message>
 </context>
 <context>
@@ -7771,6 +11017,18 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Pods that acts of this document name are called otherwise in this run: %1. Another one of the same workload was taken each time.</source>
         <translation>En esta ejecución se llaman de otro modo algunos pods que nombran las acciones de este documento: %1. Cada vez se tomó otro de la misma carga.</translation>
+    </message>
+    <message>
+        <source>No cluster is open.</source>
+        <translation>No hay ningún clúster abierto.</translation>
+    </message>
+    <message>
+        <source>Nothing is deployed, so there are no manifests to save.</source>
+        <translation>No hay nada desplegado, así que no hay manifiestos que guardar.</translation>
+    </message>
+    <message>
+        <source>These are left out, because a picture did not hold their values: %1</source>
+        <translation>Estos se omiten, porque una imagen no guardaba sus valores: %1</translation>
     </message>
 </context>
 <context>
@@ -8005,6 +11263,37 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::BoardControls</name>
+    <message>
+        <source>Group by</source>
+        <translation>Agrupar</translation>
+    </message>
+    <message>
+        <source>namespace</source>
+        <translation>namespace</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Mostrar</translation>
+    </message>
+    <message>
+        <source>Show the namespace</source>
+        <translation>Mostrar el namespace</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>todo</translation>
+    </message>
+    <message>
+        <source>Tidy up</source>
+        <translation>Ordenar</translation>
+    </message>
+    <message>
+        <source>Lay everything out again (Ctrl+L)</source>
+        <translation>Volver a colocarlo todo (Ctrl+L)</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::BottomDock</name>
     <message>
         <source>Close</source>
@@ -8055,6 +11344,18 @@ GPL-3.0-or-later</translation>
     <message>
         <source>beat %1</source>
         <translation>paso %1</translation>
+    </message>
+    <message>
+        <source>Previous problem</source>
+        <translation>Problema anterior</translation>
+    </message>
+    <message>
+        <source>Next problem</source>
+        <translation>Problema siguiente</translation>
+    </message>
+    <message>
+        <source>problem %1 of %2</source>
+        <translation>problema %1 de %2</translation>
     </message>
 </context>
 <context>
@@ -8148,6 +11449,48 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::ChipList</name>
+    <message>
+        <source>A click lights what carries %1.</source>
+        <translation>Un clic ilumina lo que lleva %1.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::EditorPanel</name>
+    <message>
+        <source>Edit</source>
+        <translation>Editar</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <translation>%1 en %2</translation>
+    </message>
+    <message>
+        <source>Select an object to edit it, or drag a new one from the palette.</source>
+        <translation>Selecciona un objeto para editarlo, o arrastra uno nuevo desde la paleta.</translation>
+    </message>
+    <message>
+        <source>The API has no such object, so there is nothing to edit.</source>
+        <translation>La API no tiene ese objeto, así que no hay nada que editar.</translation>
+    </message>
+    <message>
+        <source>Pages of the form</source>
+        <translation>Páginas del formulario</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Eventos</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Cerrar</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>¿Por qué?</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::EventList</name>
     <message>
         <source>Filter: all parts</source>
@@ -8192,10 +11535,6 @@ GPL-3.0-or-later</translation>
         <translation>¿Por qué?</translation>
     </message>
     <message>
-        <source>YAML</source>
-        <translation>YAML</translation>
-    </message>
-    <message>
         <source>Events</source>
         <translation>Eventos</translation>
     </message>
@@ -8212,10 +11551,6 @@ GPL-3.0-or-later</translation>
         <translation>No hay nada seleccionado</translation>
     </message>
     <message>
-        <source>Click a part of the cluster: what it is, why it is so, its YAML and its events stand here then.</source>
-        <translation>Haz clic en una parte del clúster: aquí verás qué es, por qué está así, su YAML y sus eventos.</translation>
-    </message>
-    <message>
         <source>%1 parts selected</source>
         <translation>%1 partes seleccionadas</translation>
     </message>
@@ -8230,6 +11565,18 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Missing</source>
         <translation>Falta</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>Editar</translation>
+    </message>
+    <message>
+        <source>Opens its form and its YAML</source>
+        <translation>Abre su formulario y su YAML</translation>
+    </message>
+    <message>
+        <source>Click a part of the cluster: what it is, why it is so and its events stand here then.</source>
+        <translation>Haz clic en una parte del clúster: aquí verás qué es, por qué está así y sus eventos.</translation>
     </message>
 </context>
 <context>
@@ -8270,6 +11617,76 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::NoteField</name>
+    <message>
+        <source>Text of the note</source>
+        <translation>Texto de la nota</translation>
+    </message>
+    <message>
+        <source>Ctrl+Enter ends</source>
+        <translation>Ctrl+Intro termina</translation>
+    </message>
+    <message>
+        <source>%1 of %2 characters</source>
+        <translation>%1 de %2 caracteres</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::NoteTool</name>
+    <message>
+        <source>add a note</source>
+        <translation>añadir una nota</translation>
+    </message>
+    <message>
+        <source>add an arrow</source>
+        <translation>añadir una flecha</translation>
+    </message>
+    <message>
+        <source>add a frame</source>
+        <translation>añadir un marco</translation>
+    </message>
+    <message>
+        <source>move a note</source>
+        <translation>mover una nota</translation>
+    </message>
+    <message>
+        <source>Drag this to what the note is about.</source>
+        <translation>Arrastra esto hasta aquello de lo que habla la nota.</translation>
+    </message>
+    <message>
+        <source>A double click or Enter types. Ctrl+arrows move it, Ctrl+Shift+arrows its end, and Alt+Shift+arrows its beginning.</source>
+        <translation>Con doble clic o Intro se escribe. Ctrl+flechas la mueven; Ctrl+Mayús+flechas mueven su final, y Alt+Mayús+flechas, su principio.</translation>
+    </message>
+    <message>
+        <source>Edit the text</source>
+        <translation>Editar el texto</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Borrar</translation>
+    </message>
+    <message>
+        <source>Add a note</source>
+        <translation>Añadir una nota</translation>
+    </message>
+    <message>
+        <source>Add an arrow</source>
+        <translation>Añadir una flecha</translation>
+    </message>
+    <message>
+        <source>Add a frame</source>
+        <translation>Añadir un marco</translation>
+    </message>
+    <message>
+        <source>delete a note</source>
+        <translation>borrar una nota</translation>
+    </message>
+    <message>
+        <source>write a note</source>
+        <translation>escribir una nota</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::PaletteView</name>
     <message>
         <source>Palette</source>
@@ -8282,6 +11699,14 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Icons only</source>
         <translation>Solo iconos</translation>
+    </message>
+    <message>
+        <source>%1, open group</source>
+        <translation>%1, grupo abierto</translation>
+    </message>
+    <message>
+        <source>%1, folded group</source>
+        <translation>%1, grupo plegado</translation>
     </message>
 </context>
 <context>
@@ -8695,6 +12120,126 @@ GPL-3.0-or-later</translation>
     <message>
         <source>compare</source>
         <translation>comparar</translation>
+    </message>
+    <message>
+        <source>What is wrong</source>
+        <translation>Qué va mal</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::YamlCompleter</name>
+    <message>
+        <source>Completions</source>
+        <translation>Sugerencias</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::YamlEditor</name>
+    <message>
+        <source>Discard</source>
+        <translation>Descartar</translation>
+    </message>
+    <message>
+        <source>Forgets what you typed. Ctrl+Z in the text brings it back.</source>
+        <translation>Olvida lo que escribiste. Ctrl+Z en el texto lo recupera.</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Aplicar</translation>
+    </message>
+    <message>
+        <source>Sends your changes to the API (Ctrl+Enter).</source>
+        <translation>Envía tus cambios a la API (Ctrl+Intro).</translation>
+    </message>
+    <message>
+        <source>YAML of the selected object</source>
+        <translation>YAML del objeto seleccionado</translation>
+    </message>
+    <message>
+        <source>Select an object to see its YAML.</source>
+        <translation>Selecciona un objeto para ver su YAML.</translation>
+    </message>
+    <message>
+        <source>Ctrl+Enter applies. Ctrl+Space completes. Tab indents; after Escape it leaves the text.</source>
+        <translation>Ctrl+Intro aplica. Ctrl+Espacio completa. Tab sangra; después de Esc sale del texto.</translation>
+    </message>
+    <message>
+        <source>No field differs. The cluster keeps neither comments nor layout.</source>
+        <translation>Ningún campo cambia. El clúster no guarda los comentarios ni el formato.</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>Línea %1: %2</translation>
+    </message>
+    <message>
+        <source>More remarks stand at their lines.</source>
+        <translation>Hay más avisos en sus líneas.</translation>
+    </message>
+    <message>
+        <source>Waiting for the API…</source>
+        <translation>Esperando a la API…</translation>
+    </message>
+    <message>
+        <source>Apply drops inner comments</source>
+        <translation>Aplicar quita los comentarios internos</translation>
+    </message>
+    <message>
+        <source>Not applied yet</source>
+        <translation>Aún sin aplicar</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Vista previa</translation>
+    </message>
+    <message>
+        <source>Type here or in the form. Ctrl+Enter applies.</source>
+        <translation>Escribe aquí o en el formulario. Ctrl+Intro aplica.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::form::ContainerChoice</name>
+    <message>
+        <source>Container %1, one of %2</source>
+        <translation>Contenedor %1, uno de %2</translation>
+    </message>
+    <message>
+        <source>Container %1</source>
+        <translation>Contenedor %1</translation>
+    </message>
+    <message>
+        <source>runs first</source>
+        <translation>se ejecuta antes</translation>
+    </message>
+    <message>
+        <source>Add a container</source>
+        <translation>Añadir un contenedor</translation>
+    </message>
+    <message>
+        <source>Remove this container</source>
+        <translation>Quitar este contenedor</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::form::Form</name>
+    <message>
+        <source>Not simulated</source>
+        <translation>No se simula</translation>
+    </message>
+    <message>
+        <source>Delete it and make it anew</source>
+        <translation>Borrarlo y crearlo de nuevo</translation>
+    </message>
+    <message>
+        <source>This pod is made from a template, and a change here ends with the pod.</source>
+        <translation>Este pod sale de una plantilla, y un cambio aquí termina con el pod.</translation>
+    </message>
+    <message>
+        <source>Edit the %1 %2</source>
+        <translation>Editar el %1 %2</translation>
+    </message>
+    <message>
+        <source>A field applies on Enter or when you leave it. Esc takes the typing back.</source>
+        <translation>Un campo se aplica con Intro o al salir de él. Esc deshace lo escrito.</translation>
     </message>
 </context>
 </TS>
