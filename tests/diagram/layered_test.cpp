@@ -39,7 +39,7 @@ class LayeredTest : public QObject {
         Input input{.pageWidth = pageWidth};
         const std::vector<std::pair<std::string, std::vector<std::string>>> calls{
             {"gate", {"front"}},
-            {"front", {"ads", "basket", "checkout", "money", "goods", "hints", "post", "helper"}},
+            {"front", {"ads", "basket", "checkout", "money", "goods", "hints", "post", "advice"}},
             {"checkout", {"basket", "money", "mail", "bank", "goods", "post"}},
             {"hints", {"goods"}},
             {"basket", {"cache"}}};

@@ -14,8 +14,8 @@ constexpr double widestPageGap = 120;
 // Vertices that stand right below each other are laid out as one.
 struct Piles {
     Digraph graph;
-    std::vector<std::size_t> pileOf; // of each vertex
-    std::vector<double> offset;      // of each vertex, from the top of its pile
+    std::vector<std::size_t> pileOf; // Each vertex is in this pile,
+    std::vector<double> offset;      // and stands so far below its top.
 };
 
 struct Below {
@@ -122,7 +122,7 @@ struct Widths {
 Widths widthsOf(const Plan& plan) {
     const Digraph& graph = plan.piles.graph;
     Widths widths{std::vector<double>(plan.columns()), std::vector<double>(plan.columns() + 1)};
-    std::set<std::pair<std::size_t, std::size_t>> trunks; // a gap, and a caller
+    std::set<std::pair<std::size_t, std::size_t>> trunks; // Each names a gap and a caller.
     for (std::size_t v = 0; v < graph.vertices.size(); ++v) {
         const std::size_t rank = plan.ranks[v];
         widths.columns[rank] = std::max(widths.columns[rank], graph.vertices[v].width);

@@ -94,7 +94,7 @@ std::size_t Maze::grow(std::vector<Fork>& forks, Point head) {
     const double greed = flags_.size() > 20'000 ? 1.2 : 1;
     const auto width = static_cast<std::uint32_t>(xs_.size());
     const State goal = nodeAt(head) * 4 + eastward;
-    using Entry = std::tuple<float, float, State>; // the estimate, and the cost so far
+    using Entry = std::tuple<float, float, State>; // It holds estimate, cost and state.
     std::priority_queue<Entry, std::vector<Entry>, std::greater<>> open;
     ++search_;
     const auto reach = [&](State state, double cost, State before) {

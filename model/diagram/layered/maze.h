@@ -45,7 +45,7 @@ private:
 
     std::vector<double> xs_;
     std::vector<double> ys_;
-    std::vector<std::uint8_t> flags_; // of each crossing, and its steps to the right and down
+    std::vector<std::uint8_t> flags_; // They describe a crossing and its steps right and down.
     std::vector<Visit> visits_;
     std::uint32_t search_ = 0;
 };

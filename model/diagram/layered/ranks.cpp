@@ -17,7 +17,7 @@ std::vector<std::size_t> postOrder(const std::vector<std::vector<std::size_t>>& 
                                    const std::vector<std::size_t>& starts) {
     std::vector<std::size_t> order;
     std::vector<bool> seen(next.size());
-    std::vector<std::pair<std::size_t, std::size_t>> path; // a vertex, and its next successor
+    std::vector<std::pair<std::size_t, std::size_t>> path; // It counts the successors seen.
     for (const std::size_t start : starts) {
         if (seen[start]) continue;
         seen[start] = true;
@@ -72,7 +72,7 @@ std::vector<std::size_t> ranksOf(const std::vector<Vertex>& vertices, const std:
     const std::size_t count = vertices.size();
     const auto next = successorsOf(count, arcs);
     std::vector<std::size_t> order = postOrder(next, allIndices(count));
-    std::vector<std::size_t> behind(count); // the longest path that leaves a vertex
+    std::vector<std::size_t> behind(count); // The longest path from a vertex has so many arcs.
     for (const std::size_t v : order)
         for (const std::size_t child : next[v]) behind[v] = std::max(behind[v], behind[child] + 1);
     // Long paths choose first, so a full column passes on a vertex that ends one, with few lines.

@@ -31,7 +31,8 @@ public:
         : onPage_(onPage) {
         for (std::size_t v = 0; v < vertices.size(); ++v)
             cells_.push_back({.rank = ranks[v], .height = vertices[v].height});
-        std::map<std::pair<std::size_t, std::size_t>, std::size_t> lanes; // by caller and rank
+        std::map<std::pair<std::size_t, std::size_t>, std::size_t>
+            lanes; // Keys are caller and rank.
         for (const Arc& arc : arcs) {
             if (ranks[arc.from] >= ranks[arc.to]) continue;
             std::size_t from = arc.from;

@@ -41,7 +41,7 @@ struct Run {
 };
 
 Run runOf(Wire& wire, std::size_t i, bool level) {
-    constexpr double reach = 4 * trackPitch; // of a run that goes round something
+    constexpr double reach = 4 * trackPitch; // A run that goes round something moves so far.
     std::vector<Point>& p = wire.points;
     Run run{.trunk = wire.trunk,
             .x = p[i].x,
