@@ -305,10 +305,11 @@ bool dragInCircle(Stage& stage, QPointF from, std::vector<double>& taken) {
 
 std::optional<Figure> frameDrag(Lab&) {
     useSoftwareRendering();
+    const std::vector<base::Json> objects = seededApplication(50);
     document::Document document;
     document.topology = cluster::defaultTopology();
     document.journal.add(sim::Time{} + sim::seconds(30),
-                         cluster::ApplyObjects{.objects = seededApplication(50), .title = "load"});
+                         cluster::ApplyObjects{.objects = objects, .title = "load"});
     document.cursor = sim::Time{} + sim::seconds(90);
     const QTemporaryDir folder;
     const QString file = folder.filePath(QStringLiteral("application.maqueta"));
@@ -318,15 +319,18 @@ std::optional<Figure> frameDrag(Lab&) {
     views::CanvasView* canvas = stage.window->canvas();
     if (!stage.waitFor([&] { return canvas->currentFrame().application != nullptr; })) return {};
     canvas->setSubject(cluster::Subject::Application);
+    QCoreApplication::processEvents();
     canvas->actualSize(); // Where all of it is in sight, its units are folded.
-    const QVector<views::Part> parts = canvas->parts();
-    const auto card = std::find_if(parts.begin(), parts.end(), [&](const views::Part& part) {
-        return part.kind == views::Part::Kind::Object && part.object.is(api::Kind::Deployment) &&
-               canvas->seen().adjusted(0, 100, -300, -200).contains(canvas->boxOf(part));
-    });
-    if (card == parts.end()) return {};
-    canvas->select({*card});
-    const QRectF box = canvas->mapFromScene(canvas->boxOf(*card)).boundingRect();
+    const base::Json named = objects[objects.size() / 2].at("metadata");
+    const views::Part card =
+        views::objectPart("Deployment", named.at("namespace").get<std::string>(),
+                          named.at("name").get<std::string>());
+    canvas->select({card});
+    QCoreApplication::processEvents();
+    if (canvas->boxOf(card).isNull()) return {};
+    canvas->centerOn(canvas->boxOf(card).center());
+    const QRectF box = canvas->mapFromScene(canvas->boxOf(card)).boundingRect();
+    if (canvas->partAt(box.topRight().toPoint() + QPoint(-30, 6)) != card) return {};
     std::vector<double> wired, moved;
     if (!dragInCircle(stage, {box.right(), box.center().y()}, wired) ||
         !dragInCircle(stage, box.topRight() + QPointF(-30, 6), moved))
