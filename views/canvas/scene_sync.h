@@ -341,8 +341,10 @@ private:
         auto* item =
             keep<PodItem>(key, [&] { return new PodItem(s_, objectPart("Pod", p.ns, p.name)); });
         item->setSlot(slot, inTray);
-        if (!inTray && p.machine >= 0)
-            stack(item, Level::Pod, static_cast<std::uint32_t>(p.machine));
+        if (inTray || p.machine < 0) return;
+        stack(item, Level::Pod, static_cast<std::uint32_t>(p.machine));
+        // Small pods touch. Which lies above must not depend on when its item was made.
+        item->setZValue(item->zValue() + 1e-12 * slot.pod);
     }
 
     CanvasScene& s_;

@@ -105,7 +105,8 @@ void FieldEditor::redisplay() {
     if (!expressed && !toYaml_) {
         toYaml_ = formButton(FormText::tr("in the YAML"), "toYaml", this);
         toYaml_->setAccessibleName(field_.label + ": " + toYaml_->text());
-        toYaml_->setToolTip(FormText::tr("The form cannot show this value, and leaves it alone."));
+        toYaml_->setToolTip(
+            shownAsIs(FormText::tr("The form cannot show this value, and leaves it alone.")));
         toYaml_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
         column_->insertWidget(1, toYaml_);
         connect(toYaml_, &QToolButton::clicked, &form_, &Form::yamlWanted);

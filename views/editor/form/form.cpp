@@ -32,7 +32,8 @@ bool isManifestOf(const Json& manifest, const application::ObjectId& id) {
 // The API has several ways to say that a field is fixed once the object exists.
 bool saysImmutable(const QString& message) {
     static const QRegularExpression words(
-        QStringLiteral("immutable|may not change|updates to statefulset spec|may only be set"));
+        QStringLiteral("immutable|may not change|can not be modified|"
+                       "updates to statefulset spec|may only be set"));
     return message.contains(words);
 }
 
