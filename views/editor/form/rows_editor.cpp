@@ -2,6 +2,7 @@
 
 #include "views/editor/form/controls.h"
 #include "views/editor/form/form.h"
+#include "views/style/as_is.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -76,7 +77,7 @@ RowsEditor::Row* RowsEditor::makeRow() {
     end->addWidget(row->aboveCross = new ElidedLabel({}, row));
     QToolButton* cross = formButton("×", "step", row);
     cross->setAccessibleName(FormText::tr("Remove this row of %1").arg(field().label));
-    cross->setToolTip(cross->accessibleName());
+    cross->setToolTip(shownAsIs(cross->accessibleName()));
     end->addWidget(cross);
     end->addStretch();
     line->addLayout(end);
