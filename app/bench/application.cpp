@@ -51,12 +51,17 @@ std::optional<Figure> layoutOfWorkloads(int workloads) {
     const std::vector<base::Json> manifests = seededApplication(workloads);
     diagram::LayoutOptions options;
     options.subject = cluster::Subject::Application;
-    const auto seconds = medianOfFive([&] {
-        const double begin = platform::threadSeconds();
-        diagram::layoutOf({}, options, application::graphOf(manifests));
-        return platform::threadSeconds() - begin;
-    });
-    return Figure{*seconds * 1e3, "ms"};
+    const auto msOf = [](const auto& work) {
+        return 1e3 * *medianOfFive([&] {
+                   const double begin = platform::threadSeconds();
+                   work();
+                   return platform::threadSeconds() - begin;
+               });
+    };
+    const auto graph = application::graphOf(manifests);
+    return Figure{msOf([&] { diagram::layoutOf({}, options, graph); }),
+                  "ms",
+                  {{"graph_ms", msOf([&] { application::graphOf(manifests); })}}};
 }
 
 } // namespace

@@ -10,6 +10,7 @@
 #include "application/editing/new_object.h"
 #include "application/graph_maker.h"
 #include "cluster/acts/edit_summary.h"
+#include "cluster/kubectl/kubectl_apply.h"
 #include "manifest/as_manifest.h"
 #include "manifest/manifest.h"
 #include "views/canvas/object_ids.h"
@@ -143,7 +144,12 @@ private:
         api::RequestContext context;
         context.rng = &rng_;
         context.ns = id.ns;
-        if (edit.before.is_null()) return api::prepareCreate(context, kind, edit.after);
+        // The terminal notes what was asked for. Only by that is a pod's fixed node told from the
+        // scheduler's choice.
+        if (edit.before.is_null())
+            return api::prepareCreate(context, kind,
+                                      kind == api::Kind::Pod ? cluster::withLastApplied(edit.after)
+                                                             : edit.after);
         context.name = id.name;
         const api::ObjectRef& old = objects_.at(id);
         const Json bare = api::withoutDefaults(kind, api::encode(*old, 1), nullptr);

@@ -36,7 +36,8 @@ class FormTest : public QObject {
             {"/fieldPath", "spec.nodeName"}, {"Path", "/srv"}, {"/path", "/srv"},
             {"/podSelector", "tier=back"}, {"/labelSelector", "tier in (a,b)"},
             {"/matchExpressions", "disk=ssd"}, {"/cidr", "10.1.0.0/16"}, {"/type", "our.own/type"},
-            {"/command", "sh -c 'echo $HOME'"}, {"/hard/pods", "7"}};
+            {"/command", "sh -c 'echo $HOME'"}, {"/hard/pods", "7"},
+            {"/priorityClassName", "system-cluster-critical"}};
         // clang-format on
         for (const auto& [end, sample] : samples)
             if (field.path.ends_with(end)) return sample;
