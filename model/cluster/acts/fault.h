@@ -38,7 +38,7 @@ enum class FaultKind : std::uint8_t {
 // Where it sits.
 enum class FaultPlace : std::uint8_t { Process, Machine, Link };
 
-// The palette shows the faults of a category side by side, with one icon.
+// The palette shows the faults of a category side by side.
 enum class FaultCategory : std::uint8_t { Crash, Pause, Clock, Disk, Delay, Loss };
 
 struct FaultTexts {
