@@ -431,12 +431,13 @@ private Q_SLOTS:
         QCOMPARE(boxes.size(), 6);
         QCOMPARE(lines.join(' '),
                  "ConfigMap/default/pages Namespace/default NetworkPolicy/default/fence");
-        QCOMPARE(json["left_out"], base::Json::array({"ServiceAccount/default/robot"}));
+        QCOMPARE(json["left_out"].dump(), R"(["ServiceAccount/default/robot"])");
         QCOMPARE(json["edges"].size(), 6U);
-        QCOMPARE(json["edges"].back(), base::Json({{"from", "Service/default/web"},
-                                                   {"to", "Deployment/default/web"},
-                                                   {"type", "selects"},
-                                                   {"port", 8080}}));
+        QCOMPARE(json["edges"].back().dump(), base::Json({{"from", "Service/default/web"},
+                                                          {"to", "Deployment/default/web"},
+                                                          {"type", "selects"},
+                                                          {"port", 8080}})
+                                                  .dump());
         QCOMPARE(json["problems"][0]["object"], "Deployment/default/web");
     }
 
