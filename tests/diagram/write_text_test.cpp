@@ -438,7 +438,7 @@ private Q_SLOTS:
                                                           {"type", "selects"},
                                                           {"port", 8080}})
                                                   .dump());
-        QCOMPARE(json["problems"][0]["object"], "Deployment/default/web");
+        QCOMPARE(json["problems"][0]["object"].get<std::string>(), "Deployment/default/web");
     }
 
     void thePictureOfTheMachinesJoinsServicesPodsAndClaims() {
