@@ -6,7 +6,7 @@ target_include_directories(maqueta_views PUBLIC ${CMAKE_SOURCE_DIR})
 # The model has members called emit and slots: those words are left to it.
 target_compile_definitions(maqueta_views PUBLIC QT_NO_KEYWORDS)
 # Most of a frame's time goes by in Qt: more optimization only takes time to compile. So it is for the window.
-target_compile_options(maqueta_views PUBLIC $<$<CONFIG:Release>:-O1>)
+target_compile_options(maqueta_views PRIVATE $<$<CONFIG:Release>:-O1>)
 # GIF is left out where libgif is not there; whoever asks for one is told.
 find_package(GIF QUIET)
 if(GIF_FOUND)

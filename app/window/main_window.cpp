@@ -201,7 +201,6 @@ void MainWindow::connectViews() {
         if (presenting_ && shown) dock_->close(); // there is room for one
         showLessons();
     });
-    connect(canvas_, &views::CanvasView::keptHeightChanged, this, &MainWindow::makeRoomForPanel);
     connect(inspector_, &views::Inspector::closeWanted, this, &MainWindow::closeInspector);
 }
 

@@ -57,15 +57,9 @@ bool MainWindow::makeRoomForPanel() {
     timeline_->setVisible(!open);
     if (!open) {
         dock_->setMost(0);
-        canvas_->keepSizeOf({});
         return false;
     }
-    // What stays below the picture.
-    const int kept =
-        caption_->sizeHint().height() + (request_->isVisible() ? request_->height() : 0);
-    const int tabs = height() >= lowHeight ? subjects_->sizeHint().height() : 0;
-    canvas_->keepSizeOf({width(), height() - kept - timeline_->height() - tabs});
-    const int most = std::max(leastPanel, height() - kept - canvas_->keptHeight());
+    const int most = std::max(leastPanel, height() / 4);
     dock_->setMost(most);
     inspector_->setFixedHeight(most);
     return true;

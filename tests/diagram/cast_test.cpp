@@ -26,13 +26,14 @@ private Q_SLOTS:
         diagram::Director director{cluster::timeoutsOf({})};
         for (const auto& [name, seq] : {std::pair{"web", 1}, {"web", 2}, {"api", 3}, {"web", 4}})
             director.watch(pod(name, static_cast<cluster::RecordSeq>(seq)), 0);
-        QCOMPARE(director.cast()->placeOf("web"), std::optional(0));
-        QCOMPARE(director.cast()->placeOf("api"), std::optional(1)); // though web came again
-        QVERIFY(!director.cast()->placeOf("db"));
+        QCOMPARE(director.cast()->placeOf("default", "web"), std::optional(0));
+        QCOMPARE(director.cast()->placeOf("default", "api"),
+                 std::optional(1)); // though web came again
+        QVERIFY(!director.cast()->placeOf("default", "db"));
         Beat other = pod("db", 5);
         other.kind = BeatKind::PodEnded;
         director.watch(other, 0);
-        QVERIFY(!director.cast()->placeOf("db"));
+        QVERIFY(!director.cast()->placeOf("default", "db"));
     }
 
     // On another branch another one comes second; who came before the fork stays.
@@ -43,20 +44,20 @@ private Q_SLOTS:
         director.watch(pod("api", 2), 0);
         const auto before = director.cast(); // a frame that is still shown
         director.cutAfter(fork);
-        QCOMPARE(director.cast()->placeOf("web"), std::optional(0));
-        QVERIFY(!director.cast()->placeOf("api"));
+        QCOMPARE(director.cast()->placeOf("default", "web"), std::optional(0));
+        QVERIFY(!director.cast()->placeOf("default", "api"));
         director.watch(pod("db", 3), fork);
-        QCOMPARE(director.cast()->placeOf("db"), std::optional(1));
-        QCOMPARE(before->placeOf("api"), std::optional(1));
+        QCOMPARE(director.cast()->placeOf("default", "db"), std::optional(1));
+        QCOMPARE(before->placeOf("default", "api"), std::optional(1));
     }
 
     void aRunOfVeryManyKeepsTheFirst() {
         diagram::Cast cast;
         for (std::size_t i = 0; i < diagram::Cast::most + 5; ++i)
             cast.see(pod(("w" + std::to_string(i)).c_str(), i + 1));
-        QCOMPARE(cast.placeOf("w0"), std::optional(0));
-        QCOMPARE(cast.placeOf("w999"), std::optional(999));
-        QVERIFY(!cast.placeOf("w1000"));
+        QCOMPARE(cast.placeOf("default", "w0"), std::optional(0));
+        QCOMPARE(cast.placeOf("default", "w999"), std::optional(999));
+        QVERIFY(!cast.placeOf("default", "w1000"));
     }
 
     void numberedPodsWithoutAnOwnerShareAColour() {
@@ -68,9 +69,9 @@ private Q_SLOTS:
             cast.see(alone);
         }
         cast.see(pod("api-3", ++seq)); // a Deployment of that name
-        QCOMPARE(cast.placeOf("api-2"), std::optional(0));
-        QCOMPARE(cast.placeOf("reviews-v1"), std::optional(2));
-        QCOMPARE(cast.placeOf("api-3"), std::optional(3));
+        QCOMPARE(cast.placeOf("default", "api-2"), std::optional(0));
+        QCOMPARE(cast.placeOf("default", "reviews-v1"), std::optional(2));
+        QCOMPARE(cast.placeOf("default", "api-3"), std::optional(3));
     }
 };
 

@@ -1,7 +1,7 @@
 // Names of workloads on a worker's card: whoever reads the picture can say what runs there.
-#include "diagram/layout/card_words.h"
-#include "diagram/layout/pod_grid.h"
 #include "diagram/layout/word_width.h"
+#include "diagram/layout/workers/card_words.h"
+#include "diagram/layout/workers/pod_grid.h"
 #include "test_program.h"
 
 #include <QSet>

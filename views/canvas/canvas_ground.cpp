@@ -56,33 +56,20 @@ void CanvasScene::drawGround(QPainter& painter, const QRectF& rect) const {
     painter.restore();
 }
 
-// Seen from the same place it is one picture, frame after frame. Where workers are many, so are
-// their roads, which lie right on the ground and stand as still.
+// Seen from the same place it is one picture, frame after frame.
 void CanvasScene::drawBackground(QPainter* painter, const QRectF& rect) {
     wordBoxes_.clear();
-    roadsAreDrawn_ = false;
     const QTransform world = painter->worldTransform();
     if (!look_.stock || painter->paintEngine()->type() != QPaintEngine::Raster ||
         world.type() > QTransform::TxScale) {
         drawGround(*painter, rect);
         return;
     }
-    const bool many =
-        !layout_.workers.empty() && layout_.workers[0].look == diagram::WorkerLook::Compact;
-    const PartItem* roads = many ? items_.value(QStringLiteral("roads")) : nullptr;
-    const Ground wanted{.pixels = {},
-                        .rect = rect,
-                        .world = world,
-                        .theme = look_.theme,
-                        .roads = roads ? layoutNumber_ : 0,
-                        .dimmed = roads && !roads->inFocus(),
-                        .presenting = look_.presenting};
+    const Ground wanted{.pixels = {}, .rect = rect, .world = world, .theme = look_.theme};
     const bool same = ground_.rect == wanted.rect && ground_.world == wanted.world &&
-                      ground_.theme == wanted.theme && ground_.roads == wanted.roads &&
-                      ground_.dimmed == wanted.dimmed && ground_.presenting == wanted.presenting &&
+                      ground_.theme == wanted.theme &&
                       ground_.pixels.devicePixelRatio() == painter->device()->devicePixelRatioF();
     if (!same) renewGround(wanted, *painter);
-    roadsAreDrawn_ = ground_.roads > 0;
     painter->setWorldTransform({});
     painter->drawPixmap(world.mapRect(rect).toAlignedRect().topLeft(), ground_.pixels);
     painter->setWorldTransform(world);
@@ -98,9 +85,6 @@ void CanvasScene::renewGround(const Ground& wanted, const QPainter& like) {
     QPainter own(&ground_.pixels);
     own.setWorldTransform(wanted.world * QTransform::fromTranslate(-seen.x(), -seen.y()));
     drawGround(own, wanted.rect);
-    if (wanted.roads == 0) return;
-    own.setRenderHints(like.renderHints());
-    items_.value(QStringLiteral("roads"))->paint(&own, nullptr, nullptr);
 }
 
 } // namespace maqueta::views

@@ -1,8 +1,10 @@
 #include "views/canvas/canvas_scene.h"
 
-#include "diagram/layout/card_words.h"
+#include "diagram/layout/workers/card_words.h"
+#include "views/canvas/items/gauge_item.h"
 #include "views/canvas/object_ids.h"
-#include "views/canvas/scene_sync.h"
+#include "views/canvas/sync/scene_sync.h"
+#include "views/canvas/words.h"
 #include "views/style/trace_words.h"
 
 #include <QPainter>
@@ -66,9 +68,9 @@ void CanvasScene::follow(const cluster::Picture* before) {
     const bool sameGauge = gauge_.has_value() == gaugeBefore.has_value() &&
                            (!gauge_ || nameOf(*before, *gaugeBefore) == nameOf(picture(), *gauge_));
     if (reuse == LayoutReuse::All && sameGauge) {
-        // Items read from the picture what they show; only these two have something of it.
-        if (gauge_) Sync::showGauge(*this);
-        placeLegend();
+        // Items read from the picture what they show. Only the gauge keeps something of it.
+        if (auto* item = gauge_ ? items_.value(gaugeKey(*this)) : nullptr)
+            static_cast<GaugeItem*>(item)->setGauge(*gauge_);
         return;
     }
     bringIntoLine();
@@ -96,6 +98,7 @@ void CanvasScene::takePose() {
 diagram::LayoutOptions CanvasScene::layoutOptions() const {
     diagram::LayoutOptions options = frame_.options();
     options.wider *= wider_;
+    if (!room_.empty()) options.room = room_;
     if (!options.local) options.local = modelText;
     if (options.subject != cluster::Subject::Application || options.pageWidth > 0) return options;
     options.larger = larger_;
@@ -113,7 +116,6 @@ diagram::LayoutOptions CanvasScene::layoutOptions() const {
 }
 
 void CanvasScene::relayout() {
-    ++layoutNumber_;
     newcomer_ = {};
     const bool ofApplication = frame_.options().subject == cluster::Subject::Application;
     if (ofApplication != (board() != nullptr)) wider_ = 1;
@@ -123,7 +125,7 @@ void CanvasScene::relayout() {
         makeRoomFor(*role);
     else
         layout_ = diagram::layoutOf(picture(), layoutOptions(), frame_.application);
-    if (!ofApplication && look_.px(diagram::smallWords) > diagram::smallWords) placePods();
+    if (!ofApplication && look_.px(diagram::smallWords) != layout_.fit.words) placePods();
     zones_.clear();
     for (const cluster::MachinePicture& m : picture().machines)
         if (const QString zone = toQString(m.spec.zone); !zone.isEmpty() && !zones_.contains(zone))
@@ -139,7 +141,7 @@ void CanvasScene::placePods() {
 }
 
 void CanvasScene::bringIntoLine() {
-    Sync(*this).run();
+    syncItems();
     const auto gone = [&](const Part& part) {
         // On a board a pod may have given way to a number.
         if (board() && part.kind == Part::Kind::Pod &&
@@ -193,9 +195,9 @@ void CanvasScene::drag(const DragItem& item) {
 
 // By its place in the run's cast; of one that nobody saw come, such as a pod that was restored from
 // another cluster's snapshot, by its name.
-int CanvasScene::hueOf(const std::string& workload) const {
+int CanvasScene::hueOf(const std::string& ns, const std::string& workload) const {
     constexpr std::size_t looks = 2 * hueCount; // each with and without a pattern
-    const auto place = frame_.cast ? frame_.cast->placeOf(workload) : std::nullopt;
+    const auto place = frame_.cast ? frame_.cast->placeOf(ns, workload) : std::nullopt;
     if (place) return static_cast<int>(static_cast<std::size_t>(*place) % looks);
     std::size_t sum = 0;
     for (const char c : workload) sum = sum * 31 + static_cast<unsigned char>(c);
@@ -207,18 +209,11 @@ void CanvasScene::setLook(const Look& look) {
     look_ = look;
     if (!empty() && board()) {
         zoomBoard();
-    } else if (larger && !empty()) { // cards, badges and the legend fit their words
-        const bool cards =
-            !layout_.workers.empty() && layout_.workers.front().look == diagram::WorkerLook::Cards;
-        if (cards) {
-            placePods();
-            followRequest();
-            takePose(); // pods on their way have other places to go to
-        }
-        if (cards || !picture().faults.empty() || !frame_.options().notes.empty())
-            Sync(*this).run();
-        else
-            placeLegend();
+    } else if (larger && !empty()) { // Cards and badges make room for their words.
+        placePods();
+        followRequest();
+        takePose(); // Pods on their way have other places to go to.
+        syncItems();
     }
     update();
 }
@@ -247,7 +242,6 @@ bool CanvasScene::shows(const Part& part) const {
 bool CanvasScene::paintInto(QPainter& painter, const QRectF& source, bool ground,
                             const Progress& progress) {
     wordBoxes_.clear();
-    roadsAreDrawn_ = false;
     if (ground) drawGround(painter, source);
     QList<QGraphicsItem*> all = items();
     std::stable_sort(all.begin(), all.end(), [](const QGraphicsItem* a, const QGraphicsItem* b) {

@@ -61,28 +61,21 @@ public:
     bool lights(const cluster::PodPicture& pod, bool ofWorkloads) const;
     // Returns null unless the button of a problem is there.
     const application::Remedy* remedyAt(QPointF at) const;
-    // All that is drawn: the layout's bounds, and the rows of the legend that need more.
+    // Returns all that is drawn: the bounds of the layout, and the notes.
     QRectF extent() const;
     struct Fit {
         double scale = 1;
         QRectF seen;
     };
-    // How to see all of it in so much room, at `largest` at most. The legend takes the width that
-    // is left beside the cards, and the picture shrinks where its rows need height.
+    // Lays the picture out for so much room, and says how to see it, at `largest` at most.
     Fit fitInto(QSizeF room, double largest);
-    // Words keep their size in a low room. Cards then take the spare width, and keep their names.
-    void widenFor(QSizeF room);
-    double wider() const { return wider_; }
-    // At that scale and without the legend, as much of it as the room holds.
-    Fit fitWithoutLegend(QSizeF room, double scale);
-    // How much height that needs, in units.
-    double heightWithoutLegend() const;
-    // Whether a view that shows only so much of the width could show it as large as it is fitted.
-    bool keepsItsSizeIn(double width) const;
-    // Where all of it would take a third of that room, it tells of what is broken alone.
+    const diagram::Room& room() const { return room_; }
+    // Cards or units are so many times their usual width.
+    double wider() const { return board() ? wider_ : layout_.wider; }
+    // Returns whether a room of that size would show the picture with as little folded as now.
+    bool keepsItsShapeIn(QSizeF room) const;
     // Words are others now: badges get the room that they need.
     void fitWords();
-    bool legendIsShort() const { return legendIsShort_; }
     const diagram::Pose& pose() const { return pose_; }
     const std::optional<diagram::Gauge>& gauge() const { return gauge_; }
     // The leg of a followed request that the board tells of, and its way; nullptr when there is
@@ -136,7 +129,7 @@ public:
     // Of all machines, each once.
     const QStringList& zones() const { return zones_; }
     // The hue of a workload; from the ninth on with a pattern.
-    int hueOf(const std::string& workload) const;
+    int hueOf(const std::string& ns, const std::string& workload) const;
     // Posed elsewhere, or not in the tray any more.
     const diagram::PodFlight* flightOf(std::uint32_t pod) const;
     bool heardOf(std::uint32_t pod) const;
@@ -146,14 +139,12 @@ public:
     QRectF upperEdgeOf(std::uint32_t machine) const;
     // Where the words of this drawing stand, of all that lies below the tokens.
     QVector<QRectF>& wordBoxes() const { return wordBoxes_; }
-    // This drawing's ground has the roads on it already.
-    bool roadsAreDrawn() const { return roadsAreDrawn_; }
 
 protected:
     void drawBackground(QPainter* painter, const QRectF& rect) override;
 
 private:
-    class Sync;
+    void syncItems();
     // What a new picture means for the places that things have; `before` may be none.
     void follow(const cluster::Picture* before);
     void relayout();
@@ -171,16 +162,7 @@ private:
     std::optional<cluster::Role> arriving(const DragItem& item) const;
     void makeRoomFor(cluster::Role role);
     void drawGround(QPainter& painter, const QRectF& rect) const;
-    // How far the legend may go to both sides, in units.
-    struct Reach {
-        double left = 0;
-        double right = 0;
-    };
     diagram::LayoutOptions layoutOptions() const;
-    Reach reachIn(double width) const; // of a view that shows so much
-    diagram::Box legendIn(const std::optional<Reach>& reach) const;
-    void placeLegend();
-    static Fit fitted(const QRectF& all, QSizeF room, double scale);
 
     Frame frame_;
     diagram::Layout layout_;
@@ -193,9 +175,8 @@ private:
     QRectF newcomer_;
     QVector<Part> only_;
     QStringList zones_;
-    QHash<QString, PartItem*> items_;  // by a key that stays the same while the part exists
-    std::optional<Reach> legendReach_; // none: it ends with the cards
-    QRectF legendBox_;
+    QHash<QString, PartItem*> items_; // by a key that stays the same while the part exists
+    diagram::Room room_;
     QRectF seen_;
     WorkerLine workerLine_;
     QVector<Part> followedSelection_;
@@ -203,22 +184,15 @@ private:
     std::map<application::ObjectId, bool> lit_;
     double larger_ = 1; // The words of a board are so much larger than its zoom would make them.
     double wider_ = 1;
-    bool legendIsShort_ = false;
-    bool legendIsHidden_ = false;
     // The ground with its grid, as it was drawn last.
     struct Ground {
         QPixmap pixels;
         QRectF rect;
         QTransform world;
         Theme theme = Theme::Light;
-        std::uint64_t roads = 0; // of which layout; 0 = none are on it
-        bool dimmed = false;     // the roads
-        bool presenting = false;
     };
     void renewGround(const Ground& wanted, const QPainter& like);
     Ground ground_;
-    std::uint64_t layoutNumber_ = 0; // of the last time that anything but pods moved
-    bool roadsAreDrawn_ = false;
     mutable QVector<QRectF> wordBoxes_; // filled anew by every drawing, from the ground up
 };
 

@@ -245,12 +245,17 @@ double CanvasView::wider() const {
     return scene_->wider();
 }
 
+diagram::Room CanvasView::room() const {
+    return scene_->room();
+}
+
 double CanvasView::zoom() const {
     return transform().m11();
 }
 
 bool CanvasView::keepsItsSizeIn(int width) const {
-    return !fitted_ || scene_->keepsItsSizeIn(width / zoom());
+    return !fitted_ || scene_->empty() ||
+           scene_->keepsItsShapeIn(QSize(width, viewport()->height()));
 }
 
 void CanvasView::seenChanged() {
@@ -263,24 +268,10 @@ void CanvasView::seenChanged() {
 void CanvasView::fit() {
     fitted_ = true;
     if (scene_->empty()) return;
-    const QSize room = keptRoom_.isEmpty() ? viewport()->size() : keptRoom_;
-    scene_->widenFor(room);
-    CanvasScene::Fit fit = scene_->fitInto(room, largestFitted);
-    if (!keptRoom_.isEmpty()) {
-        fit = scene_->fitWithoutLegend(viewport()->size(), fit.scale);
-        const int height = int(std::ceil(scene_->heightWithoutLegend() * fit.scale));
-        if (std::exchange(keptHeight_, height) != height) Q_EMIT keptHeightChanged();
-    }
+    const CanvasScene::Fit fit = scene_->fitInto(viewport()->size(), largestFitted);
     setTransform(QTransform::fromScale(fit.scale, fit.scale));
     setSceneRect(fit.seen);
     scaleChanged();
-}
-
-void CanvasView::keepSizeOf(QSize room) {
-    if (room == keptRoom_) return;
-    keptRoom_ = room;
-    keptHeight_ = room.height(); // where somebody zoomed there is no other
-    if (fitted_) fit();
 }
 
 void CanvasView::actualSize() {

@@ -65,11 +65,8 @@ public:
     // What is in sight, in units of the scene, and how many pixels one of them has.
     QRectF seen() const;
     double zoom() const;
-    double wider() const; // LayoutOptions::wider of what it shows
-    // A panel is open below a picture that is presented: from now on the picture stays as large as
-    // it would be in `room`, and does without its legend. No room = as large as it fits, again.
-    void keepSizeOf(QSize room);
-    int keptHeight() const { return keptHeight_; } // that it needs for it, in pixels
+    double wider() const;       // Its cards or units are so many times their usual width.
+    diagram::Room room() const; // What it shows was laid out for this room.
     // A canvas of that width would show the picture as large as it is.
     bool keepsItsSizeIn(int width) const;
 
@@ -152,7 +149,6 @@ Q_SIGNALS:
     void dragBegan(const maqueta::views::DragItem& item);
     void placed();                    // the armed item was used
     void refused(const QString& why); // it cannot be there
-    void keptHeightChanged();
     // `pinned`: Shift was held; the pod goes to that node without the Scheduler.
     void dropped(const maqueta::views::DragItem& item, const maqueta::views::Part& target,
                  const QPointF& scenePoint, bool pinned);
@@ -243,8 +239,6 @@ private:
     CanvasScene* scene_ = nullptr;
     Stock stock_;
     QVector<Part> differences_;
-    QSize keptRoom_; // empty = none is kept
-    int keptHeight_ = 0;
     bool fitted_ = true; // follows the window's size until somebody zooms or pans
     bool panning_ = false;
     bool spaceHeld_ = false;

@@ -1,8 +1,10 @@
 // How the scene shows the board of an application, and fits it into a view.
 #include "diagram/board/board.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/items/application/board_items.h"
+#include "views/canvas/notes/note_item.h"
 #include "views/canvas/object_ids.h"
-#include "views/canvas/scene_sync.h"
+#include "views/canvas/sync/scene_sync.h"
 
 namespace maqueta::views {
 namespace {
@@ -25,7 +27,7 @@ const diagram::Board* CanvasScene::board() const {
 void CanvasScene::setSeen(const QRectF& seen) {
     const QRectF before = std::exchange(seen_, seen);
     if (before == seen || !board()) return;
-    if (before.size() != seen.size()) return Sync(*this).run();
+    if (before.size() != seen.size()) return syncItems();
     // A view that pans only takes the line of workers along.
     const diagram::Point by{seen.x() - before.x(), seen.y() - before.y()};
     const auto move = [&](const QString& key, diagram::Box& box) {
@@ -96,7 +98,7 @@ QVector<Part> CanvasScene::walkBoard() const {
     QVector<Part> parts;
     QSet<QString> known;
     for (const auto& [corner, part] : stops)
-        if (const QString key = Sync::keyOf(part); !known.contains(key)) {
+        if (const QString key = SceneSync::keyOf(part); !known.contains(key)) {
             known.insert(key);
             parts << part;
         }

@@ -23,6 +23,7 @@ struct PictureOptions {
     QVector<Part> only = {}; // these, machines with all that is on them; empty = everything
     QRectF view = {};        // this part of the scene; null = all of what is drawn
     double wider = 1;        // LayoutOptions::wider of that view
+    diagram::Room room = {}; // That view was laid out for this room.
     double zoom = 1;         // pixels a unit of the scene, where `size` does not say otherwise
     QSize size = {};         // in pixels, the caption's strip included; empty = as `zoom` makes it
     double pixelRatio =

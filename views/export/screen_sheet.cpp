@@ -139,7 +139,10 @@ diagram::LayoutOptions screenLayout(const Frame& frame, const PictureOptions& op
     layout.legend = options.legend;
     layout.subject = options.subject;
     layout.local = modelText;
-    if (!options.view.isNull()) layout.wider = options.wider;
+    if (!options.view.isNull()) {
+        layout.wider = options.wider;
+        layout.room = options.room;
+    }
     // A view and a film show what the window shows.
     layout.onPaper = options.view.isNull() && !options.keepStrip;
     return layout;

@@ -5,8 +5,8 @@
 // asked of the painter, so that an export draws as a window does.
 #pragma once
 
-#include "diagram/layout/card_words.h"
 #include "diagram/layout/word_width.h"
+#include "diagram/layout/workers/card_words.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 #include "views/style/stock.h"
@@ -52,16 +52,11 @@ struct Look {
         return c;
     }
     double smallestText() const { return presenting ? 16 : paper ? 13 : 12; }
-    double usualPx(double wanted) const {
-        return std::max(presenting ? wanted * diagram::projectorWords : wanted,
-                        smallestText() / scale);
+    diagram::Lettering lettering() const {
+        return {smallestText(), presenting ? diagram::projectorWords : 1, letters};
     }
-    // Letters grow only as far as cards keep their names. Zooming in makes room for more.
-    double lettersThatFit() const {
-        constexpr double largest = 23;
-        return std::min(letters, std::max(1.0, largest / usualPx(diagram::smallWords)));
-    }
-    double px(double wanted) const { return usualPx(wanted) * lettersThatFit(); }
+    double lettersThatFit() const { return lettering().lettersThatFit(scale); }
+    double px(double wanted) const { return lettering().px(wanted, scale); }
     double stroke(double width) const { return presenting ? width * 1.5 : width; }
     // Whether worker cards have room for their small words, which they make for larger ones.
     bool smallWordsFit() const { return px(diagram::smallWords) <= diagram::largestCardWords; }

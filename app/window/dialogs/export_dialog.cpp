@@ -233,6 +233,7 @@ views::PictureOptions ExportDialog::options() const {
     case What::View:
         options.view = scene_.view;
         options.wider = scene_.wider;
+        options.room = scene_.room;
         options.zoom = scene_.zoom;
         break;
     }

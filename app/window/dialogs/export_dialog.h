@@ -32,9 +32,10 @@ namespace maqueta::app {
 struct ExportScene {
     std::shared_ptr<const views::ExportSource> source;
     QVector<views::Part> selected;
-    QRectF view;      // what is in sight, in units of the scene
-    double wider = 1; // LayoutOptions::wider of that view
-    double zoom = 1;  // of the view
+    QRectF view;             // what is in sight, in units of the scene
+    double wider = 1;        // LayoutOptions::wider of that view
+    diagram::Room room = {}; // That view was laid out for this room.
+    double zoom = 1;         // of the view
     views::Theme theme = views::Theme::Light;
     cluster::Subject subject = cluster::Subject::ControlPlane;
     QString name = {};  // The document is called so.

@@ -135,6 +135,7 @@ void PictureSaver::ask(std::shared_ptr<const views::ExportSource> source) {
                                      .selected = canvas_->selection(),
                                      .view = canvas_->seen(),
                                      .wider = canvas_->wider(),
+                                     .room = canvas_->room(),
                                      .zoom = canvas_->zoom(),
                                      .theme = canvas_->theme(),
                                      .subject = canvas_->subject(),

@@ -60,6 +60,14 @@ const PodPicture* Picture::pod(std::string_view ns, std::string_view name) const
     return at < 0 ? nullptr : &pods[static_cast<std::size_t>(at)];
 }
 
+std::int64_t Picture::versionOf(const PodPicture& pod) const {
+    for (const DeploymentPicture& d : deployments)
+        if (d.ns == pod.ns && d.name == pod.workload)
+            for (const ReplicaSetPicture& set : d.replicaSets)
+                if (set.hash == pod.revision) return set.revision;
+    return 0;
+}
+
 bool Picture::isOld(const PodPicture& pod) const {
     return std::any_of(rollouts.begin(), rollouts.end(), [&](const RolloutPicture& r) {
         return r.name == pod.workload && r.ns == pod.ns && r.kind == pod.workloadKind &&

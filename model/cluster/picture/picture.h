@@ -9,6 +9,8 @@
 #include "cluster/acts/intervention.h"
 #include "cluster/etcd/quorum.h"
 #include "cluster/kubectl/drains.h"
+#include "cluster/picture/machine_picture.h"
+#include "cluster/picture/pod_picture.h"
 #include "cluster/picture/queue_picture.h"
 #include "cluster/picture/shared_list.h"
 #include "cluster/picture/timeouts.h"
@@ -56,95 +58,6 @@ struct ProcessPicture {
     sim::Duration leaderSilence;
     sim::Duration electionTimeout;
     sim::Duration oldestRequest; // how long a client waits for its answer by now
-};
-
-// A machine, or a Node object that no machine stands behind: its machine was taken away, or
-// somebody created the object by hand. Such a one has neither power nor cable, only what the API
-// says of it.
-struct MachinePicture {
-    network::MachineId id; // of no machine when there is none
-    bool exists = true;    // false: the Node object alone
-    MachineSpec spec;
-    std::string ip;
-    std::string podCidr;
-    bool on = false;
-    bool plugged = true;
-    bool leaving = false; // it goes as soon as its member has left etcd
-    // What the API says of the Node of this name.
-    bool registered = false;
-    bool ready = false;
-    bool unschedulable = false;
-    std::string readyReason;
-    std::string readyMessage;
-    std::vector<std::string> taints; // "key=value:Effect"
-    std::int64_t requestedCpuMilli = 0;
-    std::int64_t requestedMemory = 0;
-    std::int64_t usedCpuMilli = 0;
-    std::int64_t usedMemory = 0;
-    std::int64_t allocatableCpuMilli = 0;
-    std::int64_t allocatableMemory = 0;
-    std::int32_t services = 0; // that its kube-proxy knows
-    bool dns = false;          // a pod of the cluster's DNS answers there
-    sim::Time lastRenewal;     // of its node Lease, as the store has it
-    // Of its Node, by key; only while the machines are few enough to be looked at one by one.
-    std::vector<std::pair<std::string, std::string>> labels;
-
-    std::string status() const; // as kubectl lists it: "Ready,SchedulingDisabled"
-};
-
-enum class PodLook : std::uint8_t {
-    Waiting,
-    Assigned,
-    Starting,
-    Running,
-    Ready,
-    Unknown,
-    Terminating,
-    Succeeded,
-    Failed
-};
-
-struct PodPicture {
-    std::string ns;
-    std::string name;
-    std::string uid;
-    std::string workload; // the owner's owner or owner: "web"; its own name when it has none
-    std::string workloadKind = "Pod"; // "Deployment"
-    std::string revision;             // of the template that it was made from: a hash
-    std::string image;
-    std::string ip;
-    std::int32_t machine = -1; // index into Picture::machines of the node it is bound to; -1 = none
-    PodLook look = PodLook::Waiting;
-    std::string phase;        // as the API says it: Pending, Running, Succeeded, Failed
-    bool running = false;     // in truth: one of its containers runs on its machine
-    bool onlyRunning = false; // its containers run, but the API has no such pod any more
-    std::string reason;       // ImagePullBackOff, Unschedulable, ...
-    std::string message;
-    // Of a pod without a node: what the store has in its way, such as a claim without a volume.
-    base::Sentence obstacle;
-    std::int32_t restarts = 0;
-    std::int64_t cpuMilli = 0; // requested
-    std::int64_t memory = 0;
-    sim::Time created;
-    std::string calls;                 // whom it asks for an answer: "db:5432, cart"
-    std::vector<std::string> policies; // NetworkPolicies that judge what it gets or sends
-};
-
-struct DeploymentPicture {
-    std::string ns;
-    std::string name;
-    std::string image;
-    std::int32_t replicas = 0;
-    std::int32_t updated = 0;
-    std::int32_t ready = 0;
-    std::int32_t available = 0;
-    // What a rolling update keeps to: pods at most, and available ones at least.
-    std::int32_t most = 0;
-    std::int32_t least = 0;
-    // Of older ReplicaSets that are kept although they are to have no pods: the ways back, the
-    // newest first.
-    std::vector<std::string> keptImages = {};
-    friend bool operator==(const DeploymentPicture&, const DeploymentPicture&) = default;
 };
 
 // Something that is broken, where it sits, and the act that heals it: a badge with an x.
@@ -203,6 +116,7 @@ struct Picture {
     std::vector<DeploymentPicture> deployments;
     std::vector<WorkloadPicture> workloads; // all others that make pods, by kind and name
     std::vector<AutoscalerPicture> autoscalers;
+    std::vector<QuotaPicture> quotas;
     std::vector<ServicePicture> services;  // by namespace and name
     std::vector<IngressPicture> ingresses; // the same
     std::vector<VisitorsPicture> visitors;
@@ -237,6 +151,10 @@ struct Picture {
     // export says it in these words (reasons.cpp).
     base::Sentence why(const PodPicture& pod) const;
     base::Sentence why(const MachinePicture& node) const;
+    // It is empty for a pod that runs, or is on its usual way there.
+    Trouble troubleOf(const PodPicture& pod) const;
+    // Returns the revision that a pod wears while its workload has pods of several, and else 0.
+    std::int64_t versionOf(const PodPicture& pod) const;
     // Whether it was made from a template that has been replaced since.
     bool isOld(const PodPicture& pod) const;
     // The autoscaler that steers a workload; nullptr when none does.

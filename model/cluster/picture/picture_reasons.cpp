@@ -129,6 +129,10 @@ Sentence Picture::why(const PodPicture& pod) const {
     return theirWords(pod.reason, pod.message); // of a container that does not stay up
 }
 
+Trouble Picture::troubleOf(const PodPicture& pod) const {
+    return {pod.reason, why(pod)};
+}
+
 std::string_view Picture::phaseOf(const PodPicture& pod) const {
     if (pod.phase != "Running") return pod.phase;
     if (pod.machine < 0) return "Unknown"; // its Node is gone

@@ -1,4 +1,4 @@
-// What keeps pods running, as a picture has it; Deployments have more to tell (picture.h).
+// What keeps pods running, as a picture has it.
 #pragma once
 
 #include "sim/time.h"
@@ -6,8 +6,43 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace maqueta::cluster {
+
+struct ReplicaSetPicture {
+    std::string name;
+    std::string hash; // Its pods have this as their PodPicture::revision.
+    std::int64_t revision = 0;
+    std::string image;
+    std::int32_t wanted = 0;
+    std::int32_t ready = 0;
+    friend bool operator==(const ReplicaSetPicture&, const ReplicaSetPicture&) = default;
+};
+
+struct DeploymentPicture {
+    std::string ns;
+    std::string name;
+    std::string image;
+    std::int32_t replicas = 0;
+    std::int32_t updated = 0;
+    std::int32_t ready = 0;
+    std::int32_t available = 0;
+    // What a rolling update keeps to: pods at most, and available ones at least.
+    std::int32_t most = 0;
+    std::int32_t least = 0;
+    // Of older ReplicaSets that are kept although they are to have no pods: the ways back, the
+    // newest first.
+    std::vector<std::string> keptImages = {};
+    std::vector<ReplicaSetPicture> replicaSets = {}; // The newest revision comes first.
+    friend bool operator==(const DeploymentPicture&, const DeploymentPicture&) = default;
+};
+
+struct QuotaPicture {
+    std::string ns;
+    std::string name;
+    friend bool operator==(const QuotaPicture&, const QuotaPicture&) = default;
+};
 
 struct WorkloadPicture {
     std::string ns;

@@ -4,7 +4,7 @@
 #include "base/utf8.h"
 #include "diagram/export/outline_draft.h"
 #include "diagram/layout/calls.h"
-#include "diagram/layout/pod_grid.h"
+#include "diagram/layout/workers/pod_grid.h"
 
 #include <algorithm>
 #include <map>

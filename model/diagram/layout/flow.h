@@ -3,16 +3,22 @@
 
 #include "diagram/layout/card_grid.h"
 #include "diagram/layout/geometry.h"
+#include "diagram/layout/room.h"
 
 #include <vector>
 
 namespace maqueta::diagram {
 
-// Where a band of plates or signs may stand.
+// Plates, signs or workers may stand here.
 struct Band {
     double x = 0, y = 0, width = 0;
-    double words = 0; // small words are drawn this large at most
+    double words = 0; // Small words are drawn this large at most.
     bool onPaper = false;
+    Fold fold = Fold::None;
+    // So much height is free, and 0 means that nobody knows. A part may grow into it. A part that
+    // needs more takes more, and the layout then tries the next fold. Only at Fold::Least it has to
+    // stay inside.
+    double height = 0;
 };
 
 // The note "23 more" stands for plates or signs that found no room.

@@ -1,21 +1,24 @@
 #include "diagram/layout/frame_builder.h"
 
 #include "diagram/layout/areas.h"
-#include "diagram/layout/card_words.h"
 #include "diagram/layout/gaps.h"
-#include "diagram/layout/pod_grid.h"
 #include "diagram/layout/word_width.h"
+#include "diagram/layout/workers/card_words.h"
+#include "diagram/layout/workers/pod_grid.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace maqueta::diagram {
 namespace {
 
 constexpr double baseWidth = 1088;
-constexpr double cardEdge = 6; // Tokens pass there, above what is written on a card.
+constexpr double leastWidth = 400;
+constexpr double top = 8;
 constexpr double rampHeight = 24;
 constexpr double aboveLegend = 10;
-constexpr double legendHeight = 43; // It has two rows.
+constexpr double margin = 12;
+constexpr double belowLegend = 3;
 
 void addGutters(const Box& box, std::vector<double>& out) {
     out.push_back(box.x - cardGap / 2);
@@ -24,11 +27,45 @@ void addGutters(const Box& box, std::vector<double>& out) {
 
 } // namespace
 
-FrameBuilder::FrameBuilder(const cluster::Picture& of, const LayoutOptions& with, double wordSize)
-    : picture(of)
-    , options(with)
-    , words(wordSize)
-    , width_(onPage() ? with.pageWidth : wide(baseWidth)) {}
+FrameBuilder::FrameBuilder(const cluster::Picture& of, const LayoutOptions& with, const Fit& fit,
+                           Counted& kept)
+    : picture(of), options(with), words(fit.words), counted(kept), width_(baseWidth) {
+    layout.fit = fit;
+    if (onPage())
+        width_ = with.pageWidth;
+    else if (!with.room.empty())
+        width_ =
+            std::max(leastWidth, std::floor(with.room.w / fit.scale) - 2 * (margin + highwayEnd));
+}
+
+void FrameBuilder::widenTo(double least) {
+    if (!onPage() && options.room.empty()) width_ = std::max(width_, least);
+}
+
+double FrameBuilder::legendHeight() const {
+    // A wide picture has room for its signs in one row.
+    constexpr double widthOfOneRow = 76;
+    const double rows = width_ >= widthOfOneRow * words && picture.faults.empty() ? 1 : 2;
+    return options.legend && layout.fit.legend ? rows * (words + 7) + 5 : 0;
+}
+
+double FrameBuilder::lowest() const {
+    if (options.room.empty()) return 0;
+    const double legend = legendHeight();
+    // A named wait hangs a line of words below a card.
+    const double below = legend > 0 ? aboveLegend + legend + belowLegend : std::max(margin, words);
+    return top - margin + options.room.h / layout.fit.scale - below;
+}
+
+Band FrameBuilder::bandAt(double y) const {
+    constexpr double mostOfRoom = 0.5;
+    return {left, y, width_, words, options.onPaper, layout.fit.band, mostOfRoom * lowest()};
+}
+
+bool FrameBuilder::asTiles() const {
+    constexpr std::size_t alwaysCards = 8;
+    return workers_.size() > (layout.fit.workers == Fold::Least ? alwaysCards : mostCards);
+}
 
 void FrameBuilder::sizeWorkers(WorkerRows rows) {
     // A Node object without a machine gets a card, too. That card has no switch and no ramp.
@@ -36,12 +73,12 @@ void FrameBuilder::sizeWorkers(WorkerRows rows) {
         if (!picture.machines[i].exists || picture.machines[i].spec.role == cluster::Role::Worker)
             workers_.push_back(i);
     rows_ = rows;
-    look_ = lookFor(workers_.size(), options);
-    workerGrid_ = onPage() ? workerGridOnPage(picture, workers_, look_, rows, width_)
-                           : workerGridOf(picture, workers_, look_, rows, words);
-    workerGrid_.cellW = wide(workerGrid_.cellW);
-    if (!workers_.empty())
-        widenTo(workerGrid_.width(std::min(workers_.size(), workerGrid_.columns)));
+    if (workers_.empty() || asTiles() || onPage()) return;
+    const auto& usual = counted.once<CardGrid>([&] {
+        return workerGridOf(picture, workers_, rows, {left, 0, baseWidth, unfoldedWords});
+    });
+    widenTo(usual.width(std::min(workers_.size(), usual.columns)));
+    usualCard_ = usual.cellW;
 }
 
 double FrameBuilder::placeTray(Tray& tray, double y) const {
@@ -49,8 +86,8 @@ double FrameBuilder::placeTray(Tray& tray, double y) const {
         return pod.look == cluster::PodLook::Waiting || pod.look == cluster::PodLook::Assigned;
     };
     if (onPage() && std::none_of(picture.pods.begin(), picture.pods.end(), waits)) return y;
-    tray.box = {centre() - 155, y, 310, 32};
-    return tray.box.bottom() + cardGap;
+    const double below = sizeTray(picture, bandAt(y), tray);
+    return tray.box.empty() ? y : below + (layout.fit.band == Fold::None ? cardGap : cardGap / 2);
 }
 
 void FrameBuilder::placeHighway(const Box& box) {
@@ -73,69 +110,43 @@ std::vector<Box> FrameBuilder::block(const CardGrid& grid, std::size_t n, double
 
 Box FrameBuilder::placed(Box box, std::uint32_t machine) const {
     const auto at = options.positions.find(picture.machines[machine].spec.name);
-    return at == options.positions.end() ? box
-                                         : Box{wide(at->second.x), at->second.y, box.w, box.h};
+    return at == options.positions.end()
+               ? box
+               : Box{at->second.x * layout.wider, at->second.y, box.w, box.h};
 }
 
-WorkerCard FrameBuilder::workerCard(std::uint32_t machine, const Box& cell) const {
-    WorkerCard card;
-    card.machine = machine;
-    card.look = look_;
-    card.box = placed(cell, machine);
-    const Box& b = card.box;
-    card.entry = {b.centre().x, b.y};
-    if (look_ == WorkerLook::Cards && rows_.proxyRow && !onPage()) {
-        // A request goes into the card there: behind the name.
-        constexpr double beside = 14;
-        const double name = titleWidth(hostOf(picture.machines[card.machine].spec.name), 16, words);
-        card.entry.x =
-            std::min(std::max(b.centre().x, b.x + nameAt + name + beside), b.right() - beside);
-    }
-    if (look_ == WorkerLook::Cards) {
-        card.power = {b.x + 6, b.y + 8, 40, 32};
-        card.ear = {b.right() - earInside, b.y + cardEdge};
-        const double floor = haveFloor(picture) && !onPage() ? floorHeight : 0;
-        // Nothing stands between the rules of a node and its pods: a request passes there.
-        const bool proxy = rows_.proxyRow;
-        const double bars = proxy ? b.bottom() - floor - 40 : b.y + 46;
-        card.cpu = {b.x + 68, bars, b.w - 124, 10};
-        card.memory = {b.x + 68, bars + 17, b.w - 124, 10};
-        if (proxy) card.proxy = {b.x + 8, b.y + 42, b.w - 16, 27};
-        card.dns = proxy && picture.machines[card.machine].dns;
-        card.podArea = {b.x + 10, b.y + 82, b.w - 20,
-                        proxy ? bars - 8 - (b.y + 82) : b.h - 88 - floor};
-        if (floor > 0) card.floor = {b.x, b.bottom() - floor, b.w, floor};
-    } else if (look_ == WorkerLook::Compact) {
-        card.power = {b.x + 2, b.y + 2, 32, 24};
-        card.ear = card.entry; // its name fills the card
-        card.podArea = {b.x + 8, b.y + 28, b.w - 16, b.h - 34};
-    } else {
-        card.ear = b.centre();
-    }
-    if (!picture.machines[card.machine].exists) card.power = {};
-    return card;
-}
-
-void FrameBuilder::placeWorkers() {
-    const double y = layout.highway.bottom() + rampHeight;
+// Returns the y below the cards.
+double FrameBuilder::placeCards(const Band& band) {
+    const CardGrid grid = onPage() ? workerGridOnPage(picture, workers_, rows_, width_)
+                                   : workerGridOf(picture, workers_, rows_, band);
+    if (usualCard_ > 0) layout.wider = (grid.cellW + cardGap) / (usualCard_ + cardGap);
+    const double bottom = band.y + std::max(grid.height(workers_.size()), 40.0);
+    if (measuring) return bottom;
     // On a page the last row keeps to the columns, so that its ramps find their gutters.
-    const std::size_t full = workerGrid_.rows(workers_.size()) * workerGrid_.columns;
-    const auto boxes = block(workerGrid_, onPage() ? full : workers_.size(), y);
+    const std::size_t full = grid.rows(workers_.size()) * grid.columns;
+    const auto boxes = block(grid, onPage() ? full : workers_.size(), band.y);
     for (std::size_t i = 0; i < workers_.size(); ++i)
-        layout.workers.push_back(workerCard(workers_[i], boxes[i]));
+        layout.workers.push_back(
+            workerCardAt(picture, workers_[i], placed(boxes[i], workers_[i]), rows_, band));
     for (WorkerCard& card : layout.workers) {
         if (!picture.machines[card.machine].exists) continue;
-        if (card.look == WorkerLook::Tiles) {
-            card.ramp.points = {card.entry, {card.entry.x, layout.highway.bottom()}};
-            continue;
-        }
         const bool above = card.box.bottom() <= layout.highway.y;
         if (above) card.entry.y = card.box.bottom();
         card.ramp =
             vertical(card.entry, above ? layout.highway.y : layout.highway.bottom(), card.box);
     }
-    const double height = std::max(workerGrid_.height(workers_.size()), 40.0);
-    if (options.legend) layout.legend = {left, y + height + aboveLegend, width_, legendHeight};
+    return bottom;
+}
+
+void FrameBuilder::placeWorkers() {
+    const double y = layout.highway.bottom() + (asTiles() ? rampHeight / 2 : rampHeight);
+    const double free = options.room.empty() ? 0 : std::max(1.0, lowest() - y);
+    const Band band{left, y, width_, words, onPage(), layout.fit.workers, free};
+    if (asTiles())
+        layout.fleet = placeFleet(picture, workers_, options.fleet, band, layout.workers);
+    bottom_ = layout.fleet ? layout.fleet->box.bottom() : placeCards(band);
+    if (const double height = legendHeight(); height > 0)
+        layout.legend = {left, bottom_ + aboveLegend, width_, height};
 }
 
 bool FrameBuilder::free(double x, double y0, double y1, const Box& own) const {
@@ -157,7 +168,7 @@ Road FrameBuilder::vertical(Point from, double toY, const Box& own) const {
     const double step = (toY > from.y ? 1 : -1) * cardGap / 2;
     std::vector<double> gutters{own.x - cardGap / 2, own.right() + cardGap / 2};
     const auto isFree = [&](double x) { return x > layout.highway.x && free(x, from.y, toY, own); };
-    if (look_ == WorkerLook::Cards && std::none_of(gutters.begin(), gutters.end(), isFree)) {
+    if (std::none_of(gutters.begin(), gutters.end(), isFree)) {
         for (const auto& card : layout.controlPlanes()) addGutters(card.box, gutters);
         for (const auto& card : layout.workers) addGutters(card.box, gutters);
         std::stable_sort(gutters.begin(), gutters.end(), [&](double a, double b) {
@@ -173,10 +184,12 @@ Road FrameBuilder::vertical(Point from, double toY, const Box& own) const {
 }
 
 void FrameBuilder::finish() {
+    if (measuring) return;
     layout.gaps = gapsOf(picture, layout);
-    placeCardsFor(picture, smallWords, layout);
-    if (!workers_.empty() && look_ == WorkerLook::Cards) layout.zones = areasOf(picture, layout);
-    Box all = united(layout.highway, {left, 8, width_, 40});
+    placeCardsFor(picture, options.room.empty() ? smallWords : words, layout);
+    if (!workers_.empty() && !layout.fleet) layout.zones = areasOf(picture, layout);
+    Box all = united(layout.highway, {left, top, width_, 40});
+    if (layout.fleet) all = united(all, layout.fleet->box);
     for (const ZoneArea& zone : layout.zones) all = united(all, zone.box);
     for (const auto& card : layout.controlPlanes()) all = united(all, card.box);
     for (const auto& card : layout.workers) all = united(all, card.box);
@@ -192,10 +205,8 @@ void FrameBuilder::finish() {
     // It stands below all that somebody put farther down, too.
     if (!layout.legend.empty())
         layout.legend.y = std::max(layout.legend.y, all.bottom() + aboveLegend);
-    constexpr double margin = 12;
-    constexpr double belowLegend = 3;
-    const double bottom =
-        layout.legend.empty() ? all.bottom() + margin : layout.legend.bottom() + belowLegend;
+    const double bottom = layout.legend.empty() ? all.bottom() + std::max(margin, words)
+                                                : layout.legend.bottom() + belowLegend;
     layout.bounds = {all.x - margin, all.y - margin, all.w + 2 * margin, bottom - all.y + margin};
 }
 

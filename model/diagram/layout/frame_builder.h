@@ -5,19 +5,39 @@
 
 #include "diagram/layout/card_grid.h"
 #include "diagram/layout/layout.h"
-#include "diagram/layout/worker_grid.h"
+#include "diagram/layout/workers/worker_grid.h"
+
+#include <any>
+#include <deque>
 
 namespace maqueta::diagram {
+
+// A layout is tried at several sizes. What it counts of the picture is kept here between the tries,
+// one value of each type.
+class Counted {
+public:
+    template <class T, class Count>
+    const T& once(Count count) {
+        for (const std::any& value : values_)
+            if (const T* known = std::any_cast<T>(&value)) return *known;
+        return std::any_cast<const T&>(values_.emplace_back(T(count())));
+    }
+
+private:
+    std::deque<std::any> values_;
+};
 
 class FrameBuilder {
 public:
     static constexpr double left = 16;
     static constexpr double highwayEnd = 20; // The road from the load balancer needs this room.
 
-    FrameBuilder(const cluster::Picture& of, const LayoutOptions& with, double wordSize);
+    FrameBuilder(const cluster::Picture& of, const LayoutOptions& with, const Fit& fit,
+                 Counted& kept);
 
     void sizeWorkers(WorkerRows rows);
-    void widenTo(double least) { width_ = onPage() ? width_ : std::max(width_, least); }
+    // Only a picture that has neither a page nor a room grows.
+    void widenTo(double least);
     // A page cannot grow, so what stands beside the cards takes this much of their width.
     void narrowBy(double length) { width_ -= length; }
     // Centres the tray at that height, and returns the y below it. A page has no empty tray.
@@ -29,11 +49,15 @@ public:
     // Adds gaps, pods, zones and the signs of a picture on paper, and measures the bounds.
     void finish();
 
+    bool fits() const { return bottom_ <= lowest() + 0.5; } // Ask it after placeWorkers().
+
     bool onPage() const { return options.pageWidth > 0; }
     double width() const { return width_; }
     double centre() const { return left + width_ / 2; }
-    double wide(double length) const { return length * options.wider; }
-    Band bandAt(double y) const { return {left, y, width_, words, options.onPaper}; }
+    // Returns the room of what stands above the network.
+    Band bandAt(double y) const;
+    double
+    lowest() const; // The workers end above this y, or they do not fit. It is 0 without a room.
     // Returns the box of a highway that reaches beyond the cards at both ends.
     Box across(double y, double height) const {
         if (onPage()) return {left, y, options.pageWidth, height};
@@ -51,17 +75,21 @@ public:
     const LayoutOptions& options;
     const double words;                        // Small words are drawn this large at most.
     const application::Graph* graph = nullptr; // A page takes its calls from here.
+    Counted& counted;
+    bool measuring = false; // Only the bounds will be read, so pods and ramps get no places.
     Layout layout;
 
 private:
-    WorkerCard workerCard(std::uint32_t machine, const Box& cell) const;
+    bool asTiles() const;
+    double legendHeight() const;
+    double placeCards(const Band& band);
     bool free(double x, double y0, double y1, const Box& own) const;
 
     std::vector<std::uint32_t> workers_;
     WorkerRows rows_;
-    CardGrid workerGrid_;
-    WorkerLook look_ = WorkerLook::Cards;
     double width_;
+    double bottom_ = 0;    // The workers end here, unless somebody moved them.
+    double usualCard_ = 0; // A worker's card is so wide without a room.
 };
 
 } // namespace maqueta::diagram

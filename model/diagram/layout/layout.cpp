@@ -1,9 +1,7 @@
 #include "diagram/layout/layout.h"
 
 #include "diagram/board/board.h"
-#include "diagram/layout/card_words.h"
 #include "diagram/layout/frame_builder.h"
-#include "diagram/layout/word_width.h"
 #include "diagram/notes/placed_note.h"
 
 #include <algorithm>
@@ -13,35 +11,13 @@ namespace {
 
 using cluster::Picture;
 
-Layout layoutFor(const Picture& picture, const LayoutOptions& options, double words,
-                 const application::Graph* graph = nullptr) {
-    FrameBuilder frame(picture, options, words);
-    frame.graph = graph;
-    switch (options.subject) {
+void layOut(FrameBuilder& frame) {
+    switch (frame.options.subject) {
     case cluster::Subject::ControlPlane: layOutControlPlane(frame); break;
     case cluster::Subject::Workloads: layOutWorkloads(frame); break;
     case cluster::Subject::Traffic: layOutTraffic(frame); break;
     case cluster::Subject::Application: break; // It has no frame of highway and workers.
     }
-    return std::move(frame.layout);
-}
-
-// Words keep their size on a projector, so in a larger picture they need larger boxes, which make
-// the picture larger again. This is the size at which that ends.
-double largestWords(const Picture& picture, LayoutOptions options) {
-    constexpr double screenWidth = 1366, screenHeight = 570, smallestText = 16;
-    options.positions.clear(); // cards keep their size while somebody moves them
-    options.onPaper = false;
-    options.wider = 1;
-    double words = picture.machines.size() < options.compactFrom ? smallWords * projectorWords
-                                                                 : largestCardWords;
-    while (words < largestCardWords) {
-        const Box all = layoutFor(picture, options, words).bounds;
-        const double drawn = smallestText * std::max(all.w / screenWidth, all.h / screenHeight);
-        if (drawn <= words) break;
-        words = std::min(std::ceil(2 * drawn) / 2, largestCardWords);
-    }
-    return words;
 }
 
 template <class AnyLayout>
@@ -57,8 +33,19 @@ Layout layoutOf(const Picture& picture, const LayoutOptions& options,
                 const std::shared_ptr<const application::Graph>& graph) {
     if (options.subject == cluster::Subject::Application)
         return layoutAround(boardOf(&picture, options, graph), picture, options);
-    const double words = options.pageWidth > 0 ? pageWords : largestWords(picture, options);
-    Layout layout = layoutFor(picture, options, words, graph.get());
+    Counted counted;
+    Fit fit{.words = options.pageWidth > 0 ? pageWords : unfoldedWords};
+    if (!options.room.empty())
+        fit = fitFor(options.room, [&](const Fit& tried) {
+            FrameBuilder frame(picture, options, tried, counted);
+            frame.measuring = true;
+            layOut(frame);
+            return frame.fits();
+        });
+    FrameBuilder frame(picture, options, fit, counted);
+    frame.graph = graph.get();
+    layOut(frame);
+    Layout layout = std::move(frame.layout);
     makeRoomForNotes(picture, options, layout);
     return layout;
 }

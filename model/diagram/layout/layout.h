@@ -2,13 +2,14 @@
 // plain numbers.
 //
 // It has a frame, which the subjects have in common, and the struct of its one subject (subjects/).
-// The frame is the virtual network as a highway across the middle, and the workers below it. Rows
-// wrap; from compactFrom workers on cards shrink to a name and cells, from tilesFrom on to heat
-// tiles. Positions that a person gave win.
+// The frame is the virtual network as a highway across the middle, and the workers below it. It is
+// made for a room (room.h). Positions that a person gave win.
 #pragma once
 
 #include "cluster/picture/picture.h"
 #include "cluster/picture/subject.h"
+#include "diagram/layout/fleet/fleet.h"
+#include "diagram/layout/room.h"
 #include "diagram/layout/subjects/application_layout.h"
 #include "diagram/layout/subjects/control_plane_layout.h"
 #include "diagram/layout/subjects/traffic_layout.h"
@@ -19,6 +20,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <variant>
@@ -33,49 +35,26 @@ namespace maqueta::diagram {
 // Returns the pattern of a sentence in the reader's language.
 using LocalPattern = std::function<std::string(const char*)>;
 
-enum class WorkerLook : std::uint8_t { Cards, Compact, Tiles };
-
 struct LayoutOptions {
     // A machine's card has its top left corner here under its name, and a unit of the application
     // under its key.
     std::map<std::string, Point> positions;
     std::vector<Note> notes;
     std::string groupBy; // This label groups the application. Namespaces do when it is empty.
-    std::size_t compactFrom = 31;
-    std::size_t tilesFrom = 1000;
+    FleetLabels fleet;
+    // These Deployments, as "namespace/name", show their ReplicaSets although no rollout runs.
+    std::set<std::string> opened;
+    Room room;
     bool legend = true;
     cluster::Subject subject = cluster::Subject::ControlPlane;
     // Paper has no tabs and more room: it shows more plates, and Services whatever the subject is.
     bool onPaper = false;
-    // Cards, and the x of `positions`, times this: a low, wide window has room for names that way.
-    double wider = 1;
-    // The rest concerns the application alone.
     double pageWidth = 0; // It is drawn for a page of this width. 0 means a window.
+    // The rest concerns the application alone.
+    double wider = 1;     // Units, and the x of `positions`, are so many times their usual width.
     double larger = 1;    // A board that is zoomed out needs its words so much larger.
     std::string selected; // This id keeps its calls where there are too many to draw.
     LocalPattern local;   // Words are English without it.
-};
-
-// The row of kube-proxy keeps this width free for the CoreDNS pod.
-inline constexpr double dnsRoom = 66;
-
-struct WorkerCard {
-    std::uint32_t machine = 0;
-    Box box;
-    WorkerLook look = WorkerLook::Cards;
-    Box power;
-    Point ear; // where messages for the kubelet arrive: above its sign, at the card's edge
-    Box cpu;   // the troughs of the bars
-    Box memory;
-    Box proxy;        // the row that says what its kube-proxy knows, while the board shows traffic
-    bool dns = false; // that row also shows a pod of the cluster's DNS
-    Box podArea;
-    // The pods of DaemonSets stand here. It is empty where there are none.
-    Box floor;
-    Point entry; // where the ramp from the highway ends
-    Road ramp;   // from entry to the highway
-    std::vector<PodSlot> pods;
-    std::size_t podsUnseen = 0; // that found no room
 };
 
 // Where a cut of the network is seen: a gap in the highway between the two sides, or where they
@@ -100,12 +79,16 @@ struct ZoneArea {
 struct Layout {
     std::variant<ControlPlaneLayout, WorkloadsLayout, TrafficLayout, ApplicationLayout> subject;
 
+    Fit fit;
+    // Cards are so many times as wide as without a room. The x of `positions` grows with them.
+    double wider = 1;
     Box bounds; // It holds everything, with a margin.
     Box highway;
     double machineLane = 0; // This is the y of the lane of node addresses.
     double podLane = 0;     // This is the y of the overlay's lane.
     std::vector<Gap> gaps;
     std::vector<WorkerCard> workers;
+    std::optional<Fleet> fleet;         // It is there when the workers are tiles.
     std::vector<ZoneArea> zones;        // There are two at least, or none.
     std::optional<SignBand> paperSigns; // Paper shows them below a subject that has no signs.
     std::vector<MoreNote> more;

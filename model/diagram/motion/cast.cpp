@@ -44,7 +44,7 @@ void Cast::forgetBeyond(cluster::RecordSeq last) {
     newest_ = std::min(newest_, last);
 }
 
-std::optional<int> Cast::placeOf(std::string_view workload) const {
+std::optional<int> Cast::placeOf(std::string_view, std::string_view workload) const {
     const auto at = entries_.find(workload);
     return at == entries_.end() ? std::nullopt : std::optional(at->second.place);
 }

@@ -24,7 +24,7 @@ public:
     bool reachesBeyond(cluster::RecordSeq last) const;
     void forgetBeyond(cluster::RecordSeq last);
     // From 0; nothing when it never had a pod.
-    std::optional<int> placeOf(std::string_view workload) const;
+    std::optional<int> placeOf(std::string_view ns, std::string_view workload) const;
 
 private:
     struct Entry {

@@ -66,7 +66,7 @@ void FleetItem::colourPods(const Look& look) {
         using cluster::PodLook;
         const cluster::PodPicture& pod = pods[i];
         if (!workload || *workload != pod.workload)
-            hue = workloadHue(canvas().hueOf(pod.workload), look.theme).rgba();
+            hue = workloadHue(canvas().hueOf(pod.ns, pod.workload), look.theme).rgba();
         workload = &pod.workload;
         colours_[i] = hue;
         if (pod.look == PodLook::Unknown) colours_[i] = look(Tone::InkFaint).rgba();
@@ -90,7 +90,7 @@ void FleetItem::drawCells(Drawing& d) {
     };
     Batches batches;
     for (const diagram::WorkerCard& card : canvas().layout().workers) {
-        if (card.look != diagram::WorkerLook::Compact || card.pods.empty()) continue;
+        if (card.pods.empty()) continue;
         if (!canvas().showsAll() &&
             !canvas().shows(machinePart(canvas().picture().machines[card.machine])))
             continue;
@@ -119,7 +119,6 @@ void FleetItem::draw(Drawing& d) {
     const auto& workers = canvas().layout().workers;
     if (workers.empty()) return;
     if (workers.front().look == diagram::WorkerLook::Tiles) drawTiles(d);
-    if (workers.front().look == diagram::WorkerLook::Compact) drawCells(d);
 }
 
 } // namespace maqueta::views

@@ -75,7 +75,7 @@ void GaugeItem::drawTrack(Drawing& d, const QRectF& track) {
     const Look& look = d.look();
     const cluster::DeploymentPicture& deployment = this->deployment();
     const int slots = std::max(1, deployment.most);
-    const QColor hue = workloadHue(canvas().hueOf(deployment.name), look.theme);
+    const QColor hue = workloadHue(canvas().hueOf(deployment.ns, deployment.name), look.theme);
     const double step = track.width() / slots;
     const auto stretch = [&](int from, int to) {
         return QRectF(track.x() + step * from, track.y(), step * (to - from), track.height());

@@ -11,9 +11,8 @@
 namespace maqueta::views {
 namespace {
 
-constexpr double gapRoom = 24;       // from the middle of a gap in the highway
-constexpr double firstWaiting = 134; // room for the tray's name before its first pod
-constexpr double rampRoom = 14;      // from the middle of a ramp, for what travels on it
+constexpr double gapRoom = 24;  // from the middle of a gap in the highway
+constexpr double rampRoom = 14; // from the middle of a ramp, for what travels on it
 
 // What crosses a line of text: from, to.
 using Crossings = QVector<QPair<double, double>>;
@@ -39,15 +38,6 @@ QString ZonesItem::areaName(const diagram::ZoneArea& area) {
 
 void ZonesItem::draw(Drawing& d) {
     const Look& look = d.look();
-    if (const auto* workloads = canvas().layout().as<diagram::WorkloadsLayout>())
-        for (const diagram::NamespaceArea& area : workloads->namespaces) {
-            const QRectF b = toQt(area.box);
-            d.box(b, 12, look(Tone::Road), look(Tone::Line), look.stroke(1.2));
-            const Words words{
-                .px = 13, .weight = semiBold, .ink = look(Tone::InkSoft), .widest = b.width() - 20};
-            d.text({b.x() + 10, b.y() + 16},
-                   CanvasText::tr("namespace %1").arg(toQString(area.name)), words);
-        }
     for (const diagram::ZoneArea& zone : canvas().layout().zones) {
         const QRectF b = toQt(zone.box);
         d.box(b, 16, look(Tone::Road), look(Tone::Line), look.stroke(1.2));
@@ -86,7 +76,6 @@ void RoadsItem::drawRoad(Drawing& d, const diagram::Road& road, double width, bo
 }
 
 void RoadsItem::draw(Drawing& d) {
-    if (canvas().roadsAreDrawn()) return;
     const diagram::Layout& layout = canvas().layout();
     const cluster::Picture& picture = canvas().picture();
     const auto broken = [&](std::uint32_t machine) {
@@ -97,21 +86,12 @@ void RoadsItem::draw(Drawing& d) {
             return std::find(g.ramps.begin(), g.ramps.end(), machine) != g.ramps.end();
         });
     };
-    if (layout.workers.empty() || layout.workers.front().look != diagram::WorkerLook::Tiles) {
+    if (!layout.fleet) {
         for (const auto& card : layout.workers)
             drawRoad(d, card.ramp, 6, broken(card.machine) || cutOff(card.machine));
     }
-    // The posts of signs: Services and Ingresses are rules beside the road.
-    if (const auto* shown = layout.as<diagram::TrafficLayout>(); shown && !d.look().paper) {
-        for (const diagram::Sign& sign : shown->band.signs) {
-            if (sign.kind == diagram::Sign::Kind::Visitors) continue;
-            const double x = sign.box.x + 22;
-            QPainterPath post(QPointF(x, sign.box.bottom()));
-            post.lineTo(x, layout.highway.y);
-            d.stroke(post, d(Tone::Ramp), d.look().stroke(2));
-        }
+    if (const auto* shown = layout.as<diagram::TrafficLayout>(); shown && !d.look().paper)
         drawRoad(d, shown->visitorsRoad, 4, false);
-    }
     const auto* plane = layout.as<diagram::ControlPlaneLayout>();
     if (!plane) return;
     drawRoad(d, plane->bypass, 4, false);
@@ -443,36 +423,6 @@ void RailItem::draw(Drawing& d) {
     const Words soft{.px = 12, .ink = look(Tone::Ink)};
     d.text({x, b.center().y() + look.px(12) * 0.36}, d.firstThatFits(ways, soft, b.right() - x - 8),
            soft);
-}
-
-// --- tray
-
-QString TrayItem::spoken() const {
-    const diagram::Tray& tray = *canvas().layout().tray();
-    return CanvasText::tr("Waiting for a node: %1 pods").arg(tray.waiting.size() + tray.unseen);
-}
-
-void TrayItem::draw(Drawing& d) {
-    const Look& look = d.look();
-    const QRectF b = box();
-    if (b.isEmpty()) return;
-    d.box(b, 16, look(Tone::Canvas), look(Tone::Border), look.stroke(1.4), Qt::CustomDashLine);
-    const Words name{.px = 13, .weight = medium, .ink = look(Tone::InkSoft)};
-    // A pod that is leaving begins beside the name, too.
-    const auto& flights = canvas().pose().pods;
-    const bool empty =
-        canvas().layout().tray()->waiting.empty() &&
-        std::none_of(flights.begin(), flights.end(),
-                     [&](const diagram::PodFlight& flight) { return b.contains(toQt(flight.at)); });
-    const double room = empty ? b.width() - 32 : firstWaiting;
-    d.text({b.x() + 16, b.center().y() + look.px(13) * 0.36},
-           d.firstThatFits({CanvasText::tr("Waiting for a node"), CanvasText::tr("Waiting")}, name,
-                           room),
-           name);
-    if (const std::size_t more = canvas().layout().tray()->unseen; more > 0)
-        d.text({b.right() - 12, b.center().y() + look.px(12) * 0.36},
-               QStringLiteral("+%1").arg(more),
-               {.px = 12, .weight = semiBold, .ink = look(Tone::Ink), .align = Qt::AlignRight});
 }
 
 } // namespace maqueta::views

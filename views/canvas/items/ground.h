@@ -1,4 +1,4 @@
-// What lies around the machines: roads, the highway, the etcd rail and the tray of waiting pods.
+// What lies around the machines: roads, the highway and the etcd rail.
 #pragma once
 
 #include "diagram/layout/layout.h"
@@ -20,7 +20,7 @@ private:
     void drawRoad(Drawing& d, const diagram::Road& road, double width, bool broken);
 };
 
-// Zones whose machines stand apart, and namespaces around their plates, behind everything else.
+// Zones whose machines stand apart are drawn behind everything else.
 class ZonesItem final : public PartItem {
 public:
     explicit ZonesItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Roads) {}
@@ -87,17 +87,6 @@ public:
 
 protected:
     void draw(Drawing& d) override;
-};
-
-class TrayItem final : public PartItem {
-public:
-    explicit TrayItem(const CanvasScene& scene)
-        : PartItem(scene, {.kind = Part::Kind::Tray}, Level::Bridge) {}
-    QString spoken() const override;
-
-protected:
-    void draw(Drawing& d) override;
-    double corner() const override { return 16; }
 };
 
 } // namespace maqueta::views

@@ -64,7 +64,7 @@ QVector<LegendItem::Entry> LegendItem::entries(const CanvasScene& scene, const L
     QVector<Entry> out;
     addMissed(out, scene);
     addFaults(out, scene, look);
-    if (scene.legendIsShort() || !scene.layout().as<diagram::ControlPlaneLayout>()) return out;
+    if (!scene.layout().as<diagram::ControlPlaneLayout>()) return out;
     // What waits now comes before what is always there.
     const diagram::Pose& pose = scene.pose();
     QVector<Entry> signs;
@@ -208,11 +208,6 @@ double LegendItem::flow(QVector<Entry>& entries, const Look& look, double width)
         x += widthOf(entries[i]) + betweenEntries;
     }
     return y + rowHeight(look) / 2;
-}
-
-double LegendItem::heightFor(const CanvasScene& scene, const Look& look, double width) {
-    QVector<Entry> all = entries(scene, look);
-    return flow(all, look, width);
 }
 
 void LegendItem::draw(Drawing& d) {

@@ -14,8 +14,6 @@ class LegendItem final : public PartItem {
 public:
     explicit LegendItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Ground) {}
     QString spoken() const override { return {}; }
-    // What its rows need in that width.
-    static double heightFor(const CanvasScene& scene, const Look& look, double width);
     // Every sign with its meaning, one below the other; how much room they took.
     static QSizeF drawAll(Drawing& d);
 

@@ -1,6 +1,6 @@
 #include "views/canvas/items/machines.h"
 
-#include "diagram/layout/worker_grid.h"
+#include "diagram/layout/workers/worker_grid.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/motion.h"
 #include "views/canvas/words.h"

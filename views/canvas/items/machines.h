@@ -50,23 +50,6 @@ private:
     void drawStore(Drawing& d, const diagram::ControlPlaneCard& card);
 };
 
-class WorkerItem final : public MachineItem {
-public:
-    using MachineItem::MachineItem;
-
-protected:
-    void draw(Drawing& d) override;
-
-private:
-    void drawHeader(Drawing& d);
-    void drawHeaderOnPage(Drawing& d, const diagram::WorkerCard& card);
-    void drawFloor(Drawing& d, const QRectF& floor);
-    void drawRequests(Drawing& d, const diagram::WorkerCard& card);
-    void drawBar(Drawing& d, const QRectF& trough, const QString& name, double requested,
-                 double used);
-    void drawNarrow(Drawing& d);
-};
-
 class PillItem final : public MachineItem {
 public:
     using MachineItem::MachineItem;

@@ -337,7 +337,7 @@ void GlyphsItem::drawFlights(Drawing& d) {
         drawPod(d, pod,
                 {.at = toQt(flight.at),
                  .radius = flight.radius,
-                 .hue = canvas().hueOf(pod.workload),
+                 .hue = canvas().hueOf(pod.ns, pod.workload),
                  .plain = true});
     }
     for (const diagram::PhotoFlight& photo : pose.photos) {

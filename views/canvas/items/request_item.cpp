@@ -175,7 +175,7 @@ void RequestItem::draw(Drawing& d) {
     if (!leg || !path) return;
     const Look& look = d.look();
     const std::string& whom = leg->toWorkload.empty() ? leg->service : leg->toWorkload;
-    const QColor hue = workloadHue(canvas().hueOf(whom), look.theme);
+    const QColor hue = workloadHue(canvas().hueOf(leg->serviceNs, whom), look.theme);
     const double width = look.stroke(3.2);
     if (!path->lost)
         for (const diagram::Road& road : path->ahead)

@@ -1,5 +1,6 @@
+#include "views/canvas/items/worker_item.h"
+
 #include "views/canvas/canvas_scene.h"
-#include "views/canvas/items/machines.h"
 #include "views/canvas/items/request_item.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
@@ -164,23 +165,6 @@ void WorkerItem::drawRequests(Drawing& d, const diagram::WorkerCard& card) {
             share(m.usedMemory, m.allocatableMemory));
 }
 
-// A card among many: name, switch, lamp.
-void WorkerItem::drawNarrow(Drawing& d) {
-    const Look& look = d.look();
-    const QRectF b = box();
-    const cluster::MachinePicture& m = machine();
-    const QPointF lamp(b.x() + 13, b.y() + 15);
-    if (m.on)
-        d.dot(lamp, 4, look(Tone::Running), look(Tone::Running), 1.6);
-    else if (m.exists)
-        d.dot(lamp, 4, {}, look(Tone::NotReady), 1.6);
-    const Words name{.px = 13, .weight = semiBold, .ink = look(Tone::Ink)};
-    if (look.px(13) < 24)
-        d.text({b.x() + 23, b.y() + 15 + look.px(13) * 0.35},
-               nameThatFits(d, toQString(m.spec.name), name, b.width() - 30), name);
-    if (m.registered && !m.ready) d.box(b, corner(), {}, look(Tone::NotReady), look.stroke(2.4));
-}
-
 // Where the pods stand that every node has.
 void WorkerItem::drawFloor(Drawing& d, const QRectF& floor) {
     const double inside = 1, r = corner() - inside;
@@ -202,10 +186,6 @@ void WorkerItem::draw(Drawing& d) {
     drawGround(d);
     const diagram::WorkerCard* card = canvas().layout().worker(index());
     if (!card) return;
-    if (card->look == diagram::WorkerLook::Compact) {
-        drawNarrow(d);
-        return;
-    }
     if (!card->floor.empty()) drawFloor(d, toQt(card->floor));
     d.look().paper ? drawHeaderOnPage(d, *card) : drawHeader(d);
     if (!card->proxy.empty()) drawProxy(d, canvas(), index(), toQt(card->proxy));

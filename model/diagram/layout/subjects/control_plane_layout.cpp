@@ -87,12 +87,10 @@ private:
                       .cellW = four ? slimStore : wideCard,
                       .cellH = storeHeight,
                       .rowGap = 1.5 * cardGap};
-        for (CardGrid* grid : {&cpGrid_, &storeGrid_}) grid->cellW = frame_.wide(grid->cellW);
         if (n > 0) frame_.widenTo(cpGrid_.width(std::min(n, cpGrid_.columns)));
         if (s > 0) frame_.widenTo(storeGrid_.width(std::min(s, storeGrid_.columns)));
         if (n <= 3)
-            cpGrid_.cellW = std::clamp((frame_.width() - 2 * cardGap) / 3, frame_.wide(wideCard),
-                                       frame_.wide(widestCard));
+            cpGrid_.cellW = std::clamp((frame_.width() - 2 * cardGap) / 3, wideCard, widestCard);
     }
 
     // Each card has room for its whole name, and for a badge where the API has something to say.
@@ -128,8 +126,8 @@ private:
     }
 
     void top() {
-        out_.client = {FrameBuilder::left, 10, frame_.wide(150), 36};
-        out_.loadBalancer = {frame_.centre() - frame_.wide(128), 10, frame_.wide(256), 36};
+        out_.client = {FrameBuilder::left, 10, 150, 36};
+        out_.loadBalancer = {frame_.centre() - 128, 10, 256, 36};
         out_.shelf = {FrameBuilder::left + frame_.width() - 314, 8, 314, 40};
         out_.camera = {out_.shelf.x + 6, 12, 34, 32};
         const std::size_t n = std::min(frame_.picture.snapshots.size(), mostPhotos);
@@ -224,9 +222,9 @@ private:
     void middle() {
         const double y = middleTop_;
         const double lamps = moreLamps();
-        out_.rail = {FrameBuilder::left, y, frame_.wide(324) + lamps, 32};
-        out_.tray.box = {frame_.centre() + 30 + lamps, y, frame_.wide(274), 32};
-        out_.gauge = {out_.rail.right() + 10, y - 1, frame_.wide(222), 34};
+        out_.rail = {FrameBuilder::left, y, 324 + lamps, 32};
+        out_.tray.box = {frame_.centre() + 30 + lamps, y, 274, 32};
+        out_.gauge = {out_.rail.right() + 10, y - 1, 222, 34};
         const Box highway = frame_.across(y + 46, highwayHeight);
         frame_.placeHighway(highway);
         frame_.layout.machineLane = highway.y + machineLaneAt;

@@ -3,7 +3,7 @@
 // pods. The network and the workers follow.
 #pragma once
 
-#include "diagram/layout/pod_slot.h"
+#include "diagram/layout/workers/pod_slot.h"
 
 #include <array>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cluster/picture/picture.h"
-#include "diagram/layout/pod_slot.h"
+#include "diagram/layout/workers/pod_slot.h"
 
 #include <string>
 

@@ -143,7 +143,8 @@ QString ElementItem::spoken() const {
 void ElementItem::drawLivingPod(Drawing& d) const {
     const double radius = box().height() / larger() / 2;
     const QPointF middle(radius, radius);
-    const int hue = canvas().hueOf(element().name);
+    const std::string& ns = element().id.ns;
+    const int hue = canvas().hueOf(ns, element().name);
     if (!element().pod) return paintPlainPod(d, middle, radius * 0.9, hue, element().hollow);
     const cluster::PodPicture& pod = canvas().picture().pods[*element().pod];
     drawStillPod(d, pod,

@@ -123,7 +123,7 @@ void WorkerPillItem::drawPods(Drawing& d, const QRectF& room) const {
     const double radius = std::min(7.0, pitch / 2);
     QPointF at(room.left() + pitch / 2, room.center().y());
     for (const std::uint32_t pod : pods) {
-        paintPlainPod(d, at, radius, canvas().hueOf(now.pods[pod].workload),
+        paintPlainPod(d, at, radius, canvas().hueOf(now.pods[pod].ns, now.pods[pod].workload),
                       !machine().on || now.pods[pod].look != cluster::PodLook::Ready);
         if (lit(pod)) d.strokeAt(at, hexagon({}, radius + 1), d(Tone::Ink), 2);
         at.rx() += pitch;

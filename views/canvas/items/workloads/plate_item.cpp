@@ -139,7 +139,7 @@ double PlateItem::drawPods(Drawing& d, const QRectF& room) {
         drawPod(d, pod,
                 {.at = {room.left() + r + pitch * static_cast<double>(i), room.center().y()},
                  .radius = r,
-                 .hue = canvas().hueOf(plate().name),
+                 .hue = canvas().hueOf(plate().ns, plate().name),
                  .old = canvas().picture().isOld(pod)});
     }
     double used = pitch * static_cast<double>(seen);
@@ -151,7 +151,7 @@ double PlateItem::drawPods(Drawing& d, const QRectF& room) {
 }
 
 double PlateItem::drawFigure(Drawing& d, const QRectF& room) {
-    const QColor hue = workloadHue(canvas().hueOf(plate().name), d.look().theme);
+    const QColor hue = workloadHue(canvas().hueOf(plate().ns, plate().name), d.look().theme);
     if (const cluster::AutoscalerPicture* s = scaler()) return drawDial(d, room, *s);
     const cluster::WorkloadPicture* w = workload();
     if (w && w->kind == "DaemonSet") return drawFloors(d, room, *w, hue);
@@ -165,7 +165,7 @@ void PlateItem::drawHeader(Drawing& d) {
     const QRectF b = box();
     const double line = b.y() + upperLine;
     d.fill(hexagon({b.x() + plateInset + 8, line}, 9),
-           workloadHue(canvas().hueOf(plate().name), look.theme));
+           workloadHue(canvas().hueOf(plate().ns, plate().name), look.theme));
     const Words name{.px = 15, .weight = semiBold, .ink = look(Tone::Ink)};
     const Words kind{.px = 12, .ink = look(Tone::InkSoft), .align = Qt::AlignRight};
     const double nameX = b.x() + plateInset + 24;

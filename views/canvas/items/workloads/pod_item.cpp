@@ -1,6 +1,6 @@
 #include "views/canvas/items/workloads/pod_item.h"
 
-#include "diagram/layout/pod_grid.h"
+#include "diagram/layout/workers/pod_grid.h"
 
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/request_item.h"
@@ -252,7 +252,7 @@ void PodItem::draw(Drawing& d) {
     const double appear = canvas().appearOf(slot_.pod);
     PodStyle style{.at = toQt(slot_.at),
                    .radius = slot_.radius * (0.6 + 0.4 * appear),
-                   .hue = canvas().hueOf(pod.workload)};
+                   .hue = canvas().hueOf(pod.ns, pod.workload)};
     style.slotOnly = !inTray_ && (flying || assigned);
     if (pod.machine >= 0 && !inTray_) {
         const auto& machine = canvas().picture().machines[static_cast<std::size_t>(pod.machine)];

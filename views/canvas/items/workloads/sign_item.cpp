@@ -131,7 +131,7 @@ void SignItem::drawServiceOnPage(Drawing& d, const cluster::ServicePicture& s) {
     const QRectF b = box();
     const std::string& hueName = s.workloads.empty() ? s.name : s.workloads.front();
     d.fill(hexagon({b.x() + signInset + 7, b.y() + 15}, 8),
-           workloadHue(canvas().hueOf(hueName), d.look().theme));
+           workloadHue(canvas().hueOf(s.ns, hueName), d.look().theme));
     const double x = b.x() + signInset + 20, line = b.bottom() - 9;
     double right = b.right() - signTip;
     d.text({x, b.y() + 20.5}, toQString(s.name),
@@ -152,7 +152,7 @@ void SignItem::drawService(Drawing& d, const cluster::ServicePicture& s) {
     const double line = tall ? b.y() + 15 : b.center().y();
     const std::string& hueName = s.workloads.empty() ? s.name : s.workloads.front();
     d.fill(hexagon({b.x() + signInset + 7, line}, tall ? 8 : 7),
-           workloadHue(canvas().hueOf(hueName), look.theme));
+           workloadHue(canvas().hueOf(s.ns, hueName), look.theme));
     const bool external = s.type == "ExternalName";
     const bool nobody = s.ready == 0 && !external;
     const Words name{.px = tall ? 15.0 : 13.0, .weight = semiBold, .ink = look(Tone::Ink)};

@@ -8,7 +8,6 @@ namespace maqueta::diagram {
 
 // In scene units: as small words are made, and the largest that cards have room for. Beyond that
 // the bars give way to one line of numbers, and beyond largestPodWords pods have no names.
-inline constexpr double smallWords = 12;
 inline constexpr double largestCardWords = 26;
 inline constexpr double largestPodWords = 32;
 
@@ -18,6 +17,10 @@ inline constexpr double belowBars = 19;
 
 // Gives all pods their places, and moves the bars apart, for small words of that size.
 void placeCardsFor(const cluster::Picture& picture, double words, Layout& layout);
+
+// Gives the tray its box at the top of the band, which is as wide as the tray may be, and returns
+// the y below it. The box is empty where a folded picture does without the tray.
+double sizeTray(const cluster::Picture& picture, const Band& band, Tray& tray);
 
 // As placePods(), for small words of that size.
 std::size_t placePodsFor(const cluster::Picture& picture, double words, const Box& area,

@@ -20,13 +20,16 @@ struct WorkerRows {
     bool kubelet = false;      // A card on a page needs room for its sign.
 };
 
-WorkerLook lookFor(std::size_t workers, const LayoutOptions& options);
-// `workers`: indices into Picture::machines. Small words are drawn as large as `words` at most.
+// `workers` are indices into Picture::machines. The grid keeps within the band's width where the
+// band has a height. Without a room it may be wider, and the picture then grows.
 CardGrid workerGridOf(const cluster::Picture& picture, const std::vector<std::uint32_t>& workers,
-                      WorkerLook look, WorkerRows extra, double words);
+                      WorkerRows extra, const Band& band);
 // Returns the grid for a page of that width, on which every name is whole.
 CardGrid workerGridOnPage(const cluster::Picture& picture,
-                          const std::vector<std::uint32_t>& workers, WorkerLook look,
-                          WorkerRows extra, double width);
+                          const std::vector<std::uint32_t>& workers, WorkerRows extra,
+                          double width);
+// Returns the card in that box, without its ramp and its pods. `band.onPaper` means a page.
+WorkerCard workerCardAt(const cluster::Picture& picture, std::uint32_t machine, const Box& box,
+                        WorkerRows rows, const Band& band);
 
 } // namespace maqueta::diagram

@@ -1,7 +1,7 @@
-#include "diagram/layout/pod_grid.h"
+#include "diagram/layout/workers/pod_grid.h"
 
-#include "diagram/layout/card_words.h"
 #include "diagram/layout/word_width.h"
+#include "diagram/layout/workers/card_words.h"
 
 #include <algorithm>
 #include <map>

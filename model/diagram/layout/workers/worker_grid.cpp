@@ -1,8 +1,8 @@
-#include "diagram/layout/worker_grid.h"
+#include "diagram/layout/workers/worker_grid.h"
 
 #include "diagram/layout/flow.h"
-#include "diagram/layout/pod_grid.h"
 #include "diagram/layout/word_width.h"
+#include "diagram/layout/workers/pod_grid.h"
 
 #include <algorithm>
 #include <cmath>
@@ -34,26 +34,10 @@ double workerCardHeight(const cluster::Picture& picture, WorkerRows extra, doubl
 
 } // namespace
 
-WorkerLook lookFor(std::size_t workers, const LayoutOptions& options) {
-    if (workers >= options.tilesFrom) return WorkerLook::Tiles;
-    return workers >= options.compactFrom ? WorkerLook::Compact : WorkerLook::Cards;
-}
-
 CardGrid workerGridOf(const cluster::Picture& picture, const std::vector<std::uint32_t>& workers,
-                      WorkerLook look, WorkerRows extra, double words) {
+                      WorkerRows extra, const Band& band) {
     const std::size_t n = workers.size();
-    if (look == WorkerLook::Tiles)
-        return {.columns = columnsFor(n, 14, 14, 2, 2.4),
-                .cellW = 14,
-                .cellH = 14,
-                .rowGap = 2,
-                .columnGap = 2};
-    if (look == WorkerLook::Compact)
-        return {.columns = std::max<std::size_t>(8, columnsFor(n, 124, 78, 12, 2.4)),
-                .cellW = 124,
-                .cellH = 78,
-                .rowGap = 12,
-                .columnGap = 12};
+    const double words = band.words;
     constexpr double behindName = 8, besidePods = 20;
     const RowDemand rows = rowDemandOf(picture);
     double width = std::max(workerWidth, rows.width(words) + besidePods);
@@ -69,30 +53,57 @@ CardGrid workerGridOf(const cluster::Picture& picture, const std::vector<std::ui
 }
 
 CardGrid workerGridOnPage(const cluster::Picture& picture,
-                          const std::vector<std::uint32_t>& workers, WorkerLook look,
-                          WorkerRows extra, double width) {
+                          const std::vector<std::uint32_t>& workers, WorkerRows extra,
+                          double width) {
     constexpr double leastCard = 210, badge = 100, besidePods = 20, podsAt = 88;
-    const bool cards = look == WorkerLook::Cards;
     const RowDemand rows = rowDemandOf(picture, true);
-    double least = cards ? std::max(leastCard, rows.width(pageWords) + besidePods) : 112;
+    double least = std::max(leastCard, rows.width(pageWords) + besidePods);
     for (const std::uint32_t index : workers) {
         const cluster::MachinePicture& m = picture.machines[index];
-        const double name = wordWidth(m.spec.name, cards ? 15 : pageWords, cards ? 1 : 1.12);
+        const double name = wordWidth(m.spec.name, 15, 1);
         // Beside a badge the zone does without the word.
         const bool calm = m.ready && m.on && !m.unschedulable;
         const double zone = wordWidth(
             calm && !m.spec.zone.empty() ? "zone " + m.spec.zone : m.spec.zone, pageWords, 1);
         const double last = !calm ? badge : extra.kubelet ? earInside : pageNameAt;
-        least = std::max(least, cards ? pageNameAt + name + zone + last + 12 : name + 32);
+        least = std::max(least, pageNameAt + name + zone + last + 12);
     }
-    const bool tiles = look == WorkerLook::Tiles;
-    CardGrid grid =
-        tiles ? gridAcross(width, workers.size(), 14, 2) : gridAcross(width, workers.size(), least);
-    grid.cellH = tiles ? grid.cellW : 78;
-    if (cards)
-        grid.cellH = podsAt + std::max(usualPodArea - 14, rows.height(pageWords)) +
-                     (extra.proxyRow ? proxyRow + 5 : 0);
+    CardGrid grid = gridAcross(width, workers.size(), least);
+    grid.cellH = podsAt + std::max(usualPodArea - 14, rows.height(pageWords)) +
+                 (extra.proxyRow ? proxyRow + 5 : 0);
     return grid;
+}
+
+WorkerCard workerCardAt(const cluster::Picture& picture, std::uint32_t machine, const Box& box,
+                        WorkerRows rows, const Band& band) {
+    constexpr double cardEdge = 6; // Tokens pass there, above what is written on a card.
+    WorkerCard card;
+    card.machine = machine;
+    card.box = box;
+    const Box& b = card.box;
+    card.entry = {b.centre().x, b.y};
+    if (rows.proxyRow && !band.onPaper) {
+        // A request goes into the card there: behind the name.
+        constexpr double beside = 14;
+        const double name =
+            titleWidth(hostOf(picture.machines[card.machine].spec.name), 16, band.words);
+        card.entry.x =
+            std::min(std::max(b.centre().x, b.x + nameAt + name + beside), b.right() - beside);
+    }
+    card.power = {b.x + 6, b.y + 8, 40, 32};
+    card.ear = {b.right() - earInside, b.y + cardEdge};
+    const double floor = haveFloor(picture) && !band.onPaper ? floorHeight : 0;
+    // Nothing stands between the rules of a node and its pods: a request passes there.
+    const bool proxy = rows.proxyRow;
+    const double bars = proxy ? b.bottom() - floor - 40 : b.y + 46;
+    card.cpu = {b.x + 68, bars, b.w - 124, 10};
+    card.memory = {b.x + 68, bars + 17, b.w - 124, 10};
+    if (proxy) card.proxy = {b.x + 8, b.y + 42, b.w - 16, 27};
+    card.dns = proxy && picture.machines[card.machine].dns;
+    card.podArea = {b.x + 10, b.y + 82, b.w - 20, proxy ? bars - 8 - (b.y + 82) : b.h - 88 - floor};
+    if (floor > 0) card.floor = {b.x, b.bottom() - floor, b.w, floor};
+    if (!picture.machines[card.machine].exists) card.power = {};
+    return card;
 }
 
 } // namespace maqueta::diagram

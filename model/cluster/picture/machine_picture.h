@@ -1,0 +1,49 @@
+// A picture has this of each machine and its Node.
+#pragma once
+
+#include "cluster/topology.h"
+#include "network/address.h"
+#include "sim/time.h"
+
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace maqueta::cluster {
+
+// A machine, or a Node object that no machine stands behind: its machine was taken away, or
+// somebody created the object by hand. Such a one has neither power nor cable, only what the API
+// says of it.
+struct MachinePicture {
+    network::MachineId id; // of no machine when there is none
+    bool exists = true;    // false: the Node object alone
+    MachineSpec spec;
+    std::string ip;
+    std::string podCidr;
+    bool on = false;
+    bool plugged = true;
+    bool leaving = false; // it goes as soon as its member has left etcd
+    // What the API says of the Node of this name.
+    bool registered = false;
+    bool ready = false;
+    bool unschedulable = false;
+    std::string readyReason;
+    std::string readyMessage;
+    std::vector<std::string> taints; // "key=value:Effect"
+    std::int64_t requestedCpuMilli = 0;
+    std::int64_t requestedMemory = 0;
+    std::int64_t usedCpuMilli = 0;
+    std::int64_t usedMemory = 0;
+    std::int64_t allocatableCpuMilli = 0;
+    std::int64_t allocatableMemory = 0;
+    std::int32_t services = 0; // that its kube-proxy knows
+    bool dns = false;          // a pod of the cluster's DNS answers there
+    sim::Time lastRenewal;     // of its node Lease, as the store has it
+    // Of its Node, by key; only while the machines are few enough to be looked at one by one.
+    std::vector<std::pair<std::string, std::string>> labels;
+
+    std::string status() const; // as kubectl lists it: "Ready,SchedulingDisabled"
+};
+
+} // namespace maqueta::cluster

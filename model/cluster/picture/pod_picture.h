@@ -1,0 +1,74 @@
+// A picture has this of each pod.
+#pragma once
+
+#include "api/kinds/pod.h"
+#include "base/sentence.h"
+#include "sim/time.h"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace maqueta::cluster {
+
+enum class PodLook : std::uint8_t {
+    Waiting,
+    Assigned,
+    Starting,
+    Running,
+    Ready,
+    Unknown,
+    Terminating,
+    Succeeded,
+    Failed
+};
+
+struct ContainerPicture {
+    enum class Role : std::uint8_t { Init, Sidecar, Main };
+    enum class State : std::uint8_t { Waiting, Running, Ready, Done, Failed };
+
+    std::string name;
+    Role role = Role::Main;
+    State state = State::Waiting;
+    std::int32_t restarts = 0;
+    friend bool operator==(const ContainerPicture&, const ContainerPicture&) = default;
+};
+
+// A card has room for this much of what is wrong. Both are empty when nothing is.
+struct Trouble {
+    std::string word = {};     // This is Kubernetes' word: "Pending", "CrashLoopBackOff".
+    base::Sentence plain = {}; // These are a few plain words: "no node has 8 CPUs free".
+
+    bool empty() const { return word.empty(); }
+};
+
+struct PodPicture {
+    std::string ns;
+    std::string name;
+    std::string uid;
+    std::string workload; // the owner's owner or owner: "web"; its own name when it has none
+    std::string workloadKind = "Pod"; // "Deployment"
+    std::string revision;             // of the template that it was made from: a hash
+    std::string image;
+    std::string ip;
+    std::int32_t machine = -1; // index into Picture::machines of the node it is bound to; -1 = none
+    PodLook look = PodLook::Waiting;
+    std::string phase;        // as the API says it: Pending, Running, Succeeded, Failed
+    bool running = false;     // in truth: one of its containers runs on its machine
+    bool onlyRunning = false; // its containers run, but the API has no such pod any more
+    std::string reason;       // ImagePullBackOff, Unschedulable, ...
+    std::string message;
+    // Of a pod without a node: what the store has in its way, such as a claim without a volume.
+    base::Sentence obstacle;
+    std::int32_t restarts = 0;
+    std::int64_t cpuMilli = 0; // requested
+    std::int64_t memory = 0;
+    sim::Time created;
+    std::string calls;                        // whom it asks for an answer: "db:5432, cart"
+    std::vector<std::string> policies;        // NetworkPolicies that judge what it gets or sends
+    std::vector<ContainerPicture> containers; // They stand in the order in which they start.
+    std::vector<std::string> claims;
+    std::vector<api::Toleration> tolerations;
+};
+
+} // namespace maqueta::cluster

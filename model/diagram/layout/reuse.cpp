@@ -1,0 +1,84 @@
+// A new picture seldom moves anything. This file says when the last layout still holds.
+#include "diagram/layout/layout.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+namespace {
+
+using cluster::MachinePicture;
+using cluster::Picture;
+using cluster::PodPicture;
+
+bool stands(const MachinePicture& a, const MachinePicture& b) {
+    return a.id == b.id && a.exists == b.exists && a.on == b.on && a.plugged == b.plugged &&
+           a.spec.name == b.spec.name && a.spec.role == b.spec.role && a.spec.zone == b.spec.zone &&
+           a.labels == b.labels && a.taints == b.taints && a.ready == b.ready &&
+           a.unschedulable == b.unschedulable;
+}
+bool stands(const cluster::ProcessPicture& a, const cluster::ProcessPicture& b) {
+    return a.id == b.id && a.kind == b.kind && a.machine == b.machine;
+}
+bool stands(const cluster::SnapshotPicture& a, const cluster::SnapshotPicture& b) {
+    return a.number == b.number;
+}
+bool stands(const cluster::FaultPicture& a, const cluster::FaultPicture& b) {
+    return a.kind == b.kind && a.amount == b.amount && a.machines == b.machines &&
+           a.others == b.others && a.process == b.process && a.oneWay == b.oneWay &&
+           a.heal == b.heal;
+}
+bool stands(const PodPicture& a, const PodPicture& b) {
+    return a.machine == b.machine && a.created == b.created && a.look == b.look &&
+           a.reason == b.reason && a.message == b.message && a.restarts == b.restarts &&
+           a.uid == b.uid && a.name == b.name && a.ns == b.ns && a.policies == b.policies;
+}
+template <class T>
+bool allStand(const std::vector<T>& a, const std::vector<T>& b) {
+    return std::equal(a.begin(), a.end(), b.begin(), b.end(),
+                      [](const T& x, const T& y) { return stands(x, y); });
+}
+
+bool sameWorkloads(const Picture& before, const Picture& now) {
+    return before.deployments == now.deployments && before.workloads == now.workloads &&
+           before.quotas == now.quotas && before.rollouts == now.rollouts &&
+           before.autoscalers.size() == now.autoscalers.size() && before.services == now.services &&
+           before.ingresses == now.ingresses && before.request.empty() == now.request.empty() &&
+           std::ranges::equal(before.visitors, now.visitors, [](const auto& a, const auto& b) {
+               return a.name == b.name && a.to == b.to;
+           });
+}
+
+bool sameOnBoard(const Picture& before, const Picture& now) {
+    bool same = true;
+    const bool asMany = now.pods.compare(
+        before.pods, [&](std::size_t i) { same = same && stands(before.pods[i], now.pods[i]); });
+    return same && asMany && before.deployments == now.deployments &&
+           before.workloads == now.workloads && before.autoscalers == now.autoscalers &&
+           std::ranges::equal(before.machines, now.machines,
+                              [](const auto& a, const auto& b) { return stands(a, b); }) &&
+           std::ranges::equal(before.visitors, now.visitors, [](const auto& a, const auto& b) {
+               return a.name == b.name && a.to == b.to && a.perSecond == b.perSecond &&
+                      a.answeredOfThousand == b.answeredOfThousand;
+           });
+}
+
+} // namespace
+
+LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& now) {
+    // A board has the state in its words. It finds out by itself which places it can keep.
+    if (layout.as<ApplicationLayout>())
+        return sameOnBoard(before, now) ? LayoutReuse::All : LayoutReuse::None;
+    if (before.etcdRole != now.etcdRole || !allStand(before.machines, now.machines) ||
+        !allStand(before.processes, now.processes) || !allStand(before.snapshots, now.snapshots) ||
+        !allStand(before.faults, now.faults))
+        return LayoutReuse::None;
+    bool same = true;
+    const bool asMany = now.pods.compare(
+        before.pods, [&](std::size_t i) { same = same && stands(before.pods[i], now.pods[i]); });
+    if (same && asMany && sameWorkloads(before, now)) return LayoutReuse::All;
+    // Tiles keep their places whatever their pods do, and the control plane shows no workloads.
+    return layout.fleet && layout.as<ControlPlaneLayout>() ? LayoutReuse::AllButPods
+                                                           : LayoutReuse::None;
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,71 @@
+// A layout is made for the room in which it is shown. Words keep their size on screen, so a picture
+// that has little room cannot just shrink: its parts fold, step by step, until it fits.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <functional>
+
+namespace maqueta::diagram {
+
+// Small words are made this large, in scene units.
+inline constexpr double smallWords = 12;
+
+// A picture without a room keeps space for words of this size, which a projector shows.
+inline constexpr double unfoldedWords = 17;
+
+// This says how large words are drawn. Layouts and painters both ask it, so they agree.
+struct Lettering {
+    double smallest = 12; // No text has fewer pixels.
+    double factor = 1;    // A projector shows all words so much larger.
+    double letters = 1;   // A person wants them so much larger, or smaller.
+
+    // Returns scene units for words that were made `wanted` large, at `scale` pixels a unit.
+    double px(double wanted, double scale) const {
+        return std::max(usual(wanted, scale) * lettersThatFit(scale), smallest / scale);
+    }
+    // Letters grow only as far as cards keep their names. Zooming in makes room for more.
+    double lettersThatFit(double scale) const {
+        constexpr double largest = 23;
+        return std::min(letters, std::max(1.0, largest / usual(smallWords, scale)));
+    }
+    double usual(double wanted, double scale) const {
+        return std::max(wanted * factor, smallest / scale);
+    }
+    friend bool operator==(const Lettering&, const Lettering&) = default;
+};
+
+// A room without a size lets the picture take what it needs, unfolded.
+struct Room {
+    double w = 0, h = 0; // These are pixels.
+    double largestScale = 1;
+    Lettering lettering = {};
+
+    bool empty() const { return w <= 0 || h <= 0; }
+    friend bool operator==(const Room&, const Room&) = default;
+};
+
+// A part of the picture is lower at each step. Names, ready counts and problems stay until the
+// last one.
+enum class Fold : std::uint8_t {
+    None,
+    Low,  // Figures and bars become words.
+    Line, // Each plate, sign and workload on a worker has one line.
+    Least // What finds no room is counted, and workers become tiles.
+};
+
+// The layout found this for its room.
+struct Fit {
+    double scale = 1;
+    double words = smallWords; // Small words have so many scene units at that scale.
+    Fold band = Fold::None;    // This concerns what stands above the network.
+    Fold workers = Fold::None;
+    bool legend = true;
+    friend bool operator==(const Fit&, const Fit&) = default;
+};
+
+// Returns the least folded, and then the largest, picture that `fits`. Where none does, it returns
+// the lowest one whose words can still be read, and the view scrolls.
+Fit fitFor(const Room& room, const std::function<bool(const Fit&)>& fits);
+
+} // namespace maqueta::diagram

@@ -1,0 +1,19 @@
+// The tray holds the pods that wait for a node.
+#pragma once
+
+#include "views/canvas/items/part_item.h"
+
+namespace maqueta::views {
+
+class TrayItem final : public PartItem {
+public:
+    explicit TrayItem(const CanvasScene& scene)
+        : PartItem(scene, {.kind = Part::Kind::Tray}, Level::Bridge) {}
+    QString spoken() const override;
+
+protected:
+    void draw(Drawing& d) override;
+    double corner() const override { return 16; }
+};
+
+} // namespace maqueta::views

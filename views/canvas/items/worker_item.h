@@ -1,0 +1,24 @@
+// This item is the card of a worker. Its pods are items of their own.
+#pragma once
+
+#include "views/canvas/items/machines.h"
+
+namespace maqueta::views {
+
+class WorkerItem final : public MachineItem {
+public:
+    using MachineItem::MachineItem;
+
+protected:
+    void draw(Drawing& d) override;
+
+private:
+    void drawHeader(Drawing& d);
+    void drawHeaderOnPage(Drawing& d, const diagram::WorkerCard& card);
+    void drawFloor(Drawing& d, const QRectF& floor);
+    void drawRequests(Drawing& d, const diagram::WorkerCard& card);
+    void drawBar(Drawing& d, const QRectF& trough, const QString& name, double requested,
+                 double used);
+};
+
+} // namespace maqueta::views

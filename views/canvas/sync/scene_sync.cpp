@@ -1,0 +1,98 @@
+#include "views/canvas/sync/scene_sync.h"
+
+#include "views/canvas/items/ground.h"
+#include "views/canvas/items/legend_item.h"
+#include "views/canvas/items/motion.h"
+#include "views/canvas/items/request_item.h"
+#include "views/canvas/items/workloads/pod_item.h"
+#include "views/canvas/items/workloads/sign_item.h"
+#include "views/canvas/notes/note_item.h"
+
+namespace maqueta::views {
+namespace {
+
+void syncNetwork(SceneSync& sync) {
+    const diagram::Layout& layout = sync.scene.layout();
+    sync.single<ZonesItem>("zones", layout.bounds);
+    sync.single<RoadsItem>("roads", layout.bounds);
+    sync.single<HighwayItem>("highway", layout.highway);
+    sync.single<NetworkSignItem>("sign", layout.highway);
+    sync.single<WaysItem>("ways", layout.bounds);
+    sync.single<TokensItem>("tokens", layout.bounds);
+    sync.single<GlyphsItem>("glyphs", layout.bounds);
+}
+
+// Each subject has one of these.
+void syncSubject(SceneSync& sync, const diagram::ControlPlaneLayout& plane) {
+    syncNetwork(sync);
+    syncControlPlane(sync, plane);
+}
+void syncSubject(SceneSync& sync, const diagram::WorkloadsLayout& workloads) {
+    syncNetwork(sync);
+    syncWorkloads(sync, workloads);
+}
+void syncSubject(SceneSync& sync, const diagram::TrafficLayout&) {
+    syncNetwork(sync);
+    sync.single<RequestItem>("request", sync.scene.layout().bounds);
+}
+void syncSubject(SceneSync& sync, const diagram::ApplicationLayout& application) {
+    syncBoard(sync, *application.board);
+}
+
+} // namespace
+
+void CanvasScene::syncItems() {
+    workerLine_ = {};
+    if (board() && !board()->onPaper && !seen_.isEmpty())
+        workerLine_ = workerLineOf(*this, wantedWords() / look_.scale);
+    SceneSync sync(*this, items_);
+    std::visit([&](const auto& subject) { syncSubject(sync, subject); }, layout_.subject);
+    const diagram::SignBand* band = layout_.signs();
+    if (band || !layout_.more.empty()) sync.single<AsksItem>("asks", layout_.bounds);
+    if (band) syncSigns(sync, *band);
+    syncWorkers(sync);
+    if (layout_.fleet) syncFleet(sync, *layout_.fleet);
+    syncVisitors(sync);
+    if (!board()) syncFaults(sync);
+    if (!frame_.options().notes.empty())
+        for (diagram::PlacedNote& note : diagram::placeNotes(picture(), layout_, layoutOptions(),
+                                                             look_.px(diagram::noteWords))) {
+            const quint32 id = note.note.id;
+            const QString key = QStringLiteral("note:%1:%2").arg(id).arg(note.piece);
+            sync.keep<NoteItem>(key, id)->setNote(std::move(note));
+        }
+    sync.single<LegendItem>("legend", layout_.legend);
+}
+
+QString SceneSync::keyOf(const Part& part) {
+    const QChar apart = '/';
+    return QChar('a' + int(part.kind)) + part.object.kind + apart + part.object.ns + apart +
+           part.object.name + apart + part.to.kind + apart + part.to.ns + apart + part.to.name +
+           part.visitors;
+}
+
+Part SceneSync::machinePart(std::uint32_t machine) const {
+    return {.kind = Part::Kind::Machine,
+            .machine = toQString(scene.picture().machines[machine].spec.name)};
+}
+
+void SceneSync::stack(PartItem* item, Level level, std::uint32_t machine) const {
+    const auto& all = scene.picture().machines;
+    const bool moved = scene.frame().options().positions.contains(all[machine].spec.name);
+    item->stack(level, machine + (moved ? all.size() : 0), 2 * all.size());
+}
+
+void SceneSync::pod(const diagram::PodSlot& slot, bool inTray) {
+    const cluster::PodPicture& p = scene.picture().pods[slot.pod];
+    // Another cluster, or another branch, gives the same uids to other pods.
+    const QString key = (inTray ? QStringLiteral("tray:") : QStringLiteral("pod:")) +
+                        toQString(p.ns + "/" + p.name + "/" + p.uid);
+    auto* item = keep<PodItem>(key, objectPart("Pod", p.ns, p.name));
+    item->setSlot(slot, inTray);
+    if (inTray || p.machine < 0) return;
+    stack(item, Level::Pod, static_cast<std::uint32_t>(p.machine));
+    // Small pods touch. Which lies above must not depend on when its item was made.
+    item->setZValue(item->zValue() + 1e-12 * slot.pod);
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,35 @@
+#include "views/canvas/items/application/board_items.h"
+#include "views/canvas/sync/scene_sync.h"
+
+namespace maqueta::views {
+namespace {
+
+// One part may be shown several times, so its items are numbered.
+template <class Item, class Things>
+void onBoard(SceneSync& sync, const diagram::Board& board, const Things& things, QChar prefix) {
+    QHash<QString, int> counts;
+    for (std::size_t i = 0; i < things.size(); ++i) {
+        const Part part = partOf(board, things[i]);
+        const QString key = SceneSync::keyOf(part);
+        sync.keep<Item>(prefix + QString::number(counts[key]++) + key, part)->setIndex(i);
+    }
+}
+
+} // namespace
+
+void syncBoard(SceneSync& sync, const diagram::Board& board) {
+    onBoard<ElementItem>(sync, board, board.elements, u'e');
+    onBoard<ConnectorItem>(sync, board, board.connectors, u'c');
+    const WorkerLine& line = sync.scene.workerLine();
+    if (line.road.empty()) return;
+    sync.single<WorkerRoadItem>("workers' road", line.road);
+    for (const WorkerLine::Pill& pill : line.pills) {
+        const Part part = sync.machinePart(pill.machine);
+        auto* item = sync.keep<WorkerPillItem>(QStringLiteral("pill:") + part.machine, part);
+        item->setMachine(pill.machine);
+        item->place(pill.box);
+        item->setZValue(static_cast<double>(Level::OnBridge));
+    }
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,73 @@
+#include "views/canvas/items/gauge_item.h"
+#include "views/canvas/items/ground.h"
+#include "views/canvas/items/invitation_item.h"
+#include "views/canvas/items/machines.h"
+#include "views/canvas/items/shelf_item.h"
+#include "views/canvas/sync/scene_sync.h"
+
+namespace maqueta::views {
+namespace {
+
+cluster::ProcessKind processKindOf(diagram::Chip chip) {
+    switch (chip) {
+    case diagram::Chip::ApiServer: return cluster::ProcessKind::ApiServer;
+    case diagram::Chip::Etcd: return cluster::ProcessKind::Etcd;
+    case diagram::Chip::Scheduler: return cluster::ProcessKind::Scheduler;
+    case diagram::Chip::ControllerManager: return cluster::ProcessKind::ControllerManager;
+    }
+    return cluster::ProcessKind::ApiServer;
+}
+
+std::int32_t processIndexOf(const cluster::Picture& picture, std::uint32_t machine,
+                            cluster::ProcessKind kind) {
+    for (std::size_t i = 0; i < picture.processes.size(); ++i)
+        if (picture.processes[i].machine == machine && picture.processes[i].kind == kind)
+            return static_cast<std::int32_t>(i);
+    return -1;
+}
+
+void syncCard(SceneSync& sync, const diagram::ControlPlaneCard& card) {
+    const QString name = sync.machine<ControlPlaneItem>(card.machine, card.box)->part().machine;
+    for (std::size_t k = 0; k < diagram::chipCount; ++k) {
+        if (card.chips[k].empty()) continue;
+        const cluster::ProcessKind kind = processKindOf(static_cast<diagram::Chip>(k));
+        const Part part{.kind = Part::Kind::Process, .machine = name, .process = kind};
+        auto* chip = sync.keep<ChipItem>(QStringLiteral("chip:%1:%2").arg(name).arg(k), part);
+        chip->setProcess(processIndexOf(sync.scene.picture(), card.machine, kind), card.slim);
+        chip->place(card.chips[k]);
+        sync.stack(chip, Level::Chip, card.machine);
+    }
+}
+
+} // namespace
+
+QString gaugeKey(const CanvasScene& scene) {
+    const auto& d = scene.picture().deployments[scene.gauge()->deployment];
+    return QStringLiteral("gauge:%1/%2").arg(toQString(d.ns), toQString(d.name));
+}
+
+void syncControlPlane(SceneSync& sync, const diagram::ControlPlaneLayout& plane) {
+    const CanvasScene& scene = sync.scene;
+    sync.single<RailItem>("rail", plane.rail);
+    sync.single<ShelfItem>("shelf", plane.shelf);
+    sync.single<InvitationItem>("invitation", scene.layout().bounds);
+    if (plane.clientMachine >= 0)
+        sync.machine<PillItem>(static_cast<std::uint32_t>(plane.clientMachine), plane.client);
+    if (plane.loadBalancerMachine >= 0)
+        sync.machine<PillItem>(static_cast<std::uint32_t>(plane.loadBalancerMachine),
+                               plane.loadBalancer);
+    if (scene.gauge()) {
+        const auto& d = scene.picture().deployments[scene.gauge()->deployment];
+        auto* item = sync.keep<GaugeItem>(gaugeKey(scene), objectPart("Deployment", d.ns, d.name));
+        item->setGauge(*scene.gauge());
+        item->place(plane.gauge);
+    }
+    for (std::size_t i = 0; i < plane.photos.size(); ++i) {
+        const quint32 number = scene.picture().snapshots[plane.firstPhoto + i].number;
+        const Part part{.kind = Part::Kind::Snapshot, .snapshot = number};
+        sync.keep<PhotoItem>(QStringLiteral("photo:%1").arg(number), part)->place(plane.photos[i]);
+    }
+    for (const diagram::ControlPlaneCard& card : plane.cards) syncCard(sync, card);
+}
+
+} // namespace maqueta::views
