@@ -61,7 +61,7 @@ private Q_SLOTS:
 
     void aWiderCardGoesWhereItIsMoved() {
         openEvents();
-        QVERIFY(stage_.canvas()->wider() > 1);
+        QVERIFY(stage_.canvas()->boxOf({.kind = views::Part::Kind::Network}).width() > 1500);
         const views::Part card{.kind = views::Part::Kind::Machine, .machine = "worker-2"};
         const double before = stage_.canvas()->boxOf(card).x();
         stage_.canvas()->select({card});

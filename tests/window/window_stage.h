@@ -93,6 +93,7 @@ public:
         session().seek(at);
         QTRY_VERIFY_WITH_TIMEOUT(picture().now == at, waitMs);
         QTRY_VERIFY_WITH_TIMEOUT(!now().playing, waitMs);
+        settle(); // The session has a moment before the window shows it.
     }
     QPoint centreOf(const views::Part& part) const {
         return canvas()->mapFromScene(canvas()->boxOf(part).center());

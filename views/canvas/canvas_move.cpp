@@ -10,9 +10,8 @@ namespace {
 constexpr double smallestCard = 60; // pills stay where they are
 constexpr double guideReach = 6;    // pixels
 
-// A document keeps places as they are at the usual width of cards.
-CardMoves narrowed(CardMoves moves, double wider) {
-    for (auto& move : moves) move.second.rx() /= wider;
+CardMoves asKept(CardMoves moves, const diagram::Layout& layout) {
+    for (auto& [name, at] : moves) at = toQt(layout.stretch.kept({at.x(), at.y()}));
     return moves;
 }
 
@@ -68,7 +67,8 @@ void CanvasView::moveCards(QPoint at, bool snap) {
     }
     diagram::LayoutOptions options = frame_.options();
     for (const auto& [name, box] : moving_)
-        options.positions[name.toStdString()] = {(box.x() + by.x()) / wider(), box.y() + by.y()};
+        options.positions[name.toStdString()] =
+            scene_->layout().stretch.kept({box.x() + by.x(), box.y() + by.y()});
     preview(std::move(options));
 }
 
@@ -78,7 +78,7 @@ void CanvasView::finishMove() {
     if (preview_)
         for (const auto& [name, box] : moving_) {
             const diagram::Point to = preview_->positions.at(name.toStdString());
-            moves.append({name, {to.x * wider(), to.y}});
+            moves.append({name, toQt(scene_->layout().stretch.shown(to))});
         }
     const bool back = std::equal(
         moves.cbegin(), moves.cend(), moving_.cbegin(), moving_.cend(),
@@ -86,7 +86,7 @@ void CanvasView::finishMove() {
     if (back) return cancelMove();
     moving_.clear();
     if (fitted_) fit(); // the card may have left the window
-    Q_EMIT cardsMoved(narrowed(moves, wider()));
+    Q_EMIT cardsMoved(asKept(moves, scene_->layout()));
 }
 
 void CanvasView::cancelMove() {
@@ -99,13 +99,13 @@ void CanvasView::cancelMove() {
 void CanvasView::nudge(QPointF by) {
     CardMoves moves;
     for (const auto& [name, box] : movable()) moves.append({name, box.topLeft() + by});
-    if (!moves.isEmpty()) Q_EMIT cardsMoved(narrowed(moves, wider()));
+    if (!moves.isEmpty()) Q_EMIT cardsMoved(asKept(moves, scene_->layout()));
 }
 
 void CanvasView::align(Alignment how) {
     const auto cards = movable();
     const CardMoves moves = aligned(cards, how, cardsBut(cards));
-    if (!moves.isEmpty()) Q_EMIT cardsMoved(narrowed(moves, wider()));
+    if (!moves.isEmpty()) Q_EMIT cardsMoved(asKept(moves, scene_->layout()));
 }
 
 QStringList CanvasView::labelKeys() const {
@@ -122,7 +122,7 @@ CardMoves CanvasView::placesOf(Arrangement how, const QString& label) const {
     for (const auto& [name, at] :
          arranged(how, label.toStdString(), scene_->picture(), scene_->layout()))
         moves.append({QString::fromStdString(name), {at.x, at.y}});
-    return narrowed(moves, wider());
+    return asKept(moves, scene_->layout());
 }
 
 } // namespace maqueta::views

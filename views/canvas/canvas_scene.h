@@ -70,8 +70,7 @@ public:
     // Lays the picture out for so much room, and says how to see it, at `largest` at most.
     Fit fitInto(QSizeF room, double largest);
     const diagram::Room& room() const { return room_; }
-    // Cards or units are so many times their usual width.
-    double wider() const { return board() ? wider_ : layout_.wider; }
+    double wider() const { return wider_; } // The units of a board are so much wider than usual.
     // Returns whether a room of that size would show the picture with as little folded as now.
     bool keepsItsShapeIn(QSizeF room) const;
     // Words are others now: badges get the room that they need.

@@ -65,7 +65,7 @@ public:
     // What is in sight, in units of the scene, and how many pixels one of them has.
     QRectF seen() const;
     double zoom() const;
-    double wider() const;       // Its cards or units are so many times their usual width.
+    double wider() const;       // The units of its board are so much wider than usual.
     diagram::Room room() const; // What it shows was laid out for this room.
     // A canvas of that width would show the picture as large as it is.
     bool keepsItsSizeIn(int width) const;

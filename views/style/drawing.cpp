@@ -53,7 +53,9 @@ Lettering letteringOf(const Look& look, const QString& text, const Words& words)
                    .font = font,
                    .shaped = {}};
     if (words.widest > 0 && made.width > words.widest) {
-        made.shown = metrics.elidedText(plain, Qt::ElideRight, words.widest);
+        // Names often differ at their ends, and a sentence tells most at its beginning.
+        const auto where = plain.contains(' ') ? Qt::ElideRight : Qt::ElideMiddle;
+        made.shown = metrics.elidedText(plain, where, words.widest);
         made.width = metrics.horizontalAdvance(made.shown);
     }
     if (!look.stock) return made;

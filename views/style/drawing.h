@@ -81,7 +81,7 @@ struct Words {
     QColor ink = {};
     Qt::AlignmentFlag align = Qt::AlignLeft;
     bool mono = false;
-    double widest = 0;  // longer text is cut with an ellipsis; 0 = any width
+    double widest = 0;  // Longer text is cut, and a name in its middle. 0 allows any width.
     bool above = false; // passes over the rest, on a ground of its own
 };
 

@@ -73,12 +73,9 @@ void FrameBuilder::sizeWorkers(WorkerRows rows) {
         if (!picture.machines[i].exists || picture.machines[i].spec.role == cluster::Role::Worker)
             workers_.push_back(i);
     rows_ = rows;
-    if (workers_.empty() || asTiles() || onPage()) return;
-    const auto& usual = counted.once<CardGrid>([&] {
-        return workerGridOf(picture, workers_, rows, {left, 0, baseWidth, unfoldedWords});
-    });
+    if (workers_.empty() || asTiles() || onPage() || !options.room.empty()) return;
+    const CardGrid usual = workerGridOf(picture, workers_, rows, {left, 0, baseWidth, words});
     widenTo(usual.width(std::min(workers_.size(), usual.columns)));
-    usualCard_ = usual.cellW;
 }
 
 double FrameBuilder::placeTray(Tray& tray, double y) const {
@@ -110,16 +107,16 @@ std::vector<Box> FrameBuilder::block(const CardGrid& grid, std::size_t n, double
 
 Box FrameBuilder::placed(Box box, std::uint32_t machine) const {
     const auto at = options.positions.find(picture.machines[machine].spec.name);
-    return at == options.positions.end()
-               ? box
-               : Box{at->second.x * layout.wider, at->second.y, box.w, box.h};
+    if (at == options.positions.end()) return box;
+    const Point corner = layout.stretch.shown(at->second);
+    return {corner.x, corner.y, box.w, box.h};
 }
 
 // Returns the y below the cards.
 double FrameBuilder::placeCards(const Band& band) {
     const CardGrid grid = onPage() ? workerGridOnPage(picture, workers_, rows_, width_)
                                    : workerGridOf(picture, workers_, rows_, band);
-    if (usualCard_ > 0) layout.wider = (grid.cellW + cardGap) / (usualCard_ + cardGap);
+    measured.pitch = grid.cellH + grid.rowGap;
     const double bottom = band.y + std::max(grid.height(workers_.size()), 40.0);
     if (measuring) return bottom;
     // On a page the last row keeps to the columns, so that its ramps find their gutters.
@@ -142,6 +139,7 @@ void FrameBuilder::placeWorkers() {
     const double y = layout.highway.bottom() + (asTiles() ? rampHeight / 2 : rampHeight);
     const double free = options.room.empty() ? 0 : std::max(1.0, lowest() - y);
     const Band band{left, y, width_, words, onPage(), layout.fit.workers, free};
+    measured = {width_, y};
     if (asTiles())
         layout.fleet = placeFleet(picture, workers_, options.fleet, band, layout.workers);
     bottom_ = layout.fleet ? layout.fleet->box.bottom() : placeCards(band);

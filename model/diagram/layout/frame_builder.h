@@ -77,6 +77,7 @@ public:
     const application::Graph* graph = nullptr; // A page takes its calls from here.
     Counted& counted;
     bool measuring = false; // Only the bounds will be read, so pods and ramps get no places.
+    Stretch::Rows measured; // placeWorkers() fills it.
     Layout layout;
 
 private:
@@ -88,8 +89,7 @@ private:
     std::vector<std::uint32_t> workers_;
     WorkerRows rows_;
     double width_;
-    double bottom_ = 0;    // The workers end here, unless somebody moved them.
-    double usualCard_ = 0; // A worker's card is so wide without a room.
+    double bottom_ = 0; // The workers end here, unless somebody moved them.
 };
 
 } // namespace maqueta::diagram

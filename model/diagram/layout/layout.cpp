@@ -34,15 +34,20 @@ Layout layoutOf(const Picture& picture, const LayoutOptions& options,
     if (options.subject == cluster::Subject::Application)
         return layoutAround(boardOf(&picture, options, graph), picture, options);
     Counted counted;
-    Fit fit{.words = options.pageWidth > 0 ? pageWords : unfoldedWords};
-    if (!options.room.empty())
-        fit = fitFor(options.room, [&](const Fit& tried) {
-            FrameBuilder frame(picture, options, tried, counted);
-            frame.measuring = true;
-            layOut(frame);
-            return frame.fits();
-        });
+    const auto measure = [&](const LayoutOptions& with, const Fit& tried) {
+        FrameBuilder frame(picture, with, tried, counted);
+        frame.graph = graph.get();
+        frame.measuring = true;
+        layOut(frame);
+        return frame;
+    };
+    const Fit usual{.words = options.pageWidth > 0 ? pageWords : unfoldedWords};
+    const Fit fit = options.room.empty() ? usual : fitFor(options.room, [&](const Fit& tried) {
+        return measure(options, tried).fits();
+    });
     FrameBuilder frame(picture, options, fit, counted);
+    if (!options.room.empty() && options.subject == cluster::Subject::ControlPlane)
+        frame.layout.stretch = {measure({}, usual).measured, measure(options, fit).measured};
     frame.graph = graph.get();
     layOut(frame);
     Layout layout = std::move(frame.layout);

@@ -80,8 +80,7 @@ struct Layout {
     std::variant<ControlPlaneLayout, WorkloadsLayout, TrafficLayout, ApplicationLayout> subject;
 
     Fit fit;
-    // Cards are so many times as wide as without a room. The x of `positions` grows with them.
-    double wider = 1;
+    Stretch stretch;
     Box bounds; // It holds everything, with a margin.
     Box highway;
     double machineLane = 0; // This is the y of the lane of node addresses.

@@ -23,6 +23,13 @@ constexpr double scaleStep = 1.04;
 
 } // namespace
 
+Point Stretch::shown(Point kept) const {
+    if (usual == now) return kept;
+    return {kept.x * now.width / usual.width,
+            kept.y < usual.top ? kept.y * now.top / usual.top
+                               : now.top + (kept.y - usual.top) * now.pitch / usual.pitch};
+}
+
 Fit fitFor(const Room& room, const std::function<bool(const Fit&)>& fits) {
     // The picture was drawn for this width, and a narrower one has no room for its top row.
     constexpr double leastUnits = 1100;

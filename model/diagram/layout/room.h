@@ -2,6 +2,8 @@
 // that has little room cannot just shrink: its parts fold, step by step, until it fits.
 #pragma once
 
+#include "diagram/layout/geometry.h"
+
 #include <algorithm>
 #include <cstdint>
 #include <functional>
@@ -62,6 +64,21 @@ struct Fit {
     Fold workers = Fold::None;
     bool legend = true;
     friend bool operator==(const Fit&, const Fit&) = default;
+};
+
+// A document keeps the place of a card as it is without a room. In a room the rows have other
+// sizes, and the place moves with them, so cards that stood apart stay apart.
+struct Stretch {
+    struct Rows {
+        double width = 1;
+        double top = 1; // The workers begin at this y.
+        double pitch = 1;
+        friend bool operator==(const Rows&, const Rows&) = default;
+    };
+    Rows usual = {}, now = {};
+
+    Point shown(Point kept) const;
+    Point kept(Point shown) const { return Stretch{now, usual}.shown(shown); }
 };
 
 // Returns the least folded, and then the largest, picture that `fits`. Where none does, it returns

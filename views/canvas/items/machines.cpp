@@ -288,10 +288,10 @@ void ChipItem::draw(Drawing& d) {
     const Detail detail = look.detail();
     const auto kind = part().process;
     const double middle = b.center().y();
-    const bool oneLine = slim_ || detail != Detail::Full;
+    const bool high = b.height() > 2 * look.px(12) + 12; // It has room for its job, too.
+    const bool oneLine = !high || detail != Detail::Full;
     const double dotY = oneLine ? middle : b.y() + 18;
-    if (look.px(13) > b.height() * (slim_ ? 1 : 0.6))
-        return drawDot(d, {b.x() + 12, dotY}, process);
+    if (look.px(13) > b.height()) return drawDot(d, {b.x() + 12, dotY}, process);
     const Words name{.px = 13, .weight = semiBold, .ink = look(Tone::Ink)};
     // A Controller Manager's key stands at the foot of its chip, where letters are not large; where
     // there is room for the name alone, heads sit on the chip's corner.
@@ -302,7 +302,7 @@ void ChipItem::draw(Drawing& d) {
     const QStringList names = processNames(kind);
     QString text = d.firstThatFits(names, name, b.width() - 30 - (headBeside ? 28 : headRoom()));
     double nameY = dotY;
-    if (text.isEmpty() && !slim_) { // above or below its head: who it is must be told
+    if (text.isEmpty() && high) { // above or below its head: who it is must be told
         text = d.firstThatFits(names, name, b.width() - 26);
         nameY = atFoot ? std::min(dotY, b.y() + 6 + half) : std::max(dotY, b.bottom() - 6 - half);
     }
@@ -316,7 +316,7 @@ void ChipItem::draw(Drawing& d) {
         const double right = keyed ? 34 : 10 + headRoom();
         if (detail == Detail::Full && d.fits(state, job, b.width() - 22 - w - right - 10))
             d.text({b.right() - right, middle + look.px(12) * 0.35}, state, job);
-    } else if (detail == Detail::Full) {
+    } else if (!oneLine) {
         // A little further left, or not at all, rather than cut.
         const double besideKey = b.width() - 14 - (keyBeside ? 22 : 0) - footRoom();
         const double x = d.fits(state, job, besideKey - 8) ? b.x() + 12 : b.x() + 8;

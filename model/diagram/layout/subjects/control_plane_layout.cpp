@@ -17,12 +17,14 @@ constexpr double wideCard = 352;
 constexpr double innerRoad = 24;   // between the chips of a wide card: a token's width and some
 constexpr double cardPad = 10;     // from a wide card's edge to its chips
 constexpr double widestCard = 450; // above five or six workers: its name has more room
-constexpr double slimPlane = 300;  // in rows of up to four: its name beside what the API says
+constexpr double chipsAt = 38;     // They begin so far below the edge of their card.
+constexpr double betweenChips = 6;
 constexpr double slimStore = 260;
 // A card of external etcd is this high: it has one chip on one line.
 constexpr double storeHeight = 46;
 constexpr double storeNameShare = 0.4; // The name takes this part of such a card's width.
 constexpr double highwayHeight = 64;
+constexpr double oneLane = 30;       // A page and a folded picture have no lane for pods.
 constexpr double machineLaneAt = 30; // below the highway's edge: the lane's name lies between
 constexpr double podLaneAt = 53;
 constexpr double badgeGap = 48; // between rows: for waits below a card and faults above one
@@ -68,29 +70,40 @@ private:
         }
     }
 
+    bool folded() const { return frame_.layout.fit.band != Fold::None; }
+    double lowChip() const { return std::max(24.0, 1.2 * frame_.words); }
+    // A low, wide picture has its rail and its tray beside the load balancer.
+    bool oneTopRow() const {
+        constexpr double wordsAcross = 84;
+        return frame_.layout.fit.band >= Fold::Line && frame_.width() >= wordsAcross * frame_.words;
+    }
+
+    // Returns rows of about the same length, in which a card has from `least` to `most` units.
+    CardGrid rowsOf(std::size_t n, double least, double most, std::size_t usualColumns) {
+        CardGrid grid{.columns = std::clamp<std::size_t>(n, 1, usualColumns), .cellW = least};
+        frame_.widenTo(grid.width(grid.columns));
+        grid = gridAcross(frame_.width(), n, least);
+        grid.cellW = std::min(grid.cellW, most);
+        return grid;
+    }
+
     void chooseGrids() {
-        const std::size_t n = controlPlanes_.size();
-        if (n <= 3) {
-            cpGrid_ = {.columns = 3, .cellW = wideCard, .cellH = 156};
+        const std::size_t n = controlPlanes_.size(), s = stores_.size();
+        const double widest = std::max(widestCard, 26 * frame_.words);
+        // Chips stand in two columns where all cards then fit into one row.
+        const CardGrid wide{.cellW = std::max(wideCard, 17 * frame_.words)};
+        slim_ = n > 3 && wide.width(n) > frame_.width();
+        if (slim_) {
+            cpGrid_ = rowsOf(n, std::max(slimStore, 14 * frame_.words), widest, 4);
+            cpGrid_.cellH = external() ? 123 : 150;
         } else {
-            // Balanced rows: 5 = 3 + 2, 7 = 4 + 3.
-            const std::size_t rows = (n + 3) / 4;
-            cpGrid_ = {.columns = (n + rows - 1) / rows,
-                       .cellW = slimPlane,
-                       .cellH = external() ? 123.0 : 150.0,
-                       .rowGap = badgeGap};
+            cpGrid_ = rowsOf(n, wideCard, widest, 3);
+            cpGrid_.cellH = folded() ? chipsAt + 2 * (lowChip() + betweenChips) : 156;
         }
-        // Machines of etcd: three in a row, or four of the narrower cards.
-        const std::size_t s = stores_.size();
-        const bool four = s == 4 || s > 6;
-        storeGrid_ = {.columns = four ? 4U : 3U,
-                      .cellW = four ? slimStore : wideCard,
-                      .cellH = storeHeight,
-                      .rowGap = 1.5 * cardGap};
-        if (n > 0) frame_.widenTo(cpGrid_.width(std::min(n, cpGrid_.columns)));
-        if (s > 0) frame_.widenTo(storeGrid_.width(std::min(s, storeGrid_.columns)));
-        if (n <= 3)
-            cpGrid_.cellW = std::clamp((frame_.width() - 2 * cardGap) / 3, wideCard, widestCard);
+        cpGrid_.rowGap = badgeGap;
+        storeGrid_ = rowsOf(s, std::max(slimStore, 15 * frame_.words), widest, 4);
+        storeGrid_.cellH = storeHeight;
+        storeGrid_.rowGap = 1.5 * cardGap;
     }
 
     // Each card has room for its whole name, and for a badge where the API has something to say.
@@ -126,8 +139,13 @@ private:
     }
 
     void top() {
-        out_.client = {FrameBuilder::left, 10, 150, 36};
-        out_.loadBalancer = {frame_.centre() - 128, 10, 256, 36};
+        const double client = std::max(150.0, 9 * frame_.words);
+        const double balancer =
+            oneTopRow() ? 11 * frame_.words : std::max(256.0, 14 * frame_.words);
+        out_.client = {FrameBuilder::left, 10, client, 36};
+        out_.loadBalancer = {oneTopRow() ? out_.client.right() + 3 * cardGap
+                                         : frame_.centre() - balancer / 2,
+                             10, balancer, 36};
         out_.shelf = {FrameBuilder::left + frame_.width() - 314, 8, 314, 40};
         out_.camera = {out_.shelf.x + 6, 12, 34, 32};
         const std::size_t n = std::min(frame_.picture.snapshots.size(), mostPhotos);
@@ -143,7 +161,8 @@ private:
             ControlPlaneCard card;
             card.machine = controlPlanes_[i];
             card.box = frame_.placed(boxes[i], card.machine);
-            card.slim = controlPlanes_.size() > 3 || frame_.onPage();
+            card.slim = slim_ || frame_.onPage();
+            card.low = folded() && !card.slim;
             const Box& b = card.box;
             card.power = {b.right() - 56, b.y + 4, 52, 32};
             placeChips(card);
@@ -153,7 +172,7 @@ private:
         }
         double y = cardsTop + cpGrid_.height(controlPlanes_.size());
         if (external()) y = stores(y + badgeGap);
-        middleTop_ = y + (controlPlanes_.size() > 3 && !external() ? 26 : 18);
+        middleTop_ = y + (slim_ && !external() ? 26 : 18);
     }
 
     // The machines of external etcd; the y below them.
@@ -181,7 +200,7 @@ private:
     void placeChips(ControlPlaneCard& card) const {
         const Box& b = card.box;
         if (card.slim) {
-            double y = b.y + 38;
+            double y = b.y + chipsAt;
             for (std::size_t k = 0; k < chipCount; ++k) {
                 if (external() && static_cast<Chip>(k) == Chip::Etcd) continue;
                 card.chips[k] = {b.x + 10, y, b.w - 20, 24};
@@ -190,17 +209,18 @@ private:
             return;
         }
         const double wideChip = (b.w - 2 * cardPad - innerRoad) / 2;
+        const double high = card.low ? lowChip() : 51, pitch = high + betweenChips;
         const auto at = [&](std::size_t column, std::size_t row, double h) {
             return Box{b.x + cardPad + (wideChip + innerRoad) * static_cast<double>(column),
-                       b.y + 38 + 57 * static_cast<double>(row), wideChip, h};
+                       b.y + chipsAt + pitch * static_cast<double>(row), wideChip, h};
         };
         if (!external()) {
-            for (std::size_t k = 0; k < chipCount; ++k) card.chips[k] = at(k % 2, k / 2, 51);
+            for (std::size_t k = 0; k < chipCount; ++k) card.chips[k] = at(k % 2, k / 2, high);
             return;
         }
-        card.chips[static_cast<std::size_t>(Chip::ApiServer)] = at(0, 0, 108);
-        card.chips[static_cast<std::size_t>(Chip::Scheduler)] = at(1, 0, 51);
-        card.chips[static_cast<std::size_t>(Chip::ControllerManager)] = at(1, 1, 51);
+        card.chips[static_cast<std::size_t>(Chip::ApiServer)] = at(0, 0, pitch + high);
+        card.chips[static_cast<std::size_t>(Chip::Scheduler)] = at(1, 0, high);
+        card.chips[static_cast<std::size_t>(Chip::ControllerManager)] = at(1, 1, high);
     }
     bool external() const { return frame_.picture.etcdRole == Role::Etcd; }
 
@@ -216,15 +236,21 @@ private:
         out_.rail = {FrameBuilder::left, y, 324 + moreLamps(), 32};
         out_.gauge = {out_.rail.right() + 10, y - 1, 240, 34};
         y = frame_.placeTray(out_.tray, out_.rail.bottom() + cardGap);
-        frame_.placeHighway(frame_.across(y, 30));
+        frame_.placeHighway(frame_.across(y, oneLane));
     }
 
+    // The tray takes what the rail and the gauge leave, because it tells why its pods wait.
     void middle() {
-        const double y = middleTop_;
-        const double lamps = moreLamps();
-        out_.rail = {FrameBuilder::left, y, 324 + lamps, 32};
-        out_.tray.box = {frame_.centre() + 30 + lamps, y, 274, 32};
-        out_.gauge = {out_.rail.right() + 10, y - 1, 222, 34};
+        const bool onTop = oneTopRow();
+        const double y = onTop ? 12 : middleTop_ - (folded() ? 6 : 0);
+        const double x = onTop ? out_.loadBalancer.right() + cardGap : FrameBuilder::left;
+        const double end = onTop ? out_.shelf.x - cardGap : FrameBuilder::left + frame_.width();
+        out_.rail = {x, y, std::max(324.0, 21 * frame_.words) + moreLamps(), 32};
+        out_.gauge = {out_.rail.right() + 10, y - 1, std::max(222.0, 14 * frame_.words), 34};
+        const double trayX = std::max(out_.gauge.right() + 10, onTop ? 0 : frame_.centre() + 30);
+        out_.tray.box = {trayX, y, end - trayX, 32};
+        if (folded())
+            return frame_.placeHighway(frame_.across(onTop ? middleTop_ : y + 42, oneLane));
         const Box highway = frame_.across(y + 46, highwayHeight);
         frame_.placeHighway(highway);
         frame_.layout.machineLane = highway.y + machineLaneAt;
@@ -257,6 +283,7 @@ private:
     std::vector<std::uint32_t> stores_;
     CardGrid cpGrid_;
     CardGrid storeGrid_;
+    bool slim_ = false;
     double middleTop_ = 0;
 };
 

@@ -20,6 +20,7 @@ struct ControlPlaneCard {
     std::uint32_t machine = 0; // index into Picture::machines
     Box box;
     bool slim = false; // four or more machines: chips in one column, a line each
+    bool low = false;  // The picture is folded, so each chip has room for its name alone.
     // The card is one of external etcd. It has one chip, and no road from the balancer.
     bool store = false;
     std::array<Box, chipCount> chips; // empty where the machine has no such process
