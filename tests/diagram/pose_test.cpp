@@ -156,7 +156,7 @@ private Q_SLOTS:
         QCOMPARE(set.layout.zones[1].label, std::string("disk"));
         QCOMPARE(set.layout.zones[1].name, std::string("ssd"));
         QCOMPARE(set.layout.zones[1].machines, (std::vector<std::uint32_t>{2, 3}));
-        set.picture.machines[4].labels.clear(); // a group, too: those without the label
+        set.picture.machines[4].labels = {}; // a group, too: those without the label
         set.layout = diagram::layoutOf(set.picture, options);
         QCOMPARE(set.layout.zones.size(), std::size_t(2));
         QCOMPARE(set.layout.zones[0].name, std::string());

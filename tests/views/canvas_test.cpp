@@ -248,8 +248,7 @@ private Q_SLOTS:
         auto picture = std::make_shared<cluster::Picture>(*frame.picture);
         for (auto& m : picture->machines)
             if (m.spec.role == cluster::Role::Worker)
-                m.labels.emplace_back("example.com/disk",
-                                      m.spec.name == "worker-2" ? "ssd" : "hdd");
+                m.labels = {{"example.com/disk", m.spec.name == "worker-2" ? "ssd" : "hdd"}};
         frame.picture = picture;
         canvas_->setFrame(frame);
         QVERIFY(canvas_->labelKeys().contains("example.com/disk"));

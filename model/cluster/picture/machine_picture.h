@@ -6,11 +6,34 @@
 #include "sim/time.h"
 
 #include <cstdint>
+#include <initializer_list>
+#include <memory>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 namespace maqueta::cluster {
+
+// The labels of a Node seldom change, so pictures share them.
+class NodeLabels {
+public:
+    using Label = std::pair<std::string, std::string>;
+
+    NodeLabels() = default;
+    NodeLabels(std::initializer_list<Label> labels) : NodeLabels(std::vector<Label>(labels)) {}
+    explicit NodeLabels(std::vector<Label> labels)
+        : labels_(std::make_shared<const std::vector<Label>>(std::move(labels))) {}
+
+    const Label* begin() const { return labels_ ? labels_->data() : nullptr; }
+    const Label* end() const { return labels_ ? labels_->data() + labels_->size() : nullptr; }
+    // Returns nothing for a label that the Node lacks.
+    std::string_view valueOf(std::string_view key) const;
+    bool operator==(const NodeLabels& other) const;
+
+private:
+    std::shared_ptr<const std::vector<Label>> labels_;
+};
 
 // A machine, or a Node object that no machine stands behind: its machine was taken away, or
 // somebody created the object by hand. Such a one has neither power nor cable, only what the API
@@ -40,8 +63,10 @@ struct MachinePicture {
     std::int32_t services = 0; // that its kube-proxy knows
     bool dns = false;          // a pod of the cluster's DNS answers there
     sim::Time lastRenewal;     // of its node Lease, as the store has it
-    // Of its Node, by key; only while the machines are few enough to be looked at one by one.
-    std::vector<std::pair<std::string, std::string>> labels;
+    std::int32_t pods = 0;     // So many are bound to it and have not ended, in any namespace.
+    std::int32_t allocatablePods = 0;
+    NodeLabels labels;
+    std::string nodeGroup; // The cluster autoscaler counts it to this group.
 
     std::string status() const; // as kubectl lists it: "Ready,SchedulingDisabled"
 };

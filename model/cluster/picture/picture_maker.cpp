@@ -7,6 +7,7 @@
 #include "cluster/picture/traffic_picture_maker.h"
 #include "cluster/picture/workload_picture_maker.h"
 #include "cluster/world.h"
+#include "controllers/autoscaling/node_groups.h"
 
 #include <algorithm>
 #include <map>
@@ -14,7 +15,17 @@
 namespace maqueta::cluster {
 namespace {
 
-constexpr std::size_t mostLabelled = 200; // machines
+const NodeLabels& labelsOf(const api::Node& node, LabelledNode& last) {
+    if (last.node.get() == &node) return last.labels;
+    if (!last.node || !(last.node->meta.labels == node.meta.labels)) {
+        std::vector<NodeLabels::Label> labels;
+        for (const auto& label : node.meta.labels)
+            labels.emplace_back(label.first.str(), label.second.str());
+        last.labels = NodeLabels(std::move(labels));
+    }
+    last.node = api::ObjectRef(&node);
+    return last.labels;
+}
 
 // Fills one picture from one world; what the API says is read from the store's newest committed
 // root.
@@ -23,15 +34,16 @@ public:
     Painter(const World& w, const store::Root& root)
         : w_(w), root_(root), electorate_(w.electorate()) {}
 
-    Picture paint(PodPictures& pods, const base::Ref<const traffic::Known>& known,
-                  const Signs& signs, const PictureScope& scope) {
+    Picture paint(PodPictures& pods, std::vector<LabelledNode>& labelled,
+                  const base::Ref<const traffic::Known>& known, const Signs& signs,
+                  const PictureScope& scope) {
         picture_.now = w_.now();
         picture_.scope = scope;
         picture_.restoring = w_.restoring();
         picture_.timeouts = w_.timeouts();
         machines();
         processes();
-        nodes();
+        nodes(labelled);
         picture_.pods = pods.paint(w_, root_, picture_.machines, byName_, known, scope);
         order();
         paintWorkloads(root_, picture_);
@@ -210,7 +222,7 @@ private:
         return at;
     }
 
-    void nodes() {
+    void nodes(std::vector<LabelledNode>& labelled) {
         api::forEach(root_.table, api::Kind::Namespace, {}, [&](const api::Versioned& v) {
             picture_.namespaces.push_back(v->meta.name.str());
         });
@@ -222,9 +234,8 @@ private:
             m.ready = node.ready();
             m.unschedulable = node.unschedulable;
             m.podCidr = node.podCidr.str();
-            if (picture_.machines.size() <= mostLabelled)
-                for (const auto& label : node.meta.labels)
-                    m.labels.emplace_back(label.first.str(), label.second.str());
+            labelled.resize(std::max(labelled.size(), picture_.machines.size()));
+            m.labels = labelsOf(node, labelled[static_cast<std::size_t>(at)]);
             if (const auto* ready = api::findCondition(node.conditions, "Ready"))
                 m.readyReason = ready->reason.str(), m.readyMessage = ready->message.str();
             for (const api::Taint& t : *node.taints)
@@ -232,6 +243,14 @@ private:
                                    ":" + t.effect.str());
             m.allocatableCpuMilli = node.allocatable.milliCpu();
             m.allocatableMemory = node.allocatable.value(api::names::memory);
+            m.allocatablePods = static_cast<std::int32_t>(node.allocatable.value(api::names::pods));
+        });
+        each<api::Deployment>([&](const api::Deployment& deployment) {
+            const auto flags = controllers::scalingFlagsOf(deployment);
+            if (!flags) return;
+            for (MachinePicture& m : picture_.machines)
+                if (const auto* group = flags->groupOf(m.spec.name))
+                    m.nodeGroup = group->name.str();
         });
         api::forEach(root_.table, api::Kind::Lease, api::names::nodeLeaseNamespace,
                      [&](const api::Versioned& v) {
@@ -327,11 +346,21 @@ private:
 
 } // namespace
 
+std::string_view NodeLabels::valueOf(std::string_view key) const {
+    for (const Label& label : *this)
+        if (label.first == key) return label.second;
+    return {};
+}
+
+bool NodeLabels::operator==(const NodeLabels& other) const {
+    return labels_ == other.labels_ || std::equal(begin(), end(), other.begin(), other.end());
+}
+
 Picture PictureMaker::make(const World& world) {
     const store::Root root = world.storeRoot();
     const auto before = std::exchange(traffic_, traffic::known(root.table, traffic_));
     if (before.get() != traffic_.get()) signs_ = signsOf(traffic_->rules, root);
-    return Painter(world, root).paint(pods_, traffic_, signs_, scope_);
+    return Painter(world, root).paint(pods_, labelled_, traffic_, signs_, scope_);
 }
 
 Picture World::picture(const PictureScope& scope) const {

@@ -10,6 +10,12 @@
 
 namespace maqueta::cluster {
 
+// The labels were copied from this version of a Node.
+struct LabelledNode {
+    api::ObjectRef node;
+    NodeLabels labels;
+};
+
 class PictureMaker {
 public:
     void setScope(PictureScope scope) { scope_ = std::move(scope); }
@@ -18,6 +24,7 @@ public:
 private:
     PictureScope scope_;
     PodPictures pods_;
+    std::vector<LabelledNode> labelled_;      // It is indexed like the machines.
     base::Ref<const traffic::Known> traffic_; // of the last one
     Signs signs_;                             // made of it
 };
