@@ -35,8 +35,8 @@ CanvasScene::CanvasScene(QObject* parent) : QGraphicsScene(parent) {
 
 void CanvasScene::setFrame(const Frame& frame) {
     const std::shared_ptr<const cluster::Picture> before = frame_.picture;
-    const bool arranged =
-        frame.layout != frame_.layout || (board() && frame.application != frame_.application);
+    const bool arranged = frame.layout != frame_.layout ||
+                          ((board() || layout_.signs()) && frame.application != frame_.application);
     frame_ = frame;
     if (empty()) return;
     if (arranged || frame_.picture != before) {
@@ -169,7 +169,7 @@ void CanvasScene::makeRoomFor(cluster::Role role) {
     machine.spec = then.another(role);
     machine.on = true;
     then.machines.push_back(machine);
-    layout_ = diagram::layoutOf(then, layoutOptions());
+    layout_ = diagram::layoutOf(then, layoutOptions(), frame_.application);
     newcomer_ = toQt(layout_.boxOf(index));
     // It has a place, but is not there yet.
     if (auto* plane = std::get_if<diagram::ControlPlaneLayout>(&layout_.subject))

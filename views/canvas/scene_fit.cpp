@@ -19,7 +19,7 @@ bool CanvasScene::keepsItsShapeIn(QSizeF room) const {
     diagram::LayoutOptions options = layoutOptions();
     options.room.w = room.width();
     options.room.h = room.height();
-    const diagram::Fit then = diagram::layoutOf(picture(), options).fit;
+    const diagram::Fit then = diagram::layoutOf(picture(), options, frame_.application).fit;
     return then.band == layout_.fit.band && then.workers == layout_.fit.workers &&
            then.legend == layout_.fit.legend && then.scale >= layout_.fit.scale;
 }

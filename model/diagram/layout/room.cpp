@@ -10,7 +10,7 @@ struct Step {
     Fold band;
     Fold workers;
     bool legend;
-    double words;
+    int words;
 };
 constexpr Step steps[] = {
     {Fold::None, Fold::None, true, 19},   {Fold::None, Fold::None, false, 19},
@@ -18,8 +18,11 @@ constexpr Step steps[] = {
     {Fold::Line, Fold::Low, false, 21},   {Fold::Line, Fold::Line, false, 24},
     {Fold::Line, Fold::Least, false, 24}, {Fold::Least, Fold::Least, false, 24}};
 
-// Scales come in steps of this ratio, so a small change of the cluster seldom moves the picture.
-constexpr double scaleStep = 1.04;
+// Fonts come in whole units, so a scale lets the smallest text have a whole number of them. These
+// steps also keep a small change of the cluster from moving the picture.
+double scaleOf(const Room& room, int words) {
+    return room.lettering.smallest / words;
+}
 
 } // namespace
 
@@ -36,23 +39,22 @@ Fit fitFor(const Room& room, const std::function<bool(const Fit&)>& fits) {
     const double largest = std::min(room.largestScale, room.w / leastUnits);
     Fit fit;
     for (const Step& step : steps) {
-        const double least = room.lettering.smallest / step.words;
-        const auto at = [&](int larger) {
-            const double scale = least * std::pow(scaleStep, larger);
+        const auto at = [&](int words) {
+            const double scale = scaleOf(room, words);
             return Fit{scale, room.lettering.px(smallWords, scale), step.band, step.workers,
                        step.legend};
         };
-        fit = at(0);
-        if (least > largest || !fits(fit)) continue;
-        int low = 0, high = static_cast<int>(std::log(largest / least) / std::log(scaleStep));
+        int low = static_cast<int>(std::ceil(room.lettering.smallest / largest)), high = step.words;
+        fit = at(high);
+        if (low > high || !fits(fit)) continue;
         while (low < high) {
-            const int middle = (low + high + 1) / 2;
+            const int middle = (low + high) / 2;
             if (fits(at(middle)))
-                low = middle;
+                high = middle;
             else
-                high = middle - 1;
+                low = middle + 1;
         }
-        return at(low);
+        return at(high);
     }
     return fit;
 }
