@@ -16,6 +16,7 @@ namespace maqueta::base {
 using SentenceFields = std::vector<std::pair<std::string, std::string>>;
 
 // Calls valueOf(name) for each {name}; a brace without its partner stays as it is.
+// {name|pod|pods} is the first form where the value is 1, and else the second.
 template <class ValueOf>
 std::string fillSentence(std::string_view pattern, ValueOf&& valueOf) {
     std::string out;
@@ -26,7 +27,13 @@ std::string fillSentence(std::string_view pattern, ValueOf&& valueOf) {
             out += pattern[i++];
             continue;
         }
-        out += valueOf(pattern.substr(i + 1, close - i - 1));
+        const std::string_view field = pattern.substr(i + 1, close - i - 1);
+        const std::size_t one = field.find('|'), many = field.rfind('|');
+        const std::string value(valueOf(field.substr(0, one)));
+        if (one == many)
+            out += value;
+        else
+            out += value == "1" ? field.substr(one + 1, many - one - 1) : field.substr(many + 1);
         i = close + 1;
     }
     return out;
