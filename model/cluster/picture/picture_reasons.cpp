@@ -130,7 +130,23 @@ Sentence Picture::why(const PodPicture& pod) const {
 }
 
 Trouble Picture::troubleOf(const PodPicture& pod) const {
-    return {pod.reason, why(pod)};
+    if (pod.onlyRunning)
+        return {"Unknown", {MAQUETA_TEXT("Trouble", "it runs on, though it was deleted")}};
+    if (pod.look == PodLook::Succeeded) return {};
+    if (pod.look == PodLook::Waiting && pod.reason.empty() && !pod.trouble &&
+        !vacancyOf(*this, ProcessKind::Scheduler).empty())
+        return {"Pending", {MAQUETA_TEXT("Trouble", "no scheduler is at work")}};
+    const MachinePicture* node =
+        pod.machine < 0 ? nullptr : &machines[static_cast<std::size_t>(pod.machine)];
+    if (pod.look == PodLook::Unknown)
+        return {pod.phase == "Pending" ? "Pending" : "Unknown",
+                {node ? MAQUETA_TEXT("Trouble", "its node is not ready")
+                      : MAQUETA_TEXT("Trouble", "its node is gone")}};
+    if (node && pod.look == PodLook::Terminating && !node->ready)
+        return {"Terminating", {MAQUETA_TEXT("Trouble", "its node does not confirm its end")}};
+    if (node && pod.look == PodLook::Assigned && !(node->on && node->plugged))
+        return {"Pending", {MAQUETA_TEXT("Trouble", "its node does not answer")}};
+    return pod.trouble ? *pod.trouble : Trouble{};
 }
 
 std::string_view Picture::phaseOf(const PodPicture& pod) const {

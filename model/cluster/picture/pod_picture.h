@@ -1,12 +1,14 @@
 // A picture has this of each pod.
 #pragma once
 
-#include "api/kinds/pod.h"
 #include "base/sentence.h"
 #include "sim/time.h"
 
 #include <cstdint>
+#include <memory>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace maqueta::cluster {
@@ -40,6 +42,20 @@ struct Trouble {
     base::Sentence plain = {}; // These are a few plain words: "no node has 8 CPUs free".
 
     bool empty() const { return word.empty(); }
+    friend bool operator==(const Trouble& a, const Trouble& b) {
+        return a.word == b.word && a.plain.text() == b.plain.text();
+    }
+};
+
+// An api::Toleration may not leave the thread of its world, and a picture does.
+struct TolerationPicture {
+    std::string key;                  // An empty key stands for every key.
+    std::optional<std::string> value; // Without one it tolerates every value.
+    std::string effect;               // An empty effect stands for every effect.
+    std::optional<std::int64_t> seconds;
+
+    bool tolerates(std::string_view taint) const; // The taint reads "key=value:Effect".
+    std::string text() const;                     // It spells it as `kubectl describe` does.
 };
 
 struct PodPicture {
@@ -68,7 +84,12 @@ struct PodPicture {
     std::vector<std::string> policies;        // NetworkPolicies that judge what it gets or sends
     std::vector<ContainerPicture> containers; // They stand in the order in which they start.
     std::vector<std::string> claims;
-    std::vector<api::Toleration> tolerations;
+    // Neighbours with the same tolerations share one list. It is null when there are none.
+    std::shared_ptr<const std::vector<TolerationPicture>> tolerations;
+    // This is what the pod's own status tells, or null. Picture::troubleOf adds what others do.
+    std::shared_ptr<const Trouble> trouble;
+
+    bool tolerates(std::string_view taint) const; // The taint reads "key=value:Effect".
 };
 
 } // namespace maqueta::cluster

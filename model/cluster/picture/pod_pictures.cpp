@@ -5,6 +5,7 @@
 #include "api/kinds/volumes.h"
 #include "api/names.h"
 #include "cluster/load/visitors.h"
+#include "cluster/picture/pod_trouble.h"
 #include "cluster/picture/workload_picture_maker.h"
 #include "cluster/world.h"
 #include "node/pod/needs.h"
@@ -116,6 +117,36 @@ std::string revisionOf(const api::Pod& pod) {
     return {};
 }
 
+ContainerPicture::State stateOf(const api::ContainerStatus& status) {
+    using State = ContainerPicture::State;
+    using Type = api::ContainerState::Type;
+    if (status.state.type == Type::Running) return status.ready ? State::Ready : State::Running;
+    if (status.state.type == Type::Terminated)
+        return status.state.exitCode == 0 ? State::Done : State::Failed;
+    return waitsInVain(status) ? State::Failed : State::Waiting;
+}
+
+std::vector<ContainerPicture> containersOf(const api::Pod& pod) {
+    using Role = ContainerPicture::Role;
+    std::vector<ContainerPicture> all;
+    all.reserve(pod.spec->initContainers.size() + pod.spec->containers.size());
+    const auto add = [&](const api::Container& c, Role role,
+                         const std::vector<api::ContainerStatus>& statuses) {
+        ContainerPicture& out = all.emplace_back(ContainerPicture{c.name.str(), role});
+        for (const api::ContainerStatus& status : statuses) {
+            if (status.name != c.name) continue;
+            out.state = stateOf(status);
+            out.restarts = status.restartCount;
+        }
+    };
+    for (const api::Container& c : pod.spec->initContainers)
+        add(c, c.restartPolicy == "Always" ? Role::Sidecar : Role::Init,
+            *pod.status.initContainerStatuses);
+    for (const api::Container& c : pod.spec->containers)
+        add(c, Role::Main, *pod.status.containerStatuses);
+    return all;
+}
+
 PodPicture pictureOf(const store::Root& root, const api::Pod& pod, std::int32_t machine,
                      bool nodeReady, bool running) {
     PodPicture out;
@@ -140,10 +171,50 @@ PodPicture pictureOf(const store::Root& root, const api::Pod& pod, std::int32_t 
     out.cpuMilli = requests.milliCpu();
     out.memory = requests.value(api::names::memory);
     if (const base::Text* calls = pod.meta.annotations.find(callsNote)) out.calls = calls->str();
+    out.containers = containersOf(pod);
+    for (const api::Text& claim : api::claimsOf(pod)) out.claims.push_back(claim.str());
     return out;
 }
 
 } // namespace
+
+bool TolerationPicture::tolerates(std::string_view taint) const {
+    const std::size_t colon = std::min(taint.rfind(':'), taint.size());
+    const std::string_view pair = taint.substr(0, colon);
+    const std::size_t equals = std::min(pair.find('='), pair.size());
+    return (effect.empty() || effect == taint.substr(std::min(colon + 1, taint.size()))) &&
+           (key.empty() || key == pair.substr(0, equals)) &&
+           (!value || *value == pair.substr(std::min(equals + 1, pair.size())));
+}
+
+std::string TolerationPicture::text() const {
+    std::string out = key;
+    if (value && !value->empty()) out += "=" + *value;
+    if (!effect.empty()) out += ":" + effect;
+    if (!value) out += out.empty() ? "op=Exists" : " op=Exists";
+    if (seconds) out += " for " + std::to_string(*seconds) + "s";
+    return out;
+}
+
+bool PodPicture::tolerates(std::string_view taint) const {
+    return tolerations &&
+           std::any_of(tolerations->begin(), tolerations->end(),
+                       [&](const TolerationPicture& each) { return each.tolerates(taint); });
+}
+
+void PodPictures::shareTolerations(const api::PodSpec& spec, PodPicture& out) {
+    if (spec.tolerations.empty()) return;
+    if (spec.tolerations != tolerated_) {
+        std::vector<TolerationPicture> all;
+        for (const api::Toleration& t : spec.tolerations)
+            all.push_back({t.key.str(),
+                           t.op == "Exists" ? std::nullopt : std::optional(t.value.str()),
+                           t.effect.str(), t.tolerationSeconds});
+        tolerated_ = spec.tolerations;
+        tolerations_ = std::make_shared<const std::vector<TolerationPicture>>(std::move(all));
+    }
+    out.tolerations = tolerations_;
+}
 
 void PodPictures::readHosts(const World& world, std::vector<MachinePicture>& machines) {
     renumbered_ = hosts_.size() != machines.size();
@@ -185,7 +256,8 @@ void PodPictures::readHosts(const World& world, std::vector<MachinePicture>& mac
 void PodPictures::readPod(const World& world, const store::Root& root, const NamesOfMachines& names,
                           bool same, Pod& pod) {
     const auto& object = api::objectAs<api::Pod>(*pod.object);
-    bool fresh = !same || pod.waitsForOthers || judged_;
+    const sim::Time now = world.now();
+    bool fresh = !same || pod.waitsForOthers || judged_ || now < pod.since || now >= pod.until;
     if (!same || renumbered_) {
         const auto at = names.find(object.nodeName.view());
         const std::int32_t machine = at == names.end() ? -1 : at->second;
@@ -210,6 +282,14 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
         for (const api::Text& policy : known_->policies.judging(object, way))
             if (std::find(policies.begin(), policies.end(), policy.view()) == policies.end())
                 policies.push_back(policy.str());
+    shareTolerations(*object.spec, *picture);
+    TimedTrouble found = ownTroubleOf(root, object, *picture);
+    pod.since = {};
+    pod.until = sim::Time::never();
+    for (const sim::Time at : {found.from, found.until})
+        at <= now ? pod.since = std::max(pod.since, at) : pod.until = std::min(pod.until, at);
+    if (!found.trouble.empty() && found.from <= now && now < found.until)
+        picture->trouble = std::make_shared<const Trouble>(std::move(found.trouble));
     pod.picture = picture;
     pod.finished = object.finished();
     pod.waitsForOthers = object.nodeName.empty() && !api::claimsOf(object).empty();
@@ -300,6 +380,7 @@ SharedList<PodPicture> PodPictures::paint(const World& world, const store::Root&
         if (pod.finished) continue;
         machines[machine].requestedCpuMilli += pod.cpuMilli;
         machines[machine].requestedMemory += pod.memory;
+        ++machines[machine].pods;
     }
     pods_ = std::move(now);
     findStrangers(world);

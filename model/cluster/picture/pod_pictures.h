@@ -6,6 +6,7 @@
 // comparing two addresses is the whole test.
 #pragma once
 
+#include "api/kinds/pod.h"
 #include "api/object.h"
 #include "cluster/picture/picture.h"
 #include "node/runtime.h"
@@ -56,6 +57,9 @@ private:
         bool recorded = false;
         bool running = false;
         bool waitsForOthers = false; // its picture tells of other objects, too
+        // Its picture holds in this span, because a wait that lasts becomes a trouble.
+        sim::Time since = {};
+        sim::Time until = sim::Time::never();
         std::int64_t cpuMilli = 0;
         std::int64_t memory = 0;
         SharedList<PodPicture>::Element picture;
@@ -64,6 +68,7 @@ private:
     void readPod(const World& world, const store::Root& root, const NamesOfMachines& names,
                  bool same, Pod& pod);
     void findStrangers(const World& world);
+    void shareTolerations(const api::PodSpec& spec, PodPicture& out);
 
     base::Ref<const traffic::Known> known_; // whose policies the pods were painted with
     bool judged_ = false;                   // policies are others now
@@ -72,6 +77,8 @@ private:
     std::vector<Pod> pods_;
     std::vector<SharedList<PodPicture>::Element> strangers_;
     SharedList<PodPicture> last_;
+    std::vector<api::Toleration> tolerated_; // The pod that was painted last has these.
+    std::shared_ptr<const std::vector<TolerationPicture>> tolerations_;
 };
 
 } // namespace maqueta::cluster

@@ -1,0 +1,161 @@
+// The scheduler's message lists a reason for each node. This file says them in a few words.
+#include "base/quantity.h"
+#include "cluster/picture/pod_trouble.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace maqueta::cluster {
+namespace {
+
+struct RefusalCause {
+    std::string_view mark;       // The scheduler's reason has these letters.
+    const char* alone;           // This is said when every node has the one reason.
+    const char* among = nullptr; // It goes on from "every node". A reason of the pod has none.
+};
+
+constexpr const char* noNodeReady = MAQUETA_TEXT("Trouble", "no node is ready");
+constexpr const char* isNotReady = MAQUETA_TEXT("Trouble", "is not ready");
+constexpr const char* lacksMemory = MAQUETA_TEXT("Trouble", "lacks memory");
+constexpr const char* noNodeWanted = MAQUETA_TEXT("Trouble", "no node has the labels it asks for");
+constexpr const char* lacksLabel = MAQUETA_TEXT("Trouble", "lacks a label");
+constexpr const char* volumeElsewhere = MAQUETA_TEXT("Trouble", "no node can reach its volume");
+constexpr const char* lacksVolume = MAQUETA_TEXT("Trouble", "cannot reach its volume");
+constexpr const char* diskInUse = MAQUETA_TEXT("Trouble", "another pod holds its volume");
+constexpr const char* volumeGone = MAQUETA_TEXT("Trouble", "the volume of its claim is gone");
+constexpr const char* noVolume = MAQUETA_TEXT("Trouble", "its claim has no volume");
+constexpr const char* allCordoned = MAQUETA_TEXT("Trouble", "every node is cordoned");
+constexpr const char* isCordoned = MAQUETA_TEXT("Trouble", "is cordoned");
+constexpr const char* noWorker = MAQUETA_TEXT("Trouble", "there is no worker");
+
+// The first that fits counts, so a special reason stands before the general one.
+constexpr RefusalCause refusalCauses[] = {
+    {"Insufficient cpu", MAQUETA_TEXT("Trouble", "no node has {cpu} free"),
+     MAQUETA_TEXT("Trouble", "lacks CPU")},
+    {"Insufficient memory", MAQUETA_TEXT("Trouble", "no node has {memory} of memory free"),
+     lacksMemory},
+    {"Insufficient ephemeral-storage", MAQUETA_TEXT("Trouble", "no node has enough disk free"),
+     MAQUETA_TEXT("Trouble", "lacks disk space")},
+    {"Insufficient ", MAQUETA_TEXT("Trouble", "no node has enough {rest} free"),
+     MAQUETA_TEXT("Trouble", "lacks {rest}")},
+    {"Too many pods", MAQUETA_TEXT("Trouble", "every node is full of pods"),
+     MAQUETA_TEXT("Trouble", "is full of pods")},
+    {"{node.kubernetes.io/not-ready", noNodeReady, isNotReady},
+    {"{node.kubernetes.io/unreachable", noNodeReady, isNotReady},
+    {"{node.kubernetes.io/memory-pressure",
+     MAQUETA_TEXT("Trouble", "every node is short of memory"), lacksMemory},
+    {"{node.kubernetes.io/unschedulable", allCordoned, isCordoned},
+    {"untolerated taint", MAQUETA_TEXT("Trouble", "it tolerates no node's taint"),
+     MAQUETA_TEXT("Trouble", "has a taint")},
+    {"were unschedulable", allCordoned, isCordoned},
+    {"volume node affinity", volumeElsewhere, lacksVolume},
+    {"no available volume zone", volumeElsewhere, lacksVolume},
+    {"node affinity/selector", noNodeWanted, lacksLabel},
+    {"missing required label", MAQUETA_TEXT("Trouble", "no node has the label it spreads by"),
+     lacksLabel},
+    {"satisfy plugin", MAQUETA_TEXT("Trouble", "the node it asks for is not there"),
+     MAQUETA_TEXT("Trouble", "is not the one it asks for")},
+    {"requested node name", MAQUETA_TEXT("Trouble", "the node it asks for is not there"),
+     MAQUETA_TEXT("Trouble", "is not the one it asks for")},
+    {"affinity terms conflict",
+     MAQUETA_TEXT("Trouble", "its affinity rules contradict each other")},
+    {"anti-affinity rules", MAQUETA_TEXT("Trouble", "every node is near a pod it must avoid"),
+     MAQUETA_TEXT("Trouble", "is near a pod it must avoid")},
+    {"pod affinity rules", MAQUETA_TEXT("Trouble", "no node is near the pod it must join"),
+     MAQUETA_TEXT("Trouble", "is far from the pod it must join")},
+    {"topology spread", MAQUETA_TEXT("Trouble", "its pods would be spread unevenly"),
+     MAQUETA_TEXT("Trouble", "would upset the spread")},
+    {"free ports", MAQUETA_TEXT("Trouble", "its host port is taken on every node"),
+     MAQUETA_TEXT("Trouble", "has its port taken")},
+    {"max volume count", MAQUETA_TEXT("Trouble", "no node can attach another volume"),
+     MAQUETA_TEXT("Trouble", "is full of volumes")},
+    {"no available disk", diskInUse, MAQUETA_TEXT("Trouble", "has its volume in use")},
+    {"ReadWriteOncePod", diskInUse, MAQUETA_TEXT("Trouble", "has its volume in use")},
+    {"available persistent volumes", noVolume, MAQUETA_TEXT("Trouble", "has no volume for it")},
+    {"non-existent p", volumeGone},
+    {"is being deleted", MAQUETA_TEXT("Trouble", "its claim {name} is being deleted")},
+    {"pod is not owner", MAQUETA_TEXT("Trouble", "its claim belongs to another pod")},
+    {"ephemeral volume controller", MAQUETA_TEXT("Trouble", "its claim has not been made yet")},
+    {"persistentvolumeclaim \"", MAQUETA_TEXT("Trouble", "its claim {name} is missing")},
+    {"PersistentVolume", noVolume},
+    {"persistentvolume", volumeGone},
+    {"StorageClass", noVolume},
+    {"storageclass", noVolume},
+    {"no nodes available", noWorker}};
+
+base::Sentence cpusInWords(std::int64_t milli) {
+    if (milli == 1000) return {MAQUETA_TEXT("Trouble", "1 CPU")};
+    const std::string amount = base::Quantity::fromMilli(milli).text();
+    if (milli % 1000 == 0) return {MAQUETA_TEXT("Trouble", "{n} CPUs"), {{"n", amount}}};
+    return {MAQUETA_TEXT("Trouble", "{n} of CPU"), {{"n", amount}}};
+}
+
+struct FoundCause {
+    const RefusalCause* cause;
+    std::string_view reason;
+    int nodes;
+
+    base::Sentence said(const char* pattern, const PodPicture& pod) const {
+        const std::string_view quoted = reason.substr(reason.find('"') + 1);
+        return {
+            pattern,
+            {{"memory", base::Quantity::fromBytes(pod.memory).text()},
+             {"name", std::string(quoted.substr(0, quoted.find('"')))},
+             {"rest", std::string(reason.substr(reason.find(cause->mark) + cause->mark.size()))}},
+            {{"cpu", cpusInWords(pod.cpuMilli)}}};
+    }
+};
+
+} // namespace
+
+base::Sentence plainRefusal(std::string_view message, const PodPicture& pod) {
+    constexpr std::string_view opening = "nodes are available: ";
+    message = message.substr(0, message.find(" preemption:"));
+    if (const std::size_t at = message.find(opening); at != message.npos)
+        message.remove_prefix(at + opening.size());
+    if (message.ends_with('.')) message.remove_suffix(1);
+    std::vector<FoundCause> found;
+    bool strange = false;
+    while (!message.empty()) {
+        const std::string_view reason = message.substr(0, message.find(", "));
+        message.remove_prefix(std::min(reason.size() + 2, message.size()));
+        if (reason.find("{node-role.kubernetes.io/control-plane") != reason.npos) continue;
+        const auto* cause =
+            std::find_if(std::begin(refusalCauses), std::end(refusalCauses),
+                         [&](const RefusalCause& c) { return reason.find(c.mark) != reason.npos; });
+        if (cause == std::end(refusalCauses)) {
+            strange = true;
+            continue;
+        }
+        FoundCause one{cause, reason, 0};
+        if (!cause->among) return one.said(cause->alone, pod);
+        std::from_chars(reason.data(), reason.data() + reason.size(), one.nodes);
+        const auto same = std::find_if(found.begin(), found.end(), [&](const FoundCause& other) {
+            return std::string_view(other.cause->among) == cause->among;
+        });
+        if (same == found.end())
+            found.push_back(one);
+        else
+            same->nodes += one.nodes;
+    }
+    if (strange) return {MAQUETA_TEXT("Trouble", "no node can take it")};
+    // A pod that names its node, as a DaemonSet's does, is kept out by that node's reason alone.
+    const auto elsewhere = [](const FoundCause& f) { return f.cause->mark == "satisfy plugin"; };
+    const bool named = found.size() > 1 && std::erase_if(found, elsewhere) > 0;
+    if (found.empty()) return {noWorker};
+    if (found.size() == 1 && !named) return found.front().said(found.front().cause->alone, pod);
+    std::stable_sort(found.begin(), found.end(),
+                     [](const FoundCause& a, const FoundCause& b) { return a.nodes > b.nodes; });
+    base::Sentence list = found.front().said(found.front().cause->among, pod);
+    for (std::size_t i = 1; i < found.size(); ++i)
+        list = {i + 1 < found.size() ? "{one}, {other}"
+                                     : MAQUETA_TEXT("Trouble", "{one} or {other}"),
+                {},
+                {{"one", list}, {"other", found[i].said(found[i].cause->among, pod)}}};
+    return {named ? MAQUETA_TEXT("Trouble", "its node {reasons}")
+                  : MAQUETA_TEXT("Trouble", "every node {reasons}"),
+            {},
+            {{"reasons", std::move(list)}}};
+}
+
+} // namespace maqueta::cluster

@@ -1,0 +1,200 @@
+#include "cluster/picture/pod_trouble.h"
+
+#include "api/kinds/pod_rest.h"
+#include "api/printing/pod_row.h"
+#include "node/pod/needs.h"
+#include "scheduler/framework/registry.h"
+
+#include <algorithm>
+
+namespace maqueta::cluster {
+namespace {
+
+using StateType = api::ContainerState::Type;
+
+// A volume is made and attached within this time when all goes well.
+constexpr sim::Duration volumePatience = sim::seconds(15);
+
+bool mentions(std::string_view text, std::string_view part) {
+    return text.find(part) != text.npos;
+}
+
+base::Sentence missingObject(std::string_view kind, std::string_view name) {
+    return {MAQUETA_TEXT("Trouble", "its {kind} {name} is missing"),
+            {{"kind", std::string(kind)}, {"name", std::string(name)}}};
+}
+
+// The kubelet says `secret "db" not found` or `couldn't find key url in Secret shop/db`.
+base::Sentence plainLack(std::string_view message) {
+    constexpr std::string_view opening = "couldn't find key ";
+    if (message.starts_with(opening)) {
+        message.remove_prefix(opening.size());
+        return {MAQUETA_TEXT("Trouble", "its {kind} {name} has no key {key}"),
+                {{"kind", mentions(message, " in Secret ") ? "Secret" : "ConfigMap"},
+                 {"name", std::string(message.substr(message.rfind('/') + 1))},
+                 {"key", std::string(message.substr(0, message.find(' ')))}}};
+    }
+    const std::string_view quoted = message.substr(message.find('"') + 1);
+    return missingObject(message.starts_with("secret") ? "Secret" : "ConfigMap",
+                         quoted.substr(0, quoted.find('"')));
+}
+
+base::Sentence plainEnd(const api::Container& container, const api::ContainerState& end,
+                        bool again) {
+    if (end.reason == "OOMKilled") {
+        const base::Quantity* limit = container.limits.find("memory");
+        if (!limit) return {MAQUETA_TEXT("Trouble", "its node ran out of memory")};
+        return {MAQUETA_TEXT("Trouble", "it needs more memory than {limit}"),
+                {{"limit", limit->text()}}};
+    }
+    if (end.reason == "Unknown" || end.reason == "ContainerStatusUnknown")
+        return {MAQUETA_TEXT("Trouble", "it was lost when its node stopped")};
+    if (end.exitCode == 0) return {MAQUETA_TEXT("Trouble", "its program keeps ending")};
+    if (again) return {MAQUETA_TEXT("Trouble", "it keeps crashing")};
+    return {MAQUETA_TEXT("Trouble", "it crashed with exit code {code}"),
+            {{"code", std::to_string(end.exitCode)}}};
+}
+
+// The kubelet has ended the whole pod, or has not let it in.
+base::Sentence plainVerdict(const api::PodStatus& status) {
+    const std::string_view reason = status.reason.view();
+    if (reason == "Evicted") return {MAQUETA_TEXT("Trouble", "its node ran out of memory")};
+    if (reason == "DeadlineExceeded") return {MAQUETA_TEXT("Trouble", "its time ran out")};
+    if (reason == "OutOfcpu") return {MAQUETA_TEXT("Trouble", "its node has too little CPU free")};
+    if (reason == "OutOfmemory")
+        return {MAQUETA_TEXT("Trouble", "its node has too little memory free")};
+    if (reason.starts_with("OutOf")) return {MAQUETA_TEXT("Trouble", "its node is full")};
+    if (reason == "NodeAffinity")
+        return {MAQUETA_TEXT("Trouble", "its node lacks a label it asks for")};
+    if (reason == "NodePorts") return {MAQUETA_TEXT("Trouble", "its host port is taken")};
+    if (reason == "TaintToleration")
+        return {MAQUETA_TEXT("Trouble", "it does not tolerate its node's taint")};
+    return {MAQUETA_TEXT("Trouble", "it has failed")};
+}
+
+TimedTrouble troubleWithoutNode(const api::Pod& pod, const PodPicture& known) {
+    if (!scheduler::profileOf(pod))
+        return {{"Pending",
+                 {MAQUETA_TEXT("Trouble", "its scheduler {name} is missing"),
+                  {{"name", pod.spec->schedulerName.str()}}}}};
+    if (known.reason == "SchedulingGated")
+        return {{known.reason, {MAQUETA_TEXT("Trouble", "a scheduling gate holds it back")}}};
+    if (!pod.status.nominatedNodeName.empty())
+        return {{"Pending", {MAQUETA_TEXT("Trouble", "other pods are making room for it")}}};
+    const sim::Time late = known.created + volumePatience;
+    if (known.message.empty()) {
+        if (known.obstacle.empty()) return {};
+        return {{"Pending", {MAQUETA_TEXT("Trouble", "its claim has no volume")}}, late};
+    }
+    const bool usual = mentions(known.message, "unbound immediate") ||
+                       mentions(known.message, "ephemeral volume controller");
+    return {{"Pending", plainRefusal(known.message, known)}, usual ? late : sim::Time{}};
+}
+
+TimedTrouble troubleOfVolumes(const store::Root& root, const api::Pod& pod,
+                              const PodPicture& known) {
+    const std::string word = api::printing::rowOf(pod).reason;
+    for (const node::Need& need : node::needsOf(*pod.spec))
+        if (!need.volume.empty() && !root.table.find(api::keyOf(need.kind, pod.meta.ns, need.name)))
+            return {{word, missingObject(api::info(need.kind).name, need.name)}};
+    return {{word, {MAQUETA_TEXT("Trouble", "its volume is not attached")}},
+            (pod.status.startTime ? *pod.status.startTime : known.created) + volumePatience};
+}
+
+// A container that runs is in trouble when a probe has failed as often as it may. One that has
+// crashed repeatedly stays in trouble until it has outlived its last run, so no card flickers.
+TimedTrouble troubleOfRunning(const api::Container& container, const api::ContainerStatus& status) {
+    if (!status.state.startedAt) return {};
+    const sim::Time started = *status.state.startedAt;
+    const api::ContainerState& last = status.lastState;
+    const bool starting = !status.started && container.startupProbe;
+    const base::JsonRef& asked = starting ? container.startupProbe : container.readinessProbe;
+    if (!status.ready && asked && (starting || status.restartCount < 2)) {
+        const api::Probe& probe = api::readProbe(asked);
+        const std::int64_t patience =
+            probe.initialDelaySeconds + std::int64_t{probe.periodSeconds} * probe.failureThreshold;
+        return {{{},
+                 {starting ? MAQUETA_TEXT("Trouble", "its startup probe fails")
+                           : MAQUETA_TEXT("Trouble", "its readiness probe fails")}},
+                started + sim::seconds(patience)};
+    }
+    if (!status.ready && asked) return {{{}, plainEnd(container, last, true)}};
+    if (status.restartCount < 2 || !last.startedAt || !last.finishedAt) return {};
+    const sim::Duration lived = *last.finishedAt - *last.startedAt;
+    if (lived > sim::seconds(60)) return {};
+    return {{{}, plainEnd(container, last, true)}, {}, started + lived + sim::seconds(5)};
+}
+
+TimedTrouble troubleOfContainers(const api::Pod& pod) {
+    TimedTrouble mild;
+    for (const bool init : {true, false}) {
+        const auto& containers = init ? pod.spec->initContainers : pod.spec->containers;
+        for (const api::ContainerStatus& status :
+             init ? *pod.status.initContainerStatuses : *pod.status.containerStatuses) {
+            const auto c = std::find_if(containers.begin(), containers.end(),
+                                        [&](const auto& one) { return one.name == status.name; });
+            if (c == containers.end()) continue;
+            const bool stays = init ? c->restartPolicy == "Always" && !pod.finished()
+                                    : pod.spec->restartPolicy == "Always";
+            const bool ended =
+                status.state.type == StateType::Terminated && (status.state.exitCode != 0 || stays);
+            const bool down = ended || waitsInVain(status);
+            TimedTrouble found;
+            if (down)
+                found.trouble.plain = plainFailure(*c, status);
+            else if (status.state.type == StateType::Running && mild.trouble.empty())
+                found = troubleOfRunning(*c, status);
+            if (found.trouble.plain.empty()) continue;
+            const api::printing::PodRow row = api::printing::rowOf(pod);
+            found.trouble.word = row.reason;
+            if (row.reason == "Running" && row.ready < row.containers)
+                found.trouble.word +=
+                    " " + std::to_string(row.ready) + "/" + std::to_string(row.containers);
+            if (pod.spec->initContainers.size() + pod.spec->containers.size() > 1)
+                found.trouble.plain = {"{container}: {what}",
+                                       {{"container", status.name.str()}},
+                                       {{"what", found.trouble.plain}}};
+            if (down) return found;
+            mild = std::move(found);
+        }
+    }
+    return mild;
+}
+
+} // namespace
+
+bool waitsInVain(const api::ContainerStatus& status) {
+    const api::Text& reason = status.state.reason;
+    return status.state.type == StateType::Waiting && !reason.empty() &&
+           reason != "ContainerCreating" && reason != "PodInitializing";
+}
+
+base::Sentence plainFailure(const api::Container& container, const api::ContainerStatus& status) {
+    const api::ContainerState& state = status.state;
+    if (state.type == StateType::Terminated)
+        return plainEnd(container, state, status.restartCount > 0);
+    if (state.reason == "CrashLoopBackOff") return plainEnd(container, status.lastState, true);
+    if (state.reason == "CreateContainerConfigError") return plainLack(state.message);
+    if (state.reason == "InvalidImageName")
+        return {MAQUETA_TEXT("Trouble", "its image's name is not valid")};
+    if (state.reason == "ErrImageNeverPull")
+        return {MAQUETA_TEXT("Trouble", "its image is not on its node")};
+    if (state.reason == "ErrImagePull" || state.reason == "ImagePullBackOff")
+        return {MAQUETA_TEXT("Trouble", "its image cannot be downloaded")};
+    return {MAQUETA_TEXT("Trouble", "it cannot start")};
+}
+
+TimedTrouble ownTroubleOf(const store::Root& root, const api::Pod& pod, const PodPicture& known) {
+    if (known.look == PodLook::Succeeded || pod.meta.terminating()) return {};
+    if (known.look == PodLook::Waiting) return troubleWithoutNode(pod, known);
+    const bool failed = known.look == PodLook::Failed;
+    if (failed && !pod.status.reason.empty())
+        return {{pod.status.reason.str(), plainVerdict(pod.status)}};
+    if (known.look == PodLook::Starting && !known.obstacle.empty())
+        return troubleOfVolumes(root, pod, known);
+    TimedTrouble found = troubleOfContainers(pod);
+    if (failed && found.trouble.empty()) return {{"Failed", plainVerdict(pod.status)}};
+    return found;
+}
+
+} // namespace maqueta::cluster
