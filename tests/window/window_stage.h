@@ -37,6 +37,7 @@ public:
         QString language = QStringLiteral("en");
         app::ThemeChoice theme = app::ThemeChoice::Light;
         std::optional<app::MotionChoice> motion = {}; // none = as the desktop has it
+        std::optional<int> textSize = {};
     };
 
     void open() { open(Options()); }
@@ -47,6 +48,7 @@ public:
         preferences_->setLanguage(options.language);
         preferences_->setTheme(options.theme);
         if (options.motion) preferences_->setMotion(*options.motion);
+        if (options.textSize) preferences_->setTextSize(*options.textSize);
         window_ = std::make_unique<app::MainWindow>(*preferences_, QString());
         window_->showNormal();
         window_->resize(options.size);
