@@ -106,7 +106,7 @@ private Q_SLOTS:
     void anEmptyReplicaSetIsToldOfAtRest() {
         Stand stand;
         stand.pods(4, "web:v2", PodLook::Ready);
-        stand.web().keptImages = {"web:v1"};
+        stand.web().replicaSets = {{"web-b", "b", 2, "web:v2", 4, 4}, {"web-a", "a", 1, "web:v1"}};
         auto gauge = diagram::gaugeOf(stand.picture);
         QVERIFY(gauge);
         QVERIFY(gauge->kind == Gauge::Kind::Kept);

@@ -5,6 +5,15 @@
 #include <algorithm>
 
 namespace maqueta::cluster {
+namespace {
+
+const RolloutPicture* rolloutWith(const std::vector<RolloutPicture>& all, const PodPicture& pod) {
+    for (const RolloutPicture& r : all)
+        if (r.name == pod.workload && r.ns == pod.ns && r.kind == pod.workloadKind) return &r;
+    return nullptr;
+}
+
+} // namespace
 
 bool PictureScope::shows(std::string_view in, std::string_view name) const {
     if (!ns.empty()) return in == ns;
@@ -61,18 +70,15 @@ const PodPicture* Picture::pod(std::string_view ns, std::string_view name) const
 }
 
 std::int64_t Picture::versionOf(const PodPicture& pod) const {
-    for (const DeploymentPicture& d : deployments)
-        if (d.ns == pod.ns && d.name == pod.workload)
-            for (const ReplicaSetPicture& set : d.replicaSets)
-                if (set.hash == pod.revision) return set.revision;
-    return 0;
+    const RolloutPicture* rollout = rolloutWith(rollouts, pod);
+    if (!rollout) return 0;
+    const auto known = rollout->numbers.find(pod.revision);
+    return known == rollout->numbers.end() ? 0 : known->second;
 }
 
 bool Picture::isOld(const PodPicture& pod) const {
-    return std::any_of(rollouts.begin(), rollouts.end(), [&](const RolloutPicture& r) {
-        return r.name == pod.workload && r.ns == pod.ns && r.kind == pod.workloadKind &&
-               r.revision != pod.revision;
-    });
+    const RolloutPicture* rollout = rolloutWith(rollouts, pod);
+    return rollout && rollout->revision != pod.revision;
 }
 
 const AutoscalerPicture* Picture::autoscalerOf(std::string_view kind, std::string_view ns,

@@ -4,11 +4,20 @@
 #include "sim/time.h"
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace maqueta::cluster {
+
+// A controller has written this down, in a condition or an event, about what keeps it from its
+// work. workload_trouble.h puts it into plain words.
+struct Complaint {
+    std::string reason = {}; // It is empty when the controller has none.
+    std::string message = {};
+    friend bool operator==(const Complaint&, const Complaint&) = default;
+};
 
 struct ReplicaSetPicture {
     std::string name;
@@ -17,6 +26,7 @@ struct ReplicaSetPicture {
     std::string image;
     std::int32_t wanted = 0;
     std::int32_t ready = 0;
+    std::int64_t formerly = 0; // It had this revision until a rollback gave it a higher one.
     friend bool operator==(const ReplicaSetPicture&, const ReplicaSetPicture&) = default;
 };
 
@@ -31,16 +41,20 @@ struct DeploymentPicture {
     // What a rolling update keeps to: pods at most, and available ones at least.
     std::int32_t most = 0;
     std::int32_t least = 0;
-    // Of older ReplicaSets that are kept although they are to have no pods: the ways back, the
-    // newest first.
-    std::vector<std::string> keptImages = {};
     std::vector<ReplicaSetPicture> replicaSets = {}; // The newest revision comes first.
+    bool paused = false;
+    Complaint complaint = {};
     friend bool operator==(const DeploymentPicture&, const DeploymentPicture&) = default;
 };
 
+// A picture has only that resource of a ResourceQuota of which least is left.
 struct QuotaPicture {
     std::string ns;
     std::string name;
+    std::string resource = {}; // Kubernetes calls it so: "pods", "requests.cpu".
+    std::string used = {};
+    std::string hard = {};
+    double share = 0; // It is 1 or more when the quota is full.
     friend bool operator==(const QuotaPicture&, const QuotaPicture&) = default;
 };
 
@@ -61,6 +75,7 @@ struct WorkloadPicture {
     std::string schedule;
     std::optional<sim::Time> last;
     std::optional<sim::Time> next;
+    Complaint complaint = {};
     friend bool operator==(const WorkloadPicture&, const WorkloadPicture&) = default;
 };
 
@@ -80,15 +95,18 @@ struct AutoscalerPicture {
     std::string aim;
     double share = 0; // use / aim
     std::optional<sim::Time> scaled;
+    Complaint complaint = {};
     friend bool operator==(const AutoscalerPicture&, const AutoscalerPicture&) = default;
 };
 
-// A workload that has pods of more than one revision of its template.
+// A workload is on its way from one template to another, or is stuck there, or still has a pod of
+// an older one.
 struct RolloutPicture {
     std::string ns;
     std::string kind;
     std::string name;
     std::string revision; // of the newest pods: the value of their label
+    std::map<std::string, std::int64_t> numbers = {}; // Each value of that label has a number.
     friend bool operator==(const RolloutPicture&, const RolloutPicture&) = default;
 };
 

@@ -1,7 +1,9 @@
 #include "cluster/picture/workload_picture_maker.h"
 
 #include "api/kinds/deployment.h"
+#include "api/kinds/event.h"
 #include "api/kinds/replica_set.h"
+#include "api/kinds/resource_quota.h"
 #include "api/kinds/workloads/apps.h"
 #include "api/kinds/workloads/autoscaling.h"
 #include "api/kinds/workloads/batch.h"
@@ -18,15 +20,39 @@ namespace {
 using api::Kind;
 
 constexpr const char* revisionNumber = "deployment.kubernetes.io/revision";
+constexpr const char* formerNumbers = "deployment.kubernetes.io/revision-history";
 
 // The API keeps these numbers in 32 bits; the readers widen them for the sums of controllers.
 std::int32_t toInt32(std::int64_t number) {
     return static_cast<std::int32_t>(number);
 }
 
+// Of a list of numbers it returns the last one.
 std::int64_t numberIn(const api::Object& object, std::string_view note) {
-    const api::Text* text = object.meta.annotations.find(note);
-    return text ? std::atoll(text->str().c_str()) : 0;
+    const api::Text* found = object.meta.annotations.find(note);
+    const std::string text = found ? found->str() : std::string();
+    return std::atoll(text.substr(text.rfind(',') + 1).c_str());
+}
+
+std::string labelIn(const api::Object& object, std::string_view label) {
+    const api::Text* value = object.meta.labels.find(label);
+    return value ? value->str() : std::string();
+}
+
+Complaint complaintIn(const api::Conditions& conditions, std::string_view type,
+                      api::ConditionStatus when) {
+    const api::Condition* found = api::findCondition(conditions, type);
+    if (!found || found->status != when) return {};
+    return {found->reason.str(), found->message.str()};
+}
+
+// A rollout keeps one of these reasons until all of its pods are new and available.
+bool isRolling(const api::Deployment& d) {
+    const api::Condition* progress = api::findCondition(d.status.conditions, "Progressing");
+    if (!progress) return false;
+    const api::Text& reason = progress->reason;
+    return reason == "NewReplicaSetCreated" || reason == "FoundNewReplicaSet" ||
+           reason == "ReplicaSetUpdated" || reason == "ProgressDeadlineExceeded";
 }
 
 // One number of a metric, as people read it, and as one can compare it.
@@ -48,12 +74,19 @@ public:
     WorkloadPainter(const store::Root& root, Picture& picture) : root_(root), picture_(picture) {}
 
     void paint() {
-        replicaSets();
-        deployments();
+        for (const Kind kind : {Kind::ReplicaSet, Kind::ControllerRevision, Kind::Job})
+            api::forEachObject(root_.table, kind, {}, [&](const api::Object& object) {
+                if (const api::OwnerReference* owner = object.meta.controller())
+                    owned_[owner->uid.view()].push_back(&object);
+            });
+        each(Kind::Deployment, [&](const api::Object& object) {
+            if (const auto* found = api::objectCast<api::Deployment>(&object)) deployment(*found);
+        });
         for (const Kind kind : {Kind::CronJob, Kind::DaemonSet, Kind::Job, Kind::ReplicaSet,
                                 Kind::ReplicationController, Kind::StatefulSet})
             each(kind, [&](const api::Object& object) { workload(kind, object); });
         each(Kind::HorizontalPodAutoscaler, [&](const api::Object& object) { autoscaler(object); });
+        each(Kind::ResourceQuota, [&](const api::Object& object) { quota(object); });
     }
 
 private:
@@ -64,62 +97,63 @@ private:
         });
     }
 
-    struct Sets {
-        std::vector<const api::ReplicaSet*> kept; // to have no pods: the ways back
-        const api::ReplicaSet* newest = nullptr;
-        std::int64_t number = -1; // of the newest
-        int withPods = 0;
-    };
-
-    void replicaSets() {
-        each(Kind::ReplicaSet, [&](const api::Object& object) {
-            const auto* set = api::objectCast<api::ReplicaSet>(&object);
-            const api::OwnerReference* owner = object.meta.controller();
-            if (!set || !owner || owner->kind != "Deployment") return;
-            Sets& sets = sets_[object.meta.ns.str() + "/" + owner->name.str()];
-            if (set->replicas == 0 && !set->podTemplate->spec->containers.empty())
-                sets.kept.push_back(set);
-            sets.withPods += set->status.replicas > 0;
-            const std::int64_t number = numberIn(object, revisionNumber);
-            if (number <= sets.number) return;
-            sets.number = number;
-            sets.newest = set;
-        });
+    // Pods that are ending count, too, although the owner's status leaves them out.
+    template <class Holds>
+    bool hasPod(const api::Object& owner, const Holds& holds) const {
+        constexpr std::size_t keptOfName = 58; // The API cuts a name before it adds five letters.
+        const std::string begins = (owner.meta.name.str() + "-").substr(0, keptOfName);
+        bool found = false;
+        api::forEachKey(root_.table, api::keyOf(Kind::Pod, owner.meta.ns, begins),
+                        [&](const api::Text&, const store::KeyValue& stored) {
+                            const auto& pod = api::objectAs<api::Pod>(*stored.value);
+                            const api::OwnerReference* its = pod.meta.controller();
+                            found = found || (its && its->uid == owner.meta.uid && holds(pod));
+                        });
+        return found;
     }
 
-    void deployments() {
-        each(Kind::Deployment, [&](const api::Object& object) {
-            const auto* found = api::objectCast<api::Deployment>(&object);
-            if (!found) return;
-            const api::Deployment& d = *found;
-            DeploymentPicture out{.ns = d.meta.ns.str(),
-                                  .name = d.meta.name.str(),
-                                  .image = firstImage(*d.podTemplate->spec),
-                                  .replicas = d.replicas,
-                                  .updated = d.status.updatedReplicas,
-                                  .ready = d.status.readyReplicas,
-                                  .available = d.status.availableReplicas};
-            const api::Deployment::Slack slack = d.slack();
-            out.most = d.replicas + slack.above;
-            out.least = d.replicas - slack.missing;
-            if (const auto at = sets_.find(out.ns + "/" + out.name); at != sets_.end()) {
-                Sets& sets = at->second;
-                std::stable_sort(sets.kept.begin(), sets.kept.end(), [](auto* a, auto* b) {
-                    return a->meta.creationTime > b->meta.creationTime;
-                });
-                if (d.replicas > 0)
-                    for (const api::ReplicaSet* set : sets.kept)
-                        out.keptImages.push_back(firstImage(*set->podTemplate->spec));
-                const api::Text* hash =
-                    sets.newest ? sets.newest->meta.labels.find(api::names::labelPodTemplateHash)
-                                : nullptr;
-                const bool older =
-                    sets.newest && sets.withPods > (sets.newest->status.replicas > 0);
-                if (hash && older)
-                    picture_.rollouts.push_back({out.ns, "Deployment", out.name, hash->str()});
-            }
-            picture_.deployments.push_back(std::move(out));
+    void deployment(const api::Deployment& d) {
+        const api::Deployment::Slack slack = d.slack();
+        DeploymentPicture out{.ns = d.meta.ns.str(),
+                              .name = d.meta.name.str(),
+                              .image = firstImage(*d.podTemplate->spec),
+                              .replicas = d.replicas,
+                              .updated = d.status.updatedReplicas,
+                              .ready = d.status.readyReplicas,
+                              .available = d.status.availableReplicas,
+                              .most = d.replicas + slack.above,
+                              .least = d.replicas - slack.missing,
+                              .paused = d.paused};
+        const api::Conditions& conditions = d.status.conditions;
+        out.complaint = complaintIn(conditions, "ReplicaFailure", api::ConditionStatus::True);
+        if (out.complaint.reason.empty())
+            out.complaint = complaintIn(conditions, "Progressing", api::ConditionStatus::False);
+        std::vector<const api::ReplicaSet*> sets;
+        for (const api::Object* object : owned_[d.meta.uid.view()])
+            if (const auto* set = api::objectCast<api::ReplicaSet>(object)) sets.push_back(set);
+        std::stable_sort(sets.begin(), sets.end(), [](const auto* a, const auto* b) {
+            return numberIn(*a, revisionNumber) > numberIn(*b, revisionNumber);
         });
+        for (const api::ReplicaSet* set : sets)
+            out.replicaSets.push_back({.name = set->meta.name.str(),
+                                       .hash = labelIn(*set, api::names::labelPodTemplateHash),
+                                       .revision = numberIn(*set, revisionNumber),
+                                       .image = firstImage(*set->podTemplate->spec),
+                                       .wanted = set->replicas,
+                                       .ready = set->status.readyReplicas,
+                                       .formerly = numberIn(*set, formerNumbers)});
+        const auto inUse = [&](const api::ReplicaSet* set) {
+            return set->status.replicas > 0 || hasPod(*set, [](const api::Pod& pod) {
+                       return pod.status.phase != api::PodPhase::Failed;
+                   });
+        };
+        if (sets.size() > 1 && (isRolling(d) || std::any_of(sets.begin() + 1, sets.end(), inUse))) {
+            RolloutPicture rollout{out.ns, "Deployment", out.name, out.replicaSets.front().hash};
+            for (const ReplicaSetPicture& set : out.replicaSets)
+                rollout.numbers[set.hash] = set.revision;
+            picture_.rollouts.push_back(std::move(rollout));
+        }
+        picture_.deployments.push_back(std::move(out));
     }
 
     void workload(Kind kind, const api::Object& object) {
@@ -132,52 +166,86 @@ private:
             out.image = firstImage(*set->podTemplate->spec);
             out.wanted = set->replicas;
             out.ready = set->status.readyReplicas;
+            out.complaint =
+                complaintIn(set->status.conditions, "ReplicaFailure", api::ConditionStatus::True);
         } else if (kind == Kind::DaemonSet) {
             const auto [spec, status] = api::readDaemonSet(object);
             out.image = spec.podTemplate.firstImage().str();
             out.wanted = status.desiredNumberScheduled;
             out.ready = status.numberReady;
-            if (status.updatedNumberScheduled < status.currentNumberScheduled)
-                rollout(out, newestHash(object));
+            if (status.currentNumberScheduled < out.wanted) out.complaint = refusalOf(object);
+            rollout(object, out, status.updatedNumberScheduled < status.currentNumberScheduled);
         } else if (kind == Kind::Job) {
-            job(api::readJob(object), out);
+            job(object, out);
         } else if (kind == Kind::CronJob) {
-            cronJob(api::readCronJob(object), out);
+            cronJob(object, out);
         } else {
             // A ReplicationController has these fields, too, and no revisions.
             const auto [spec, status] = api::readStatefulSet(object);
             out.image = spec.podTemplate.firstImage().str();
             out.wanted = toInt32(spec.replicas);
             out.ready = status.readyReplicas;
-            if (status.updateRevision != status.currentRevision)
-                rollout(out, status.updateRevision.str());
+            if (status.replicas < out.wanted) out.complaint = refusalOf(object);
+            rollout(object, out, status.updateRevision != status.currentRevision);
         }
         picture_.workloads.push_back(std::move(out));
     }
 
-    void rollout(const WorkloadPicture& of, const std::string& revision) {
-        if (!revision.empty()) picture_.rollouts.push_back({of.ns, of.kind, of.name, revision});
+    // StatefulSets and DaemonSets keep their templates as ControllerRevisions.
+    void rollout(const api::Object& set, const WorkloadPicture& of, bool underWay) {
+        const std::vector<const api::Object*>& revisions = owned_[set.meta.uid.view()];
+        if (revisions.size() < 2) return;
+        RolloutPicture out{of.ns, of.kind, of.name, {}};
+        std::int64_t newest = -1;
+        for (const api::Object* revision : revisions) {
+            const std::string label = set.kind == Kind::DaemonSet
+                                          ? labelIn(*revision, api::names::labelRevisionHash)
+                                          : revision->meta.name.str();
+            const std::int64_t number = api::readControllerRevision(*revision).revision;
+            out.numbers[label] = number;
+            if (number > newest) out.revision = label;
+            newest = std::max(newest, number);
+        }
+        const auto isOlder = [&](const api::Pod& pod) {
+            const api::Text* label = pod.meta.labels.find(api::names::labelRevisionHash);
+            return label && label->view() != out.revision;
+        };
+        if (underWay || hasPod(set, isOlder)) picture_.rollouts.push_back(std::move(out));
     }
 
-    // Of the revisions that a DaemonSet keeps.
-    std::string newestHash(const api::Object& set) {
-        std::int64_t most = -1;
-        std::string hash;
-        api::forEach(
-            root_.table, Kind::ControllerRevision, set.meta.ns, [&](const api::Versioned& v) {
-                const api::OwnerReference* owner = v->meta.controller();
-                if (!owner || owner->uid != set.meta.uid) return;
-                const std::int64_t number = api::readControllerRevision(*v.object).revision;
-                const api::Text* label = v->meta.labels.find(api::names::labelRevisionHash);
-                if (number <= most || !label) return;
-                most = number;
-                hash = label->str();
-            });
-        return hash;
+    // These kinds have no condition for a refusal. It holds until a pod is created after it.
+    Complaint refusalOf(const api::Object& owner) const {
+        const api::Event* refused = nullptr;
+        sim::Time created;
+        api::forEachKey(root_.table, api::keyOf(Kind::Event, owner.meta.ns, owner.meta.name + "."),
+                        [&](const api::Text&, const store::KeyValue& stored) {
+                            const auto& event = api::objectAs<api::Event>(*stored.value);
+                            if (event.involvedObject.uid != owner.meta.uid) return;
+                            if (event.reason == "SuccessfulCreate")
+                                created = std::max(created, event.lastTimestamp);
+                            else if (event.reason == "FailedCreate" &&
+                                     (!refused || refused->lastTimestamp <= event.lastTimestamp))
+                                refused = &event;
+                        });
+        if (!refused || refused->lastTimestamp < created) return {};
+        return {refused->reason.str(), refused->message.str()};
     }
 
-    static void job(const api::Job& found, WorkloadPicture& out) {
+    Complaint complaintOfJob(const api::Object& object, const api::Job& job) const {
+        if (const api::JobCondition* failed = job.status.condition("Failed"))
+            return {failed->reason.str(), failed->message.str()};
+        const std::int64_t left = job.spec.completions
+                                      ? *job.spec.completions - job.status.succeeded
+                                      : job.spec.parallelism;
+        const bool lacksPods = !job.status.finished() && !job.spec.suspend &&
+                               job.status.active < std::min(left, job.spec.parallelism);
+        return lacksPods ? refusalOf(object) : Complaint{};
+    }
+
+    void job(const api::Object& object, WorkloadPicture& out) const {
+        const api::Job found = api::readJob(object);
         const auto& [spec, status] = found;
+        out.complaint = complaintOfJob(object, found);
         out.image = spec.podTemplate.firstImage().str();
         out.wanted = toInt32(spec.completions.value_or(spec.parallelism));
         out.running = toInt32(status.active);
@@ -188,8 +256,12 @@ private:
         out.ended = status.finished() != nullptr;
     }
 
-    void cronJob(const api::CronJob& found, WorkloadPicture& out) {
-        const auto& [spec, status] = found;
+    void cronJob(const api::Object& object, WorkloadPicture& out) {
+        const auto [spec, status] = api::readCronJob(object);
+        const api::Object* last = nullptr;
+        for (const api::Object* job : owned_[object.meta.uid.view()])
+            if (!last || last->meta.creationTime <= job->meta.creationTime) last = job;
+        if (last) out.complaint = complaintOfJob(*last, api::readJob(*last));
         out.image = spec.jobSpec.parse().podTemplate.firstImage().str();
         out.schedule = spec.schedule.str();
         out.running = toInt32(std::ssize(status.active));
@@ -213,6 +285,11 @@ private:
         out.least = spec.minReplicas;
         out.most = spec.maxReplicas;
         out.scaled = status.lastScaleTime;
+        out.complaint =
+            complaintIn(status.conditions, "ScalingActive", api::ConditionStatus::False);
+        if (out.complaint.reason.empty())
+            out.complaint =
+                complaintIn(status.conditions, "ScalingLimited", api::ConditionStatus::True);
         const auto& measured = status.currentMetrics;
         for (std::size_t i = 0; i < spec.metrics.size(); ++i) {
             const Measure aim = measureIn(spec.metrics[i].target);
@@ -229,9 +306,33 @@ private:
         picture_.autoscalers.push_back(std::move(out));
     }
 
+    void quota(const api::Object& object) {
+        const api::ResourceQuota read = api::readResourceQuota(object);
+        QuotaPicture out{.ns = object.meta.ns.str(), .name = object.meta.name.str()};
+        double tightest = -1;
+        for (const auto& [resource, hard] : read.hard) {
+            const base::Quantity* found = read.used.find(resource);
+            const base::Quantity used = found ? *found : base::Quantity();
+            const double share = hard.isZero() ? 1
+                                               : static_cast<double>(used.milliValue()) /
+                                                     static_cast<double>(hard.milliValue());
+            // A limit of 0 forbids a kind of thing for good, and would hide the limits that fill
+            // up.
+            const double tight = hard.isZero() && resource != "pods" ? -0.5 : share;
+            if (tight <= tightest) continue;
+            tightest = tight;
+            out.resource = resource.str();
+            out.used = used.text();
+            out.hard = hard.text();
+            out.share = share;
+        }
+        if (!out.resource.empty()) picture_.quotas.push_back(std::move(out));
+    }
+
     const store::Root& root_;
     Picture& picture_;
-    std::map<std::string, Sets> sets_; // by namespace and name of the Deployment
+    // An owner has its ReplicaSets, ControllerRevisions or Jobs here under its uid.
+    std::map<std::string_view, std::vector<const api::Object*>> owned_;
 };
 
 } // namespace

@@ -16,21 +16,28 @@ std::string_view familyOf(const cluster::Beat& created) {
                                                                             : name;
 }
 
+// Returns "shop/api" for "api" and the beat of "Pod shop/api-2".
+std::string castKey(const cluster::Beat& created, std::string_view workload) {
+    const std::size_t from = created.object.find(' ') + 1;
+    return created.object.substr(from, created.object.find('/') + 1 - from).append(workload);
+}
+
 } // namespace
 
 bool Cast::brings(const cluster::Beat& beat) const {
     if (beat.kind != cluster::BeatKind::PodCreated || entries_.size() >= most) return false;
     const std::string_view name = beat.get(cluster::field::workload);
-    return !name.empty() && !entries_.contains(name);
+    return !name.empty() && !entries_.contains(castKey(beat, name));
 }
 
 void Cast::see(const cluster::Beat& beat) {
     if (!brings(beat)) return;
     int next = 0;
     for (const auto& [name, entry] : entries_) next = std::max(next, entry.place + 1);
-    const int place = entries_.emplace(familyOf(beat), Entry{.place = next, .since = beat.seq})
-                          .first->second.place;
-    entries_.emplace(beat.get(cluster::field::workload), Entry{.place = place, .since = beat.seq});
+    const Entry family{.place = next, .since = beat.seq};
+    const int place = entries_.emplace(castKey(beat, familyOf(beat)), family).first->second.place;
+    entries_.emplace(castKey(beat, beat.get(cluster::field::workload)),
+                     Entry{.place = place, .since = beat.seq});
     newest_ = beat.seq;
 }
 
@@ -44,8 +51,8 @@ void Cast::forgetBeyond(cluster::RecordSeq last) {
     newest_ = std::min(newest_, last);
 }
 
-std::optional<int> Cast::placeOf(std::string_view, std::string_view workload) const {
-    const auto at = entries_.find(workload);
+std::optional<int> Cast::placeOf(std::string_view ns, std::string_view workload) const {
+    const auto at = entries_.find(std::string(ns).append("/").append(workload));
     return at == entries_.end() ? std::nullopt : std::optional(at->second.place);
 }
 

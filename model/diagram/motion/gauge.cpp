@@ -42,7 +42,7 @@ std::vector<Gauge> measured(const cluster::Picture& picture) {
         out.unheard += pod.running && runsUnheard(picture, pod) ? 1 : 0;
         if (pod.onlyRunning || pod.look == PodLook::Terminating) continue;
         const bool ready = pod.look == PodLook::Ready;
-        if (pod.image == picture.deployments[out.deployment].image)
+        if (pod.image == picture.deployments[out.deployment].image && !picture.isOld(pod))
             ++out.newer, out.newerReady += ready ? 1 : 0;
         else
             ++out.older, out.olderReady += ready ? 1 : 0;
@@ -59,7 +59,7 @@ std::optional<Gauge> gaugeOf(const cluster::Picture& picture) {
         if (gauge.older > 0 && d.replicas > 0) return gauge;
         if (d.available != d.replicas) continue;
         const bool more = gauge.unheard > 0 && gauge.running > d.replicas;
-        if (!more && d.keptImages.empty()) continue;
+        if (!more && (d.replicaSets.size() < 2 || d.replicas == 0)) continue;
         gauge.kind = more ? Gauge::Kind::Counts : Gauge::Kind::Kept;
         std::optional<Gauge>& place = more ? counts : kept;
         if (!place) place = gauge;

@@ -41,13 +41,10 @@ QString GaugeItem::spoken() const {
         .arg(d.most);
 }
 
-// "v1" of "web:v1".
 QStringList GaugeItem::keptTags() const {
     QStringList tags;
-    for (const std::string& image : deployment().keptImages) {
-        const QString name = toQString(image).section('/', -1);
-        tags << (name.contains(':') ? name.section(':', 1) : name);
-    }
+    for (const cluster::ReplicaSetPicture& set : deployment().replicaSets)
+        if (set.wanted == 0) tags << QStringLiteral("v%1").arg(set.revision);
     return tags;
 }
 

@@ -1,0 +1,107 @@
+#include "cluster/picture/workload_trouble.h"
+
+namespace maqueta::cluster {
+namespace {
+
+// Returns what stands behind a mark, up to the next of some signs. It is empty without the mark.
+std::string wordBehind(const std::string& text, std::string_view mark, const char* ends) {
+    const std::size_t at = text.find(mark);
+    if (at == std::string::npos) return {};
+    const std::size_t from = at + mark.size();
+    return text.substr(from, text.find_first_of(ends, from) - from);
+}
+
+base::Sentence refusalInPlainWords(const std::string& message) {
+    const auto has = [&](const char* words) { return message.find(words) != std::string::npos; };
+    if (has("exceeded quota: "))
+        return {MAQUETA_TEXT("Reasons", "exceeded quota: the namespace allows only {limit}"),
+                {{"limit", wordBehind(message, "limited: ", ", ")}}};
+    if (has("must specify "))
+        return {MAQUETA_TEXT("Reasons", "the quota wants each pod to state {resource}"),
+                {{"resource", wordBehind(message, "must specify ", " ")}}};
+    if (has("service account "))
+        return {MAQUETA_TEXT("Reasons", "its ServiceAccount does not exist")};
+    if (has("no PriorityClass "))
+        return {MAQUETA_TEXT("Reasons", "its PriorityClass does not exist")};
+    if (has(" per Container") || has(" per Pod"))
+        return {MAQUETA_TEXT("Reasons", "a LimitRange forbids pods of this size")};
+    return {MAQUETA_TEXT("Reasons", "the API server refuses its pods")};
+}
+
+Trouble troubleIn(const Complaint& complaint, const Trouble& ofPod) {
+    const std::string& word = complaint.reason;
+    if (word.empty()) return ofPod;
+    if (word == "FailedCreate") return {word, refusalInPlainWords(complaint.message)};
+    if (word == "BackoffLimitExceeded")
+        return {word, {MAQUETA_TEXT("Reasons", "its pods failed too often, so it gave up")}};
+    if (word == "DeadlineExceeded")
+        return {word, {MAQUETA_TEXT("Reasons", "it ran out of time, so it gave up")}};
+    if (word == "PodFailurePolicy")
+        return {word, {MAQUETA_TEXT("Reasons", "a pod failed in a way that ends the Job")}};
+    if (word != "ProgressDeadlineExceeded") return {word, base::verbatim(complaint.message)};
+    if (ofPod.plain.empty()) return {word, {MAQUETA_TEXT("Reasons", "the rollout is stuck")}};
+    return {word,
+            {MAQUETA_TEXT("Reasons", "the rollout is stuck: {why}"), {}, {{"why", ofPod.plain}}}};
+}
+
+Trouble troubleOfAutoscaler(const AutoscalerPicture* scaler) {
+    if (!scaler) return {};
+    const auto& [word, message] = scaler->complaint;
+    if (word == "TooManyReplicas")
+        return {
+            word,
+            {MAQUETA_TEXT("Reasons", "the autoscaler needs more pods, but may make only {most}"),
+             {{"most", std::to_string(scaler->most)}}}};
+    if (!word.starts_with("Failed")) return {};
+    if (const std::string lacks = wordBehind(message, "missing request for ", " "); !lacks.empty())
+        return {word,
+                {MAQUETA_TEXT("Reasons", "the autoscaler needs pods that request {resource}"),
+                 {{"resource", lacks}}}};
+    return {word, {MAQUETA_TEXT("Reasons", "the autoscaler has no measurements")}};
+}
+
+} // namespace
+
+Trouble troubleAmong(const Picture& picture, PodIndices pods, bool withEnded) {
+    for (const std::uint32_t index : pods) {
+        const PodPicture& pod = picture.pods[index];
+        if (pod.look == PodLook::Terminating || (!withEnded && pod.phase == "Failed")) continue;
+        if (Trouble trouble = picture.troubleOf(pod); !trouble.empty()) return trouble;
+    }
+    return {};
+}
+
+Trouble troubleOfWorkload(const Picture& picture, const DeploymentPicture& of, PodIndices pods) {
+    if (Trouble trouble = troubleIn(of.complaint, troubleAmong(picture, pods)); !trouble.empty())
+        return trouble;
+    if (of.paused)
+        return {"DeploymentPaused", {MAQUETA_TEXT("Reasons", "changes wait until it is resumed")}};
+    return troubleOfAutoscaler(picture.autoscalerOf("Deployment", of.ns, of.name));
+}
+
+Trouble troubleOfWorkload(const Picture& picture, const WorkloadPicture& of, PodIndices pods) {
+    // A Job that waits before it tries again has nothing but its failed pod to tell why.
+    const bool waits = of.kind == "Job" && !of.ended && of.running == 0;
+    if (Trouble trouble = troubleIn(of.complaint, troubleAmong(picture, pods, waits));
+        !trouble.empty())
+        return trouble;
+    return troubleOfAutoscaler(picture.autoscalerOf(of.kind, of.ns, of.name));
+}
+
+Trouble troubleOfWorkload(const Picture& picture, std::string_view kind, std::string_view ns,
+                          std::string_view name) {
+    std::vector<std::uint32_t> pods;
+    for (std::uint32_t i = 0; i < picture.pods.size(); ++i)
+        if (const PodPicture& pod = picture.pods[i];
+            pod.workload == name && pod.ns == ns && pod.workloadKind == kind)
+            pods.push_back(i);
+    for (const DeploymentPicture& d : picture.deployments)
+        if (kind == "Deployment" && d.ns == ns && d.name == name)
+            return troubleOfWorkload(picture, d, pods);
+    for (const WorkloadPicture& w : picture.workloads)
+        if (w.kind == kind && w.ns == ns && w.name == name)
+            return troubleOfWorkload(picture, w, pods);
+    return troubleAmong(picture, pods, true);
+}
+
+} // namespace maqueta::cluster
