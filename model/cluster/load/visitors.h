@@ -6,6 +6,7 @@
 
 #include "api/kinds/pod.h"
 #include "cluster/acts/intervention.h"
+#include "cluster/load/flows.h"
 #include "cluster/load/followed.h"
 #include "network/address.h"
 #include "sim/cow.h"
@@ -110,7 +111,9 @@ struct Visit {
     sim::Time began;
     network::MachineId entry; // It came in by this node, or began there.
     std::vector<VisitedPod> pods;
-    base::Text passesTo; // An Ingress controller passes it on to this address and port.
+    base::Text passesTo;           // An Ingress controller passes it on to this address and port.
+    base::Text serviceNs, service; // It asked this Service last.
+    bool blamed = false;           // The flow log knows where it was lost.
 };
 
 // The kube-proxy of this node hears of no changes: it does not run, or cannot be reached. The rules
@@ -151,6 +154,8 @@ struct TrafficState {
     std::map<std::uint32_t, StaleNode> stale; // by machine
     std::map<base::Text, PodWork> work;       // by uid
     std::map<base::Text, PodLog> logs;        // by uid
+    FlowSecond flowing;                       // It goes into `flows` at the next look.
+    FlowLog flows;
     sim::Time charged;
     // They hold the latencies since `charged`, and those of the interval before it.
     Latencies latencies;

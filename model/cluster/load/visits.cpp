@@ -81,17 +81,24 @@ void Visits::arrive(std::uint32_t index, std::uint16_t life) {
 void Visits::enter(Visit&& visit, const SetVisitors& wish) {
     visit.entry = entryNode();
     if (visit.followed != 0) beginLeg(visit, nullptr, visit.entry, nameOfAim(wish.to));
-    if (!visit.entry.valid()) return giveUp(std::move(visit));
+    if (!visit.entry.valid()) {
+        noteFlow(visit, 0, {}, FlowEnd::NodeLost);
+        return giveUp(std::move(visit));
+    }
     const network::MachineId entry = visit.entry;
     const auto destination = destinationOf(wish, entry);
     tellDoor(visit, destination ? destination->service : nullptr);
-    if (!destination) return end(visit, VisitEnd::Refused, now());
+    if (!destination) {
+        noteFlow(visit, 0, nameOfAim(wish.to), FlowEnd::NoName);
+        return end(visit, VisitEnd::Refused, now());
+    }
     visit.passesTo = destination->passesTo;
     const network::ProcessId balancer = w_.balancerProcess();
     const network::MachineId outside = balancer.valid() ? w_.process(balancer).machine : entry;
     const auto at = carry(outside, entry, now());
     if (!at) {
         tellLost(visit, entry);
+        noteFlow(visit, 0, w_.machine(entry).spec.name, FlowEnd::NodeLost);
         return giveUp(std::move(visit));
     }
     traffic::Client client;
@@ -239,6 +246,21 @@ void Visits::end(const Visit& visit, VisitEnd how, sim::Time at) {
     beat(std::move(b));
 }
 
+void Visits::noteFlow(Visit& visit, std::size_t callers, std::string_view to, FlowEnd end) {
+    // A visit that is too late already goes on, but those whom it meets then are not to blame.
+    if (visit.group == Visit::nobody || visit.blamed) return;
+    visit.blamed = end != FlowEnd::Served;
+    const std::string service =
+        visit.service.empty() ? std::string() : visit.serviceNs.str() + "/" + visit.service.str();
+    state().flowing.add({.visitors = state().groups[visit.group].wish.name,
+                         .from = callers > 0 ? std::string_view(visit.pods[callers - 1].pod->target)
+                                             : std::string_view(),
+                         .service = service,
+                         .to = to,
+                         .end = end},
+                        visit.stands);
+}
+
 void Visits::tellFailure(VisitorGroup& group, VisitEnd how) {
     group.lastFailure = now();
     group.lastWhy = how;
@@ -255,6 +277,8 @@ void Visits::tellFailure(VisitorGroup& group, VisitEnd how) {
 }
 
 void Visits::look() {
+    state().flowing.ended = now();
+    state().flows.add(std::exchange(state().flowing, {}));
     const auto& groups = w_.traffic_->groups;
     if (std::none_of(groups.begin(), groups.end(),
                      [](const VisitorGroup& g) { return g.wish.perSecond > 0; }) &&

@@ -84,6 +84,8 @@ private:
     ServingPodRef servingPod(const traffic::End& end) const; // It is empty for what is no pod.
     // Takes the newest version of the pod. False when the pod is gone.
     bool refresh(VisitedPod& visited) const;
+    // Notes a step of the visit in the flow log. Its first `callers` pods have led to the step.
+    void noteFlow(Visit& visit, std::size_t callers, std::string_view to, FlowEnd end);
     // These are in visits_follow.cpp, and do nothing unless somebody follows the request.
     void beginLeg(Visit& visit, const api::Pod* pod, network::MachineId from,
                   std::string_view asks);

@@ -55,8 +55,20 @@ traffic::Route Visits::routeOf(const traffic::Client& client, network::Ip to,
 void Visits::send(Visit&& visit, const traffic::Client& client, network::MachineId from,
                   const Destination& destination, sim::Time at) {
     const traffic::Route way = routeOf(client, destination.address, tcpPort(destination.port));
+    const traffic::Service* service = way.service ? way.service : destination.service;
+    visit.serviceNs = service ? service->ns : base::Text();
+    visit.service = service ? service->name : base::Text();
     if (!way.drawn) {
         tellWhich(visit, way, nullptr, at);
+        const bool empty =
+            way.fate == traffic::Fate::NoEndpoints || way.fate == traffic::Fate::NoLocalEndpoints;
+        if (empty)
+            noteFlow(visit, visit.pods.size(), {}, FlowEnd::NoEndpoints);
+        else
+            noteFlow(visit, visit.pods.size(),
+                     (service ? service->name.str() : destination.address.text()) + ":" +
+                         std::to_string(destination.port),
+                     FlowEnd::NoName);
         if (traffic::isRefused(way.fate)) return end(visit, VisitEnd::Refused, at);
         return giveUp(std::move(visit)); // dropped
     }
@@ -70,6 +82,11 @@ void Visits::send(Visit&& visit, const traffic::Client& client, network::Machine
     tellAllowed(visit, client, chosen, arrives.value_or(at));
     if (!arrives || visit.pods.size() >= mostPods) {
         if (!forbidden) tellLost(visit, machine);
+        noteFlow(visit, visit.pods.size(), pod ? pod->target : chosen.address.text(),
+                 chosen.fate == traffic::Fate::EgressForbidden ? FlowEnd::NotLetOut
+                 : forbidden                                   ? FlowEnd::NotLetIn
+                 : pod                                         ? FlowEnd::Lost
+                                                               : FlowEnd::NoName);
         return giveUp(std::move(visit));
     }
     visit.pods.reserve(usualPods);
@@ -100,15 +117,22 @@ bool Visits::refresh(VisitedPod& visited) const {
 
 void Visits::atPod(Visit&& visit) {
     VisitedPod& pod = visit.pods.back();
+    const auto note = [&](FlowEnd how) {
+        noteFlow(visit, visit.pods.size() - 1, pod.pod->target, how);
+    };
     if (!w_.machine(pod.machine).on) {
         tellLost(visit, pod.machine);
+        note(FlowEnd::Lost);
         return giveUp(std::move(visit));
     }
     const node::PodRecord* record = w_.runtime(pod.machine).find(pod.pod->object->meta.uid);
     if (!refresh(pod) ||
-        !WorldDataplane(w_).listens(*pod.pod->object, pod.machine, record, tcpPort(pod.port)))
+        !WorldDataplane(w_).listens(*pod.pod->object, pod.machine, record, tcpPort(pod.port))) {
+        note(FlowEnd::Lost);
         return end(visit, VisitEnd::Refused, now());
+    }
     const std::optional<sim::Time> done = workOff(visit, *record);
+    note(done && *done <= visit.began + visitTimeout ? FlowEnd::Served : FlowEnd::Lost);
     if (!done) return giveUp(std::move(visit));
     wait(std::move(visit), Visit::Stage::Works, *done);
 }
@@ -137,11 +161,14 @@ std::optional<sim::Time> Visits::workOff(const Visit& visit, const node::PodReco
 // The pod has done its own part, or has an answer from one that it called.
 void Visits::worked(Visit&& visit) {
     VisitedPod& pod = visit.pods.back();
-    if (!w_.machine(pod.machine).on) {
+    const bool on = w_.machine(pod.machine).on;
+    if (!on || !refresh(pod)) {
+        visit.service = {};
+        noteFlow(visit, visit.pods.size() - 1, pod.pod->target, FlowEnd::AnswerLost);
+        if (on) return end(visit, VisitEnd::Refused, now());
         tellLost(visit, pod.machine);
         return giveUp(std::move(visit));
     }
-    if (!refresh(pod)) return end(visit, VisitEnd::Refused, now());
     const ServingPodRef caller = pod.pod;
     const network::MachineId from = pod.machine;
     const bool passesOn = visit.pods.size() == 1 && !visit.passesTo.empty();
@@ -158,6 +185,10 @@ void Visits::ask(Visit&& visit, const ServingPod& pod, network::MachineId from,
     beginLeg(visit, pod.object.get(), from, call.host);
     const NameAnswer name = resolve(pod, from, call.host);
     tellWhere(visit, name, call.host);
+    visit.service = {};
+    if (name.addresses.empty())
+        noteFlow(visit, visit.pods.size(), call.host,
+                 name.trouble == NameAnswer::Trouble::Unknown ? FlowEnd::NoName : FlowEnd::NoDns);
     if (name.trouble == NameAnswer::Trouble::Silent) return giveUp(std::move(visit));
     if (name.addresses.empty()) return end(visit, VisitEnd::Refused, name.at);
     Destination destination{name.addresses[state().rng.below(name.addresses.size())], call.port,
@@ -231,9 +262,14 @@ std::vector<network::Ip> Visits::addressesOf(const ServingPod& pod, std::string_
 void Visits::answer(Visit&& visit) {
     const network::MachineId from = visit.pods.back().machine;
     visit.leg = visit.pods.back().leg;
+    const ServingPodRef answering = std::move(visit.pods.back().pod);
     visit.pods.pop_back();
     const bool done = visit.pods.empty();
     const auto at = carry(from, done ? visit.entry : visit.pods.back().machine, now());
+    if (!at || *at > visit.began + visitTimeout) {
+        visit.service = {};
+        noteFlow(visit, visit.pods.size(), answering->target, FlowEnd::AnswerLost);
+    }
     if (!at) {
         tellLost(visit, from);
         return giveUp(std::move(visit));

@@ -1,0 +1,59 @@
+#include "cluster/load/flows.h"
+
+#include <algorithm>
+
+namespace maqueta::cluster {
+namespace {
+
+constexpr std::int64_t thinning = 4;
+constexpr std::int64_t widestStride = 256;
+constexpr std::int64_t keptOfStride = 16;
+
+// Returns n when this is one of every n seconds that stay equally long.
+std::int64_t strideOf(const FlowSecond& second) {
+    std::int64_t stride = 1;
+    while (stride < widestStride && second.ended.ns / 1'000'000'000 % (stride * thinning) == 0)
+        stride *= thinning;
+    return stride;
+}
+
+} // namespace
+
+void FlowSecond::add(const FlowStep<std::string_view>& step, std::int64_t visits) {
+    const auto numberOf = [&](std::string_view name) {
+        auto found = std::find(names.begin(), names.end(), name);
+        if (found == names.end()) found = names.emplace(found, name);
+        return static_cast<std::uint16_t>(found - names.begin());
+    };
+    const FlowStep<std::uint16_t> numbered{numberOf(step.visitors), numberOf(step.from),
+                                           numberOf(step.service), numberOf(step.to), step.end};
+    auto flow = std::ranges::find(flows, numbered, &Flow::step);
+    if (flow == flows.end()) flow = flows.insert(flow, Flow{numbered});
+    flow->visits += visits;
+}
+
+FlowStep<std::string_view> FlowSecond::stepOf(const Flow& flow) const {
+    const FlowStep<std::uint16_t>& step = flow.step;
+    return {names[step.visitors], names[step.from], names[step.service], names[step.to], step.end};
+}
+
+void FlowLog::add(FlowSecond second) {
+    std::erase_if(seconds, [&](const auto& old) {
+        return second.ended - old->ended > sim::seconds(keptOfStride * strideOf(*old));
+    });
+    seconds.push_back(std::make_shared<const FlowSecond>(std::move(second)));
+}
+
+const FlowSecond* FlowLog::before(sim::Time moment, sim::Duration staying) const {
+    std::int64_t stride = 1;
+    while (stride < widestStride && sim::seconds((keptOfStride - 1) * stride) < staying)
+        stride *= thinning;
+    for (auto each = seconds.rbegin(); each != seconds.rend(); ++each) {
+        const FlowSecond& second = **each;
+        if (second.ended >= moment || strideOf(second) < stride) continue;
+        return moment - second.ended <= sim::seconds(stride) ? &second : nullptr;
+    }
+    return nullptr;
+}
+
+} // namespace maqueta::cluster

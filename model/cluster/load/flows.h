@@ -1,0 +1,65 @@
+// The flow log says where visits really went, second by second: who sent how many to which pod, and
+// what became of them. The world writes it and never reads it, so it changes no run.
+//
+// A second that has ended never changes, and worlds and pictures share it. The log is bounded: of
+// older seconds it keeps every fourth, then every sixteenth, and so on.
+#pragma once
+
+#include "sim/time.h"
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace maqueta::cluster {
+
+// This says what became of one step of a visit. A visit that fails has exactly one step that is not
+// Served, and that one names the place where it was decided.
+enum class FlowEnd : std::uint8_t {
+    Served,      // The pod took it. What the pod asks of others is a step of its own.
+    Lost,        // The pod is dead, out of reach, too slow, or does not listen.
+    AnswerLost,  // The pod had taken it, but its answer never came back, or came too late.
+    NotLetIn,    // A NetworkPolicy of the pod dropped it.
+    NotLetOut,   // A NetworkPolicy of the caller dropped it.
+    NoEndpoints, // The Service had no pod for it.
+    NoName,      // The name or the port leads nowhere. `to` is what was asked for.
+    NoDns,       // The cluster's DNS did not answer.
+    NodeLost     // The balancer sent it to a node that does not answer. `to` is that node.
+};
+
+// Pods and Services are written "namespace/name". What a step lacks is empty.
+template <class Name>
+struct FlowStep {
+    Name visitors = {};
+    Name from = {}; // This pod calls. The first step of a visit has none.
+    Name service = {};
+    Name to = {};
+    FlowEnd end = FlowEnd::Served;
+    friend bool operator==(const FlowStep&, const FlowStep&) = default;
+};
+
+struct FlowSecond {
+    struct Flow {
+        FlowStep<std::uint16_t> step; // Its numbers are indices into `names`.
+        std::int64_t visits = 0;
+    };
+    sim::Time ended;
+    std::vector<std::string> names;
+    std::vector<Flow> flows;
+
+    void add(const FlowStep<std::string_view>& step, std::int64_t visits);
+    FlowStep<std::string_view> stepOf(const Flow& flow) const;
+};
+
+struct FlowLog {
+    std::vector<std::shared_ptr<const FlowSecond>> seconds; // The oldest comes first.
+
+    void add(FlowSecond second);
+    // Returns the last second before that moment, of those that stay in the log for `staying` after
+    // it. So the answer is the same for that long. It is null when nobody visited then.
+    const FlowSecond* before(sim::Time moment, sim::Duration staying) const;
+};
+
+} // namespace maqueta::cluster
