@@ -11,14 +11,30 @@ namespace maqueta::diagram {
 // Where the name of its workload stands beside a pod.
 enum class PodName : std::uint8_t { None, Below, Behind };
 
+// The fence of a policy may stand so far outside a pod's radius.
+inline constexpr double fenceRoom = 4;
+
+// A line of small words is so many times as high as they are large.
+inline constexpr double linePitch = 1.15;
+
+// A disk may reach 1.2 radii below `at`. A pod with its name below is large enough to wear its
+// version.
 struct PodSlot {
     std::uint32_t pod = 0; // index into Picture::pods
     Point at;
     double radius = 0;
     // In a row only the last pod has a name.
     PodName name = PodName::None;
-    double nameRoom = 0;       // how wide it may be
-    std::size_t standsFor = 1; // pods of its workload: "web × 7"
+    double nameRoom = 0;
+    // The name is centred in this box below a pod, and begins at its left edge behind one. The box
+    // is one or two lines high.
+    Box nameBox = {};
+    // The visits a second stand here, aligned as the name is. In a row they are those of all its
+    // pods. The box is empty where they have no room.
+    Box figure = {};
+    std::size_t standsFor = 1;  // pods of its workload: "web × 7"
+    std::int64_t version = 0;   // A row says it behind the name: "web v2".
+    bool withNamespace = false; // Another namespace has a workload of this name.
 };
 
 struct Tray {
