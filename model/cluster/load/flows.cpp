@@ -25,8 +25,8 @@ void FlowSecond::add(const FlowStep<std::string_view>& step, std::int64_t visits
         if (found == names.end()) found = names.emplace(found, name);
         return static_cast<std::uint16_t>(found - names.begin());
     };
-    const FlowStep<std::uint16_t> numbered{numberOf(step.visitors), numberOf(step.from),
-                                           numberOf(step.service), numberOf(step.to), step.end};
+    const FlowStep<std::uint16_t> numbered{numberOf(step.from), numberOf(step.service),
+                                           numberOf(step.to), step.end};
     auto flow = std::ranges::find(flows, numbered, &Flow::step);
     if (flow == flows.end()) flow = flows.insert(flow, Flow{numbered});
     flow->visits += visits;
@@ -34,7 +34,7 @@ void FlowSecond::add(const FlowStep<std::string_view>& step, std::int64_t visits
 
 FlowStep<std::string_view> FlowSecond::stepOf(const Flow& flow) const {
     const FlowStep<std::uint16_t>& step = flow.step;
-    return {names[step.visitors], names[step.from], names[step.service], names[step.to], step.end};
+    return {names[step.from], names[step.service], names[step.to], step.end};
 }
 
 void FlowLog::add(FlowSecond second) {

@@ -1,5 +1,6 @@
-// The flow log says where visits really went, second by second: who sent how many to which pod, and
-// what became of them. The world writes it and never reads it, so it changes no run.
+// The flow log says where the visits of one group really went, second by second: who sent how many
+// to which pod, and what became of them. The world writes it and never reads it, so it changes no
+// run.
 //
 // A second that has ended never changes, and worlds and pictures share it. The log is bounded: of
 // older seconds it keeps every fourth, then every sixteenth, and so on.
@@ -32,7 +33,6 @@ enum class FlowEnd : std::uint8_t {
 // Pods and Services are written "namespace/name". What a step lacks is empty.
 template <class Name>
 struct FlowStep {
-    Name visitors = {};
     Name from = {}; // This pod calls. The first step of a visit has none.
     Name service = {};
     Name to = {};

@@ -64,6 +64,8 @@ struct VisitorGroup {
     sim::Time lastFailure;
     std::int64_t failures = 0;
     VisitEnd lastWhy = VisitEnd::TimedOut;
+    FlowSecond flowing; // It goes into `flows` at the next look.
+    FlowLog flows;
 
     VisitCounts& countsAt(sim::Time now);
     VisitCounts lately(sim::Time now) const;
@@ -154,8 +156,6 @@ struct TrafficState {
     std::map<std::uint32_t, StaleNode> stale; // by machine
     std::map<base::Text, PodWork> work;       // by uid
     std::map<base::Text, PodLog> logs;        // by uid
-    FlowSecond flowing;                       // It goes into `flows` at the next look.
-    FlowLog flows;
     sim::Time charged;
     // They hold the latencies since `charged`, and those of the interval before it.
     Latencies latencies;

@@ -252,13 +252,13 @@ void Visits::noteFlow(Visit& visit, std::size_t callers, std::string_view to, Fl
     visit.blamed = end != FlowEnd::Served;
     const std::string service =
         visit.service.empty() ? std::string() : visit.serviceNs.str() + "/" + visit.service.str();
-    state().flowing.add({.visitors = state().groups[visit.group].wish.name,
-                         .from = callers > 0 ? std::string_view(visit.pods[callers - 1].pod->target)
-                                             : std::string_view(),
-                         .service = service,
-                         .to = to,
-                         .end = end},
-                        visit.stands);
+    state().groups[visit.group].flowing.add(
+        {.from = callers > 0 ? std::string_view(visit.pods[callers - 1].pod->target)
+                             : std::string_view(),
+         .service = service,
+         .to = to,
+         .end = end},
+        visit.stands);
 }
 
 void Visits::tellFailure(VisitorGroup& group, VisitEnd how) {
@@ -277,8 +277,11 @@ void Visits::tellFailure(VisitorGroup& group, VisitEnd how) {
 }
 
 void Visits::look() {
-    state().flowing.ended = now();
-    state().flows.add(std::exchange(state().flowing, {}));
+    for (VisitorGroup& group : state().groups) {
+        group.flowing.ended = now();
+        group.flows.add(std::exchange(group.flowing, {}));
+        if (group.wish.perSecond == 0) group.flows = {};
+    }
     const auto& groups = w_.traffic_->groups;
     if (std::none_of(groups.begin(), groups.end(),
                      [](const VisitorGroup& g) { return g.wish.perSecond > 0; }) &&

@@ -1,6 +1,7 @@
 // Services and their visitors, as a picture has them.
 #pragma once
 
+#include "cluster/load/flows.h"
 #include "cluster/load/followed.h"
 #include "sim/time.h"
 
@@ -21,7 +22,8 @@ struct ServicePicture {
     std::vector<std::string> ports; // "80/TCP"
     std::int32_t ready = 0;         // of its endpoints
     std::int32_t all = 0;
-    std::vector<std::string> workloads = {}; // whose pods these are
+    std::vector<std::string> workloads = {};  // whose pods these are
+    std::vector<std::int32_t> nodePorts = {}; // Each of `ports` has one, and 0 means none.
 
     bool leadsTo(std::string_view podNs, std::string_view workload) const;
     friend bool operator==(const ServicePicture&, const ServicePicture&) = default;
@@ -56,6 +58,7 @@ struct VisitorsPicture {
     std::optional<sim::Duration> p99; // but for one in a hundred
     // Of a thousand that ended in the last ten seconds; nothing when none did.
     std::optional<std::int64_t> answeredOfThousand;
+    FlowLog flows = {}; // It says where their visits went.
 };
 
 // Several of them together.

@@ -19,8 +19,10 @@ ServicePicture pictureOf(const traffic::Service& service, const store::Root& roo
                                   : service.address.valid() ? service.address.text()
                                                             : service.externalName.str(),
                        .ports = {}};
-    for (const traffic::ServicePort& port : service.ports)
+    for (const traffic::ServicePort& port : service.ports) {
         out.ports.push_back(std::to_string(port.port) + "/" + port.protocol.str());
+        out.nodePorts.push_back(port.nodePort);
+    }
     out.all = static_cast<std::int32_t>(service.endpoints.size());
     out.ready = static_cast<std::int32_t>(
         std::count_if(service.endpoints.begin(), service.endpoints.end(),
@@ -125,7 +127,8 @@ void paintTraffic(const Signs& signs, const traffic::Rules& rules, const Traffic
              .median = group.latencies.percentile(50),
              .p99 = group.latencies.percentile(99),
              .answeredOfThousand =
-                 ended > 0 ? std::optional(lately.answered * 1000 / ended) : std::nullopt});
+                 ended > 0 ? std::optional(lately.answered * 1000 / ended) : std::nullopt,
+             .flows = group.flows});
     }
 }
 
