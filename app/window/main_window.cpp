@@ -1,12 +1,10 @@
 #include "app/window/main_window.h"
 
 #include "views/canvas/words.h"
-#include "views/chrome/chrome.h"
 #include "views/style/as_is.h"
 
 #include <QApplication>
 #include <QCloseEvent>
-#include <QDockWidget>
 #include <QFileInfo>
 #include <QKeyEvent>
 #include <QLineEdit>
@@ -14,7 +12,6 @@
 #include <QScreen>
 #include <QSpinBox>
 #include <QStatusBar>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <set>
@@ -22,9 +19,8 @@
 namespace maqueta::app {
 namespace {
 
-constexpr qint64 tapMs = 250;             // a longer hold of Space pans
-constexpr double panelsEnlarge = 4.0 / 3; // while presenting: 12 px become 16
-constexpr int tallScreen = 1100;          // leaves room for a title bar around 1600 x 1000
+constexpr qint64 tapMs = 250;    // a longer hold of Space pans
+constexpr int tallScreen = 1100; // leaves room for a title bar around 1600 x 1000
 
 } // namespace
 
@@ -49,7 +45,6 @@ MainWindow::MainWindow(Preferences& preferences, const QString& file)
     connectTime();
     applyTextSize();
     setTitle();
-    dock_->setWantedHeight(preferences_.settings().value("dockHeight", 0).toInt());
     // All of it is on the screen, the window's own frame included.
     if (!restoreGeometry(preferences_.settings().value("geometry").toByteArray())) {
         resize(QSize(1600, 1000).boundedTo(screen()->availableSize()));
@@ -89,29 +84,10 @@ void MainWindow::compose() {
     timeline_ = new views::TimelineBar(centre);
     dock_ = new DockPages(session_, centre);
 
-    auto* board = new QVBoxLayout;
-    board->addWidget(subjects_);
-    board->addWidget(canvas_, 1);
-    board->addWidget(request_);
-    columns_ = new QHBoxLayout;
-    columns_->addLayout(board, 1);
-    columns_->addWidget(compare_, 1);
-    columns_->addWidget(inspector_);
-    auto* rows = new QVBoxLayout;
-    rows->addLayout(columns_, 1);
-    rows->addWidget(caption_);
-    rows->addWidget(timeline_);
-    rows->addWidget(dock_);
-    // The palette keeps its height when a panel opens.
-    auto* body = new QHBoxLayout;
-    body->addWidget(palette_);
-    body->addLayout(rows, 1);
-    auto* all = new QVBoxLayout(centre);
-    all->setContentsMargins(0, 0, 0, 0);
-    all->setSpacing(0); // The layouts inside it inherit this.
-    all->addWidget(lessons_);
-    all->addWidget(recovery_);
-    all->addLayout(body, 1);
+    layout_ = new WindowLayout(centre,
+                               {lessons_, recovery_, palette_, subjects_, canvas_, request_,
+                                compare_, inspector_, caption_, timeline_, dock_},
+                               preferences_.settings());
     setCentralWidget(centre);
     canvas_->setFocus();
 }
@@ -160,11 +136,9 @@ void MainWindow::connectFiles() {
 }
 
 void MainWindow::connectDock() {
-    connect(dock_, &views::BottomDock::pageChanged, this, [this] {
+    connect(dock_, &views::Dock::pageChanged, this, [this] {
         // The Edit panel tells what the inspector does, and the picture needs the room.
-        const bool edits = dock_->isOpen(DockPages::Page::Edit) && !inspectorDocked_;
-        if (edits || (presenting_ && dock_->openPage())) closeInspector();
-        showLessons();
+        if (dock_->isOpen(DockPages::Page::Edit) && !inspectorDocked_) closeInspector();
         showMoment();
     });
     connect(dock_, &DockPages::beatWanted, this, &MainWindow::jumpTo);
@@ -176,8 +150,6 @@ void MainWindow::connectDock() {
     connect(dock_, &DockPages::timeWanted, this, [this](double seconds) {
         session_.seek(sim::Time{static_cast<std::int64_t>(seconds * 1e9)});
     });
-    connect(dock_, &views::BottomDock::heightChosen, this,
-            [this](int height) { preferences_.settings().setValue("dockHeight", height); });
 }
 
 void MainWindow::connectViews() {
@@ -185,10 +157,8 @@ void MainWindow::connectViews() {
     connect(caption_, &views::CaptionStrip::previousWanted, &session_, &Session::stepBack);
     connect(caption_, &views::CaptionStrip::nextWanted, &session_, &Session::stepForward);
     connect(lessons_, &views::LessonStrip::chosen, this, &MainWindow::startLesson);
-    connect(lessons_, &views::LessonStrip::hideWanted, this, [this] {
-        lessons_->hide();
-        preferences_.settings().setValue("lessons", false);
-    });
+    connect(lessons_, &views::LessonStrip::hideWanted, this,
+            [this] { layout_->setLessonsShown(false); });
     connect(question_, &views::QuestionBar::answered, &session_, &Session::answerQuestion);
     connect(question_, &views::QuestionBar::skipped, &session_, &Session::skipQuestion);
     connect(question_, &views::QuestionBar::lessonWanted, this, &MainWindow::startLesson);
@@ -197,10 +167,6 @@ void MainWindow::connectViews() {
     connect(request_, &views::RequestPanel::momentWanted, &session_, &Session::seek);
     connect(request_, &views::RequestPanel::closeWanted, &session_, &Session::closeRequest);
     connect(inspector_, &views::Inspector::beatWanted, this, &MainWindow::jumpTo);
-    connect(inspector_, &views::Inspector::shown, this, [this](bool shown) {
-        if (presenting_ && shown) dock_->close(); // there is room for one
-        showLessons();
-    });
     connect(inspector_, &views::Inspector::closeWanted, this, &MainWindow::closeInspector);
 }
 
@@ -227,6 +193,7 @@ void MainWindow::showMoment() {
     dock_->setMoment(*moment);
     status_->setMoment(*moment, !files_->path().isEmpty());
     showWhereRecorded(*moment);
+    if (std::exchange(edits_, moment->edits.size()) < moment->edits.size()) layout_->personActed();
     if (moment->changed != wasChanged_) {
         wasChanged_ = moment->changed;
         files_->setChanged(wasChanged_);
@@ -237,7 +204,6 @@ void MainWindow::showMoment() {
 // A request that somebody has just begun to follow brings traffic forward, once.
 void MainWindow::showRequest(const cluster::Picture& picture) {
     request_->setPicture(picture);
-    if (presenting_) makeRoomForPanel(); // a request that is followed takes room, too
     if (picture.request.empty() || picture.request.front().began == followed_) return;
     followed_ = picture.request.front().began;
     setSubject(cluster::Subject::Traffic);
@@ -320,27 +286,6 @@ void MainWindow::jumpTo(quint64 seq) {
     if (const auto movie = moment->frame.film->movieOf(seq)) session_.scrub(*movie);
 }
 
-void MainWindow::applyTheme() {
-    const views::Theme theme =
-        presenting_ ? preferences_.presentingThemeNow() : preferences_.themeNow();
-    qApp->setPalette(views::chromePalette(theme));
-    qApp->setStyleSheet(views::chromeStyleSheet(theme));
-    for (QWidget* panel : {static_cast<QWidget*>(dock_), static_cast<QWidget*>(inspector_)})
-        panel->setStyleSheet(presenting_ ? views::chromeStyleSheet(theme, panelsEnlarge)
-                                         : QString());
-    canvas_->setTheme(theme);
-    subjects_->setTheme(theme);
-    request_->setTheme(theme);
-    caption_->setTheme(theme);
-    focusRing_.setTheme(theme);
-    timeline_->setTheme(theme);
-    compare_->setTheme(theme);
-    palette_->setTheme(theme);
-    inspector_->setTheme(theme);
-    lessons_->setTheme(theme);
-    dock_->setTheme(theme);
-}
-
 void MainWindow::setTitle() {
     const QString& path = files_->path();
     const QString name = path.isEmpty() ? tr("New cluster") : QFileInfo(path).fileName();
@@ -361,12 +306,6 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     preferences_.settings().setValue("geometry", saveGeometry());
     preferences_.settings().setValue("paletteNames", palette_->isOpen());
     event->accept();
-}
-
-void MainWindow::resizeEvent(QResizeEvent* event) {
-    QMainWindow::resizeEvent(event);
-    dock_->fitInto(height());
-    showLessons();
 }
 
 void MainWindow::changeEvent(QEvent* event) {

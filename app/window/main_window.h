@@ -12,6 +12,7 @@
 #include "app/window/panels/compare_pane.h"
 #include "app/window/panels/dock_pages.h"
 #include "app/window/panels/status_line.h"
+#include "app/window/panels/window_layout.h"
 #include "app/window/preferences/preferences.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/controls/subject_tabs.h"
@@ -26,7 +27,6 @@
 #include "views/timeline/run_strip.h"
 #include "views/timeline/timeline_bar.h"
 
-#include <QHBoxLayout>
 #include <QMainWindow>
 #include <QTimer>
 
@@ -46,12 +46,11 @@ public:
     views::TimelineBar* timeline() { return timeline_; }
     views::PaletteView* palette() { return palette_; }
     views::CaptionStrip* captionStrip() { return caption_; }
-    views::BottomDock* dock() { return dock_; }
+    views::Dock* dock() { return dock_; }
 
 protected:
     void closeEvent(QCloseEvent* event) override;
     void changeEvent(QEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 
@@ -76,7 +75,6 @@ private:
     void showMoment();
     void showRequest(const cluster::Picture& picture);
     void makeLessonCards();
-    void showLessons();
     void startLesson(const QString& id);
     void showWhereRecorded(const Moment& moment);
     void showTime(const Moment& moment);
@@ -97,13 +95,13 @@ private:
     void applyTextSize();
     void setSubject(cluster::Subject subject);
     void showSubject(cluster::Subject subject); // It also gives the canvas the focus.
+    void showSubjectByKey(cluster::Subject subject);
     void showScope();
     void letClientsIn();
     void showGlossary();
     void setTitle();
     void connectFiles();
     void setPresenting(bool presenting);
-    bool makeRoomForPanel();
     void showPreferences();
     void findAction();
     void focusPanel(bool next);
@@ -117,9 +115,6 @@ private:
     views::Part selected() const;
 
     static constexpr int roomyWidth = 1500; // from here on the inspector opens by itself
-    static constexpr int roomyHeight = 850; // from here on the lessons stay beside an open dock
-    static constexpr int lowHeight = 600;   // below it the subjects have keys alone
-    static constexpr int smallHeight = 480; // below it they are in their menu only
 
     Preferences& preferences_;
     Session session_;
@@ -133,7 +128,7 @@ private:
     views::RunStrip* running_;
     ComparePane* compare_;
     views::PaletteView* palette_;
-    QHBoxLayout* columns_ = nullptr; // with the inspector at its end
+    WindowLayout* layout_ = nullptr;
     DockPages* dock_;
     views::Inspector* inspector_;
     views::LessonStrip* lessons_;
@@ -148,6 +143,7 @@ private:
     ActionRegistry* registry_ = nullptr;
     cluster::PictureScope scope_;             // what the picture has
     sim::Time followed_ = sim::Time::never(); // the beginning of the request that was shown last
+    std::size_t edits_ = 0;                   // The moment before had so many.
     bool wasChanged_ = false;
     bool wasRecorded_ = false;  // the moment before lay in a part that another version ran
     bool saidRecorded_ = false; // that the beginning of this document is a recording

@@ -66,7 +66,12 @@ std::vector<Action> MainWindow::actionTable() {
             });
         };
     };
-    const auto subject = [this](Subject which) { return [=, this] { showSubject(which); }; };
+    // A terminal takes plain digits for itself, so each subject has its digit with Alt, too.
+    const auto subject = [this](Id id, const QString& text, Subject which) {
+        const auto digit = Qt::Key(Qt::Key_1 + int(which));
+        return Action{
+            id, "view", text, {digit, Qt::ALT | digit}, [=, this] { showSubjectByKey(which); }};
+    };
     const auto onBoard = [this](const Action::Run& run) {
         return [=, this] {
             showSubject(Subject::Application);
@@ -194,10 +199,10 @@ std::vector<Action> MainWindow::actionTable() {
         {"zoomOut", "view", tr("Smaller"), {QKeySequence::ZoomOut},
          [this] { canvas_->zoomBy(0.8); }},
         separator("view"),
-        {"controlPlane", "view", tr("Control plane"), {Qt::Key_1}, subject(Subject::ControlPlane)},
-        {"workloads", "view", tr("Workloads"), {Qt::Key_2}, subject(Subject::Workloads)},
-        {"traffic", "view", tr("Traffic"), {Qt::Key_3}, subject(Subject::Traffic)},
-        {"application", "view", tr("Application"), {Qt::Key_4}, subject(Subject::Application)},
+        subject("controlPlane", tr("Control plane"), Subject::ControlPlane),
+        subject("workloads", tr("Workloads"), Subject::Workloads),
+        subject("traffic", tr("Traffic"), Subject::Traffic),
+        subject("application", tr("Application"), Subject::Application),
         {"tidyUp", "view", tr("Tidy up the application"), {ctrl | Qt::Key_L},
          onBoard([this] { canvas_->tidyUp(); })},
         {"nextProblem", "view", tr("Next problem"), {Qt::Key_F8},
@@ -221,6 +226,10 @@ std::vector<Action> MainWindow::actionTable() {
         {"lesson", "view", tr("Lesson"), {}, page(Page::Lesson)},
         {"charts", "view", tr("Charts"), {}, page(Page::Charts)},
         {"terminal", "view", tr("Terminal"), {ctrl | Qt::Key_QuoteLeft}, page(Page::Terminal)},
+        {"dockBeside", "view", tr("Terminal and panels at the side"), {}, [this] {
+             layout_->setDockBeside(!layout_->dockWantedBeside());
+             if (layout_->dockWantedBeside() && !dock_->openPage()) dock_->showPage(Page::Terminal);
+         }, [this] { return layout_->dockWantedBeside(); }},
         {"nextPanel", "view", tr("Next panel"), {Qt::Key_F6}, [this] { focusPanel(true); }},
         {"previousPanel", "view", tr("Previous panel"), {Qt::SHIFT | Qt::Key_F6},
          [this] { focusPanel(false); }},
@@ -288,7 +297,6 @@ std::vector<Action> MainWindow::actionTable() {
         submenu("branches", "time", tr("Branches")),
         provider("branches", [this](QMenu& menu) { timeActs_->fillBranches(menu); }),
         submenu("lanes", "time", tr("Timeline")),
-        lanes("lanesAsRoomAllows", tr("Five lanes when there is room"), Lanes::AsRoomAllows),
         lanes("oneLane", tr("One lane"), Lanes::One),
         lanes("fiveLanes", tr("Five lanes"), Lanes::Five),
         separator("lanes"),
@@ -299,10 +307,9 @@ std::vector<Action> MainWindow::actionTable() {
         {"startUp", "lessons", tr("Start-up: from power-on"), {},
          [this] { startLesson("start-up"); }},
         separator("lessons"),
-        {"lessonStrip", "lessons", tr("Show the lessons under the menus"), {}, [this] {
-             preferences_.settings().setValue("lessons", !lessons_->isVisible());
-             showLessons();
-         }, [this] { return lessons_->isVisible(); }},
+        {"lessonStrip", "lessons", tr("Show the lessons under the menus"), {},
+         [this] { layout_->setLessonsShown(lessons_->isHidden()); },
+         [this] { return !lessons_->isHidden(); }},
 
         submenu("help", "", tr("&Help")),
         {"keys", "help", tr("Keys"), {QKeySequence::HelpContents},

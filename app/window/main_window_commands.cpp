@@ -11,11 +11,9 @@
 #include "views/canvas/words.h"
 #include "views/lessons/lesson_words.h"
 #include "views/palette/palette_entries.h"
-#include "views/style/fonts.h"
 
 #include <QApplication>
 #include <QClipboard>
-#include <QScreen>
 
 namespace maqueta::app {
 
@@ -111,34 +109,30 @@ void MainWindow::showPreferences() {
     dialog->show();
 }
 
-void MainWindow::applyMotion() {
-    reducedMotion_ = preferences_.reducedMotion();
-    palette_->setReducedMotion(reducedMotion_);
-    showMoment();
-}
-
-void MainWindow::applyTextSize() {
-    const double scale = preferences_.textSize() / 100.0;
-    views::setPanelScale(scale);
-    canvas_->setTextScale(scale);
-    qApp->setFont(views::panelFont(13));
-    applyTheme();
-    top_->fit();
-    dock_->fitInto(height());
-    makeLessonCards();
-}
-
 void MainWindow::setSubject(cluster::Subject subject) {
     canvas_->setSubject(subject);
     subjects_->setSubject(subject);
     session_.setBuilding(subject == cluster::Subject::Application);
-    showLessons();
+    layout_->setBuilding(subject == cluster::Subject::Application);
+    // The panel was opened for building, and would only say that nothing is selected.
+    if (subject != cluster::Subject::Application && dock_->isOpen(DockPages::Page::Edit) &&
+        !selected())
+        dock_->close();
 }
 
 void MainWindow::showSubject(cluster::Subject subject) {
     setSubject(subject);
     showMoment();
     canvas_->setFocus();
+}
+
+// Somebody who types commands looks at another subject, and types on.
+void MainWindow::showSubjectByKey(cluster::Subject subject) {
+    QWidget* typing = dock_->isOpen(DockPages::Page::Terminal) && dock_->isAncestorOf(focusWidget())
+                          ? focusWidget()
+                          : nullptr;
+    showSubject(subject);
+    if (typing) typing->setFocus();
 }
 
 // Whatever was chosen for one cluster holds for the next one, too; of a namespace only as long as
@@ -167,18 +161,6 @@ void MainWindow::showGlossary() {
     box->activateWindow();
 }
 
-void MainWindow::resetLayout() {
-    dock_->setWantedHeight(0);
-    for (const char* key : {"geometry", "paletteNames", "docks", "dockHeight"})
-        preferences_.settings().remove(QString::fromLatin1(key));
-    showNormal();
-    resize(QSize(1600, 1000).boundedTo(screen()->availableSize()));
-    palette_->setOpen(true);
-    closeInspector();
-    dock_->close();
-    canvas_->fit();
-}
-
 void MainWindow::startLesson(const QString& id) {
     files_->leave([this, id] {
         const auto lesson = loadLesson(id);
@@ -195,21 +177,6 @@ void MainWindow::makeLessonCards() {
                 {id, views::inLanguage(lesson->title), views::inLanguage(lesson->subtitle)});
     lessons_->setCards(cards);
     dock_->setLessonCards(cards);
-    showLessons();
-}
-
-// The lessons' cards give way while presenting, to the application, and to the dock where there is
-// little room. There the subjects' tabs give way, too, unless somebody edits; their keys go on.
-void MainWindow::showLessons() {
-    const bool panel = makeRoomForPanel();
-    const bool board = canvas_->subject() == cluster::Subject::Application;
-    const bool editing = dock_->isOpen(DockPages::Page::Edit);
-    const bool room = height() >= (dock_->openPage() ? roomyHeight : smallHeight);
-    subjects_->setVisible((room || board || editing) && height() >= lowHeight && !panel);
-    timeline_->setCrowded(board || editing);
-    const bool crowded = views::panelScale() > 1 && height() < views::scaled(lowHeight);
-    lessons_->setVisible(preferences_.settings().value("lessons", !crowded).toBool() &&
-                         !presenting_ && room && !board);
 }
 
 } // namespace maqueta::app

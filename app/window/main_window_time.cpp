@@ -7,8 +7,8 @@ namespace maqueta::app {
 using views::TimelineBar;
 
 void MainWindow::connectTime() {
-    timeline_->setLanes(
-        static_cast<TimelineBar::Lanes>(preferences_.settings().value("timelineLanes").toInt()));
+    if (preferences_.settings().value("timelineLanes").toInt() == int(TimelineBar::Lanes::Five))
+        timeline_->setLanes(TimelineBar::Lanes::Five);
     connect(timeline_, &TimelineBar::playToggled, &session_, &Session::togglePlay);
     connect(timeline_, &TimelineBar::stepForward, &session_, &Session::stepForward);
     connect(timeline_, &TimelineBar::stepBack, &session_, &Session::stepBack);

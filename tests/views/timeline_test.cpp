@@ -231,17 +231,14 @@ private Q_SLOTS:
         QVERIFY(window.isWhole());
     }
 
-    void fiveLanesWhenThereIsRoomOrWhenChosen() {
-        QWidget low;
-        low.resize(1366, 700);
-        TimelineBar bar(&low);
-        low.show();
+    void fiveLanesOnlyWhenChosen() {
+        QWidget high;
+        high.resize(1600, 1000);
+        TimelineBar bar(&high);
+        high.show();
         QCOMPARE(bar.height(), 52);
         bar.setLanes(TimelineBar::Lanes::Five);
         QCOMPARE(bar.height(), 88);
-        bar.setLanes(TimelineBar::Lanes::AsRoomAllows);
-        low.resize(1600, 1000);
-        QTRY_COMPARE(bar.height(), 88);
         QVERIFY(bar.lane()->hasFiveLanes());
     }
 

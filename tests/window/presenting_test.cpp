@@ -1,5 +1,5 @@
-// While a class watches, somebody opens a panel: every name and number on the picture stays, as
-// large as it was.
+// While a class watches, somebody opens a panel. The picture keeps its least size and its tabs,
+// folds for the room that is left, and still names every machine and workload.
 #include "test_program.h"
 #include "views/style/drawing.h"
 #include "window/window_stage.h"
@@ -55,115 +55,84 @@ class PresentingTest : public QObject {
         stage_.window().findChild<app::DockPages*>()->togglePage(page);
         QCoreApplication::processEvents();
     }
-    // Names and numbers of machines, processes, workloads.
-    void allIsNamed(int workers) {
-        QCOMPARE(count("worker-[1-9]"), workers);
-        QCOMPARE(count("\\d+ %"), 2 * workers);
-        QCOMPARE(count("API server"), 3);
-        std::set<std::pair<std::int32_t, std::string>> shown; // a node's pods of one workload
-        for (const auto& pod : stage_.picture().pods)
-            if (pod.machine >= 0) shown.insert({pod.machine, pod.workload});
-        QCOMPARE(count("web|api|cart|db|mail"), int(shown.size()));
-    }
-    void panelsLeaveThePictureAlone() {
-        const double zoom = stage_.canvas()->zoom();
+    // Each panel opens and closes in turn. What matches the pattern is written beside all of them.
+    void staysBesideEveryPanel(const QString& pattern, int least) {
         const QMap<QString, int> before = written();
         const auto check = [&](const char* panel) {
-            QVERIFY2(stage_.canvas()->zoom() == zoom, panel);
-            const QMap<QString, int> now = written();
-            for (auto word = before.begin(); word != before.end(); ++word)
-                if (!legend_.contains(word.key()))
-                    QVERIFY2(now.value(word.key()) >= word.value(),
-                             qPrintable(QStringLiteral("%1 hides %2").arg(panel, word.key())));
+            stage_.settle();
+            QVERIFY2(stage_.canvas()->height() >= 420, panel);
+            QVERIFY2(stage_.window().findChild<views::SubjectTabs*>()->isVisible(), panel);
+            QVERIFY2(count(pattern) >= least, qPrintable(panel + (" hides " + pattern)));
         };
+        check("no panel");
         for (const auto& [page, name] :
              std::initializer_list<std::pair<Page, const char*>>{{Page::Events, "Events"},
-                                                                 {Page::Queue, "Queue"},
-                                                                 {Page::Lesson, "Lesson"},
                                                                  {Page::Charts, "Charts"},
                                                                  {Page::Terminal, "Terminal"}}) {
             togglePage(page);
+            check(name);
             const QWidget* dock = stage_.window().dock();
             QVERIFY(dock->isVisible() && dock->height() >= 150);
             QCOMPARE(dock->mapTo(&stage_.window(), dock->rect().bottomLeft()).y(),
                      laptop.height() - 1);
-            check(name);
             togglePage(page);
-            QVERIFY(!dock->isVisible());
         }
-        auto* inspector = stage_.window().findChild<views::Inspector*>();
-        togglePage(Page::Events);
-        stage_.canvas()->select({{.kind = views::Part::Kind::Machine, .machine = "worker-2"}});
         stage_.key(Qt::Key_I, Qt::ControlModifier);
-        QVERIFY(inspector->isVisible());
-        QVERIFY(!stage_.window().dock()->isVisible()); // there is room for one
-        QCoreApplication::processEvents();
+        QVERIFY(stage_.window().findChild<views::Inspector*>()->isVisible());
         check("the inspector");
         stage_.key(Qt::Key_I, Qt::ControlModifier);
-        QVERIFY(!inspector->isVisible());
-        QCoreApplication::processEvents();
-        QCOMPARE(stage_.canvas()->zoom(), zoom);
+        QTRY_COMPARE(written(), before);
         QVERIFY(stage_.window().timeline()->isVisible());
-        QCOMPARE(written(), before);
     }
-
-    QStringList legend_; // what gives way
+    void addWorkersUpTo(int last) {
+        for (int i = count("worker-\\d+"); i < last; ++i)
+            stage_.session().act(cluster::AddMachine{});
+        const std::string name = "worker-" + std::to_string(last);
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.picture().machine(name) != nullptr, waitMs);
+        stage_.goTo(stage_.picture().now + sim::seconds(60));
+        stage_.settle();
+    }
 
 private Q_SLOTS:
     void initTestCase() {
         stage_.open({.motion = app::MotionChoice::Reduced});
-        legend_ << "etcd's leader"
-                << "holds the Lease"
-                << "request"
-                << "heartbeat"
-                << "replication"
-                << "watch"
-                << "Help › All signs";
         stage_.key(Qt::Key_F11);
         onALaptop();
     }
     void cleanupTestCase() { stage_.close(); }
 
     void theShopStaysNamed() {
-        allIsNamed(4);
-        panelsLeaveThePictureAlone();
-    }
-
-    void soDoWorkloadsAndTraffic() {
-        for (const Qt::Key subject : {Qt::Key_2, Qt::Key_3}) {
-            stage_.key(subject);
-            panelsLeaveThePictureAlone();
-        }
+        staysBesideEveryPanel("worker-[1-4]|control-plane-[1-3]", 7);
+        stage_.key(Qt::Key_2);
+        staysBesideEveryPanel("web|api|cart|db|mail", 5);
         stage_.key(Qt::Key_1);
     }
 
-    // The picture is wider then, and all on it smaller but for the words.
-    void sixWorkersStayNamed() {
-        for (int i = 0; i < 2; ++i) stage_.session().act(cluster::AddMachine{});
-        QTRY_VERIFY_WITH_TIMEOUT(stage_.picture().machine("worker-6") != nullptr, waitMs);
-        stage_.goTo(stage_.picture().now + sim::seconds(60));
-        allIsNamed(6);
-        panelsLeaveThePictureAlone();
+    void aFollowedRequestTakesItsRoomFromThePanel() {
+        cluster::SendRequest request;
+        request.to = "service/default/web";
+        stage_.session().act(request);
+        auto* panel = stage_.window().findChild<views::RequestPanel*>();
+        QTRY_VERIFY_WITH_TIMEOUT(panel->isVisible(), waitMs);
+        togglePage(Page::Events);
+        stage_.settle();
+        QVERIFY(stage_.canvas()->height() >= 420);
+        QVERIFY(!stage_.window().timeline()->isVisible());
+        togglePage(Page::Events);
+        stage_.session().closeRequest();
+        QTRY_VERIFY_WITH_TIMEOUT(!panel->isVisible(), waitMs);
+        stage_.key(Qt::Key_1);
     }
 
-    // The bars give way before any name or number does.
-    void twelveWorkersStayNamed() {
-        for (int i = 0; i < 6; ++i) stage_.session().act(cluster::AddMachine{});
-        QTRY_VERIFY_WITH_TIMEOUT(stage_.picture().machine("worker-12") != nullptr, waitMs);
-        stage_.goTo(stage_.picture().now + sim::seconds(60));
+    void sixWorkersStayNamed() {
+        addWorkersUpTo(6);
+        staysBesideEveryPanel("worker-[1-6]", 6);
+    }
+
+    void twelveWorkersAreNamedWithoutAPanel() {
+        addWorkersUpTo(12);
         QCOMPARE(count("worker-\\d+"), 12);
         QCOMPARE(count("API server"), 3);
-        QCOMPARE(count("CPU.*"), 12);
-        QCOMPARE(count("web|api|cart|db|mail"), 17);
-    }
-
-    void afterwardsTheInspectorStandsBesideThePicture() {
-        stage_.key(Qt::Key_F11);
-        onALaptop();
-        stage_.key(Qt::Key_I, Qt::ControlModifier);
-        auto* inspector = stage_.window().findChild<views::Inspector*>();
-        QTRY_VERIFY(inspector->mapTo(&stage_.window(), QPoint()).x() > laptop.width() / 2);
-        QVERIFY(inspector->height() > laptop.height() / 2);
     }
 };
 

@@ -36,7 +36,7 @@ double widthOfWords(const QString& text, const QFont& font) {
 bool drawSentence(QPainter& p, const Sentence& sentence) {
     const QFont fonts[] = {panelFont(sentence.px, semiBold), panelFont(sentence.px)};
     const QFontMetricsF metrics[] = {QFontMetricsF(fonts[0]), QFontMetricsF(fonts[1])};
-    const double step = sentence.px * panelScale() * 1.3;
+    const double step = panelPixels(sentence.px) * 1.3;
     double base =
         sentence.height / 2 + metrics[0].capHeight() / 2 - step * (sentence.lines - 1) / 2;
     double x = 0;

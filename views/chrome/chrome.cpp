@@ -60,7 +60,7 @@ QStatusBar QToolButton { font-size: 12px; padding: 2px 6px; }
 QStatusBar QToolButton#branch { border: 1px solid @line2; }
 QStatusBar QToolButton:checked { background: @hover; color: @ink; }
 QDialogButtonBox { dialogbuttonbox-buttons-have-icons: 0; }
-QWidget#dock { background: @panel; border-top: 1px solid @line; }
+QWidget#dock { background: @panel; }
 QTabBar::tab { background: transparent; border: 0; border-bottom: 2px solid transparent;
     padding: 6px 1px; margin-right: 12px; color: @ink2; }
 QTabBar::tab:selected { color: @ink; border-bottom: 2px solid @ink; font-weight: 600; }
@@ -150,7 +150,7 @@ QToolButton#fold:checked, QToolButton#foldFirst:checked { background: transparen
         const QRegularExpressionMatch one = found.next();
         out += sheet.mid(from, one.capturedStart(1) - from);
         // Qt reads whole pixels only, and leaves out any other size without a word.
-        out += QString::number(qRound(one.captured(1).toDouble() * panelScale() * larger));
+        out += QString::number(qRound(panelPixels(one.captured(1).toDouble() * larger)));
         from = one.capturedEnd(1);
     }
     return out + sheet.mid(from);
@@ -173,7 +173,10 @@ QPalette chromePalette(Theme theme) {
     set(QPalette::PlaceholderText, Tone::InkFaint);
     set(QPalette::ToolTipBase, Tone::Ink);
     set(QPalette::ToolTipText, Tone::Canvas);
+    set(QPalette::Light, Tone::Panel);
+    set(QPalette::Midlight, Tone::Line);
     set(QPalette::Mid, Tone::Border);
+    set(QPalette::Dark, Tone::InkSoft);
     set(QPalette::Link, Tone::Leader);
     p.setColor(QPalette::Disabled, QPalette::Text, colour(Tone::InkFaint, theme));
     p.setColor(QPalette::Disabled, QPalette::ButtonText, colour(Tone::InkFaint, theme));

@@ -10,7 +10,7 @@
 namespace maqueta::views {
 namespace {
 
-constexpr int cardStrip = 38;
+constexpr int cardStrip = 52;
 constexpr int cardMargin = 10;
 
 } // namespace
@@ -39,15 +39,39 @@ void LessonButton::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     const bool marked = playing_ || hasFocus();
-    p.setPen(QPen(colour(marked ? Tone::Leader : Tone::Border, theme_), marked ? 2 : 1));
-    p.setBrush(colour(underMouse() || isDown() ? Tone::Hover : Tone::Canvas, theme_));
-    p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 9, 9);
-    const QFont font = panelFont(13, semiBold);
-    p.setFont(font);
-    p.setPen(colour(Tone::Ink, theme_));
-    const QRect room = rect().adjusted(cardMargin, 0, -cardMargin, 0);
-    p.drawText(room, Qt::AlignVCenter | Qt::AlignLeft,
-               QFontMetrics(font).elidedText(card_.title, Qt::ElideRight, room.width()));
+    const bool touched = underMouse() || isDown();
+    const Tone edge = marked ? Tone::Leader : touched ? Tone::Ink : Tone::Line;
+    p.setPen(QPen(colour(edge, theme_), marked ? 2 : 1));
+    p.setBrush(colour(Tone::Hover, theme_));
+    p.drawRoundedRect(QRectF(rect()).adjusted(1.5, 1.5, -1.5, -1.5), 9, 9);
+
+    const QFont title = panelFont(13, semiBold), subtitle = panelFont(12);
+    const QRectF room = QRectF(rect()).adjusted(cardMargin, 0, -cardMargin, 0);
+    const double middle = height() / 2.0;
+    const auto write = [&](const QString& text, const QFont& font, Tone tone, double base) {
+        p.setFont(font);
+        p.setPen(colour(tone, theme_));
+        p.drawText(QPointF(room.left(), base),
+                   QFontMetricsF(font).elidedText(text, Qt::ElideRight, room.width()));
+    };
+    write(card_.title, title, Tone::Ink, middle - scaled(3));
+    write(card_.subtitle, subtitle, Tone::InkSoft, middle + scaled(13));
+
+    // The sign of a player says that the card starts something.
+    const double side = scaled(8);
+    if (QFontMetricsF(title).horizontalAdvance(card_.title) + 2 * side > room.width()) return;
+    const QPointF tip(room.right(), middle - side);
+    p.setPen(Qt::NoPen);
+    p.setBrush(colour(Tone::Leader, theme_));
+    p.drawPolygon(QPolygonF(
+        QList<QPointF>{tip, tip + QPointF(-side, -side * 0.6), tip + QPointF(-side, side * 0.6)}));
+}
+
+// Cards are as wide as their words ask for, so a long line takes the room that a short one leaves.
+QSize LessonButton::sizeHint() const {
+    const int title = QFontMetrics(panelFont(13, semiBold)).horizontalAdvance(card_.title);
+    const int subtitle = QFontMetrics(panelFont(12)).horizontalAdvance(card_.subtitle);
+    return {std::max(title + scaled(16), subtitle) + 2 * cardMargin + 2, tallness()};
 }
 
 LessonStrip::LessonStrip(QWidget* parent)
@@ -59,7 +83,7 @@ LessonStrip::LessonStrip(QWidget* parent)
     setAttribute(Qt::WA_StyledBackground);
     setFixedHeight(scaled(cardStrip));
     row_->setContentsMargins(12, 3, 8, 4);
-    row_->setSpacing(8);
+    row_->setSpacing(6);
     watch_->setObjectName(QStringLiteral("soft"));
     watch_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred); // the cards give way
     hide_->setText(QStringLiteral("×"));
@@ -91,7 +115,7 @@ void LessonStrip::setCards(const QVector<LessonCard>& cards) {
     for (const LessonCard& card : cards) {
         auto* button = new LessonButton(card, this);
         connect(button, &QToolButton::clicked, this, [this, id = card.id] { Q_EMIT chosen(id); });
-        row_->insertWidget(row_->count() - 1, button, 1);
+        row_->insertWidget(row_->count() - 1, button, button->sizeHint().width());
         cards_.append(button);
     }
     for (LessonButton* card : cards_) setTabOrder(card, hide_); // which comes last

@@ -18,7 +18,6 @@ struct LessonCard {
     QString subtitle;
 };
 
-// Its subtitle stands in the tip.
 class LessonButton final : public QToolButton {
     Q_OBJECT
 
@@ -28,8 +27,8 @@ public:
     void setPlaying(bool playing);
     const QString& id() const { return card_.id; }
 
-    static int tallness() { return scaled(30); }
-    QSize sizeHint() const override { return {150, tallness()}; }
+    static int tallness() { return scaled(45); }
+    QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return {90, tallness()}; }
 
 protected:

@@ -3,6 +3,8 @@
 
 #include <QFont>
 
+#include <algorithm>
+
 namespace maqueta::views {
 
 inline constexpr int regular = 400;
@@ -20,14 +22,22 @@ QFont monoLetters();
 // its language is. The picture has its own (Look::letters), and exports none.
 void setPanelScale(double scale);
 double panelScale();
-inline int scaled(int px) { // of a length that has to hold words
-    return int(px * panelScale() + 0.5);
+// No text of a panel has fewer than 12 pixels, whatever was chosen.
+inline double panelPixels(double px) {
+    return std::max(12.0, px * panelScale());
+}
+// What holds words grows with them. It never shrinks, because small words do not.
+inline double boxScale() {
+    return std::max(1.0, panelScale());
+}
+inline int scaled(int px) {
+    return int(px * boxScale() + 0.5);
 }
 inline QFont panelFont(double px, int weight = regular) {
-    return textFont(px * panelScale(), weight);
+    return textFont(panelPixels(px), weight);
 }
 inline QFont panelMono(double px, int weight = regular) {
-    return monoFont(px * panelScale(), weight);
+    return monoFont(panelPixels(px), weight);
 }
 
 } // namespace maqueta::views

@@ -24,7 +24,9 @@ bool isOfWindow(const QKeyEvent& event) {
         event.modifiers() & (Qt::ControlModifier | Qt::ShiftModifier | Qt::AltModifier);
     const bool control = held & Qt::ControlModifier;
     const bool function = event.key() >= Qt::Key_F1 && event.key() <= Qt::Key_F35;
-    return (control && event.key() == Qt::Key_QuoteLeft) || (function && !control) ||
+    const bool subject =
+        held == Qt::AltModifier && event.key() >= Qt::Key_1 && event.key() <= Qt::Key_4;
+    return subject || (control && event.key() == Qt::Key_QuoteLeft) || (function && !control) ||
            (control && (held & Qt::ShiftModifier));
 }
 

@@ -103,7 +103,7 @@ void TimelineLane::paintGround(QPainter& p) const {
         }
     }
     if (five_) {
-        p.setFont(textFont(11));
+        p.setFont(textFont(12));
         p.setPen(colour(Tone::InkSoft, theme_));
         for (int i = 0; i < laneCount; ++i)
             p.drawText(QRectF(0, laneY(static_cast<Lane>(i)) - 8, s.left - 10, 16),
@@ -172,7 +172,7 @@ void TimelineLane::paintForks(QPainter& p) const {
 }
 
 void TimelineLane::paintLabels(QPainter& p) const {
-    p.setFont(monoFont(11));
+    p.setFont(monoFont(12));
     const double top = area().height() - 18;
     for (const RulerLabel& label : labels_) {
         const QRectF box(label.left, top, label.width, pillHeight);
@@ -200,7 +200,7 @@ void TimelineLane::paintCursor(QPainter& p) const {
     if (x < s.left - 1 || x > s.right() + 1) return;
     const QString now =
         QString::fromStdString(sim::clockText(state_.film->simulatedAt(state_.movieMs), 3));
-    const QFont font = monoFont(11, semiBold);
+    const QFont font = monoFont(12, semiBold);
     const double width = QFontMetricsF(font).horizontalAdvance(now) + 18;
     const double top = area().height() - 18;
     const double least = five_ ? s.left - 4.0 : 0.0; // beside the lanes' names

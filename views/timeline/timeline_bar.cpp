@@ -8,14 +8,12 @@
 #include <QPainter>
 
 #include <cmath>
-#include <utility>
 
 namespace maqueta::views {
 namespace {
 
 constexpr int lowBar = 52;
 constexpr int tallBar = 88;
-constexpr int tallWindow = 900;
 
 } // namespace
 
@@ -60,23 +58,18 @@ void TimelineBar::setLanes(Lanes lanes) {
     fit();
 }
 
-void TimelineBar::setCrowded(bool crowded) {
-    if (std::exchange(crowded_, crowded) != crowded) fit();
-}
-
 void TimelineBar::setPresenting(bool presenting) {
     presenting_ = presenting;
     fit();
 }
 
 void TimelineBar::fit() {
-    const bool room = window()->height() >= tallWindow && !crowded_;
-    const bool five = lanes_ == Lanes::Five || (lanes_ == Lanes::AsRoomAllows && room);
+    const bool five = lanes_ == Lanes::Five;
     const int height = five ? tallBar : lowBar;
-    const double larger = (presenting_ ? TimelineLane::presentingEnlarges : 1) * panelScale();
+    const double larger = (presenting_ ? TimelineLane::presentingEnlarges : 1) * boxScale();
     lane_->enlarge(larger);
     setFixedHeight(int(std::lround(height * larger)));
-    transport_->setShape(this->height(), five, presenting_);
+    transport_->setShape(this->height(), presenting_);
     lane_->setLanes(five);
 }
 
@@ -98,18 +91,6 @@ void TimelineBar::paintEvent(QPaintEvent*) {
     p.fillRect(rect(), colour(Tone::Panel, theme_));
     p.setPen(colour(Tone::Line, theme_));
     p.drawLine(0, 0, width(), 0);
-}
-
-// The size of the window decides how much room the bar has.
-void TimelineBar::showEvent(QShowEvent* event) {
-    window()->installEventFilter(this);
-    fit();
-    QWidget::showEvent(event);
-}
-
-bool TimelineBar::eventFilter(QObject* watched, QEvent* event) {
-    if (watched == window() && event->type() == QEvent::Resize) fit();
-    return QWidget::eventFilter(watched, event);
 }
 
 } // namespace maqueta::views

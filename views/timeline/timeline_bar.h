@@ -1,5 +1,5 @@
-// The bar of time under the picture: the player's buttons on the left, the lane beside them. One
-// lane at 52 px; five at 88 px when the window is high enough, or when a person chose so.
+// The bar of time stands under the picture: the player's buttons on the left, the lane beside them.
+// It has one lane, unless a person chose five.
 #pragma once
 
 #include "views/timeline/timeline_lane.h"
@@ -13,7 +13,7 @@ class TimelineBar : public QWidget {
     Q_OBJECT
 
 public:
-    enum class Lanes { AsRoomAllows, One, Five };
+    enum class Lanes { One = 1, Five = 2 }; // The settings keep these numbers.
 
     explicit TimelineBar(QWidget* parent = nullptr);
 
@@ -21,8 +21,6 @@ public:
     void setTheme(Theme theme);
     void setLanes(Lanes lanes);
     Lanes lanes() const { return lanes_; }
-    // A panel needs the room, so the bar has one lane unless a person chose five.
-    void setCrowded(bool crowded);
     void setPresenting(bool presenting); // larger, for a projector
     // For tests and for the keyboard: where things stand, in the bar's pixels.
     int xOf(double movie) const;
@@ -44,8 +42,6 @@ Q_SIGNALS:
 protected:
     void changeEvent(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
-    void showEvent(QShowEvent* event) override;
-    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void fit();
@@ -53,8 +49,7 @@ private:
     Transport* transport_;
     TimelineLane* lane_;
     Theme theme_ = Theme::Light;
-    Lanes lanes_ = Lanes::AsRoomAllows;
-    bool crowded_ = false;
+    Lanes lanes_ = Lanes::One;
     bool presenting_ = false;
 };
 

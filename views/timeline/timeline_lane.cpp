@@ -21,7 +21,7 @@ namespace maqueta::views {
 namespace {
 
 constexpr int rightAir = 26;
-constexpr int namesWidth = 104; // of the lanes' names
+constexpr int namesWidth = 116; // of the lanes' names
 constexpr int leftAir = 10;
 constexpr double laneZoomStep = 1.25;
 constexpr int pageBarHeight = 8; // of what takes the mouse; painted it is thinner
@@ -90,12 +90,12 @@ TimeScale TimelineLane::scale() const {
 }
 
 int TimelineLane::laneY(Lane lane) const {
-    return five_ ? int(14 + 13.4 * static_cast<int>(lane)) : 23;
+    return five_ ? int(11 + 13.2 * static_cast<int>(lane)) : 23;
 }
 
 std::vector<RulerLabel> TimelineLane::labels() const {
     if (!state_.film) return {};
-    const QFontMetrics metrics(monoFont(11));
+    const QFontMetrics metrics(monoFont(12));
     const RulerInput input{
         .film = *state_.film,
         .scale = scale(),

@@ -136,15 +136,14 @@ void Transport::setTheme(Theme theme) {
     for (TransportButton* b : {begin_, back_, play_, forward_, speed_, until_}) b->setTheme(theme);
 }
 
-void Transport::setShape(int height, bool tall, bool presenting) {
+void Transport::setShape(int height, bool presenting) {
     height_ = height;
-    tall_ = tall;
     presenting_ = presenting;
     place();
 }
 
 void Transport::place() {
-    const double larger = (presenting_ ? buttonsEnlarge : 1) * panelScale();
+    const double larger = (presenting_ ? buttonsEnlarge : 1) * boxScale();
     const auto px = [&](double units) { return int(std::lround(units * larger)); };
     const int middle = height_ / 2;
     for (TransportButton* b : {begin_, back_, play_, forward_, speed_, until_}) b->enlarge(larger);
@@ -156,12 +155,9 @@ void Transport::place() {
     put(play_, 84, 40, 40);
     put(forward_, 128, 32, 32);
     put(speed_, 168, 100, 27);
-    const int width = QFontMetrics(textFont(13)).horizontalAdvance(until_->text()) + 16;
-    if (tall_)
-        until_->setGeometry(px(12), height_ - px(23), px(width), px(20));
-    else
-        put(until_, 272, width, 24);
-    setFixedWidth(px(tall_ ? 280 : 272 + width + 2));
+    const int width = QFontMetrics(textFont(13)).horizontalAdvance(until_->text()) + 22;
+    put(until_, 274, width, 27);
+    setFixedWidth(px(274 + width + 2));
 }
 
 void Transport::setState(bool playing, diagram::Pacing pacing, double rate) {

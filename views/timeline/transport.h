@@ -40,8 +40,7 @@ public:
 
     void setState(bool playing, diagram::Pacing pacing, double rate);
     void setTheme(Theme theme);
-    // `tall`: with "Run until…" below the buttons; `presenting`: all of it larger.
-    void setShape(int height, bool tall, bool presenting);
+    void setShape(int height, bool presenting);
     QRect playButton() const { return play_->geometry(); }
 
 public Q_SLOTS:
@@ -69,7 +68,6 @@ private:
     TransportButton* speed_;
     TransportButton* until_;
     int height_ = 52;
-    bool tall_ = false;
     bool presenting_ = false;
     bool playing_ = false;
     diagram::Pacing pacing_ = diagram::Pacing::Story;

@@ -44,7 +44,7 @@ std::vector<views::ChartSample> chartSamples(const std::vector<history::Series::
 } // namespace
 
 DockPages::DockPages(Session& session, QWidget* parent)
-    : views::BottomDock(parent)
+    : views::Dock(parent)
     , editor_(new views::EditorPanel(this))
     , events_(new views::EventList(this))
     , queue_(new views::QueuePanel(this))
@@ -107,7 +107,7 @@ void DockPages::nameAll() {
 
 void DockPages::changeEvent(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) nameAll();
-    views::BottomDock::changeEvent(event);
+    views::Dock::changeEvent(event);
 }
 
 void DockPages::setTheme(views::Theme theme) {

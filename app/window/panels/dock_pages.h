@@ -4,7 +4,7 @@
 #include "app/playback/moment.h"
 #include "app/window/panels/shell_page.h"
 #include "views/charts/charts_page.h"
-#include "views/chrome/bottom_dock.h"
+#include "views/chrome/dock.h"
 #include "views/editor/editor_panel.h"
 #include "views/events/event_list.h"
 #include "views/lessons/lesson_page.h"
@@ -13,7 +13,7 @@
 
 namespace maqueta::app {
 
-class DockPages : public views::BottomDock {
+class DockPages : public views::Dock {
     Q_OBJECT
 
 public:

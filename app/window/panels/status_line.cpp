@@ -51,7 +51,7 @@ void StatusLine::setMoment(const Moment& moment, bool hasFile) {
                                    .arg(etcd.voters)
                                    .arg(etcd.needed()));
     figures_.workers->setText(tr("Workers %1 of %2 Ready").arg(ready).arg(workers));
-    QString pods = tr("%1 pods running").arg(running);
+    QString pods = running == 1 ? tr("1 pod running") : tr("%1 pods running").arg(running);
     if (starting > 0) pods += " · " + tr("%1 starting").arg(starting);
     if (waiting > 0) pods += " · " + tr("%1 waiting").arg(waiting);
     if (unready > 0) pods += " · " + tr("%1 not ready").arg(unready);

@@ -13,7 +13,7 @@
 #include "test_program.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/object_ids.h"
-#include "views/chrome/bottom_dock.h"
+#include "views/chrome/dock.h"
 #include "views/editor/editor_panel.h"
 #include "views/editor/form/field_editor.h"
 #include "views/editor/yaml/yaml_editor.h"
@@ -98,7 +98,7 @@ class RandomEditsTest : public QObject {
         selected_ = id;
         stage_.canvas()->select({views::partOf(id)});
         catchUp();
-        if (!panel()->isVisible()) stage_.window().findChild<views::BottomDock*>()->open(panel());
+        if (!panel()->isVisible()) stage_.window().findChild<views::Dock*>()->open(panel());
     }
     void turnPage() {
         auto* tabs = panel()->findChild<QTabBar*>("editTabs");

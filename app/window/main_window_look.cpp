@@ -1,0 +1,94 @@
+// This part of the window has to do with its look: theme, text size, motion, layout and presenting.
+#include "app/window/main_window.h"
+#include "views/chrome/chrome.h"
+#include "views/style/fonts.h"
+
+#include <QApplication>
+#include <QScreen>
+#include <QStatusBar>
+
+namespace maqueta::app {
+namespace {
+
+constexpr double panelsEnlarge = 4.0 / 3; // While presenting, 12 px become 16.
+
+} // namespace
+
+void MainWindow::applyTheme() {
+    const views::Theme theme =
+        presenting_ ? preferences_.presentingThemeNow() : preferences_.themeNow();
+    qApp->setPalette(views::chromePalette(theme));
+    qApp->setStyleSheet(views::chromeStyleSheet(theme));
+    for (QWidget* panel : {static_cast<QWidget*>(dock_), static_cast<QWidget*>(inspector_)})
+        panel->setStyleSheet(presenting_ ? views::chromeStyleSheet(theme, panelsEnlarge)
+                                         : QString());
+    canvas_->setTheme(theme);
+    subjects_->setTheme(theme);
+    request_->setTheme(theme);
+    caption_->setTheme(theme);
+    focusRing_.setTheme(theme);
+    timeline_->setTheme(theme);
+    compare_->setTheme(theme);
+    palette_->setTheme(theme);
+    inspector_->setTheme(theme);
+    lessons_->setTheme(theme);
+    dock_->setTheme(theme);
+}
+
+void MainWindow::applyMotion() {
+    reducedMotion_ = preferences_.reducedMotion();
+    palette_->setReducedMotion(reducedMotion_);
+    showMoment();
+}
+
+void MainWindow::applyTextSize() {
+    const double scale = preferences_.textSize() / 100.0;
+    views::setPanelScale(scale);
+    canvas_->setTextScale(scale);
+    qApp->setFont(views::panelFont(13));
+    applyTheme();
+    top_->fit();
+    makeLessonCards();
+}
+
+void MainWindow::resetLayout() {
+    for (const char* key : {"geometry", "paletteNames"})
+        preferences_.settings().remove(QString::fromLatin1(key));
+    showNormal();
+    resize(QSize(1600, 1000).boundedTo(screen()->availableSize()));
+    palette_->setOpen(true);
+    closeInspector();
+    dock_->close();
+    layout_->reset();
+    canvas_->fit();
+}
+
+// A projector gets everything larger, in the presenter's own theme, and begins without panels.
+void MainWindow::setPresenting(bool presenting) {
+    presenting_ = presenting;
+    canvas_->setPresenting(presenting);
+    subjects_->setPresenting(presenting);
+    request_->setPresenting(presenting);
+    caption_->setPresenting(presenting);
+    question_->setPresenting(presenting);
+    timeline_->setPresenting(presenting);
+    palette_->setVisible(!presenting);
+    top_->setVisible(!presenting);
+    statusBar()->setVisible(!presenting);
+    layout_->setPresenting(presenting);
+    if (presenting) {
+        closeInspector();
+        dock_->close();
+        wasMaximized_ = isMaximized();
+        showFullScreen();
+        caption_->notify(tr("Page Down and Page Up step by beats; Escape ends."), false);
+    } else if (wasMaximized_) {
+        showMaximized();
+    } else {
+        showNormal();
+    }
+    applyTheme();
+    canvas_->setFocus();
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,168 @@
+#include "app/window/panels/window_layout.h"
+
+#include "views/style/fonts.h"
+
+#include <QEvent>
+
+#include <algorithm>
+
+namespace maqueta::app {
+namespace {
+
+constexpr QSize leastCanvas(560, 280);
+constexpr QSize leastPresentedCanvas(760, 420);
+constexpr int canvasBelowCards = 400;
+constexpr int usualDockHeight = 264; // It holds twelve lines of a terminal.
+constexpr int usualFormHeight = 224; // It holds a head and three rows of fields.
+constexpr int usefulDockHeight = 140;
+constexpr int usefulDockWidth = 320;
+constexpr int highWindow = 780;
+
+const QLatin1String lessonsKey("lessons"), besideKey("dockBeside"), dockHeightKey("dockHeight"),
+    dockWidthKey("dockWidth");
+
+QSize roomOf(const QWidget* widget) {
+    return widget->sizeHint().expandedTo(widget->minimumSize()).boundedTo(widget->maximumSize());
+}
+
+QSize roomTakenBy(const QWidget* widget) {
+    return widget->isHidden() ? QSize(0, 0) : roomOf(widget);
+}
+
+} // namespace
+
+WindowLayout::WindowLayout(QWidget* centre, const Views& views, QSettings& settings)
+    : QObject(centre), centre_(centre), views_(views), settings_(settings) {
+    canvasRow_->addWidget(views.canvas, 1);
+    auto* board = new QVBoxLayout;
+    board->addWidget(views.subjects);
+    board->addLayout(canvasRow_, 1);
+    board->addWidget(views.request);
+    auto* columns = new QHBoxLayout;
+    columns->addLayout(board, 1);
+    columns->addWidget(views.compare, 1);
+    columns->addWidget(views.inspector);
+    rows_->addLayout(columns, 1);
+    rows_->addWidget(views.caption);
+    rows_->addWidget(views.timeline);
+    rows_->addWidget(views.dock);
+    // The palette keeps its height when a panel opens.
+    auto* body = new QHBoxLayout;
+    body->addWidget(views.palette);
+    body->addLayout(rows_, 1);
+    auto* all = new QVBoxLayout(centre);
+    all->setContentsMargins(0, 0, 0, 0);
+    all->setSpacing(0); // The layouts inside it inherit this.
+    all->addWidget(views.lessons);
+    all->addWidget(views.recovery);
+    all->addLayout(body, 1);
+
+    if (!settings_.value(lessonsKey, true).toBool()) cards_ = Cards::Gone;
+    connect(views.dock, &views::Dock::pageChanged, this, &WindowLayout::share);
+    connect(views.dock, &views::Dock::dragged, this, &WindowLayout::dragDock);
+    connect(views.dock, &views::Dock::besideWanted, this, &WindowLayout::setDockBeside);
+    centre->installEventFilter(this);
+}
+
+// Qt asks for a layout whenever a view comes, goes or wants another size.
+bool WindowLayout::eventFilter(QObject*, QEvent* event) {
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest) share();
+    return false;
+}
+
+void WindowLayout::setPresenting(bool presenting) {
+    presenting_ = presenting;
+    share();
+}
+
+void WindowLayout::setBuilding(bool building) {
+    building_ = building;
+    share();
+}
+
+void WindowLayout::personActed() {
+    cards_ = Cards::Gone;
+    share();
+}
+
+void WindowLayout::setLessonsShown(bool shown) {
+    settings_.setValue(lessonsKey, shown);
+    cards_ = shown ? Cards::AskedFor : Cards::Gone;
+    share();
+}
+
+bool WindowLayout::dockWantedBeside() const {
+    return settings_.value(besideKey).toBool();
+}
+
+void WindowLayout::setDockBeside(bool beside) {
+    settings_.setValue(besideKey, beside);
+    share();
+}
+
+void WindowLayout::reset() {
+    for (const QLatin1String key : {lessonsKey, besideKey, dockHeightKey, dockWidthKey})
+        settings_.remove(key);
+    cards_ = Cards::WhereRoomIs;
+    share();
+}
+
+// A drag does not take the timeline away, because the grip would jump from under the pointer.
+void WindowLayout::dragDock(int length) {
+    const bool beside = views_.dock->isBeside();
+    settings_.setValue(beside ? dockWidthKey : dockHeightKey,
+                       std::max(length, beside ? usefulDockWidth : views::Dock::leastLength));
+    share();
+}
+
+int WindowLayout::wantedDockLength() const {
+    if (views_.dock->isBeside())
+        return settings_.value(dockWidthKey, centre_->width() * 2 / 5).toInt();
+    const bool lowForm = views_.dock->pageHasOwnHead() && centre_->height() < highWindow;
+    const int chosen = settings_.value(dockHeightKey).toInt();
+    return chosen > 0 ? chosen : views::scaled(lowForm ? usualFormHeight : usualDockHeight);
+}
+
+void WindowLayout::share() {
+    views::Dock* dock = views_.dock;
+    const QSize least = presenting_ ? leastPresentedCanvas : leastCanvas;
+
+    // A form needs the window's width, and so do two branches that are compared.
+    const int spareWidth = centre_->width() - roomTakenBy(views_.palette).width() - least.width();
+    const bool mayStandBeside =
+        !dock->pageHasOwnHead() && views_.compare->isHidden() && spareWidth >= usefulDockWidth;
+    const bool beside = mayStandBeside && dockWantedBeside();
+    dock->offerOtherPlace(mayStandBeside);
+    if (beside != dock->isBeside()) {
+        (beside ? rows_ : canvasRow_)->removeWidget(dock);
+        (beside ? canvasRow_ : rows_)->addWidget(dock);
+        dock->setBeside(beside);
+    }
+
+    const bool below = !beside && !dock->isHidden();
+    const int wanted = wantedDockLength();
+    const int timeline = roomOf(views_.timeline).height();
+    const int cards = roomOf(views_.lessons).height();
+    int height = centre_->height() - timeline; // The canvas and the dock share it.
+    for (const QWidget* bar : {views_.recovery, views_.subjects, views_.request, views_.caption})
+        height -= roomTakenBy(bar).height();
+
+    const bool welcome = cards_ == Cards::WhereRoomIs && !building_ &&
+                         height - cards - (below ? wanted : 0) >= canvasBelowCards;
+    const bool withCards = !presenting_ && (welcome || cards_ == Cards::AskedFor);
+    views_.lessons->setHidden(!withCards);
+    if (withCards) height -= cards;
+
+    const bool crowded = below && height - least.height() < views::scaled(usefulDockHeight);
+    views_.timeline->setHidden(crowded);
+    if (crowded) height += timeline;
+
+    if (beside) {
+        const int spare = spareWidth - roomTakenBy(views_.inspector).width();
+        dock->setLength(std::max(usefulDockWidth, std::min(wanted, spare)));
+    } else {
+        dock->setLength(std::min(wanted, height - least.height()));
+    }
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,55 @@
+// WindowLayout puts the views around the canvas, and shares the window's room among them. The
+// canvas keeps a least size. The lesson cards give way first, then the dock, and then the timeline.
+#pragma once
+
+#include "views/chrome/dock.h"
+
+#include <QBoxLayout>
+#include <QSettings>
+
+namespace maqueta::app {
+
+class WindowLayout final : public QObject {
+public:
+    // All of them are children of the centre. The layout shows and hides the lessons and the
+    // timeline, and leaves that to the window for the others.
+    struct Views {
+        QWidget *lessons, *recovery, *palette, *subjects, *canvas, *request, *compare, *inspector,
+            *caption, *timeline;
+        views::Dock* dock;
+    };
+    WindowLayout(QWidget* centre, const Views& views, QSettings& settings);
+
+    void setPresenting(bool presenting);
+    // The board of an application has no lessons.
+    void setBuilding(bool building);
+    // Somebody who has acted has found a way in, and needs the lesson cards no longer.
+    void personActed();
+    // The cards come back until the next act, or stay away for good.
+    void setLessonsShown(bool shown);
+    bool dockWantedBeside() const;
+    void setDockBeside(bool beside);
+    // Forgets all that a person chose.
+    void reset();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    enum class Cards { WhereRoomIs, AskedFor, Gone };
+
+    void share();
+    void dragDock(int length);
+    int wantedDockLength() const;
+
+    QWidget* centre_;
+    Views views_;
+    QSettings& settings_;
+    QBoxLayout* canvasRow_ = new QHBoxLayout; // The dock stands at the end of this or the next.
+    QBoxLayout* rows_ = new QVBoxLayout;
+    Cards cards_ = Cards::WhereRoomIs;
+    bool presenting_ = false;
+    bool building_ = false;
+};
+
+} // namespace maqueta::app

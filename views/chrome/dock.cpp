@@ -1,0 +1,200 @@
+#include "views/chrome/dock.h"
+
+#include "views/chrome/fresh_tabs.h"
+#include "views/style/fonts.h"
+
+#include <QGuiApplication>
+#include <QMouseEvent>
+#include <QPainter>
+
+#include <algorithm>
+#include <utility>
+
+namespace maqueta::views {
+namespace {
+
+constexpr int gripThickness = 9;
+
+// The icon is a window in which the place that the dock would go to is filled.
+QIcon dockPlaceIcon(bool beside, const QColor& ink) {
+    QPixmap pixmap(64, 64);
+    pixmap.fill(Qt::transparent);
+    QPainter p(&pixmap);
+    p.setRenderHint(QPainter::Antialiasing);
+    p.scale(4, 4);
+    p.setPen(QPen(ink, 1.3));
+    p.drawRoundedRect(QRectF(1, 2, 14, 12), 2, 2);
+    p.fillRect(beside ? QRectF(10, 2.5, 4.5, 11) : QRectF(1.5, 9.5, 13, 4), ink);
+    p.end();
+    return QIcon(pixmap);
+}
+
+} // namespace
+
+Dock::Dock(QWidget* parent)
+    : QWidget(parent)
+    , withGrip_(new QBoxLayout(QBoxLayout::TopToBottom, this))
+    , grip_(new QWidget(this))
+    , tabs_(new QTabBar(this))
+    , pages_(new QStackedWidget(this))
+    , move_(new QToolButton(this))
+    , close_(new QToolButton(this)) {
+    setObjectName(QStringLiteral("dock"));
+    setAttribute(Qt::WA_StyledBackground);
+    grip_->setObjectName(QStringLiteral("grip"));
+    grip_->setAttribute(Qt::WA_Hover);
+    grip_->installEventFilter(this);
+    auto* top = new QHBoxLayout;
+    top->setContentsMargins(12, 0, 8, 0);
+    top->addWidget(tabs_, 1);
+    top->addWidget(move_);
+    top->addWidget(close_);
+    auto* rows = new QVBoxLayout;
+    rows->addLayout(top);
+    rows->addWidget(pages_, 1);
+    withGrip_->setContentsMargins({});
+    withGrip_->setSpacing(0);
+    withGrip_->addWidget(grip_);
+    withGrip_->addLayout(rows, 1);
+    pages_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    move_->setObjectName(QStringLiteral("moveDock"));
+    move_->setFocusPolicy(Qt::TabFocus);
+    connect(move_, &QToolButton::clicked, this, [this] { Q_EMIT besideWanted(!beside_); });
+    tabs_->setDrawBase(false);
+    tabs_->setExpanding(false);
+    new FreshTabs(tabs_);
+    tabs_->setFocusPolicy(Qt::TabFocus);
+    close_->setText(QStringLiteral("×"));
+    close_->setFocusPolicy(Qt::TabFocus);
+    connect(close_, &QToolButton::clicked, this, &Dock::close);
+    connect(tabs_, &QTabBar::currentChanged, this, [this](int index) {
+        pages_->setCurrentIndex(index);
+        mark();
+        Q_EMIT pageChanged();
+    });
+    showPlace();
+    hide();
+}
+
+void Dock::setBeside(bool beside) {
+    beside_ = beside;
+    showPlace();
+    updateGeometry();
+}
+
+void Dock::showPlace() {
+    withGrip_->setDirection(beside_ ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    grip_->setMinimumSize(gripThickness, gripThickness);
+    grip_->setCursor(beside_ ? Qt::SplitHCursor : Qt::SplitVCursor);
+    move_->setText(beside_ ? tr("Move below") : tr("Move to the side"));
+    move_->setToolTip(move_->text());
+    move_->setToolButtonStyle(beside_ ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
+    move_->setIcon(dockPlaceIcon(!beside_, QGuiApplication::palette().color(QPalette::Dark)));
+    move_->setIconSize(QSize(scaled(16), scaled(16)));
+}
+
+void Dock::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::StyleChange)
+        showPlace();
+    QWidget::changeEvent(event);
+}
+
+void Dock::setLength(int length) {
+    length = std::max(length, leastLength);
+    if (std::exchange(length_, length) != length) updateGeometry();
+}
+
+QSize Dock::sizeHint() const {
+    return beside_ ? QSize(length_, leastLength) : QSize(leastLength, length_);
+}
+
+void Dock::paintGrip() {
+    QPainter p(grip_);
+    const QPalette colours = QGuiApplication::palette();
+    // It is drawn as it lies below the canvas, and mirrored for the side.
+    if (beside_) p.setTransform(QTransform(0, 1, 1, 0, 0, 0));
+    const int along = beside_ ? grip_->height() : grip_->width();
+    p.fillRect(0, 0, along, 1, colours.color(QPalette::Midlight));
+    p.setRenderHint(QPainter::Antialiasing);
+    p.setPen(Qt::NoPen);
+    p.setBrush(colours.color(grip_->underMouse() ? QPalette::Highlight : QPalette::Mid));
+    p.drawRoundedRect(QRectF(along / 2 - 22, 4, 44, 4), 2, 2);
+}
+
+bool Dock::eventFilter(QObject* watched, QEvent* event) {
+    if (watched != grip_) return QWidget::eventFilter(watched, event);
+    if (event->type() == QEvent::Paint) paintGrip();
+    if (event->type() == QEvent::MouseMove) {
+        const QPoint at = static_cast<QMouseEvent*>(event)->globalPosition().toPoint();
+        const QPoint toEnd = mapToGlobal(QPoint(width(), height())) - at;
+        Q_EMIT dragged((beside_ ? toEnd.x() : toEnd.y()) + gripThickness / 2);
+    }
+    return event->type() == QEvent::MouseMove || event->type() == QEvent::MouseButtonPress;
+}
+
+QToolButton* Dock::addPage(QWidget* page, Head head) {
+    auto* opener = new QToolButton(this);
+    opener->setCheckable(true);
+    opener->setObjectName(QStringLiteral("opener"));
+    opener->setFocusPolicy(Qt::TabFocus);
+    openers_.append(opener);
+    heads_.append(head);
+    pages_->addWidget(page);
+    tabs_->addTab(QString());
+    // clicked() alone would miss a test's and an assistive tool's toggle.
+    connect(opener, &QToolButton::toggled, this, [this, page](bool wanted) {
+        if (wanted != (openPage() == page)) wanted ? open(page) : close();
+    });
+    return opener;
+}
+
+void Dock::setName(const QWidget* page, const QString& name) {
+    tabs_->setTabText(indexOf(page), name);
+    close_->setToolTip(tr("Close"));
+    close_->setAccessibleName(tr("Close"));
+    tabs_->setAccessibleName(tr("Panels"));
+    mark();
+}
+
+int Dock::indexOf(const QWidget* page) const {
+    for (int i = 0; i < pages_->count(); ++i)
+        if (pages_->widget(i) == page) return i;
+    return -1;
+}
+
+QWidget* Dock::openPage() const {
+    return isHidden() ? nullptr : pages_->currentWidget();
+}
+
+void Dock::open(QWidget* page) {
+    const int index = indexOf(page);
+    if (index < 0 || openPage() == page) return;
+    show();
+    if (tabs_->currentIndex() != index) return tabs_->setCurrentIndex(index);
+    mark();
+    Q_EMIT pageChanged();
+}
+
+void Dock::close() {
+    if (isHidden()) return;
+    hide();
+    mark();
+    Q_EMIT pageChanged();
+}
+
+void Dock::toggle(QWidget* page) {
+    openPage() == page ? close() : open(page);
+}
+
+void Dock::mark() {
+    tabs_->setHidden(pageHasOwnHead());
+    close_->setHidden(pageHasOwnHead());
+    for (int i = 0; i < openers_.size(); ++i) {
+        const bool shown = openPage() == pages_->widget(i);
+        openers_[i]->setText((shown ? QStringLiteral("▾ ") : QStringLiteral("▸ ")) +
+                             tabs_->tabText(i));
+        openers_[i]->setChecked(shown);
+    }
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,71 @@
+// The dock holds pages under tabs, of which none or one is open. It stands below the timeline or
+// beside the canvas, and its owner says where and how large. Each page has a button in the status
+// bar that opens and closes it, so that a small screen shows the canvas alone.
+#pragma once
+
+#include <QBoxLayout>
+#include <QStackedWidget>
+#include <QTabBar>
+#include <QToolButton>
+#include <QWidget>
+
+namespace maqueta::views {
+
+class Dock : public QWidget {
+    Q_OBJECT
+
+public:
+    static constexpr int leastLength = 110;
+
+    explicit Dock(QWidget* parent = nullptr);
+
+    // A page with a head of its own gets the room of the dock's tabs.
+    enum class Head { Tabs, Own };
+    // In the order of their tabs. The button belongs to the status bar that it is put into.
+    QToolButton* addPage(QWidget* page, Head head = Head::Tabs);
+    void setName(const QWidget* page, const QString& name);
+    bool pageHasOwnHead() const { return heads_.value(pages_->currentIndex()) == Head::Own; }
+
+    bool isBeside() const { return beside_; }
+    void setBeside(bool beside);
+    // Shows or hides the button that moves the dock.
+    void offerOtherPlace(bool offered) { move_->setHidden(!offered); }
+    // This is its width beside the canvas, and its height below it.
+    void setLength(int length);
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override { return {leastLength, leastLength}; }
+
+    // nullptr = closed
+    QWidget* openPage() const;
+    void open(QWidget* page);
+    void close();
+    void toggle(QWidget* page);
+
+Q_SIGNALS:
+    void pageChanged();
+    void dragged(int length);
+    void besideWanted(bool beside);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+    void changeEvent(QEvent* event) override;
+
+private:
+    void mark();
+    void showPlace();
+    void paintGrip();
+    int indexOf(const QWidget* page) const;
+
+    QBoxLayout* withGrip_;
+    QWidget* grip_;
+    QTabBar* tabs_;
+    QStackedWidget* pages_;
+    QToolButton* move_;
+    QToolButton* close_;
+    QVector<QToolButton*> openers_;
+    QVector<Head> heads_;
+    int length_ = leastLength;
+    bool beside_ = false;
+};
+
+} // namespace maqueta::views
