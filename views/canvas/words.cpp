@@ -167,6 +167,60 @@ QString podState(const cluster::Picture& picture, const cluster::PodPicture& pod
     return why.empty() ? text : text + QStringLiteral(": ") + sentenceText(why);
 }
 
+QString containerRole(cluster::ContainerPicture::Role role) {
+    using Role = cluster::ContainerPicture::Role;
+    switch (role) {
+    case Role::Init: return CanvasText::tr("init container");
+    case Role::Sidecar: return CanvasText::tr("sidecar");
+    case Role::Main: return CanvasText::tr("container");
+    }
+    return {};
+}
+
+QString containerState(cluster::ContainerPicture::State state) {
+    using State = cluster::ContainerPicture::State;
+    switch (state) {
+    case State::Waiting: return CanvasText::tr("waits for its turn");
+    case State::Running: return CanvasText::tr("runs, not ready yet");
+    case State::Ready: return CanvasText::tr("runs and is ready");
+    case State::Done: return CanvasText::tr("has done its work");
+    case State::Failed: return CanvasText::tr("does not run");
+    }
+    return {};
+}
+
+QString restartsText(int restarts) {
+    if (restarts == 1) return CanvasText::tr("restarted once");
+    return CanvasText::tr("restarted %1 times").arg(restarts);
+}
+
+QString troubleText(const cluster::Trouble& trouble) {
+    if (trouble.empty()) return {};
+    return toQString(trouble.word) + QStringLiteral(": ") + sentenceText(trouble.plain);
+}
+
+QString podInWords(const cluster::Picture& picture, const cluster::PodPicture& pod) {
+    const cluster::Trouble trouble = picture.troubleOf(pod);
+    QStringList said{trouble.empty() ? podState(picture, pod) : troubleText(trouble)};
+    if (const std::int64_t version = picture.versionOf(pod); version > 0)
+        said << (picture.isOld(pod) ? CanvasText::tr("v%1, an old version")
+                                    : CanvasText::tr("v%1, the newest version"))
+                    .arg(version);
+    for (const cluster::ContainerPicture& c : pod.containers) {
+        QStringList facts;
+        if (pod.containers.size() > 1)
+            facts << containerRole(c.role) + ' ' + toQString(c.name) + ' ' +
+                         containerState(c.state);
+        if (c.restarts > 0) facts << restartsText(c.restarts);
+        if (!facts.isEmpty()) said << facts.join(QStringLiteral(", "));
+    }
+    for (const std::string& claim : pod.claims)
+        said << CanvasText::tr("keeps its data in the claim %1").arg(toQString(claim));
+    for (const std::string& policy : pod.policies)
+        said << CanvasText::tr("fenced by the NetworkPolicy %1").arg(toQString(policy));
+    return said.join(QStringLiteral("; "));
+}
+
 Tone sideTone(bool a) {
     return a ? Tone::Partitioned : Tone::Leader;
 }

@@ -36,6 +36,12 @@ QString nodesAndWhy(const cluster::Picture& picture);
 QString podsAndWhy(const cluster::Picture& picture);
 // "waits for a node: 0/4 nodes are available: ..."
 QString podState(const cluster::Picture& picture, const cluster::PodPicture& pod);
+// It says all that the pod's hexagon shows, for the hover text and for screen readers.
+QString podInWords(const cluster::Picture& picture, const cluster::PodPicture& pod);
+QString troubleText(const cluster::Trouble& trouble); // It reads "Pending: no node is ready".
+QString containerRole(cluster::ContainerPicture::Role role);
+QString containerState(cluster::ContainerPicture::State state);
+QString restartsText(int restarts);
 // The colour of a cut's sides.
 Tone sideTone(bool a);
 // Translates a text of the table of faults.

@@ -41,8 +41,9 @@ inline constexpr std::array stateTones = {Tone::Running,     Tone::Pending, Tone
 
 QColor colour(Tone tone, Theme theme);
 
-// Fills of workloads; the ninth has the first hue again, with a pattern.
+// These fill workloads. The ninth has the first hue again, with the first pattern.
 inline constexpr int hueCount = 8;
+inline constexpr int workloadLooks = 5 * hueCount; // A hue is plain or has one of four patterns.
 QColor workloadHue(int index, Theme theme);
 // Of its full colour, for a pod that nobody has to look at now: it keeps a contrast of 3.
 constexpr double dimmedPod(Theme theme) {

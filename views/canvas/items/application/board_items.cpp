@@ -133,7 +133,7 @@ QString ElementItem::spoken() const {
                     : QString());
     }
     QStringList said{toQString(shown.id.kind + ' ' + shown.id.name)};
-    if (shown.pod) said << podState(canvas().picture(), canvas().picture().pods[*shown.pod]);
+    if (shown.pod) said << podInWords(canvas().picture(), canvas().picture().pods[*shown.pod]);
     for (const diagram::Label& label : shown.labels)
         if (label.text != shown.id.name && label.text != shown.id.kind)
             said << toQString(label.text);
@@ -143,16 +143,12 @@ QString ElementItem::spoken() const {
 void ElementItem::drawLivingPod(Drawing& d) const {
     const double radius = box().height() / larger() / 2;
     const QPointF middle(radius, radius);
-    const std::string& ns = element().id.ns;
-    const int hue = canvas().hueOf(ns, element().name);
-    if (!element().pod) return paintPlainPod(d, middle, radius * 0.9, hue, element().hollow);
+    if (!element().pod)
+        return paintPlainPod(
+            d, middle, radius * 0.9,
+            {.hue = canvas().hueOf(element().id.ns, element().name), .hollow = element().hollow});
     const cluster::PodPicture& pod = canvas().picture().pods[*element().pod];
-    drawStillPod(d, pod,
-                 {.at = middle,
-                  .radius = radius - 0.5,
-                  .hue = hue,
-                  .old = canvas().picture().isOld(pod),
-                  .added = isAdded(canvas().picture(), pod)});
+    drawStillPod(d, pod, styleOf(canvas(), pod, middle, radius - 0.5));
     if (canvas().lights(pod, false)) d.strokeAt(middle, hexagon({}, radius + 0.6), d(Tone::Ink), 2);
 }
 

@@ -1,4 +1,5 @@
 #include "views/canvas/items/application/board_painter.h"
+#include "views/canvas/items/workloads/pod_signs.h"
 
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/style/glyphs.h"
@@ -227,13 +228,6 @@ QPainterPath outlineOf(const diagram::Element& element, const QRectF& box, doubl
     }
 }
 
-void paintPlainPod(Drawing& d, QPointF middle, double radius, int hue, bool hollow) {
-    const QColor ink = workloadHue(hue, d.look().theme);
-    if (hollow) return d.strokeAt(middle, hexagon({}, radius - 0.8), ink, 1.3);
-    d.fillAt(middle, hexagon({}, radius), ink);
-    if (hue / hueCount % 2 == 1) d.fillAt(middle, hexagon({}, radius * 0.38), d(Tone::Panel));
-}
-
 void paintElement(Drawing& d, const diagram::Board& board, const diagram::Element& element,
                   bool hovered) {
     const QRectF box(0, 0, element.box.w / board.larger, element.box.h / board.larger);
@@ -261,7 +255,7 @@ void paintElement(Drawing& d, const diagram::Board& board, const diagram::Elemen
         const bool disk = element.detail == "StatefulSet" && !element.hollow;
         if (disk) paintDrum(d, box.center() + QPointF(0, r * 0.2), r, r * 1.05, false);
         paintPlainPod(d, box.center() - QPointF(0, disk ? r * 0.3 : 0), disk ? r * 0.9 : r,
-                      element.hue, element.hollow);
+                      {.hue = element.hue, .hollow = element.hollow});
         break;
     }
     case BoardForm::Line:

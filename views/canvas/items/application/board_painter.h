@@ -17,8 +17,6 @@ void paintElement(Drawing& d, const diagram::Board& board, const diagram::Elemen
 void paintConnector(Drawing& d, const diagram::Board& board, const diagram::Connector& connector,
                     bool marked);
 
-// Paints a pod of which only the hue is known. From the ninth hue on it has a hole.
-void paintPlainPod(Drawing& d, QPointF middle, double radius, int hue, bool hollow);
 QPainterPath outlineOf(const diagram::Element& element, const QRectF& box, double larger = 1);
 
 // Returns the signs that a legend has to explain: "Service", "Pod", "UnreadyPod", "Call",

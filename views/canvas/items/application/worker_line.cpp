@@ -3,6 +3,7 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/application/board_items.h"
 #include "views/canvas/items/application/board_painter.h"
+#include "views/canvas/items/workloads/pod_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
@@ -123,8 +124,9 @@ void WorkerPillItem::drawPods(Drawing& d, const QRectF& room) const {
     const double radius = std::min(7.0, pitch / 2);
     QPointF at(room.left() + pitch / 2, room.center().y());
     for (const std::uint32_t pod : pods) {
-        paintPlainPod(d, at, radius, canvas().hueOf(now.pods[pod].ns, now.pods[pod].workload),
-                      !machine().on || now.pods[pod].look != cluster::PodLook::Ready);
+        paintPlainPod(d, at, radius,
+                      {.hue = canvas().hueOf(now.pods[pod].ns, now.pods[pod].workload),
+                       .hollow = !machine().on || now.pods[pod].look != cluster::PodLook::Ready});
         if (lit(pod)) d.strokeAt(at, hexagon({}, radius + 1), d(Tone::Ink), 2);
         at.rx() += pitch;
     }

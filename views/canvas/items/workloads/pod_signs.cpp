@@ -1,9 +1,97 @@
 #include "views/canvas/items/workloads/pod_signs.h"
 
+#include "views/style/glyphs.h"
+
 #include <algorithm>
 #include <charconv>
+#include <cmath>
 
 namespace maqueta::views {
+namespace {
+
+constexpr Words versionWords{.px = 12, .weight = semiBold, .align = Qt::AlignHCenter};
+
+} // namespace
+
+QPainterPath patternOf(int hue, QPointF at, double radius) {
+    QPainterPath path;
+    path.setFillRule(Qt::WindingFill);
+    const double r = radius;
+    switch (hue % workloadLooks / hueCount) {
+    case 1: path.addEllipse(QPointF(), 0.36 * r, 0.36 * r); break;
+    case 2: // Three edges make it a cube.
+        for (const double turn : {0, 120, 240}) {
+            QPainterPath edge;
+            edge.addRect(-0.11 * r, -0.06 * r, 0.22 * r, 0.98 * r);
+            path.addPath(QTransform().rotate(turn).map(edge));
+        }
+        break;
+    case 3: path.addPolygon({{{0, -0.58 * r}, {0.52 * r, 0.34 * r}, {-0.52 * r, 0.34 * r}}}); break;
+    case 4:
+        for (const double y : {-0.38, 0.38}) path.addEllipse(QPointF(0, y * r), 0.25 * r, 0.25 * r);
+        break;
+    default: break;
+    }
+    return path.translated(at);
+}
+
+QString versionThatFits(const Look& look, std::int64_t version, double radius) {
+    if (version <= 0 || radius < 0.7 * look.px(versionWords.px)) return {};
+    const QString number = QString::number(version);
+    for (const QString& way : {QString('v' + number), number})
+        if (textWidth(look, way, versionWords) <= 1.73 * radius) return way;
+    return {};
+}
+
+void fillVersioned(Drawing& d, QPointF at, double radius, const QColor& hue, bool old) {
+    if (!old) return d.fill(hexagon(at, radius), hue);
+    d.fill(hexagon(at, radius), d(Tone::Panel));
+    QPainterPath tip;
+    const double half = 0.866 * radius;
+    tip.addPolygon({{{-half, radius / 2}, {half, radius / 2}, {0, radius}}});
+    d.fill(tip.translated(at), hue);
+}
+
+void drawVersion(Drawing& d, QPointF at, const QString& version, const QColor& ink) {
+    Words words = versionWords;
+    words.ink = ink;
+    d.text({at.x(), at.y() + 0.35 * d.look().px(words.px)}, version, words);
+}
+
+void paintPlainPod(Drawing& d, QPointF middle, double radius, const PlainPod& pod) {
+    const QString version = versionThatFits(d.look(), pod.version, radius);
+    const bool versioned = !version.isEmpty();
+    d.shape({-10, pod.hue, std::llround(radius * 64), pod.hollow * 4 + pod.old * 2 + versioned},
+            middle, {-radius - 1, -radius - 1, 2 * radius + 2, 2 * radius + 2},
+            [&](Drawing& inner) {
+                const QColor ink = workloadHue(pod.hue, inner.look().theme);
+                if (!pod.hollow) fillVersioned(inner, {}, radius, ink, pod.old);
+                const bool open = pod.hollow || pod.old;
+                if (open) inner.stroke(hexagon({}, radius - 0.8), ink, 1.3);
+                if (!versioned)
+                    inner.fill(patternOf(pod.hue, {}, radius * (open ? 0.7 : 1)),
+                               open ? ink : inner(Tone::Panel));
+            });
+    if (versioned)
+        drawVersion(d, middle, version, d(pod.hollow || pod.old ? Tone::Ink : Tone::Panel));
+}
+
+void drawPodFence(Drawing& d, QPointF at, double radius) {
+    d.shape({-11, std::llround(radius * 64)}, at, {-radius, -radius, 2 * radius, 2 * radius},
+            [&](Drawing& inner) {
+                const double gate = radius / 3, line = radius < 14 ? 1 : 1.1;
+                for (double r = radius - 0.6; r > radius - (radius < 14 ? 1 : 4); r -= 2.4) {
+                    const double c = r - 0.7 * radius;
+                    QPainterPath path(QPointF(gate, -r));
+                    path.arcTo(r - 2 * c, -r, 2 * c, 2 * c, 90, -90);
+                    path.arcTo(r - 2 * c, r - 2 * c, 2 * c, 2 * c, 0, -90);
+                    path.arcTo(-r, r - 2 * c, 2 * c, 2 * c, 270, -90);
+                    path.arcTo(-r, -r, 2 * c, 2 * c, 180, -90);
+                    path.lineTo(-gate, -r);
+                    inner.stroke(path, inner(Tone::InkSoft), line);
+                }
+            });
+}
 
 PodSign signOf(const cluster::PodPicture& pod) {
     if (pod.workloadKind == "StatefulSet") return PodSign::Ordinal;

@@ -1,0 +1,114 @@
+#include "views/canvas/items/workloads/pod_inside.h"
+
+#include "views/canvas/items/workloads/pod_signs.h"
+
+#include <algorithm>
+
+namespace maqueta::views {
+namespace {
+
+using cluster::ContainerPicture;
+
+// Where not all have room, those that fail stay, and those that are done go first.
+std::vector<const ContainerPicture*> containersShown(const cluster::PodPicture& pod,
+                                                     std::size_t most) {
+    std::vector<const ContainerPicture*> all;
+    for (const ContainerPicture& each : pod.containers) all.push_back(&each);
+    if (all.size() <= most) return all;
+    const auto rank = [](const ContainerPicture* c) {
+        return c->state == ContainerPicture::State::Failed ? 0
+               : c->role == ContainerPicture::Role::Main   ? 1
+               : c->state == ContainerPicture::State::Done ? 3
+                                                           : 2;
+    };
+    std::stable_sort(all.begin(), all.end(), [&](auto* a, auto* b) { return rank(a) < rank(b); });
+    all.resize(most);
+    std::sort(all.begin(), all.end());
+    return all;
+}
+
+double shareOf(const ContainerPicture& container) {
+    return container.role == ContainerPicture::Role::Main ? 1.5 : 1;
+}
+
+} // namespace
+
+void drawContainer(Drawing& d, const QRectF& room, const ContainerPicture& container,
+                   const QColor& hue) {
+    using State = ContainerPicture::State;
+    const double least = std::min(room.width(), room.height());
+    const double line = std::clamp(least / 6, 0.8, 1.6);
+    QRectF box = room;
+    if (container.role == ContainerPicture::Role::Sidecar)
+        box.adjust(0, 0.2 * room.height(), 0, -0.2 * room.height());
+    box.adjust(line / 2, line / 2, -line / 2, -line / 2);
+    QPainterPath shape;
+    if (container.role == ContainerPicture::Role::Init)
+        shape.addEllipse(box.center(), (least - line) / 2, (least - line) / 2);
+    else
+        shape.addRoundedRect(box, least / 7, least / 7);
+    const bool open = container.state == State::Waiting || container.state == State::Running;
+    const QColor ink = container.state == State::Failed ? d(Tone::Failed)
+                       : container.state == State::Done ? d(Tone::Terminating)
+                                                        : hue;
+    d.fill(shape, open ? d(Tone::Panel) : ink);
+    d.stroke(shape, ink, line,
+             container.state == State::Waiting ? QVector<double>{line, line} : QVector<double>());
+    if (container.state != State::Failed) return;
+    const QPointF reach(0.22 * least, 0.22 * least), across(reach.x(), -reach.y());
+    QPainterPath cross(box.center() - reach);
+    cross.lineTo(box.center() + reach);
+    cross.moveTo(box.center() - across);
+    cross.lineTo(box.center() + across);
+    d.stroke(cross, d(Tone::Panel), line);
+}
+
+void drawContainers(Drawing& d, const cluster::PodPicture& pod, QPointF at, double radius,
+                    int hue) {
+    const auto shown = containersShown(pod, radius < 12 ? 3 : 4);
+    const double width = 1.36 * radius, gap = std::max(0.9, 0.07 * radius);
+    double shares = 0;
+    for (const ContainerPicture* each : shown) shares += shareOf(*each);
+    const double unit = (width - gap * static_cast<double>(shown.size() - 1)) / shares;
+    double x = at.x() - width / 2;
+    for (const ContainerPicture* each : shown) {
+        const QRectF room(x, at.y() - 0.44 * radius, unit * shareOf(*each), 0.88 * radius);
+        drawContainer(d, room, *each, workloadHue(hue, d.look().theme));
+        if (each->role == ContainerPicture::Role::Main &&
+            each->state == ContainerPicture::State::Ready)
+            d.fill(patternOf(hue, room.center(), std::min(0.6 * room.width(), 0.44 * radius)),
+                   d(Tone::Panel));
+        x += room.width() + gap;
+    }
+}
+
+bool showsNames(const Look& look, const cluster::PodPicture& pod, double radius) {
+    return !look.paper && !pod.containers.empty() &&
+           radius * look.scale >= 3.8 * look.smallestText() * look.letters;
+}
+
+// Words grow with the zoom, and would never fit. So these are drawn in the pixels of the screen.
+void drawNamedContainers(Drawing& d, const cluster::PodPicture& pod, QPointF at, double radius,
+                         int hue, const QString& heading) {
+    Look look = d.look();
+    const double r = radius * std::exchange(look.scale, 1);
+    d.painter().save();
+    d.painter().translate(at);
+    d.painter().scale(radius / r, radius / r);
+    Drawing close(d.painter(), look);
+    const double px = look.px(12), pitch = 1.3 * px, left = -0.76 * r;
+    const auto shown = containersShown(pod, static_cast<std::size_t>(1.12 * r / pitch));
+    double y = -pitch * static_cast<double>(shown.size()) / 2;
+    Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
+    if (!heading.isEmpty()) close.text({0, -0.58 * r}, heading, words);
+    words = {.px = 12, .ink = d(Tone::Ink), .widest = -2 * left - 1.1 * px};
+    for (const ContainerPicture* each : shown) {
+        drawContainer(close, {left, y + 0.2 * px, 0.9 * px, 0.9 * px}, *each,
+                      workloadHue(hue, look.theme));
+        close.text({left + 1.2 * px, y + px}, QString::fromStdString(each->name), words);
+        y += pitch;
+    }
+    d.painter().restore();
+}
+
+} // namespace maqueta::views
