@@ -66,8 +66,12 @@ class Asked {
 public:
     explicit Asked(const cluster::Picture& picture) : picture_(picture) {}
 
-    void add(std::size_t from, std::optional<std::size_t> to) {
-        if (to && known_.insert({from, *to}).second) out_.asks.emplace_back(from, *to);
+    void add(std::size_t from, std::optional<std::size_t> to, bool refused = false) {
+        if (!to) return;
+        const bool first = known_.insert({from, *to}).second;
+        if (first) out_.asks.emplace_back(from, *to);
+        if (first && refused) out_.refused.insert({from, *to});
+        if (!refused) out_.refused.erase({from, *to});
     }
     // The Services of a pod's workload ask whom the pod calls.
     void calls() {
@@ -103,10 +107,6 @@ private:
 
 } // namespace
 
-bool Asking::between(std::size_t from, std::size_t to) const {
-    return std::find(asks.begin(), asks.end(), std::pair(from, to)) != asks.end();
-}
-
 Asking whoAsks(const cluster::Picture& picture) {
     Asked asked(picture);
     asked.ingresses();
@@ -131,7 +131,7 @@ Asking whoAsks(const cluster::Picture& picture, const application::Graph& graph)
     for (const application::Edge& edge : graph.edges)
         if ((edge.type == EdgeType::Calls || edge.type == EdgeType::Routes) &&
             numbers.contains(edge.to) && !signsOf[edge.from].empty())
-            asked.add(signsOf[edge.from].front(), numbers[edge.to]);
+            asked.add(signsOf[edge.from].front(), numbers[edge.to], !edge.refusedBy.empty());
     return asked.take();
 }
 

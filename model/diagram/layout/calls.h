@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -20,8 +21,7 @@ struct Asking {
     // From sign to sign, each once; those of one sign in the order in which it asks them.
     std::vector<std::pair<std::size_t, std::size_t>> asks;
     std::vector<std::optional<std::size_t>> visitors; // whom each of the picture's visitors ask
-
-    bool between(std::size_t from, std::size_t to) const;
+    std::set<std::pair<std::size_t, std::size_t>> refused; // Policies let none of these through.
 };
 Asking whoAsks(const cluster::Picture& picture);
 // The graph knows more calls than the pods do, and no rule that leads nowhere.

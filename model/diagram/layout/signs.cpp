@@ -1,117 +1,316 @@
 #include "diagram/layout/signs.h"
 
 #include "diagram/layered/layered.h"
-#include "diagram/layout/calls.h"
+#include "diagram/layout/frame_builder.h"
+#include "diagram/layout/traffic/sign_arrows.h"
+#include "diagram/layout/traffic/sign_columns.h"
+#include "diagram/layout/traffic/sign_list.h"
 #include "diagram/layout/word_width.h"
 
 #include <algorithm>
-#include <utility>
+#include <numeric>
 
 namespace maqueta::diagram {
 namespace {
 
-constexpr double arrowLane = 8;   // above the signs
-constexpr double wideSign = 50;   // two lines
-constexpr double narrowSign = 25; // one line
-constexpr double rowGap = 5;
-constexpr double pillWidth = 116;
-constexpr double besidePill = 42;
-constexpr double apart = 34; // room for an arrow with its word
-constexpr double besides = 10;
-constexpr double signGrowth = 70;
-constexpr double aroundName = 66; // the hexagon before it, "4" and the tip behind it
-constexpr std::size_t mostPills = 2;
-constexpr std::size_t mostInOneRow = 7;
-constexpr std::size_t mostOnScreen = 14;
-constexpr std::size_t mostSignsOnPaper = 60;
+// A band has one of these forms. Its lengths count heights of small words.
+struct SignForm {
+    int lines;
+    double padding; // above and below the lines together
+    double betweenRows;
+    bool tellsKind;   // A sign keeps room for its kind and port.
+    bool wordsArrows; // The gutters keep room for the words of arrows.
+};
+// The first of them is for one row alone.
+constexpr SignForm signForms[] = {{3, 0.7, 0.5, true, true},
+                                  {2, 0.6, 0.6, true, true},
+                                  {1, 0.7, 0.55, true, true},
+                                  {1, 0.3, 0.35, false, false}};
+constexpr double besideSigns = 0.8;
+constexpr double smallLine = 1.25;
+constexpr std::size_t pillsInBand = 4;
+constexpr std::size_t mostWithoutRoom = 60;
 
-// Signs in the order in which a request comes to them, then all others by name.
-class Order {
+// It estimates how much room the words of signs take, because a layout has no fonts.
+class SignSizes {
 public:
-    Order(const cluster::Picture& picture, const Asking& asking)
-        : asking_(asking), taken_(picture.services.size() + picture.ingresses.size()) {
-        for (const std::optional<std::size_t>& first : asking.visitors)
-            if (first) follow(*first);
-        // Who asks others, and is asked by nobody, begins a row.
-        for (std::size_t i = 0; i < taken_.size(); ++i)
-            if (asks(i) && !isAsked(i)) follow(i);
-        for (std::size_t i = 0; i < taken_.size(); ++i) follow(i);
+    SignSizes(const FrameBuilder& frame, const SignForm& form)
+        : frame_(frame), form_(form), w_(frame.words) {}
+
+    double height(int lines) const {
+        return form_.padding * w_ + 1.2 * namePx(lines) + (lines - 1) * smallLine * w_;
     }
-    const std::vector<std::size_t>& signs() const { return order_; }
+    double small(std::string_view text) const { return wordWidth(text, w_, 1.02); }
+    double name(std::string_view text, int lines) const {
+        return wordWidth(text, namePx(lines), 1.1);
+    }
+    // The width does not depend on what is wrong with a sign, so trouble moves nothing.
+    double width(const Sign& sign) const {
+        const bool counts = sign.kind == Sign::Kind::Service && !frame_.onPage();
+        double first = (signLead + signTip) * w_ + name(sign.title(), form_.lines);
+        if (counts) first += countWidth(sign);
+        if (form_.lines == 1) return first + (form_.tellsKind || !counts ? 6.6 * w_ : 0);
+        return std::max(first, (form_.lines == 2 ? 16.5 : 11.5) * w_);
+    }
+    double pillWidth(const SignList& list) const {
+        double width = (form_.lines == 1 ? 10 : 8.5) * w_;
+        for (std::size_t i = 0; list.pills > 1 && i < list.pills; ++i)
+            width =
+                std::max(width, std::min(name(list.signs[i].name, 2) + 2 * w_, frame_.width() / 5));
+        return width;
+    }
+    double width(const PolicySign& policy) const {
+        const LocalPattern& local = frame_.options.local;
+        const double first = (signLead + 1) * w_ + name(policy.title, 1);
+        const double says = small(local ? policy.says.text(local) : policy.says.text()) + w_;
+        if (!form_.tellsKind) return first + says;
+        const double kind = small("NetworkPolicy") + w_;
+        return policy.lines == 1 ? first + kind + says : std::max(first + kind, says + w_);
+    }
 
 private:
-    bool asks(std::size_t sign) const {
-        return std::any_of(asking_.asks.begin(), asking_.asks.end(),
-                           [&](const auto& one) { return one.first == sign; });
+    double namePx(int lines) const {
+        const double px = signNamePx(lines);
+        if (frame_.onPage()) return px;
+        const Room& room = frame_.options.room;
+        return room.empty() ? std::max(w_, px * projectorWords)
+                            : room.lettering.px(px, frame_.layout.fit.scale);
     }
-    bool isAsked(std::size_t sign) const {
-        return std::any_of(asking_.asks.begin(), asking_.asks.end(),
-                           [&](const auto& one) { return one.second == sign; });
-    }
-    void follow(std::size_t sign) {
-        if (taken_[sign]) return;
-        taken_[sign] = true;
-        order_.push_back(sign);
-        for (const auto& [from, to] : asking_.asks)
-            if (from == sign) follow(to);
+    double countWidth(const Sign& sign) const {
+        if (frame_.picture.services[sign.number].type == "ExternalName") return 0;
+        const std::string digits(std::to_string(sign.pods).size(), '0');
+        return 0.5 * w_ + small(digits + " de " + digits);
     }
 
-    const Asking& asking_;
-    std::vector<bool> taken_;
-    std::vector<std::size_t> order_;
+    const FrameBuilder& frame_;
+    const SignForm& form_;
+    double w_;
 };
 
-// Where there are too many signs, these stay: what is followed, and what has a problem.
-std::vector<std::size_t> mostImportant(const cluster::Picture& picture,
-                                       std::vector<std::size_t> signs, std::size_t room) {
-    if (signs.size() <= room) return signs;
-    const auto weight = [&](std::size_t i) {
-        if (ingressAt(picture, i)) return 2;
-        const cluster::ServicePicture& service = picture.services[i];
-        const bool followed =
-            std::any_of(picture.request.begin(), picture.request.end(), [&](const auto& leg) {
-                return leg.serviceNs == service.ns && leg.service == service.name;
-            });
-        return followed ? 0 : service.ready == 0 && service.type != "ExternalName" ? 1 : 2;
-    };
-    std::vector<std::size_t> chosen = signs;
-    std::stable_sort(chosen.begin(), chosen.end(),
-                     [&](std::size_t a, std::size_t b) { return weight(a) < weight(b); });
-    chosen.resize(room);
-    std::erase_if(signs, [&](std::size_t i) {
-        return std::find(chosen.begin(), chosen.end(), i) == chosen.end();
-    });
-    return signs;
-}
-
-// The sign has no place yet.
-Sign signAt(const cluster::Picture& picture, std::size_t sign) {
-    if (const cluster::IngressPicture* ingress = ingressAt(picture, sign))
-        return {Sign::Kind::Ingress, ingress->ns, ingress->name, sign};
-    return {Sign::Kind::Service, picture.services[sign].ns, picture.services[sign].name, sign};
-}
-
-// The edges have no roads yet. The pills of visitors are counted before the signs.
-std::vector<CallEdge> callEdgesOf(const Asking& asking, const std::vector<std::size_t>& signs,
-                                  std::size_t pills) {
-    std::vector<CallEdge> edges;
-    for (std::size_t to = 0; to < signs.size(); ++to) {
-        for (std::size_t i = 0; i < std::min(pills, asking.visitors.size()); ++i)
-            if (asking.visitors[i] == signs[to]) edges.push_back({i, pills + to, {}});
-        for (std::size_t from = 0; from < signs.size(); ++from)
-            if (from != to && asking.between(signs[from], signs[to]))
-                edges.push_back({pills + from, pills + to, {}});
+// Places the policies in rows from `y` on, and returns the y below them. They take one line or two,
+// whichever is lower, but two where one would cut their words.
+double placePolicies(std::vector<PolicySign>& policies, const SignSizes& sizes, const Box& room,
+                     double gap) {
+    if (policies.empty()) return room.y;
+    std::vector<PolicySign> best;
+    for (const int lines : {1, 2}) {
+        std::vector<SignColumns::Need> needs;
+        for (PolicySign& policy : policies) {
+            policy.lines = lines;
+            needs.push_back({sizes.width(policy)});
+        }
+        const double widest = std::ranges::max(needs, {}, &SignColumns::Need::width).width;
+        if (lines == 1 && widest > room.w) continue;
+        const SignColumns columns = signColumnsFor(needs, room.w, 2 * gap);
+        const double height = sizes.height(lines);
+        for (std::size_t i = 0; i < policies.size(); ++i) {
+            const SignColumns::Cell& cell = columns.cells[i];
+            policies[i].box = {
+                room.x + cell.x, room.y + static_cast<double>(cell.row) * (height + gap),
+                policies.size() == 1 ? std::min(widest, room.w) : cell.width, height};
+        }
+        if (best.empty() || policies.back().box.bottom() < best.back().box.bottom())
+            best = policies;
     }
-    return edges;
+    policies = std::move(best);
+    return policies.back().box.bottom() + gap;
 }
 
-// Each has a lane of its own, and its own places on the upper edges of the two signs.
-Road roadOver(const Box& from, const Box& to, double top, double lane) {
-    const double y = top - arrowLane * (lane + 0.5);
-    const auto on = [&](const Box& box) {
-        return std::min(box.x + 20 + 14 * lane, box.right() - 16);
+// This is one way to place a list.
+struct SignPlan {
+    SignBand band;
+    Box more;
+    std::vector<int> lanes;         // One row has these,
+    std::optional<Gutters> gutters; // and columns have these.
+};
+
+class SignPlanner {
+public:
+    SignPlanner(const FrameBuilder& frame, const Band& band, const SignList& list,
+                const SignForm& form)
+        : band_(band)
+        , list_(list)
+        , form_(form)
+        , sizes_(frame, form)
+        , w_(band.words)
+        , forArrow_((form.wordsArrows ? arrowWord + 0.5 : 1.2) * w_)
+        , pill_(list.pills > 0 ? sizes_.pillWidth(list) : 0) {}
+
+    // Returns nothing when the signs or their arrows need more than a row.
+    std::optional<SignPlan> inRow() const {
+        constexpr int mostLanes = 3;
+        const std::size_t count = list_.signs.size();
+        if (list_.pills > 1 || list_.leftOut > 0 || count - list_.pills > mostSignsInRow) return {};
+        SignPlan plan = begin(list_.namespaces > 1);
+        plan.lanes = lanesOverRow(list_.calls);
+        const int lanes = plan.lanes.empty() ? 0 : std::ranges::max(plan.lanes);
+        std::vector<double> before(count, besideSigns * w_), widths(count, pill_);
+        for (const CallEdge& call : list_.calls)
+            if (call.to == call.from + 1) before[call.to] = forArrow_;
+        if (count > 0) before.front() = 0;
+        for (std::size_t i = list_.pills; i < count; ++i)
+            widths[i] = sizes_.width(plan.band.signs[i]);
+        const double free = band_.width - std::reduce(before.begin(), before.end()) -
+                            std::reduce(widths.begin(), widths.end());
+        if (lanes > mostLanes || free < 0) return {};
+        widenAlike(widths, free);
+        const double y = plan.band.bottom + lanes * arrowLane * w_ + (lanes > 0 ? 0.6 * w_ : 0);
+        double x = band_.x;
+        for (std::size_t i = 0; i < count; ++i) {
+            plan.band.signs[i].box = {x + before[i], y, widths[i], sizes_.height(form_.lines)};
+            x += before[i] + widths[i];
+        }
+        plan.band.posts = true;
+        plan.band.bottom = y + sizes_.height(form_.lines);
+        return plan;
+    }
+
+    SignPlan inColumns(bool headed) const {
+        SignPlan plan = begin(list_.namespaces > 1 && !headed);
+        SignBand& out = plan.band;
+        const bool calls = !list_.calls.empty();
+        const Gutters gutters{calls ? forArrow_ : besideSigns * w_, form_.betweenRows * w_,
+                              band_.x + band_.width, w_};
+        const double indent = pill_ + (calls || list_.pills > 0 ? gutters.betweenColumns : 0);
+        std::vector<SignColumns::Need> needs;
+        for (std::size_t i = list_.pills; i < out.signs.size(); ++i)
+            needs.push_back({sizes_.width(out.signs[i]),
+                             headed && (needs.empty() || out.signs[i].ns != out.signs[i - 1].ns)});
+        if (list_.leftOut > 0) needs.push_back({6 * w_});
+        const SignColumns columns =
+            signColumnsFor(needs, band_.width - indent, gutters.betweenColumns);
+        const double height = sizes_.height(form_.lines), x = band_.x + indent;
+        double top = out.bottom, y = top;
+        for (std::size_t i = 0; i < needs.size(); ++i) {
+            const SignColumns::Cell& cell = columns.cells[i];
+            if (i > 0 && cell.row != columns.cells[i - 1].row) y += height + gutters.betweenRows;
+            Sign* sign = list_.pills + i < out.signs.size() ? &out.signs[list_.pills + i] : nullptr;
+            if (sign && needs[i].beginsRow) {
+                const double wide = sizes_.small("namespace " + sign->ns) + w_;
+                out.headings.push_back(
+                    {sign->ns, {x, y, std::min(wide, gutters.right - x), 1.1 * w_}});
+                y += 1.1 * w_ + gutters.betweenRows;
+            }
+            if (i == 0) top = y;
+            (sign ? sign->box : plan.more) = {x + cell.x, y, cell.width, height};
+        }
+        out.bottom = y + height;
+        plan.gutters = gutters;
+        placePills(out, top, height, gutters.betweenRows);
+        leaveCallsOut(out, gutters, x);
+        out.posts = columns.rows() == 1 && out.callsNote.empty();
+        return plan;
+    }
+
+private:
+    SignPlan begin(bool sayNamespaces) const {
+        SignPlan plan;
+        SignBand& out = plan.band;
+        out.signs = list_.signs;
+        out.callEdges = list_.calls;
+        out.policies = list_.policies;
+        for (Sign& sign : out.signs) {
+            sign.lines = form_.lines;
+            sign.saysNamespace = sayNamespaces && sign.kind != Sign::Kind::Visitors;
+        }
+        out.bottom = placePolicies(out.policies, sizes_, {band_.x, band_.y, band_.width, 0},
+                                   form_.betweenRows * w_);
+        return plan;
+    }
+    // The narrowest signs grow first, so that neighbours look alike.
+    void widenAlike(std::vector<double>& widths, double free) const {
+        const auto signs = std::span(widths).subspan(list_.pills);
+        std::vector<double> sorted(signs.begin(), signs.end());
+        std::sort(sorted.begin(), sorted.end());
+        double level = (form_.lines == 1 ? 28 : 21) * w_;
+        for (std::size_t i = 0; i < sorted.size(); ++i) {
+            free += sorted[i];
+            level = std::min(level, free / static_cast<double>(i + 1));
+        }
+        for (double& width : signs) width = std::max(width, level);
+    }
+    // One group of visitors has two lines wherever the rows beside it are that high.
+    void placePills(SignBand& out, double y, double height, double gap) const {
+        for (std::size_t i = 0; i < list_.pills; ++i) {
+            Sign& pill = out.signs[i];
+            pill.box = {band_.x, y + static_cast<double>(i) * (height + gap), pill_, height};
+            if (list_.pills == 1 && y + sizes_.height(2) <= out.bottom) {
+                pill.lines = 2;
+                pill.box.h = sizes_.height(2);
+            }
+            out.bottom = std::max(out.bottom, pill.box.bottom());
+        }
+    }
+    // Arrows of different callers would share their gutters, and nobody could tell them apart.
+    void leaveCallsOut(SignBand& out, const Gutters& gutters, double x) const {
+        const bool oneCaller = std::ranges::all_of(out.callEdges, [&](const CallEdge& call) {
+            return call.from == out.callEdges.back().from || call.from < list_.pills;
+        });
+        for (CallEdge& call : out.callEdges) {
+            const Sign& from = out.signs[call.from];
+            call.always = oneCaller || call.refused || from.kind != Sign::Kind::Service ||
+                          isNextTo(from.box, out.signs[call.to].box, gutters);
+            out.callEdgesUnseen += !call.always;
+        }
+        // The note also has the word that narrow gutters lack.
+        if (out.callEdgesUnseen == 0 && (form_.wordsArrows || out.callEdges.empty())) return;
+        out.callsNote = {x, out.bottom + gutters.betweenRows / 2, gutters.right - x, 1.2 * w_};
+        out.bottom = out.callsNote.bottom() - gutters.betweenRows;
+    }
+
+    const Band& band_;
+    const SignList& list_;
+    const SignForm& form_;
+    SignSizes sizes_;
+    double w_;
+    double forArrow_;
+    double pill_;
+};
+
+// Returns the lowest plan that the fold allows. A lower one must save more than a line, because a
+// form that comes earlier tells more.
+SignPlan planSigns(const FrameBuilder& frame, const Band& band, const SignList& list) {
+    const std::size_t forms = band.fold == Fold::None ? 2 : band.fold == Fold::Low ? 3 : 4;
+    std::optional<SignPlan> best;
+    const auto offer = [&](std::optional<SignPlan> plan) {
+        const double saves = band.fold == Fold::Least ? 0 : 1.1 * band.words;
+        if (plan && (!best || plan->band.bottom + saves < best->band.bottom))
+            best = std::move(plan);
     };
-    return {{{on(from), from.y}, {on(from), y}, {on(to), y}, {on(to), to.y - 1}}};
+    for (const SignForm& form : std::span(signForms, forms)) {
+        const SignPlanner planner(frame, band, list, form);
+        offer(planner.inRow());
+        if (best && band.fold == Fold::None) break;
+        if (form.lines == 3) continue;
+        if (list.namespaces > 1) offer(planner.inColumns(true));
+        if (band.fold != Fold::None || list.namespaces <= 1 || list.namespaces > 4)
+            offer(planner.inColumns(false));
+    }
+    return std::move(*best);
+}
+
+// Leaves out as few signs as it must. Policies give way before the signs do.
+SignList signsThatFit(const FrameBuilder& frame, const Band& band, const SignList& all) {
+    // No band holds more, so a large cluster is not planned in full at each try.
+    constexpr std::size_t mostInBand = 400;
+    const auto first = [&](std::size_t count) {
+        const std::size_t signs = std::min(count, all.signs.size() - all.pills);
+        return all.only(2, signs, count - signs);
+    };
+    std::size_t low = 1;
+    std::size_t high = std::min(mostInBand, all.signs.size() - all.pills + all.policies.size());
+    while (low < high) {
+        const std::size_t middle = (low + high + 1) / 2;
+        if (planSigns(frame, band, first(middle)).band.bottom <= band.y + band.height)
+            low = middle;
+        else
+            high = middle - 1;
+    }
+    return first(low);
+}
+
+const SignList& keptSignList(FrameBuilder& frame) {
+    return frame.counted.once<SignList>([&] { return signListOf(frame.picture, frame.graph); });
 }
 
 } // namespace
@@ -120,116 +319,73 @@ std::string Sign::kindName() const {
     return kind == Kind::Visitors ? "Visitors" : kind == Kind::Service ? "Service" : "Ingress";
 }
 
+SignBand placeSigns(FrameBuilder& frame, const Band& band) {
+    const SignList& all = keptSignList(frame);
+    const std::size_t most =
+        band.height > 0 ? all.signs.size() + all.policies.size() : mostWithoutRoom;
+    const SignList list = band.fold == Fold::Least && band.height > 0
+                              ? signsThatFit(frame, band, all)
+                              : all.only(pillsInBand, most, most);
+    SignPlan plan = planSigns(frame, band, list);
+    if (list.leftOut > 0) frame.layout.more.push_back({list.leftOut, plan.more});
+    if (frame.measuring) return std::move(plan.band);
+    if (plan.gutters)
+        routeThroughGutters(plan.band, *plan.gutters);
+    else
+        routeOverRow(plan.band, plan.lanes, band.words);
+    return std::move(plan.band);
+}
+
 SignBand placeSigns(const cluster::Picture& picture, const Band& band,
                     std::vector<MoreNote>& more) {
-    const Asking asking = whoAsks(picture);
-    const std::vector<std::size_t> signs = mostImportant(
-        picture, Order(picture, asking).signs(), band.onPaper ? mostSignsOnPaper : mostOnScreen);
-    const bool followsVisitor = !picture.request.empty() && picture.request.front().pod.empty();
-    const std::size_t groups =
-        std::max<std::size_t>(picture.visitors.size(), followsVisitor ? 1 : 0);
-    const std::size_t pills = std::min(groups, mostPills);
-    const std::size_t unseen =
-        picture.services.size() + picture.ingresses.size() + groups - signs.size() - pills;
-    const double pill = std::max(pillWidth, 6.5 * band.words);
-    const auto widthsAt = [&](double px) {
-        std::vector<double> widths;
-        for (const std::size_t i : signs)
-            widths.push_back(
-                std::max(pill, aroundName + titleWidth(signAt(picture, i).name, px, band.words)));
-        if (unseen > 0) widths.push_back(pill);
-        return widths;
-    };
-    const double indent = pills > 0 ? pill + besidePill : 0;
-    Flow flow{.firstRow = {band.x + indent, band.y, band.width - indent,
-                           std::max(wideSign, 2.5 * band.words)},
-              .gap = apart,
-              .mostGrowth = signGrowth};
-    const bool oneRow = signs.size() <= mostInOneRow && flow.rowsFor(widthsAt(15)) <= 1;
-
-    SignBand out;
-    const auto goesOver = [&](const CallEdge& edge) {
-        return edge.to != std::max(edge.from + 1, pills);
-    };
-    out.callEdges = callEdgesOf(asking, signs, pills);
-    if (!oneRow) {
-        out.callEdgesUnseen = std::exchange(out.callEdges, {}).size();
-        if (!band.onPaper) flow.firstRow.h = std::max(narrowSign, 1.3 * band.words);
-        flow.pitch = flow.firstRow.h + rowGap;
-        flow.gap = besides;
-    }
-    flow.firstRow.y +=
-        arrowLane *
-        static_cast<double>(std::count_if(out.callEdges.begin(), out.callEdges.end(), goesOver));
-    const double top = flow.firstRow.y;
-    const std::vector<Box> boxes = flow.place(widthsAt(oneRow || band.onPaper ? 15 : 13));
-    const double ofPills = oneRow ? flow.firstRow.h : flow.pitch + flow.firstRow.h;
-    out.bottom = std::max(top + ofPills, boxes.empty() ? 0 : boxes.back().bottom());
-
-    for (std::size_t i = 0; i < pills; ++i) {
-        const double pitch = (ofPills + rowGap) / static_cast<double>(pills);
-        out.signs.push_back(
-            {.kind = Sign::Kind::Visitors,
-             .ns = {},
-             .name = i < picture.visitors.size() ? picture.visitors[i].name : std::string(),
-             .box = {band.x, out.bottom - ofPills + pitch * static_cast<double>(i), pill,
-                     pitch - rowGap}});
-    }
-    for (std::size_t i = 0; i < signs.size(); ++i)
-        out.signs.emplace_back(signAt(picture, signs[i])).box = boxes[i];
-    if (unseen > 0) more.push_back({unseen, boxes.back()});
-    double lane = 0;
-    for (CallEdge& edge : out.callEdges) {
-        const Box& from = out.signs[edge.from].box;
-        const Box& to = out.signs[edge.to].box;
-        const double y = from.centre().y;
-        edge.road = goesOver(edge) ? roadOver(from, to, top, ++lane)
-                                   : Road{{{from.right() + 4, y}, {to.x - 4, y}}};
-    }
+    const LayoutOptions options;
+    Counted counted;
+    FrameBuilder frame(picture, options, {.words = band.words}, counted);
+    SignBand out = placeSigns(frame, band);
+    more.insert(more.end(), frame.layout.more.begin(), frame.layout.more.end());
     return out;
 }
 
-SignBand placeSignsOnPage(const cluster::Picture& picture, const application::Graph* graph,
-                          const Band& band) {
-    constexpr double leastSign = 176, besideName = 46, roomForHeads = 30;
-    const Asking asking = graph ? whoAsks(picture, *graph) : whoAsks(picture);
+SignBand placeSignsOnPage(FrameBuilder& frame, const Band& band) {
+    constexpr double roomForHeads = 30;
+    const SignForm& form = signForms[0];
+    const SignSizes sizes(frame, form);
+    const SignList& list = keptSignList(frame);
     SignBand out;
-    for (const cluster::VisitorsPicture& visitors : picture.visitors)
-        out.signs.push_back({.kind = Sign::Kind::Visitors, .ns = {}, .name = visitors.name});
-    const std::size_t pills = out.signs.size();
-    for (std::size_t i = 0; i < picture.services.size() + picture.ingresses.size(); ++i)
-        out.signs.push_back(signAt(picture, i));
-    for (std::size_t i = 0; i < pills; ++i)
-        if (asking.visitors[i]) out.callEdges.push_back({i, pills + *asking.visitors[i], {}});
-    for (const auto& [from, to] : asking.asks)
-        if (from != to) out.callEdges.push_back({pills + from, pills + to, {}});
-
+    out.signs = list.signs;
+    out.callEdges = list.calls;
+    out.policies = list.policies;
+    const double height = sizes.height(form.lines);
     layered::Input input{.pageWidth = band.width};
-    for (const Sign& sign : out.signs)
-        input.blocks.push_back(
-            {.key = sign.kindName() + '/' + sign.ns + '/' + sign.name,
-             .width = std::max(leastSign, besideName + wordWidth(sign.name, 15, 1.02)),
-             .height = wideSign});
+    for (Sign& sign : out.signs) {
+        sign.lines = form.lines;
+        sign.saysNamespace = list.namespaces > 1 && sign.kind != Sign::Kind::Visitors;
+        input.blocks.push_back({.key = sign.kindName() + '/' + sign.ns + '/' + sign.name,
+                                .width = std::max(13.5 * band.words, sizes.width(sign)),
+                                .height = height});
+    }
     for (const CallEdge& edge : out.callEdges)
         input.links.push_back({.from = edge.from,
                                .to = edge.to,
-                               .tail = {input.blocks[edge.from].width, wideSign / 2},
-                               .head = {0, wideSign / 2},
+                               .tail = {input.blocks[edge.from].width, height / 2},
+                               .head = {0, height / 2},
                                .headRoom = roomForHeads,
                                .dropLength = roomForHeads});
     const layered::Placement placement = layered::place(input);
-    std::vector<layered::Route> routes = layered::route(input, placement);
+    const std::vector<layered::Route> routes = layered::route(input, placement);
     Box all = placement.bounds;
     for (const layered::Route& route : routes)
         for (const Point p : route.road.points) all = united(all, {p.x - 1, p.y - 1, 2, 2});
     const Point shift{band.x + (band.width - all.w) / 2 - all.x, band.y - all.y};
     for (std::size_t i = 0; i < out.signs.size(); ++i)
         out.signs[i].box = placement.boxes[i].movedBy(shift);
-    for (std::size_t i = 0; i < routes.size(); ++i) {
+    for (std::size_t i = 0; i < routes.size(); ++i)
         for (const Point p : routes[i].road.points) out.callEdges[i].road.to(p + shift);
-        for (const Point p : routes[i].gaps) out.callEdges[i].gaps.push_back(p + shift);
-    }
     out.bottom = band.y + all.h;
+    if (!out.policies.empty())
+        out.bottom =
+            placePolicies(out.policies, sizes, {band.x, out.bottom + cardGap, band.width, 0},
+                          form.betweenRows * band.words);
     return out;
 }
 

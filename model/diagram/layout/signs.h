@@ -1,18 +1,34 @@
-// A band of signs has the visitors at its left, and a sign for each Service and Ingress. A caller
-// stands left of whom it calls, as far as that is possible.
+// A band of signs has the visitors at its left, a sign for each Service and Ingress, and the
+// NetworkPolicies above them. A caller stands left of whom it calls, as far as that is possible.
 #pragma once
 
+#include "base/sentence.h"
 #include "cluster/picture/picture.h"
 #include "diagram/layout/flow.h"
 
 #include <string>
 #include <vector>
 
-namespace maqueta::application {
-struct Graph;
+namespace maqueta::diagram {
+
+class FrameBuilder;
+
+// A sign keeps this room before its name, and for its tip. Both count heights of small words.
+inline constexpr double signLead = 2.1;
+inline constexpr double signTip = 0.95;
+// A name is made this large on a sign of so many lines.
+constexpr double signNamePx(int lines) {
+    return lines > 1 ? 15 : 13;
 }
 
-namespace maqueta::diagram {
+// All of these are empty while nothing is wrong.
+struct SignTrouble {
+    base::Sentence word = {};  // Kubernetes says this: "no endpoints".
+    base::Sentence plain = {}; // "no pod is ready"
+    base::Sentence whole = {}; // This sentence stands alone, and tells more.
+
+    bool empty() const { return word.empty(); }
+};
 
 struct Sign {
     enum class Kind : std::uint8_t { Visitors, Service, Ingress };
@@ -20,31 +36,57 @@ struct Sign {
     Kind kind = Kind::Service;
     std::string ns; // Visitors have none.
     std::string name;
-    std::size_t number = 0; // A Service or an Ingress has this number in Asking (calls.h).
+    std::size_t number = 0;    // A Service or an Ingress has this number in Asking (calls.h).
+    std::string workload = {}; // A Service wears the hue of this workload,
+    std::int32_t pods = 0;     // and counts so many pods, ready or not.
+    SignTrouble trouble = {};
     Box box = {};
+    int lines = 2;
+    bool saysNamespace = false; // It writes "shop/web", because no heading tells its namespace.
 
     std::string kindName() const;
+    std::string title() const { return saysNamespace ? ns + '/' + name : name; }
 };
 
-// The arrow is straight where the two signs stand side by side. Else it passes over those between.
+struct PolicySign {
+    std::string ns;
+    std::string name;
+    std::string title;   // This is its name, behind its namespace where there are several.
+    base::Sentence says; // "guards db · lets in only api"
+    std::vector<std::size_t> guarded = {}; // It guards the pods of these signs, by Sign::number.
+    Box box = {};
+    int lines = 1;
+};
+
 struct CallEdge {
     std::size_t from = 0, to = 0; // These are indices into SignBand::signs.
-    Road road;
-    std::vector<Point> gaps = {}; // Another arrow crosses it here.
+    bool refused = false;         // A policy does not let the call through.
+    bool always = true;           // Else it is drawn while somebody points at one of its ends.
+    Road road = {};
+    Box word = {}; // Its word stands here. The box is empty where that has no room.
+};
+
+// The signs of a namespace stand below its heading.
+struct SignHeading {
+    std::string ns;
+    Box box;
 };
 
 struct SignBand {
     std::vector<Sign> signs; // Visitors come first.
+    std::vector<PolicySign> policies;
+    std::vector<SignHeading> headings;
     std::vector<CallEdge> callEdges;
-    std::size_t callEdgesUnseen = 0; // Signs that fill several rows have no arrows.
+    std::size_t callEdgesUnseen = 0; // So many are not always drawn,
+    Box callsNote;                   // and a line of words says so here.
+    bool posts = false;              // Each sign has a free way down to the road.
     double bottom = 0;
 };
 
-// Adds a note to `more` when some signs find no room.
+// Adds a note to the layout's `more` when some signs find no room.
+SignBand placeSigns(FrameBuilder& frame, const Band& band);
 SignBand placeSigns(const cluster::Picture& picture, const Band& band, std::vector<MoreNote>& more);
 // On a page every sign and every call has room: they stand in the columns of the layered layout.
-// The calls are those of the graph where there is one, so that addresses count, too.
-SignBand placeSignsOnPage(const cluster::Picture& picture, const application::Graph* graph,
-                          const Band& band);
+SignBand placeSignsOnPage(FrameBuilder& frame, const Band& band);
 
 } // namespace maqueta::diagram

@@ -1,16 +1,13 @@
-// The sign of a Service or an Ingress beside the road, or the visitors who come from outside. Both
-// are rules and people, not machines: they have no lamp and no switch.
+// These items stand beside the road: the sign of a Service or an Ingress, the visitors who come
+// from outside, and policies. They are rules and people, so they have no lamp and no switch.
 #pragma once
 
-#include "cluster/picture/picture.h"
 #include "diagram/layout/layout.h"
 #include "views/canvas/items/part_item.h"
 
-namespace maqueta::application {
-struct Problem;
-}
-
 namespace maqueta::views {
+
+Part partOfSign(const diagram::Sign& sign);
 
 class SignItem final : public PartItem {
 public:
@@ -21,34 +18,46 @@ public:
 
 protected:
     void draw(Drawing& d) override;
-    double corner() const override;
     QPainterPath outline(const QRectF& box, double round) const override;
 
 private:
-    using Kind = diagram::Sign::Kind;
-
     const diagram::Sign& sign() const;
-    const cluster::ServicePicture* service() const;
-    void drawService(Drawing& d, const cluster::ServicePicture& service);
-    void drawServiceOnPage(Drawing& d, const cluster::ServicePicture& service);
-    const application::Problem* problem() const; // It is null while nothing is wrong.
-    const cluster::IngressPicture* ingress() const;
-    void drawIngress(Drawing& d, const cluster::IngressPicture& ingress);
-    void drawVisitors(Drawing& d);
-    QStringList visitorLines() const;
+    bool isFollowed() const;
+    bool isGuardedByMarked() const;
 
     std::size_t sign_ = 0;
 };
 
-// "asks", between two signs, and "23 more" behind the last plate or sign.
+class PolicyItem final : public PartItem {
+public:
+    PolicyItem(const CanvasScene& scene, Part part) : PartItem(scene, part, Level::Card) {}
+    void setIndex(std::size_t index) { policy_ = index; } // It counts SignBand::policies.
+    QString spoken() const override;
+
+protected:
+    void draw(Drawing& d) override;
+    double corner() const override;
+
+private:
+    const diagram::PolicySign& policy() const;
+
+    std::size_t policy_ = 0;
+};
+
+// It draws what stands between the signs: arrows, posts, the headings of namespaces, and the note
+// "23 more" behind the last plate or sign.
 class AsksItem final : public PartItem {
 public:
-    explicit AsksItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Card) {}
+    explicit AsksItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Ground) {}
     QString spoken() const override { return {}; }
     bool inFocus() const override { return true; }
 
 protected:
     void draw(Drawing& d) override;
+
+private:
+    void drawCalls(Drawing& d, const diagram::SignBand& band);
+    void drawCallsNote(Drawing& d, const diagram::SignBand& band);
 };
 
 } // namespace maqueta::views

@@ -1,0 +1,34 @@
+// The list says which signs a band has, in which order, and what joins them. Nothing in it has a
+// place yet, so it is made once for all the sizes at which a layout is tried.
+#pragma once
+
+#include "cluster/picture/picture.h"
+#include "diagram/layout/signs.h"
+
+namespace maqueta::application {
+struct Graph;
+}
+
+namespace maqueta::diagram {
+
+// No more signs than these stand in one row with all their arrows.
+inline constexpr std::size_t mostSignsInRow = 8;
+
+struct SignList {
+    // The visitors come first. The others follow by namespace, as a request comes to them.
+    std::vector<Sign> signs;
+    std::size_t pills = 0; // So many of the signs are visitors.
+    std::vector<CallEdge> calls;
+    std::vector<PolicySign> policies;
+    std::vector<int> urgency; // Each sign has one. The highest stay where room is short.
+    std::size_t namespaces = 0;
+    std::size_t leftOut = 0;
+
+    // Keeps at most so many visitors, other signs and policies, and counts the rest.
+    SignList only(std::size_t mostPills, std::size_t mostSigns, std::size_t mostPolicies) const;
+};
+
+// Without a graph there are no policies, and only the calls that the pods know.
+SignList signListOf(const cluster::Picture& picture, const application::Graph* graph);
+
+} // namespace maqueta::diagram

@@ -1,0 +1,17 @@
+// This says whose pods stand behind each Service, and what is wrong with a Service or an Ingress.
+#pragma once
+
+#include "cluster/picture/picture.h"
+#include "diagram/layout/signs.h"
+
+namespace maqueta::application {
+struct Graph;
+}
+
+namespace maqueta::diagram {
+
+// Fills `workload`, `pods` and `trouble`. Without a graph it knows only the endpoints.
+void addSignStates(const cluster::Picture& picture, const application::Graph* graph,
+                   std::vector<Sign>& signs);
+
+} // namespace maqueta::diagram

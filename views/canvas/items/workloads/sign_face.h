@@ -1,0 +1,35 @@
+// These functions paint what stands beside the road. They need no scene, so a legend can use them.
+#pragma once
+
+#include "diagram/layout/signs.h"
+#include "views/style/drawing.h"
+
+#include <optional>
+
+namespace maqueta::views {
+
+// Each text comes in several ways, from the longest on. The first one that fits is drawn.
+struct SignFace {
+    diagram::Sign::Kind kind = diagram::Sign::Kind::Service;
+    QString title = {};
+    std::optional<int> hue = {}; // A Service that leads to no workload has none.
+    QString count = {};          // "3 of 4"
+    QStringList second = {};     // A sign of one line writes this beside its title.
+    QStringList third = {};
+    int lines = 2;
+    bool troubled = false;
+    QColor border = {}; // It has the usual one when this is not valid.
+    bool bold = false;  // Its border is thick.
+};
+
+// `unit` is the height of the small words for which the box was made.
+QPainterPath signShape(diagram::Sign::Kind kind, const QRectF& box, double unit);
+void drawSignFace(Drawing& d, const QRectF& box, const SignFace& face, double unit);
+// A policy has the double frame of the fence around its pods.
+void drawPolicyFace(Drawing& d, const QRectF& box, const QString& title, const QString& says,
+                    int lines, double unit);
+// The head lies at the end of the road. A call that a policy refuses is dashed.
+void drawCallArrow(Drawing& d, const diagram::Road& road, const QColor& ink, bool refused,
+                   double unit);
+
+} // namespace maqueta::views
