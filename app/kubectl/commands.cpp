@@ -23,40 +23,33 @@ void help(Client& client) {
         "help, clear. Tab completes a command; Ctrl+C ends one that follows the film."));
 }
 
-struct Command {
-    const char* name;
-    void (*run)(Client&);
-    const char* flags; // It carries out these and --namespace. Any other flag is refused.
-};
 constexpr Command commands[] = {
-    {"get", get, "output selector all-namespaces ignore-not-found no-headers show-labels"},
-    {"describe", describe, "selector"},
-    {"top", top, "selector all-namespaces no-headers containers"},
-    {"logs", logs, "selector container tail follow previous timestamps"},
-    {"exec", exec, "container"},
+    {"get", get, "output selector all-namespaces ignore-not-found no-headers show-labels", anyKind},
+    {"describe", describe, "selector", anyKind},
+    {"top", top, "selector all-namespaces no-headers containers", anyKind},
+    {"logs", logs, "selector container tail follow previous timestamps", "pods"},
+    {"exec", exec, "container", "pods"},
     {"create", create, "image port replicas"},
     {"run", run, "image port"},
-    {"expose", expose, "port target-port protocol type name"},
+    {"expose", expose, "port target-port protocol type name", anyKind},
     {"apply", apply, "filename"},
-    {"delete", remove, "filename selector all all-namespaces grace-period force now"},
-    {"scale", scale, "selector all replicas"},
-    {"set image", setImage, "selector all"},
-    {"label", label, "selector all all-namespaces overwrite"},
-    {"rollout status", rolloutStatus, "selector timeout watch"},
-    {"rollout undo", rolloutUndo, "to-revision"},
-    {"cordon", cordon, "selector"},
-    {"uncordon", uncordon, "selector"},
+    {"delete", remove, "filename selector all all-namespaces grace-period force now", anyKind},
+    {"scale", scale, "selector all replicas", anyKind},
+    {"set image", setImage, "selector all", anyKind},
+    {"label", label, "selector all all-namespaces overwrite", anyKind},
+    {"rollout status", rolloutStatus, "selector timeout watch", anyKind},
+    {"rollout undo", rolloutUndo, "to-revision", anyKind},
+    {"cordon", cordon, "selector", "nodes"},
+    {"uncordon", uncordon, "selector", "nodes"},
     // The model's drain always behaves as with the last two.
-    {"drain", drain, "selector force timeout ignore-daemonsets delete-emptydir-data"},
+    {"drain", drain, "selector force timeout ignore-daemonsets delete-emptydir-data", "nodes"},
     {"help", help, ""},
 };
 
 } // namespace
 
-QStringList commandNames() {
-    QStringList names;
-    for (const Command& command : commands) names << command.name;
-    return names;
+std::span<const Command> allCommands() {
+    return commands;
 }
 
 void runCommand(Client& client) {

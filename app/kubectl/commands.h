@@ -4,6 +4,8 @@
 #include <QCoreApplication>
 #include <QStringList>
 
+#include <span>
+
 namespace maqueta::app::kubectl {
 
 class Client;
@@ -13,9 +15,18 @@ class Kubectl {
     Q_DECLARE_TR_FUNCTIONS(Kubectl)
 };
 
+inline constexpr char anyKind[] = "KIND";
+
+struct Command {
+    const char* name;
+    void (*run)(Client&);
+    const char* flags;      // It carries out these and --namespace. Any other flag is refused.
+    const char* names = ""; // Tab completes names of this kind behind it, or a kind and its names.
+};
+std::span<const Command> allCommands();
+
 // Carries out the client's command line, or refuses it.
 void runCommand(Client& client);
-QStringList commandNames();
 
 // Returns the refusal of a command that the prompt lacks, or an empty text for any other words.
 QString refusalOf(const QStringList& args);

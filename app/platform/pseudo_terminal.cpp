@@ -20,15 +20,19 @@ winsize sizeOf(int columns, int rows) {
     return size;
 }
 
+std::vector<char*> listForExec(std::vector<std::string>& texts) {
+    std::vector<char*> list;
+    for (std::string& text : texts) list.push_back(text.data());
+    list.push_back(nullptr);
+    return list;
+}
+
 } // namespace
 
-std::unique_ptr<PseudoTerminal> PseudoTerminal::start(std::string program,
+std::unique_ptr<PseudoTerminal> PseudoTerminal::start(std::vector<std::string> command,
                                                       std::vector<std::string> variables,
                                                       int columns, int rows) {
-    const std::array<char*, 2> arguments{program.data(), nullptr};
-    std::vector<char*> environment;
-    for (std::string& variable : variables) environment.push_back(variable.data());
-    environment.push_back(nullptr);
+    const std::vector<char*> arguments = listForExec(command), environment = listForExec(variables);
     const winsize size = sizeOf(columns, rows);
     int file = -1;
     // Other threads run: the new process may take no memory before exec().

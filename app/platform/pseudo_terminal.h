@@ -12,10 +12,11 @@ namespace maqueta::platform {
 
 class PseudoTerminal {
 public:
-    // `program` is a path, and each variable is "NAME=value". Returns null when the system has no
-    // terminal or no process left.
-    static std::unique_ptr<PseudoTerminal>
-    start(std::string program, std::vector<std::string> variables, int columns, int rows);
+    // The command's first word is a path, and each variable is "NAME=value". Returns null when the
+    // system has no terminal or no process left.
+    static std::unique_ptr<PseudoTerminal> start(std::vector<std::string> command,
+                                                 std::vector<std::string> variables, int columns,
+                                                 int rows);
     // The program hears that its terminal has gone.
     ~PseudoTerminal();
     PseudoTerminal(const PseudoTerminal&) = delete;

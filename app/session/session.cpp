@@ -24,8 +24,8 @@ constexpr double longestTickMs = 100; // after a pause of the computer the film 
 constexpr int framesBetweenInspections = 12;
 constexpr sim::Time calmMoment{sim::seconds(60).ns};
 
-std::vector<base::Json> exampleShop() {
-    auto objects = manifest::readManifestText(exampleFiles().at("shop.yaml"), "shop.yaml");
+std::vector<base::Json> objectsOfExample(const std::string& file) {
+    auto objects = manifest::readManifestText(exampleFiles().at(file), file);
     std::vector<base::Json> out;
     if (objects)
         for (manifest::ManifestObject& object : *objects) out.push_back(std::move(object.json));
@@ -192,18 +192,22 @@ void Session::take(std::unique_ptr<Player> player) {
 }
 
 void Session::openDefault() {
-    post([this] { openPrepared(exampleShop()); });
+    openExample("shop.yaml", tr("Online shop"));
+}
+
+void Session::openExample(const std::string& file, const QString& title) {
+    post([this, file, title] { openPrepared(objectsOfExample(file), title); });
 }
 
 void Session::openEmpty() {
-    post([this] { openPrepared({}); });
+    post([this] { openPrepared({}, {}); });
 }
 
-void Session::openPrepared(std::vector<base::Json> objects) {
+void Session::openPrepared(std::vector<base::Json> objects, const QString& title) {
     document::Document document;
     document.topology = cluster::defaultTopology();
     take(std::make_unique<Player>(std::move(document), cluster::Configuration{}));
-    player_->prepare(std::move(objects), tr("Online shop").toStdString(), calmMoment);
+    player_->prepare(std::move(objects), title.toStdString(), calmMoment);
     player_->play();
     publish();
     Q_EMIT opened({}, false);

@@ -53,6 +53,8 @@ public:
 
     // The default cluster, with a small shop running on it, at a calm moment.
     void openDefault();
+    // The same cluster runs another file of resources/examples. The history calls it by the title.
+    void openExample(const std::string& file, const QString& title);
     // It is the same cluster with nothing deployed.
     void openEmpty();
     // The cluster begins at power-on, and nothing is deployed.
@@ -189,7 +191,7 @@ private:
     void inspectAgain();
     void showAtOnce(); // It publishes the frame and the inspection without waiting for a tick.
     void tellEditAnswers(bool giveUp = false);
-    void openPrepared(std::vector<base::Json> objects);
+    void openPrepared(std::vector<base::Json> objects, const QString& title);
     void take(std::unique_ptr<Player> player);
     std::unique_ptr<Player> read(const QString& path); // null: a signal tells why
     base::Status writeCopy();

@@ -5,13 +5,13 @@
 #include "app/window/main_window.h"
 #include "base/recover.h"
 #include "views/chrome/caption_strip.h"
+#include "views/chrome/chrome_style.h"
 #include "views/style/fonts.h"
 #include "views/style/trace_words.h"
 
 #include <QApplication>
 #include <QIcon>
 #include <QPointer>
-#include <QStyleFactory>
 
 namespace maqueta::app {
 namespace {
@@ -45,7 +45,7 @@ void dress(QApplication& application) {
     QGuiApplication::setApplicationDisplayName(QStringLiteral("Maqueta"));
     QGuiApplication::setDesktopFileName(QStringLiteral("org.maqueta.Maqueta"));
     QGuiApplication::setWindowIcon(QIcon(QStringLiteral(":/icons/org.maqueta.Maqueta.svg")));
-    QApplication::setStyle(QStyleFactory::create(QStringLiteral("Fusion")));
+    QApplication::setStyle(new views::ChromeStyle);
     application.setFont(views::textFont(13));
 }
 

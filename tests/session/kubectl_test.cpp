@@ -344,8 +344,8 @@ private Q_SLOTS:
             QVERIFY2(acts(line).empty() && said(line).startsWith("error: "), line);
         }
         QVERIFY(lines("help")[0].contains("stands in for kubectl"));
-        for (const QString& command : app::kubectl::commandNames())
-            QVERIFY2(said("help").contains(command), qPrintable(command));
+        for (const app::kubectl::Command& command : app::kubectl::allCommands())
+            QVERIFY2(said("help").contains(command.name), command.name);
     }
 
     void logsAreThoseOfOneContainer() {

@@ -32,6 +32,22 @@ private Q_SLOTS:
         QCOMPARE(screen_.cursor(), QPoint(2, 0));
     }
 
+    void aDragKeepsThePromptAndBringsNothingClearedBack() {
+        VtScreen screen([](const QByteArray&) {});
+        const auto top = [&] { return screen.textOf(screen.above(), 0, 40); };
+        const auto atCursor = [&] {
+            return screen.textOf(screen.above() + screen.cursor().y(), 0, 40);
+        };
+        screen.resize(6, 40);
+        for (int i = 0; i < 20; ++i) screen.take("old\r\n");
+        screen.take("\x1b[H\x1b[2Jfirst\r\nsecond\r\nthird\r\n$");
+        for (const int rows : {24, 2, 3, 24}) {
+            screen.resize(rows, 40);
+            QCOMPARE(atCursor(), QString("$"));
+            if (rows == 24) QCOMPARE(top(), QString("first"));
+        }
+    }
+
     void whatScrollsOutIsKept() {
         screen_.take("\x1b[H\x1b[2J");
         for (int i = 0; i < 30; ++i) screen_.take("row " + QByteArray::number(i) + "\r\n");

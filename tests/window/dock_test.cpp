@@ -162,6 +162,20 @@ private Q_SLOTS:
                                   std::ptrdiff_t(before), waitMs);
     }
 
+    void tabCompletesKindsNamesAndFlags() {
+        auto* terminal = child<views::TerminalPage>();
+        for (const auto& [keys, line] :
+             {std::pair{"ku\tg\tdeploym\tw\t", "kubectl get deployments web "},
+              {"rollout s\tdeploy/c\t--t\t", "rollout status deploy/cart --timeout "},
+              {"get pods -n kube-s\t-o w\t", "get pods -n kube-system -o wide "},
+              {"drain w\t\t", "drain worker-"}}) {
+            QTest::keyClicks(terminal, keys);
+            QCOMPARE(terminal->typed(), QString(line));
+            QTest::keyClick(terminal, Qt::Key_Down); // It empties the line.
+        }
+        QVERIFY(output().contains("worker-1  worker-2  worker-3  worker-4"));
+    }
+
     void tabCompletesACommandAndCtrlCEndsIt() {
         auto* terminal = child<views::TerminalPage>();
         QTest::keyClicks(terminal, "kubectl lo\t");

@@ -8,8 +8,6 @@
 #include <QLabel>
 #include <QMenu>
 #include <QRegularExpression>
-#include <QStyle>
-#include <QStyleFactory>
 #include <QWidgetAction>
 
 namespace maqueta::views {
@@ -77,10 +75,32 @@ QListView#palette::item:selected { background: @hover; color: @ink; }
 QListView#palette::item:focus { border: 1px solid @lead; }
 QPlainTextEdit#terminal { font-family: "JetBrains Mono"; font-size: 13px; padding: 2px 12px; }
 QTableView { font-size: 12px; gridline-color: @line; }
-QHeaderView::section { background: @panel; color: @ink2; border: 0; padding: 3px; }
+QTreeView { background: @panel; color: @ink; outline: 0; selection-background-color: @road;
+    selection-color: @ink; }
+QTableView { selection-background-color: @road; }
+QHeaderView { background: @panel; }
+QHeaderView::section, QTableCornerButton::section { background: @panel; color: @ink2; border: 0;
+    border-bottom: 1px solid @line; padding: 4px 3px; font-size: 12px; font-weight: 600; }
+QHeaderView::section:vertical { padding: 4px 10px; }
+QHeaderView::down-arrow { image: url(:/icons/down-@theme.svg); width: 10px; height: 6px; }
+QHeaderView::up-arrow { image: url(:/icons/up-@theme.svg); width: 10px; height: 6px; }
+QAbstractScrollArea::corner { background: transparent; }
+QDialog QTableView, QFileDialog QTreeView, QFileDialog QListView { border: 1px solid @line;
+    border-radius: 7px; padding: 2px; }
+QDialog QTableView QHeaderView::section { padding: 6px 10px; }
+QFileDialog { min-width: 720px; }
+QFileDialog QAbstractItemView::item { padding: 4px; border: 0; }
+QFileDialog QAbstractItemView::item:hover { background: @hover; }
+QFileDialog QAbstractItemView::item:selected { background: @road; color: @ink; }
+QFileDialog QListView#sidebar { background: @canvas; min-width: 130px; }
+QFileDialog QToolButton { padding: 6px; }
+QFileDialog QToolButton:checked { background: @road; }
+QSplitter::handle { image: url(:/icons/grip.svg); width: 10px; }
+QMessageBox QLabel#qt_msgbox_label { font-size: 14px; padding: 6px 0 12px 0; }
+QDialogButtonBox QPushButton { min-width: 56px; }
 QLineEdit, QSpinBox, QComboBox { background: @canvas; color: @ink; border: 1px solid @line2;
     border-radius: 7px;
-    padding: 5px 8px; min-height: 18px; selection-background-color: @lead; }
+    padding: 5px 8px; min-height: 18px; selection-background-color: @ink; selection-color: @canvas; }
 QComboBox QAbstractItemView { background: @panel; color: @ink; border: 1px solid @line2;
     selection-background-color: @hover; selection-color: @ink; }
 QSpinBox { padding-right: 24px; }
@@ -103,7 +123,8 @@ QPushButton { background: @panel; color: @ink; border: 1px solid @line2; border-
 QPushButton:hover { background: @hover; }
 QPushButton:default { background: @ink; color: @canvas; border-color: @ink; }
 QPushButton:disabled { background: @panel; color: @ink3; border-color: @line; }
-QProgressBar { background: @hover; border: 0; border-radius: 4px; }
+QProgressBar { background: @line; border: 0; border-radius: 4px; max-height: 8px;
+    qproperty-textVisible: false; }
 QProgressBar::chunk { background: @lead; border-radius: 4px; }
 QScrollBar:vertical { background: transparent; width: 10px; }
 QScrollBar:horizontal { background: transparent; height: 10px; }
@@ -136,7 +157,7 @@ QToolButton#fold:checked, QToolButton#foldFirst:checked { background: transparen
         {"@canvas", Tone::Canvas}, {"@panel", Tone::Panel},  {"@line2", Tone::Border},
         {"@line", Tone::Line},     {"@ink2", Tone::InkSoft}, {"@ink3", Tone::InkFaint},
         {"@ink", Tone::Ink},       {"@hover", Tone::Hover},  {"@lead", Tone::Leader},
-        {"@fail", Tone::Failed},
+        {"@fail", Tone::Failed},   {"@road", Tone::Road},
     };
     for (const auto& [word, tone] : words)
         sheet.replace(QLatin1String(word), colour(tone, theme).name());

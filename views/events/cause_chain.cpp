@@ -59,8 +59,8 @@ CauseChain::CauseChain(const std::vector<cluster::Cause>& causes, Theme theme, Q
                  : QString();
         link->setText(lead +
                       QStringLiteral("<a href=\"%1\" style=\"color:%2; text-decoration:none\">%3"
-                                     "</a> <span style=\"color:%4; font-family:'JetBrains Mono'; "
-                                     "font-size:11px\">%5</span>")
+                                     "</a> <span style=\"color:%4; font-family:'JetBrains Mono'\">"
+                                     "%5</span>")
                           .arg(beat.seq)
                           .arg(ink, beatSentenceHtml(beat), soft,
                                QString::fromStdString(sim::clockText(beat.at, 3))));

@@ -56,14 +56,13 @@ void LessonPage::write() {
                         .arg(link(QStringLiteral("lesson:") + card.id, card.title), soft,
                              card.subtitle.toHtmlEscaped());
     } else {
-        html = QStringLiteral("<p style=\"font-size:14px\"><b>%1</b></p>")
-                   .arg(state_.title.toHtmlEscaped());
+        html = QStringLiteral("<p><big><b>%1</b></big></p>").arg(state_.title.toHtmlEscaped());
         if (!state_.note.isEmpty())
             html += QStringLiteral("<p style=\"color:%1\">%2</p>")
                         .arg(soft, state_.note.toHtmlEscaped());
         for (const ToldSentence& said : told_)
             html += QStringLiteral("<p style=\"margin:3px 0\"><span style=\"font-family:'JetBrains "
-                                   "Mono'; font-size:11px\">%1</span>&nbsp; %2</p>")
+                                   "Mono'\">%1</span>&nbsp; %2</p>")
                         .arg(link(QStringLiteral("beat:%1").arg(said.seq), said.time),
                              said.text.toHtmlEscaped());
     }

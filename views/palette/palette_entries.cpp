@@ -104,6 +104,8 @@ constexpr PaletteRow breakingRows[] = {
 constexpr PaletteRow examplesRows[] = {
     {"example:shop", QT_TRANSLATE_NOOP("Palette", "Online shop"),
      QT_TRANSLATE_NOOP("Palette", "Five Deployments that are there from the beginning")},
+    {"example:blog", QT_TRANSLATE_NOOP("Palette", "Blog"),
+     QT_TRANSLATE_NOOP("Palette", "A page, and its database as a StatefulSet with disks")},
     {"example:guestbook", QT_TRANSLATE_NOOP("Palette", "Guestbook"),
      QT_TRANSLATE_NOOP("Palette", "A page in three copies and its two stores")},
     {"example:urgent", QT_TRANSLATE_NOOP("Palette", "Urgent work"),

@@ -176,6 +176,9 @@ IconSketch iconSketch(const Example& example) {
     if (example.name == QLatin1String("shop"))
         return s.line({{4.5, 7.5}, {15.5, 7.5}, {16.5, 17}, {3.5, 17}, {4.5, 7.5}})
             .arc({7, 3, 6, 9}, 0, 180);
+    if (example.name == QLatin1String("blog"))
+        return s.line({{3, 17}, {4, 12.5}, {13.5, 3}, {17, 6.5}, {7.5, 16}, {3, 17}})
+            .line({{11, 5.5}, {14.5, 9}});
     if (example.name == QLatin1String("guestbook"))
         return s.line({{10, 6},
                        {2.5, 4},

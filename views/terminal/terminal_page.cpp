@@ -3,7 +3,6 @@
 #include <QEvent>
 #include <QKeyEvent>
 #include <QMimeData>
-#include <QRegularExpression>
 #include <QScrollBar>
 #include <QTextBlock>
 
@@ -13,6 +12,7 @@ namespace maqueta::views {
 namespace {
 
 constexpr int mostLines = 2000;
+constexpr qsizetype mostListed = 100;
 const QLatin1String promptSign("$ ");
 
 } // namespace
@@ -33,7 +33,8 @@ TerminalPage::TerminalPage(QWidget* parent) : QPlainTextEdit(parent) {
 void TerminalPage::retranslate() {
     setAccessibleName(tr("Terminal"));
     const QString before = std::exchange(
-        greeting_, tr("This prompt stands in for kubectl. \"help\" lists its commands."));
+        greeting_,
+        tr("This prompt stands in for kubectl. \"help\" lists its commands; Tab completes."));
     if (before.isEmpty() || document()->firstBlock().text() != before) return;
     QTextCursor first(document());
     first.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
@@ -57,6 +58,14 @@ void TerminalPage::changeEvent(QEvent* event) {
 void TerminalPage::showEvent(QShowEvent* event) {
     QPlainTextEdit::showEvent(event);
     setFocus();
+}
+
+// Whoever was at the prompt stays there, however low the page becomes.
+void TerminalPage::resizeEvent(QResizeEvent* event) {
+    QScrollBar* bar = verticalScrollBar();
+    const bool atEnd = bar->value() == bar->maximum();
+    QPlainTextEdit::resizeEvent(event);
+    if (atEnd) bar->setValue(bar->maximum());
 }
 
 void TerminalPage::append(const QString& text) {
@@ -144,21 +153,34 @@ void TerminalPage::enter() {
     Q_EMIT entered(line);
 }
 
-// Extends the line as far as the commands that begin with it agree, or lists them. Returns false
-// when none does.
+// Extends the last word as far as its completions agree, or lists them. Returns false when it has
+// none.
 bool TerminalPage::complete() {
     const QString line = typed();
-    const QString begun =
-        QString(line).remove(QRegularExpression(QStringLiteral("^(kubectl|k) +")));
-    QStringList fitting = commands_;
-    fitting.removeIf([&](const QString& command) { return !command.startsWith(begun); });
-    if (begun.isEmpty() || fitting.isEmpty()) return false;
+    const QStringList fitting = line.isEmpty() || !completer_ ? QStringList() : completer_(line);
+    if (fitting.isEmpty()) return false;
+    const QString begun = line.section(QLatin1Char(' '), -1);
     QString common = fitting.first() + QLatin1Char(' ');
-    for (const QString& command : fitting)
-        while (!QString(command + QLatin1Char(' ')).startsWith(common)) common.chop(1);
-    if (common == begun) print(fitting.join(QStringLiteral("   ")));
+    for (const QString& word : fitting)
+        while (!QString(word + QLatin1Char(' ')).startsWith(common)) common.chop(1);
+    if (common == begun) list(fitting);
     setTyped(line + common.mid(begun.size()));
     return true;
+}
+
+// The words stand in as many columns as the page has room for.
+void TerminalPage::list(const QStringList& words) {
+    qsizetype column = 0;
+    for (const QString& word : words) column = std::max(column, word.size() + 2);
+    const int letters = viewport()->width() / fontMetrics().horizontalAdvance(QLatin1Char('M'));
+    const qsizetype columns = std::max<qsizetype>(1, letters / column);
+    QStringList rows;
+    for (qsizetype i = 0; i < std::min(words.size(), mostListed); ++i) {
+        if (i % columns == 0) rows.append(QString());
+        rows.last() += words[i].leftJustified(column);
+    }
+    if (words.size() > mostListed) rows.append(QStringLiteral("…"));
+    print(rows.join(QLatin1Char('\n')));
 }
 
 // Tab moves the focus on whenever there is nothing to complete.

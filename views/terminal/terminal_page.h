@@ -6,6 +6,8 @@
 #include <QPlainTextEdit>
 #include <QTextCursor>
 
+#include <functional>
+
 namespace maqueta::views {
 
 class TerminalPage final : public QPlainTextEdit {
@@ -16,8 +18,9 @@ public:
 
     void print(const QString& text);
     void endCommand();
-    // Tab completes these at the beginning of a line.
-    void setCommands(const QStringList& commands) { commands_ = commands; }
+    // It returns the words that may take the place of a line's last word, for Tab.
+    using Completer = std::function<QStringList(const QString& line)>;
+    void setCompleter(Completer completer) { completer_ = std::move(completer); }
     QString typed() const;  // behind the prompt
     QString output() const; // all above the prompt
 
@@ -30,6 +33,7 @@ protected:
     void changeEvent(QEvent* event) override;
     bool focusNextPrevChild(bool next) override;
     void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void inputMethodEvent(QInputMethodEvent* event) override;
     void insertFromMimeData(const QMimeData* source) override;
@@ -41,6 +45,7 @@ private:
     void type(const QString& text); // a line's end enters what stands there
     void enter();
     bool complete();
+    void list(const QStringList& words);
     void recall(int step);
     void setTyped(const QString& line);
     QTextCursor typedAt() const; // where it begins
@@ -49,7 +54,7 @@ private:
     bool waiting_ = false; // for the end of a command
     QString ahead_;        // typed while it ran
     QString greeting_;
-    QStringList commands_;
+    Completer completer_;
     QStringList entered_;
     qsizetype at_ = 0; // among entered_, of what the prompt shows; its size = something new
 };

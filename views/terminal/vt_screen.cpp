@@ -1,5 +1,7 @@
 #include "views/terminal/vt_screen.h"
 
+#include <QScopedValueRollback>
+
 #include <algorithm>
 #include <utility>
 
@@ -69,17 +71,26 @@ struct VtScreen::Calls {
         if (property == VTERM_PROP_ALTSCREEN) of(user).wholeScreen_ = value->boolean != 0;
         return 1;
     }
+    // Only a program that wipes the screen touches all of it at once.
+    static int damage(VTermRect area, void* user) {
+        VtScreen& screen = of(user);
+        if (screen.taking_ && area.start_row == 0 && area.end_row == screen.rows_)
+            screen.mayReturn_ = 0;
+        return 1;
+    }
     static int push(int columns, const VTermScreenCell* cells, void* user) {
         Row row(cells, cells + columns);
         while (!row.empty() && isBlank(row.back())) row.pop_back();
         std::deque<Row>& above = of(user).above_;
         above.push_back(std::move(row));
         if (above.size() > mostAbove) above.pop_front();
+        of(user).mayReturn_ = std::min(of(user).mayReturn_ + 1, above.size());
         return 1;
     }
     static int pop(int columns, VTermScreenCell* cells, void* user) {
         std::deque<Row>& above = of(user).above_;
-        if (above.empty()) return 0;
+        if (of(user).mayReturn_ == 0) return 0;
+        --of(user).mayReturn_;
         VTermScreenCell blank{};
         blank.width = 1;
         blank.fg.type = VTERM_COLOR_DEFAULT_FG;
@@ -96,6 +107,7 @@ VtScreen::VtScreen(std::function<void(const QByteArray&)> answer)
     : answer_(std::move(answer)), term_(vterm_new(rows_, columns_)) {
     static const VTermScreenCallbacks calls = [] {
         VTermScreenCallbacks out{};
+        out.damage = &Calls::damage;
         out.settermprop = &Calls::property;
         out.sb_pushline = &Calls::push;
         out.sb_popline = &Calls::pop;
@@ -114,6 +126,7 @@ VtScreen::~VtScreen() {
 }
 
 void VtScreen::take(const QByteArray& bytes) {
+    const QScopedValueRollback taking(taking_, true);
     vterm_input_write(term_, bytes.constData(), static_cast<std::size_t>(bytes.size()));
 }
 

@@ -66,6 +66,9 @@ private:
     VTerm* term_; // of that size at first
     VTermScreen* screen_;
     std::deque<Row> above_;
+    // So many of them come back when the screen grows: those that left since it was last wiped.
+    std::size_t mayReturn_ = 0;
+    bool taking_ = false;
     bool showsCursor_ = true;
     bool wholeScreen_ = false;
     QColor ground_ = Qt::white;

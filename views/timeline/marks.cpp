@@ -72,6 +72,10 @@ MarkStyle markStyle(BeatKind kind) {
     }
 }
 
+bool isNotable(const MarkStyle& style) {
+    return style.sign != Sign::Dot || style.tone == Tone::Failed || style.tone == Tone::NotReady;
+}
+
 std::vector<Mark> marksOf(const diagram::MovieMap& film, const std::vector<cluster::Beat>& beats) {
     std::vector<Mark> marks;
     marks.reserve(beats.size());

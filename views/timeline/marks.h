@@ -19,6 +19,8 @@ struct MarkStyle {
     Tone tone = Tone::Running;
 };
 MarkStyle markStyle(cluster::BeatKind kind);
+// A lane at rest shows only what people did and what went wrong.
+bool isNotable(const MarkStyle& style);
 
 struct Mark {
     MarkStyle style;

@@ -8,11 +8,11 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 namespace maqueta::views {
 namespace {
 
-constexpr double dotRadius = 2.4;
 constexpr double pillHeight = 17;
 constexpr sim::Duration worthASign = sim::seconds(10);
 
@@ -102,6 +102,10 @@ void TimelineLane::paintGround(QPainter& p) const {
             p.drawLine(QPointF(from, y), QPointF(to, y));
         }
     }
+    const double ruler = area().height() - 19;
+    p.setPen(QPen(colour(Tone::Border, theme_), 1));
+    for (const double x : rulerTicks(*state_.film, s, state_.shown).places)
+        p.drawLine(QPointF(std::floor(x) + 0.5, ruler - 3), QPointF(std::floor(x) + 0.5, ruler));
     if (five_) {
         p.setFont(textFont(12));
         p.setPen(colour(Tone::InkSoft, theme_));
@@ -145,15 +149,17 @@ void TimelineLane::paintMarks(QPainter& p) const {
         return mark.movie <= state_.shown && mark.movie >= s.from &&
                mark.movie <= s.from + s.length;
     };
+    const double radius = five_ ? 2.4 : 3;
     p.setPen(Qt::NoPen);
     for (const Mark& mark : marks_) {
         if (!visible(mark) || mark.style.sign != MarkStyle::Sign::Dot) continue;
         const double x = s.x(mark.movie);
         double& before = last[five_ ? static_cast<std::size_t>(mark.style.lane) : 0];
+        if (!five_ && !detailed_ && !isNotable(mark.style)) continue;
         if (x - before < 1.5) continue; // they would lie on one another
         before = x;
         p.setBrush(colour(mark.style.tone, theme_));
-        p.drawEllipse(QPointF(x, laneY(mark.style.lane)), dotRadius, dotRadius);
+        p.drawEllipse(QPointF(x, laneY(mark.style.lane)), radius, radius);
     }
     for (const Mark& mark : marks_)
         if (visible(mark) && mark.style.sign != MarkStyle::Sign::Dot)
@@ -189,8 +195,8 @@ void TimelineLane::paintLabels(QPainter& p) const {
         p.setPen(colour(Tone::InkSoft, theme_));
         p.drawText(box, Qt::AlignCenter, label.text);
         if (label.kind != RulerLabel::Kind::Moment) continue;
-        p.setPen(QPen(colour(Tone::Border, theme_), 1));
-        p.drawLine(QPointF(label.at, top - 2), QPointF(label.at, top + 1));
+        const double x = std::floor(label.at) + 0.5;
+        p.drawLine(QPointF(x, top - 6), QPointF(x, top));
     }
 }
 

@@ -51,6 +51,14 @@ struct RulerInput {
     std::function<double(const QString&)> widthOf; // of a text, in pixels
 };
 
+// Ticks stand at equal steps of the cluster's time, so their distance shows the scale. Where they
+// would run into each other, some are left out.
+struct RulerTicks {
+    sim::Duration step;
+    std::vector<double> places;
+};
+RulerTicks rulerTicks(const diagram::MovieMap& film, const TimeScale& scale, double shown);
+
 // "+4 min 50 s"
 QString shortenedText(sim::Duration length);
 std::vector<RulerLabel> rulerLabels(const RulerInput& input);

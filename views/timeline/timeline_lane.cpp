@@ -90,7 +90,7 @@ TimeScale TimelineLane::scale() const {
 }
 
 int TimelineLane::laneY(Lane lane) const {
-    return five_ ? int(11 + 13.2 * static_cast<int>(lane)) : 23;
+    return five_ ? int(11 + 13.2 * static_cast<int>(lane)) : 20;
 }
 
 std::vector<RulerLabel> TimelineLane::labels() const {
@@ -269,16 +269,6 @@ void TimelineLane::keyPressEvent(QKeyEvent* event) {
     }
 }
 
-void TimelineLane::focusInEvent(QFocusEvent* event) {
-    update();
-    QWidget::focusInEvent(event);
-}
-
-void TimelineLane::focusOutEvent(QFocusEvent* event) {
-    update();
-    QWidget::focusOutEvent(event);
-}
-
 void TimelineLane::resizeEvent(QResizeEvent* event) {
     stale_ = true;
     QWidget::resizeEvent(event);
@@ -290,7 +280,14 @@ bool TimelineLane::event(QEvent* event) {
         stale_ = true;
         update();
     }
-    if (event->type() != QEvent::ToolTip) return QWidget::event(event);
+    const QEvent::Type type = event->type();
+    if (type == QEvent::Enter || type == QEvent::Leave || type == QEvent::FocusIn ||
+        type == QEvent::FocusOut) {
+        detailed_ = underMouse() || hasFocus();
+        stale_ = true;
+        update();
+    }
+    if (type != QEvent::ToolTip) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
     const QPoint at = inUnits(help->pos());
     if (const ForkMark* fork = forkAt(at)) {
@@ -303,8 +300,12 @@ bool TimelineLane::event(QEvent* event) {
                                          .arg(QString::fromStdString(sim::clockText(beat.at, 3)),
                                               beatPart(beat), beatSentence(beat))),
                            this);
-    } else {
-        QToolTip::hideText();
+    } else if (state_.film) {
+        const sim::Duration step = rulerTicks(*state_.film, scale(), state_.shown).step;
+        QToolTip::showText(help->globalPos(),
+                           tr("The ticks are %1 s apart. They crowd where little happened.")
+                               .arg(QLocale().toString(step.seconds())),
+                           this);
     }
     return true;
 }

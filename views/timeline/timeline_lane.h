@@ -73,8 +73,6 @@ protected:
     void mouseDoubleClickEvent(QMouseEvent* event) override;
     void wheelEvent(QWheelEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
-    void focusInEvent(QFocusEvent* event) override;
-    void focusOutEvent(QFocusEvent* event) override;
     bool event(QEvent* event) override;
 
 private:
@@ -103,6 +101,7 @@ private:
     TimeWindow window_;
     Theme theme_ = Theme::Light;
     bool five_ = false;
+    bool detailed_ = false; // The pointer or the focus is here, so every beat has its dot.
     double enlarged_ = 1;
     bool dragging_ = false;
     bool panning_ = false; // by the middle button

@@ -111,9 +111,12 @@ void Popover::showAt(QPoint global) {
         fitForm();
     }
     show();
-    if (form_->rowCount() > 0)
-        if (QLayoutItem* first = form_->itemAt(0, QFormLayout::FieldRole))
-            if (first->widget()) first->widget()->setFocus(Qt::TabFocusReason);
+    // A row that only says something takes no focus.
+    for (int row = 0; row < form_->rowCount(); ++row) {
+        const QLayoutItem* item = form_->itemAt(row, QFormLayout::FieldRole);
+        QWidget* field = item ? item->widget() : nullptr;
+        if (field && !qobject_cast<QLabel*>(field)) return field->setFocus(Qt::TabFocusReason);
+    }
 }
 
 void Popover::openOver(const QWidget& window) {

@@ -2,6 +2,7 @@
 
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
+#include "views/style/colours.h"
 
 #include <QDialogButtonBox>
 #include <QHeaderView>
@@ -10,6 +11,23 @@
 namespace maqueta::app {
 
 using Says = cluster::TalkRule::Says;
+
+namespace {
+
+// A tint lets both themes' ground through. What no policy judges has none.
+QBrush tintOfVerdict(Says says, const QPalette& palette) {
+    using views::Tone;
+    if (says == Says::Free) return {};
+    const bool dark = palette.color(QPalette::Base).lightness() < 128;
+    const Tone tone = says == Says::Allowed  ? Tone::Running
+                      : says == Says::Partly ? Tone::Pending
+                                             : Tone::Failed;
+    QColor tint = views::colour(tone, dark ? views::Theme::Dark : views::Theme::Light);
+    tint.setAlphaF(0.18F);
+    return tint;
+}
+
+} // namespace
 
 WhoTalksBox::WhoTalksBox(QWidget* parent)
     : QDialog(parent, Qt::Tool), table_(new QTableWidget(this)), says_(new QLabel(this)) {
@@ -31,7 +49,6 @@ WhoTalksBox::WhoTalksBox(QWidget* parent)
     table_->setEditTriggers(QAbstractItemView::NoEditTriggers);
     table_->setSelectionMode(QAbstractItemView::SingleSelection);
     table_->setAccessibleName(windowTitle());
-    table_->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     says_->setWordWrap(true);
     says_->setMinimumHeight(2 * fontMetrics().lineSpacing());
     says_->setAlignment(Qt::AlignTop);
@@ -72,6 +89,7 @@ void WhoTalksBox::setRules(const cluster::WhoTalks& rules) {
             case Says::Forbidden: sign = tr("no"); break;
             }
             auto* cell = new QTableWidgetItem(from == 0 && to == 0 ? QString() : sign);
+            cell->setBackground(tintOfVerdict(rule.says, palette()));
             cell->setTextAlignment(Qt::AlignCenter);
             if (rule.says == Says::Forbidden || rule.says == Says::Partly) {
                 QFont bold = font();
@@ -81,6 +99,14 @@ void WhoTalksBox::setRules(const cluster::WhoTalks& rules) {
             cell->setToolTip(views::shownAsIs(reasonOf(std::size_t(from), std::size_t(to))));
             table_->setItem(from, to, cell);
         }
+    // The columns share the box's width, and it scrolls when they need more.
+    QHeaderView* columns = table_->horizontalHeader();
+    columns->setMinimumSectionSize(0);
+    columns->resizeSections(QHeaderView::ResizeToContents);
+    int widest = 0;
+    for (int to = 0; to < count; ++to) widest = std::max(widest, columns->sectionSize(to));
+    columns->setMinimumSectionSize(widest);
+    columns->setSectionResizeMode(QHeaderView::Stretch);
     if (count > 1) table_->setCurrentCell(1, count > 2 ? 2 : 0);
     tell();
 }

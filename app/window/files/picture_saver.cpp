@@ -14,7 +14,6 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QMimeData>
-#include <QProgressBar>
 #include <QProgressDialog>
 #include <QThreadPool>
 #include <QTimer>
@@ -41,10 +40,6 @@ public:
         box_.setWindowModality(Qt::WindowModal);
         box_.setMinimumDuration(progressDelayMs);
         box_.setMinimumWidth(leastWidth);
-        auto* bar = new QProgressBar(&box_);
-        bar->setTextVisible(false);
-        box_.setBar(bar);
-        box_.setRange(0, steps);
         since_.start();
     }
     // While another thread works; false when it was cancelled.

@@ -1,6 +1,7 @@
 #include "app/window/panels/dock_pages.h"
 
-#include "app/kubectl/commands.h"
+#include "app/kubectl/completion.h"
+#include "application/graph.h"
 #include "cluster/load/visitors.h"
 #include "scheduler/framework/registry.h"
 
@@ -41,6 +42,18 @@ std::vector<views::ChartSample> chartSamples(const std::vector<history::Series::
     return out;
 }
 
+std::vector<application::ObjectId> objectsOfFrame(const views::Frame& frame) {
+    std::vector<application::ObjectId> objects;
+    if (frame.application)
+        for (const application::Node& node : frame.application->nodes) objects.push_back(node.id);
+    for (const auto& pod : frame.picture->pods) objects.push_back({"Pod", pod.ns, pod.name});
+    for (const auto& machine : frame.picture->machines)
+        if (machine.registered) objects.push_back({"Node", {}, machine.spec.name});
+    for (const std::string& ns : frame.picture->namespaces)
+        objects.push_back({"Namespace", {}, ns});
+    return objects;
+}
+
 } // namespace
 
 DockPages::DockPages(Session& session, QWidget* parent)
@@ -72,7 +85,10 @@ DockPages::DockPages(Session& session, QWidget* parent)
     connect(lesson_, &views::LessonPage::beatWanted, this, &DockPages::beatWanted);
     connect(lesson_, &views::LessonPage::lessonWanted, this, &DockPages::lessonWanted);
     connect(charts_, &views::ChartsPage::momentChosen, this, &DockPages::timeWanted);
-    terminal_->setCommands(kubectl::commandNames());
+    terminal_->setCompleter([&session](const QString& line) {
+        const auto moment = session.latest();
+        return moment ? kubectl::completionsOf(line, objectsOfFrame(moment->frame)) : QStringList();
+    });
     connect(terminal_, &views::TerminalPage::entered, &session, &Session::command);
     connect(terminal_, &views::TerminalPage::interrupted, &session, &Session::interruptCommand);
     connect(&session, &Session::printed, terminal_, &views::TerminalPage::print);

@@ -8,13 +8,16 @@ Pty::~Pty() {
     close();
 }
 
-bool Pty::start(const std::string& program, const QProcessEnvironment& environment, int columns,
+bool Pty::start(const QStringList& command, const QProcessEnvironment& environment, int columns,
                 int rows) {
     close();
-    std::vector<std::string> variables;
-    for (const QString& one : environment.toStringList())
-        variables.push_back(QFile::encodeName(one).toStdString());
-    terminal_ = platform::PseudoTerminal::start(program, std::move(variables), columns, rows);
+    const auto encoded = [](const QStringList& texts) {
+        std::vector<std::string> out;
+        for (const QString& text : texts) out.push_back(QFile::encodeName(text).toStdString());
+        return out;
+    };
+    terminal_ = platform::PseudoTerminal::start(encoded(command),
+                                                encoded(environment.toStringList()), columns, rows);
     if (!terminal_) return false;
     readable_ = std::make_unique<QSocketNotifier>(terminal_->descriptor(), QSocketNotifier::Read);
     writable_ = std::make_unique<QSocketNotifier>(terminal_->descriptor(), QSocketNotifier::Write);

@@ -21,7 +21,7 @@ public:
     ~Pty() override;
 
     // Returns false when the system has no terminal or no process left.
-    bool start(const std::string& program, const QProcessEnvironment& environment, int columns,
+    bool start(const QStringList& command, const QProcessEnvironment& environment, int columns,
                int rows);
     bool isRunning() const { return terminal_ != nullptr; }
     void write(const QByteArray& bytes);

@@ -1,6 +1,7 @@
 #include "app/window/panels/shell_page.h"
 
 #include "app/platform/shell.h"
+#include "app/window/panels/shell_start.h"
 
 #include <QStandardPaths>
 
@@ -42,6 +43,14 @@ void ShellPage::begin() {
     session_.openServer();
 }
 
+// Its lines are short enough for a terminal that stands at the side.
+void ShellPage::greet() {
+    const QStringList lines{tr("kubectl talks to the cluster in this window."),
+                            tr("Try: %1").arg("\x1b[1mkubectl get pods -o wide\x1b[0m"),
+                            tr("Tab completes. Alt+1 to Alt+4 change the picture.")};
+    take(lines.join("\r\n").toUtf8() + "\r\n");
+}
+
 void ShellPage::start(const QString& kubeconfig) {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(QStringLiteral("KUBECONFIG"), kubeconfig);
@@ -50,7 +59,13 @@ void ShellPage::start(const QString& kubeconfig) {
     environment.remove(QStringLiteral("COLUMNS"));
     environment.remove(QStringLiteral("LINES"));
     const QSize size = cells();
-    if (!pty_.start(platform::userShell(), environment, size.width(), size.height()))
+    const QString shell = QFile::decodeName(platform::userShell().c_str());
+    if (!startFiles_) startFiles_.emplace();
+    const QStringList command = startFiles_->isValid()
+                                    ? shellCommand(shell, startFiles_->path(), environment)
+                                    : QStringList{shell};
+    greet();
+    if (!pty_.start(command, environment, size.width(), size.height()))
         take(tr("The shell did not start.").toUtf8() + "\r\n");
 }
 

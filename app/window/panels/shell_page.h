@@ -7,6 +7,8 @@
 #include "app/window/panels/pty.h"
 #include "views/terminal/shell_view.h"
 
+#include <QTemporaryDir>
+
 namespace maqueta::app {
 
 class ShellPage : public views::ShellView {
@@ -23,9 +25,11 @@ protected:
 
 private:
     void begin();
+    void greet();
     void start(const QString& kubeconfig);
 
     Session& session_;
+    std::optional<QTemporaryDir> startFiles_; // It is made when the first shell starts.
     Pty pty_;
     bool wanted_ = false; // as soon as the server is open
 };

@@ -1,0 +1,138 @@
+// On a laptop the canvas keeps its room and its tabs, wherever the dock stands and however it is
+// dragged, and the lesson cards go once a person has acted.
+#include "test_program.h"
+#include "views/style/fonts.h"
+#include "window/window_stage.h"
+
+using namespace maqueta;
+using tests::waitMs;
+
+class WindowLayoutTest : public QObject {
+    Q_OBJECT
+
+    using Page = app::DockPages::Page;
+    tests::WindowStage stage_;
+
+    template <class W>
+    W* child(const char* name = nullptr) const {
+        return stage_.window().findChild<W*>(name);
+    }
+    app::DockPages* dock() const { return child<app::DockPages>(); }
+    QRect placeOf(const QWidget* widget) const {
+        return {widget->mapTo(&stage_.window(), QPoint()), widget->size()};
+    }
+    void choose(const char* id) {
+        stage_.window().registry().action(id)->trigger();
+        stage_.settle();
+    }
+    void dragGripTo(QPoint inWindow) {
+        auto* grip = child<QWidget>("grip");
+        QTest::mousePress(grip, Qt::LeftButton);
+        QTest::mouseMove(grip, grip->mapFrom(&stage_.window(), inWindow));
+        QTest::mouseRelease(grip, Qt::LeftButton);
+        stage_.settle();
+    }
+    void theCanvasHasItsRoom() {
+        QCOMPARE(stage_.window().size(), QSize(1366, 768));
+        QVERIFY(stage_.canvas()->width() >= 560 && stage_.canvas()->height() >= 280);
+        QVERIFY(child<views::SubjectTabs>()->isVisible());
+        QVERIFY(stage_.window().rect().contains(placeOf(dock())));
+    }
+    void reopenWithText(int percent) {
+        stage_.preferences().setTextSize(percent);
+        stage_.close();
+        stage_.open();
+    }
+
+private Q_SLOTS:
+    void initTestCase() {
+        qputenv("PATH", "/nonexistent"); // The terminal is the built-in prompt then.
+        stage_.open();
+    }
+    void cleanupTestCase() {
+        stage_.close();
+        views::setPanelScale(1);
+    }
+
+    void theLessonCardsGoWithTheFirstActAndCanComeBack() {
+        const auto* cards = child<views::LessonStrip>();
+        QVERIFY(cards->isVisible());
+        stage_.session().act(cluster::PowerOff{"worker-4"});
+        QTRY_VERIFY_WITH_TIMEOUT(!cards->isVisible(), waitMs);
+        stage_.session().undo();
+        stage_.session().pause();
+        stage_.settle();
+        QVERIFY(!cards->isVisible());
+        choose("lessonStrip");
+        QVERIFY(cards->isVisible());
+    }
+
+    void theDockYieldsHoweverFarItIsDragged() {
+        choose("terminal");
+        theCanvasHasItsRoom();
+        dragGripTo({700, 0});
+        theCanvasHasItsRoom();
+        const int high = dock()->height();
+        dragGripTo({700, 767});
+        QVERIFY(dock()->height() < high && dock()->height() >= views::Dock::leastLength);
+    }
+
+    void theSubjectChangesWhileOneTypes() {
+        auto* terminal = child<views::TerminalPage>();
+        terminal->setFocus();
+        QTest::keyClick(terminal, Qt::Key_2);
+        QTest::keyClick(terminal, Qt::Key_3, Qt::AltModifier);
+        QCOMPARE(stage_.canvas()->subject(), cluster::Subject::Traffic);
+        QCOMPARE(terminal->typed(), QString("2"));
+        QVERIFY(terminal->hasFocus());
+    }
+
+    void theDockStandsAtTheSideUntilTheLayoutIsReset() {
+        const auto beside = [&] {
+            return placeOf(dock()).left() > placeOf(stage_.canvas()).right();
+        };
+        child<QToolButton>("moveDock")->click();
+        stage_.settle();
+        QVERIFY(beside());
+        dragGripTo({0, 300});
+        theCanvasHasItsRoom();
+        reopenWithText(200);
+        choose("terminal");
+        QVERIFY(beside());
+        theCanvasHasItsRoom();
+        choose("resetLayout");
+        stage_.window().resize(1366, 768);
+        choose("terminal");
+        QVERIFY(!beside());
+        theCanvasHasItsRoom();
+    }
+
+    void smallTextStopsAtTwelvePixels() {
+        reopenWithText(80);
+        const auto widgets = stage_.window().findChildren<QWidget*>();
+        QVERIFY(widgets.size() > 100);
+        for (const QWidget* widget : widgets)
+            if (widget->isVisible())
+                QVERIFY2(widget->fontInfo().pixelSize() >= 12, widget->metaObject()->className());
+    }
+
+    void anEmptyEditPanelStaysWithTheApplication() {
+        choose("newEmpty");
+        QVERIFY(dock()->isOpen(Page::Edit));
+        choose("workloads");
+        QVERIFY(!dock()->openPage());
+    }
+
+    void theBlogRunsItsDatabaseAsAStatefulSet() {
+        choose("newBlog");
+        const auto ready = [&] {
+            return std::ranges::count_if(stage_.picture().pods, [](const auto& pod) {
+                return pod.workloadKind == "StatefulSet" && pod.look == cluster::PodLook::Ready;
+            });
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(ready(), 2, waitMs);
+    }
+};
+
+MAQUETA_TEST(WindowLayoutTest)
+#include "window_layout_test.moc"

@@ -1,0 +1,131 @@
+#include "views/chrome/chrome_style.h"
+
+#include "views/style/fonts.h"
+
+#include <QGuiApplication>
+#include <QIconEngine>
+#include <QPainter>
+#include <QPainterPath>
+
+namespace maqueta::views {
+namespace {
+
+// It strokes a path that lies in a square of 20 units. It asks for the colour each time, because
+// Qt keeps these icons while the theme changes.
+class LineIconEngine final : public QIconEngine {
+public:
+    explicit LineIconEngine(QPainterPath path) : path_(std::move(path)) {}
+
+    QIconEngine* clone() const override { return new LineIconEngine(path_); }
+    void paint(QPainter* painter, const QRect& box, QIcon::Mode mode, QIcon::State) override {
+        const QColor ink = QGuiApplication::palette().color(
+            mode == QIcon::Disabled ? QPalette::Midlight : QPalette::Dark);
+        const double unit = std::min(box.width(), box.height()) / 20.0;
+        painter->save();
+        painter->setRenderHint(QPainter::Antialiasing);
+        painter->translate(QRectF(box).center() - QPointF(10, 10) * unit);
+        painter->scale(unit, unit);
+        painter->strokePath(path_, QPen(ink, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+        painter->restore();
+    }
+    QPixmap pixmap(const QSize& size, QIcon::Mode mode, QIcon::State state) override {
+        QPixmap drawn(size);
+        drawn.fill(Qt::transparent);
+        QPainter painter(&drawn);
+        paint(&painter, drawn.rect(), mode, state);
+        return drawn;
+    }
+
+private:
+    QPainterPath path_;
+};
+
+QPainterPath strokes(std::initializer_list<QList<QPointF>> lines) {
+    QPainterPath path;
+    for (const QList<QPointF>& line : lines) path.addPolygon(QPolygonF(line));
+    return path;
+}
+
+QPainterPath ringed(QPainterPath path) {
+    path.addEllipse(QPointF(10, 10), 8.5, 8.5);
+    return path;
+}
+
+QList<QPointF> dotAt(double x, double y) {
+    return {{x, y - 0.1}, {x, y + 0.1}};
+}
+
+// The path is empty where Fusion's icon stays.
+QPainterPath standardSketch(QStyle::StandardPixmap which) {
+    const QList<QPointF> folder{{2, 4},     {8, 4},    {10, 6.5}, {18, 6.5},
+                                {18, 16.5}, {2, 16.5}, {2, 4}};
+    switch (which) {
+    case QStyle::SP_MessageBoxQuestion: {
+        QPainterPath mark = strokes({dotAt(10, 14.4), {{7.4, 7.8}, {7.4, 7.7}}});
+        mark.cubicTo(7.8, 4.6, 12.7, 4.8, 12.6, 7.9);
+        mark.cubicTo(12.5, 9.8, 10, 9.6, 10, 11.5);
+        return ringed(mark);
+    }
+    case QStyle::SP_MessageBoxInformation:
+        return ringed(strokes({dotAt(10, 6.2), {{10, 9.4}, {10, 14.2}}}));
+    case QStyle::SP_MessageBoxWarning:
+    case QStyle::SP_MessageBoxCritical:
+        return strokes(
+            {{{10, 2}, {19, 17.5}, {1, 17.5}, {10, 2}}, {{10, 8}, {10, 11.6}}, dotAt(10, 14.6)});
+    case QStyle::SP_DirIcon:
+    case QStyle::SP_DirOpenIcon:
+    case QStyle::SP_DirClosedIcon:
+    case QStyle::SP_DirLinkIcon: return strokes({folder});
+    case QStyle::SP_FileDialogNewFolder:
+        return strokes({folder, {{10, 9.2}, {10, 13.8}}, {{7.7, 11.5}, {12.3, 11.5}}});
+    case QStyle::SP_FileIcon:
+    case QStyle::SP_FileLinkIcon:
+        return strokes({{{4.5, 2}, {11.5, 2}, {15.5, 6}, {15.5, 18}, {4.5, 18}, {4.5, 2}}});
+    case QStyle::SP_DirHomeIcon:
+        return strokes({{{3, 9}, {10, 2.5}, {17, 9}, {17, 17}, {3, 17}, {3, 9}}});
+    case QStyle::SP_ComputerIcon:
+    case QStyle::SP_DriveHDIcon:
+        return strokes(
+            {{{2, 3.5}, {18, 3.5}, {18, 13.5}, {2, 13.5}, {2, 3.5}}, {{6, 17}, {14, 17}}});
+    case QStyle::SP_ArrowBack:
+    case QStyle::SP_FileDialogBack: return strokes({{{12.5, 4}, {6.5, 10}, {12.5, 16}}});
+    case QStyle::SP_ArrowForward: return strokes({{{7.5, 4}, {13.5, 10}, {7.5, 16}}});
+    case QStyle::SP_FileDialogToParent:
+        return strokes({{{4.5, 9}, {10, 3.5}, {15.5, 9}}, {{10, 3.5}, {10, 17}}});
+    case QStyle::SP_FileDialogListView:
+        return strokes(
+            {{{3, 6}, {8, 6}}, {{12, 6}, {17, 6}}, {{3, 14}, {8, 14}}, {{12, 14}, {17, 14}}});
+    case QStyle::SP_FileDialogDetailedView:
+        return strokes({{{3, 5}, {17, 5}}, {{3, 10}, {17, 10}}, {{3, 15}, {17, 15}}});
+    case QStyle::SP_LineEditClearButton: return strokes({{{6, 6}, {14, 14}}, {{14, 6}, {6, 14}}});
+    default: return {};
+    }
+}
+
+} // namespace
+
+QIcon ChromeStyle::standardIcon(StandardPixmap which, const QStyleOption* option,
+                                const QWidget* widget) const {
+    const QPainterPath sketch = standardSketch(which);
+    if (sketch.isEmpty()) return QProxyStyle::standardIcon(which, option, widget);
+    return QIcon(new LineIconEngine(sketch));
+}
+
+int ChromeStyle::pixelMetric(PixelMetric metric, const QStyleOption* option,
+                             const QWidget* widget) const {
+    if (metric == PM_MessageBoxIconSize) return scaled(32);
+    if (metric >= PM_LayoutLeftMargin && metric <= PM_LayoutBottomMargin && widget &&
+        widget->inherits("QDialog"))
+        return 18;
+    return QProxyStyle::pixelMetric(metric, option, widget);
+}
+
+int ChromeStyle::styleHint(StyleHint hint, const QStyleOption* option, const QWidget* widget,
+                           QStyleHintReturn* data) const {
+    // Only the menus underline their letters, and a list of choices opens below its box.
+    if (hint == SH_UnderlineShortcut && widget && widget->window()->inherits("QDialog")) return 0;
+    if (hint == SH_ComboBox_Popup) return 0;
+    return QProxyStyle::styleHint(hint, option, widget, data);
+}
+
+} // namespace maqueta::views
