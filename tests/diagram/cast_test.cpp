@@ -12,8 +12,9 @@ using cluster::BeatKind;
 class CastTest : public QObject {
     Q_OBJECT
 
-    static Beat pod(const char* workload, cluster::RecordSeq seq) {
+    static Beat pod(const char* workload, cluster::RecordSeq seq, const std::string& ns = "default") {
         Beat beat;
+        beat.object = "Pod " + ns + "/" + workload + "-x7k2p";
         beat.seq = seq;
         beat.at = sim::Time{} + sim::seconds(static_cast<std::int64_t>(seq));
         beat.kind = BeatKind::PodCreated;
@@ -22,6 +23,15 @@ class CastTest : public QObject {
     }
 
 private Q_SLOTS:
+    void oneNameInTwoNamespacesHasTwoPlaces() {
+        diagram::Cast cast;
+        cast.see(pod("hello", 1, "blue"));
+        cast.see(pod("hello", 2, "green"));
+        QCOMPARE(cast.placeOf("blue", "hello"), std::optional(0));
+        QCOMPARE(cast.placeOf("green", "hello"), std::optional(1));
+        QVERIFY(!cast.placeOf("default", "hello"));
+    }
+
     void theFirstPodGivesAWorkloadItsPlace() {
         diagram::Director director{cluster::timeoutsOf({})};
         for (const auto& [name, seq] : {std::pair{"web", 1}, {"web", 2}, {"api", 3}, {"web", 4}})

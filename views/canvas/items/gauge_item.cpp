@@ -1,6 +1,7 @@
 #include "views/canvas/items/gauge_item.h"
 
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/items/workloads/plate_words.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
@@ -44,7 +45,7 @@ QString GaugeItem::spoken() const {
 QStringList GaugeItem::keptTags() const {
     QStringList tags;
     for (const cluster::ReplicaSetPicture& set : deployment().replicaSets)
-        if (set.wanted == 0) tags << QStringLiteral("v%1").arg(set.revision);
+        if (set.wanted == 0) tags << versionText(set.revision);
     return tags;
 }
 

@@ -1,154 +1,196 @@
 #include "diagram/layout/subjects/workloads_layout.h"
 
+#include "api/names.h"
 #include "diagram/layout/frame_builder.h"
 #include "diagram/layout/word_width.h"
 
 #include <algorithm>
 #include <map>
 #include <tuple>
-#include <utility>
 
 namespace maqueta::diagram {
 namespace {
 
-constexpr double plateHeight = 92;
-constexpr double leastPlate = 168;
-constexpr double widestPlate = 270;
-constexpr std::size_t mostPlateRows = 3;
-constexpr std::size_t mostPlatesOnPaper = 60;
-constexpr double namespaceLine = 22; // for its name, above its plates
-constexpr double aroundPlates = 6;
 constexpr double thinHighway = 30; // No message of the control plane is drawn on it.
 
-// One for each row that a namespace has plates in.
-std::vector<NamespaceArea> areasAround(const std::vector<WorkloadPlate>& plates) {
-    std::vector<NamespaceArea> areas;
-    for (const WorkloadPlate& plate : plates) {
-        const Box& b = plate.box;
-        const Box around{b.x - aroundPlates, b.y - namespaceLine, b.w + 2 * aroundPlates,
-                         b.h + namespaceLine + aroundPlates};
-        if (!areas.empty() && areas.back().name == plate.ns && areas.back().box.y == around.y)
-            areas.back().box = united(areas.back().box, around);
-        else
-            areas.push_back({plate.ns, around});
-    }
-    return areas;
-}
+struct PlatesOfNamespace {
+    std::string name;
+    bool system = false; // Its plates have one line, because they are seldom what a person is after.
+    std::int32_t quota = -1;
+    std::vector<PlateSizer> plates = {};
+};
 
-std::vector<WorkloadPlate> byNamespace(std::vector<WorkloadPlate> plates) {
-    std::stable_sort(plates.begin(), plates.end(),
-                     [](const auto& a, const auto& b) { return a.ns < b.ns; });
-    return plates;
-}
+// A namespace without plates is one thing to show, too, and has the plate 0.
+struct PlateInLine {
+    std::size_t ns = 0, plate = 0;
+};
 
-// Of as many as are ever shown.
-std::vector<double> plateWidths(const std::vector<WorkloadPlate>& plates, double words) {
-    constexpr double besideName = 50;
-    const double least = std::max(leastPlate, 10 * words); // for its figure and "3 of 3"
-    std::vector<double> widths;
-    for (std::size_t i = 0; i < std::min(plates.size(), mostPlatesOnPaper); ++i)
-        widths.push_back(std::max(least, besideName + titleWidth(plates[i].name, 15, words)));
-    return widths;
-}
+// This is what all tries of a layout have in common.
+struct AllPlates {
+    std::vector<PlatesOfNamespace> namespaces;
+    std::vector<PlateInLine> line; // Those at its end are the first to be left out.
+    bool areas = false;
+};
 
-// A wider picture costs less of a screen's scale than one more row does.
-double widthForPlates(const cluster::Picture& picture, double words) {
-    constexpr double widest = 1600, step = 16;
-    const std::vector<double> widths = plateWidths(byNamespace(platesOf(picture)), words);
-    const auto rowsIn = [&](double width) {
-        return Flow{.firstRow = {0, 0, width, 0}, .gap = cardGap}.rowsFor(widths);
+AllPlates allPlatesOf(const cluster::Picture& picture, const LayoutOptions& options) {
+    std::map<std::pair<bool, std::string>, PlatesOfNamespace> byName;
+    const auto entry = [&](const std::string& ns) -> PlatesOfNamespace& {
+        const bool system = picture.scope.system && picture.scope.ns.empty() && ns == api::names::systemNamespace;
+        return byName.try_emplace({system, ns}, PlatesOfNamespace{ns, system}).first->second;
     };
-    const std::size_t rows = rowsIn(widest);
-    double width = widest;
-    while (width > step && rowsIn(width - step) == rows) width -= step;
-    return width;
+    for (WorkloadPlate& plate : platesOf(picture)) {
+        PlatesOfNamespace& its = entry(plate.ns);
+        its.plates.emplace_back(picture, options, std::move(plate));
+    }
+    for (std::size_t i = 0; i < picture.quotas.size(); ++i) {
+        std::int32_t& quota = entry(picture.quotas[i].ns).quota;
+        if (quota < 0 ||
+            picture.quotas[i].share > picture.quotas[static_cast<std::size_t>(quota)].share)
+            quota = static_cast<std::int32_t>(i);
+    }
+    AllPlates all{.areas = byName.size() > 1 || !picture.quotas.empty()};
+    for (auto& [name, ns] : byName) {
+        for (std::size_t i = 0; i < std::max<std::size_t>(1, ns.plates.size()); ++i)
+            all.line.push_back({all.namespaces.size(), i});
+        all.namespaces.push_back(std::move(ns));
+    }
+    // Namespaces take turns, so that a large one does not push the others out.
+    std::ranges::stable_sort(all.line, {}, [&](const PlateInLine& at) {
+        const PlatesOfNamespace& ns = all.namespaces[at.ns];
+        return std::tuple(ns.plates.empty() ? 3 : ns.plates[at.plate].urgency(), ns.system, at.plate);
+    });
+    return all;
 }
 
-// Places the plates in rows, each namespace in an area of its own. Returns the y below them.
-double placePlates(const cluster::Picture& picture, const Band& band, WorkloadsLayout& layout,
-                   std::vector<MoreNote>& more) {
-    std::vector<WorkloadPlate> plates = byNamespace(platesOf(picture));
-    if (plates.empty()) return band.y;
-    const bool areas = plates.front().ns != plates.back().ns;
-    const double above = areas ? namespaceLine : 0;
-    const Flow flow{.firstRow = {band.x, band.y + above, band.width, plateHeight},
-                    .pitch = above + plateHeight + cardGap,
-                    .gap = cardGap,
-                    .mostGrowth = widestPlate - leastPlate};
-    std::vector<double> widths = plateWidths(plates, band.words);
-    while (!band.onPaper && flow.rowsFor(widths) > mostPlateRows) widths.pop_back();
-    const std::vector<Box> boxes = flow.place(widths);
-    const double below = boxes.back().bottom() + cardGap;
-    if (plates.size() > boxes.size())
-        more.push_back({plates.size() - boxes.size(), {band.x, below, leastPlate, 32}});
-    plates.resize(boxes.size());
-    double right = 0;
-    for (const Box& box : boxes) right = std::max(right, box.right());
-    for (std::size_t i = 0; i < boxes.size(); ++i) {
-        plates[i].box = boxes[i];
-        plates[i].box.x += (flow.firstRow.right() - right) / 2;
+// It arranges some of the plates in a band, and counts the others.
+class PlateBand {
+public:
+    PlateBand(const AllPlates& all, const Band& band, double title)
+        : all_(all), band_(band), title_(title) {
+        const double em = band.words;
+        const bool full = band.fold == Fold::None;
+        grid_ = {.at = {band.x, band.y},
+                 .width = band.width,
+                 .leastColumn = (full ? 14.5 : band.fold == Fold::Low ? 12.5 : 10) * em,
+                 .mostColumn = 33 * em,
+                 .gap = (all.areas ? 1.05 : full ? 0.85 : 0.55) * em,
+                 .rowGap = (full ? 0.7 : 0.35) * em,
+                 .inset = all.areas ? 0.35 * em : 0};
     }
-    if (areas) layout.namespaces = areasAround(plates);
-    layout.plates = std::move(plates);
-    return below;
-}
 
-// The plates stand in columns of one width, and each namespace has rows and one area of its own.
-double placePlatesOnPage(const FrameBuilder& frame, WorkloadsLayout& layout) {
-    constexpr double besideName = 50, leastOnPage = 216, plateWithKind = 102;
-    std::vector<WorkloadPlate>& plates = layout.plates = byNamespace(platesOf(frame.picture));
-    const bool areas = !plates.empty() && plates.front().ns != plates.back().ns;
-    const double inset = areas ? aroundPlates : 0;
-    double least = leastOnPage;
-    for (const WorkloadPlate& plate : plates)
-        least = std::max(least, besideName + wordWidth(plate.name, 15, 1.04));
-    CardGrid grid = gridAcross(frame.width() - 2 * inset, plates.size(), least, 10);
-    grid.cellH = plateWithKind;
-    double y = 8;
-    for (std::size_t from = 0, to = 0; from < plates.size(); from = to) {
-        while (to < plates.size() && plates[to].ns == plates[from].ns) ++to;
-        const double top = std::exchange(y, y + (areas ? namespaceLine : 0));
-        const std::vector<Box> boxes = frame.block(grid, grid.rows(to - from) * grid.columns, y);
-        for (std::size_t i = from; i < to; ++i) plates[i].box = boxes[i - from];
-        y += grid.height(to - from) + inset;
-        if (areas)
-            layout.namespaces.push_back(
-                {plates[from].ns, {FrameBuilder::left, top, frame.width(), y - top}});
-        y += cardGap;
+    // Shows at most so many plates. Returns the y below them.
+    double arrange(std::size_t most) {
+        const auto first = [&](std::size_t count) {
+            return std::vector(all_.line.begin(), all_.line.begin() + std::ptrdiff_t(count));
+        };
+        most = std::min(most, all_.line.size());
+        double height = place(first(most));
+        if (band_.fold == Fold::Least && band_.height > 0 && height > band_.height) {
+            std::size_t low = 1, high = most - 1;
+            while (low < high) {
+                const std::size_t middle = (low + high + 1) / 2;
+                if (place(first(middle)) <= band_.height)
+                    low = middle;
+                else
+                    high = middle - 1;
+            }
+            // A shorter plate, or one of another namespace, may still find a gap.
+            constexpr std::size_t furtherTries = 12;
+            std::vector<PlateInLine> shown = first(low);
+            for (std::size_t i = low + 1, failed = 0; i < most && failed < furtherTries; ++i) {
+                shown.push_back(all_.line[i]);
+                if (place(shown) <= band_.height) continue;
+                shown.pop_back();
+                ++failed;
+            }
+            height = place(shown);
+        }
+        return band_.y + height + (height > 0 ? std::max(grid_.rowGap, 8.0) : 0);
     }
-    return y;
-}
+
+    void writeInto(WorkloadsLayout& layout, std::vector<MoreNote>& more) const {
+        auto block = blocks_.begin();
+        for (const auto& [index, plates] : shown_) {
+            const PlatesOfNamespace& ns = all_.namespaces[index];
+            for (std::size_t i = 0; i < plates.size(); ++i)
+                layout.plates.push_back(
+                    ns.plates[plates[i]].placed(block->cells[i].box, foldOf(ns), band_.words));
+            if (plates.size() < ns.plates.size())
+                more.push_back({ns.plates.size() - plates.size(), block->cells.back().box});
+            if (all_.areas)
+                layout.namespaces.push_back({ns.name, block->box, block->heading.box, ns.quota});
+            ++block;
+        }
+        if (elsewhere_ > 0) more.push_back({elsewhere_, block->cells.back().box});
+    }
+
+private:
+    Fold foldOf(const PlatesOfNamespace& ns) const {
+        return ns.system ? std::max(band_.fold, Fold::Line) : band_.fold;
+    }
+
+    PlateCell headingOf(const PlatesOfNamespace& ns) const {
+        if (!all_.areas) return {};
+        constexpr double longest = 9, quotaNeeds = 14, quotaWishes = 22, word = 7.5;
+        const double name = wordWidth(ns.name, 1, 1.1);
+        const double em = band_.words;
+        return {(std::min(name, longest) + (ns.quota < 0 ? 1 : quotaNeeds)) * em,
+                (word + name + (ns.quota < 0 ? 0 : quotaWishes)) * em,
+                (band_.fold == Fold::None ? 1.9 : 1.55) * em};
+    }
+
+    double place(const std::vector<PlateInLine>& chosen) {
+        shown_.clear();
+        for (const PlateInLine& at : chosen) {
+            std::vector<std::size_t>& plates = shown_[at.ns];
+            if (!all_.namespaces[at.ns].plates.empty()) plates.push_back(at.plate);
+        }
+        const PlateCell note{.height = plate_em::head(Fold::Line) * band_.words};
+        blocks_.clear();
+        elsewhere_ = 0;
+        for (const PlatesOfNamespace& ns : all_.namespaces) elsewhere_ += ns.plates.size();
+        for (auto& [index, plates] : shown_) {
+            const PlatesOfNamespace& ns = all_.namespaces[index];
+            // While all are shown, a plate keeps its place whatever happens to it.
+            if (plates.size() == ns.plates.size()) std::ranges::sort(plates);
+            PlateBlock& block = blocks_.emplace_back(PlateBlock{.heading = headingOf(ns)});
+            for (const std::size_t plate : plates)
+                block.cells.push_back(ns.plates[plate].cell(foldOf(ns), band_.words, title_));
+            if (plates.size() < ns.plates.size()) block.cells.push_back(note);
+            elsewhere_ -= ns.plates.size();
+        }
+        if (elsewhere_ > 0) blocks_.push_back({.cells = {note}});
+        return grid_.place(blocks_);
+    }
+
+    const AllPlates& all_;
+    const Band band_;
+    const double title_;
+    PlateGrid grid_;
+    std::map<std::size_t, std::vector<std::size_t>> shown_; // A namespace shows these plates.
+    std::vector<PlateBlock> blocks_;                        // They have the same order.
+    std::size_t elsewhere_ = 0; // So many plates belong to namespaces that are not shown.
+};
 
 } // namespace
 
-std::vector<WorkloadPlate> platesOf(const cluster::Picture& picture) {
-    std::vector<WorkloadPlate> out;
-    std::map<std::tuple<std::string_view, std::string_view, std::string_view>, std::size_t> known;
-    for (const cluster::DeploymentPicture& d : picture.deployments) {
-        known[{"Deployment", d.ns, d.name}] = out.size();
-        out.push_back({.ns = d.ns, .name = d.name, .kind = "Deployment"});
-    }
-    for (const cluster::WorkloadPicture& w : picture.workloads) {
-        known[{w.kind, w.ns, w.name}] = out.size();
-        out.push_back({.ns = w.ns, .name = w.name, .kind = w.kind});
-    }
-    for (std::uint32_t i = 0; i < picture.pods.size(); ++i) {
-        const cluster::PodPicture& pod = picture.pods[i];
-        const auto [at, first] =
-            known.try_emplace({pod.workloadKind, pod.ns, pod.workload}, out.size());
-        if (first) out.push_back({.ns = pod.ns, .name = pod.workload, .kind = pod.workloadKind});
-        out[at->second].pods.push_back(i);
-    }
-    return out;
-}
-
 void layOutWorkloads(FrameBuilder& frame) {
+    constexpr std::size_t mostInARoom = 120, mostWithoutOne = 60;
+    constexpr double titleWords = 15, widest = 1600, emsOfPlate = 16;
+    const Room& room = frame.options.room;
+    const auto& all =
+        frame.counted.once<AllPlates>([&] { return allPlatesOf(frame.picture, frame.options); });
     frame.sizeWorkers({.secondPodRow = true});
-    frame.widenTo(widthForPlates(frame.picture, frame.words));
+    // A wider picture costs less of a screen's scale than one more row does.
+    frame.widenTo(std::min(widest, emsOfPlate * frame.words * static_cast<double>(all.line.size())));
     auto& workloads = frame.layout.subject.emplace<WorkloadsLayout>();
-    const double y =
-        frame.onPage() ? placePlatesOnPage(frame, workloads)
-                       : placePlates(frame.picture, frame.bandAt(14), workloads, frame.layout.more);
+    PlateBand band(all, frame.bandAt(8),
+                   room.empty() ? frame.words * titleWords / smallWords
+                                : room.lettering.px(titleWords, frame.layout.fit.scale));
+    const double y = band.arrange(frame.onPage() ? all.line.size()
+                                  : room.empty() ? mostWithoutOne
+                                                 : mostInARoom);
+    if (!frame.measuring) band.writeInto(workloads, frame.layout.more);
     frame.placeHighway(frame.across(frame.placeTray(workloads.tray, y), thinHighway));
     frame.placeWorkers();
     frame.finish();

@@ -1,11 +1,11 @@
 #include "views/canvas/items/workloads/plate_item.h"
 
-#include "application/graph.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/items/workloads/plate_line.h"
 #include "views/canvas/items/workloads/plate_signs.h"
-#include "views/canvas/items/workloads/pod_item.h"
+#include "views/canvas/items/workloads/plate_words.h"
+#include "views/canvas/items/workloads/pod_painter.h"
 #include "views/canvas/words.h"
-#include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
 #include <algorithm>
@@ -13,32 +13,292 @@
 namespace maqueta::views {
 namespace {
 
-constexpr double plateInset = 12;
-constexpr double upperLine = 22;
-constexpr double kindLine = 16;
-constexpr double figureHeight = 44;
-constexpr double besideFigure = 10;
-constexpr double largePod = 14;
-constexpr double smallPod = 9;
-constexpr double pitchOfPod = 2.3; // of its radius
+using diagram::Fold;
+namespace plate_em = diagram::plate_em;
 
-const cluster::DeploymentPicture* deploymentOf(const cluster::Picture& now,
-                                               const diagram::WorkloadPlate& plate) {
-    for (const cluster::DeploymentPicture& d : now.deployments)
-        if (plate.kind == "Deployment" && d.ns == plate.ns && d.name == plate.name) return &d;
-    return nullptr;
-}
+// It draws what is on one plate. All its measures are multiples of the size of small words.
+class PlatePainter {
+public:
+    PlatePainter(Drawing& d, const CanvasScene& scene, const diagram::WorkloadPlate& plate,
+                 const PlateWords& says)
+        : d_(d), scene_(scene), now_(scene.picture()), plate_(plate), says_(says),
+          box_(toQt(plate.box)), versions_(diagram::versionsOn(now_, plate)),
+          hue_(scene.hueOf(plate.ns, plate.name)),
+          em_(std::max(scene.layout().fit.words, d.look().px(12))),
+          margin_(plate_em::margin(plate.fold) * scene.layout().fit.words),
+          zoomedOut_(em_ > 1.04 * scene.layout().fit.words),
+          bold_{.px = 12, .weight = semiBold, .ink = d(Tone::Ink)},
+          plain_{.px = 12, .ink = d(Tone::Ink)}, soft_{.px = 12, .ink = d(Tone::InkSoft)} {}
 
-// "nginx:1.27" of "registry.example.org/library/nginx:1.27".
-QString shortImage(const std::string& image) {
-    return toQString(image.substr(image.rfind('/') + 1));
-}
+    void draw() {
+        // Words that have outgrown the layout get as many lines as the box still holds.
+        if (zoomedOut_) return box_.height() >= 3 * em_ ? drawLow() : drawOneLine();
+        if (!plate_.rows.empty()) return drawOpen();
+        if (plate_.fold == Fold::None) return drawFull();
+        plate_.fold == Fold::Low ? drawLow() : drawOneLine();
+    }
 
-// Its tag, or the end of that, which tells the versions of one program apart.
-QString briefImage(const std::string& image) {
-    const QString tag = shortImage(image).section(':', -1);
-    return tag.size() <= 10 ? tag : QStringLiteral("…") + tag.right(9);
-}
+private:
+    bool troubled() const { return !says_.word.isEmpty(); }
+    PlateLine lineAt(double y) const {
+        return {d_, box_.left() + margin_, box_.right() - margin_, y};
+    }
+    Words title() const {
+        Words words = bold_;
+        if (plate_.fold == Fold::None && !zoomedOut_) words.px = 15;
+        return words;
+    }
+    double headMiddle() const { return box_.top() + 0.53 * plate_em::head(plate_.fold) * em_; }
+
+    // Returns what the hexagon and the handle leave of the first line.
+    PlateLine headAt(double y) {
+        PlateLine line = lineAt(y);
+        const double radius = std::min(0.68 * em_, 0.4 * box_.height());
+        paintPlainPod(d_, {line.left + 0.87 * radius, y}, radius, {.hue = hue_});
+        line.left += plate_em::mark * em_;
+        if (plate_.handle.empty() || zoomedOut_) return line;
+        drawHandle(d_, {plate_.handle.centre().x, y}, plate_.handle.w, !plate_.rows.empty(),
+                   plate_.heldOpen);
+        line.right -= plate_em::handle * em_;
+        return line;
+    }
+
+    void putName(PlateLine& line, double spared = 0) {
+        // A short name stays whole, whatever else wants room.
+        line.putCut(toQString(plate_.name), title(), std::min(spared, line.room() - 6 * em_));
+    }
+
+    QString podsText(const diagram::VersionCount& version) const {
+        return QStringLiteral("×%1").arg(version.pods);
+    }
+    double versionsWidth(const PlateLine& line) const {
+        double width = 0;
+        for (const diagram::VersionCount& version : versions_)
+            width += 1.6 * em_ + line.takes(podsText(version), plain_);
+        return width;
+    }
+    // Where not all fit, the newest stay.
+    void putVersions(PlateLine& line) {
+        double over = versionsWidth(line) - 0.55 * em_ - line.room();
+        for (const diagram::VersionCount& version : versions_) {
+            if (over > 0) {
+                over -= 1.6 * em_ + line.takes(podsText(version), plain_);
+                continue;
+            }
+            paintPlainPod(d_, {line.left + 0.72 * em_, line.middle}, 0.82 * em_,
+                          {.hue = hue_,
+                           .version = version.revision,
+                           .old = &version != &versions_.back()});
+            line.left += 1.6 * em_;
+            line.put({podsText(version)}, plain_);
+        }
+    }
+
+    // Kubernetes' word stands on a tint, so that it is found at a glance.
+    void putWord(PlateLine& line) {
+        const double pad = 0.25 * em_;
+        const double width = std::min(d_.width(says_.word, bold_) + 2 * pad, line.room());
+        if (width < 4 * em_) return;
+        d_.box({line.left, line.middle - 0.63 * em_, width, 1.26 * em_}, 0.3 * em_,
+               d_.look()(says_.mild ? Tone::Pending : Tone::Failed, 0.18));
+        line.left += pad;
+        line.putCut(says_.word, bold_, pad);
+    }
+
+    // The plain words begin on `line`, and go on below it down to `bottom`.
+    void putPlain(PlateLine line, double left, double bottom) {
+        QString rest = says_.plain;
+        for (; line.middle + 1.5 * plate_em::line * em_ <= bottom + 1; line.left = left) {
+            rest = line.putWords(rest, plain_);
+            line.middle += plate_em::line * em_;
+        }
+        line.putCut(rest, plain_);
+    }
+
+    void drawOneLine() {
+        PlateLine line = headAt(box_.center().y());
+        if (box_.height() < 1.2 * em_) return;
+        if (line.room() > line.takes(says_.count, bold_) + 3 * em_)
+            line.putRight({says_.count}, bold_);
+        const double word = troubled() ? line.takes(says_.word, bold_) + 0.5 * em_ : 0;
+        const double versions = versionsWidth(line);
+        putName(line, word + versions);
+        putVersions(line);
+        if (troubled()) putWord(line);
+        line.put(troubled() ? QStringList{says_.plain} : says_.kinds, troubled() ? plain_ : soft_);
+    }
+
+    void drawLow() {
+        const double apart = 0.73 * em_;
+        PlateLine head = headAt(box_.center().y() - apart);
+        PlateLine below = lineAt(box_.center().y() + apart);
+        if (head.room() > head.takes(says_.count, bold_) + 3 * em_)
+            head.putRight({says_.count}, bold_);
+        putName(head, troubled() ? versionsWidth(head) : 0);
+        putVersions(troubled() ? head : below);
+        if (troubled()) {
+            putWord(below);
+            return below.putCut(says_.plain, plain_);
+        }
+        below.put(says_.kinds, soft_);
+        if (versions_.empty()) below.putRight(says_.details, soft_);
+    }
+
+    void drawFull() {
+        PlateLine head = headAt(headMiddle());
+        putName(head);
+        const bool hasKind = head.putRight(says_.kinds, soft_);
+        const double pitch = plate_em::line * em_;
+        PlateLine line = lineAt(box_.top() + (plate_em::head(Fold::None) + 2.2) * em_);
+        const double count = line.takes(says_.count, bold_);
+        double words = std::max(count, versionsWidth(line));
+        if (troubled())
+            words = std::max(count + line.takes(says_.word, bold_) + 0.5 * em_,
+                             line.takes(says_.plain, plain_) / 1.7);
+        else // The figure keeps half of the line, unless even the briefest words need more.
+            words = std::max({words, line.takes(says_.details.last(), soft_),
+                              hasKind ? 0 : line.takes(says_.kinds.last(), soft_),
+                              std::min(line.takes(says_.details.first(), soft_), line.room() / 2)});
+        const QRectF figure(line.left, line.middle - 2.1 * em_, line.room() - words - 0.2 * em_,
+                            4.2 * em_);
+        if (figure.width() >= (troubled() ? 5.5 : 3) * em_)
+            if (const double used = drawFigure(figure); used > 0)
+                line.left += used + plate_em::space * em_;
+        const auto shifted = [&](double lines) {
+            return PlateLine(d_, line.left, line.right, line.middle + lines * pitch);
+        };
+        if (troubled()) {
+            PlateLine first = shifted(-1.05);
+            first.put({says_.count}, bold_);
+            putWord(first);
+            putVersions(first);
+            return putPlain(shifted(0.1), line.left, line.middle + 1.6 * pitch);
+        }
+        const double lower = hasKind ? 0 : 0.5;
+        if (!hasKind) shifted(-1).put(says_.kinds, soft_);
+        shifted(lower - 0.5).put({says_.count}, bold_);
+        PlateLine last = shifted(lower + (versions_.empty() ? 0.5 : 0.7));
+        if (!versions_.empty()) return putVersions(last);
+        last.put(says_.details, soft_);
+    }
+
+    double drawFigure(const QRectF& room) {
+        const QColor hue = workloadHue(hue_, d_.look().theme);
+        if (const auto* scaler = now_.autoscalerOf(plate_.kind, plate_.ns, plate_.name))
+            return drawDial(d_, room, *scaler);
+        const cluster::WorkloadPicture* w = plate_.workload(now_);
+        if (w && w->kind == "DaemonSet") return drawFloors(d_, room, *w, hue);
+        if (w && w->kind == "Job") return drawCompletions(d_, room, *w, hue);
+        if (w && w->kind == "CronJob") return drawClock(d_, room, *w, now_.now);
+        return drawPods(plate_.pods, room, em_);
+    }
+
+    // Pods have one size however many there are. Those that find no room are a number.
+    double drawPods(std::vector<std::uint32_t> pods, const QRectF& room, double radius) {
+        const double pitch = plate_em::podPitch * radius, rowPitch = 2.15 * radius;
+        const auto across = static_cast<std::size_t>(std::max(0.0, room.width() / pitch));
+        if (pods.empty() || across == 0) return 0;
+        const std::size_t rows = pods.size() > across && room.height() >= 4 * radius ? 2 : 1;
+        const std::size_t columns = std::min(across, (pods.size() + rows - 1) / rows);
+        std::size_t seen = pods.size();
+        if (seen > rows * columns) {
+            const double number = d_.width(QStringLiteral("+%1").arg(seen), bold_);
+            seen = rows * columns - std::min(columns, static_cast<std::size_t>(number / pitch) + 1);
+            std::ranges::stable_partition(pods, [&](std::uint32_t pod) {
+                return now_.pods[pod].look != cluster::PodLook::Ready;
+            });
+        }
+        const auto place = [&](std::size_t i) {
+            const std::size_t row = i / columns;
+            return QPointF(room.left() + pitch * (double(i % columns) + 0.44),
+                           room.center().y() + rowPitch * (double(row) - double(rows - 1) / 2));
+        };
+        for (std::size_t i = 0; i < seen; ++i) {
+            const cluster::PodPicture& pod = now_.pods[pods[i]];
+            drawStillPod(d_, pod, styleOf(scene_, pod, place(i), radius));
+        }
+        const double used = pitch * double(columns);
+        if (seen < pods.size())
+            PlateLine(d_, place(seen).x() - 0.44 * pitch, room.left() + used, place(seen).y())
+                .put({QStringLiteral("+%1").arg(pods.size() - seen)}, bold_);
+        return used;
+    }
+
+    void drawOpen() {
+        PlateLine head = headAt(headMiddle());
+        putName(head, head.takes(says_.count, bold_));
+        head.put({says_.count}, bold_);
+        head.putRight(says_.kinds, soft_);
+        if (const QRectF room = toQt(plate_.troubleBox); troubled() && !room.isEmpty()) {
+            PlateLine line = lineAt(room.top() + 0.4 * plate_em::line * em_);
+            putWord(line);
+            putPlain(line, room.left(), room.bottom());
+        }
+        const auto& sets = plate_.deployment(now_)->replicaSets;
+        SetColumns columns;
+        for (const diagram::ReplicaSetRow& row : plate_.rows) {
+            const cluster::ReplicaSetPicture& set = sets[row.set];
+            columns.version =
+                std::max(columns.version, head.takes(versionText(set.revision), bold_));
+            columns.image = std::max(columns.image, head.takes(imageOf(set), plain_));
+            columns.count = std::max(columns.count, head.takes(countText(set), bold_));
+        }
+        for (const diagram::ReplicaSetRow& row : plate_.rows)
+            drawSet(sets[row.set], toQt(row.box), columns, row.set == 0);
+        if (!plate_.olderBox.empty())
+            lineAt(plate_.olderBox.centre().y)
+                .put({CanvasText::tr("Older ones: %1").arg(sets.size() - plate_.rows.size())}, soft_);
+    }
+
+    // The rows of a plate keep to columns of these widths.
+    struct SetColumns {
+        double version = 0, image = 0, count = 0;
+    };
+    static QString imageOf(const cluster::ReplicaSetPicture& set) {
+        return toQString(diagram::shortImage(set.image));
+    }
+
+    void drawSet(const cluster::ReplicaSetPicture& set, const QRectF& row,
+                 const SetColumns& columns, bool newest) {
+        std::vector<std::uint32_t> pods;
+        for (const std::uint32_t pod : plate_.pods)
+            if (now_.pods[pod].revision == set.hash) pods.push_back(pod);
+        const bool empty = pods.empty() && set.wanted == 0;
+        QColor ground = workloadHue(hue_, d_.look().theme);
+        ground.setAlphaF(0.12F);
+        d_.box(row.adjusted(0, 0.06 * em_, 0, -0.06 * em_), 0.45 * em_, newest ? ground : QColor(),
+               newest ? QColor() : d_(empty ? Tone::Border : Tone::Line), 1,
+               empty ? Qt::CustomDashLine : Qt::SolidLine);
+        const double inside = 0.45 * em_, radius = std::min(0.97 * em_, 0.45 * row.height());
+        PlateLine line(d_, row.left() + inside, row.right() - inside, row.center().y());
+        const double right = line.right - columns.count, kind = line.left + columns.version;
+        line.putRight({countText(set)}, empty ? soft_ : bold_);
+        line.right = right;
+        line.put({versionText(set.revision)}, bold_);
+        line.left = kind;
+        line.put({QStringLiteral("ReplicaSet")}, soft_);
+        // Each row leaves the same room, which holds a few pods however long an image is.
+        const double forPods = plate_em::podPitch * radius * std::clamp(plate_.wanted + 1, 2, 4);
+        const double podsAt = line.left + std::min(columns.image, line.room() - forPods);
+        line.putCut(imageOf(set), empty ? soft_ : plain_, line.right - podsAt + 0.5 * em_);
+        line.left = podsAt;
+        line.left += drawPods(pods, {podsAt, row.top(), line.room(), row.height()}, radius);
+        if (set.formerly > 0)
+            line.putRight({CanvasText::tr("was %1").arg(versionText(set.formerly))}, soft_);
+    }
+
+    Drawing& d_;
+    const CanvasScene& scene_;
+    const cluster::Picture& now_;
+    const diagram::WorkloadPlate& plate_;
+    const PlateWords& says_;
+    const QRectF box_;
+    const std::vector<diagram::VersionCount> versions_;
+    const int hue_;
+    const double em_, margin_;
+    const bool zoomedOut_;
+    const Words bold_, plain_, soft_;
+};
 
 } // namespace
 
@@ -46,175 +306,31 @@ const diagram::WorkloadPlate& PlateItem::plate() const {
     return std::get<diagram::WorkloadsLayout>(canvas().layout().subject).plates[plate_];
 }
 
-const cluster::WorkloadPicture* PlateItem::workload() const {
-    for (const cluster::WorkloadPicture& each : canvas().picture().workloads)
-        if (each.kind == plate().kind && each.ns == plate().ns && each.name == plate().name)
-            return &each;
-    return nullptr;
-}
-
-const cluster::AutoscalerPicture* PlateItem::scaler() const {
-    return canvas().picture().autoscalerOf(plate().kind, plate().ns, plate().name);
-}
-
-PlateItem::Count PlateItem::count() const {
-    const cluster::Picture& now = canvas().picture();
-    if (const auto* d = deploymentOf(now, plate())) return {d->available, d->replicas};
-    if (const cluster::WorkloadPicture* w = workload()) {
-        if (w->kind == "Job") return {w->succeeded, w->wanted};
-        if (w->kind == "CronJob") return {w->running, w->running};
-        return {w->ready, w->wanted};
-    }
-    Count out;
-    for (const std::uint32_t pod : plate().pods) {
-        const cluster::PodLook look = now.pods[pod].look;
-        out.ready += look == cluster::PodLook::Ready || look == cluster::PodLook::Succeeded;
-        out.wanted += look != cluster::PodLook::Terminating;
-    }
-    return out;
-}
-
-PlateItem::Lines PlateItem::lines(const Count& now) const {
-    const QString number = CanvasText::tr("%1 of %2").arg(now.ready).arg(now.wanted);
-    if (const auto& graph = canvas().frame().application)
-        for (const application::Problem& problem : graph->problems)
-            if (problem.kind == application::Problem::Kind::Quota &&
-                problem.object == application::ObjectId{plate().kind, plate().ns, plate().name})
-                return {number, CanvasText::tr("a quota refuses"), CanvasText::tr("quota")};
-    if (const cluster::AutoscalerPicture* s = scaler()) {
-        const QString use =
-            s->use.empty() ? CanvasText::tr("aim %1").arg(toQString(s->aim))
-                           : CanvasText::tr("%1, aim %2").arg(toQString(s->use), toQString(s->aim));
-        QString brief = toQString(s->aim); // "20 / 60 %"
-        if (!s->use.empty())
-            brief.prepend(toQString(s->use).remove(QStringLiteral(" %")) + QStringLiteral(" / "));
-        if (s->wanted != s->replicas && s->wanted > 0)
-            return {CanvasText::tr("%1 pods → %2").arg(s->replicas).arg(s->wanted), use, brief};
-        return {number, use, brief};
-    }
-    if (const auto* d = deploymentOf(canvas().picture(), plate()))
-        return d->updated < d->replicas
-                   ? Lines{number, CanvasText::tr("%1 of %2 new").arg(d->updated).arg(d->replicas)}
-                   : Lines{number, shortImage(d->image), briefImage(d->image)};
-    const cluster::WorkloadPicture* w = workload();
-    if (!w) return {number, {}};
-    if (w->kind == "StatefulSet") return {number, CanvasText::tr("in order")};
-    if (w->kind == "DaemonSet") return {number, CanvasText::tr("one per node")};
-    if (w->kind == "Job") {
-        const bool failed = w->ended && w->succeeded < w->wanted;
-        return {number, w->suspended ? CanvasText::tr("suspended")
-                        : failed     ? CanvasText::tr("has failed")
-                                     : CanvasText::tr("done")};
-    }
-    if (w->kind == "CronJob") {
-        const QString schedule = scheduleText(w->schedule);
-        if (w->suspended) return {CanvasText::tr("suspended"), schedule};
-        if (w->running > 0) return {CanvasText::tr("runs now"), schedule};
-        if (!w->next) return {CanvasText::tr("never again"), schedule};
-        return {CanvasText::tr("again in %1").arg(timeLeft(*w->next - canvas().picture().now)),
-                schedule};
-    }
-    return {number, shortImage(w->image), briefImage(w->image)};
+double PlateItem::corner() const {
+    return (plate().fold == Fold::None ? 0.8 : 0.5) * canvas().layout().fit.words;
 }
 
 QString PlateItem::spoken() const {
-    const Lines says = lines(count());
-    const QString sentence =
-        QStringLiteral("%1 %2: %3")
-            .arg(toQString(plate().kind), toQString(plate().name), says.number);
-    return says.more.isEmpty() ? sentence : sentence + QStringLiteral(", ") + says.more;
-}
-
-// Each as it is; the rest is a number.
-double PlateItem::drawPods(Drawing& d, const QRectF& room) {
-    const auto& pods = plate().pods;
-    const auto count = static_cast<double>(pods.size());
-    const double r = count * pitchOfPod * largePod <= room.width() ? largePod : smallPod;
-    const double pitch = pitchOfPod * r;
-    const auto fits = static_cast<std::size_t>(std::max(0.0, room.width() / pitch));
-    const std::size_t seen =
-        pods.size() <= fits ? pods.size() : fits - std::min<std::size_t>(fits, 1);
-    for (std::size_t i = 0; i < seen; ++i) {
-        const cluster::PodPicture& pod = canvas().picture().pods[pods[i]];
-        drawPod(d, pod,
-                {.at = {room.left() + r + pitch * static_cast<double>(i), room.center().y()},
-                 .radius = r,
-                 .hue = canvas().hueOf(plate().ns, plate().name),
-                 .old = canvas().picture().isOld(pod)});
-    }
-    double used = pitch * static_cast<double>(seen);
-    if (seen < pods.size() && fits > 0)
-        used += d.text({room.left() + used, room.center().y() + d.look().px(12) * 0.36},
-                       QStringLiteral("+%1").arg(pods.size() - seen),
-                       {.px = 12, .weight = semiBold, .ink = d(Tone::Ink)});
-    return used;
-}
-
-double PlateItem::drawFigure(Drawing& d, const QRectF& room) {
-    const QColor hue = workloadHue(canvas().hueOf(plate().ns, plate().name), d.look().theme);
-    if (const cluster::AutoscalerPicture* s = scaler()) return drawDial(d, room, *s);
-    const cluster::WorkloadPicture* w = workload();
-    if (w && w->kind == "DaemonSet") return drawFloors(d, room, *w, hue);
-    if (w && w->kind == "Job") return drawCompletions(d, room, *w, hue);
-    if (w && w->kind == "CronJob") return drawClock(d, room, *w, canvas().picture().now);
-    return drawPods(d, room);
-}
-
-void PlateItem::drawHeader(Drawing& d) {
-    const Look& look = d.look();
-    const QRectF b = box();
-    const double line = b.y() + upperLine;
-    d.fill(hexagon({b.x() + plateInset + 8, line}, 9),
-           workloadHue(canvas().hueOf(plate().ns, plate().name), look.theme));
-    const Words name{.px = 15, .weight = semiBold, .ink = look(Tone::Ink)};
-    const Words kind{.px = 12, .ink = look(Tone::InkSoft), .align = Qt::AlignRight};
-    const double nameX = b.x() + plateInset + 24;
-    const double room = b.right() - plateInset - nameX;
-    const QString called = toQString(plate().name);
-    const double baseline = line + look.px(15) * 0.36;
-    const double left = room - d.width(called, name) - 10;
-    Words whole = name;
-    whole.widest = room;
-    d.text({nameX, baseline}, called, whole);
-    const QString says = toQString(plate().kind);
-    QStringList ways{says};
-    if (scaler()) ways = {says + QStringLiteral(" · HPA"), QStringLiteral("HPA")};
-    // On paper every plate tells its kind, below the name.
-    if (look.paper)
-        d.text({nameX, baseline + kindLine}, ways.first(), {.ink = kind.ink, .widest = room});
-    else if (const QString fits = d.firstThatFits(ways, kind, left); !fits.isEmpty())
-        d.text({b.right() - plateInset, baseline}, fits, kind);
+    const cluster::Picture& now = canvas().picture();
+    const PlateWords says = wordsOf(now, plate());
+    QStringList all{QStringLiteral("%1 %2: %3, %4")
+                        .arg(says.kinds.last(), toQString(plate().name), says.count,
+                             says.details.first())};
+    if (!says.word.isEmpty()) all << says.word + QStringLiteral(": ") + says.plain;
+    for (const diagram::ReplicaSetRow& row : plate().rows)
+        all << spokenSet(plate().deployment(now)->replicaSets[row.set]);
+    return all.join(QStringLiteral(". "));
 }
 
 void PlateItem::draw(Drawing& d) {
     const Look& look = d.look();
-    const QRectF b = box();
-    const Count now = count();
-    const bool lacks = now.ready < now.wanted;
-    const QPainterPath shape = outline(b, corner());
-    d.fill(shape, look(Tone::Panel));
-    d.stroke(shape, lacks ? look(Tone::Pending) : border(look, Tone::Border),
-             look.stroke(lacks ? 1.8 : 1));
-    drawHeader(d);
-    const Lines says = lines(now);
-    const Words number{.px = 13, .weight = semiBold, .ink = look(Tone::Ink)};
-    const Words more{.px = 12, .ink = look(Tone::InkSoft)};
-    const double room = b.width() - 2 * plateInset;
-    const double middle = b.bottom() - 9 - figureHeight / 2;
-    const double numberWidth = d.width(says.number, number);
-    // The second line gives way to the figure.
-    const double half = 0.58 * room;
-    const double moreWidth = std::min(d.width(says.more, more), std::max(numberWidth, half));
-    const double words = std::max(numberWidth, moreWidth);
-    const double used = drawFigure(d, {b.x() + plateInset, middle - figureHeight / 2,
-                                       room - words - besideFigure, figureHeight});
-    const double x = b.x() + plateInset + (used > 0 ? used + besideFigure : 0);
-    const double line = look.px(13);
-    const bool two = !says.more.isEmpty();
-    d.text({x, middle + (two ? -line * 0.2 : line * 0.36)}, says.number, number);
-    if (!two) return;
-    d.text({x, middle + line * 1.1},
-           d.firstThatFits({says.more, says.brief}, more, b.right() - plateInset / 2 - x), more);
+    const PlateWords says = wordsOf(canvas().picture(), plate());
+    const bool failed = !says.word.isEmpty() && !says.mild;
+    const bool lacks = !says.word.isEmpty() || plate().ready < plate().wanted;
+    d.box(box(), corner(), look(Tone::Panel),
+          lacks ? look(failed ? Tone::Failed : Tone::Pending) : border(look, Tone::Border),
+          look.stroke(lacks ? 1.8 : 1));
+    PlatePainter(d, canvas(), plate(), says).draw();
 }
 
 } // namespace maqueta::views

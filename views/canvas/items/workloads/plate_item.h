@@ -1,4 +1,5 @@
-// A workload in the band above the network: its name, what kind it is, and how its pods are.
+// A plate shows a workload in the band above the network: its name, its kind, how its pods are and
+// what is wrong. An open Deployment shows its ReplicaSets.
 #pragma once
 
 #include "diagram/layout/layout.h"
@@ -14,26 +15,10 @@ public:
 
 protected:
     void draw(Drawing& d) override;
+    double corner() const override;
 
 private:
     const diagram::WorkloadPlate& plate() const;
-    const cluster::WorkloadPicture* workload() const; // nullptr: a Deployment, or a pod alone
-    const cluster::AutoscalerPicture* scaler() const;
-    struct Count {
-        int ready = 0;
-        int wanted = 0;
-    };
-    Count count() const;
-    // Beside the figure: how many, and what that means.
-    struct Lines {
-        QString number;
-        QString more;
-        QString brief = {}; // the same where `more` has no room
-    };
-    Lines lines(const Count& now) const;
-    void drawHeader(Drawing& d);
-    double drawFigure(Drawing& d, const QRectF& room);
-    double drawPods(Drawing& d, const QRectF& room);
 
     std::size_t plate_ = 0;
 };

@@ -14,34 +14,38 @@
 namespace maqueta::views {
 namespace {
 
-// How many of `count` cells fit, the last place being a number when some do not.
-struct Cells {
-    int seen = 0;
-    int more = 0;
-};
-Cells cellsIn(double room, double pitch, int count) {
-    const int fit = std::max(1, static_cast<int>(room / pitch));
-    return count <= fit ? Cells{count, 0}
-                        : Cells{std::max(0, fit - 1), count - std::max(0, fit - 1)};
-}
-
-// From one cell to the next: narrower ones where all have room then.
-double pitchOf(double room, double least, int count) {
-    constexpr double widest = 21;
-    return std::clamp(room / std::max(1, count), least, widest);
-}
-
-double drawMore(Drawing& d, QPointF at, int more) {
-    if (more <= 0) return 0;
-    return d.text(at + QPointF(0, d.look().px(12) * 0.36), QStringLiteral("+%1").arg(more),
-                  {.px = 12, .weight = semiBold, .ink = d(Tone::Ink)});
+// Cells have one size, in one row or two. Those that find no room are a number.
+// Returns the width that they took.
+template <class DrawCell>
+double drawCells(Drawing& d, const QRectF& room, QSizeF pitch, int count, const DrawCell& draw) {
+    const Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink)};
+    const int across = static_cast<int>(room.width() / pitch.width());
+    if (across == 0 || count == 0) return 0;
+    const int rows = count > across && 2 * pitch.height() <= room.height() ? 2 : 1;
+    const int columns = std::min(across, (count + rows - 1) / rows);
+    const int number =
+        static_cast<int>(d.width(QStringLiteral("+%1").arg(count), words) / pitch.width()) + 1;
+    const int seen = count <= rows * columns ? count : rows * columns - number;
+    if (seen < count && number > columns) return 0;
+    const double gap = 0.18 * pitch.width();
+    const auto cell = [&](int i) {
+        const int row = i / columns;
+        return QRectF(room.x() + pitch.width() * (i % columns),
+                      room.center().y() + pitch.height() * (row - rows / 2.0) + gap / 2,
+                      pitch.width() - gap, pitch.height() - gap);
+    };
+    for (int i = 0; i < seen; ++i) draw(i, cell(i));
+    if (seen < count)
+        d.text({cell(seen).x(), cell(seen).center().y() + d.look().px(12) * 0.36},
+               QStringLiteral("+%1").arg(count - seen), words);
+    return pitch.width() * columns;
 }
 
 } // namespace
 
 double drawDial(Drawing& d, const QRectF& room, const cluster::AutoscalerPicture& scaler) {
     constexpr double aimAt = 0.6; // of the arc; beyond it is too much
-    const double r = std::min(room.height() * 0.72, 32.0), line = r * 0.28;
+    const double r = std::min(room.height() * 0.6, room.width() / 2.28), line = r * 0.28;
     const QPointF hub(room.x() + r + line / 2, room.center().y() + r * 0.5);
     const QRectF circle(hub.x() - r, hub.y() - r, 2 * r, 2 * r);
     const auto arc = [&](double from, double to, const QColor& ink) {
@@ -73,29 +77,23 @@ double drawDial(Drawing& d, const QRectF& room, const cluster::AutoscalerPicture
 
 double drawFloors(Drawing& d, const QRectF& room, const cluster::WorkloadPicture& set,
                   const QColor& hue) {
-    constexpr double h = 30;
-    const double pitch = pitchOf(room.width(), 13, set.wanted), w = pitch - 4;
-    const Cells cells = cellsIn(room.width(), pitch, set.wanted);
-    for (int i = 0; i < cells.seen; ++i) {
-        const QRectF card(room.x() + pitch * i + 0.5, room.center().y() - h / 2, w, h);
+    const QSizeF pitch(0.33 * room.height(), 0.5 * room.height());
+    return drawCells(d, room, pitch, set.wanted, [&](int i, const QRectF& card) {
         d.box(card, 3, d(Tone::Canvas), d(Tone::Border), 1);
-        const QRectF floor(card.x() + 1, card.bottom() - h * 0.38, w - 2, h * 0.38 - 1);
+        const QRectF floor = card.adjusted(1, 0.58 * card.height(), -1, -1);
         if (i < set.ready)
             d.box(floor, 1.5, hue);
         else
             d.box(floor, 1.5, {}, d(Tone::Pending), 1.2, Qt::DotLine);
-    }
-    const double used = pitch * cells.seen;
-    return used + drawMore(d, {room.x() + used, room.center().y()}, cells.more);
+    });
 }
 
 double drawCompletions(Drawing& d, const QRectF& room, const cluster::WorkloadPicture& job,
                        const QColor& hue) {
     const int all = std::max(job.wanted, job.succeeded + job.running);
-    const double pitch = pitchOf(room.width(), 16, all), side = pitch - 3;
-    const Cells cells = cellsIn(room.width(), pitch, all);
-    for (int i = 0; i < cells.seen; ++i) {
-        const QRectF box(room.x() + pitch * i + 0.5, room.center().y() - side / 2, side, side);
+    const double pitch = 0.4 * room.height();
+    return drawCells(d, room, {pitch, pitch}, all, [&](int i, const QRectF& box) {
+        const double side = box.width();
         if (i < job.succeeded) {
             d.box(box, 3, hue);
             d.strokeAt(box.center(), tickGlyph(side * 0.27), d(Tone::Panel), 2);
@@ -110,14 +108,12 @@ double drawCompletions(Drawing& d, const QRectF& room, const cluster::WorkloadPi
                   failed ? Qt::SolidLine : Qt::DotLine);
             if (failed) d.strokeAt(box.center(), crossGlyph(side * 0.22), d(Tone::Failed), 1.8);
         }
-    }
-    const double used = pitch * cells.seen;
-    return used + drawMore(d, {room.x() + used, room.center().y()}, cells.more);
+    });
 }
 
 double drawClock(Drawing& d, const QRectF& room, const cluster::WorkloadPicture& cronJob,
                  sim::Time now) {
-    const double r = std::min(room.height() * 0.46, 19.0);
+    const double r = std::min(room.height() * 0.42, room.width() / 2 - 1);
     const QPointF hub(room.x() + r + 1, room.center().y());
     d.dot(hub, r, d(Tone::Canvas), d(Tone::Ink), 1.6);
     double left = 1;
@@ -137,6 +133,27 @@ double drawClock(Drawing& d, const QRectF& room, const cluster::WorkloadPicture&
     hands.lineTo(hub - QPointF(0, r * 0.72));
     d.stroke(hands, d(Tone::Ink), 1.8);
     return 2 * r + 2;
+}
+
+void drawHandle(Drawing& d, QPointF at, double side, bool open, bool held) {
+    if (!held)
+        d.box({at.x() - side / 2, at.y() - side / 2, side, side}, side / 4, d(Tone::Hover),
+              d(Tone::Line));
+    const double arm = 0.24 * side;
+    QPainterPath chevron;
+    chevron.addPolygon(open ? QPolygonF({{-arm, -arm / 2}, {0, arm / 2}, {arm, -arm / 2}})
+                            : QPolygonF({{-arm / 2, -arm}, {arm / 2, 0}, {-arm / 2, arm}}));
+    d.strokeAt(at, chevron, d(Tone::InkSoft), side / 9);
+}
+
+void drawQuotaBar(Drawing& d, const QRectF& bar, double share) {
+    const double high = bar.height();
+    d.pill(bar, d(Tone::Panel), d(Tone::Border));
+    if (share > 0)
+        d.pill({bar.x(), bar.y(), std::clamp(share * bar.width(), high, bar.width()), high},
+               d(share >= 1 ? Tone::Failed : Tone::Bar));
+    if (share >= 1)
+        d.box({bar.right() - high / 3, bar.y() - high / 3, high / 3, 5 * high / 3}, 1, d(Tone::Ink));
 }
 
 void drawNoEntry(Drawing& d, QPointF at, double radius) {

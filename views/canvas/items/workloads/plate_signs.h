@@ -1,5 +1,5 @@
 // The figure on a workload's plate: what its kind does, drawn. Each is drawn from the left end of
-// its room, at its middle, and returns the width that it took.
+// its room, at its middle, in a size that follows the height of the room, and returns the width that it took.
 #pragma once
 
 #include "cluster/picture/picture.h"
@@ -18,6 +18,11 @@ double drawCompletions(Drawing& d, const QRectF& room, const cluster::WorkloadPi
 // The time from the last run of a CronJob to its next one, and how much of it is left.
 double drawClock(Drawing& d, const QRectF& room, const cluster::WorkloadPicture& cronJob,
                  sim::Time now);
+
+// The handle opens a Deployment. It is `held` while a rollout keeps that open.
+void drawHandle(Drawing& d, QPointF at, double side, bool open, bool held = false);
+// `share` of a quota is used. A full one is red, and ends at a wall.
+void drawQuotaBar(Drawing& d, const QRectF& bar, double share);
 
 // "12:40", "3 h 05 min", "2 d 4 h"
 QString timeLeft(sim::Duration left);

@@ -1,0 +1,43 @@
+// The tool opens a Deployment's plate into its ReplicaSets, and closes it: by a click on the handle,
+// by the key O, or from the menu. What is open belongs to the view, and is not saved.
+#pragma once
+
+#include "views/canvas/wiring/canvas_tool.h"
+
+#include <functional>
+#include <set>
+#include <string>
+
+namespace maqueta::diagram {
+struct WorkloadPlate;
+}
+
+namespace maqueta::views {
+
+class PlateOpener final : public CanvasTool {
+public:
+    PlateOpener(CanvasView& canvas, std::function<void()> changed)
+        : CanvasTool(canvas), changed_(std::move(changed)) {}
+
+    const std::set<std::string>& opened() const { return opened_; }
+
+    bool press(const QMouseEvent& event) override;
+    bool doubleClick(const QMouseEvent& event) override { return press(event); }
+    bool key(const QKeyEvent& event) override;
+    QString tipAt(QPoint at) const override;
+    std::optional<Qt::CursorShape> cursorAt(QPoint at) const override;
+    QString hintFor(const Part& part) const override;
+    void fillMenu(QMenu& menu, const Part& part) override;
+
+private:
+    // These return null unless there is a plate with a handle.
+    const diagram::WorkloadPlate* plateOf(const Part& part) const;
+    const diagram::WorkloadPlate* handleAt(QPoint at) const;
+    QString offerFor(const diagram::WorkloadPlate& plate) const;
+    void toggle(const Part& part);
+
+    std::function<void()> changed_;
+    std::set<std::string> opened_;
+};
+
+} // namespace maqueta::views
