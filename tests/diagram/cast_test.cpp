@@ -12,7 +12,8 @@ using cluster::BeatKind;
 class CastTest : public QObject {
     Q_OBJECT
 
-    static Beat pod(const char* workload, cluster::RecordSeq seq, const std::string& ns = "default") {
+    static Beat pod(const char* workload, cluster::RecordSeq seq,
+                    const std::string& ns = "default") {
         Beat beat;
         beat.object = "Pod " + ns + "/" + workload + "-x7k2p";
         beat.seq = seq;

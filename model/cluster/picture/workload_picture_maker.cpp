@@ -85,7 +85,9 @@ public:
         for (const Kind kind : {Kind::CronJob, Kind::DaemonSet, Kind::Job, Kind::ReplicaSet,
                                 Kind::ReplicationController, Kind::StatefulSet})
             each(kind, [&](const api::Object& object) { workload(kind, object); });
-        each(Kind::HorizontalPodAutoscaler, [&](const api::Object& object) { autoscaler(object); });
+        each(Kind::HorizontalPodAutoscaler, [&](const api::Object& object) {
+            picture_.autoscalers.push_back(autoscalerPictureOf(object));
+        });
         each(Kind::ResourceQuota, [&](const api::Object& object) { quota(object); });
     }
 
@@ -273,39 +275,6 @@ private:
         if (next != sim::Time::never()) out.next = next;
     }
 
-    void autoscaler(const api::Object& object) {
-        const auto [spec, status] = api::readHorizontalPodAutoscaler(object);
-        AutoscalerPicture out;
-        out.ns = object.meta.ns.str();
-        out.name = object.meta.name.str();
-        out.kind = spec.scaleTargetRef.kind.str();
-        out.target = spec.scaleTargetRef.name.str();
-        out.replicas = toInt32(status.currentReplicas);
-        out.wanted = toInt32(status.desiredReplicas);
-        out.least = spec.minReplicas;
-        out.most = spec.maxReplicas;
-        out.scaled = status.lastScaleTime;
-        out.complaint =
-            complaintIn(status.conditions, "ScalingActive", api::ConditionStatus::False);
-        if (out.complaint.reason.empty())
-            out.complaint =
-                complaintIn(status.conditions, "ScalingLimited", api::ConditionStatus::True);
-        const auto& measured = status.currentMetrics;
-        for (std::size_t i = 0; i < spec.metrics.size(); ++i) {
-            const Measure aim = measureIn(spec.metrics[i].target);
-            if (aim.text.empty()) continue;
-            const bool known =
-                measured && i < measured->size() && (*measured)[i].type == spec.metrics[i].type;
-            const Measure use = known ? measureIn((*measured)[i].current) : Measure();
-            const double share = aim.amount > 0 ? use.amount / aim.amount : 0;
-            if (!out.aim.empty() && share <= out.share) continue;
-            out.aim = aim.text;
-            out.use = use.text;
-            out.share = share;
-        }
-        picture_.autoscalers.push_back(std::move(out));
-    }
-
     void quota(const api::Object& object) {
         const api::ResourceQuota read = api::readResourceQuota(object);
         QuotaPicture out{.ns = object.meta.ns.str(), .name = object.meta.name.str()};
@@ -352,6 +321,38 @@ PodOwner ownerOf(const store::Root& root, const api::Pod& pod) {
             if (const auto* above = static_cast<const api::Object&>(*job->value).meta.controller())
                 return {above->kind.str(), above->name.str()};
     return {owner->kind.str(), workload};
+}
+
+AutoscalerPicture autoscalerPictureOf(const api::Object& object) {
+    const auto [spec, status] = api::readHorizontalPodAutoscaler(object);
+    AutoscalerPicture out;
+    out.ns = object.meta.ns.str();
+    out.name = object.meta.name.str();
+    out.kind = spec.scaleTargetRef.kind.str();
+    out.target = spec.scaleTargetRef.name.str();
+    out.replicas = toInt32(status.currentReplicas);
+    out.wanted = toInt32(status.desiredReplicas);
+    out.least = spec.minReplicas;
+    out.most = spec.maxReplicas;
+    out.scaled = status.lastScaleTime;
+    out.complaint = complaintIn(status.conditions, "ScalingActive", api::ConditionStatus::False);
+    if (out.complaint.reason.empty())
+        out.complaint =
+            complaintIn(status.conditions, "ScalingLimited", api::ConditionStatus::True);
+    const auto& measured = status.currentMetrics;
+    for (std::size_t i = 0; i < spec.metrics.size(); ++i) {
+        const Measure aim = measureIn(spec.metrics[i].target);
+        if (aim.text.empty()) continue;
+        const bool known =
+            measured && i < measured->size() && (*measured)[i].type == spec.metrics[i].type;
+        const Measure use = known ? measureIn((*measured)[i].current) : Measure();
+        const double share = aim.amount > 0 ? use.amount / aim.amount : 0;
+        if (!out.aim.empty() && share <= out.share) continue;
+        out.aim = aim.text;
+        out.use = use.text;
+        out.share = share;
+    }
+    return out;
 }
 
 void paintWorkloads(const store::Root& root, Picture& picture) {

@@ -16,6 +16,7 @@ struct PodOwner {
 PodOwner ownerOf(const store::Root& root, const api::Pod& pod);
 
 void paintWorkloads(const store::Root& root, Picture& picture);
+AutoscalerPicture autoscalerPictureOf(const api::Object& object);
 
 // Of its first container; empty when it has none.
 std::string firstImage(const api::PodSpec& spec);

@@ -50,7 +50,8 @@ bool PlateOpener::press(const QMouseEvent& event) {
 }
 
 bool PlateOpener::key(const QKeyEvent& event) {
-    if (event.key() != Qt::Key_O || event.modifiers() != Qt::NoModifier || !plateOf(view().current()))
+    if (event.key() != Qt::Key_O || event.modifiers() != Qt::NoModifier ||
+        !plateOf(view().current()))
         return false;
     toggle(view().current());
     return true;
@@ -72,7 +73,8 @@ QString PlateOpener::hintFor(const Part& part) const {
 
 void PlateOpener::fillMenu(QMenu& menu, const Part& part) {
     if (const diagram::WorkloadPlate* plate = plateOf(part))
-        menu.addAction(offerFor(*plate) + QStringLiteral("\tO"), this, [this, part] { toggle(part); });
+        menu.addAction(offerFor(*plate) + QStringLiteral("\tO"), this,
+                       [this, part] { toggle(part); });
 }
 
 } // namespace maqueta::views

@@ -1,5 +1,5 @@
-// The tool opens a Deployment's plate into its ReplicaSets, and closes it: by a click on the handle,
-// by the key O, or from the menu. What is open belongs to the view, and is not saved.
+// The tool opens a Deployment's plate into its ReplicaSets, and closes it: by a click on the
+// handle, by the key O, or from the menu. What is open belongs to the view, and is not saved.
 #pragma once
 
 #include "views/canvas/wiring/canvas_tool.h"

@@ -73,7 +73,8 @@ std::vector<WorkloadPlate> platesOf(const cluster::Picture& picture) {
     std::int32_t index = 0;
     for (const cluster::DeploymentPicture& d : picture.deployments) {
         known[{"Deployment", d.ns, d.name}] = out.size();
-        out.push_back({.ns = d.ns, .name = d.name, .kind = "Deployment", .deploymentIndex = index++});
+        out.push_back(
+            {.ns = d.ns, .name = d.name, .kind = "Deployment", .deploymentIndex = index++});
     }
     index = 0;
     for (const cluster::WorkloadPicture& w : picture.workloads) {

@@ -13,8 +13,10 @@ constexpr double noHeight = std::numeric_limits<double>::infinity();
 class ColumnPacker {
 public:
     ColumnPacker(const PlateGrid& grid, std::vector<PlateBlock>& blocks, int columns)
-        : grid_(grid), blocks_(blocks), columns_(columns),
-          pitch_(std::min((grid.width - 2 * grid.inset + grid.gap) / columns,
+        : grid_(grid)
+        , blocks_(blocks)
+        , columns_(columns)
+        , pitch_(std::min((grid.width - 2 * grid.inset + grid.gap) / columns,
                           grid.mostColumn + grid.gap)) {
         for (const PlateBlock& block : blocks) {
             int least = spanOf(block.heading.need);

@@ -15,7 +15,8 @@ constexpr double thinHighway = 30; // No message of the control plane is drawn o
 
 struct PlatesOfNamespace {
     std::string name;
-    bool system = false; // Its plates have one line, because they are seldom what a person is after.
+    bool system =
+        false; // Its plates have one line, because they are seldom what a person is after.
     std::int32_t quota = -1;
     std::vector<PlateSizer> plates = {};
 };
@@ -35,7 +36,8 @@ struct AllPlates {
 AllPlates allPlatesOf(const cluster::Picture& picture, const LayoutOptions& options) {
     std::map<std::pair<bool, std::string>, PlatesOfNamespace> byName;
     const auto entry = [&](const std::string& ns) -> PlatesOfNamespace& {
-        const bool system = picture.scope.system && picture.scope.ns.empty() && ns == api::names::systemNamespace;
+        const bool system =
+            picture.scope.system && picture.scope.ns.empty() && ns == api::names::systemNamespace;
         return byName.try_emplace({system, ns}, PlatesOfNamespace{ns, system}).first->second;
     };
     for (WorkloadPlate& plate : platesOf(picture)) {
@@ -57,7 +59,8 @@ AllPlates allPlatesOf(const cluster::Picture& picture, const LayoutOptions& opti
     // Namespaces take turns, so that a large one does not push the others out.
     std::ranges::stable_sort(all.line, {}, [&](const PlateInLine& at) {
         const PlatesOfNamespace& ns = all.namespaces[at.ns];
-        return std::tuple(ns.plates.empty() ? 3 : ns.plates[at.plate].urgency(), ns.system, at.plate);
+        return std::tuple(ns.plates.empty() ? 3 : ns.plates[at.plate].urgency(), ns.system,
+                          at.plate);
     });
     return all;
 }
@@ -71,9 +74,15 @@ public:
         const bool full = band.fold == Fold::None;
         grid_ = {.at = {band.x, band.y},
                  .width = band.width,
-                 .leastColumn = (full ? 14.5 : band.fold == Fold::Low ? 12.5 : 10) * em,
+                 .leastColumn = (full                     ? 14.5
+                                 : band.fold == Fold::Low ? 12.5
+                                                          : 10) *
+                                em,
                  .mostColumn = 33 * em,
-                 .gap = (all.areas ? 1.05 : full ? 0.85 : 0.55) * em,
+                 .gap = (all.areas ? 1.05
+                         : full    ? 0.85
+                                   : 0.55) *
+                        em,
                  .rowGap = (full ? 0.7 : 0.35) * em,
                  .inset = all.areas ? 0.35 * em : 0};
     }
@@ -182,7 +191,8 @@ void layOutWorkloads(FrameBuilder& frame) {
         frame.counted.once<AllPlates>([&] { return allPlatesOf(frame.picture, frame.options); });
     frame.sizeWorkers({.secondPodRow = true});
     // A wider picture costs less of a screen's scale than one more row does.
-    frame.widenTo(std::min(widest, emsOfPlate * frame.words * static_cast<double>(all.line.size())));
+    frame.widenTo(
+        std::min(widest, emsOfPlate * frame.words * static_cast<double>(all.line.size())));
     auto& workloads = frame.layout.subject.emplace<WorkloadsLayout>();
     PlateBand band(all, frame.bandAt(8),
                    room.empty() ? frame.words * titleWords / smallWords

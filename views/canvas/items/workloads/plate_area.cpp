@@ -52,7 +52,8 @@ void NamespaceItem::draw(Drawing& d) {
         const QString says = d.firstThatFits(quotaWays(*its), words, free - 3.6 * em);
         const double rest = line.room() - line.takes(says, words) - line.takes(name, named);
         if (const double bar = std::clamp(rest - 8 * em, 3 * em, 9 * em); bar < free) {
-            drawQuotaBar(d, {line.right - bar, line.middle - 0.33 * em, bar, 0.66 * em}, its->share);
+            drawQuotaBar(d, {line.right - bar, line.middle - 0.33 * em, bar, 0.66 * em},
+                         its->share);
             line.right -= bar + 0.55 * em;
         }
         line.putRight({says}, words);

@@ -21,14 +21,20 @@ class PlatePainter {
 public:
     PlatePainter(Drawing& d, const CanvasScene& scene, const diagram::WorkloadPlate& plate,
                  const PlateWords& says)
-        : d_(d), scene_(scene), now_(scene.picture()), plate_(plate), says_(says),
-          box_(toQt(plate.box)), versions_(diagram::versionsOn(now_, plate)),
-          hue_(scene.hueOf(plate.ns, plate.name)),
-          em_(std::max(scene.layout().fit.words, d.look().px(12))),
-          margin_(plate_em::margin(plate.fold) * scene.layout().fit.words),
-          zoomedOut_(em_ > 1.04 * scene.layout().fit.words),
-          bold_{.px = 12, .weight = semiBold, .ink = d(Tone::Ink)},
-          plain_{.px = 12, .ink = d(Tone::Ink)}, soft_{.px = 12, .ink = d(Tone::InkSoft)} {}
+        : d_(d)
+        , scene_(scene)
+        , now_(scene.picture())
+        , plate_(plate)
+        , says_(says)
+        , box_(toQt(plate.box))
+        , versions_(diagram::versionsOn(now_, plate))
+        , hue_(scene.hueOf(plate.ns, plate.name))
+        , em_(std::max(scene.layout().fit.words, d.look().px(12)))
+        , margin_(plate_em::margin(plate.fold) * scene.layout().fit.words)
+        , zoomedOut_(em_ > 1.04 * scene.layout().fit.words)
+        , bold_{.px = 12, .weight = semiBold, .ink = d(Tone::Ink)}
+        , plain_{.px = 12, .ink = d(Tone::Ink)}
+        , soft_{.px = 12, .ink = d(Tone::InkSoft)} {}
 
     void draw() {
         // Words that have outgrown the layout get as many lines as the box still holds.
@@ -85,10 +91,9 @@ private:
                 over -= 1.6 * em_ + line.takes(podsText(version), plain_);
                 continue;
             }
-            paintPlainPod(d_, {line.left + 0.72 * em_, line.middle}, 0.82 * em_,
-                          {.hue = hue_,
-                           .version = version.revision,
-                           .old = &version != &versions_.back()});
+            paintPlainPod(
+                d_, {line.left + 0.72 * em_, line.middle}, 0.82 * em_,
+                {.hue = hue_, .version = version.revision, .old = &version != &versions_.back()});
             line.left += 1.6 * em_;
             line.put({podsText(version)}, plain_);
         }
@@ -193,35 +198,17 @@ private:
         return drawPods(plate_.pods, room, em_);
     }
 
-    // Pods have one size however many there are. Those that find no room are a number.
+    // Where some pods may find no room, those that are not ready come first.
     double drawPods(std::vector<std::uint32_t> pods, const QRectF& room, double radius) {
-        const double pitch = plate_em::podPitch * radius, rowPitch = 2.15 * radius;
-        const auto across = static_cast<std::size_t>(std::max(0.0, room.width() / pitch));
-        if (pods.empty() || across == 0) return 0;
-        const std::size_t rows = pods.size() > across && room.height() >= 4 * radius ? 2 : 1;
-        const std::size_t columns = std::min(across, (pods.size() + rows - 1) / rows);
-        std::size_t seen = pods.size();
-        if (seen > rows * columns) {
-            const double number = d_.width(QStringLiteral("+%1").arg(seen), bold_);
-            seen = rows * columns - std::min(columns, static_cast<std::size_t>(number / pitch) + 1);
-            std::ranges::stable_partition(pods, [&](std::uint32_t pod) {
+        const QSizeF pitch(plate_em::podPitch * radius, 2.08 * radius);
+        if (std::ssize(pods) > cellsIn(room, pitch))
+            std::stable_partition(pods.begin(), pods.end(), [&](std::uint32_t pod) {
                 return now_.pods[pod].look != cluster::PodLook::Ready;
             });
-        }
-        const auto place = [&](std::size_t i) {
-            const std::size_t row = i / columns;
-            return QPointF(room.left() + pitch * (double(i % columns) + 0.44),
-                           room.center().y() + rowPitch * (double(row) - double(rows - 1) / 2));
-        };
-        for (std::size_t i = 0; i < seen; ++i) {
-            const cluster::PodPicture& pod = now_.pods[pods[i]];
-            drawStillPod(d_, pod, styleOf(scene_, pod, place(i), radius));
-        }
-        const double used = pitch * double(columns);
-        if (seen < pods.size())
-            PlateLine(d_, place(seen).x() - 0.44 * pitch, room.left() + used, place(seen).y())
-                .put({QStringLiteral("+%1").arg(pods.size() - seen)}, bold_);
-        return used;
+        return drawCells(d_, room, pitch, int(pods.size()), [&](int i, const QRectF& cell) {
+            const cluster::PodPicture& pod = now_.pods[pods[std::size_t(i)]];
+            drawStillPod(d_, pod, styleOf(scene_, pod, cell.center(), radius));
+        });
     }
 
     void drawOpen() {
@@ -247,7 +234,8 @@ private:
             drawSet(sets[row.set], toQt(row.box), columns, row.set == 0);
         if (!plate_.olderBox.empty())
             lineAt(plate_.olderBox.centre().y)
-                .put({CanvasText::tr("Older ones: %1").arg(sets.size() - plate_.rows.size())}, soft_);
+                .put({CanvasText::tr("Older ones: %1").arg(sets.size() - plate_.rows.size())},
+                     soft_);
     }
 
     // The rows of a plate keep to columns of these widths.
@@ -313,9 +301,9 @@ double PlateItem::corner() const {
 QString PlateItem::spoken() const {
     const cluster::Picture& now = canvas().picture();
     const PlateWords says = wordsOf(now, plate());
-    QStringList all{QStringLiteral("%1 %2: %3, %4")
-                        .arg(says.kinds.last(), toQString(plate().name), says.count,
-                             says.details.first())};
+    QStringList all{
+        QStringLiteral("%1 %2: %3, %4")
+            .arg(says.kinds.last(), toQString(plate().name), says.count, says.details.first())};
     if (!says.word.isEmpty()) all << says.word + QStringLiteral(": ") + says.plain;
     for (const diagram::ReplicaSetRow& row : plate().rows)
         all << spokenSet(plate().deployment(now)->replicaSets[row.set]);

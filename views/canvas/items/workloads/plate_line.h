@@ -18,7 +18,8 @@ public:
     // These write the first way that fits, and return false when none does.
     bool put(const QStringList& ways, const Words& words);
     bool putRight(const QStringList& ways, const Words& words);
-    // It cuts the text, and leaves `spared` free. A text of which too little would remain is left out.
+    // It cuts the text, and leaves `spared` free. A text of which too little would remain is left
+    // out.
     void putCut(const QString& text, const Words& words, double spared = 0);
     // It writes the words that fit, and returns the others.
     QString putWords(const QString& sentence, const Words& words);

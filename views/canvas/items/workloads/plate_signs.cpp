@@ -12,16 +12,18 @@
 #include <cmath>
 
 namespace maqueta::views {
-namespace {
 
-// Cells have one size, in one row or two. Those that find no room are a number.
-// Returns the width that they took.
-template <class DrawCell>
-double drawCells(Drawing& d, const QRectF& room, QSizeF pitch, int count, const DrawCell& draw) {
+int cellsIn(const QRectF& room, QSizeF pitch) {
+    return static_cast<int>(std::max(0.0, room.width()) / pitch.width()) *
+           (2 * pitch.height() <= room.height() ? 2 : 1);
+}
+
+double drawCells(Drawing& d, const QRectF& room, QSizeF pitch, int count,
+                 const std::function<void(int, const QRectF&)>& draw) {
     const Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink)};
     const int across = static_cast<int>(room.width() / pitch.width());
-    if (across == 0 || count == 0) return 0;
-    const int rows = count > across && 2 * pitch.height() <= room.height() ? 2 : 1;
+    if (across <= 0 || count == 0) return 0;
+    const int rows = count > across ? cellsIn(room, pitch) / across : 1;
     const int columns = std::min(across, (count + rows - 1) / rows);
     const int number =
         static_cast<int>(d.width(QStringLiteral("+%1").arg(count), words) / pitch.width()) + 1;
@@ -40,8 +42,6 @@ double drawCells(Drawing& d, const QRectF& room, QSizeF pitch, int count, const 
                QStringLiteral("+%1").arg(count - seen), words);
     return pitch.width() * columns;
 }
-
-} // namespace
 
 double drawDial(Drawing& d, const QRectF& room, const cluster::AutoscalerPicture& scaler) {
     constexpr double aimAt = 0.6; // of the arc; beyond it is too much
@@ -153,7 +153,8 @@ void drawQuotaBar(Drawing& d, const QRectF& bar, double share) {
         d.pill({bar.x(), bar.y(), std::clamp(share * bar.width(), high, bar.width()), high},
                d(share >= 1 ? Tone::Failed : Tone::Bar));
     if (share >= 1)
-        d.box({bar.right() - high / 3, bar.y() - high / 3, high / 3, 5 * high / 3}, 1, d(Tone::Ink));
+        d.box({bar.right() - high / 3, bar.y() - high / 3, high / 3, 5 * high / 3}, 1,
+              d(Tone::Ink));
 }
 
 void drawNoEntry(Drawing& d, QPointF at, double radius) {

@@ -1,5 +1,6 @@
 // The figure on a workload's plate: what its kind does, drawn. Each is drawn from the left end of
-// its room, at its middle, in a size that follows the height of the room, and returns the width that it took.
+// its room, at its middle, in a size that follows the height of the room, and returns the width
+// that it took.
 #pragma once
 
 #include "cluster/picture/picture.h"
@@ -7,6 +8,11 @@
 
 namespace maqueta::views {
 
+// Cells have one size however many there are, in one row or two. Those that find no room are a
+// number.
+double drawCells(Drawing& d, const QRectF& room, QSizeF pitch, int count,
+                 const std::function<void(int, const QRectF&)>& draw);
+int cellsIn(const QRectF& room, QSizeF pitch); // So many find room.
 // What a HorizontalPodAutoscaler measures, with a mark at its target.
 double drawDial(Drawing& d, const QRectF& room, const cluster::AutoscalerPicture& scaler);
 // A floor for each node that a DaemonSet is to have a pod on; filled where it is ready.
