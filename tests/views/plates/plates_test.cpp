@@ -1,0 +1,197 @@
+// Plates tell the versions of a rollout, and what is wrong with a workload, at every size.
+#include "cluster/picture/workload_trouble.h"
+#include "test_program.h"
+#include "tests/views/canvas_stage.h"
+#include "views/style/drawing.h"
+
+#include <QMenu>
+
+using namespace maqueta;
+
+class PlatesTest : public QObject, tests::OpenCanvas {
+    Q_OBJECT
+
+    static base::Json workload(const std::string& kind, const std::string& name, int pods,
+                               const std::string& ns = "default") {
+        base::Json made = tests::Story::deployment(name, pods, "100m", "64Mi");
+        made["kind"] = kind;
+        made["metadata"]["namespace"] = ns;
+        base::Json& spec = made["spec"];
+        if (kind == "StatefulSet") spec["serviceName"] = name;
+        if (kind == "DaemonSet" || kind == "Job") spec.erase("replicas");
+        if (kind != "Job") return made;
+        made["apiVersion"] = "batch/v1";
+        spec.erase("selector");
+        spec["template"]["spec"]["restartPolicy"] = "Never";
+        return made;
+    }
+    void apply(std::vector<base::Json> objects) {
+        stage_->act(cluster::ApplyObjects{std::move(objects), "plates"});
+        stage_->run(sim::seconds(20));
+    }
+    void limit(const std::string& ns, const base::Json& hard) {
+        apply({{{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", {{"name", ns}}}},
+               {{"apiVersion", "v1"},
+                {"kind", "ResourceQuota"},
+                {"metadata", {{"name", "limits"}, {"namespace", ns}}},
+                {"spec", {{"hard", hard}}}}});
+    }
+    void setImage(const std::string& kind, const std::string& name, const std::string& image) {
+        stage_->act(cluster::SetImage{.kind = kind, .name = name, .container = {}, .image = image});
+    }
+    std::set<std::int64_t> versionsOf(const std::string& name) const {
+        const cluster::Picture now = stage_->story().picture();
+        std::set<std::int64_t> versions;
+        for (const cluster::PodPicture& pod : now.pods)
+            if (pod.workload == name) versions.insert(now.versionOf(pod));
+        return versions;
+    }
+    bool comesToWear(const std::string& name, const std::set<std::int64_t>& versions) {
+        return stage_->story().runUntil([&] { return versionsOf(name) == versions; },
+                                        sim::minutes(4));
+    }
+    std::string troubleOf(const char* kind, const char* ns, const char* name) const {
+        const cluster::Trouble trouble =
+            cluster::troubleOfWorkload(stage_->story().picture(), kind, ns, name);
+        return trouble.empty() ? "" : trouble.word + ": " + trouble.plain.text();
+    }
+    void showPlates(int height = 640) {
+        openAnew();
+        canvas_->setSubject(cluster::Subject::Workloads);
+        canvas_->resize(1190, height);
+        canvas_->fit();
+    }
+    // Returns all that is drawn on a part, with a space between two texts.
+    QString drawnOn(const views::Part& part) {
+        std::vector<views::Written> words;
+        canvas_->recordWords(&words);
+        surface()->grab();
+        canvas_->recordWords(nullptr);
+        const QRectF box = canvas_->mapFromScene(canvas_->boxOf(part)).boundingRect();
+        QStringList texts;
+        for (const views::Written& word : words)
+            if (box.contains(word.ink.center())) texts << word.shown;
+        return texts.join(' ');
+    }
+    void expectOn(const views::Part& part, const QStringList& texts) {
+        const QString drawn = drawnOn(part);
+        for (const QString& text : texts) QVERIFY2(drawn.contains(text), qPrintable(drawn));
+    }
+
+    const views::Part web_ = views::objectPart("Deployment", "default", "web");
+
+private Q_SLOTS:
+    void init() {
+        stage_ = std::make_unique<tests::Stage>();
+        stage_->story().boot();
+    }
+    void cleanup() { canvas_.reset(); }
+
+    void podsWearTheirRevisionUntilTheLastOldOneIsGone_data() {
+        QTest::addColumn<QString>("kind");
+        for (const char* kind : {"Deployment", "StatefulSet", "DaemonSet"})
+            QTest::newRow(kind) << kind;
+    }
+    void podsWearTheirRevisionUntilTheLastOldOneIsGone() {
+        QFETCH(QString, kind);
+        apply({workload(kind.toStdString(), "web", 3)});
+        QVERIFY(versionsOf("web") == std::set<std::int64_t>{0});
+        setImage(kind.toStdString(), "web", "web:v2");
+        QVERIFY(comesToWear("web", {1, 2}));
+        QVERIFY(comesToWear("web", {0}));
+        for (const cluster::PodPicture& pod : stage_->story().picture().pods)
+            QCOMPARE(pod.image, "web:v2");
+        // The first template comes back under a higher number.
+        setImage(kind.toStdString(), "web", "web:v1");
+        QVERIFY(comesToWear("web", {2, 3}));
+    }
+
+    void aStuckRolloutShowsItsReplicaSetsAndWhy() {
+        base::Json web = workload("Deployment", "web", 4);
+        web["spec"]["progressDeadlineSeconds"] = 30;
+        apply({web});
+        setImage("Deployment", "web", "web:missing");
+        stage_->run(sim::seconds(50));
+        showPlates();
+        expectOn(web_, {"3 of 4", "ProgressDeadlineExceeded", "the rollout is stuck",
+                        "0 of 2 v2 ReplicaSet web:missing", "3 of 3 v1 ReplicaSet web:v1"});
+        showPlates(200);
+        expectOn(web_, {"web", "3 of 4", "ProgressDeadlineExceeded", "v1", "v2"});
+    }
+
+    void aClickOrAKeyOrTheMenuOpensADeployment() {
+        apply({workload("Deployment", "web", 2)});
+        setImage("Deployment", "web", "web:v2");
+        stage_->run(sim::seconds(60));
+        stage_->act(cluster::UndoRollout{.name = "web"});
+        stage_->run(sim::seconds(60));
+        showPlates();
+        expectOn(web_, {"web", "Deployment", "2 of 2"});
+        QVERIFY(!drawnOn(web_).contains("ReplicaSet"));
+
+        const QPoint handle = onScreen(canvas_->boxOf(web_).topRight() + QPointF(-16, 16));
+        QTest::mouseClick(surface(), Qt::LeftButton, {}, handle);
+        expectOn(web_, {"2 of 2 v3 ReplicaSet web:v1", "was v1", "0 pods v2 ReplicaSet web:v2"});
+        QVERIFY(canvas_->spoken(web_).contains("ReplicaSet v3, web:v1, 2 of 2"));
+
+        canvas_->setFocusedPart(web_);
+        key(Qt::Key_O);
+        QVERIFY(!drawnOn(web_).contains("ReplicaSet"));
+        QCOMPARE(canvas_->hintFor(web_), "Key O: Show its ReplicaSets");
+
+        QMenu menu;
+        canvas_->fillMenu(menu, web_);
+        QCOMPARE(menu.actions().size(), 1);
+        menu.actions().first()->trigger();
+        expectOn(web_, {"ReplicaSet"});
+    }
+
+    void aFullQuotaIsToldOnItsAreaAndOnEveryKindThatItRefuses() {
+        limit("class", {{"pods", "1"}, {"requests.cpu", "4"}, {"services.nodeports", "0"}});
+        limit("idle", {{"requests.cpu", "2"}});
+        apply({workload("Deployment", "hello", 3, "class")});
+        apply({workload("StatefulSet", "db", 1, "class"), workload("DaemonSet", "logs", 1, "class"),
+               workload("Job", "import", 1, "class")});
+        const std::string refused =
+            "FailedCreate: exceeded quota: the namespace allows only pods=1";
+        QCOMPARE(troubleOf("Deployment", "class", "hello"), refused);
+        QCOMPARE(troubleOf("StatefulSet", "class", "db"), refused);
+        QCOMPARE(troubleOf("DaemonSet", "class", "logs"), refused);
+        QCOMPARE(troubleOf("Job", "class", "import"), refused);
+        showPlates();
+        expectOn(views::objectPart("Deployment", "class", "hello"),
+                 {"1 of 3", QString::fromStdString(refused).replace("Create:", "Create")});
+        expectOn(views::objectPart("ResourceQuota", "class", "limits"),
+                 {"quota full: pods 1 of 1"});
+        expectOn(views::objectPart("ResourceQuota", "idle", "limits"), {"idle", "cpu 0 of 2"});
+
+        limit("class", {{"pods", "20"}});
+        QVERIFY(stage_->story().runUntil(
+            [&] { return troubleOf("StatefulSet", "class", "db").empty(); }, sim::minutes(2)));
+    }
+
+    void aPauseAFailedJobAndABlindAutoscalerSayWhy() {
+        base::Json paused = workload("Deployment", "frozen", 1);
+        paused["spec"]["paused"] = true;
+        base::Json late = workload("Job", "import", 1);
+        late["spec"]["activeDeadlineSeconds"] = 1;
+        base::Json web = workload("Deployment", "web", 1);
+        web["spec"]["template"]["spec"]["containers"][0].erase("resources");
+        apply({paused, late, web, workload("Deployment", "well", 1), base::Json::parse(R"({
+            "apiVersion": "autoscaling/v2", "kind": "HorizontalPodAutoscaler",
+            "metadata": {"name": "web"},
+            "spec": {"maxReplicas": 4, "scaleTargetRef":
+                {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}}})")});
+        stage_->run(sim::seconds(90));
+        QCOMPARE(troubleOf("Deployment", "default", "frozen"),
+                 "DeploymentPaused: changes wait until it is resumed");
+        QCOMPARE(troubleOf("Job", "default", "import"),
+                 "DeadlineExceeded: it ran out of time, so it gave up");
+        QCOMPARE(troubleOf("Deployment", "default", "web"),
+                 "FailedGetResourceMetric: the autoscaler needs pods that request cpu");
+        QCOMPARE(troubleOf("Deployment", "default", "well"), "");
+    }
+};
+
+MAQUETA_TEST(PlatesTest)
+#include "plates_test.moc"
