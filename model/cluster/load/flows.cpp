@@ -1,13 +1,14 @@
 #include "cluster/load/flows.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace maqueta::cluster {
 namespace {
 
 constexpr std::int64_t thinning = 4;
 constexpr std::int64_t widestStride = 256;
-constexpr std::int64_t keptOfStride = 16;
+constexpr std::int64_t keptOfStride = 48;
 
 // Returns n when this is one of every n seconds that stay equally long.
 std::int64_t strideOf(const FlowSecond& second) {
@@ -38,6 +39,11 @@ FlowStep<std::string_view> FlowSecond::stepOf(const Flow& flow) const {
 }
 
 void FlowLog::add(FlowSecond second) {
+    // Seconds with the same steps have them in the same order, however their visits came.
+    std::ranges::sort(second.flows, {}, [&](const FlowSecond::Flow& flow) {
+        const FlowStep<std::string_view> step = second.stepOf(flow);
+        return std::tuple(step.to, step.from, step.service, step.end);
+    });
     std::erase_if(seconds, [&](const auto& old) {
         return second.ended - old->ended > sim::seconds(keptOfStride * strideOf(*old));
     });

@@ -30,7 +30,40 @@ Point kubeletOf(const ControlPlaneCard& card) {
     return {innerRoadX(card), card.box.y + alongEdge};
 }
 
+// Returns the first pod of its row. No words stand left of that one.
+const PodSlot& firstInRow(const WorkerCard& card, const PodSlot& of) {
+    const PodSlot* first = &of;
+    while (first != card.pods.data() && first[-1].name == PodName::None &&
+           first[-1].at.y == of.at.y)
+        --first;
+    return *first;
+}
+
 } // namespace
+
+const PodSlot* slotFor(const cluster::Picture& picture, const WorkerCard& card, std::uint32_t pod) {
+    const PodSlot* found = nullptr;
+    for (const PodSlot& slot : card.pods) {
+        if (slot.pod == pod) return &slot;
+        const cluster::PodPicture &its = picture.pods[slot.pod], &wanted = picture.pods[pod];
+        if (slot.standsFor > 1 && its.workload == wanted.workload && its.ns == wanted.ns)
+            found = &slot;
+    }
+    return found;
+}
+
+Road roadToPod(const WorkerCard& card, const PodSlot& slot) {
+    constexpr double abovePod = 2, besidePod = 6;
+    const double above = card.proxy.w > 0 ? card.proxy.bottom() + 3 : card.podArea.y;
+    const bool upperRow = std::none_of(card.pods.begin(), card.pods.end(), [&](const auto& other) {
+        return other.at.y < slot.at.y - slot.radius && std::abs(other.at.x - slot.at.x) < 60;
+    });
+    if (upperRow && slot.name == PodName::Below)
+        return {{{slot.at.x, above}, {slot.at.x, slot.at.y - slot.radius - abovePod}}};
+    const PodSlot& first = firstInRow(card, slot);
+    const double x = first.at.x - first.radius;
+    return {{{x - besidePod, above}, {x - besidePod, first.at.y}, {x - 2, first.at.y}}};
+}
 
 std::optional<Chip> chipFor(ProcessKind kind) {
     switch (kind) {

@@ -51,6 +51,11 @@ private:
     const Layout& layout_;
 };
 
+// Returns the slot of the pod, or the one that stands for all of its workload. It may be null.
+const PodSlot* slotFor(const cluster::Picture& picture, const WorkerCard& card, std::uint32_t pod);
+// Leads from above a card's pods to this one, or to its row, clear of names and of other pods.
+Road roadToPod(const WorkerCard& card, const PodSlot& slot);
+
 std::optional<Chip> chipFor(cluster::ProcessKind kind);
 
 } // namespace maqueta::diagram

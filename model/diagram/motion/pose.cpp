@@ -315,7 +315,8 @@ private:
         const ControlPlaneCard* card = m_.layout.controlPlane(p.machine);
         if (!card || chip.empty()) return {};
         const Point head = headOf(p);
-        return Corners{head, card->slim ? Point{head.x - 24, head.y} : Point{head.x, chip.y + 37}};
+        return Corners{head, card->slim || card->low ? Point{head.x - 24, head.y}
+                                                     : Point{head.x, chip.y + 37}};
     }
 
     void rings() {

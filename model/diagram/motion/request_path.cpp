@@ -1,5 +1,7 @@
 #include "diagram/motion/request_path.h"
 
+#include "diagram/layout/route.h"
+
 #include <algorithm>
 
 namespace maqueta::diagram {
@@ -8,45 +10,7 @@ namespace {
 using cluster::Question;
 
 constexpr double besideMiddle = 6; // up and down one ramp
-constexpr double abovePod = 5;
-constexpr double besidePod = 7;
 constexpr double fromRoadEnd = 24; // behind the last ramp
-
-const PodSlot* slotOf(const WorkerCard& card, std::int32_t pod) {
-    for (const PodSlot& slot : card.pods)
-        if (static_cast<std::int32_t>(slot.pod) == pod) return &slot;
-    return nullptr;
-}
-
-// Of the pods in its line the first one, beside which there are no words.
-const PodSlot& firstInLine(const WorkerCard& card, const PodSlot& of) {
-    const PodSlot* first = &of;
-    for (const PodSlot& slot : card.pods)
-        if (slot.at.y == of.at.y && slot.at.x < first->at.x &&
-            (of.name == PodName::Below || of.at.x - slot.at.x < card.podArea.w / 2))
-            first = &slot;
-    return *first;
-}
-
-// From the row of the node's rules to a pod, clear of names and of other pods.
-Road toPod(const WorkerCard& card, const PodSlot& slot) {
-    Road road;
-    const double above = card.proxy.bottom() + 3;
-    const bool upperRow = std::none_of(card.pods.begin(), card.pods.end(), [&](const auto& other) {
-        return other.at.y < slot.at.y - slot.radius && std::abs(other.at.x - slot.at.x) < 60;
-    });
-    if (upperRow && slot.name != PodName::Behind) {
-        road.to({slot.at.x, above});
-        road.to({slot.at.x, slot.at.y - slot.radius - abovePod});
-        return road;
-    }
-    const PodSlot& first = slot.name == PodName::Behind ? firstInLine(card, slot) : slot;
-    const double x = first.at.x - first.radius - besidePod;
-    road.to({x, above});
-    road.to({x, first.at.y});
-    road.to({first.at.x - first.radius - 2, first.at.y});
-    return road;
-}
 
 class Pathfinder {
 public:
@@ -76,6 +40,9 @@ private:
     const WorkerCard* cardOf(std::int32_t machine) const {
         return machine < 0 ? nullptr : layout_.worker(static_cast<std::uint32_t>(machine));
     }
+    const PodSlot* slotOf(const WorkerCard& card, std::int32_t pod) const {
+        return pod < 0 ? nullptr : slotFor(picture_, card, static_cast<std::uint32_t>(pod));
+    }
     bool answered(Question q) const { return leg_[q].given(picture_.now); }
     bool good(Question q) const { return leg_[q].good; }
     double lane() const { return layout_.machineLane; }
@@ -90,7 +57,7 @@ private:
             return;
         }
         if (const PodSlot* slot = slotOf(node, out_.from)) {
-            first_.to(toPod(node, *slot).reversed());
+            first_.to(roadToPod(node, *slot).reversed());
             first_.to({first_.points.back().x, node.proxy.bottom()});
         }
     }
@@ -102,7 +69,7 @@ private:
         const PodSlot* slot = slotOf(*card, out_.to);
         if (card == &node) {
             if (!slot) return;
-            const Road down = toPod(*card, *slot);
+            const Road down = roadToPod(*card, *slot);
             second_.to({down.points.front().x, node.proxy.bottom()});
             second_.to(down);
             return;
@@ -114,7 +81,7 @@ private:
         toRamp_ = second_.length();
         second_.to({card->entry.x, card->proxy.y - 2});
         if (!slot) return;
-        const Road last = toPod(*card, *slot);
+        const Road last = roadToPod(*card, *slot);
         second_.to({last.points.front().x, card->proxy.y - 2});
         second_.to(last);
     }

@@ -179,6 +179,8 @@ void TokensItem::drawCount(Drawing& d, QPointF at, const QString& text, double s
         for (const double left : {at.x() + 13 * scale, at.x() - 13 * scale - w}) {
             const QRectF place(left, at.y() - h / 2, w, h);
             if (!isFree(place) || (apart && onOther(at, place))) continue;
+            // It has a ground of its own, because it travels along the lines of roads.
+            d.pill(place.adjusted(-3, -1, 3, 1), look(Tone::Panel), look(Tone::Line));
             d.text({left, at.y() + h * 0.36}, text, words);
             labels_.append(place.adjusted(-3, -2, 3, 2));
             return;
@@ -413,7 +415,8 @@ bool headsOnCorners(const CanvasScene& scene, cluster::ProcessKind kind) {
     if (kind == cluster::ProcessKind::Etcd && scene.picture().etcdRole == cluster::Role::Etcd)
         return false;
     const auto cards = scene.layout().controlPlanes();
-    return scene.look().detail() != Detail::Full && !cards.empty() && !cards.front().slim;
+    return !cards.empty() && !cards.front().slim &&
+           (scene.look().detail() != Detail::Full || cards.front().low);
 }
 
 QPointF headPlace(const CanvasScene& scene, const diagram::HeadGlyph& glyph) {

@@ -102,26 +102,6 @@ void drawProxy(Drawing& d, const CanvasScene& scene, std::uint32_t machine, cons
     d.text({at + 19, base}, to, cut);
 }
 
-void drawFence(Drawing& d, const QRectF& around) {
-    const Look& look = d.look();
-    const double gate = std::min(14.0, around.width() / 3);
-    for (const double out : {0.0, 3.5}) {
-        const QRectF b = around.adjusted(-out, -out, out, out);
-        const double r = 7 + out, middle = b.center().x();
-        QPainterPath path(QPointF(middle + gate / 2, b.top()));
-        path.lineTo(b.right() - r, b.top());
-        path.arcTo(QRectF(b.right() - 2 * r, b.top(), 2 * r, 2 * r), 90, -90);
-        path.lineTo(b.right(), b.bottom() - r);
-        path.arcTo(QRectF(b.right() - 2 * r, b.bottom() - 2 * r, 2 * r, 2 * r), 0, -90);
-        path.lineTo(b.left() + r, b.bottom());
-        path.arcTo(QRectF(b.left(), b.bottom() - 2 * r, 2 * r, 2 * r), 270, -90);
-        path.lineTo(b.left(), b.top() + r);
-        path.arcTo(QRectF(b.left(), b.top(), 2 * r, 2 * r), 180, -90);
-        path.lineTo(middle - gate / 2, b.top());
-        d.stroke(path, look(Tone::InkSoft), 1.2);
-    }
-}
-
 void RequestItem::drawMark(Drawing& d, const diagram::RequestPath::Mark& mark) {
     const Look& look = d.look();
     const double r = std::max(seal, look.px(12) * 0.68);

@@ -24,7 +24,5 @@ private:
 // What stands in the row of a worker's kube-proxy: "knows 5 Services", or how it replaces an
 // address.
 void drawProxy(Drawing& d, const CanvasScene& scene, std::uint32_t machine, const QRectF& whole);
-// The fence of a pod that NetworkPolicies protect: a double line with a gate above it.
-void drawFence(Drawing& d, const QRectF& around);
 
 } // namespace maqueta::views

@@ -1,0 +1,174 @@
+#include "diagram/visits/visit_ways.h"
+
+#include "diagram/board/board.h"
+#include "diagram/layout/route.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+namespace {
+
+using cluster::FlowEnd;
+
+struct PodPlace {
+    const WorkerCard* card = nullptr;
+    const PodSlot* slot = nullptr; // It is null on a tile, and where the pod is only counted.
+};
+
+PodPlace placeOfPod(const cluster::Picture& picture, const Layout& layout, std::string_view name) {
+    const std::int32_t index = podCalled(picture, name);
+    if (index < 0) return {};
+    const cluster::PodPicture& pod = picture.pods[static_cast<std::size_t>(index)];
+    const WorkerCard* card =
+        pod.machine < 0 ? nullptr : layout.worker(static_cast<std::uint32_t>(pod.machine));
+    if (!card || card->box.empty()) return {};
+    if (card->look != WorkerLook::Cards) return {card};
+    return {card, slotFor(picture, *card, static_cast<std::uint32_t>(index))};
+}
+
+const WorkerCard* workerCalled(const cluster::Picture& picture, const Layout& layout,
+                               std::string_view name) {
+    const std::int32_t index = picture.machineIndex(name);
+    const WorkerCard* card = index < 0 ? nullptr : layout.worker(static_cast<std::uint32_t>(index));
+    return card && !card->box.empty() ? card : nullptr;
+}
+
+bool isCalled(std::string_view whole, const std::string& ns, const std::string& name) {
+    return whole.size() == ns.size() + 1 + name.size() && whole.starts_with(ns + '/') &&
+           whole.ends_with(name);
+}
+
+const Sign* signCalled(const Layout& layout, std::string_view service) {
+    if (const auto* traffic = layout.as<TrafficLayout>())
+        for (const Sign& sign : traffic->band.signs)
+            if (sign.kind == Sign::Kind::Service && isCalled(service, sign.ns, sign.name))
+                return &sign;
+    return nullptr;
+}
+
+Point shoulderOf(Point at, double radius) {
+    return at - Point{0.8, 0.8} * radius;
+}
+
+// Leads from the highway to the pod. A tile has no ramp, so the way drops straight to it.
+Road fromHighway(const Layout& layout, const PodPlace& place) {
+    const WorkerCard& card = *place.card;
+    Road road = card.ramp.reversed();
+    if (card.look != WorkerLook::Cards || road.points.empty())
+        return {{{card.box.centre().x, layout.highway.bottom()}, card.box.centre()}};
+    if (!place.slot) return road;
+    const Road inside = roadToPod(card, *place.slot);
+    road.to({road.points.back().x, inside.points.front().y});
+    road.to(inside);
+    if (inside.points.back().y == place.slot->at.y)
+        road.to(place.slot->at - Point{place.slot->radius, 0});
+    return road;
+}
+
+Road wayOverRoad(const cluster::Picture& picture, const Layout& layout, const VisitStep& step) {
+    constexpr double besideLane = 4; // Two directions keep apart.
+    constexpr double intoRoad = 110; // A visitor that nobody takes gets this far.
+    const PodPlace from = placeOfPod(picture, layout, step.from);
+    Road last; // It leads from the highway to the end.
+    PodPlace to;
+    if (step.end == FlowEnd::NodeLost) {
+        to.card = workerCalled(picture, layout, step.to);
+    } else if (step.end == FlowEnd::NoEndpoints) {
+        if (const Sign* sign = signCalled(layout, step.service))
+            last.points = {{sign->box.centre().x, layout.highway.y},
+                           {sign->box.centre().x, sign->box.bottom()}};
+    } else if (step.end == FlowEnd::Served || blamedPod(step) == step.to) {
+        to = placeOfPod(picture, layout, step.to);
+        if (!to.card && step.end == FlowEnd::Served) return {};
+    }
+    if (to.card) last = fromHighway(layout, to);
+
+    Road road;
+    if (from.card) {
+        road = fromHighway(layout, from).reversed();
+        if (from.card == to.card) { // It stays on the node.
+            if (!from.slot || !to.slot) return {};
+            road = roadToPod(*from.card, *from.slot).reversed();
+            road.to(roadToPod(*to.card, *to.slot));
+            return road;
+        }
+    } else if (const auto* traffic = layout.as<TrafficLayout>()) {
+        road = traffic->visitorsRoad;
+    }
+    if (road.points.empty()) road.to({layout.highway.x, layout.podLane});
+    const double start = road.points.back().x;
+    if (last.points.empty()) {
+        // The caller's own node decides that nobody gets it.
+        if (!from.card) road.to({start + intoRoad, layout.podLane});
+        return road;
+    }
+    const double end = last.points.front().x;
+    const double lane = layout.podLane + (!from.card ? 0 : end < start ? -besideLane : besideLane);
+    road.to({start, lane});
+    road.to({end, lane});
+    road.to(last);
+    return road;
+}
+
+// Follows the arrow from that object to the step's Service. Visitors may pass an Ingress first.
+Road wayOverBoard(const Board& board, const application::ObjectId& from, const VisitStep& step) {
+    const auto arrow = [&](const application::ObjectId& start, auto wanted) -> const Connector* {
+        for (const Connector& each : board.connectors)
+            if (board.elements[each.from].id == start && wanted(board.elements[each.to]))
+                return &each;
+        return nullptr;
+    };
+    const auto isService = [&](const Element& element) {
+        return element.id.kind == "Service" &&
+               isCalled(step.service, element.id.ns, element.id.name);
+    };
+    if (const Connector* direct = arrow(from, isService)) return direct->road;
+    const Connector* first = arrow(from, [](const Element& e) { return e.id.kind == "Ingress"; });
+    const Connector* second = first ? arrow(board.elements[first->to].id, isService) : nullptr;
+    if (!second) return {};
+    Road road = first->road;
+    road.to(second->road);
+    return road;
+}
+
+std::optional<Point> lossOnBoard(const cluster::Picture& picture, const Board& board,
+                                 const VisitStep& step) {
+    const std::int32_t pod = podCalled(picture, blamedPod(step));
+    for (const Element& element : board.elements)
+        if (element.form == Element::Form::Pod && pod >= 0 &&
+            element.pod == static_cast<std::uint32_t>(pod))
+            return shoulderOf(element.box.centre(), element.box.w / 2);
+    return std::nullopt;
+}
+
+} // namespace
+
+Road wayOf(const cluster::Picture& picture, const Layout& layout,
+           const cluster::VisitorsPicture& visitors, const VisitStep& step) {
+    const auto* application = layout.as<ApplicationLayout>();
+    if (!application) return wayOverRoad(picture, layout, step);
+    if (const std::int32_t index = podCalled(picture, step.from); index >= 0) {
+        const cluster::PodPicture& pod = picture.pods[static_cast<std::size_t>(index)];
+        return wayOverBoard(*application->board, {pod.workloadKind, pod.ns, pod.workload}, step);
+    }
+    return wayOverBoard(*application->board, {"Visitors", "", visitors.name}, step);
+}
+
+std::optional<Point> placeOfLoss(const cluster::Picture& picture, const Layout& layout,
+                                 const VisitStep& step) {
+    if (const auto* application = layout.as<ApplicationLayout>())
+        return lossOnBoard(picture, *application->board, step);
+    if (step.end == FlowEnd::NoEndpoints) {
+        const Sign* sign = signCalled(layout, step.service);
+        if (!sign) return std::nullopt;
+        return Point{sign->box.centre().x, sign->box.bottom()};
+    }
+    const PodPlace place = step.end == FlowEnd::NodeLost
+                               ? PodPlace{workerCalled(picture, layout, step.to)}
+                               : placeOfPod(picture, layout, blamedPod(step));
+    if (!place.card) return std::nullopt;
+    if (place.slot) return shoulderOf(place.slot->at, place.slot->radius);
+    return fromHighway(layout, place).points.back();
+}
+
+} // namespace maqueta::diagram

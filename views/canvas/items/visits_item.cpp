@@ -1,0 +1,253 @@
+#include "views/canvas/items/visits_item.h"
+
+#include "diagram/visits/visit_dots.h"
+#include "diagram/visits/visit_ways.h"
+#include "views/canvas/canvas_scene.h"
+#include "views/canvas/items/ground.h"
+#include "views/canvas/words.h"
+#include "views/style/texts.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace maqueta::views {
+namespace {
+
+using cluster::FlowEnd;
+
+// Dots and signs grow with the words, so they keep their size on screen.
+double visitDotRadius(const Look& look) {
+    return 0.36 * look.px(12);
+}
+double lostVisitRadius(const Look& look) {
+    return 0.56 * look.px(12);
+}
+
+const QPainterPath& lostVisitCross() {
+    static const QPainterPath cross = [] {
+        QPainterPath path({-4, -4});
+        path.lineTo(4, 4);
+        path.moveTo(4, -4);
+        path.lineTo(-4, 4);
+        return path;
+    }();
+    return cross;
+}
+
+QString visitRateText(double perSecond) {
+    const long long whole = std::llround(perSecond);
+    const QString number = whole == 0 && perSecond > 0 ? QStringLiteral("<1")
+                           : whole < 10'000            ? QString::number(whole)
+                                                       : QString::number(whole / 1000) + 'k';
+    return CanvasText::tr("%1/s").arg(number);
+}
+
+QString visitLossText(const cluster::Picture& picture, const diagram::VisitLoss& loss) {
+    const auto plain = [](std::string_view name) { return toQString(name).section('/', -1); };
+    const QString to = plain(loss.step.to);
+    QString who = plain(diagram::blamedPod(loss.step));
+    if (loss.pod >= 0) {
+        const cluster::PodPicture& pod = picture.pods[static_cast<std::size_t>(loss.pod)];
+        if (pod.machine >= 0)
+            who = CanvasText::tr("%1 on %2")
+                      .arg(toQString(pod.workload),
+                           toQString(picture.machines[std::size_t(pod.machine)].spec.name));
+    }
+    const QString rate = visitRateText(loss.perSecond);
+    switch (loss.step.end) {
+    case FlowEnd::NotLetIn:
+        return CanvasText::tr("%1 lost: a policy lets nobody in to %2").arg(rate, who);
+    case FlowEnd::NotLetOut:
+        return CanvasText::tr("%1 lost: a policy keeps %2 from calling").arg(rate, who);
+    case FlowEnd::NoEndpoints:
+        return CanvasText::tr("%1 lost: the Service %2 has no pod for them")
+            .arg(rate, plain(loss.step.service));
+    case FlowEnd::NoName: return CanvasText::tr("%1 lost: %2 leads nowhere").arg(rate, to);
+    case FlowEnd::NoDns: return CanvasText::tr("%1 lost: DNS does not answer").arg(rate);
+    case FlowEnd::NodeLost:
+        if (to.isEmpty()) return CanvasText::tr("%1 lost: no worker answers").arg(rate);
+        who = to;
+        break;
+    case FlowEnd::Served:
+    case FlowEnd::Lost:
+    case FlowEnd::AnswerLost: break;
+    }
+    return CanvasText::tr("%1 lost: %2 does not answer").arg(rate, who);
+}
+
+// Writes what a pod, or a row of pods, gets. A loss takes the place of that.
+void drawVisitFigure(Drawing& d, const diagram::PodSlot& slot, double gets, double loses) {
+    const Look& look = d.look();
+    const QRectF room = toQt(slot.figure);
+    const double px = look.px(12);
+    const bool lost = loses > 0;
+    const Words words{.px = 12,
+                      .weight = gets > 0 || lost ? semiBold : regular,
+                      .ink = look(lost       ? Tone::Panel
+                                  : gets > 0 ? Tone::Ink
+                                             : Tone::InkSoft)};
+    const double pad = lost ? 0.25 * px : 0;
+    const QString rate = visitRateText(lost ? loses : gets);
+    const QString text =
+        lost ? d.firstThatFits({CanvasText::tr("loses %1").arg(rate), QChar(0x2212) + rate}, words,
+                               room.width() - pad)
+             : d.firstThatFits({rate}, words, room.width());
+    if (text.isEmpty()) return;
+    const double w = d.width(text, words) + 2 * pad;
+    const double x = slot.name == diagram::PodName::Below ? room.center().x() - w / 2 : room.x();
+    if (lost) d.box({x, room.y(), w, room.height()}, pad, look(Tone::Failed));
+    d.text({x + pad, room.center().y() + 0.36 * px}, text, words);
+}
+
+// Returns 1 far from all words, and 0 where a dot of that radius would touch one.
+double clearOfWords(QPointF at, double radius, const QVector<QRectF>& words) {
+    constexpr double fading = 5;
+    double nearest = radius + fading;
+    for (const QRectF& box : words)
+        nearest = std::min(nearest, std::max({box.left() - at.x(), at.x() - box.right(),
+                                              box.top() - at.y(), at.y() - box.bottom()}));
+    return std::max(0.0, (nearest - radius) / fading);
+}
+
+} // namespace
+
+void drawVisitDot(Drawing& d, QPointF at, const QColor& hue) {
+    d.dot(at, visitDotRadius(d.look()), hue, d(Tone::Panel));
+}
+
+void drawLostVisit(Drawing& d, QPointF at) {
+    const double r = lostVisitRadius(d.look());
+    d.dot(at, r, d(Tone::Failed), d(Tone::Panel));
+    d.strokeAt(at, lostVisitCross(), d(Tone::Panel), 2.6, r / 10);
+}
+
+VisitsItem::VisitsItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Token) {
+    // Labels of messages keep clear of the words that lie below their level.
+    setZValue(std::nextafter(zValue(), 0.0));
+}
+
+std::vector<std::int32_t> VisitsItem::drawFigures(Drawing& d, const diagram::VisitRates& rates) {
+    std::vector<std::int32_t> said;
+    if (d.look().px(12) > canvas().layout().fit.words + 0.5) return said;
+    const cluster::Picture& picture = canvas().picture();
+    for (const diagram::WorkerCard& card : canvas().layout().workers) {
+        if (card.look != diagram::WorkerLook::Cards) continue;
+        std::map<const diagram::PodSlot*, std::pair<double, double>> sums;
+        const auto sumOf = [&](std::uint32_t pod) -> std::pair<double, double>* {
+            if (picture.pods[pod].machine != std::int32_t(card.machine)) return nullptr;
+            const diagram::PodSlot* slot = diagram::slotFor(picture, card, pod);
+            if (!slot) return nullptr;
+            // The last pod of a row has the name and the figure of all.
+            while (slot->name == diagram::PodName::None && slot != &card.pods.back()) ++slot;
+            return slot->figure.empty() ? nullptr : &sums[slot];
+        };
+        for (const diagram::PodSlot& slot : card.pods)
+            if (!slot.figure.empty() && rates.concern(picture.pods[slot.pod])) sums[&slot];
+        for (const auto& [pod, gets] : rates.gets)
+            if (auto* sum = sumOf(pod)) sum->first += gets;
+        for (const diagram::VisitLoss& loss : rates.losses)
+            if (auto* sum = loss.pod < 0 ? nullptr : sumOf(std::uint32_t(loss.pod))) {
+                sum->second += loss.perSecond;
+                said.push_back(loss.pod);
+            }
+        for (const auto& [slot, sum] : sums) drawVisitFigure(d, *slot, sum.first, sum.second);
+    }
+    return said;
+}
+
+void VisitsItem::drawEntrance(Drawing& d) {
+    const diagram::Layout& layout = canvas().layout();
+    const Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink)};
+    const QString text = CanvasText::tr("Visitors") + ' ' +
+                         visitRateText(double(canvas().picture().visits().perSecond));
+    const double px = d.look().px(12), h = 1.5 * px;
+    const QRectF pill(layout.highway.x, layout.podLane - h / 2, d.width(text, words) + h, h);
+    d.pill(pill, d(Tone::Panel), d(Tone::InkSoft), 1.2);
+    d.text({pill.x() + h / 2, layout.podLane + 0.36 * px}, text, words);
+}
+
+// The road's right end tells of a loss that no figure explains, or else what a dot stands for.
+void VisitsItem::drawRoadNote(Drawing& d, const diagram::VisitLoss* loss) {
+    const diagram::Layout& layout = canvas().layout();
+    const double px = d.look().px(12), h = 1.5 * px, y = layout.podLane;
+    const NetworkSign sign = networkSign(canvas(), d.look());
+    const bool signHere = !sign.lines.isEmpty() && sign.box.x() > layout.highway.centre().x;
+    const double right = signHere ? sign.box.x() - px / 2 : layout.highway.right() - px;
+    if (!loss && canvas().frame().reducedMotion) return;
+    const Words words{.px = 12,
+                      .weight = loss ? semiBold : regular,
+                      .ink = d(loss ? Tone::Ink : Tone::InkSoft),
+                      .widest = right - layout.highway.x - 14 * px};
+    if (words.widest < 6 * px) return;
+    const std::int64_t perDot = diagram::visitsPerDot(canvas().picture());
+    const QString text = loss          ? visitLossText(canvas().picture(), *loss)
+                         : perDot == 1 ? CanvasText::tr("= 1 visit")
+                                       : CanvasText::tr("= %1 visits").arg(perDot);
+    const double x = right - std::min(d.width(text, words), words.widest) - px / 2;
+    if (loss) {
+        d.pill({x - h - 2, y - h / 2, right - x + h + 2, h}, d(Tone::Panel), d(Tone::Failed), 1.4);
+        drawLostVisit(d, {x - h / 2 - 2, y});
+    } else {
+        drawVisitDot(d, {x - 0.7 * px, y}, d(Tone::InkSoft));
+    }
+    d.text({x, y + 0.36 * px}, text, words);
+    canvas().wordBoxes().append({x - h, y - px / 2, h, px});
+}
+
+void VisitsItem::drawDots(Drawing& d) {
+    const Frame& frame = canvas().frame();
+    const cluster::Picture& picture = canvas().picture();
+    const Look& look = d.look();
+    const double strength = canvas().requestPath() ? 0.2 : 1;
+    QVector<QRectF> covered = canvas().wordBoxes();
+    if (const diagram::Board* board = canvas().board())
+        for (const diagram::Element& element : board->elements)
+            if (element.form == diagram::Element::Form::Ingress) covered << toQt(element.box);
+    for (const diagram::VisitDot& dot : diagram::visitDotsAt(
+             picture, canvas().layout(), *frame.film, frame.movieMs, frame.speed)) {
+        const QPointF at = toQt(dot.at);
+        const double radius = dot.lost ? lostVisitRadius(look) : visitDotRadius(look);
+        const double fading = dot.lost ? std::min(1.0, 2 - 2 * *dot.lost) : 1;
+        const double opacity = strength * fading * clearOfWords(at, radius, covered);
+        if (opacity <= 0) continue;
+        d.painter().setOpacity(opacity);
+        if (dot.lost) {
+            drawLostVisit(d, at);
+            continue;
+        }
+        QColor hue = look(Tone::InkSoft);
+        if (dot.pod >= 0) {
+            const cluster::PodPicture& pod = picture.pods[static_cast<std::size_t>(dot.pod)];
+            hue = workloadHue(canvas().hueOf(pod.ns, pod.workload), look.theme);
+        }
+        if (dot.call)
+            d.dot(at, 0.72 * radius, hue, look(Tone::Panel), 0.6);
+        else
+            drawVisitDot(d, at, hue);
+    }
+    d.painter().setOpacity(1);
+}
+
+void VisitsItem::draw(Drawing& d) {
+    const cluster::Picture& picture = canvas().picture();
+    const diagram::Layout& layout = canvas().layout();
+    if (picture.visitors.empty()) return;
+    const diagram::VisitRates rates = diagram::visitRatesOf(picture);
+    const std::vector<std::int32_t> said = drawFigures(d, rates);
+    // A followed request needs the whole road.
+    if (!canvas().board() && !canvas().requestPath() && 1.2 * d.look().px(12) <= layout.highway.h) {
+        if (!layout.as<diagram::TrafficLayout>()) drawEntrance(d);
+        const auto unsaid = std::ranges::find_if(rates.losses, [&](const auto& loss) {
+            const bool silent =
+                loss.step.end == FlowEnd::Lost || loss.step.end == FlowEnd::AnswerLost;
+            return !silent || std::ranges::count(said, loss.pod) == 0;
+        });
+        drawRoadNote(d, unsaid == rates.losses.end() ? nullptr : &*unsaid);
+    }
+    if (canvas().frame().film && !canvas().frame().reducedMotion) drawDots(d);
+    for (const diagram::VisitLoss& loss : rates.losses)
+        if (const auto at = diagram::placeOfLoss(picture, layout, loss.step))
+            drawLostVisit(d, toQt(*at));
+}
+
+} // namespace maqueta::views

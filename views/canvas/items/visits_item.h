@@ -1,0 +1,31 @@
+// This item draws what visitors do: their dots, the figure at each pod that gets visits, and a sign
+// wherever visits are lost. It lies above the cards, and keeps its dots clear of their words.
+#pragma once
+
+#include "diagram/visits/visit_rates.h"
+#include "views/canvas/items/part_item.h"
+
+namespace maqueta::views {
+
+// These draw visits on their way, in the colour of the workload that gets them, and a lost one.
+void drawVisitDot(Drawing& d, QPointF at, const QColor& hue);
+void drawLostVisit(Drawing& d, QPointF at);
+
+class VisitsItem final : public PartItem {
+public:
+    explicit VisitsItem(const CanvasScene& scene);
+    QString spoken() const override { return {}; }
+    bool inFocus() const override { return true; }
+
+protected:
+    void draw(Drawing& d) override;
+
+private:
+    // Returns the pods whose figure says what they lose.
+    std::vector<std::int32_t> drawFigures(Drawing& d, const diagram::VisitRates& rates);
+    void drawEntrance(Drawing& d);
+    void drawRoadNote(Drawing& d, const diagram::VisitLoss* loss);
+    void drawDots(Drawing& d);
+};
+
+} // namespace maqueta::views
