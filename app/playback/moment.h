@@ -62,6 +62,7 @@ struct Moment {
     std::shared_ptr<const std::vector<std::pair<cluster::RecordSeq, QString>>> captions;
     // Figures up to the furthest moment that was computed.
     std::shared_ptr<const std::vector<history::Series::Sample>> series;
+    history::Usage usage;
     double shown = 0; // the furthest movie time that was displayed, in ms
     // The document was begun by a version whose model behaves otherwise: what was before this
     // moment can be read, not run.

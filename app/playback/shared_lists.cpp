@@ -48,6 +48,7 @@ void SharedLists::put(Moment& moment, const history::History& history, const Loo
     moment.beats = allBeats_;
     moment.captions = captions_;
     moment.series = series_;
+    moment.usage = history.series().usage();
 }
 
 } // namespace maqueta::app

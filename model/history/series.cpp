@@ -66,6 +66,7 @@ void Series::sample(const cluster::World& world) {
     }
     now_.median = traffic.median.value_or(sim::Duration());
     now_.p99 = traffic.p99.value_or(sim::Duration());
+    usage_.sample(world);
     samples_.push_back(now_);
     now_ = {};
     if (samples_.size() > mostSamples) thinOut();
@@ -91,6 +92,7 @@ void Series::forgetAfter(sim::Time at, cluster::RecordSeq next,
                          const std::vector<cluster::Transit>& recent) {
     if (counted_ < next && (samples_.empty() || samples_.back().at <= at)) return; // nothing is
     while (!samples_.empty() && samples_.back().at > at) samples_.pop_back();
+    usage_.forgetAfter(at);
     const sim::Time from = samples_.empty() ? begin_ : samples_.back().at;
     now_ = {};
     for (const cluster::Transit& message : recent)

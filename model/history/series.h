@@ -7,6 +7,7 @@
 #pragma once
 
 #include "cluster/trace/trace.h"
+#include "history/usage.h"
 
 #include <array>
 #include <vector>
@@ -49,6 +50,7 @@ public:
     explicit Series(sim::Time begin) : begin_(begin) {}
 
     const std::vector<Sample>& samples() const { return samples_; }
+    const Usage& usage() const { return usage_; } // It is sampled at the same moments.
     sim::Duration step() const { return step_; }
     // The moment of the next sample.
     sim::Time due() const;
@@ -66,6 +68,7 @@ private:
 
     sim::Time begin_;
     std::vector<Sample> samples_;
+    Usage usage_;
     sim::Duration step_ = sim::seconds(1);
     Sample now_;                     // messages since the last sample
     cluster::RecordSeq counted_ = 0; // up to this record: a replay counts nothing twice

@@ -5,7 +5,7 @@
 #include "views/style/texts.h"
 
 #include <QGraphicsLayout>
-#include <QLegendMarker>
+#include <QLegend>
 #include <QMouseEvent>
 #include <QToolTip>
 
@@ -15,11 +15,12 @@
 namespace maqueta::views {
 namespace {
 
-// The next of 1, 2, 5, 10, 20, ...: round numbers for a scale.
+// Returns the next round number whose half is round, too.
 double roundUp(double value) {
     if (value <= 1) return 1;
+    if (value <= 10) return 2 * std::ceil(value / 2);
     const double power = std::pow(10, std::floor(std::log10(value)));
-    for (const double step : {1.0, 2.0, 5.0})
+    for (const double step : {1.0, 2.0, 3.0, 4.0, 6.0, 8.0})
         if (value <= step * power) return step * power;
     return 10 * power;
 }
@@ -44,22 +45,23 @@ Chart::Chart(QWidget* parent)
     , scale_(new QValueAxis(chart()))
     , stroke_(new QLineSeries(chart())) {
     setMouseTracking(true);
-    setMinimumSize(180, 120);
+    setMinimumWidth(160);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     setFrameShape(QFrame::NoFrame);
     setRenderHint(QPainter::Antialiasing);
-    chart()->setMargins({8, 2, 8, 2});
+    chart()->layout()->setContentsMargins(0, 0, 0, 0);
     chart()->setBackgroundRoundness(0);
-    chart()->legend()->setAlignment(Qt::AlignTop);
-    chart()->legend()->setMarkerShape(QLegend::MarkerShapeFromSeries);
+    chart()->legend()->hide();
     chart()->addAxis(time_, Qt::AlignBottom);
     chart()->addAxis(scale_, Qt::AlignLeft);
     time_->setLabelsPosition(QCategoryAxis::AxisLabelsPositionOnValue);
     time_->setGridLineVisible(false);
+    time_->setTruncateLabels(false);
+    scale_->setTruncateLabels(false);
     scale_->setLabelFormat(QStringLiteral("%.6g"));
     chart()->addSeries(stroke_);
     stroke_->attachAxis(time_);
     stroke_->attachAxis(scale_);
-    for (QLegendMarker* marker : chart()->legend()->markers(stroke_)) marker->setVisible(false);
     fillAxes();
     paint();
 }
@@ -68,7 +70,6 @@ void Chart::setData(ChartData data) {
     if (data == data_) return;
     data_ = std::move(data);
     if (lines_.size() != data_.lines.size()) makeLines();
-    chart()->setTitle(data_.title);
     fillAxes();
     fillLines();
     placeNow();
@@ -95,9 +96,10 @@ void Chart::makeLines() {
 void Chart::fillLines() {
     for (std::size_t i = 0; i < lines_.size(); ++i) {
         QList<QPointF> points;
-        for (std::size_t k = 0; k < data_.seconds.size(); ++k)
+        for (std::size_t k = 0; k < data_.seconds.size(); ++k) {
+            if (data_.steps && k > 0) points.append({data_.seconds[k], points.last().y()});
             points.append({data_.seconds[k], data_.lines[i].values[k]});
-        lines_[i]->setName(data_.lines[i].name);
+        }
         lines_[i]->replace(points);
     }
 }
@@ -106,7 +108,7 @@ void Chart::fillAxes() {
     double most = 0;
     for (const ChartLine& line : data_.lines)
         for (const double value : line.values) most = std::max(most, value);
-    const double top = roundUp(most);
+    const double top = roundUp(most * 1.04); // A line at the very top would be cut in half.
     scale_->setRange(0, top);
     scale_->setTickCount(top >= 2 ? 3 : 2);
     const double end = data_.seconds.empty() ? 1 : std::max(1.0, data_.seconds.back());
@@ -137,25 +139,74 @@ void Chart::setTheme(Theme theme) {
 void Chart::paint() {
     const QColor soft = colour(Tone::InkSoft, theme_);
     const QPen grid(colour(Tone::Line, theme_), 1);
-    const double letters = QFontInfo(font()).pixelSize() / 13.0; // as large as beside the chart
     setBackgroundBrush(colour(Tone::Panel, theme_));
     chart()->setBackgroundBrush(colour(Tone::Panel, theme_));
     chart()->setBackgroundPen(Qt::NoPen);
-    chart()->setTitleBrush(colour(Tone::Ink, theme_));
-    chart()->setTitleFont(textFont(12 * letters, semiBold));
-    chart()->legend()->setLabelColor(soft);
-    chart()->legend()->setFont(textFont(11 * letters));
     for (QAbstractAxis* axis :
          {static_cast<QAbstractAxis*>(time_), static_cast<QAbstractAxis*>(scale_)}) {
-        axis->setLabelsFont(monoFont(11 * letters));
+        axis->setLabelsFont(fontOf(regular));
         axis->setLabelsColor(soft);
         axis->setLinePen(grid);
         axis->setGridLinePen(grid);
     }
-    for (std::size_t i = 0; i < lines_.size(); ++i)
-        lines_[i]->setPen(
-            QPen(colour(data_.lines[i].tone, theme_), 1.8, data_.lines[i].pen, Qt::FlatCap));
+    for (std::size_t i = 0; i < lines_.size(); ++i) lines_[i]->setPen(penOf(data_.lines[i]));
     stroke_->setPen(QPen(colour(Tone::Ink, theme_), 1.4));
+    placePlot();
+}
+
+// Words are as large as small ones beside the chart.
+QFont Chart::fontOf(int weight) const {
+    return textFont(std::max(12.0, QFontInfo(font()).pixelSize() * 12 / 13.0), weight);
+}
+
+QPen Chart::penOf(const ChartLine& line) const {
+    return QPen(colour(line.tone, theme_), 1.8, line.pen, Qt::FlatCap);
+}
+
+double Chart::writeHead(QPainter* painter) const {
+    const QFontMetricsF bold(fontOf(semiBold)), plain(fontOf(regular));
+    const double high = plain.height(), sample = 1.45 * high;
+    const QString title = bold.elidedText(data_.title, Qt::ElideRight, width());
+    double names = 0;
+    for (const ChartLine& line : data_.lines)
+        names += sample + plain.horizontalAdvance(line.name) + 13;
+    QPointF at(bold.horizontalAdvance(title) + high, 0);
+    if (at.x() + names > width()) at = {0, high};
+    if (painter) {
+        painter->setFont(fontOf(semiBold));
+        painter->setPen(colour(Tone::Ink, theme_));
+        painter->drawText(QPointF(0, bold.ascent()), title);
+        painter->setFont(fontOf(regular));
+    }
+    for (const ChartLine& line : data_.lines) {
+        const double wide = sample + 4 + plain.horizontalAdvance(line.name);
+        if (at.x() > 0 && at.x() + wide > width()) at = {0, at.y() + high};
+        if (painter) {
+            painter->setPen(penOf(line));
+            painter->drawLine(at + QPointF(0, 0.55 * high), at + QPointF(sample, 0.55 * high));
+            painter->setPen(colour(Tone::InkSoft, theme_));
+            painter->drawText(at + QPointF(sample + 4, plain.ascent()), line.name);
+        }
+        at.rx() += wide + 9;
+    }
+    return at.y() + high;
+}
+
+// Half of the last time and of the highest value stand beyond the plot.
+void Chart::placePlot() {
+    const QFontMetricsF metrics(fontOf(regular));
+    const double halfTime = metrics.horizontalAdvance(timeText(time_->max())) / 2 + 6;
+    const double left =
+        std::max(halfTime, metrics.horizontalAdvance(QString::number(scale_->max())) + 14);
+    const double top = writeHead(nullptr) + metrics.height() / 2 + 3;
+    const double bottom = metrics.height() + 9;
+    setMinimumHeight(int(top + bottom + 2.5 * metrics.height()));
+    chart()->setPlotArea(QRectF(rect()).adjusted(left, top, -halfTime, -bottom));
+    viewport()->update();
+}
+
+void Chart::drawForeground(QPainter* painter, const QRectF&) {
+    writeHead(painter);
 }
 
 double Chart::xOf(double seconds) const {
@@ -191,15 +242,9 @@ void Chart::mouseMoveEvent(QMouseEvent* event) {
                        shownAsIs(readAt(secondsAt(event->position()))), this);
 }
 
-// Where it is low, the names of its lines stand beside them.
 void Chart::resizeEvent(QResizeEvent* event) {
-    constexpr int roomForNames = 150;
-    const bool low = height() < roomForNames;
-    chart()->legend()->setAlignment(low ? Qt::AlignRight : Qt::AlignTop);
-    const int lastLabel = fontMetrics().height(); // half of it stands beyond the axis
-    chart()->setMargins(low ? QMargins(0, 0, lastLabel, 0) : QMargins(8, 2, 4 + lastLabel, 2));
-    chart()->layout()->setContentsMargins(0, 0, 0, 0);
     QChartView::resizeEvent(event);
+    placePlot();
 }
 
 void Chart::leaveEvent(QEvent*) {

@@ -27,6 +27,7 @@ struct ChartData {
     QString title;
     std::vector<double> seconds; // rising
     std::vector<ChartLine> lines;
+    bool steps = false; // A value holds until the next moment.
     friend bool operator==(const ChartData&, const ChartData&) = default;
 };
 
@@ -52,6 +53,7 @@ protected:
     void mouseMoveEvent(QMouseEvent* event) override;
     void leaveEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
+    void drawForeground(QPainter* painter, const QRectF& rect) override;
 
 private:
     double secondsAt(QPointF at) const;
@@ -60,6 +62,12 @@ private:
     void fillAxes();
     void placeNow();
     void paint();
+    QFont fontOf(int weight) const;
+    QPen penOf(const ChartLine& line) const;
+    // Places the title and the names of the lines, and draws them when there is a painter. Returns
+    // their height. Qt's legend would cut the names, and take half of a low chart.
+    double writeHead(QPainter* painter) const;
+    void placePlot();
 
     ChartData data_;
     double now_ = 0;

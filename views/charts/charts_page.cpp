@@ -1,19 +1,80 @@
 #include "views/charts/charts_page.h"
 
+#include <QBoxLayout>
 #include <QEvent>
-#include <QHBoxLayout>
+#include <QGridLayout>
+#include <QLabel>
+#include <QToolButton>
 
 #include <algorithm>
 
 namespace maqueta::views {
+namespace {
 
-ChartsPage::ChartsPage(QWidget* parent) : QWidget(parent) {
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(2, 4, 2, 2);
-    row->setSpacing(8);
+template <class Row>
+struct ChartColumn {
+    QString name;
+    Tone tone;
+    Qt::PenStyle pen;
+    double Row::*value;
+};
+
+template <class Row>
+ChartData chartOfRows(const QString& title, const std::vector<Row>& rows,
+                      const std::vector<ChartColumn<Row>>& columns, double unit = 1) {
+    ChartData out{
+        .title = title, .seconds = {}, .lines = {}, .steps = !std::is_same_v<Row, ChartSample>};
+    for (const Row& row : rows) out.seconds.push_back(row.seconds);
+    for (const ChartColumn<Row>& column : columns) {
+        out.lines.push_back(
+            {.name = column.name, .tone = column.tone, .pen = column.pen, .values = {}});
+        for (const Row& row : rows) out.lines.back().values.push_back(row.*column.value / unit);
+    }
+    return out;
+}
+
+} // namespace
+
+ChartsPage::ChartsPage(QWidget* parent) : QScrollArea(parent) {
+    setFrameShape(QFrame::NoFrame);
+    setWidgetResizable(true);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setWidget(new QWidget(this));
+    widget()->setAutoFillBackground(false);
+    viewport()->setAutoFillBackground(false);
+    side_ = new QWidget(widget());
+    auto* column = new QVBoxLayout(side_);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(2);
+    for (QToolButton** button : {&ofRun_, &ofSelection_}) {
+        *button = new QToolButton(side_);
+        (*button)->setCheckable(true);
+        (*button)->setAutoExclusive(true);
+        (*button)->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+        column->addWidget(*button);
+        connect(*button, &QToolButton::clicked, this, [this] {
+            chosen_ = true;
+            fill();
+        });
+    }
+    ofRun_->setChecked(true);
+    about_ = new QLabel(side_);
+    about_->setTextFormat(Qt::PlainText);
+    about_->setWordWrap(true);
+    about_->setAlignment(Qt::AlignTop | Qt::AlignHCenter);
+    about_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    about_->setContentsMargins(0, 4, 0, 0);
+    column->addWidget(about_, 1);
+
+    grid_ = new QGridLayout;
+    grid_->setSpacing(8);
+    all_ = new QBoxLayout(QBoxLayout::LeftToRight, widget());
+    all_->setContentsMargins(8, 4, 2, 2);
+    all_->setSpacing(10);
+    all_->addWidget(side_);
+    all_->addLayout(grid_, 1);
     for (Chart*& chart : charts_) {
-        chart = new Chart(this);
-        row->addWidget(chart, chart == charts_[0] ? 5 : 4); // it has the most lines to name
+        chart = new Chart(widget());
         connect(chart, &Chart::momentChosen, this, &ChartsPage::momentChosen);
     }
     fill();
@@ -30,59 +91,118 @@ void ChartsPage::setNow(double seconds) {
 void ChartsPage::setSamples(std::vector<ChartSample> samples) {
     if (samples == samples_) return;
     samples_ = std::move(samples);
-    fill();
+    if (ofRun_->isChecked()) fill();
+}
+
+void ChartsPage::setSelection(SelectionFigures figures) {
+    if (figures == selection_) return;
+    selection_ = std::move(figures);
+    if (!chosen_ && !selection_.kind.isEmpty()) ofSelection_->setChecked(true);
+    if (ofSelection_->isChecked()) fill();
+}
+
+std::vector<ChartData> ChartsPage::chartsOfRun() const {
+    using Row = ChartSample;
+    std::vector<ChartData> out{
+        chartOfRows(tr("Pods, as the API has them"), samples_,
+                    {{tr("Ready"), Tone::Running, Qt::SolidLine, &Row::ready},
+                     {tr("waiting"), Tone::Pending, Qt::DotLine, &Row::waiting},
+                     {tr("starting"), Tone::Leader, Qt::DashLine, &Row::starting},
+                     {tr("not ready"), Tone::Failed, Qt::DashDotLine, &Row::notReady}}),
+        chartOfRows(tr("The API, messages a second"), samples_,
+                    {{tr("requests"), Tone::Leader, Qt::SolidLine, &Row::requestsASecond},
+                     {tr("watch events"), Tone::Running, Qt::DotLine, &Row::watchEventsASecond}})};
+    if (std::ranges::any_of(samples_, [](const Row& row) { return row.visitsASecond > 0; })) {
+        out.push_back(chartOfRows(
+            tr("Visits a second"), samples_,
+            {{tr("visits"), Tone::Leader, Qt::SolidLine, &Row::visitsASecond},
+             {tr("without an answer"), Tone::Failed, Qt::DashLine, &Row::lostASecond}}));
+        out.push_back(
+            chartOfRows(tr("Answers to visitors, ms"), samples_,
+                        {{tr("half of them take"), Tone::Leader, Qt::SolidLine, &Row::medianMs},
+                         {tr("99 of 100 take"), Tone::Pending, Qt::DashLine, &Row::p99Ms}}));
+        return out;
+    }
+    out.push_back(
+        chartOfRows(tr("etcd's members, messages a second"), samples_,
+                    {{tr("replication"), Tone::Leader, Qt::SolidLine, &Row::replicationASecond},
+                     {tr("votes"), Tone::Failed, Qt::DashLine, &Row::votesASecond}}));
+    out.push_back(
+        chartOfRows(tr("Commit of a write in etcd, ms"), samples_,
+                    {{tr("commit latency"), Tone::Leader, Qt::SolidLine, &Row::commitMs}}));
+    return out;
+}
+
+std::vector<ChartData> ChartsPage::chartsOfSelection() const {
+    using Row = UsageSample;
+    const auto amounts = [&](double Row::*requested, double Row::*used, const QString& small,
+                             const QString& large, double unit) {
+        const bool much = std::ranges::any_of(selection_.usage, [&](const Row& row) {
+            return std::max(row.*requested, row.*used) > 2 * unit;
+        });
+        return chartOfRows(much ? large : small, selection_.usage,
+                           {{tr("requested"), Tone::Ink, Qt::DashLine, requested},
+                            {tr("used"), Tone::Leader, Qt::SolidLine, used}},
+                           much ? unit : 1);
+    };
+    std::vector<ChartData> out{amounts(&Row::cpuRequested, &Row::cpuUsed,
+                                       tr("CPU, thousandths of a core"), tr("CPU, cores"), 1000),
+                               amounts(&Row::memoryRequested, &Row::memoryUsed, tr("Memory, MiB"),
+                                       tr("Memory, GiB"), 1024)};
+    if (selection_.autoscaler.isEmpty()) return out;
+    out.push_back(chartOfRows(
+        tr("Replicas of the autoscaler %1").arg(selection_.autoscaler), selection_.scaling,
+        {{tr("current"), Tone::Running, Qt::SolidLine, &ScalingSample::current},
+         {tr("wanted"), Tone::Pending, Qt::DashLine, &ScalingSample::wanted},
+         {tr("min."), Tone::InkSoft, Qt::DotLine, &ScalingSample::least},
+         {tr("max."), Tone::Ink, Qt::DashDotLine, &ScalingSample::most}}));
+    out.push_back(chartOfRows(tr("What the autoscaler measures, %"), selection_.scaling,
+                              {{tr("aim"), Tone::Ink, Qt::DashLine, &ScalingSample::aim},
+                               {tr("used"), Tone::Leader, Qt::SolidLine, &ScalingSample::use}}));
+    return out;
 }
 
 void ChartsPage::fill() {
-    std::vector<double> seconds;
-    for (const ChartSample& sample : samples_) seconds.push_back(sample.seconds);
-    const auto line = [&](const QString& name, Tone tone, Qt::PenStyle pen,
-                          double ChartSample::*value) {
-        ChartLine out{.name = name, .tone = tone, .pen = pen, .values = {}};
-        for (const ChartSample& sample : samples_) out.values.push_back(sample.*value);
-        return out;
-    };
-    charts_[0]->setData(
-        {tr("Pods, as the API has them"),
-         seconds,
-         {line(tr("Ready"), Tone::Running, Qt::SolidLine, &ChartSample::ready),
-          line(tr("waiting"), Tone::Pending, Qt::DotLine, &ChartSample::waiting),
-          line(tr("starting"), Tone::Leader, Qt::DashLine, &ChartSample::starting),
-          line(tr("not ready"), Tone::Failed, Qt::DashDotLine, &ChartSample::notReady)}});
-    charts_[1]->setData(
-        {tr("The API, messages a second"),
-         seconds,
-         {line(tr("requests"), Tone::Leader, Qt::SolidLine, &ChartSample::requestsASecond),
-          line(tr("watch events"), Tone::Running, Qt::DotLine, &ChartSample::watchEventsASecond)}});
-    if (std::any_of(samples_.begin(), samples_.end(),
-                    [](const ChartSample& sample) { return sample.visitsASecond > 0; })) {
-        charts_[2]->setData(
-            {tr("Visits a second"),
-             seconds,
-             {line(tr("visits"), Tone::Leader, Qt::SolidLine, &ChartSample::visitsASecond),
-              line(tr("without an answer"), Tone::Failed, Qt::DashLine,
-                   &ChartSample::lostASecond)}});
-        charts_[3]->setData(
-            {tr("Answers to visitors, ms"),
-             seconds,
-             {line(tr("half of them take"), Tone::Leader, Qt::SolidLine, &ChartSample::medianMs),
-              line(tr("99 of 100 take"), Tone::Pending, Qt::DashLine, &ChartSample::p99Ms)}});
-        return;
+    ofRun_->setText(tr("Pods and messages"));
+    ofSelection_->setText(tr("CPU and memory"));
+    const QString what = selection_.kind + QLatin1Char(' ') + selection_.name;
+    about_->setText(ofRun_->isChecked() ? QString()
+                    : selection_.kind.isEmpty()
+                        ? tr("All nodes. Select one, or a pod, a workload or a Service.")
+                    : selection_.insteadOfPod
+                        ? tr("%1. Pods are too many for a chart each.").arg(what)
+                        : what);
+    std::vector<ChartData> all = ofRun_->isChecked() ? chartsOfRun() : chartsOfSelection();
+    for (std::size_t i = 0; i < all.size(); ++i) charts_[i]->setData(std::move(all[i]));
+    if (std::exchange(shown_, int(all.size())) != shown_) arrange();
+}
+
+// The charts stand in a row where they can, else in two columns or in one below the buttons.
+void ChartsPage::arrange() {
+    const int forChart = 17 * fontMetrics().height() * 4 / 5;
+    const int forSide = std::max(ofRun_->sizeHint().width(), ofSelection_->sizeHint().width());
+    const bool beside = width() >= forSide + 3 * forChart;
+    const int room = width() - (beside ? forSide : 0);
+    const int columns = room >= shown_ * forChart ? shown_ : room >= 2 * forChart ? 2 : 1;
+    all_->setDirection(beside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    for (int i = 0; i < int(charts_.size()); ++i) {
+        Chart* chart = charts_[std::size_t(i)];
+        grid_->removeWidget(chart);
+        grid_->setColumnStretch(i, i < columns ? 1 : 0);
+        grid_->setRowStretch(i, i * columns < shown_ ? 1 : 0);
+        chart->setVisible(i < shown_);
+        if (i < shown_) grid_->addWidget(chart, i / columns, i % columns);
     }
-    charts_[2]->setData(
-        {tr("etcd's members, messages a second"),
-         seconds,
-         {line(tr("replication"), Tone::Leader, Qt::SolidLine, &ChartSample::replicationASecond),
-          line(tr("votes"), Tone::Failed, Qt::DashLine, &ChartSample::votesASecond)}});
-    charts_[3]->setData(
-        {tr("Commit of a write in etcd, ms"),
-         seconds,
-         {line(tr("commit latency"), Tone::Leader, Qt::SolidLine, &ChartSample::commitMs)}});
 }
 
 void ChartsPage::changeEvent(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) fill();
-    QWidget::changeEvent(event);
+    QScrollArea::changeEvent(event);
+}
+
+void ChartsPage::resizeEvent(QResizeEvent* event) {
+    arrange();
+    QScrollArea::resizeEvent(event);
 }
 
 } // namespace maqueta::views

@@ -1,0 +1,65 @@
+// A Usage has CPU and memory over time of the cluster and of each node, workload, Service and pod,
+// and the figures of each autoscaler. Everything is noted, because a person may select it later.
+//
+// It keeps changes alone, within fixed bounds. Its copies share tracks that nobody alters, so a
+// copy costs nothing and may cross threads. A Series owns it.
+#pragma once
+
+#include "sim/time.h"
+
+#include <array>
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace maqueta::cluster {
+class World;
+}
+
+namespace maqueta::history {
+
+class Usage {
+public:
+    static constexpr std::size_t mostPods = 500; // In a larger cluster no pod has a track.
+    static constexpr std::size_t mostTracks = 8000;
+    static constexpr std::size_t mostPoints = 160'000; // All tracks share them evenly.
+
+    // CPU counts thousandths of a core, and memory MiB.
+    enum Amount : std::uint8_t { CpuRequested, CpuUsed, MemoryRequested, MemoryUsed };
+    // Use and Aim are percent of the request. An aim that is an amount counts as 100.
+    enum Scaling : std::uint8_t { Current, Wanted, Least, Most, Use, Aim };
+    using Values = std::array<float, 6>;
+
+    // Its values hold until the next point. What is gone ends with zeros.
+    struct Point {
+        sim::Time at;
+        Values values{};
+        friend bool operator==(const Point&, const Point&) = default;
+    };
+    using Points = std::vector<Point>;
+
+    // The whole cluster has the kind "Cluster" and no name. What was never noted has no points.
+    const Points& of(std::string_view kind, std::string_view ns, std::string_view name) const;
+    bool hasPods() const { return hasPods_; }
+    std::size_t points() const;
+
+    void sample(const cluster::World& world);
+    void forgetAfter(sim::Time at);
+
+private:
+    struct Track {
+        std::string key;
+        std::shared_ptr<const Points> points;
+    };
+    using Tracks = std::vector<Track>; // They are sorted by key.
+
+    void keep(Tracks tracks);
+
+    std::shared_ptr<const Tracks> tracks_ = std::make_shared<const Tracks>();
+    std::uint64_t stamp_ = 0; // It stands for all that the last sample was made of.
+    bool hasPods_ = true;
+};
+
+} // namespace maqueta::history
