@@ -4,16 +4,17 @@
 #include "api/codec/parts.h"
 #include "api/kinds/kept.h"
 #include "api/kinds/rbac.h"
-#include "api/kinds/replica_set.h"
 #include "api/treatment.h"
 #include "api/walk.h"
 #include "app/session/label_facts.h"
+#include "app/session/member_facts.h"
+#include "app/session/pod_facts.h"
 #include "application/graph.h"
+#include "cluster/picture/workload_trouble.h"
 #include "document/manifests.h"
 #include "history/history.h"
 #include "manifest/as_manifest.h"
 #include "manifest/write_yaml.h"
-#include "traffic/rules.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/words.h"
 #include "views/glossary/glossary.h"
@@ -33,7 +34,6 @@ using cluster::Beat;
 using views::Part;
 
 constexpr std::size_t mostEvents = 60;
-constexpr std::size_t mostEndpoints = 30;
 
 QString q(const std::string& text) {
     return QString::fromStdString(text);
@@ -65,7 +65,10 @@ class Inspector {
 public:
     Inspector(const history::History& history, ReasonsDesk& desk, const Part& part,
               const application::Graph* graph)
-        : history_(history), desk_(desk), graph_(graph), picture_(history.world().picture()) {
+        : history_(history)
+        , desk_(desk)
+        , graph_(graph)
+        , picture_(history.world().picture({.system = true})) {
         out_.part = part;
     }
 
@@ -140,24 +143,14 @@ private:
         out_.manifest = std::make_shared<const base::Json>(manifest::asManifest(object));
         out_.source = q(document::originalText(object, history_));
         addLabelFacts(out_, root.table, picture_, graph_);
-        if (reference.is(api::Kind::Deployment)) replicaSetRows(root.table, object);
+        addMemberFacts(out_, root.table, picture_, object);
+        if (const auto* pod = api::objectCast<api::Pod>(&object))
+            addPodFacts(out_, history_.world(), picture_, *pod);
         accountRows(root.table, object.meta.ns.str());
         const api::StoredObjects others(root.table);
         for (const api::Remark& remark : api::remarksOn(json, &others))
             (api::namesMissingObject(remark.says) ? out_.missing : out_.lacks)
                 .push_back({q(remark.field), views::sentenceText(remark.says)});
-    }
-
-    void replicaSetRows(const store::Table& table, const api::Object& deployment) {
-        api::forEachObject(
-            table, api::Kind::ReplicaSet, deployment.meta.ns.str(), [&](const api::Object& each) {
-                const auto& set = api::objectAs<api::ReplicaSet>(each);
-                const api::OwnerReference* owner = set.meta.controller();
-                if (owner && owner->uid == deployment.meta.uid)
-                    row(QStringLiteral("ReplicaSet"),
-                        q(set.meta.name.str()) + QStringLiteral(" · ") +
-                            tr("%1 of %2").arg(set.status.readyReplicas).arg(set.replicas));
-            });
     }
 
     // A pod, and whatever makes pods, has an account. The bindings that name it give it roles.
@@ -181,15 +174,24 @@ private:
             api::forEachObject(table, kind, {}, addRole);
     }
 
-    // A quota also tells whom it refuses.
+    // A quota also tells whom it refuses. Its refusal of this object is the detail of the trouble
+    // that stands first already.
     void problems(const application::ObjectId& id) {
         if (!graph_) return;
+        const bool troubled = !out_.problems.isEmpty();
         for (const application::Problem& problem : graph_->problems) {
             const bool quota = problem.kind == application::Problem::Kind::Quota;
             if (problem.object != id && !(quota && problem.target == id)) continue;
-            out_.problems.insert(quota ? 0 : out_.problems.size(),
-                                 views::sentenceText(problem.message));
+            const QString says = views::sentenceText(problem.message);
+            if (quota && troubled)
+                out_.problems.first() = out_.problems.first().section('\n', 0, 0) + '\n' + says;
+            else
+                out_.problems.insert(quota ? 0 : out_.problems.size(), says);
         }
+    }
+    void trouble(const cluster::Trouble& found, const QString& detail) {
+        if (found.empty()) return;
+        out_.problems << views::troubleText(found) + (detail.isEmpty() ? detail : '\n' + detail);
     }
 
     void machine() {
@@ -217,10 +219,9 @@ private:
             row(tr("Memory requested"),
                 tr("%1 of %2").arg(memory(m->requestedMemory), memory(m->allocatableMemory)));
             row(tr("Memory used"), memory(m->usedMemory));
-            for (const std::string& taint : m->taints) row(tr("Taint"), q(taint));
         }
         if (const base::Sentence why = picture_.why(*m); !why.empty())
-            row(tr("Why not Ready"), views::sentenceText(why));
+            trouble({"NotReady", why}, {});
         if (!m->spec.zone.empty()) row(tr("Zone"), q(m->spec.zone));
         const network::MachineId id = m->id;
         const std::string node = "Node " + name;
@@ -292,49 +293,51 @@ private:
     }
 
     void pod(const std::string& ns, const std::string& name) {
-        for (const cluster::PodPicture& p : picture_.pods) {
-            if (p.ns != ns || p.name != name) continue;
-            row(tr("Phase"), p.onlyRunning ? tr("unknown to the API, still running") : q(p.phase));
-            row(tr("Node"),
-                p.machine < 0
-                    ? tr("none yet")
-                    : q(picture_.machines[static_cast<std::size_t>(p.machine)].spec.name));
-            if (!p.reason.empty()) row(tr("Reason"), q(p.reason));
-            if (!p.message.empty()) row(tr("Message"), q(p.message));
-            if (const QString why = views::sentenceText(picture_.why(p));
-                !why.isEmpty() && why != q(p.message))
-                row(tr("Why"), why);
-            row(tr("Image"), q(p.image));
-            if (!p.ip.empty()) row(tr("Address"), q(p.ip));
-            row(tr("Restarts"), QString::number(p.restarts));
-            row(tr("CPU requested"), cores(p.cpuMilli));
-            row(tr("Memory requested"), memory(p.memory));
-            row(tr("Created"), clock(p.created));
-            trafficRowsOf(p);
-        }
         out_.reasons = desk_.reasonsFor(history_, ns, name);
+        const cluster::PodPicture* p = picture_.pod(ns, name);
+        if (!p) return;
+        const QString why = views::sentenceText(picture_.why(*p));
+        trouble(picture_.troubleOf(*p), why);
+        row(tr("Phase"), p->onlyRunning ? tr("unknown to the API, still running") : q(p->phase));
+        if (!why.isEmpty() && out_.problems.isEmpty()) row(tr("Why"), why);
+        if (const std::int64_t version = picture_.versionOf(*p); version > 0)
+            row(tr("Version"), QStringLiteral("v%1").arg(version));
+        if (!p->ip.empty()) row(tr("Address"), q(p->ip));
+        row(tr("CPU requested"), cores(p->cpuMilli));
+        row(tr("Memory requested"), memory(p->memory));
+        row(tr("Created"), clock(p->created));
+        trafficRowsOf(*p);
     }
 
     // Any kind may own pods, a custom one too. An object that owns none gets no rows here.
     void workload(const views::ObjectReference& reference, const std::string& ns,
                   const std::string& name) {
         const std::string kind = reference.kind.toStdString();
+        std::string complaint;
         for (const cluster::DeploymentPicture& d : picture_.deployments) {
             if (!reference.is(api::Kind::Deployment) || d.ns != ns || d.name != name) continue;
+            complaint = d.complaint.message;
             row(tr("Wanted"), QString::number(d.replicas));
             row(tr("Up to date"), QString::number(d.updated));
             row(tr("Ready"), QString::number(d.ready));
             row(tr("Available"), QString::number(d.available));
             row(tr("Image"), q(d.image));
         }
-        for (const cluster::WorkloadPicture& w : picture_.workloads)
-            if (w.kind == kind && w.ns == ns && w.name == name) rowsOf(w);
+        for (const cluster::WorkloadPicture& w : picture_.workloads) {
+            if (w.kind != kind || w.ns != ns || w.name != name) continue;
+            complaint = w.complaint.message;
+            rowsOf(w);
+        }
         for (const cluster::PodPicture& p : picture_.pods)
             if (p.workloadKind == kind && p.ns == ns && p.workload == name && !picture_.isOld(p)) {
                 trafficRowsOf(p);
                 break;
             }
-        if (const auto* scaler = picture_.autoscalerOf(kind, ns, name)) rowsOf(*scaler);
+        if (const auto* scaler = picture_.autoscalerOf(kind, ns, name)) {
+            rowsOf(*scaler);
+            if (complaint.empty()) complaint = scaler->complaint.message;
+        }
+        trouble(cluster::troubleOfWorkload(picture_, kind, ns, name), q(complaint));
     }
     void rowsOf(const cluster::WorkloadPicture& w) {
         if (w.kind == "CronJob") {
@@ -361,25 +364,6 @@ private:
         for (const std::string& port : s.ports) ports << q(port);
         row(tr("Ports"), ports.join(QStringLiteral(", ")));
         row(tr("Ready"), tr("%1 of %2").arg(s.ready).arg(s.all));
-        const traffic::Rules rules(history_.world().storeRoot().table);
-        const traffic::Service* service = rules.find(s.ns, s.name);
-        if (!service) return;
-        std::vector<traffic::Endpoint> endpoints = service->endpoints;
-        std::stable_partition(endpoints.begin(), endpoints.end(),
-                              [](const traffic::Endpoint& e) { return !e.ready; });
-        endpoints.resize(std::min(endpoints.size(), mostEndpoints));
-        for (const traffic::Endpoint& endpoint : endpoints) rowOf(endpoint);
-        if (const std::size_t more = service->endpoints.size() - endpoints.size(); more > 0)
-            row(tr("More endpoints"), QString::number(more));
-    }
-    void rowOf(const traffic::Endpoint& e) {
-        QStringList conditions{e.ready ? tr("ready") : tr("not ready")};
-        if (e.terminating) conditions << tr("terminating");
-        if (e.serving && !e.ready) conditions << tr("still serving");
-        QStringList facts{conditions.join(QStringLiteral(", ")), q(e.target.str()).section('/', 1),
-                          q(e.node.str())};
-        facts.removeAll(QString());
-        row(q(e.address.text()), facts.join(QStringLiteral(" · ")));
     }
     void trafficRowsOf(const cluster::PodPicture& pod) {
         if (!pod.calls.empty()) row(tr("Calls"), q(pod.calls));
@@ -448,9 +432,9 @@ private:
 
     void tray() {
         out_.title = tr("Waiting for a node");
-        for (const cluster::PodPicture& p : picture_.pods)
-            if (p.machine < 0 && !p.onlyRunning)
-                out_.rows.emplace_back(q(p.name), views::sentenceText(picture_.why(p)));
+        out_.lists.push_back(podList(picture_, [](const cluster::PodPicture& pod) {
+            return pod.machine < 0 && !pod.onlyRunning;
+        }));
     }
 
     const history::History& history_;

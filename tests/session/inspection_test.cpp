@@ -78,11 +78,13 @@ private Q_SLOTS:
     void aServiceListsItsEndpointsWithProblemsFirst() {
         story_.act(cluster::PowerOff{"worker-2"});
         story_.run(sim::seconds(70));
-        const QStringList endpoints = rowsOf("Service").filter("10.244.");
-        QCOMPARE(endpoints.size(), 4);
-        QVERIFY(endpoints.first().contains(": not ready · web-"));
-        QVERIFY(endpoints.first().endsWith("worker-2"));
-        QCOMPARE(endpoints.filter(": ready").size(), 3);
+        const auto endpoints = inspected({"Service", "default", "web"}).lists.at(0).entries;
+        QCOMPARE(endpoints.size(), 4U);
+        QCOMPARE(endpoints.front().mood, views::Entry::Mood::Bad);
+        QVERIFY(endpoints.front().says.startsWith("not ready · 10.244."));
+        QVERIFY(endpoints.front().says.endsWith("worker-2"));
+        QVERIFY(endpoints.front().part.object.name.startsWith("web-"));
+        for (std::size_t i = 1; i < 4; ++i) QVERIFY(endpoints[i].says.startsWith("ready"));
     }
 };
 

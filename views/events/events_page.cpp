@@ -20,6 +20,14 @@ void EventsPage::show(const Facts& facts) {
     // What a machine or a process did is about others, so the sentence has to name them.
     const bool ownEvents = facts.part.kind == Part::Kind::Pod;
     QString html;
+    for (const Warning& warning : facts.warnings)
+        html += QStringLiteral("<p style=\"margin:4px 0 6px 0\"><span style=\"color:%1; "
+                               "font-family:'JetBrains Mono'\">%2</span> <b style=\"color:%3\">"
+                               "%4</b>%5<br>%6</p>")
+                    .arg(soft, QString::fromStdString(sim::clockText(warning.at, 3)),
+                         colour(Tone::Failed, theme_).name(), warning.reason.toHtmlEscaped(),
+                         warning.count > 1 ? QStringLiteral(" ×%1").arg(warning.count) : QString(),
+                         warning.message.toHtmlEscaped());
     for (const cluster::Beat& beat : facts.events)
         html += QStringLiteral("<p style=\"margin:4px 0 6px 0\"><a href=\"beat:%1\" "
                                "style=\"color:%2; text-decoration:none; "

@@ -9,10 +9,6 @@
 namespace maqueta::views {
 namespace {
 
-constexpr int chipGap = 4;
-constexpr int chipIndent = 8; // The text of the page above begins here.
-constexpr int chipPadding = 24;
-
 // A long label breaks behind its prefix or its key, and else where the line is full.
 QString chipLines(const QString& text) {
     constexpr qsizetype longest = 32;
@@ -34,12 +30,6 @@ QStringList chipTexts(const std::vector<ChipRow>& rows) {
 
 } // namespace
 
-ChipList::ChipList(QWidget* parent) : QWidget(parent) {
-    QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Preferred);
-    policy.setHeightForWidth(true);
-    setSizePolicy(policy);
-}
-
 void ChipList::show(const Facts& facts) {
     const bool same = facts.part == part_ && chipTexts(facts.chips) == chipTexts(rows_);
     part_ = facts.part;
@@ -49,12 +39,12 @@ void ChipList::show(const Facts& facts) {
 }
 
 void ChipList::makeWidgets() {
-    qDeleteAll(std::exchange(widgets_, {}));
+    QVector<QWidget*> widgets;
     chips_.clear();
     for (const ChipRow& row : rows_) {
         auto* name = new QLabel(row.name, this);
-        name->setObjectName(QStringLiteral("soft"));
-        widgets_ << name;
+        name->setObjectName(QStringLiteral("heading"));
+        widgets << name;
         for (const Chip& chip : row.chips) {
             auto* button = new QToolButton(this);
             button->setObjectName(QStringLiteral("chip"));
@@ -63,13 +53,11 @@ void ChipList::makeWidgets() {
             button->setAccessibleName(row.name + QStringLiteral(": ") + chip.text);
             button->setToolTip(shownAsIs(tr("A click lights what carries %1.").arg(chip.text)));
             connect(button, &QToolButton::clicked, this, [this, button] { press(button); });
-            widgets_ << button;
+            widgets << button;
             chips_ << button;
         }
     }
-    for (QWidget* widget : std::as_const(widgets_)) widget->show();
-    flow(width(), true);
-    updateGeometry();
+    setWidgets(widgets);
 }
 
 void ChipList::press(const QToolButton* chip) {
@@ -85,27 +73,6 @@ void ChipList::tellLit() {
         for (const Chip& chip : row.chips)
             if (chips_[at++]->isChecked()) parts = chip.parts + QVector<Part>{part_};
     if (std::exchange(lit_, parts) != parts) Q_EMIT lit(lit_);
-}
-
-void ChipList::resizeEvent(QResizeEvent*) {
-    flow(width(), true);
-}
-
-int ChipList::flow(int width, bool place) const {
-    const int room = std::max(chipPadding, width - chipIndent);
-    QPoint at(chipIndent, 0);
-    int bottom = 0;
-    for (QWidget* widget : widgets_) {
-        const bool name = qobject_cast<QLabel*>(widget);
-        const QSize size(name ? room : std::min(room, widget->sizeHint().width()),
-                         widget->sizeHint().height());
-        if (at.x() + size.width() > chipIndent + room || name)
-            at = {chipIndent, bottom + (name ? 2 : 1) * chipGap};
-        if (place) widget->setGeometry({at, size});
-        at.rx() += size.width() + chipGap;
-        bottom = std::max(bottom, at.y() + size.height());
-    }
-    return bottom;
 }
 
 } // namespace maqueta::views

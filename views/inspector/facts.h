@@ -1,6 +1,7 @@
 // What is known about one part, as the inspector shows it. Plain data.
 #pragma once
 
+#include "cluster/picture/pod_picture.h"
 #include "cluster/trace/causes.h"
 #include "views/canvas/part.h"
 
@@ -88,15 +89,56 @@ struct ChipRow {
     friend bool operator==(const ChipRow&, const ChipRow&) = default;
 };
 
+// An entry is a line with a sign: a pod of a workload, a taint of a node, a probe of a container.
+struct Entry {
+    enum class Mood : quint8 { Plain, Good, Waiting, Bad };
+
+    QString name;
+    QString says = {};
+    Mood mood = Mood::Plain;
+    Part part = {}; // A click on the name goes there.
+    friend bool operator==(const Entry&, const Entry&) = default;
+};
+struct EntryList {
+    QString heading;
+    std::vector<Entry> entries = {};
+    std::size_t more = 0; // So many are left out.
+    friend bool operator==(const EntryList&, const EntryList&) = default;
+};
+
+struct ContainerFacts {
+    cluster::ContainerPicture container;
+    QString image = {};
+    QString word = {}; // Kubernetes calls its state so.
+    QString plain = {};
+    std::vector<Entry> probes = {};
+    std::vector<Entry> uses = {}; // It mounts or reads these. A Secret has its name only.
+    QStringList log = {};
+    QStringList previousLog = {};
+    friend bool operator==(const ContainerFacts&, const ContainerFacts&) = default;
+};
+
+// Kubernetes has written this Event of the type Warning.
+struct Warning {
+    sim::Time at; // It happened last at this time.
+    QString reason;
+    QString message;
+    int count = 1;
+    friend bool operator==(const Warning&, const Warning&) = default;
+};
+
 struct Facts {
     Part part;
     QString title;
     QString subtitle;
     QString about = {};                            // what it is, of parts whose rows do not say it
     std::vector<std::pair<QString, QString>> rows; // Overview: name, value
+    std::vector<ContainerFacts> containers; // A pod has them, in the order in which they start.
+    std::vector<EntryList> lists;
+    std::vector<Warning> warnings; // The newest comes first.
     std::vector<ChipRow> chips;
     QVector<Part> selects; // Its selector takes these pods. A workload stands for all of its own.
-    QStringList problems;  // They say what of it leads nowhere, or is refused.
+    QStringList problems;  // They say what is wrong. Lines behind the first give details.
     std::vector<Lack> missing; // objects that it needs, and the cluster does not have
     std::vector<Lack> lacks;
     Reasons reasons;
@@ -108,6 +150,7 @@ struct Facts {
     QString source; // The object stood so in its file. It is empty once it has changed.
     friend bool sameFacts(const Facts& a, const Facts& b) {
         return a.part == b.part && a.title == b.title && a.subtitle == b.subtitle &&
+               a.containers == b.containers && a.lists == b.lists && a.warnings == b.warnings &&
                a.about == b.about && a.rows == b.rows && a.chips == b.chips &&
                a.selects == b.selects && a.problems == b.problems && a.missing == b.missing &&
                a.lacks == b.lacks && a.reasons == b.reasons && a.yaml == b.yaml &&

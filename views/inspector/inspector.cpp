@@ -3,10 +3,7 @@
 #include "views/canvas/words.h"
 #include "views/chrome/fresh_tabs.h"
 #include "views/style/as_is.h"
-#include "views/style/colours.h"
-#include "views/style/fonts.h"
 
-#include <QAbstractTextDocumentLayout>
 #include <QEvent>
 #include <QGridLayout>
 #include <QScrollArea>
@@ -23,14 +20,26 @@ Inspector::Inspector(QWidget* parent)
     , subtitle_(new QLabel(this))
     , close_(new QToolButton(this))
     , tabs_(new QTabWidget(this))
-    , edit_(new QToolButton(this))
+    , actions_(new ActionRow(this))
     , chips_(new ChipList(this))
-    , overview_(new QTextBrowser(this))
+    , overview_(new FactPage(this))
+    , lists_(new FactPage(this))
     , why_(new WhyPage(this))
-    , events_(new EventsPage(this)) {
+    , events_(new EventsPage(this))
+    , logs_(new LogsPage(this)) {
     setObjectName(QStringLiteral("side"));
     setAttribute(Qt::WA_StyledBackground);
-    arrange();
+    auto* grid = new QGridLayout(this);
+    grid->setVerticalSpacing(4);
+    grid->setContentsMargins(16, 14, 8, 4);
+    grid->addWidget(title_, 0, 0);
+    grid->addWidget(close_, 0, 1, Qt::AlignRight | Qt::AlignTop);
+    grid->addWidget(subtitle_, 1, 0, 1, 2);
+    grid->addWidget(actions_, 2, 0, 1, 2);
+    grid->addWidget(tabs_, 3, 0, 1, 2);
+    grid->setColumnStretch(0, 1);
+    grid->setRowStretch(3, 1);
+    takeWidth();
     title_->setObjectName(QStringLiteral("sideTitle"));
     title_->setWordWrap(true);
     title_->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -38,8 +47,8 @@ Inspector::Inspector(QWidget* parent)
     subtitle_->setWordWrap(true);
     close_->setText(QStringLiteral("×"));
     connect(close_, &QToolButton::clicked, this, &Inspector::closeWanted);
-    edit_->setObjectName(QStringLiteral("offer"));
-    connect(edit_, &QToolButton::clicked, this, &Inspector::editWanted);
+    for (const FactPage* page : {overview_, lists_})
+        connect(page, &FactPage::partWanted, this, &Inspector::partWanted);
     connect(chips_, &ChipList::lit, this, &Inspector::lit);
     connect(events_, &EventsPage::beatWanted, this, &Inspector::beatWanted);
     tabs_->tabBar()->setDrawBase(false);
@@ -49,47 +58,13 @@ Inspector::Inspector(QWidget* parent)
     tabs_->addTab(makeOverview(), {});
     tabs_->addTab(why_, {});
     tabs_->addTab(events_, {});
+    tabs_->addTab(logs_, {});
     retranslate();
 }
 
-void Inspector::arrange() {
-    delete layout();
-    auto* grid = new QGridLayout(this);
-    grid->setVerticalSpacing(4);
-    if (below_) {
-        const int name = scaled(250);
-        setMinimumWidth(0);
-        setMaximumWidth(QWIDGETSIZE_MAX);
-        grid->setContentsMargins(22, 8, 8, 4);
-        grid->setHorizontalSpacing(16);
-        grid->addWidget(title_, 0, 0, Qt::AlignTop);
-        grid->addWidget(subtitle_, 1, 0, Qt::AlignTop);
-        grid->addWidget(edit_, 2, 0, Qt::AlignTop | Qt::AlignLeft);
-        grid->addWidget(tabs_, 0, 1, 3, 1);
-        grid->addWidget(close_, 0, 2, Qt::AlignTop);
-        grid->setColumnMinimumWidth(0, name);
-        grid->setColumnStretch(1, 1);
-        grid->setRowStretch(2, 1);
-        title_->setMaximumWidth(name);
-        return;
-    }
-    setFixedWidth(scaled(300));
-    setMinimumHeight(0);
-    setMaximumHeight(QWIDGETSIZE_MAX);
-    title_->setMaximumWidth(QWIDGETSIZE_MAX);
-    grid->setContentsMargins(16, 14, 8, 4);
-    grid->addWidget(title_, 0, 0);
-    grid->addWidget(close_, 0, 1, Qt::AlignRight);
-    grid->addWidget(subtitle_, 1, 0);
-    grid->addWidget(edit_, 1, 1);
-    grid->addWidget(tabs_, 2, 0, 1, 2);
-    grid->setColumnStretch(0, 1);
-}
-
-void Inspector::setBelow(bool below) {
-    if (std::exchange(below_, below) == below) return;
-    arrange();
-    showCurrent();
+// Its letters grow with the size of texts, and while presenting.
+void Inspector::takeWidth() {
+    setFixedWidth(std::max(300, 300 * font().pixelSize() / 13));
 }
 
 void Inspector::showEvent(QShowEvent* event) {
@@ -102,21 +77,15 @@ void Inspector::hideEvent(QHideEvent* event) {
     if (isHidden()) Q_EMIT shown(false); // and not only the window
 }
 
-// The text is as high as what it holds, so that it scrolls together with the chips.
 QWidget* Inspector::makeOverview() {
     overview_->setObjectName(QStringLiteral("overview"));
-    overview_->setFrameShape(QFrame::NoFrame);
-    overview_->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    overview_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    connect(overview_->document()->documentLayout(),
-            &QAbstractTextDocumentLayout::documentSizeChanged, this,
-            [this](const QSizeF& size) { overview_->setFixedHeight(int(size.height()) + 4); });
     auto* page = new QWidget;
     auto* rows = new QVBoxLayout(page);
-    rows->setContentsMargins(0, 0, 0, 6);
+    rows->setContentsMargins(0, 4, 4, 8);
     rows->setSpacing(0);
     rows->addWidget(overview_);
     rows->addWidget(chips_);
+    rows->addWidget(lists_);
     rows->addStretch();
     auto* area = new QScrollArea(this);
     area->setWidget(page);
@@ -130,9 +99,9 @@ void Inspector::retranslate() {
     tabs_->setTabText(0, tr("Overview"));
     tabs_->setTabText(1, tr("Why?"));
     tabs_->setTabText(2, tr("Events"));
+    tabs_->setTabText(3, tr("Logs"));
     overview_->setAccessibleName(tr("Overview"));
-    edit_->setText(tr("Edit"));
-    edit_->setToolTip(tr("Opens its form and its YAML"));
+    lists_->setAccessibleName(tr("What belongs to it"));
     close_->setToolTip(tr("Close"));
     close_->setAccessibleName(tr("Close"));
     tabs_->setAccessibleName(tr("Inspector"));
@@ -142,17 +111,23 @@ void Inspector::retranslate() {
 
 void Inspector::changeEvent(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) retranslate();
-    if (event->type() == QEvent::StyleChange && !below_) setFixedWidth(scaled(300));
+    if (event->type() == QEvent::StyleChange || event->type() == QEvent::FontChange) takeWidth();
     QWidget::changeEvent(event);
 }
 
+// Logs and numbers change every second. The page of causes stays then, and so does the focus in it.
 void Inspector::setFacts(const Facts& facts) {
+    const auto newest = [](const Facts& f) { return f.events.empty() ? 0 : f.events.front().seq; };
+    const bool same = facts.part == facts_.part && facts.problems == facts_.problems &&
+                      facts.reasons == facts_.reasons && facts.warnings == facts_.warnings &&
+                      newest(facts) == newest(facts_);
     facts_ = facts;
-    showFacts(facts_);
+    showFacts(facts_, !same);
 }
 
 void Inspector::setTheme(Theme theme) {
-    theme_ = theme;
+    overview_->setTheme(theme);
+    lists_->setTheme(theme);
     why_->setTheme(theme);
     events_->setTheme(theme);
     showCurrent();
@@ -180,61 +155,27 @@ Facts Inspector::ofSelection() const {
     if (std::all_of(several_.cbegin(), several_.cend(),
                     [](const Part& part) { return part.kind == Part::Kind::Machine; }))
         facts.about = tr("They move together, and can be aligned.");
-    for (const Part& part : several_) facts.rows.emplace_back(partName(part), QString());
+    EntryList& list = facts.lists.emplace_back();
+    for (const Part& part : several_)
+        list.entries.push_back({.name = partName(part), .part = part});
     return facts;
 }
 
-void Inspector::showFacts(const Facts& facts) {
-    title_->setText(shownAsIs(facts.title));
-    subtitle_->setText(shownAsIs(facts.subtitle));
-    const QString soft = colour(Tone::InkSoft, theme_).name();
-    const QString ink = colour(Tone::Ink, theme_).name();
-    QString html;
-    for (const QString& problem : facts.problems)
-        html += QStringLiteral("<p style=\"margin:4px 4px 8px 4px\"><b "
-                               "style=\"color:%1\">×</b>&nbsp; <b>%2</b></p>")
-                    .arg(colour(Tone::Failed, theme_).name(), problem.toHtmlEscaped());
-    if (!facts.about.isEmpty())
-        html += QStringLiteral("<p style=\"margin:4px 4px 8px 4px\">%1</p>")
-                    .arg(facts.about.toHtmlEscaped());
-    // Column by column, where there is width for several.
-    const std::size_t columns = below_ ? 3 : 1;
-    const std::size_t high = (facts.rows.size() + columns - 1) / columns;
-    html += QStringLiteral("<table cellspacing=\"0\" cellpadding=\"4\">");
-    for (std::size_t row = 0; row < high; ++row) {
-        html += QStringLiteral("<tr>");
-        for (std::size_t i = row; i < facts.rows.size(); i += high) {
-            const auto& [name, value] = facts.rows[i];
-            html +=
-                QStringLiteral("<td style=\"color:%1\">%2</td><td>%3%4</td>")
-                    .arg(value.isEmpty() ? ink : soft, name.toHtmlEscaped(), value.toHtmlEscaped(),
-                         below_ ? QStringLiteral("&nbsp;&nbsp;&nbsp;") : QString());
-        }
-        html += QStringLiteral("</tr>");
-    }
-    html += QStringLiteral("</table>");
-    const auto remarks = [&](const QString& sign, const QString& heading,
-                             const std::vector<Lack>& all) {
-        if (all.empty()) return;
-        html += QStringLiteral("<p style=\"margin:14px 4px 2px 4px; color:%1\">%2&nbsp; %3</p>")
-                    .arg(soft, sign, heading.toHtmlEscaped());
-        for (const Lack& lack : all) {
-            html += QStringLiteral("<p style=\"margin:2px 4px 4px 20px\">%1")
-                        .arg(lack.says.toHtmlEscaped());
-            if (!lack.field.isEmpty())
-                html += QStringLiteral("<br><span style=\"color:%1\">%2</span>")
-                            .arg(soft, lack.field.toHtmlEscaped());
-            html += QStringLiteral("</p>");
-        }
-    };
-    remarks(QStringLiteral("!"), tr("Missing"), facts.missing);
-    remarks(QStringLiteral("○"), tr("Not simulated"), facts.lacks);
-    overview_->setHtml(html);
-    why_->show(facts);
-    events_->show(facts);
+void Inspector::showFacts(const Facts& facts, bool withCauses) {
+    title_->setText(shownAsIs(breakable(facts.title)));
+    subtitle_->setText(shownAsIs(breakable(facts.subtitle)));
+    actions_->show(facts.part);
+    overview_->show(facts, FactPage::Half::Upper);
     chips_->show(facts);
-    edit_->setVisible(facts.manifest != nullptr);
+    lists_->show(facts, FactPage::Half::Lower);
+    logs_->show(facts);
+    if (withCauses) {
+        why_->show(facts);
+        events_->show(facts);
+    }
     for (const int page : {1, 2}) tabs_->setTabVisible(page, bool(facts.part));
+    if (facts.containers.empty() && tabs_->currentWidget() == logs_) tabs_->setCurrentIndex(0);
+    tabs_->setTabVisible(tabs_->indexOf(logs_), !facts.containers.empty());
 }
 
 } // namespace maqueta::views

@@ -1,15 +1,16 @@
-// The inspector shows what is known about the selected part: an overview with its labels, why it is
-// so (the chain of causes, each a link that moves time), and its events.
+// The inspector shows what is known about the selected part: what can be done with it, an overview,
+// why it is so (the chain of causes, each a link that moves time), its events, and a pod's logs.
 #pragma once
 
 #include "views/events/events_page.h"
+#include "views/inspector/action_row.h"
 #include "views/inspector/chip_list.h"
-#include "views/inspector/facts.h"
+#include "views/inspector/fact_page.h"
+#include "views/inspector/logs_page.h"
 #include "views/inspector/why_page.h"
 
 #include <QLabel>
 #include <QTabWidget>
-#include <QTextBrowser>
 #include <QToolButton>
 
 namespace maqueta::views {
@@ -23,13 +24,13 @@ public:
     // None or several are selected: nobody in particular is told of.
     void setSelection(const QVector<Part>& parts);
     void setTheme(Theme theme);
-    // Below the picture instead of beside it: wide and low, its name left of its pages.
-    void setBelow(bool below);
+    // It fills the part's context menu, from which the buttons are made.
+    void setMenuSource(ActionRow::Source source) { actions_->setSource(std::move(source)); }
 
 Q_SIGNALS:
     void shown(bool shown);
     void beatWanted(quint64 seq);
-    void editWanted();
+    void partWanted(const maqueta::views::Part& part);
     // These parts belong to the chip that is pressed. There are none when no chip is.
     void lit(const QVector<maqueta::views::Part>& parts);
     void closeWanted();
@@ -40,26 +41,26 @@ protected:
     void hideEvent(QHideEvent* event) override;
 
 private:
-    void arrange();
+    void takeWidth();
     void retranslate();
-    void showFacts(const Facts& facts);
+    void showFacts(const Facts& facts, bool withCauses = true);
     void showCurrent();
     Facts ofSelection() const;
     QWidget* makeOverview();
 
     Facts facts_;
     QVector<Part> several_;
-    Theme theme_ = Theme::Light;
-    bool below_ = false;
     QLabel* title_;
     QLabel* subtitle_;
     QToolButton* close_;
     QTabWidget* tabs_;
-    QToolButton* edit_;
+    ActionRow* actions_;
     ChipList* chips_;
-    QTextBrowser* overview_;
+    FactPage* overview_;
+    FactPage* lists_; // It stands below the chips.
     WhyPage* why_;
     EventsPage* events_;
+    LogsPage* logs_;
 };
 
 } // namespace maqueta::views

@@ -1,6 +1,7 @@
 #include "views/inspector/why_page.h"
 
 #include "views/events/cause_chain.h"
+#include "views/inspector/fact_page.h"
 #include "views/inspector/node_comparison.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
@@ -99,7 +100,7 @@ void WhyPage::show(const Facts& facts) {
     rows_->setContentsMargins(4, 10, 10, 10);
     rows_->setSpacing(4);
     if (!facts.problems.isEmpty()) addHeading(tr("What is wrong"));
-    for (const QString& problem : facts.problems) addText(problem, "plain");
+    for (const QString& problem : facts.problems) addText(breakable(problem), "plain");
     addReasons(facts.reasons);
     addChain(facts.because);
     if (!facts.reasons.next.isEmpty()) {

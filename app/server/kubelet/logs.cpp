@@ -29,10 +29,29 @@ api::Failure noLog(const PodContainer& of, bool previous) {
     return api::badRequest(which + " is waiting to start: " + reason);
 }
 
+// Returns 0 when there is no such run.
+std::uint64_t runAskedFor(const PodContainer& of, bool previous, const cluster::World& world) {
+    const node::ContainerRecord* record = WorldBackend(world).recordOf(of);
+    if (!record) return 0;
+    // While it waits for its restart, the run that has just ended is the previous one.
+    const bool waits = record->current.ended(world.now()) && !of.pod->finished();
+    return previous && !waits ? record->last.id : record->current.id;
+}
+
 } // namespace
 
-std::vector<std::string> Logs::read(Reader& reader, const cluster::World& world,
-                                    const ShownMoment& shown) {
+std::vector<Logs::Line> Logs::linesOf(const PodContainer& of, bool previous,
+                                      const cluster::World& world) {
+    Reader reader{.of = of, .run = runAskedFor(of, previous, world), .from = {}};
+    return reader.run == 0 ? std::vector<Line>() : read(reader, world);
+}
+
+std::string Logs::spelled(const Line& line, const Reader& reader, const ShownMoment& shown) {
+    return (reader.timestamps ? sim::rfc3339(line.at + shown.ahead) + " " : "") + "[model] " +
+           line.text + "\n";
+}
+
+std::vector<Logs::Line> Logs::read(Reader& reader, const cluster::World& world) {
     const node::ContainerRecord* record = WorldBackend(world).recordOf(reader.of);
     reader.over = !record || (record->current.id != reader.run && record->last.id != reader.run);
     if (reader.over) return {};
@@ -40,11 +59,9 @@ std::vector<std::string> Logs::read(Reader& reader, const cluster::World& world,
     const api::Pod& pod = *reader.of.pod;
     // The runtime goes by the clock of its machine, which may be wrong.
     const sim::Duration skew = world.localTime(world.findMachine(pod.nodeName)) - world.now();
-    std::vector<std::string> lines;
+    std::vector<Line> lines;
     const auto add = [&](sim::Time at, const std::string& text) {
-        if (at < reader.from) return;
-        lines.push_back((reader.timestamps ? sim::rfc3339(at + shown.ahead) + " " : "") +
-                        "[model] " + text + "\n");
+        if (at >= reader.from) lines.push_back({at, text});
     };
     add(run.startedAt - skew, record->image + " starts on " + pod.nodeName);
     const auto log = world.traffic()->logs.find(pod.meta.uid);
@@ -67,11 +84,7 @@ void Logs::begin(RequestNumber number, const RequestInfo& asked, const cluster::
     const api::http::Url& url = asked.url;
     Reader reader{.of = asked.container, .from = {}, .timestamps = url.flag("timestamps")};
     const bool previous = url.flag("previous");
-    if (const node::ContainerRecord* record = WorldBackend(world).recordOf(reader.of)) {
-        // While it waits for its restart, the run that has just ended is the previous one.
-        const bool waits = record->current.ended(world.now()) && !reader.of.pod->finished();
-        reader.run = previous && !waits ? record->last.id : record->current.id;
-    }
+    reader.run = runAskedFor(reader.of, previous, world);
     if (reader.run == 0)
         return writer_.respond(number, failureResponse(noLog(reader.of, previous)));
     if (const auto seconds = countIn(url, "sinceSeconds"))
@@ -79,12 +92,13 @@ void Logs::begin(RequestNumber number, const RequestInfo& asked, const cluster::
     if (sim::Time since; sim::parseRfc3339(url.value("sinceTime"), since))
         reader.from = since - shown.ahead;
 
-    const std::vector<std::string> lines = read(reader, world, shown);
+    const std::vector<Line> lines = read(reader, world);
     const std::size_t tail =
         std::min<std::size_t>(countIn(url, "tailLines").value_or(UINT32_MAX), lines.size());
     HttpResponse response;
     response.contentType = "text/plain";
-    for (std::size_t i = lines.size() - tail; i < lines.size(); ++i) response.body += lines[i];
+    for (std::size_t i = lines.size() - tail; i < lines.size(); ++i)
+        response.body += spelled(lines[i], reader, shown);
     if (const auto most = countIn(url, "limitBytes"))
         response.body = response.body.substr(0, *most);
     response.goesOn = url.flag("follow") && !reader.over;
@@ -94,7 +108,8 @@ void Logs::begin(RequestNumber number, const RequestInfo& asked, const cluster::
 
 void Logs::tell(const cluster::World& world, const ShownMoment& shown) {
     for (auto& [number, reader] : followers_) {
-        for (std::string& line : read(reader, world, shown)) writer_.piece(number, std::move(line));
+        for (const Line& line : read(reader, world))
+            writer_.piece(number, spelled(line, reader, shown));
         if (reader.over) writer_.end(number);
     }
     std::erase_if(followers_, [](const auto& each) { return each.second.over; });

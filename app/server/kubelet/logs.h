@@ -10,7 +10,17 @@ namespace maqueta::app {
 
 class Logs {
 public:
+    struct Line {
+        sim::Time at;
+        std::string text;
+    };
+
     explicit Logs(ResponseWriter& writer) : writer_(writer) {}
+
+    // Returns the lines of the container's present run or of the one before. A run that never was
+    // has none.
+    static std::vector<Line> linesOf(const PodContainer& of, bool previous,
+                                     const cluster::World& world);
 
     // With `follow` the answer goes on until the container ends.
     void begin(RequestNumber number, const RequestInfo& asked, const cluster::World& world,
@@ -27,8 +37,8 @@ private:
         bool timestamps = false;
         bool over = false;
     };
-    static std::vector<std::string> read(Reader& reader, const cluster::World& world,
-                                         const ShownMoment& shown);
+    static std::vector<Line> read(Reader& reader, const cluster::World& world);
+    static std::string spelled(const Line& line, const Reader& reader, const ShownMoment& shown);
 
     ResponseWriter& writer_;
     std::map<RequestNumber, Reader> followers_;

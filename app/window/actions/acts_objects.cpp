@@ -5,6 +5,7 @@
 #include "application/wiring/wire.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/words.h"
+#include "views/inspector/action_row.h"
 #include "views/palette/palette_entries.h"
 #include "views/style/trace_words.h"
 
@@ -75,7 +76,8 @@ void Acts::fillCreateMenu(QMenu& menu) {
 }
 
 void Acts::addEditEntry(QMenu& menu, const Part& part, const QString& text) {
-    menu.addAction(text, this, [this, part] { Q_EMIT formWanted(part); });
+    menu.addAction(text, this, [this, part] { Q_EMIT formWanted(part); })
+        ->setObjectName(views::ActionRow::editEntry);
 }
 
 void Acts::askExpose(const Part& part, QPoint at) {

@@ -38,7 +38,6 @@ EditorConnections::EditorConnections(Session& session, Acts& acts, const Views& 
     , notes_(new views::NoteTool(*views.canvas)) {
     openSoon_.setSingleShot(true);
     connect(&openSoon_, &QTimer::timeout, this, &EditorConnections::openPanel);
-    connect(views.inspector, &views::Inspector::editWanted, this, [this] { edit(part_); });
     connect(views.inspector, &views::Inspector::shown, this, &EditorConnections::light);
     connect(views.inspector, &views::Inspector::lit, this, [this](const QVector<Part>& parts) {
         ofChip_ = parts;

@@ -1,7 +1,9 @@
 #include "cluster/picture/pod_trouble.h"
 
+#include "api/kinds/event.h"
 #include "api/kinds/pod_rest.h"
 #include "api/printing/pod_row.h"
+#include "api/walk.h"
 #include "node/pod/needs.h"
 #include "scheduler/framework/registry.h"
 
@@ -14,6 +16,8 @@ using StateType = api::ContainerState::Type;
 
 // A volume is made and attached within this time when all goes well.
 constexpr sim::Duration volumePatience = sim::seconds(15);
+
+constexpr const char* startupFails = MAQUETA_TEXT("Trouble", "its startup probe fails");
 
 bool mentions(std::string_view text, std::string_view part) {
     return text.find(part) != text.npos;
@@ -103,7 +107,8 @@ TimedTrouble troubleOfVolumes(const store::Root& root, const api::Pod& pod,
 
 // A container that runs is in trouble when a probe has failed as often as it may. One that has
 // crashed repeatedly stays in trouble until it has outlived its last run, so no card flickers.
-TimedTrouble troubleOfRunning(const api::Container& container, const api::ContainerStatus& status) {
+TimedTrouble troubleOfRunning(const store::Root& root, const api::Pod& pod,
+                              const api::Container& container, const api::ContainerStatus& status) {
     if (!status.state.startedAt) return {};
     const sim::Time started = *status.state.startedAt;
     const api::ContainerState& last = status.lastState;
@@ -113,19 +118,19 @@ TimedTrouble troubleOfRunning(const api::Container& container, const api::Contai
         const api::Probe& probe = api::readProbe(asked);
         const std::int64_t patience =
             probe.initialDelaySeconds + std::int64_t{probe.periodSeconds} * probe.failureThreshold;
-        return {{{},
-                 {starting ? MAQUETA_TEXT("Trouble", "its startup probe fails")
-                           : MAQUETA_TEXT("Trouble", "its readiness probe fails")}},
-                started + sim::seconds(patience)};
+        return {
+            {{}, {starting ? startupFails : MAQUETA_TEXT("Trouble", "its readiness probe fails")}},
+            started + sim::seconds(patience)};
     }
-    if (!status.ready && asked) return {{{}, plainEnd(container, last, true)}};
+    if (!status.ready && asked) return {{{}, plainFailure(root, pod, container, status)}};
     if (status.restartCount < 2 || !last.startedAt || !last.finishedAt) return {};
     const sim::Duration lived = *last.finishedAt - *last.startedAt;
     if (lived > sim::seconds(60)) return {};
-    return {{{}, plainEnd(container, last, true)}, {}, started + lived + sim::seconds(5)};
+    return {
+        {{}, plainFailure(root, pod, container, status)}, {}, started + lived + sim::seconds(5)};
 }
 
-TimedTrouble troubleOfContainers(const api::Pod& pod) {
+TimedTrouble troubleOfContainers(const store::Root& root, const api::Pod& pod) {
     TimedTrouble mild;
     for (const bool init : {true, false}) {
         const auto& containers = init ? pod.spec->initContainers : pod.spec->containers;
@@ -141,9 +146,9 @@ TimedTrouble troubleOfContainers(const api::Pod& pod) {
             const bool down = ended || waitsInVain(status);
             TimedTrouble found;
             if (down)
-                found.trouble.plain = plainFailure(*c, status);
+                found.trouble.plain = plainFailure(root, pod, *c, status);
             else if (status.state.type == StateType::Running && mild.trouble.empty())
-                found = troubleOfRunning(*c, status);
+                found = troubleOfRunning(root, pod, *c, status);
             if (found.trouble.plain.empty()) continue;
             const api::printing::PodRow row = api::printing::rowOf(pod);
             found.trouble.word = row.reason;
@@ -169,11 +174,36 @@ bool waitsInVain(const api::ContainerStatus& status) {
            reason != "ContainerCreating" && reason != "PodInitializing";
 }
 
-base::Sentence plainFailure(const api::Container& container, const api::ContainerStatus& status) {
+std::string_view fatalProbeOf(const store::Root& root, const api::Pod& pod,
+                              const api::ContainerStatus& status) {
+    const api::ContainerState& end =
+        status.state.type == StateType::Terminated ? status.state : status.lastState;
+    if (!end.startedAt || !end.finishedAt) return {};
+    std::string_view fatal;
+    api::forEachKey(root.table, api::keyOf(api::Kind::Event, pod.meta.ns, pod.meta.name + "."),
+                    [&](const base::Text&, const store::KeyValue& entry) {
+                        const auto& event = api::objectAs<api::Event>(*entry.value);
+                        if (event.involvedObject.uid != pod.meta.uid ||
+                            event.reason != "Unhealthy" || event.lastTimestamp < *end.startedAt ||
+                            !mentions(event.involvedObject.fieldPath, "{" + status.name + "}"))
+                            return;
+                        for (const std::string_view probe : {"Liveness", "Startup"})
+                            if (event.message.view().starts_with(probe)) fatal = probe;
+                    });
+    return fatal;
+}
+
+base::Sentence plainFailure(const store::Root& root, const api::Pod& pod,
+                            const api::Container& container, const api::ContainerStatus& status) {
     const api::ContainerState& state = status.state;
-    if (state.type == StateType::Terminated)
-        return plainEnd(container, state, status.restartCount > 0);
-    if (state.reason == "CrashLoopBackOff") return plainEnd(container, status.lastState, true);
+    const bool ended = state.type == StateType::Terminated;
+    if (state.type != StateType::Waiting || state.reason == "CrashLoopBackOff") {
+        if (const std::string_view probe = fatalProbeOf(root, pod, status); !probe.empty())
+            return {probe == "Startup" ? startupFails
+                                       : MAQUETA_TEXT("Trouble", "its liveness probe fails")};
+        return plainEnd(container, ended ? state : status.lastState,
+                        !ended || status.restartCount > 0);
+    }
     if (state.reason == "CreateContainerConfigError") return plainLack(state.message);
     if (state.reason == "InvalidImageName")
         return {MAQUETA_TEXT("Trouble", "its image's name is not valid")};
@@ -192,7 +222,7 @@ TimedTrouble ownTroubleOf(const store::Root& root, const api::Pod& pod, const Po
         return {{pod.status.reason.str(), plainVerdict(pod.status)}};
     if (known.look == PodLook::Starting && !known.obstacle.empty())
         return troubleOfVolumes(root, pod, known);
-    TimedTrouble found = troubleOfContainers(pod);
+    TimedTrouble found = troubleOfContainers(root, pod);
     if (failed && found.trouble.empty()) return {{"Failed", plainVerdict(pod.status)}};
     return found;
 }

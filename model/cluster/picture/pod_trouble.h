@@ -26,7 +26,13 @@ base::Sentence plainRefusal(std::string_view message, const PodPicture& pod);
 // Returns whether a container waits for another reason than that its turn has not come.
 bool waitsInVain(const api::ContainerStatus& status);
 
+// Returns "Liveness" or "Startup" when that probe ended the container's last run, or else nothing.
+// Only the pod's events tell, because the exit code is that of any container that was killed.
+std::string_view fatalProbeOf(const store::Root& root, const api::Pod& pod,
+                              const api::ContainerStatus& status);
+
 // These plain words tell why a container that waits in vain, or has ended, does not run.
-base::Sentence plainFailure(const api::Container& container, const api::ContainerStatus& status);
+base::Sentence plainFailure(const store::Root& root, const api::Pod& pod,
+                            const api::Container& container, const api::ContainerStatus& status);
 
 } // namespace maqueta::cluster

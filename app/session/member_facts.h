@@ -1,0 +1,22 @@
+// This part of an inspection lists what belongs to an object: the ReplicaSets and pods of a
+// workload, the taints and pods of a node, the endpoints of a Service, and Kubernetes' warnings.
+#pragma once
+
+#include "api/object.h"
+#include "cluster/picture/picture.h"
+#include "store/value.h"
+#include "views/inspector/facts.h"
+
+#include <functional>
+
+namespace maqueta::app {
+
+void addMemberFacts(views::Facts& facts, const store::Table& table, const cluster::Picture& picture,
+                    const api::Object& object);
+
+// Pods in trouble stand first, so that a list that is cut keeps them.
+views::EntryList podList(const cluster::Picture& picture,
+                         const std::function<bool(const cluster::PodPicture&)>& belongs,
+                         bool withNode = true);
+
+} // namespace maqueta::app

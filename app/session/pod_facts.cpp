@@ -1,0 +1,221 @@
+#include "app/session/pod_facts.h"
+
+#include "api/codec/parts.h"
+#include "api/kinds/pod_rest.h"
+#include "app/server/kubelet/logs.h"
+#include "cluster/picture/pod_trouble.h"
+#include "views/canvas/words.h"
+#include "views/style/trace_words.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace maqueta::app {
+namespace {
+
+class PodReader {
+    Q_DECLARE_TR_FUNCTIONS(Inspection)
+
+    using Entry = views::Entry;
+    using Mood = Entry::Mood;
+    using StateType = api::ContainerState::Type;
+
+public:
+    PodReader(const cluster::World& world, const cluster::Picture& picture, const api::Pod& pod,
+              const cluster::PodPicture& shown)
+        : world_(world), root_(world.storeRoot()), picture_(picture), pod_(pod), shown_(shown) {}
+
+    void addTo(views::Facts& facts) const {
+        std::size_t nth = 0;
+        for (const auto* list : {&pod_.spec->initContainers, &pod_.spec->containers})
+            for (const api::Container& each : *list)
+                facts.containers.push_back(container(each, shown_.containers.at(nth++)));
+        for (const views::EntryList& list : {owners(), tolerations()})
+            if (!list.entries.empty()) facts.lists.push_back(list);
+    }
+
+private:
+    static QString words(std::string_view text) { return views::toQString(std::string(text)); }
+
+    views::ContainerFacts container(const api::Container& c,
+                                    const cluster::ContainerPicture& picture) const {
+        api::ContainerStatus status;
+        for (const auto* list :
+             {&pod_.status.initContainerStatuses, &pod_.status.containerStatuses})
+            for (const api::ContainerStatus& each : **list)
+                if (each.name == c.name) status = each;
+        views::ContainerFacts out{.container = picture, .image = words(c.image)};
+        out.word = status.state.type == StateType::Running ? QStringLiteral("Running")
+                   : status.state.reason.empty()           ? QStringLiteral("Waiting")
+                                                           : words(status.state.reason);
+        out.plain = picture.state == cluster::ContainerPicture::State::Failed
+                        ? views::sentenceText(cluster::plainFailure(root_, pod_, c, status))
+                        : views::containerState(picture.state);
+        const PodContainer of{base::Ref<const api::Pod>(&pod_), c.name.str()};
+        out.probes = probes(c, status, of);
+        out.uses = uses(c);
+        out.log = log(of, false);
+        out.previousLog = log(of, true);
+        return out;
+    }
+
+    QStringList log(const PodContainer& of, bool previous) const {
+        QStringList lines;
+        for (const Logs::Line& line : Logs::linesOf(of, previous, world_))
+            lines << views::clockText(line.at) + ' ' + words(line.text);
+        return lines;
+    }
+
+    static QString question(const base::JsonRef& json) {
+        const api::Probe& probe = api::readProbe(json);
+        const auto port = [](const api::IntOrString& p) {
+            return ':' + (p.strVal.empty() ? QString::number(p.intVal) : words(p.strVal));
+        };
+        QString asks = QStringLiteral("exec");
+        if (probe.httpGet) asks = "GET " + port(probe.httpGet->port) + words(probe.httpGet->path);
+        if (probe.tcpSocket) asks = "TCP " + port(probe.tcpSocket->port);
+        if (probe.grpcPort != 0) asks = QStringLiteral("gRPC :%1").arg(probe.grpcPort);
+        for (const base::Json& word :
+             api::codec::at(api::codec::at(api::codec::valueOf(json), "exec"), "command"))
+            if (word.is_string()) asks += ' ' + words(word.get<std::string>());
+        return tr("%1 every %2 s").arg(asks, QString::number(probe.periodSeconds));
+    }
+
+    std::vector<Entry> probes(const api::Container& c, const api::ContainerStatus& status,
+                              const PodContainer& of) const {
+        const bool runs = status.state.type == StateType::Running;
+        const node::ContainerRecord* record = WorldBackend(world_).recordOf(of);
+        const bool silent =
+            record && record->silence.late == sim::Duration{} &&
+            record->silence.covers(world_.localTime(world_.findMachine(pod_.nodeName)));
+        const std::string_view fatal = cluster::fatalProbeOf(root_, pod_, status);
+        std::vector<Entry> all;
+        const auto add = [&](std::string_view kind, const QString& name, const base::JsonRef& probe,
+                             bool asked, bool passes) {
+            if (!probe) return;
+            const auto [mood, verdict] =
+                asked && passes ? std::pair(Mood::Good, tr("passes"))
+                : fatal == kind ? std::pair(Mood::Bad, tr("failed, and ended its last run"))
+                : !asked        ? std::pair(Mood::Plain, tr("is not asked now"))
+                : silent || shown_.trouble ? std::pair(Mood::Bad, tr("fails"))
+                                           : std::pair(Mood::Waiting, tr("has not passed yet"));
+            all.push_back({name + ' ' + verdict + ':', question(probe), mood});
+        };
+        add("Startup", tr("Startup probe"), c.startupProbe, runs, status.started);
+        add("Readiness", tr("Readiness probe"), c.readinessProbe, runs && status.started,
+            status.ready);
+        add("Liveness", tr("Liveness probe"), c.livenessProbe, runs && status.started,
+            !silent && !(fatal == "Liveness" && shown_.trouble));
+        return all;
+    }
+
+    Entry used(api::Kind kind, const api::Text& name, bool optional, const QString& how) const {
+        const std::string called(api::info(kind).name);
+        const QString title =
+            (kind == api::Kind::PersistentVolumeClaim ? tr("Claim") : words(called)) + ' ' +
+            words(name);
+        if (!root_.table.find(api::keyOf(kind, pod_.meta.ns, name)))
+            return {title, how + QStringLiteral(", ") + tr("is missing"),
+                    optional ? Mood::Plain : Mood::Bad};
+        return {title, how, Mood::Plain, views::objectPart(called, shown_.ns, name.str())};
+    }
+
+    void addConfiguration(std::vector<Entry>& all, const api::ConfigReference& configMap,
+                          const api::ConfigReference& secret, const QString& how) const {
+        for (const api::ConfigReference* each : {&configMap, &secret}) {
+            if (each->name.empty()) continue;
+            const Entry entry = used(each == &secret ? api::Kind::Secret : api::Kind::ConfigMap,
+                                     each->name, each->optional, how);
+            if (std::find(all.begin(), all.end(), entry) == all.end()) all.push_back(entry);
+        }
+    }
+
+    // A volume of another sort goes by the field that defines it, such as "emptyDir".
+    QString sortOf(const api::Text& volume) const {
+        using namespace api::codec;
+        for (const Json& each : at(valueOf(pod_.spec->rest), "volumes"))
+            if (textAt(each, "name") == volume)
+                for (const auto& field : each.items())
+                    if (field.key() != "name") return words(field.key());
+        return {};
+    }
+
+    std::vector<Entry> uses(const api::Container& c) const {
+        using namespace api::codec;
+        std::vector<Entry> all;
+        for (const Json& mount : at(valueOf(c.rest), "volumeMounts")) {
+            const QString where = tr("at %1").arg(words(textAt(mount, "mountPath")));
+            for (const api::Volume& volume : api::readRest(*pod_.spec).volumes) {
+                if (volume.name != textAt(mount, "name")) continue;
+                const std::size_t before = all.size();
+                addConfiguration(all, volume.configMap, volume.secret, where);
+                for (const api::VolumeProjection& source : volume.projected)
+                    addConfiguration(all, source.configMap, source.secret, where);
+                if (const auto claim = volume.claimIn(pod_))
+                    all.push_back(used(api::Kind::PersistentVolumeClaim, *claim, false, where));
+                if (all.size() == before)
+                    all.push_back({sortOf(volume.name) + ' ' + words(volume.name), where});
+            }
+        }
+        const api::ContainerRest& rest = api::readRest(c);
+        for (const api::EnvFromSource& source : rest.envFrom)
+            addConfiguration(all, source.configMapRef, source.secretRef, tr("as variables"));
+        for (const api::EnvVar& variable : rest.env)
+            addConfiguration(all, variable.configMapKeyRef, variable.secretKeyRef,
+                             tr("as variables"));
+        return all;
+    }
+
+    views::EntryList owners() const {
+        views::EntryList list{tr("Belongs to")};
+        const auto add = [&](const std::string& kind, const std::string& name) {
+            list.entries.push_back(
+                {words(name), words(kind), Mood::Plain, views::objectPart(kind, shown_.ns, name)});
+        };
+        if (shown_.workloadKind != "Pod") add(shown_.workloadKind, shown_.workload);
+        if (const api::OwnerReference* owner = pod_.meta.controller();
+            owner && owner->kind != shown_.workloadKind)
+            add(owner->kind.str(), owner->name.str());
+        if (!pod_.nodeName.empty())
+            list.entries.push_back(
+                {words(pod_.nodeName),
+                 tr("Node"),
+                 Mood::Plain,
+                 {.kind = views::Part::Kind::Machine, .machine = words(pod_.nodeName)}});
+        return list;
+    }
+
+    views::EntryList tolerations() const {
+        views::EntryList list{tr("Tolerations")};
+        if (!shown_.tolerations) return list;
+        for (const cluster::TolerationPicture& each : *shown_.tolerations) {
+            const auto nodes = std::count_if(
+                picture_.machines.begin(), picture_.machines.end(), [&](const auto& machine) {
+                    return std::any_of(machine.taints.begin(), machine.taints.end(),
+                                       [&](const auto& taint) { return each.tolerates(taint); });
+                });
+            list.entries.push_back({words(each.text()),
+                                    nodes == 0 ? tr("No node has such a taint now.")
+                                               : tr("Nodes with such a taint: %1").arg(nodes),
+                                    nodes == 0 ? Mood::Plain : Mood::Good});
+        }
+        return list;
+    }
+
+    const cluster::World& world_;
+    const store::Root root_;
+    const cluster::Picture& picture_;
+    const api::Pod& pod_;
+    const cluster::PodPicture& shown_;
+};
+
+} // namespace
+
+void addPodFacts(views::Facts& facts, const cluster::World& world, const cluster::Picture& picture,
+                 const api::Pod& pod) {
+    if (const cluster::PodPicture* shown = picture.pod(pod.meta.ns, pod.meta.name))
+        PodReader(world, picture, pod, *shown).addTo(facts);
+}
+
+} // namespace maqueta::app

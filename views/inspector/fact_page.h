@@ -1,0 +1,47 @@
+// The page sets the facts of the Overview as one text, so that all of it can be copied and read
+// aloud. Signs are pictures in that text, and the boxes of containers are painted behind it. It is
+// as high as what it holds, and scrolls together with the chips.
+#pragma once
+
+#include "views/inspector/facts.h"
+#include "views/style/theme.h"
+
+#include <QTextBrowser>
+
+namespace maqueta::views {
+
+// Qt breaks no line inside a word. This gives long names invisible places where it may.
+QString breakable(const QString& text);
+
+class FactPage : public QTextBrowser {
+    Q_OBJECT
+
+public:
+    // The upper half has what is wrong, the inside and the table. The lower one has the lists.
+    enum class Half : quint8 { Upper, Lower };
+
+    explicit FactPage(QWidget* parent = nullptr);
+    void show(const Facts& facts, Half half);
+    void setTheme(Theme theme) { theme_ = theme; }
+
+Q_SIGNALS:
+    void partWanted(const maqueta::views::Part& part);
+
+protected:
+    QVariant loadResource(int type, const QUrl& name) override;
+    QMimeData* createMimeDataFromSelection() const override;
+    void paintEvent(QPaintEvent* event) override;
+    void changeEvent(QEvent* event) override;
+
+private:
+    void write();
+
+    Facts facts_;
+    Half half_ = Half::Upper;
+    Theme theme_ = Theme::Light;
+    QString html_;
+    QVector<Part> links_;
+    QVector<bool> alarms_; // Each box has one, which says whether it is about something wrong.
+};
+
+} // namespace maqueta::views
