@@ -1,0 +1,140 @@
+#include "views/canvas/fleet/fleet_item.h"
+
+#include "views/canvas/canvas_scene.h"
+#include "views/canvas/fleet/fleet_painter.h"
+#include "views/canvas/fleet/fleet_words.h"
+#include "views/canvas/fleet/tile_painter.h"
+#include "views/canvas/words.h"
+#include "views/style/texts.h"
+
+namespace maqueta::views {
+namespace {
+
+bool ownsOrSelects(const cluster::Picture& picture, const ObjectReference& object,
+                   std::vector<bool>& machines) {
+    const std::string kind = object.kind.toStdString(), ns = object.ns.toStdString(),
+                      name = object.name.toStdString();
+    const cluster::ServicePicture* service =
+        object.is(api::Kind::Service) ? picture.service(ns, name) : nullptr;
+    bool any = false;
+    for (const cluster::PodPicture& pod : picture.pods) {
+        if (pod.machine < 0 || pod.ns != ns) continue;
+        const bool meant = service         ? service->leadsTo(pod.ns, pod.workload)
+                           : kind == "Pod" ? pod.name == name
+                                           : pod.workload == name && pod.workloadKind == kind;
+        if (meant) machines[static_cast<std::size_t>(pod.machine)] = any = true;
+    }
+    return any;
+}
+
+} // namespace
+
+FleetItem::FleetItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Ground) {}
+
+FleetItem::~FleetItem() = default;
+
+std::vector<bool> FleetItem::litMachines() const {
+    const cluster::Picture& picture = canvas().picture();
+    std::vector<bool> lit(picture.machines.size());
+    bool any = false;
+    for (const Part& part : canvas().marks().selected + canvas().frame().focus)
+        if (!part.object.kind.isEmpty()) any = ownsOrSelects(picture, part.object, lit) || any;
+    for (const Part& part : canvas().frame().focus) {
+        const std::int32_t machine = picture.machineIndex(part.machine.toStdString());
+        if (machine >= 0 && canvas().layout().worker(std::uint32_t(machine)))
+            lit[std::size_t(machine)] = any = true;
+    }
+    return any ? lit : std::vector<bool>();
+}
+
+void FleetItem::drawTiles(FleetPainter& painter) {
+    constexpr double nameLine = 18, dimmed = 0.3;
+    const diagram::Layout& layout = canvas().layout();
+    const diagram::Fleet& fleet = *layout.fleet;
+    const std::vector<bool> lit = litMachines();
+    Drawing& d = painter.drawing();
+    Drawing faint(d.painter(), d.look(), dimmed);
+    const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
+    for (std::size_t i = 0; i < layout.workers.size(); ++i) {
+        const diagram::WorkerCard& tile = layout.workers[i];
+        if (showsBars(fleet.pools[fleet.poolOf[i]], canvas().look().scale) || !painter.sees(tile.box))
+            continue;
+        const std::string& machine = canvas().picture().machines[tile.machine].spec.name;
+        if (!canvas().showsAll() &&
+            !canvas().shows({.kind = Part::Kind::Machine, .machine = toQString(machine)}))
+            continue;
+        diagram::TileState state = census_.tiles[i];
+        // The head of the zone says that it has no power.
+        if (state.silent && census_.zones[fleet.zoneOf[i]].dark()) state.off = false;
+        const QRectF box = painter.at(tile.box);
+        const bool named = painter.writes() && box.width() > diagram::namedTileWidth - 0.5 &&
+                           box.height() > diagram::namedTileHeight - 0.5;
+        drawTile(lit.empty() || lit[tile.machine] ? d : faint, box, state, named ? nameLine : 0);
+        if (!lit.empty() && lit[tile.machine]) d.box(box, std::min(5.0, box.height() / 5), {}, d(Tone::Leader), 2.4);
+        if (named)
+            d.text({box.center().x(), box.y() + 14},
+                   nameThatFits(d, toQString(machine), words, box.width() - 6), words);
+    }
+}
+
+void FleetItem::drawRings(FleetPainter& painter) {
+    Drawing& d = painter.drawing();
+    const auto ring = [&](const Part& part, double apart, Tone tone, double width,
+                          Qt::PenStyle style = Qt::SolidLine) {
+        if (part.kind != Part::Kind::Machine) return;
+        const std::int32_t machine = canvas().picture().machineIndex(part.machine.toStdString());
+        const auto* tile = machine < 0 ? nullptr : canvas().layout().worker(std::uint32_t(machine));
+        if (!tile || !painter.sees(tile->box)) return;
+        const QRectF box = painter.at(tile->box).adjusted(-apart, -apart, apart, apart);
+        d.box(box, std::min(5 + apart, box.height() / 4), {}, d(tone), width, style);
+    };
+    const Marks& marks = canvas().marks();
+    ring(marks.hovered, 0, Tone::InkSoft, 1.6);
+    for (const Part& part : marks.selected) ring(part, 0.5, Tone::Ink, 2.4);
+    if (marks.hasKeys) ring(marks.focused, 3.5, Tone::Ink, 1.6, Qt::DashLine);
+    if (canvas().verdictFor(marks.dropTarget).accepted) ring(marks.dropTarget, 1, Tone::Leader, 3);
+}
+
+void FleetItem::draw(Drawing& d) {
+    const diagram::Layout& layout = canvas().layout();
+    if (std::exchange(counted_, canvas().frame().picture) != canvas().frame().picture)
+        census_ = diagram::censusOf(canvas().picture(), *layout.fleet, layout.workers);
+    FleetPainter painter(d, *layout.fleet, census_, canvas().seen());
+    if (canvas().showsAll()) painter.draw();
+    drawTiles(painter);
+    drawRings(painter);
+}
+
+TileItem::TileItem(const CanvasScene& scene, Part part) : MachineItem(scene, std::move(part)) {
+    setFlag(ItemHasNoContents);
+}
+
+bool TileItem::hits(QPointF at) const {
+    return MachineItem::hits(at) &&
+           !showsBars(canvas().layout().fleet->pools[pool_], canvas().look().scale);
+}
+
+QString TileItem::spoken() const {
+    using diagram::NodeResource;
+    const cluster::MachinePicture& m = machine();
+    const diagram::Fleet& fleet = *canvas().layout().fleet;
+    QStringList lines{MachineItem::spoken(),
+                      namesOfZone(fleet, zone_).first() + QStringLiteral(", ") + nameOfPool(fleet, pool_),
+                      podsText(std::size_t(m.pods)) + QStringLiteral(" · ") +
+                          loadText(diagram::requestedOf(m, NodeResource::Cpu),
+                                   diagram::requestedOf(m, NodeResource::Memory))};
+    if (diagram::isFull(m)) lines.last() += QStringLiteral(" · ") + CanvasText::tr("full");
+    for (const std::string& taint : m.taints) lines << CanvasText::tr("taint %1").arg(toQString(taint));
+    constexpr qsizetype mostLines = 9;
+    for (const cluster::FaultPicture& fault : canvas().picture().faults)
+        if ((fault.kind || fault.process.valid()) && std::ranges::count(fault.machines, index()) > 0)
+            lines << faultName(fault);
+    for (const cluster::PodPicture& pod : canvas().picture().pods) {
+        if (pod.machine != std::int32_t(index()) || !m.ready || lines.size() >= mostLines) continue;
+        if (const cluster::Trouble trouble = canvas().picture().troubleOf(pod); !trouble.empty())
+            lines << QStringLiteral("%1: %2").arg(toQString(pod.name), toQString(trouble.word));
+    }
+    return lines.join('\n');
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,61 @@
+// One item draws the whole fleet, because thousands of items would be slow to draw. Each tile has
+// an item too, which draws nothing: pointer, keyboard and screen reader find the node by it.
+#pragma once
+
+#include "diagram/layout/fleet/census.h"
+#include "views/canvas/items/machines.h"
+
+#include <memory>
+
+namespace maqueta::views {
+
+class CloseUp;
+class FleetPainter;
+
+class FleetItem final : public PartItem {
+public:
+    explicit FleetItem(const CanvasScene& scene);
+    ~FleetItem() override;
+    QString spoken() const override { return {}; }
+    bool shown() const override { return true; } // It leaves single machines out by itself.
+    bool inFocus() const override { return true; }
+
+    // Call it when the places have changed.
+    void forget() { counted_ = nullptr; }
+
+protected:
+    void draw(Drawing& d) override;
+
+private:
+    // Returns an entry for each machine, or none when nothing asks for some tiles to stand out.
+    std::vector<bool> litMachines() const;
+    void drawTiles(FleetPainter& painter);
+    void drawRings(FleetPainter& painter);
+
+    diagram::FleetCensus census_;
+    std::shared_ptr<const cluster::Picture> counted_; // The census is that of this picture.
+};
+
+class TileItem final : public MachineItem {
+public:
+    TileItem(const CanvasScene& scene, Part part);
+    static QString keyOf(const QString& machine) { return QStringLiteral("tile:") + machine; }
+
+    // Both are indices into the fleet's lists.
+    void setCell(std::size_t zone, std::size_t pool) { zone_ = zone, pool_ = pool; }
+    // It has a switch while it is seen as a card.
+    void setPower(const QRectF& power) { power_ = power; }
+    const QRectF& power() const { return power_; }
+    QString spoken() const override;
+    bool hits(QPointF at) const override;
+    bool shown() const override { return false; }
+
+protected:
+    void draw(Drawing&) override {}
+
+private:
+    std::size_t zone_ = 0, pool_ = 0;
+    QRectF power_;
+};
+
+} // namespace maqueta::views

@@ -1,0 +1,262 @@
+#include "views/canvas/fleet/fleet_painter.h"
+
+#include "views/canvas/fleet/fleet_words.h"
+#include "views/canvas/fleet/tile_painter.h"
+#include "views/canvas/words.h"
+#include "views/style/glyphs.h"
+#include "views/style/texts.h"
+
+#include <algorithm>
+
+namespace maqueta::views {
+namespace {
+
+constexpr double sampleTile = 14;
+constexpr double toBaseline = 0.36; // It is this part of their size from the middle of words.
+
+// Words and signs grow only a little when a person zooms in, so that the room goes to the tiles.
+double fleetUnitFor(const diagram::Fleet& fleet, const Look& look) {
+    constexpr double mostGrowth = 1.25;
+    const double usual = std::max(1.0, look.lettering().px(12, 1) / 12);
+    return look.stock ? std::min(fleet.unit, mostGrowth * std::max(usual, 1.3) / look.scale)
+                      : fleet.unit;
+}
+
+Look lookInUnits(Look look, double unit) {
+    look.scale *= unit;
+    look.presenting = false;
+    look.letters = 1;
+    return look;
+}
+
+Words softWords(const Drawing& d, Qt::AlignmentFlag align = Qt::AlignLeft) {
+    return {.px = 12, .ink = d(Tone::InkSoft), .align = align};
+}
+
+Words boldWords(const Drawing& d, Qt::AlignmentFlag align = Qt::AlignLeft) {
+    return {.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = align};
+}
+
+} // namespace
+
+bool showsBars(const diagram::FleetPool& pool, double scale) {
+    return pool.bars && pool.tileW * scale < diagram::smallestTile;
+}
+
+FleetPainter::FleetPainter(Drawing& outer, const diagram::Fleet& fleet,
+                           const diagram::FleetCensus& census, const QRectF& seen)
+    : fleet_(fleet)
+    , census_(census)
+    , seen_(seen)
+    , scale_(outer.look().scale)
+    , unit_(fleetUnitFor(fleet, outer.look()))
+    , look_(lookInUnits(outer.look(), unit_))
+    , d_(outer.painter(), look_) {
+    d_.painter().save();
+    d_.painter().scale(unit_, unit_);
+}
+
+FleetPainter::~FleetPainter() {
+    d_.painter().restore();
+}
+
+QRectF FleetPainter::at(const diagram::Box& box) const {
+    return {box.x / unit_, box.y / unit_, box.w / unit_, box.h / unit_};
+}
+
+bool FleetPainter::sees(const diagram::Box& box) const {
+    return seen_.isEmpty() || seen_.intersects(toQt(box));
+}
+
+void FleetPainter::draw() {
+    for (std::size_t zone = 0; zone < fleet_.zones.size(); ++zone)
+        if (sees(fleet_.zones[zone].box)) drawZone(zone);
+    if (!writes()) return;
+    for (std::size_t pool = 0; pool < fleet_.pools.size(); ++pool) drawPool(pool);
+    if (!fleet_.legend.empty()) drawLegend();
+}
+
+void FleetPainter::drawZone(std::size_t zone) {
+    const diagram::FleetCount& count = census_.zones[zone];
+    const bool down = count.dark() || count.silent == count.nodes;
+    const bool apart = count.cutOff == count.nodes;
+    const Tone edge = apart ? Tone::Partitioned : down ? Tone::NotReady : Tone::Border;
+    const QRectF box = at(fleet_.zones[zone].box);
+    d_.box(box, std::min(12.0, box.width() / 10), d_(count.dark() ? Tone::DarkMachine : Tone::Panel),
+           d_(edge), down || apart ? 2 : 1.1);
+    drawHead(zone);
+    for (std::size_t pool = 0; pool < fleet_.pools.size(); ++pool) drawCell(zone, pool);
+}
+
+QString FleetPainter::nameOfZone(std::size_t zone, const Words& words, double room) const {
+    qsizetype way = 0;
+    for (std::size_t other = 0; other < fleet_.zones.size(); ++other) {
+        const QStringList names = namesOfZone(fleet_, other);
+        while (way + 1 < names.size() && !d_.fits(names[way], words, room)) ++way;
+    }
+    const QStringList names = namesOfZone(fleet_, zone);
+    return names[std::min(way, names.size() - 1)];
+}
+
+void FleetPainter::drawHead(std::size_t zone) {
+    const diagram::FleetZone& place = fleet_.zones[zone];
+    const diagram::FleetCount& count = census_.zones[zone];
+    const QRectF title = at(place.title);
+    const double middle = title.center().y();
+    if (!place.power.empty() && !look_.paper && count.off + count.powered > 0) {
+        const QRectF power = at(place.power);
+        const bool lamp = power.width() > 44, dark = count.dark();
+        const QPointF glyph(power.right() - (lamp ? 32 : 12), middle);
+        d_.strokeAt(glyph, powerGlyph(), d_(dark ? Tone::NotReady : Tone::InkSoft), 2);
+        if (lamp)
+            d_.dot(glyph + QPointF(18, 0), 4, dark ? QColor() : d_(Tone::Running),
+                   d_(dark ? Tone::NotReady : Tone::Running), 1.6);
+    }
+    if (!writes()) return;
+    constexpr double forCounts = 96, aroundPill = 20;
+    const bool below = !place.counts.empty();
+    Words name = boldWords(d_);
+    name.px = title.width() < 110 ? 13 : 16;
+    name.widest = below ? title.width() : std::max(title.width() - forCounts, title.width() * 0.6);
+    const double end = title.x() + d_.text({title.x(), middle + toBaseline * name.px},
+                                           nameOfZone(zone, name, name.widest), name);
+    const QRectF line = below ? at(place.counts) : QRectF({end + 8, title.y()}, title.bottomRight());
+    const Qt::AlignmentFlag align = below ? Qt::AlignLeft : Qt::AlignRight;
+    const QPointF from(below ? line.x() : line.right(), line.center().y() + toBaseline * 12);
+    const QStringList trouble = troubleOfZone(count);
+    if (trouble.isEmpty()) {
+        const Words words = softWords(d_, align);
+        d_.text(from, d_.firstThatFits(countsOfZone(count), words, line.width()), words);
+        return;
+    }
+    const Words words = boldWords(d_, align);
+    const double inset = below ? 0 : aroundPill / 2;
+    const QString says = d_.firstThatFits(trouble, words, line.width() - 2 * inset);
+    if (says.isEmpty()) { // The sign of the tiles has to do for the word.
+        const QString number = QString::number(count.silent > 0 ? count.silent : count.off);
+        const double width = sampleTile + 4 + d_.width(number, words);
+        if (width > line.width()) return;
+        const double x = below ? line.x() : line.right() - width;
+        drawTile(d_, {x, line.center().y() - sampleTile / 2, sampleTile, sampleTile},
+                 {.silent = count.silent > 0, .off = count.silent == 0});
+        d_.text({x + sampleTile + 4, from.y()}, number, boldWords(d_));
+        return;
+    }
+    const double width = d_.width(says, words) + aroundPill;
+    if (!below)
+        d_.pill({line.right() - width, middle - 10.5, width, 21}, d_(Tone::Panel),
+                d_(Tone::NotReady), 1.6);
+    d_.text(from - QPointF(inset, 0), says, words);
+}
+
+void FleetPainter::drawRule(double left, double right, std::size_t pool) {
+    if (pool == 0 || !fleet_.captions) return;
+    const double y = (at(fleet_.pools[pool - 1].side).bottom() + at(fleet_.pools[pool].side).y()) / 2;
+    d_.painter().fillRect(QRectF(left, y, right - left, 1), d_(Tone::Line));
+}
+
+void FleetPainter::drawCell(std::size_t zone, std::size_t pool) {
+    const QRectF body = at(fleet_.bodyOf(zone, pool));
+    drawRule(body.left(), body.right(), pool);
+    const diagram::FleetCount& count = census_.cell(zone, pool);
+    if (count.nodes == 0) return;
+    const diagram::NodeResource resource = census_.pools[pool].scarcest();
+    if (showsBars(fleet_.pools[pool], scale_)) drawBar(body, count, count.load(resource));
+    if (!fleet_.captions || !writes()) return;
+    const double line = body.y() - 6;
+    const Words soft = softWords(d_), bold = boldWords(d_, Qt::AlignRight);
+    if (count.silent == count.nodes) {
+        d_.text({body.x(), line}, d_.firstThatFits({podsText(count.pods)}, soft, body.width()), soft);
+        return;
+    }
+    const double room = body.width() - d_.width(percentText(1), bold) - 3;
+    if (room < 0) return;
+    d_.text({body.x(), line}, d_.firstThatFits(namesOfResource(resource), soft, room), soft);
+    d_.text({body.right(), line}, percentText(count.load(resource)), bold);
+}
+
+// The bar is one long tile, of which the silent nodes have their share. The counts follow it.
+void FleetPainter::drawBar(const QRectF& body, const diagram::FleetCount& count, double load) {
+    constexpr double leastBar = 20, apart = 8;
+    const Words words = boldWords(d_, Qt::AlignRight);
+    double right = body.right();
+    const auto counted = [&](const diagram::TileState& sample, std::size_t nodes) {
+        const QString number = groupedText(std::int64_t(nodes));
+        const double width = sampleTile + 4 + d_.width(number, words);
+        if (nodes == 0 || !writes() || right - width - apart < body.x() + leastBar) return;
+        d_.text({right, body.center().y() + toBaseline * 12}, number, words);
+        right -= width;
+        drawTile(d_, {right, body.center().y() - sampleTile / 2, sampleTile, sampleTile}, sample);
+        right -= apart;
+    };
+    QList<TileSign> signs = tileSigns();
+    signs.swapItemsAt(1, 2); // The silent ones matter most.
+    for (const TileSign& sign : std::as_const(signs))
+        if (sign.count) counted(sign.sample(), count.*sign.count);
+    counted({.load = load}, count.nodes - count.silent);
+    const QRectF bar(body.topLeft(), QPointF(right, body.bottom()));
+    const double share = double(count.silent) / double(count.nodes);
+    const double least = std::min(sampleTile, bar.width() / 2);
+    const double silent = share == 0 || share == 1
+                              ? share * bar.width()
+                              : std::clamp(share * bar.width(), least, bar.width() - least);
+    if (share < 1)
+        drawTile(d_, bar.adjusted(0, 0, share > 0 ? -silent - 2 : 0, 0),
+                 {.load = load, .full = count.full + count.silent == count.nodes, .off = count.dark()});
+    if (share > 0) drawTile(d_, bar.adjusted(bar.width() - silent, 0, 0, 0), {.silent = true});
+}
+
+void FleetPainter::drawPool(std::size_t pool) {
+    constexpr double line = 17;
+    const diagram::FleetGroup& group = fleet_.pools[pool].group;
+    const QRectF side = at(fleet_.pools[pool].side);
+    drawRule(side.left(), side.right(), pool);
+    const Words soft = softWords(d_);
+    Words name = boldWords(d_);
+    name.px = fleet_.captions ? 15 : 13;
+    name.widest = side.width();
+    double y = side.y() + (fleet_.captions ? 14 : 12);
+    if (!fleet_.captions) {
+        const diagram::NodeResource resource = census_.pools[pool].scarcest();
+        const QString load =
+            namesOfResource(resource).last() + ' ' + percentText(census_.pools[pool].load(resource));
+        name.widest -= d_.text({side.right(), y}, load, softWords(d_, Qt::AlignRight)) + 6;
+    }
+    d_.text({side.x(), y}, nameOfPool(fleet_, pool), name);
+    QStringList lines{nodesText(group.nodes)};
+    if (!group.size.empty() && group.size != group.name && y + 2 * line <= side.bottom())
+        lines.prepend(toQString(group.size));
+    for (const QString& text : std::as_const(lines))
+        if (y + line <= side.bottom() && d_.fits(text, soft, side.width() + 6))
+            d_.text({side.x(), y += line}, text, soft);
+}
+
+void FleetPainter::drawLegend() {
+    constexpr qsizetype always = 3;
+    constexpr double behindSample = sampleTile + 7, apart = 18;
+    const QRectF box = at(fleet_.legend);
+    const double line = box.center().y() + toBaseline * 12;
+    const Words words = softWords(d_);
+    const QList<TileSign> signs = tileSigns();
+    double x = box.x();
+    for (qsizetype i = 0; i < signs.size(); ++i) {
+        const auto has = [&](const diagram::TileState& tile) { return tile.*signs[i].shows; };
+        if (i >= always && std::ranges::none_of(census_.tiles, has)) continue;
+        if (!d_.fits(signs[i].name, words, box.right() - x - behindSample)) return;
+        drawTile(d_, {x, box.center().y() - sampleTile / 2, sampleTile, sampleTile},
+                 signs[i].sample());
+        x += behindSample + d_.text({x + behindSample, line}, signs[i].name, words) + apart;
+    }
+    const auto bars = [&](const diagram::FleetPool& pool) { return showsBars(pool, scale_); };
+    const bool counted = std::ranges::any_of(fleet_.pools, bars);
+    QStringList hints{counted ? CanvasText::tr("A bar stands for many nodes.")
+                              : CanvasText::tr("One tile is one node.")};
+    if (look_.stock) // Only a window can zoom.
+        hints.prepend(hints.first() + ' ' +
+                      (counted ? CanvasText::tr("Zoom in to see them.")
+                               : CanvasText::tr("Zoom in to see its pods.")));
+    d_.text({box.right(), line}, d_.firstThatFits(hints, words, box.right() - x),
+            softWords(d_, Qt::AlignRight));
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,47 @@
+// The painter draws all of the fleet but its tiles: zones, pools, bars and the legend.
+#pragma once
+
+#include "diagram/layout/fleet/census.h"
+#include "views/style/drawing.h"
+
+namespace maqueta::views {
+
+// Returns whether the pool is drawn as bars, because its tiles would be too small at that scale.
+bool showsBars(const diagram::FleetPool& pool, double scale);
+
+// While it lives, the painter stands in units in which small words are 12 large.
+class FleetPainter {
+public:
+    FleetPainter(Drawing& outer, const diagram::Fleet& fleet, const diagram::FleetCensus& census,
+                 const QRectF& seen);
+    ~FleetPainter();
+    Q_DISABLE_COPY_MOVE(FleetPainter)
+
+    void draw();
+
+    Drawing& drawing() { return d_; }
+    QRectF at(const diagram::Box& box) const;
+    bool sees(const diagram::Box& box) const;
+    // A person may zoom out so far that words would leave their boxes.
+    bool writes() const { return d_.look().px(12) < 12.3; }
+
+private:
+    void drawZone(std::size_t zone);
+    void drawHead(std::size_t zone);
+    void drawCell(std::size_t zone, std::size_t pool);
+    void drawBar(const QRectF& body, const diagram::FleetCount& count, double load);
+    void drawPool(std::size_t pool);
+    void drawLegend();
+    void drawRule(double left, double right, std::size_t pool);
+    // All zones have the first kind of name for which each of them has room.
+    QString nameOfZone(std::size_t zone, const Words& words, double room) const;
+
+    const diagram::Fleet& fleet_;
+    const diagram::FleetCensus& census_;
+    const QRectF seen_;
+    const double scale_, unit_;
+    const Look look_;
+    Drawing d_;
+};
+
+} // namespace maqueta::views

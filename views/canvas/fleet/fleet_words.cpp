@@ -1,0 +1,102 @@
+#include "views/canvas/fleet/fleet_words.h"
+
+#include "views/canvas/fleet/tile_painter.h"
+#include "views/canvas/words.h"
+#include "views/style/texts.h"
+
+namespace maqueta::views {
+namespace {
+
+QString shortLabel(const std::string& key) {
+    return toQString(key).section('/', -1);
+}
+
+QString joinedFacts(const QString& first, const QString& second) {
+    return first + QStringLiteral(" · ") + second;
+}
+
+} // namespace
+
+QStringList namesOfZone(const diagram::Fleet& fleet, std::size_t zone) {
+    const diagram::FleetGroup& group = fleet.zones[zone].group;
+    const QString label = shortLabel(fleet.labels.columns), name = toQString(group.name);
+    if (group.merged > 0)
+        return {CanvasText::tr("%1 more").arg(group.merged), QStringLiteral("+%1").arg(group.merged)};
+    if (name.isEmpty() && fleet.zones.size() == 1) return {CanvasText::tr("all workers")};
+    if (name.isEmpty())
+        return {label.isEmpty() ? CanvasText::tr("no zone") : CanvasText::tr("without %1").arg(label),
+                QStringLiteral("–")};
+    QStringList names{label.isEmpty() ? CanvasText::tr("zone %1").arg(name)
+                                      : QStringLiteral("%1: %2").arg(label, name),
+                      name};
+    // The end of "eu-central-1a" tells the zones of a region apart.
+    const QString end = name.section('-', -1);
+    const auto endsAlike = [&](const diagram::FleetZone& other) {
+        return toQString(other.group.name).section('-', -1) == end;
+    };
+    if (end != name && std::ranges::count_if(fleet.zones, endsAlike) == 1)
+        names << QStringLiteral("…") + end;
+    return names;
+}
+
+QStringList countsOfZone(const diagram::FleetCount& count) {
+    return {joinedFacts(nodesText(count.nodes), podsText(count.pods)), nodesText(count.nodes)};
+}
+
+QStringList troubleOfZone(const diagram::FleetCount& count) {
+    if (count.silent == 0 && count.off == 0) return {};
+    const QString says = count.silent > 0 ? CanvasText::tr("%1 NotReady").arg(count.silent)
+                                          : CanvasText::tr("%1 without power").arg(count.off);
+    const bool all = std::max(count.silent, count.off) == count.nodes;
+    QStringList ways{joinedFacts(says, podsText(count.pods)), says};
+    if (!all) ways.first() = joinedFacts(nodesText(count.nodes), says);
+    return ways;
+}
+
+QStringList namesOfResource(diagram::NodeResource resource) {
+    if (resource == diagram::NodeResource::Cpu)
+        return {CanvasText::tr("CPU requested"), CanvasText::tr("CPU")};
+    if (resource == diagram::NodeResource::Memory)
+        return {CanvasText::tr("Memory requested"), CanvasText::tr("Memory"), CanvasText::tr("Mem.")};
+    return {CanvasText::tr("Places for pods taken"), CanvasText::tr("Pods")};
+}
+
+QString nameOfPool(const diagram::Fleet& fleet, std::size_t pool) {
+    const diagram::FleetGroup& group = fleet.pools[pool].group;
+    if (group.merged > 0 && fleet.pools.size() == 1)
+        return CanvasText::tr("%n pools", nullptr, int(group.merged));
+    if (group.merged > 0) return CanvasText::tr("%n more pools", nullptr, int(group.merged));
+    return group.name.empty() ? CanvasText::tr("without %1").arg(shortLabel(fleet.labels.rows))
+                              : toQString(group.name);
+}
+
+QString nodesText(std::size_t nodes) {
+    return nodes == 1 ? CanvasText::tr("1 node")
+                      : CanvasText::tr("%1 nodes").arg(groupedText(std::int64_t(nodes)));
+}
+
+QString podsText(std::size_t pods) {
+    return pods == 1 ? CanvasText::tr("1 pod")
+                     : CanvasText::tr("%1 pods").arg(groupedText(std::int64_t(pods)));
+}
+
+QString percentText(double part) {
+    return QStringLiteral("%1 %").arg(qRound(100 * part));
+}
+
+QString loadText(double cpu, double memory) {
+    return CanvasText::tr("CPU %1 % · Memory %2 %").arg(qRound(100 * cpu)).arg(qRound(100 * memory));
+}
+
+QString countText(const diagram::FleetCount& count) {
+    using diagram::NodeResource;
+    QStringList lines{countsOfZone(count).first()};
+    if (count.silent < count.nodes)
+        lines << loadText(count.load(NodeResource::Cpu), count.load(NodeResource::Memory));
+    for (const TileSign& sign : tileSigns())
+        if (sign.count && count.*sign.count > 0)
+            lines << QStringLiteral("%1: %2").arg(sign.name).arg(count.*sign.count);
+    return lines.join('\n');
+}
+
+} // namespace maqueta::views

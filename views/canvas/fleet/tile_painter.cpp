@@ -1,0 +1,161 @@
+#include "views/canvas/fleet/tile_painter.h"
+
+#include "views/style/glyphs.h"
+#include "views/style/texts.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace maqueta::views {
+namespace {
+
+using diagram::FleetCount;
+using diagram::TileState;
+using TileFlag = bool TileState::*;
+
+// These stand in the middle of a tile, the most urgent first.
+constexpr TileFlag tileMarks[] = {&TileState::off,    &TileState::cutOff,   &TileState::silent,
+                                  &TileState::faulty, &TileState::troubled, &TileState::cordoned};
+
+QPainterPath pathThrough(std::initializer_list<QPointF> points) {
+    QPainterPath path;
+    path.addPolygon(QPolygonF(QList<QPointF>(points)));
+    return path;
+}
+
+// It is a shape, because a letter would be under 12 px in a small tile.
+QPainterPath questionGlyph() {
+    QPainterPath path({-2.4, -2.2});
+    path.cubicTo(-2.4, -5.2, 2.6, -5.2, 2.6, -2.2);
+    path.cubicTo(2.6, -0.4, 0, -0.5, 0, 1.5);
+    path.moveTo(0, 4.1);
+    path.lineTo(0, 4.2);
+    return path;
+}
+
+// A mark is 14 large at the scale 1.
+void drawTileMark(Drawing& d, TileFlag mark, QPointF at, double scale) {
+    const auto onDisc = [&](Tone tone) { d.dot(at, 6.6 * scale, d(tone), d(Tone::Panel), 1); };
+    const auto stroke = [&](const QPainterPath& glyph, Tone tone, double width) {
+        d.stroke(QTransform::fromScale(scale, scale).map(glyph).translated(at), d(tone),
+                 std::max(1.2, width * scale));
+    };
+    if (mark == &TileState::off) {
+        stroke(QTransform::fromScale(0.7, 0.7).map(powerGlyph()), Tone::NotReady, 1.6);
+    } else if (mark == &TileState::silent) {
+        stroke(questionGlyph(), Tone::InkSoft, 1.4);
+    } else if (mark == &TileState::cutOff) {
+        onDisc(Tone::Partitioned);
+        stroke(pathThrough({{-3.8, -1.8}, {-1.3, 1.8}, {1.3, -1.8}, {3.8, 1.8}}), Tone::Panel, 1.4);
+    } else if (mark == &TileState::faulty) {
+        d.dot(at, 6.2 * scale, d(Tone::Panel), d(Tone::Failed), 1.2);
+        d.fillAt(at,
+                 pathThrough({{1.4, -5}, {-3, 0.9}, {-0.4, 0.9}, {-1.4, 5}, {3, -0.9}, {0.4, -0.9}}),
+                 d(Tone::Failed), scale);
+    } else if (mark == &TileState::troubled) {
+        d.fillAt(at, hexagon({}, 8), d(Tone::Panel), scale);
+        d.fillAt(at, hexagon({}, 7), d(Tone::Failed), scale);
+        stroke(pathThrough({{0, -3.4}, {0, 0.6}}), Tone::Panel, 1.7);
+        stroke(pathThrough({{0, 3.3}, {0, 3.4}}), Tone::Panel, 1.7);
+    } else {
+        onDisc(Tone::Ink);
+        stroke(pathThrough({{-3.2, 0}, {3.2, 0}}), Tone::Panel, 2);
+    }
+}
+
+void drawTileMarks(Drawing& d, const QRectF& area, const TileState& state) {
+    QList<TileFlag> marks;
+    for (const TileFlag mark : tileMarks)
+        if (state.*mark) marks << mark;
+    if (state.off) marks.removeOne(&TileState::silent); // The dashes say it.
+    const double scale = std::clamp(std::min(area.width(), area.height()) / 17, 0.72, 1.15);
+    const double pitch = 14 * scale;
+    const auto fitting = [&](double room) { return std::max<qsizetype>(1, qsizetype(room / pitch)); };
+    const qsizetype across = fitting(area.width());
+    const qsizetype count = std::min(marks.size(), across * fitting(area.height()));
+    const qsizetype rows = (count + across - 1) / across;
+    for (qsizetype i = 0; i < count; ++i) {
+        const qsizetype row = i / across, inRow = std::min(across, count - row * across);
+        const QPointF place(double(2 * (i % across) - inRow + 1), double(2 * row - rows + 1));
+        drawTileMark(d, marks[i], area.center() + place * pitch / 2, scale);
+    }
+}
+
+QRectF gaugeOfTile(const QRectF& box, double head) {
+    const double inset = std::min(box.width(), box.height()) < 20 ? 2 : 3;
+    return box.adjusted(inset, std::max(inset, head), -inset, -inset);
+}
+
+// A flat gauge fills from the left.
+bool fillsFromLeft(const QRectF& gauge) {
+    return gauge.width() > 1.8 * gauge.height();
+}
+
+void drawTileAnew(Drawing& d, const QRectF& box, const TileState& state, double head,
+                  double filled) {
+    const double side = std::min(box.width(), box.height()), round = std::min(5.0, side / 5);
+    const bool dashed = state.silent || state.joining;
+    const double line = state.full ? (side < 20 ? 2 : 2.6) : 1;
+    const QRectF edge = box.adjusted(line / 2, line / 2, -line / 2, -line / 2);
+    if (!state.silent) d.box(edge, round, d(state.off ? Tone::DarkMachine : Tone::Canvas));
+    const QRectF gauge = gaugeOfTile(box, head);
+    if (!dashed && !state.off) {
+        if (head > 0) d.box(gauge, round / 2, d(Tone::Line));
+        d.box(fillsFromLeft(gauge) ? gauge.adjusted(0, 0, filled - gauge.width(), 0)
+                                   : gauge.adjusted(0, gauge.height() - filled, 0, 0),
+              std::min(round, filled) / 2, filled > 0 ? d(Tone::Bar) : QColor());
+    }
+    QPainterPath outline;
+    outline.addRoundedRect(edge, round, round);
+    if (dashed)
+        d.stroke(outline, d(Tone::InkFaint), 1.2,
+                 state.silent ? QVector<double>{2.6, 3.2} : QVector<double>{0.1, 3});
+    else
+        d.stroke(outline, d(state.full ? Tone::Pending : Tone::RoadLine), line);
+    if (state.tainted) {
+        const double leg = std::clamp(0.36 * side, 6.5, 11.0);
+        const QPointF corner = box.bottomRight();
+        const QPainterPath fold = pathThrough({corner, corner - QPointF(leg, 0), corner - QPointF(0, leg)});
+        d.fill(fold, d(Tone::Ink));
+        d.stroke(pathThrough({corner - QPointF(leg, 0), corner - QPointF(0, leg)}), d(Tone::Panel), 1);
+    }
+    drawTileMarks(d, head > 0 ? gauge : box, state);
+}
+
+} // namespace
+
+void drawTile(Drawing& d, const QRectF& box, const TileState& state, double head) {
+    constexpr qint64 ofTile = -100; // It tells this shape from others in the stock.
+    // Whole pixels keep the shapes few, and the least load is still seen.
+    const QRectF gauge = gaugeOfTile(box, head);
+    const double length = fillsFromLeft(gauge) ? gauge.width() : gauge.height();
+    const double filled = std::min(length, std::ceil(state.load * length));
+    qint64 flags = state.full + 2 * state.joining + 4 * state.tainted;
+    for (const TileFlag mark : tileMarks) flags = 2 * flags + state.*mark;
+    const QRectF around(QPointF(), box.size());
+    const auto number = [](double x) { return qint64(std::llround(x * 16)); };
+    d.shape({ofTile, number(box.width()), number(box.height()), number(head), number(filled), flags},
+            box.topLeft(), around.adjusted(-1, -1, 1, 1),
+            [&](Drawing& inner) { drawTileAnew(inner, around, state, head, filled); });
+}
+
+TileState TileSign::sample() const {
+    TileState state{.load = shows == &TileState::full ? 1 : shows ? 0 : 0.6};
+    if (shows) state.*shows = true;
+    return state;
+}
+
+QList<TileSign> tileSigns() {
+    return {{nullptr, nullptr, CanvasText::tr("requested")},
+            {&TileState::full, &FleetCount::full, CanvasText::tr("full")},
+            {&TileState::silent, &FleetCount::silent, CanvasText::tr("silent (NotReady)")},
+            {&TileState::off, &FleetCount::off, CanvasText::tr("no power")},
+            {&TileState::cutOff, &FleetCount::cutOff, CanvasText::tr("cut off")},
+            {&TileState::faulty, &FleetCount::faulty, CanvasText::tr("has a fault")},
+            {&TileState::troubled, &FleetCount::troubled, CanvasText::tr("a pod is in trouble")},
+            {&TileState::cordoned, &FleetCount::cordoned, CanvasText::tr("cordoned")},
+            {&TileState::tainted, nullptr, CanvasText::tr("has a taint")},
+            {&TileState::joining, nullptr, CanvasText::tr("joining")}};
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,26 @@
+// A tile is a node. These functions draw one, in units in which small words are 12 large.
+#pragma once
+
+#include "diagram/layout/fleet/census.h"
+#include "views/style/drawing.h"
+
+#include <QList>
+
+namespace maqueta::views {
+
+// The uppermost `head` of the tile stays free for a name. A small tile has room for its most
+// urgent sign only.
+void drawTile(Drawing& d, const QRectF& box, const diagram::TileState& state, double head = 0);
+
+struct TileSign {
+    bool diagram::TileState::*shows = nullptr;         // It is null for the plain tile.
+    std::size_t diagram::FleetCount::*count = nullptr; // It is null when nobody counts them.
+    QString name;
+
+    // Returns a tile that has this sign alone.
+    diagram::TileState sample() const;
+};
+// The plain tile comes first, then "full" and "silent".
+QList<TileSign> tileSigns();
+
+} // namespace maqueta::views
