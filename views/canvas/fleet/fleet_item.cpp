@@ -57,7 +57,8 @@ void FleetItem::drawTiles(FleetPainter& painter) {
     const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
     for (std::size_t i = 0; i < layout.workers.size(); ++i) {
         const diagram::WorkerCard& tile = layout.workers[i];
-        if (showsBars(fleet.pools[fleet.poolOf[i]], canvas().look().scale) || !painter.sees(tile.box))
+        if (showsBars(fleet.pools[fleet.poolOf[i]], canvas().look().scale) ||
+            !painter.sees(tile.box))
             continue;
         const std::string& machine = canvas().picture().machines[tile.machine].spec.name;
         if (!canvas().showsAll() &&
@@ -70,7 +71,8 @@ void FleetItem::drawTiles(FleetPainter& painter) {
         const bool named = painter.writes() && box.width() > diagram::namedTileWidth - 0.5 &&
                            box.height() > diagram::namedTileHeight - 0.5;
         drawTile(lit.empty() || lit[tile.machine] ? d : faint, box, state, named ? nameLine : 0);
-        if (!lit.empty() && lit[tile.machine]) d.box(box, std::min(5.0, box.height() / 5), {}, d(Tone::Leader), 2.4);
+        if (!lit.empty() && lit[tile.machine])
+            d.box(box, std::min(5.0, box.height() / 5), {}, d(Tone::Leader), 2.4);
         if (named)
             d.text({box.center().x(), box.y() + 14},
                    nameThatFits(d, toQString(machine), words, box.width() - 6), words);
@@ -119,15 +121,18 @@ QString TileItem::spoken() const {
     const cluster::MachinePicture& m = machine();
     const diagram::Fleet& fleet = *canvas().layout().fleet;
     QStringList lines{MachineItem::spoken(),
-                      namesOfZone(fleet, zone_).first() + QStringLiteral(", ") + nameOfPool(fleet, pool_),
+                      namesOfZone(fleet, zone_).first() + QStringLiteral(", ") +
+                          nameOfPool(fleet, pool_),
                       podsText(std::size_t(m.pods)) + QStringLiteral(" · ") +
                           loadText(diagram::requestedOf(m, NodeResource::Cpu),
                                    diagram::requestedOf(m, NodeResource::Memory))};
     if (diagram::isFull(m)) lines.last() += QStringLiteral(" · ") + CanvasText::tr("full");
-    for (const std::string& taint : m.taints) lines << CanvasText::tr("taint %1").arg(toQString(taint));
+    for (const std::string& taint : m.taints)
+        lines << CanvasText::tr("taint %1").arg(toQString(taint));
     constexpr qsizetype mostLines = 9;
     for (const cluster::FaultPicture& fault : canvas().picture().faults)
-        if ((fault.kind || fault.process.valid()) && std::ranges::count(fault.machines, index()) > 0)
+        if ((fault.kind || fault.process.valid()) &&
+            std::ranges::count(fault.machines, index()) > 0)
             lines << faultName(fault);
     for (const cluster::PodPicture& pod : canvas().picture().pods) {
         if (pod.machine != std::int32_t(index()) || !m.ready || lines.size() >= mostLines) continue;

@@ -82,8 +82,8 @@ void FleetPainter::drawZone(std::size_t zone) {
     const bool apart = count.cutOff == count.nodes;
     const Tone edge = apart ? Tone::Partitioned : down ? Tone::NotReady : Tone::Border;
     const QRectF box = at(fleet_.zones[zone].box);
-    d_.box(box, std::min(12.0, box.width() / 10), d_(count.dark() ? Tone::DarkMachine : Tone::Panel),
-           d_(edge), down || apart ? 2 : 1.1);
+    d_.box(box, std::min(12.0, box.width() / 10),
+           d_(count.dark() ? Tone::DarkMachine : Tone::Panel), d_(edge), down || apart ? 2 : 1.1);
     drawHead(zone);
     for (std::size_t pool = 0; pool < fleet_.pools.size(); ++pool) drawCell(zone, pool);
 }
@@ -120,7 +120,8 @@ void FleetPainter::drawHead(std::size_t zone) {
     name.widest = below ? title.width() : std::max(title.width() - forCounts, title.width() * 0.6);
     const double end = title.x() + d_.text({title.x(), middle + toBaseline * name.px},
                                            nameOfZone(zone, name, name.widest), name);
-    const QRectF line = below ? at(place.counts) : QRectF({end + 8, title.y()}, title.bottomRight());
+    const QRectF line =
+        below ? at(place.counts) : QRectF({end + 8, title.y()}, title.bottomRight());
     const Qt::AlignmentFlag align = below ? Qt::AlignLeft : Qt::AlignRight;
     const QPointF from(below ? line.x() : line.right(), line.center().y() + toBaseline * 12);
     const QStringList trouble = troubleOfZone(count);
@@ -151,7 +152,8 @@ void FleetPainter::drawHead(std::size_t zone) {
 
 void FleetPainter::drawRule(double left, double right, std::size_t pool) {
     if (pool == 0 || !fleet_.captions) return;
-    const double y = (at(fleet_.pools[pool - 1].side).bottom() + at(fleet_.pools[pool].side).y()) / 2;
+    const double y =
+        (at(fleet_.pools[pool - 1].side).bottom() + at(fleet_.pools[pool].side).y()) / 2;
     d_.painter().fillRect(QRectF(left, y, right - left, 1), d_(Tone::Line));
 }
 
@@ -166,7 +168,8 @@ void FleetPainter::drawCell(std::size_t zone, std::size_t pool) {
     const double line = body.y() - 6;
     const Words soft = softWords(d_), bold = boldWords(d_, Qt::AlignRight);
     if (count.silent == count.nodes) {
-        d_.text({body.x(), line}, d_.firstThatFits({podsText(count.pods)}, soft, body.width()), soft);
+        d_.text({body.x(), line}, d_.firstThatFits({podsText(count.pods)}, soft, body.width()),
+                soft);
         return;
     }
     const double room = body.width() - d_.width(percentText(1), bold) - 3;
@@ -201,8 +204,9 @@ void FleetPainter::drawBar(const QRectF& body, const diagram::FleetCount& count,
                               ? share * bar.width()
                               : std::clamp(share * bar.width(), least, bar.width() - least);
     if (share < 1)
-        drawTile(d_, bar.adjusted(0, 0, share > 0 ? -silent - 2 : 0, 0),
-                 {.load = load, .full = count.full + count.silent == count.nodes, .off = count.dark()});
+        drawTile(
+            d_, bar.adjusted(0, 0, share > 0 ? -silent - 2 : 0, 0),
+            {.load = load, .full = count.full + count.silent == count.nodes, .off = count.dark()});
     if (share > 0) drawTile(d_, bar.adjusted(bar.width() - silent, 0, 0, 0), {.silent = true});
 }
 
@@ -218,8 +222,8 @@ void FleetPainter::drawPool(std::size_t pool) {
     double y = side.y() + (fleet_.captions ? 14 : 12);
     if (!fleet_.captions) {
         const diagram::NodeResource resource = census_.pools[pool].scarcest();
-        const QString load =
-            namesOfResource(resource).last() + ' ' + percentText(census_.pools[pool].load(resource));
+        const QString load = namesOfResource(resource).last() + ' ' +
+                             percentText(census_.pools[pool].load(resource));
         name.widest -= d_.text({side.right(), y}, load, softWords(d_, Qt::AlignRight)) + 6;
     }
     d_.text({side.x(), y}, nameOfPool(fleet_, pool), name);

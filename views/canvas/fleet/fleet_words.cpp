@@ -21,10 +21,12 @@ QStringList namesOfZone(const diagram::Fleet& fleet, std::size_t zone) {
     const diagram::FleetGroup& group = fleet.zones[zone].group;
     const QString label = shortLabel(fleet.labels.columns), name = toQString(group.name);
     if (group.merged > 0)
-        return {CanvasText::tr("%1 more").arg(group.merged), QStringLiteral("+%1").arg(group.merged)};
+        return {CanvasText::tr("%1 more").arg(group.merged),
+                QStringLiteral("+%1").arg(group.merged)};
     if (name.isEmpty() && fleet.zones.size() == 1) return {CanvasText::tr("all workers")};
     if (name.isEmpty())
-        return {label.isEmpty() ? CanvasText::tr("no zone") : CanvasText::tr("without %1").arg(label),
+        return {label.isEmpty() ? CanvasText::tr("no zone")
+                                : CanvasText::tr("without %1").arg(label),
                 QStringLiteral("–")};
     QStringList names{label.isEmpty() ? CanvasText::tr("zone %1").arg(name)
                                       : QStringLiteral("%1: %2").arg(label, name),
@@ -57,7 +59,8 @@ QStringList namesOfResource(diagram::NodeResource resource) {
     if (resource == diagram::NodeResource::Cpu)
         return {CanvasText::tr("CPU requested"), CanvasText::tr("CPU")};
     if (resource == diagram::NodeResource::Memory)
-        return {CanvasText::tr("Memory requested"), CanvasText::tr("Memory"), CanvasText::tr("Mem.")};
+        return {CanvasText::tr("Memory requested"), CanvasText::tr("Memory"),
+                CanvasText::tr("Mem.")};
     return {CanvasText::tr("Places for pods taken"), CanvasText::tr("Pods")};
 }
 
@@ -85,7 +88,9 @@ QString percentText(double part) {
 }
 
 QString loadText(double cpu, double memory) {
-    return CanvasText::tr("CPU %1 % · Memory %2 %").arg(qRound(100 * cpu)).arg(qRound(100 * memory));
+    return CanvasText::tr("CPU %1 % · Memory %2 %")
+        .arg(qRound(100 * cpu))
+        .arg(qRound(100 * memory));
 }
 
 QString countText(const diagram::FleetCount& count) {

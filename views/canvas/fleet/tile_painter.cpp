@@ -49,9 +49,9 @@ void drawTileMark(Drawing& d, TileFlag mark, QPointF at, double scale) {
         stroke(pathThrough({{-3.8, -1.8}, {-1.3, 1.8}, {1.3, -1.8}, {3.8, 1.8}}), Tone::Panel, 1.4);
     } else if (mark == &TileState::faulty) {
         d.dot(at, 6.2 * scale, d(Tone::Panel), d(Tone::Failed), 1.2);
-        d.fillAt(at,
-                 pathThrough({{1.4, -5}, {-3, 0.9}, {-0.4, 0.9}, {-1.4, 5}, {3, -0.9}, {0.4, -0.9}}),
-                 d(Tone::Failed), scale);
+        d.fillAt(
+            at, pathThrough({{1.4, -5}, {-3, 0.9}, {-0.4, 0.9}, {-1.4, 5}, {3, -0.9}, {0.4, -0.9}}),
+            d(Tone::Failed), scale);
     } else if (mark == &TileState::troubled) {
         d.fillAt(at, hexagon({}, 8), d(Tone::Panel), scale);
         d.fillAt(at, hexagon({}, 7), d(Tone::Failed), scale);
@@ -70,7 +70,9 @@ void drawTileMarks(Drawing& d, const QRectF& area, const TileState& state) {
     if (state.off) marks.removeOne(&TileState::silent); // The dashes say it.
     const double scale = std::clamp(std::min(area.width(), area.height()) / 17, 0.72, 1.15);
     const double pitch = 14 * scale;
-    const auto fitting = [&](double room) { return std::max<qsizetype>(1, qsizetype(room / pitch)); };
+    const auto fitting = [&](double room) {
+        return std::max<qsizetype>(1, qsizetype(room / pitch));
+    };
     const qsizetype across = fitting(area.width());
     const qsizetype count = std::min(marks.size(), across * fitting(area.height()));
     const qsizetype rows = (count + across - 1) / across;
@@ -115,9 +117,11 @@ void drawTileAnew(Drawing& d, const QRectF& box, const TileState& state, double 
     if (state.tainted) {
         const double leg = std::clamp(0.36 * side, 6.5, 11.0);
         const QPointF corner = box.bottomRight();
-        const QPainterPath fold = pathThrough({corner, corner - QPointF(leg, 0), corner - QPointF(0, leg)});
+        const QPainterPath fold =
+            pathThrough({corner, corner - QPointF(leg, 0), corner - QPointF(0, leg)});
         d.fill(fold, d(Tone::Ink));
-        d.stroke(pathThrough({corner - QPointF(leg, 0), corner - QPointF(0, leg)}), d(Tone::Panel), 1);
+        d.stroke(pathThrough({corner - QPointF(leg, 0), corner - QPointF(0, leg)}), d(Tone::Panel),
+                 1);
     }
     drawTileMarks(d, head > 0 ? gauge : box, state);
 }
@@ -134,9 +138,10 @@ void drawTile(Drawing& d, const QRectF& box, const TileState& state, double head
     for (const TileFlag mark : tileMarks) flags = 2 * flags + state.*mark;
     const QRectF around(QPointF(), box.size());
     const auto number = [](double x) { return qint64(std::llround(x * 16)); };
-    d.shape({ofTile, number(box.width()), number(box.height()), number(head), number(filled), flags},
-            box.topLeft(), around.adjusted(-1, -1, 1, 1),
-            [&](Drawing& inner) { drawTileAnew(inner, around, state, head, filled); });
+    d.shape(
+        {ofTile, number(box.width()), number(box.height()), number(head), number(filled), flags},
+        box.topLeft(), around.adjusted(-1, -1, 1, 1),
+        [&](Drawing& inner) { drawTileAnew(inner, around, state, head, filled); });
 }
 
 TileState TileSign::sample() const {

@@ -6,7 +6,8 @@ namespace maqueta::views {
 namespace {
 
 // A tile has no room for badges. They stand above it while it alone is selected.
-void syncFaultsOfTile(SceneSync& sync, const diagram::Fleet& fleet, const diagram::WorkerCard& tile) {
+void syncFaultsOfTile(SceneSync& sync, const diagram::Fleet& fleet,
+                      const diagram::WorkerCard& tile) {
     const cluster::Picture& picture = sync.scene.picture();
     const Look& look = sync.scene.look();
     const double height = FaultItem::height(look);
@@ -17,7 +18,8 @@ void syncFaultsOfTile(SceneSync& sync, const diagram::Fleet& fleet, const diagra
         const double width = FaultItem::width(look, FaultItem::words(fault, picture));
         const double x = std::min(tile.box.centre().x - width / 2, fleet.box.right() - width);
         y -= height + 2;
-        sync.keep<FaultItem>(QStringLiteral("fault:%1").arg(i), Part{.kind = Part::Kind::Fault, .fault = i})
+        sync.keep<FaultItem>(QStringLiteral("fault:%1").arg(i),
+                             Part{.kind = Part::Kind::Fault, .fault = i})
             ->place({x, y, width, height});
     }
 }
@@ -36,7 +38,8 @@ void syncFleet(SceneSync& sync, const diagram::Fleet& fleet) {
         item->setMachine(tiles[i].machine);
         item->setCell(fleet.zoneOf[i], fleet.poolOf[i]);
         item->place(tiles[i].box);
-        if (selected.size() == 1 && selected.first() == part) syncFaultsOfTile(sync, fleet, tiles[i]);
+        if (selected.size() == 1 && selected.first() == part)
+            syncFaultsOfTile(sync, fleet, tiles[i]);
     }
 }
 

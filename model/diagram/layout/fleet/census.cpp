@@ -20,9 +20,9 @@ std::pair<double, double> amountsOf(const MachinePicture& node, NodeResource res
 }
 
 bool isOwnTaint(std::string_view taint) {
-    constexpr std::string_view ofStates[] = {"node.kubernetes.io/not-ready:",
-                                             "node.kubernetes.io/unreachable:",
-                                             "node.kubernetes.io/unschedulable:"};
+    constexpr std::string_view ofStates[] = {
+        "node.kubernetes.io/not-ready:", "node.kubernetes.io/unreachable:",
+        "node.kubernetes.io/unschedulable:"};
     return std::none_of(std::begin(ofStates), std::end(ofStates),
                         [&](std::string_view key) { return taint.starts_with(key); });
 }

@@ -12,10 +12,10 @@ namespace {
 
 // The fleet gives way in this order.
 struct FleetStep {
-    Fold fold;    // The fleet comes to this step only when it is folded so far.
-    double tile;  // Tiles are at least so wide. With 0 they may become bars.
+    Fold fold;   // The fleet comes to this step only when it is folded so far.
+    double tile; // Tiles are at least so wide. With 0 they may become bars.
     bool legend;
-    bool sizes;   // Each pool has room for the size and the number of its nodes.
+    bool sizes; // Each pool has room for the size and the number of its nodes.
     bool captions;
 };
 constexpr FleetStep fleetSteps[] = {{Fold::None, 26, true, true, true},
@@ -95,17 +95,22 @@ private:
     // Without captions a pool has its load behind its name.
     double sideOf(const FleetStep& step) const { return names_ + (step.captions ? 0 : 76); }
     double zoneOf(const FleetStep& step) const {
-        return (width_ - sideOf(step) + apart_) / static_cast<double>(zones_.groups.size()) - apart_;
+        return (width_ - sideOf(step) + apart_) / static_cast<double>(zones_.groups.size()) -
+               apart_;
     }
     double innerOf(const FleetStep& step) const { return zoneOf(step) - 2 * margin_; }
-    double titleOf(const FleetStep& step) const { return step.sizes ? 44 : step.captions ? 34 : 28; }
+    double titleOf(const FleetStep& step) const {
+        return step.sizes ? 44 : step.captions ? 34 : 28;
+    }
     bool countsBelow(const FleetStep& step) const {
         return zoneOf(step) < zoneWithOneLine && step.captions;
     }
     double headOf(const FleetStep& step) const {
         return titleOf(step) + (countsBelow(step) ? fleetLine : 0);
     }
-    static double belowOf(const FleetStep& step) { return step.sizes ? 14 : step.captions ? 10 : 6; }
+    static double belowOf(const FleetStep& step) {
+        return step.sizes ? 14 : step.captions ? 10 : 6;
+    }
     static double rowOf(const FleetStep& step, double body) {
         const double words = step.sizes ? 3 * fleetLine + 4 : lowestBar;
         return std::max(words, (step.captions ? fleetCaption : 0) + body) + belowOf(step);
@@ -202,8 +207,9 @@ private:
                  .box = scene(x, 0, zoneOf(step), bottom),
                  .power = power > 0 ? scene(x, 0, margin_ + power, title) : Box{},
                  .title = scene(x + margin_ + power, 0, innerOf(step) - power, title),
-                 .counts = countsBelow(step) ? scene(x + margin_, title - 6, innerOf(step), fleetLine)
-                                             : Box{}});
+                 .counts = countsBelow(step)
+                               ? scene(x + margin_, title - 6, innerOf(step), fleetLine)
+                               : Box{}});
         }
     }
 
@@ -218,7 +224,8 @@ private:
         fleet.corner = scene(0, 0, sideOf(step) - 10, titleOf(step));
         const double bottom = placePools(step, free, fleet);
         placeZones(step, bottom, fleet);
-        if (step.legend) fleet.legend = scene(sideOf(step), bottom + 6, width_ - sideOf(step), fleetLegend - 6);
+        if (step.legend)
+            fleet.legend = scene(sideOf(step), bottom + 6, width_ - sideOf(step), fleetLegend - 6);
         fleet.box = scene(0, 0, width_, bottom + (step.legend ? fleetLegend : 0));
         return fleet;
     }

@@ -49,9 +49,8 @@ std::string inTenths(std::int64_t amount, std::int64_t unit) {
 class NodeSizes {
 public:
     std::string_view of(const MachinePicture& node) {
-        const auto size = node.exists
-                              ? std::pair(node.spec.cpuMilli, node.spec.memoryBytes)
-                              : std::pair(node.allocatableCpuMilli, node.allocatableMemory);
+        const auto size = node.exists ? std::pair(node.spec.cpuMilli, node.spec.memoryBytes)
+                                      : std::pair(node.allocatableCpuMilli, node.allocatableMemory);
         std::string& text = texts_[size];
         if (text.empty())
             text = inTenths(size.first, 1000) + " CPU · " + inTenths(size.second, 1 << 30) + " GiB";
@@ -89,7 +88,8 @@ FleetAxis axisOf(const std::vector<GroupMember>& members, bool largestFirst) {
     FleetAxis axis;
     for (auto& [name, group] : byName) axis.groups.push_back(std::move(group));
     std::sort(axis.groups.begin(), axis.groups.end(), [&](const auto& a, const auto& b) {
-        return largestFirst && a.nodes != b.nodes ? a.nodes > b.nodes : beforeByName(a.name, b.name);
+        return largestFirst && a.nodes != b.nodes ? a.nodes > b.nodes
+                                                  : beforeByName(a.name, b.name);
     });
     std::map<std::string_view, std::uint32_t> places;
     for (std::uint32_t i = 0; i < axis.groups.size(); ++i) places[axis.groups[i].name] = i;
