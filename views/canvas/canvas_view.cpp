@@ -272,6 +272,7 @@ void CanvasView::fit() {
     setTransform(QTransform::fromScale(fit.scale, fit.scale));
     setSceneRect(fit.seen);
     scaleChanged();
+    if (!selection().isEmpty()) reveal(boxOf(selection().constFirst())); // It may have to scroll.
 }
 
 void CanvasView::actualSize() {
@@ -328,13 +329,15 @@ QString CanvasView::spoken(const Part& part) const {
 }
 
 void CanvasView::reveal(const QRectF& box) {
-    if (fitted_ || box.isNull()) return;
+    if (box.isNull() || (fitted_ && roomForBoard().contains(box))) return;
     // The line of workers lies over the foot of a board, and goes where the view goes.
     if (scene_->board() && boxOf({.kind = Part::Kind::Network}).contains(box)) return;
     const double air = 12 / zoom();
     const QPoint by =
         (shiftInto(roomForBoard(), box.adjusted(-air, -air, air, air)) * zoom()).toPoint();
+    const bool fitted = fitted_; // A picture that has to scroll still follows its room.
     if (!by.isNull()) pan(by);
+    fitted_ = fitted;
 }
 
 void CanvasView::showPart(const Part& part) {

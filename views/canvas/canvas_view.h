@@ -73,7 +73,7 @@ public:
     // Returns what is in sight, without the line of workers below a board.
     QRectF roomForBoard() const;
     void pan(QPoint by); // The picture moves by so many pixels.
-    // Pans as little as it takes to see a box of the scene, unless everything is in sight.
+    // Pans as little as it takes to see a box of the scene, unless it is in sight.
     void reveal(const QRectF& box);
     // The picture has these options until a frame brings others, or until endPreview().
     void preview(diagram::LayoutOptions options);

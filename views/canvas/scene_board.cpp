@@ -49,7 +49,7 @@ const application::Remedy* CanvasScene::remedyAt(QPointF at) const {
 }
 
 double CanvasScene::wantedWords() const {
-    return look_.smallestText() / 12 * look_.letters;
+    return look_.smallestText() / 12 * std::max(1.0, look_.letters);
 }
 
 void CanvasScene::layOutBoard() {
@@ -152,12 +152,17 @@ CanvasScene::Fit CanvasScene::fitBoard(QSizeF room, double largest) {
                         : larger_ > 1 ? words / larger_
                                       : std::min(largest, largestOfBoard) * words;
     look_.scale = std::min(scaleFor(layout_.bounds), most);
-    if (!paper) zoomBoard();
+    // Words never get too small to read. A board that still has no room scrolls.
+    if (!paper) {
+        look_.scale = std::max(look_.scale, words / board()->larger);
+        zoomBoard();
+        look_.scale = std::max(look_.scale, words / board()->larger);
+    }
     const QRectF all = toQt(layout_.bounds);
     const double scale = look_.scale, spare = std::max(0.0, free.height() / scale - all.height());
-    const QRectF seen({all.center().x() - room.width() / scale / 2,
-                       all.y() - spare * 0.35 - (paper ? 0 : above / scale)},
-                      room / scale);
+    const double x = std::min(all.center().x() - room.width() / scale / 2,
+                              all.x() - (paper ? 0 : margin / scale));
+    const QRectF seen({x, all.y() - spare * 0.35 - (paper ? 0 : above / scale)}, room / scale);
     setSeen(seen);
     update();
     return {scale, seen};

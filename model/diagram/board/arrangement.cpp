@@ -192,7 +192,7 @@ private:
         using enum Fold;
         for (const Fold fold : {Nothing, ArrowWords, Volumes, Uses, Arrow, Pods, Units})
             if (tryFold(fold, options_.larger, true)) return;
-        // Nothing is left that could give way, so the words get smaller.
+        // Nothing is left that could give way, so the board cannot be zoomed out that far.
         now_.crowded = true;
         constexpr double step = 0.9, leastHeight = 6;
         for (double larger = std::min(options_.larger * step, leastHeight); larger > 1;
@@ -201,7 +201,7 @@ private:
         tryFold(Units, 1, false);
     }
 
-    // The selection never gives way, and a few units tell more in small words than their groups do.
+    // The selection never gives way, and a few units tell more than their groups do.
     bool showsGroups() const {
         return now_.crowded && survey_.groups().size() > 1 && plans_.size() > mostUnitsWithCalls &&
                (options_.selected.empty() || survey_.groups().contains(options_.selected));

@@ -64,11 +64,19 @@ class RandomClustersTest : public tests::WordChecks {
         }
         return missing;
     }
-    QStringList missingOn(Subject subject, const tests::DrawnWords& words) const {
+    QStringList missingOn(Subject subject, const tests::DrawnWords& all) const {
         QStringList missing;
-        if (subject != Subject::Application) missing = missingOnWorkers(words);
+        if (subject != Subject::Application) missing = missingOnWorkers(all);
         const auto need = [&](const std::string& kind, const auto& object, int ready, int wanted) {
-            const QRectF box = onScreen(views::objectPart(kind, object.ns, object.name));
+            const views::Part part = views::objectPart(kind, object.ns, object.name);
+            // The units of an application keep their places, so a low window scrolls to them.
+            std::optional<tests::DrawnWords> scrolled;
+            if (subject == Subject::Application) {
+                stage_.canvas()->reveal(stage_.canvas()->boxOf(part));
+                scrolled.emplace(*stage_.canvas());
+            }
+            const tests::DrawnWords& words = scrolled ? *scrolled : all;
+            const QRectF box = onScreen(part);
             const QString name = QString::fromStdString(object.name);
             if (!words.names(name, box)) missing << kind.c_str() + (" " + name) + " has no name";
             if (!words.counts(ready, wanted, box))
