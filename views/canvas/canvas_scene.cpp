@@ -196,7 +196,7 @@ void CanvasScene::drag(const DragItem& item) {
 // By its place in the run's cast; of one that nobody saw come, such as a pod that was restored from
 // another cluster's snapshot, by its name.
 int CanvasScene::hueOf(const std::string& ns, const std::string& workload) const {
-    constexpr std::size_t looks = 2 * hueCount; // each with and without a pattern
+    constexpr auto looks = static_cast<std::size_t>(workloadLooks);
     const auto place = frame_.cast ? frame_.cast->placeOf(ns, workload) : std::nullopt;
     if (place) return static_cast<int>(static_cast<std::size_t>(*place) % looks);
     std::size_t sum = 0;

@@ -5,6 +5,7 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/controls/cut_editor.h"
 #include "views/canvas/controls/minimap.h"
+#include "views/canvas/controls/plate_opener.h"
 #include "views/canvas/differences.h"
 #include "views/canvas/overlay.h"
 #include "views/canvas/wiring/board_edits.h"
@@ -56,6 +57,10 @@ CanvasView::CanvasView(QWidget* parent)
     wires_ = new WireTool(*this, *edits_);
     remedies_ = new RemedyTool(*this, *edits_);
     drops_ = new DropTool(*this, *edits_);
+    opener_ = new PlateOpener(*this, [this] {
+        ofSubject_.reset();
+        showFrame();
+    });
     Look look = scene_->look();
     look.stock = &stock_;
     scene_->setLook(look);
@@ -118,6 +123,7 @@ std::shared_ptr<const diagram::LayoutOptions> CanvasView::shownOptions() {
     givenOptions_ = given;
     diagram::LayoutOptions options = given ? *given : diagram::LayoutOptions{};
     options.subject = subject_;
+    options.opened = opener_->opened();
     if (subject_ != cluster::Subject::ControlPlane)
         std::erase_if(options.positions, [this](const auto& place) {
             const bool unit = place.first.find('/') != std::string::npos;

@@ -35,6 +35,7 @@ class CutEditor;
 class Drawing;
 class DropTool;
 class Minimap;
+class PlateOpener;
 class RemedyTool;
 class WireTool;
 struct EditAnswer;
@@ -272,6 +273,7 @@ private:
     WireTool* wires_ = nullptr;
     RemedyTool* remedies_ = nullptr;
     DropTool* drops_ = nullptr;
+    PlateOpener* opener_ = nullptr;
 };
 
 } // namespace maqueta::views

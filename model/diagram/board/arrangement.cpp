@@ -29,7 +29,7 @@ public:
     Arranged run() {
         now_.asked = {options_.wider, options_.larger};
         const bool paper = survey_.onPaper();
-        now_.fold = paper ? Fold::Arrow : Fold::Nothing;
+        now_.fold = paper ? UnitFold::Arrow : UnitFold::Nothing;
         for (const Plan& plan : plans_) {
             const double onPage = plan.group.empty() ? widthOnPaper : framedOnPaper;
             out_.pieces.push_back(
@@ -152,7 +152,7 @@ private:
     }
 
     // Composes all pieces for that fold. With `test` it gives up when they would not fit.
-    bool tryFold(Fold fold, double larger, bool test) {
+    bool tryFold(UnitFold fold, double larger, bool test) {
         const double across = options_.wider / larger;
         const std::vector<Box>& whole = now_.whole.placement.boxes;
         std::set<double> columns;
@@ -189,8 +189,8 @@ private:
             tryFold(before_->fold, before_->larger, false);
             return;
         }
-        using enum Fold;
-        for (const Fold fold : {Nothing, ArrowWords, Volumes, Uses, Arrow, Pods, Units})
+        using enum UnitFold;
+        for (const UnitFold fold : {Nothing, ArrowWords, Volumes, Uses, Arrow, Pods, Units})
             if (tryFold(fold, options_.larger, true)) return;
         // Nothing is left that could give way, so the board cannot be zoomed out that far.
         now_.crowded = true;

@@ -21,7 +21,7 @@ struct Arrangement {
     Step shown; // Words have their own size in it, so it is smaller than the scene by `larger`.
     std::vector<layered::Route> routes; // They are in the order of the links of `shown`.
     Point asked = {};                   // These are `wider` and `larger` of the options.
-    Fold fold = Fold::Nothing;
+    UnitFold fold = UnitFold::Nothing;
     double larger = 1;
     bool crowded = false; // Not even the last fold gave the words the size that was asked.
 };

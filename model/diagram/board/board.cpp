@@ -137,7 +137,8 @@ private:
 
     // The word stands once for each caller: at the root of its trunk, or else before an arrowhead.
     void sayAsks(Connector& call) {
-        if (arranged_.arrangement->fold > Fold::Nothing || call.problem || call.from == lastAsker_)
+        if (arranged_.arrangement->fold > UnitFold::Nothing || call.problem ||
+            call.from == lastAsker_)
             return;
         const Label::Style style{.soft = true};
         const std::string word = survey_.say({MAQUETA_TEXT("Board", "asks")});

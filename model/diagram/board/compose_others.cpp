@@ -32,7 +32,7 @@ void Composer::service() {
 void Composer::ingress() {
     const Node& node = *plan_.main;
     const auto& facts = *node.as<application::Ingress>();
-    const bool roomy = paper_ || !gaveWay(Fold::Volumes);
+    const bool roomy = paper_ || !gaveWay(UnitFold::Volumes);
     if (paper_) { // A page has no visitors of its own, and shows where they come in.
         const std::size_t people =
             add(Form::Visitors, {"Visitors", node.id.ns, node.id.name}, {0, 0, width_, 20});
@@ -52,12 +52,12 @@ void Composer::ingress() {
     if (facts.hosts.size() < 2)
         at(arch).detail =
             (facts.hosts.empty() ? "*" : facts.hosts[0]) + (facts.tls ? " :443" : " :80");
-    if (!at(arch).detail.empty() && !gaveWay(Fold::Pods))
+    if (!at(arch).detail.empty() && !gaveWay(UnitFold::Pods))
         h += (roomy ? 19 : 16) + hosts.put(at(arch).detail, m_.code).grown();
     at(arch).box.h = h;
     enter(node.id.text(), arch, roomy ? 56 : 28);
     piece_.entries[node.id.text()].room = 10;
-    if (gaveWay(Fold::Units)) {
+    if (gaveWay(UnitFold::Units)) {
         for (const Use& use : uses()) foldUse(use, arch);
     } else {
         if (paper_) at(arch).box.h -= 5;
@@ -77,8 +77,8 @@ void Composer::ingress() {
 void Composer::rules(std::size_t arch) {
     constexpr std::size_t most = 12;
     const auto& facts = *plan_.main->as<application::Ingress>();
-    const double row = paper_ ? 25 : m_.signHeight + (gaveWay(Fold::Volumes) ? -2 : 2);
-    const Label::Style style{paper_ || !gaveWay(Fold::Volumes) ? 13.0 : 12.0, 600, false, true};
+    const double row = paper_ ? 25 : m_.signHeight + (gaveWay(UnitFold::Volumes) ? -2 : 2);
+    const Label::Style style{paper_ || !gaveWay(UnitFold::Volumes) ? 13.0 : 12.0, 600, false, true};
     Element& host = at(arch);
     for (std::size_t i = 0; i < std::min(facts.rules.size(), most + 1); ++i) {
         const application::IngressRule& rule = facts.rules[i];
@@ -131,7 +131,7 @@ void Composer::rules(std::size_t arch) {
 
 void Composer::visitors() {
     const cluster::VisitorsPicture& people = survey_.picture()->visitors[*plan_.visitors];
-    const bool roomy = !gaveWay(Fold::Volumes);
+    const bool roomy = !gaveWay(UnitFold::Volumes);
     // Their name is only needed to tell several groups apart.
     const std::string called = survey_.picture()->visitors.size() > 1 ? people.name : "";
     const double middle = roomy ? 24 : 19, between = called.empty() ? 0 : 15;
@@ -171,7 +171,7 @@ void Composer::loneRule() {
     at(body).detail = node.id.kind + " · " + says;
     Scribe words = scribe(body, 9, 9, m_.signHeight);
     words.icon(node.id.kind).put(node.id.name, m_.signName);
-    if (!gaveWay(Fold::Units) && !says.empty()) words.newLine().sentence(says, m_.soft);
+    if (!gaveWay(UnitFold::Units) && !says.empty()) words.newLine().sentence(says, m_.soft);
     y_ = at(body).box.h = m_.signHeight + words.grown();
     leave(body, {width_, y_ / 2});
     problems(body, y_);
@@ -196,13 +196,14 @@ void Composer::quota(const Node& node, double x) {
     if (nearest != limits.end()) {
         at(told).detail = textOf(*nearest, survey_.picture() ? nearest->used : "");
         if (survey_.picture()) at(told).share = nearest->share;
-        if (paper_ || !gaveWay(Fold::Volumes)) words.putRight(at(told).detail, m_.soft, reserve);
+        if (paper_ || !gaveWay(UnitFold::Volumes))
+            words.putRight(at(told).detail, m_.soft, reserve);
     }
     y_ += 22;
 }
 
 Piece Composer::frame(const GroupPlan& group) {
-    y_ = paper_ || !gaveWay(Fold::Uses) ? 36 : 28;
+    y_ = paper_ || !gaveWay(UnitFold::Uses) ? 36 : 28;
     const std::size_t head = add(Form::Frame, group.id, {0, 0, width_, y_});
     at(head).name = group.name;
     at(head).detail =
@@ -212,8 +213,8 @@ Piece Composer::frame(const GroupPlan& group) {
     Scribe words = scribe(head, 14, 12, y_);
     if (!group.id.empty()) words.icon(group.id.kind, 18);
     words.put(group.name, {14, 600});
-    if (paper_ || !gaveWay(Fold::Uses))
-        words.put(paper_ || group.id.empty() || gaveWay(Fold::Volumes)
+    if (paper_ || !gaveWay(UnitFold::Uses))
+        words.put(paper_ || group.id.empty() || gaveWay(UnitFold::Volumes)
                       ? at(head).detail
                       : at(head).detail + " · " + count,
                   m_.soft);

@@ -78,7 +78,7 @@ std::size_t Composer::line(std::size_t body, Point& cursor, const ObjectId& id,
                            const std::string& icon, const std::string& text,
                            const std::string& widest) {
     constexpr double inset = 7, besideText = 25;
-    const double row = m_.line + 2, margin = gaveWay(Fold::Volumes) && !paper_ ? 1 : 2.5;
+    const double row = m_.line + 2, margin = gaveWay(UnitFold::Volumes) && !paper_ ? 1 : 2.5;
     Element& host = at(body);
     const double wide = std::min(besideText + labelWidth(widest.empty() ? text : widest, m_.plain),
                                  host.box.w - 2 * inset);
@@ -101,7 +101,7 @@ std::size_t Composer::line(std::size_t body, Point& cursor, const ObjectId& id,
 }
 
 void Composer::usesAsLines(std::size_t body, Point& cursor) {
-    if (!gaveWay(Fold::Uses)) return;
+    if (!gaveWay(UnitFold::Uses)) return;
     for (const Use& use : uses()) foldUse(use, line(body, cursor, use.id, use.kind, useText(use)));
 }
 
@@ -158,7 +158,7 @@ std::vector<Composer::Use> Composer::spread(const Use& claims) const {
 
 // Returns false, and adds nothing, where the row would be too wide.
 bool Composer::hangInRow(std::size_t above, std::vector<Use> all) {
-    const bool volumes = !gaveWay(Fold::Volumes);
+    const bool volumes = !gaveWay(UnitFold::Volumes);
     const auto textOf = [&](const Use& use) { return volumes ? use.name : useText(use); };
     const auto widthOf = [&](const Use& use) {
         return use.kind == claimKind
@@ -188,7 +188,7 @@ bool Composer::hangInRow(std::size_t above, std::vector<Use> all) {
         Connector& arrow = connect(above, made, {{arrowAt, top}, {arrowAt, box.y}});
         arrow.edge = use.edge;
         if (use.edge && !ticket) arrow.says = say(wordOn(graph_.edges[*use.edge].origin));
-        if (!gaveWay(Fold::ArrowWords) && !arrow.says.empty())
+        if (!gaveWay(UnitFold::ArrowWords) && !arrow.says.empty())
             arrow.label = Label{{10, 16}, arrow.says, m_.soft};
         y_ = std::max(y_, box.bottom());
         x = box.right() + betweenTags;
@@ -208,7 +208,7 @@ bool Composer::hangInRow(std::size_t above, std::vector<Use> all) {
 void Composer::hang(std::size_t above) {
     constexpr double stem = 13, indent = 32;
     const double top = y_;
-    const std::vector<Use> all = gaveWay(Fold::Uses) ? std::vector<Use>() : uses();
+    const std::vector<Use> all = gaveWay(UnitFold::Uses) ? std::vector<Use>() : uses();
     const bool stemless = std::ranges::all_of(plan_.problems, [&](std::size_t index) {
         return graph_.problems[index].kind == application::Problem::Kind::Policy;
     });
@@ -225,7 +225,7 @@ void Composer::hang(std::size_t above) {
             arrow.edge = use.edge;
             if (use.edge && use.kind != claimKind)
                 arrow.says = say(wordOn(graph_.edges[*use.edge].origin));
-            if (!gaveWay(Fold::ArrowWords) && !arrow.says.empty() &&
+            if (!gaveWay(UnitFold::ArrowWords) && !arrow.says.empty() &&
                 box.right() + 6 + labelWidth(arrow.says, m_.soft) <= width_)
                 arrow.label =
                     Label{{box.right() + 6 - stem, box.centre().y + 4 - top}, arrow.says, m_.soft};
@@ -250,7 +250,7 @@ void Composer::loneUse() {
             labelWidth(useText(use), {13, 500}) + (claim ? ticketMargins : tagMargins);
         const Box box = at(tag(use, {0, 0, std::min(wide, width_), 0}, useText(use))).box;
         y_ = box.bottom();
-        if (claim && !gaveWay(Fold::Volumes) && plan_.problems.empty())
+        if (claim && !gaveWay(UnitFold::Volumes) && plan_.problems.empty())
             y_ = volume(survey_.volumeOf(node.id), 0, {0, y_ + m_.arrow - 5, box.w, 0});
         else
             foldUse(use, 0);

@@ -63,10 +63,10 @@ void Composer::workload() {
     });
     const bool fenced = !policies.empty();
     const bool namesake = !plan_.signs.empty() && plan_.signs.back()->id.name == node.id.name;
-    const bool joined =
-        paper_ ? namesake && plan_.signs.size() == 1 : gaveWay(Fold::Arrow) && !plan_.signs.empty();
+    const bool joined = paper_ ? namesake && plan_.signs.size() == 1
+                               : gaveWay(UnitFold::Arrow) && !plan_.signs.empty();
     const std::vector<std::size_t> above = signs(joined, fenced);
-    const bool toldAtGate = fenced && !gaveWay(Fold::Uses);
+    const bool toldAtGate = fenced && !gaveWay(UnitFold::Uses);
     if (toldAtGate) {
         const double right = width_ - besideSigns(above.size());
         y_ += above.empty() ? 0 : 3;
@@ -97,7 +97,7 @@ void Composer::workload() {
     at(body).joined = joined;
     y_ = at(body).box.bottom() + inset;
     if (fenced) at(fence).box.h = y_ - at(fence).box.y;
-    if (!joined) posts(above, body, !fenced && !paper_ && !gaveWay(Fold::ArrowWords));
+    if (!joined) posts(above, body, !fenced && !paper_ && !gaveWay(UnitFold::ArrowWords));
     const double middle = at(body).box.y + std::min(at(body).box.h / 2, 45.0);
     piece_.entries[node.id.text()] = {body, {0, middle}, 14};
     if (fenced) piece_.fence = {fence, {0, middle}, 0};
@@ -155,17 +155,17 @@ std::size_t Composer::sign(const Node& node, double width, bool withTarget) {
         const bool written = words.tryRight(ports, m_.code);
         if (!type.empty()) words.newLine().put(type, m_.soft);
         if (!written) words.putRight(ports, m_.code);
-    } else if (gaveWay(Fold::Pods)) {
+    } else if (gaveWay(UnitFold::Pods)) {
         words.tryRight(ports, m_.code);
     } else {
         // The target port has left the arrow, and stands here where that costs no room.
         const std::string both = portsText(facts, true);
-        const double room = words.room() - (gaveWay(Fold::Volumes) ? 0 : forEndpoints);
-        words.put(gaveWay(Fold::ArrowWords) && labelWidth(both, m_.code) <= room ? both : ports,
+        const double room = words.room() - (gaveWay(UnitFold::Volumes) ? 0 : forEndpoints);
+        words.put(gaveWay(UnitFold::ArrowWords) && labelWidth(both, m_.code) <= room ? both : ports,
                   m_.code);
         endpoints(words, board, facts);
     }
-    if (!facts.externalName.empty() && !gaveWay(Fold::Units)) {
+    if (!facts.externalName.empty() && !gaveWay(UnitFold::Units)) {
         at(board).detail += ' ' + facts.externalName;
         words.newLine().sentence(facts.externalName, m_.code);
     }
@@ -178,7 +178,7 @@ void Composer::endpoints(Scribe& words, std::size_t element, const application::
     constexpr double noEntry = 18;
     const std::string type = typeText(survey_, service);
     if (!service.externalName.empty()) {
-        if (gaveWay(Fold::Volumes))
+        if (gaveWay(UnitFold::Volumes))
             words.tryRight(type, m_.soft);
         else
             words.putRight(type, m_.soft);
@@ -193,7 +193,7 @@ void Composer::endpoints(Scribe& words, std::size_t element, const application::
     const Label::Style bold{m_.soft.px, 600};
     const double reserve =
         std::max(labelWidth(counted(44), m_.soft), labelWidth(none, bold) + noEntry);
-    if (gaveWay(Fold::Volumes) && reserve + 6 > words.room()) return;
+    if (gaveWay(UnitFold::Volumes) && reserve + 6 > words.room()) return;
     if (service.endpoints == 0) {
         words.putRight(none, bold, reserve);
         at(element).icons.push_back(
@@ -213,7 +213,7 @@ std::vector<std::size_t> Composer::signs(bool joined, bool fenced) {
         if (!above.empty()) y_ += joined ? 2 : 6;
         const double shorter = joined ? 0 : besideSigns(plan_.signs.size());
         above.push_back(sign(*service, width_ - shorter,
-                             paper_ || (!gaveWay(Fold::ArrowWords) && (fenced || !last))));
+                             paper_ || (!gaveWay(UnitFold::ArrowWords) && (fenced || !last))));
     }
     if (joined) at(above.back()).joined = true;
     return above;
@@ -242,7 +242,7 @@ void Composer::posts(const std::vector<std::size_t>& above, std::size_t body, bo
 std::size_t Composer::card(const Box& box, bool named, const std::vector<std::size_t>& policies) {
     const Node& node = *plan_.main;
     const auto& facts = *node.as<application::Workload>();
-    const bool roomy = !gaveWay(Fold::Volumes);
+    const bool roomy = !gaveWay(UnitFold::Volumes);
     const std::size_t body = add(Form::Card, node.id, box);
     const std::string image =
         facts.images.empty() ? "" : imageText(survey_, facts.images.front(), node.id.name);
@@ -319,7 +319,7 @@ std::string Composer::tallyText(bool brief) const {
 // some.
 void Composer::pods(std::size_t body, double middle, double taken) {
     const Node& node = *plan_.main;
-    const bool roomy = !gaveWay(Fold::Volumes);
+    const bool roomy = !gaveWay(UnitFold::Volumes);
     const std::optional<Tally> tally = survey_.tallyOf(node.id);
     const auto living = paper_ ? std::span<const std::uint32_t>() : survey_.podsOf(node.id);
     // A page with state shows no pod that it cannot count, such as that of a Job that is gone.
@@ -343,7 +343,7 @@ void Composer::pods(std::size_t body, double middle, double taken) {
     if (pitch * static_cast<double>(all) > room) pitch = smallPitch;
     std::size_t shown = all;
     std::string rest;
-    if (all > 1 && (gaveWay(Fold::Pods) || pitch * static_cast<double>(all) > room)) {
+    if (all > 1 && (gaveWay(UnitFold::Pods) || pitch * static_cast<double>(all) > room)) {
         shown = 1;
         rest = "× " + std::to_string(all);
         if (paper_ || labelWidth(rest, m_.plain) + pitch + 6 > room) rest.clear();
@@ -382,7 +382,7 @@ std::string Composer::scalerText(const Node& node, bool widest) const {
     const std::string range = say("{least}–{most}", fields);
     constexpr std::string_view percent = " % ", widestUse = "100 %";
     const std::size_t unit = facts.aim.find(percent);
-    if (unit == std::string::npos || gaveWay(Fold::Arrow) || !survey_.picture()) return range;
+    if (unit == std::string::npos || gaveWay(UnitFold::Arrow) || !survey_.picture()) return range;
     const ObjectId& id = plan_.main->id;
     const auto* now = survey_.picture()->autoscalerOf(id.kind, id.ns, id.name);
     const std::string use = widest ? std::string(widestUse) : now ? now->use : "";

@@ -8,7 +8,7 @@ namespace {
 
 // Composes again with more width while words lack room.
 template <class Build>
-Piece widened(const Survey& survey, const Plan& plan, Fold fold, double least, double most,
+Piece widened(const Survey& survey, const Plan& plan, UnitFold fold, double least, double most,
               Build build) {
     constexpr int mostTries = 4;
     double width = least;
@@ -26,11 +26,11 @@ Piece widened(const Survey& survey, const Plan& plan, Fold fold, double least, d
 
 } // namespace
 
-Piece compose(const Survey& survey, const Plan& plan, Fold fold, double least, double most) {
+Piece compose(const Survey& survey, const Plan& plan, UnitFold fold, double least, double most) {
     return widened(survey, plan, fold, least, most, [](Composer& c) { return c.unit(); });
 }
 
-Piece composeFrame(const Survey& survey, const std::string& group, Fold fold) {
+Piece composeFrame(const Survey& survey, const std::string& group, UnitFold fold) {
     constexpr double least = 100, any = 10'000;
     return widened(survey, {.key = group}, fold, least, any,
                    [&](Composer& c) { return c.frame(survey.groups().at(group)); });
@@ -39,12 +39,12 @@ Piece composeFrame(const Survey& survey, const std::string& group, Fold fold) {
 Piece composeGroup(const Survey& survey, const std::string& group) {
     const double width = survey.onPaper() ? 196 : 140;
     const GroupPlan rest{.name = survey.say({MAQUETA_TEXT("Board", "In no group")})};
-    return widened(survey, {.key = group}, Fold::Arrow, width, 196, [&](Composer& c) {
+    return widened(survey, {.key = group}, UnitFold::Arrow, width, 196, [&](Composer& c) {
         return c.overview(group.empty() ? rest : survey.groups().at(group));
     });
 }
 
-Composer::Composer(const Survey& survey, const Plan& plan, Fold fold, double width)
+Composer::Composer(const Survey& survey, const Plan& plan, UnitFold fold, double width)
     : survey_(survey)
     , graph_(survey.graph())
     , plan_(plan)
@@ -62,12 +62,12 @@ Composer::Composer(const Survey& survey, const Plan& plan, Fold fold, double wid
                         0,
                         0};
     };
-    const bool roomy = !gaveWay(Fold::Volumes);
+    const bool roomy = !gaveWay(UnitFold::Volumes);
     m_ = paper_ ? sized(15, 15, 13, 13) : roomy ? sized(16, 14, 12, 14) : sized(13, 13, 12, 12);
     m_.code.soft = !paper_;
     m_.line = paper_ || roomy ? 19 : 16;
     m_.signHeight = paper_ ? 28 : roomy ? 30 : 24;
-    m_.arrow = paper_ || !gaveWay(Fold::ArrowWords) ? 25 : 15;
+    m_.arrow = paper_ || !gaveWay(UnitFold::ArrowWords) ? 25 : 15;
 }
 
 Piece Composer::unit() {
@@ -79,7 +79,7 @@ Piece Composer::unit() {
         enter(plan_.key, 0, 20);
         piece_.entries[plan_.key].room = 0;
     } else if (main->as<application::Workload>()) {
-        gaveWay(Fold::Units) ? workloadInOneLine() : workload();
+        gaveWay(UnitFold::Units) ? workloadInOneLine() : workload();
     } else if (main->as<application::Ingress>()) {
         ingress();
     } else if (main->as<application::Service>()) {
@@ -155,14 +155,14 @@ void Composer::problem(std::size_t index, double x) {
     for (const base::Sentence& detail : told.details) {
         const std::string text = survey_.say(detail);
         at(reason).detail += (at(reason).detail.empty() ? "" : " ") + text;
-        if (!paper_ && !named && !selected && gaveWay(Fold::Arrow)) continue;
+        if (!paper_ && !named && !selected && gaveWay(UnitFold::Arrow)) continue;
         Scribe more(at(reason), shortfall_, {left, y_ - at(reason).box.y + m_.line - 5}, width_ - x,
                     m_.line);
         y_ += m_.line +
               more.sentence(text, {.px = m_.line > 16 ? 13.0 : 12.0, .soft = !paper_}).grown();
     }
     at(reason).box.h = y_ - at(reason).box.y;
-    if (!told.remedy || paper_ || (gaveWay(Fold::Units) && !selected)) return;
+    if (!told.remedy || paper_ || (gaveWay(UnitFold::Units) && !selected)) return;
     const std::string label = survey_.say(told.remedy->label);
     const Label::Style style{m_.line > 16 ? 13.0 : 12.0, 500};
     const double wide = std::min(labelWidth(label, style) + 24, width_ - x - left);

@@ -10,7 +10,7 @@ namespace maqueta::diagram {
 
 class Composer {
 public:
-    Composer(const Survey& survey, const Plan& plan, Fold fold, double width);
+    Composer(const Survey& survey, const Plan& plan, UnitFold fold, double width);
 
     Piece unit();
     Piece frame(const GroupPlan& group);
@@ -51,7 +51,7 @@ private:
     void problem(std::size_t index, double x);
     void problems(std::size_t above, double stemTop);
     std::string say(const char* pattern, base::SentenceFields fields = {}) const;
-    bool gaveWay(Fold step) const { return fold_ >= step; }
+    bool gaveWay(UnitFold step) const { return fold_ >= step; }
 
     // compose_workload.cpp
     void workload();
@@ -93,7 +93,7 @@ private:
     const Survey& survey_;
     const application::Graph& graph_;
     const Plan& plan_;
-    Fold fold_;
+    UnitFold fold_;
     bool paper_;
     Measures m_;
     double width_;

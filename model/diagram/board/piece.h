@@ -12,7 +12,7 @@ class Survey;
 struct Plan;
 
 // This is what has given way when room is short. Each step includes those before it.
-enum class Fold : std::uint8_t { Nothing, ArrowWords, Volumes, Uses, Arrow, Pods, Units };
+enum class UnitFold : std::uint8_t { Nothing, ArrowWords, Volumes, Uses, Arrow, Pods, Units };
 
 struct Piece {
     // A line from another piece ends here.
@@ -45,10 +45,10 @@ struct Piece {
 
 // The piece is at least `least` wide. It grows up to `most` to keep names on one line, and beyond
 // that only for a word that cannot break.
-Piece compose(const Survey& survey, const Plan& plan, Fold fold, double least, double most);
+Piece compose(const Survey& survey, const Plan& plan, UnitFold fold, double least, double most);
 
 // Returns the head of a group's frame. Its first element is the frame itself.
-Piece composeFrame(const Survey& survey, const std::string& group, Fold fold);
+Piece composeFrame(const Survey& survey, const std::string& group, UnitFold fold);
 // Returns one card that stands for all units of a group. The empty group has those without a frame.
 Piece composeGroup(const Survey& survey, const std::string& group);
 

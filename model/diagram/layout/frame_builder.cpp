@@ -197,7 +197,7 @@ void FrameBuilder::finish() {
     }
     const bool haveSigns = !picture.services.empty() || !picture.ingresses.empty();
     if (options.onPaper && !layout.signs() && haveSigns) {
-        layout.paperSigns = placeSigns(picture, bandAt(all.bottom() + rampHeight), layout.more);
+        layout.paperSigns = placeSigns(*this, bandAt(all.bottom() + rampHeight));
         all.h = layout.paperSigns->bottom - all.y;
     }
     // It stands below all that somebody put farther down, too.

@@ -17,7 +17,8 @@ bool stands(const MachinePicture& a, const MachinePicture& b) {
            a.unschedulable == b.unschedulable;
 }
 bool stands(const cluster::ProcessPicture& a, const cluster::ProcessPicture& b) {
-    return a.id == b.id && a.kind == b.kind && a.machine == b.machine;
+    return a.id == b.id && a.kind == b.kind && a.machine == b.machine && a.running == b.running &&
+           a.believes == b.believes;
 }
 bool stands(const cluster::SnapshotPicture& a, const cluster::SnapshotPicture& b) {
     return a.number == b.number;
@@ -30,7 +31,8 @@ bool stands(const cluster::FaultPicture& a, const cluster::FaultPicture& b) {
 bool stands(const PodPicture& a, const PodPicture& b) {
     return a.machine == b.machine && a.created == b.created && a.look == b.look &&
            a.reason == b.reason && a.message == b.message && a.restarts == b.restarts &&
-           a.uid == b.uid && a.name == b.name && a.ns == b.ns && a.policies == b.policies;
+           a.uid == b.uid && a.name == b.name && a.ns == b.ns && a.policies == b.policies &&
+           (a.trouble == b.trouble || (a.trouble && b.trouble && *a.trouble == *b.trouble));
 }
 template <class T>
 bool allStand(const std::vector<T>& a, const std::vector<T>& b) {
@@ -41,8 +43,13 @@ bool allStand(const std::vector<T>& a, const std::vector<T>& b) {
 bool sameWorkloads(const Picture& before, const Picture& now) {
     return before.deployments == now.deployments && before.workloads == now.workloads &&
            before.quotas == now.quotas && before.rollouts == now.rollouts &&
-           before.autoscalers.size() == now.autoscalers.size() && before.services == now.services &&
-           before.ingresses == now.ingresses && before.request.empty() == now.request.empty() &&
+           std::ranges::equal(before.autoscalers, now.autoscalers,
+                              [](const auto& a, const auto& b) {
+                                  return a.ns == b.ns && a.target == b.target &&
+                                         a.complaint == b.complaint;
+                              }) &&
+           before.services == now.services && before.ingresses == now.ingresses &&
+           before.request.empty() == now.request.empty() &&
            std::ranges::equal(before.visitors, now.visitors, [](const auto& a, const auto& b) {
                return a.name == b.name && a.to == b.to;
            });

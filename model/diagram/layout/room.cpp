@@ -47,6 +47,8 @@ Fit fitFor(const Room& room, const std::function<bool(const Fit&)>& fits) {
         int low = static_cast<int>(std::ceil(room.lettering.smallest / largest)), high = step.words;
         fit = at(high);
         if (low > high || !fits(fit)) continue;
+        if (step.workers == Fold::Least)
+            return fit; // They would fit at any scale, with less on them.
         while (low < high) {
             const int middle = (low + high) / 2;
             if (fits(at(middle)))

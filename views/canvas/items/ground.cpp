@@ -170,6 +170,11 @@ double signLine(const Look& look) {
     return std::max(19.0, look.px(15) * 1.15);
 }
 
+// The network's name stands at the right then.
+bool visitorsComeFromTheLeft(const CanvasScene& scene) {
+    return scene.layout().as<diagram::TrafficLayout>() || !scene.picture().visitors.empty();
+}
+
 void writeSign(Drawing& d, const NetworkSign& sign) {
     const double line = signLine(d.look());
     const double first = sign.box.center().y() - line * double(sign.lines.size() - 1) / 2;
@@ -200,9 +205,8 @@ NetworkSign networkSign(const CanvasScene& scene, const Look& look) {
         for (const QString& text : sign->lines)
             w = std::max(w, textWidth(look, text, signWords(look)));
         const double h = line * double(sign->lines.size()) + 4;
-        // Where requests come in at the left it stands at the right.
         const double x =
-            layout.as<diagram::TrafficLayout>() ? b.right() - 18 - w - 2 * aroundSign : b.x() + 18;
+            visitorsComeFromTheLeft(scene) ? b.right() - 18 - w - 2 * aroundSign : b.x() + 18;
         sign->box = {x, b.center().y() - h / 2, w + 2 * aroundSign, h};
         sign->onRoad = sign->box.right() > firstRamp - rampRoom;
     }
@@ -268,18 +272,20 @@ void HighwayItem::draw(Drawing& d) {
     const NetworkSign sign = networkSign(canvas(), look);
     if (!sign.onRoad) writeSign(d, sign);
     if (canvas().layout().machineLane == canvas().layout().podLane) return; // one lane, no names
-    const double w = sign.lines.isEmpty() ? 0 : sign.box.width() - 2 * aroundSign;
+    const bool visited = visitorsComeFromTheLeft(canvas());
+    const double w = sign.lines.isEmpty() || visited ? 0 : sign.box.width() - 2 * aroundSign;
     const double x = b.x() + 26 + w + 22;
     const double between = b.y() + 42;
     if (look.detail() == Detail::Full) {
         const QString machines = CanvasText::tr("machines"), pods = CanvasText::tr("pods");
         const double upper = writeLane(d, {machines + QStringLiteral(" 10.0.0.0/24"), machines},
-                                       {x}, b.y() + look.px(12) * 0.72 + 5, true);
-        writeLane(d, {pods + QStringLiteral(" 10.244.0.0/16"), pods}, {upper, x},
-                  canvas().layout().podLane + look.px(12) * 0.36, false);
+                                       {x}, b.y() + look.px(12) * 0.72 + 7, true);
+        if (!visited) // They travel on that lane.
+            writeLane(d, {pods + QStringLiteral(" 10.244.0.0/16"), pods}, {upper, x},
+                      canvas().layout().podLane + look.px(12) * 0.36, false);
     }
     QPainterPath dashes(QPointF(x, between));
-    dashes.lineTo(b.right() - 28, between);
+    dashes.lineTo(visited && !sign.lines.isEmpty() ? sign.box.x() - 8 : b.right() - 28, between);
     d.stroke(dashes, look(Tone::RoadLine), look.stroke(1.4), {12, 10});
 }
 
