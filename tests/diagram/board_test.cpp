@@ -257,7 +257,7 @@ private Q_SLOTS:
 
     void thingsGiveWayInTheirOrderAndUnitsKeepTheirPlaces() {
         const diagram::Board whole = boardOf(shop());
-        diagram::Fold before = diagram::Fold::Nothing;
+        diagram::UnitFold before = diagram::UnitFold::Nothing;
         for (const double larger : {1.1, 1.3, 1.6, 2.0, 2.6, 3.4}) {
             const diagram::Board board = boardOf(shop(), optionsFor(0, larger, larger * 0.9));
             QCOMPARE(board.larger, larger);
@@ -265,11 +265,11 @@ private Q_SLOTS:
             QVERIFY(board.places == whole.places);
             before = board.arrangement->fold;
         }
-        QCOMPARE(before, diagram::Fold::Units);
+        QCOMPARE(before, diagram::UnitFold::Units);
         diagram::LayoutOptions smallest = optionsFor(0, 3.4, 3);
         smallest.selected = "Service/shop/search";
         const diagram::Board selected = boardOf(shop(), smallest);
-        QCOMPARE(selected.arrangement->fold, diagram::Fold::Units);
+        QCOMPARE(selected.arrangement->fold, diagram::UnitFold::Units);
         QVERIFY(find(selected, Form::Button, "Point it at search"));
     }
 

@@ -56,7 +56,7 @@ private Q_SLOTS:
         for (int i = 0; i < 4; ++i) QCOMPARE(another.hueOf(names[i]), i);
         // Who was never seen to come has one, too, and always the same.
         const int unknown = another.hueOf("restored");
-        QVERIFY(unknown >= 0 && unknown < 2 * views::hueCount);
+        QVERIFY(unknown >= 0 && unknown < views::workloadLooks);
         QCOMPARE(whole.hueOf("restored"), unknown);
     }
 

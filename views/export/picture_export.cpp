@@ -177,7 +177,8 @@ QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFo
                      .arg(kinds.join(QStringLiteral(", ")));
     // A figure tells the rest in its foot.
     if (options.figure && infoOf(format).nature == Nature::Drawn) return lines.join('\n');
-    const diagram::Layout layout = diagram::layoutOf(*frame.picture, screenLayout(frame, options));
+    const diagram::Layout layout =
+        diagram::layoutOf(*frame.picture, screenLayout(frame, options), frame.application);
     std::size_t plates = 0;
     for (const diagram::MoreNote& more : layout.more) plates += more.count;
     if (plates > 0)

@@ -9,7 +9,7 @@ namespace {
 
 constexpr double cardInset = 11;
 constexpr double fenceWidth = 7;
-constexpr double signTip = 8;
+constexpr double boardSignTip = 8;
 constexpr double forEndpoints = 110; // A sign needs about so much for their number.
 constexpr double firstPost = 24;     // The arrow below the last sign runs at this x.
 constexpr double postPitch = 10;     // The arrows of other signs pass at the right, so far apart.
@@ -83,7 +83,7 @@ void Composer::workload() {
         y_ += fenced ? m_.arrow - fenceWidth : m_.arrow;
     }
     const double inset = fenced ? fenceWidth : 0;
-    const double outer = joined ? width_ - signTip : width_;
+    const double outer = joined ? width_ - boardSignTip : width_;
     const std::size_t fence = piece_.elements.size();
     if (fenced) {
         const ObjectId& policy = graph_.edges[policies.front()].from;
@@ -149,7 +149,7 @@ std::size_t Composer::sign(const Node& node, double width, bool withTarget) {
         return graph_.problems[index].object == node.id;
     });
     at(board).hollow = !paper_ && facts.endpoints == 0 && facts.externalName.empty();
-    Scribe words = scribe(board, cardInset - 1, signTip + 5, m_.signHeight);
+    Scribe words = scribe(board, cardInset - 1, boardSignTip + 5, m_.signHeight);
     words.put(node.id.name, m_.signName);
     if (paper_) {
         const bool written = words.tryRight(ports, m_.code);
