@@ -33,6 +33,7 @@ struct FleetPool {
 
     // At this scale a tile is as large as a worker's card.
     double scaleOfCards() const;
+    bool showsCardsAt(double scale) const { return scale >= 0.7 * scaleOfCards(); }
 };
 
 struct Fleet {
