@@ -143,7 +143,8 @@ views::LessonState LessonShow::state(const Told* told) const {
         const auto right = std::find_if(answers.begin(), answers.end(),
                                         [](const auto& answer) { return answer.right; });
         out.verdict = out.right ? LessonText::tr("Right.")
-                                : LessonText::tr("Not so: %1.").arg(inLanguage(right->text));
+                                : LessonText::tr("Not quite. The right answer is: %1.")
+                                      .arg(inLanguage(right->text));
         out.why = inLanguage(question.why);
     }
     out.finished = cue == static_cast<int>(p.beats.size());

@@ -166,7 +166,7 @@ private:
     // What there is to see (player_moment.cpp).
     std::vector<BranchInfo> branchList() const;
     sim::Time trailBegin() const;
-    views::Caption caption() const;
+    views::Caption caption(const cluster::Picture& picture) const;
     views::Caption captionOf(const diagram::Director::Told* told) const;
     views::Invitation invitation(const cluster::Picture& picture) const;
 

@@ -1,5 +1,6 @@
 // What the player shows: the moment as it crosses to the window.
 #include "app/playback/player.h"
+#include "app/playback/present_caption.h"
 
 #include "views/canvas/words.h"
 #include "views/style/trace_words.h"
@@ -22,12 +23,17 @@ bool isAboutScheduling(const diagram::Director::Told* told) {
 
 } // namespace
 
-views::Caption Player::caption() const {
+views::Caption Player::caption(const cluster::Picture& picture) const {
     if (!touched_ && !explored_)
         return {.bold = QCoreApplication::translate("Player", "This cluster is alive."),
                 .rest = QCoreApplication::translate(
                     "Player", "Switch a machine off, drop something on it, or pick a lesson.")};
-    return captionOf(told());
+    const diagram::Director::Told* last = told();
+    const views::Caption said = captionOf(last);
+    if (!last || !last->rule || (lesson_ && !lesson_->over())) return said;
+    std::optional<views::Caption> instead = stuckCaption(picture, last->beat);
+    if (lookahead_.director().isOld(*last, movie_)) instead = presentCaption(picture);
+    return instead ? views::Caption{instead->bold, instead->rest, said.beat} : said;
 }
 
 views::Caption Player::captionOf(const diagram::Director::Told* told) const {
@@ -109,7 +115,7 @@ std::shared_ptr<const Moment> Player::moment() {
     frame.film = std::make_shared<const diagram::MovieMap>(film());
     frame.cast = lookahead_.director().cast();
     frame.movieMs = movie_;
-    frame.caption = caption();
+    frame.caption = caption(*frame.picture);
     if (lesson_) frame.focus = lesson_->focus(told(), movie_);
     frame.verdicts = frame.focus.isEmpty() || isAboutScheduling(told());
     frame.asks = lesson_ && lesson_->asks();

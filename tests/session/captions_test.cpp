@@ -39,6 +39,25 @@ private Q_SLOTS:
         QVERIFY(player.moment()->frame.caption.bold != essential);
     }
 
+    void theStripSaysThatVisitorsCameAndLaterHowTheyFare() {
+        app::Player player = running();
+        const cluster::SetVisitors visitors{
+            .name = "people", .to = "service/default/web", .perSecond = 1};
+        QVERIFY(player.act(visitors, player.displayed()).ok);
+        playUntil(player, player.displayed() + sim::milliseconds(1));
+        QCOMPARE(player.moment()->frame.caption.bold, "Visitors come to web.");
+        QCOMPARE(player.moment()->frame.caption.rest, "They send 1 request a second to its pods.");
+    }
+
+    void anOldSentenceGivesWayToThePresent() {
+        app::Player player = running();
+        const cluster::ScaleObject fewer{.name = "web", .replicas = 1};
+        QVERIFY(player.act(fewer, player.displayed()).ok);
+        playUntil(player, at(200));
+        QCOMPARE(player.moment()->frame.caption.bold, "The cluster is calm.");
+        QCOMPARE(player.moment()->frame.caption.rest, "One pod is running.");
+    }
+
     void aFastLessonShortensOnlyToWholeSentences() {
         app::Player player = lessonPlayer("scheduling");
         player.setSpeed(diagram::Pacing::Story, 4);

@@ -200,11 +200,11 @@ private Q_SLOTS:
         Story story;
         story.boot();
         QCOMPARE(warning(story, plane),
-                 std::string("4 voting members tolerate no more losses than 3: 1"));
+                 std::string("4 members are no safer than 3: either way, etcd can lose only 1"));
         QCOMPARE(warning(story, worker), std::string());
         QCOMPARE(warning(story, RemoveMachine{"worker-1"}), std::string());
         QCOMPARE(warning(story, RemoveMachine{"control-plane-1"}),
-                 std::string("2 voting members tolerate no more losses than 1: none"));
+                 std::string("with 2 members, etcd stops when either of them fails"));
         Story four(cluster::makeTopology(4, 1));
         four.boot();
         QCOMPARE(warning(four, plane), std::string());
@@ -221,7 +221,7 @@ private Q_SLOTS:
         Story two(cluster::makeTopology(2, 1));
         two.boot();
         QCOMPARE(warning(two, RemoveMachine{"control-plane-1"}),
-                 std::string("one voting member alone tolerates no loss"));
+                 std::string("with only one member, etcd stops when that member fails"));
         QCOMPARE(warning(two, RemoveMachine{"control-plane-1", true}),
                  std::string("without control-plane-1 1 of 2 members answer, 2 are needed: etcd "
                              "stands still"));

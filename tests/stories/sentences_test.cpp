@@ -1,11 +1,16 @@
-// The templates that other languages are put into say in English what the trace says.
+// Lists say a beat by a template, in any language. The trace keeps its own words, because they are
+// part of a run's fingerprint; the template has to tell the same facts.
 #include "cluster/trace/beat_object.h"
+#include "diagram/text/captions.h"
 #include "diagram/text/sentences.h"
 
 #include "stories/story.h"
 #include "test_program.h"
 
+#include <QRegularExpression>
+
 #include <set>
+#include <sstream>
 
 using namespace maqueta;
 
@@ -76,12 +81,42 @@ private Q_SLOTS:
         story_.run(sim::minutes(2));
     }
 
-    void everyBeatIsSaidByItsTemplate() {
-        for (const cluster::Beat& beat : story_.beats())
-            QVERIFY2(said(beat) == beat.text,
-                     (std::string(text(beat.kind)) + ": the trace says \"" + beat.text +
-                      "\", the template \"" + said(beat) + "\"")
-                         .c_str());
+    void aTemplateTellsEveryNameAndNumberThatTheTraceTells() {
+        for (const cluster::Beat& beat : story_.beats()) {
+            const std::string sentence = said(beat);
+            const std::string both = beat.text + " | " + sentence;
+            if (beat.field("sentence")) QCOMPARE(sentence, beat.text);
+            std::istringstream words(beat.text);
+            for (std::string word; words >> word;) {
+                while (word.ends_with(',') || word.ends_with(':')) word.pop_back();
+                if (word.find_first_of("0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ") != std::string::npos)
+                    QVERIFY2(sentence.find(word) != std::string::npos, both.c_str());
+            }
+        }
+    }
+
+    void noSentenceHasAGapOrAPluralBehindOne() {
+        const QRegularExpression wrong("  |[{}|]|\\(\\)|(?<![0-9.-])1 (pods|votes|nodes|members)");
+        for (const cluster::Beat& beat : story_.beats()) {
+            std::vector<std::string> all{said(beat)};
+            if (const diagram::CaptionRule* rule = diagram::captionRule(beat))
+                for (const char* half : {rule->bold, rule->rest})
+                    all.push_back(diagram::fillCaption(half, beat, all.front()));
+            for (const std::string& one : all)
+                QVERIFY2(!wrong.match(one.c_str()).hasMatch(), one.c_str());
+        }
+    }
+
+    void everyActGetsACaptionAtOnce() {
+        const auto& beats = story_.beats();
+        for (const cluster::Beat& act : beats) {
+            const auto tells = [&](const cluster::Beat& beat) {
+                return beat.seq >= act.seq && beat.at <= act.at + sim::seconds(1) &&
+                       diagram::captionRule(beat);
+            };
+            if (act.kind == cluster::BeatKind::Acted)
+                QVERIFY2(std::ranges::any_of(beats, tells), act.text.c_str());
+        }
     }
 
     void noBeatHasToBeSaidByTheTraceAlone() {

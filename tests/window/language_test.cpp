@@ -89,7 +89,7 @@ private Q_SLOTS:
         // What the strip said stands there as well.
         QTRY_VERIFY(
             read() &&
-            !rows.filter(QStringLiteral("El clúster aún dice Ready: no puede verlo")).isEmpty());
+            !rows.filter(QStringLiteral("El clúster aún dice Ready: todavía no")).isEmpty());
         QVERIFY(rows.filter(QStringLiteral("loses power")).isEmpty());
     }
 

@@ -101,12 +101,12 @@ void Acts::showRestore(std::uint32_t snapshot, const cluster::RestoreCost& cost,
     auto* bump = new QCheckBox(
         tr("Raise the revisions by %1").arg(views::groupedText(cluster::usualRevisionBump)), form);
     auto* restart =
-        new QCheckBox(tr("Start scheduler, controller manager and kubelets anew"), form);
+        new QCheckBox(tr("Restart the Scheduler, the Controller Manager and the kubelets"), form);
     restart->setChecked(true);
     auto* why =
-        new QLabel(tr("Who is not started anew remembers revisions, and watches from there. When "
-                      "they are raised, its watches end and it lists again; when they are not, it "
-                      "hears nothing until the old number is reached, and misses what changed."),
+        new QLabel(tr("A part that is not restarted waits for changes after the last revision "
+                      "number that it saw. The snapshot has lower numbers, so that part misses "
+                      "changes. Raising the revisions makes it read everything again."),
                    form);
     why->setWordWrap(true);
     why->setObjectName(QStringLiteral("soft"));

@@ -24,14 +24,16 @@ base::SentenceFields fieldsOf(const Quorum& q, const std::string& machine) {
 // After the change there would be so many voting members.
 std::optional<Sentence> warningOfSize(std::size_t voters) {
     if (voters == 1)
-        return Sentence{MAQUETA_TEXT("Warnings", "one voting member alone tolerates no loss")};
+        return Sentence{
+            MAQUETA_TEXT("Warnings", "with only one member, etcd stops when that member fails")};
     if (voters == 2)
-        return Sentence{MAQUETA_TEXT("Warnings", "2 voting members tolerate no more losses than 1: "
-                                                 "none")};
+        return Sentence{
+            MAQUETA_TEXT("Warnings", "with 2 members, etcd stops when either of them fails")};
     if (voters == 0 || voters % 2 == 1) return {};
     return Sentence{
-        MAQUETA_TEXT("Warnings",
-                     "{voters} voting members tolerate no more losses than {fewer}: {losses}"),
+        MAQUETA_TEXT(
+            "Warnings",
+            "{voters} members are no safer than {fewer}: either way, etcd can lose only {losses}"),
         {{"voters", number(voters)},
          {"fewer", number(voters - 1)},
          {"losses", number((voters - 1) / 2)}}};

@@ -62,7 +62,9 @@ base::Sentence sentenceOf(const DrainPicture& drain) {
     if (drain.blocked.empty())
         return {drain.left == 0
                     ? MAQUETA_TEXT("Drains", "{node} is not drained yet: no answer came so far")
-                    : MAQUETA_TEXT("Drains", "{node} is not drained yet: {left} pods are to go"),
+                    : MAQUETA_TEXT(
+                          "Drains",
+                          "{node} is not drained yet: {left} {left|pod has|pods have} to leave"),
                 {{"node", drain.node}, {"left", std::to_string(drain.left)}}};
     const DrainPicture::Blocked& first = drain.blocked.front();
     return {drain.blocked.size() == 1

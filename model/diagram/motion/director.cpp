@@ -12,6 +12,7 @@ constexpr std::size_t mostTransits = 4096;
 constexpr std::size_t mostTold = 2000;
 constexpr std::size_t mostHops = 6;
 constexpr sim::Duration tellAgainAfter = sim::seconds(45);
+constexpr sim::Duration oldAfter = sim::seconds(30);
 
 // A cluster that goes on from a saved state comes up without saying that writes have resumed.
 bool showsThatWritesWork(const cluster::Beat& beat) {
@@ -141,6 +142,15 @@ void Director::cutAfter(double movie) {
         lastTold_[told.rule] = told.beat.at;
         number_ = told.number;
     }
+}
+
+bool Director::isOld(const Told& told, double movie) const {
+    using enum cluster::BeatKind;
+    const cluster::BeatKind kind = told.rule->kind;
+    if (kind == WritesStopped || kind == EvictionBlocked || kind == VisitsFail) return false;
+    const sim::Time now = film_.simulatedAt(movie);
+    return now - told.beat.at > oldAfter && waits_.inForce(now).ns == 0 &&
+           movie > told.movie + 2 * MovieMap::readingMs(captionLength(*told.rule, told.beat));
 }
 
 const Director::Told* Director::captionAt(double movie) const {

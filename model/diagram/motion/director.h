@@ -59,6 +59,9 @@ public:
     // What the strip says then; null when nothing was told yet. While nothing can be changed,
     // that sentence returns when people have read a later one.
     const Told* captionAt(double movie) const;
+    // A sentence is old when people have read it and the cluster has run on for a while. One that
+    // tells of something that goes on, such as a named wait, does not age.
+    bool isOld(const Told& told, double movie) const;
     const std::deque<Told>& told() const { return told_; }
 
 private:

@@ -1,7 +1,7 @@
 #include "diagram/text/captions.h"
 
 #include "base/sentence.h"
-#include "cluster/trace/beat_object.h"
+#include "diagram/text/caption_conditions.h"
 
 #include <algorithm>
 #include <cctype>
@@ -11,411 +11,343 @@ namespace {
 
 using cluster::Beat;
 using cluster::BeatKind;
-namespace field = cluster::field;
-
-bool isRequest(const Beat& b) {
-    return b.get(field::isRequest);
-}
-// An init container that has done its job is routine.
-bool isNotableEnd(const Beat& b) {
-    return !b.get(field::init) || b.get(field::code) != 0;
-}
-bool accepted(const Beat& b) {
-    return b.get(field::ok);
-}
-bool isStoredOnly(const Beat& b) {
-    return b.get(field::stored);
-}
-bool isHalfSimulated(const Beat& b) {
-    return !b.get(field::lacks).empty();
-}
-constexpr char fullDisk[] = "no-space";
-constexpr char noQuorum[] = "no-quorum";
-constexpr char noLeader[] = "no-leader";
-constexpr char noServer[] = "no-server";
-constexpr char noBalancer[] = "balancer";
-constexpr char noCable[] = "cable";
-bool byYou(const Beat& b) {
-    return b.part == "kubectl";
-}
-template <const char* why>
-bool unserved(const Beat& b) {
-    return b.get(field::why) == why;
-}
-bool isAgain(const Beat& b) {
-    return b.get(field::again);
-}
-bool ofControlPlane(const Beat& b) {
-    return b.get(field::role) == "control-plane";
-}
-bool ofEtcd(const Beat& b) {
-    return b.get(field::role) == "etcd";
-}
-bool withoutMember(const Beat& b) {
-    return ofControlPlane(b) && !b.get(field::hostsMember);
-}
-bool ofWorker(const Beat& b) {
-    return b.get(field::role) == "worker";
-}
-bool byNeed(const Beat& b) {
-    return b.get(field::writer) == "cluster-autoscaler";
-}
-bool ofReadyWorker(const Beat& b) {
-    return ofWorker(b) && b.get(field::ready);
-}
-bool bySilence(const Beat& b) {
-    return b.get(field::reason) == "NodeStatusUnknown" && b.get(field::silence).has_value();
-}
-// Longer than the patience: another controller manager began to count.
-bool byLongSilence(const Beat& b) {
-    constexpr std::int64_t betweenLooks = 6; // it looks every 5 s
-    return bySilence(b) &&
-           *b.get(field::silence) > b.get(field::patience).value_or(0) + betweenLooks;
-}
-bool countsAnew(const Beat& b) {
-    return !b.get(field::silent).empty();
-}
-bool withoutPods(const Beat& b) {
-    return b.get(field::runningPods).value_or(0) == 0;
-}
-bool withOnePod(const Beat& b) {
-    return b.get(field::runningPods) == 1;
-}
-bool isPatient(const Beat& b) {
-    return !b.get(field::cancelled) && b.get(field::seconds).has_value();
-}
-bool ofReplicaSet(const Beat& b) {
-    return objectKind(b) == "ReplicaSet";
-}
-constexpr char stopServers[] = "stop-servers";
-constexpr char stopStore[] = "stop-store";
-constexpr char rebuild[] = "rebuild";
-constexpr char startStore[] = "start-store";
-constexpr char startServers[] = "start-servers";
-template <const char* stage>
-bool atStage(const Beat& b) {
-    return b.get(field::stage) == stage;
-}
-bool isBumped(const Beat& b) {
-    return atStage<rebuild>(b) && b.get(field::bump) != 0;
-}
-constexpr char learnerJoins[] = "learner";
-constexpr char memberVotes[] = "voter";
-template <const char* change>
-bool isChange(const Beat& b) {
-    return b.get(field::change) == change;
-}
-bool byAutoscaler(const Beat& b) {
-    return b.part == "horizontal-pod-autoscaler";
-}
-bool addsPods(const Beat& b) {
-    return byAutoscaler(b) && b.get(field::to) > b.get(field::from);
-}
-bool isLate(const Beat& b) {
-    return b.get(field::reason) == "late";
-}
-// A request that somebody follows, at one of its four questions.
-template <int question>
-bool answersWell(const Beat& b) {
-    return b.get(field::question) == question && b.get(field::ok);
-}
-template <int question>
-bool answersBadly(const Beat& b) {
-    return b.get(field::question) == question && !b.get(field::ok);
-}
-bool fromOutside(const Beat& b) {
-    return answersWell<1>(b) && b.get(field::how) == "outside";
-}
-bool isFenced(const Beat& b) {
-    return answersWell<3>(b) && !b.get(field::policy).empty();
-}
-bool ofOnePod(const Beat& b) {
-    return answersWell<2>(b) && b.get(field::count).value_or(1) <= 1;
-}
-constexpr char lostOnTheWay[] = "lost";
-bool isLost(const Beat& b) {
-    return answersBadly<4>(b) && b.get(field::why) == lostOnTheWay;
-}
-bool onANode(const Beat& b) {
-    return !b.get(field::node).empty();
-}
+using namespace conditions;
 
 // The first rule that fits is taken.
 constexpr CaptionRule rules[] = {
-    {BeatKind::Acted, isRequest, MAQUETA_TEXT("Captions", "You ask: {text}."),
-     MAQUETA_TEXT("Captions", "The API server is the only door.")},
+    {BeatKind::Acted, isRequest, MAQUETA_TEXT("Captions", "You ask the cluster: {text}."),
+     MAQUETA_TEXT("Captions", "Every request goes to the API server.")},
+    {BeatKind::Acted, isAct<visitorsCome>, MAQUETA_TEXT("Captions", "Visitors come to {where}."),
+     MAQUETA_TEXT("Captions", "They send {count} {count|request|requests} a second to its pods.")},
+    {BeatKind::Acted, isAct<visitorsLeave>,
+     MAQUETA_TEXT("Captions", "The visitors of {name} leave."),
+     MAQUETA_TEXT("Captions", "They send no more requests.")},
+    {BeatKind::Acted, isAct<loadChanges>,
+     MAQUETA_TEXT("Captions", "You change the load: {object} now uses {cpu}m of CPU."),
+     MAQUETA_TEXT("Captions", "1000m is one whole CPU.")},
+    {BeatKind::Acted, isAct<programHangs>,
+     MAQUETA_TEXT("Captions", "The program in {object} stops answering."),
+     MAQUETA_TEXT("Captions", "Only a health check (probe) can tell Kubernetes.")},
+    {BeatKind::Acted, hasNoBeatOfItsOwn, MAQUETA_TEXT("Captions", "You did this: {text}."), ""},
     {BeatKind::RequestAnswered, isStoredOnly,
-     MAQUETA_TEXT("Captions", "{object} is stored. Nothing in this model acts on it:"),
+     MAQUETA_TEXT("Captions", "{object} is stored, but this model does nothing with it:"),
      MAQUETA_TEXT("Captions", "{lacks}.")},
     {BeatKind::RequestAnswered, isHalfSimulated, MAQUETA_TEXT("Captions", "{object} is accepted:"),
      MAQUETA_TEXT("Captions", "{lacks}.")},
     {BeatKind::RequestAnswered, accepted,
-     MAQUETA_TEXT("Captions", "A majority of etcd has it on disk: accepted."),
+     MAQUETA_TEXT("Captions", "The change is accepted: most members of etcd have saved it."),
      MAQUETA_TEXT("Captions", "Now the controllers see it.")},
-    {BeatKind::RequestAnswered, unserved<fullDisk>,
-     MAQUETA_TEXT("Captions", "Refused: etcd's database is full."),
-     MAQUETA_TEXT("Captions", "Nothing can be written; what is there is still read.")},
-    {BeatKind::RequestAnswered, unserved<noQuorum>,
-     MAQUETA_TEXT("Captions", "Refused: etcd has no majority."),
-     MAQUETA_TEXT("Captions", "{answering} of {voters} members answer, {needed} are needed.")},
-    {BeatKind::RequestAnswered, unserved<noLeader>,
-     MAQUETA_TEXT("Captions", "Refused: etcd has no leader at this moment."),
-     MAQUETA_TEXT("Captions", "Ask again when one is elected.")},
-    {BeatKind::RequestAnswered, unserved<noServer>,
-     MAQUETA_TEXT("Captions", "Refused: no API server is ready."),
+    {BeatKind::RequestAnswered, because<fullDisk>,
+     MAQUETA_TEXT("Captions", "The request is refused: etcd's database is full."),
+     MAQUETA_TEXT("Captions", "You can still read, but not write.")},
+    {BeatKind::RequestAnswered, because<noQuorum>,
+     MAQUETA_TEXT("Captions", "The request is refused: etcd has no majority (quorum)."),
+     MAQUETA_TEXT("Captions", "It needs {needed} {needed|member|members} and has {answering}.")},
+    {BeatKind::RequestAnswered, because<noLeader>,
+     MAQUETA_TEXT("Captions", "The request is refused: etcd has no leader right now."),
+     MAQUETA_TEXT("Captions", "Try again after the election.")},
+    {BeatKind::RequestAnswered, because<noServer>,
+     MAQUETA_TEXT("Captions", "The request is refused: no API server is ready."),
      MAQUETA_TEXT("Captions", "The pods keep running.")},
-    {BeatKind::RequestAnswered, unserved<noBalancer>,
-     MAQUETA_TEXT("Captions", "Nobody answers: the load balancer is out of reach."),
+    {BeatKind::RequestAnswered, because<noBalancer>,
+     MAQUETA_TEXT("Captions", "Nobody answers: kubectl cannot reach the load balancer."),
      MAQUETA_TEXT("Captions", "The pods keep running.")},
-    {BeatKind::RequestAnswered, unserved<noCable>,
-     MAQUETA_TEXT("Captions", "Nobody answers: the client's cable is out."),
+    {BeatKind::RequestAnswered, because<noCable>,
+     MAQUETA_TEXT("Captions", "Nobody answers: your own network cable is unplugged."),
      MAQUETA_TEXT("Captions", "The cluster goes on without you.")},
-    {BeatKind::RequestAnswered, nullptr, MAQUETA_TEXT("Captions", "Refused: {reason}."),
+    {BeatKind::RequestAnswered, nullptr,
+     MAQUETA_TEXT("Captions", "The request is refused ({reason}):"),
      MAQUETA_TEXT("Captions", "{message}")},
     {BeatKind::RequestRepeated, byYou,
-     MAQUETA_TEXT("Captions", "kubectl waits {seconds} s and asks again, {number} of {most}:"),
+     MAQUETA_TEXT("Captions", "kubectl tries again in {seconds} s (retry {number} of {most}):"),
      MAQUETA_TEXT("Captions", "{message}")},
     {BeatKind::EvictionBlocked, nullptr,
-     MAQUETA_TEXT("Captions", "The drain of {node} waits: budget {budget} keeps {object} there."),
-     MAQUETA_TEXT("Captions", "{message}")},
+     MAQUETA_TEXT("Captions", "The drain of {node} has to wait:"),
+     MAQUETA_TEXT("Captions", "the PodDisruptionBudget {budget} does not let {object} go yet.")},
     {BeatKind::WritesStopped, withoutPods, MAQUETA_TEXT("Captions", "Nothing can be changed now."),
-     MAQUETA_TEXT("Captions", "{answering} of {voters} members of etcd work, {needed} are needed."),
+     MAQUETA_TEXT("Captions",
+                  "etcd needs {needed} working {needed|member|members} and has {answering}."),
      true},
     {BeatKind::WritesStopped, withOnePod, MAQUETA_TEXT("Captions", "Nothing can be changed now."),
      MAQUETA_TEXT("Captions", "The pod keeps running."), true},
     {BeatKind::WritesStopped, nullptr, MAQUETA_TEXT("Captions", "Nothing can be changed now."),
      MAQUETA_TEXT("Captions", "The {pods} pods keep running."), true},
     {BeatKind::WritesResumed, nullptr, MAQUETA_TEXT("Captions", "Changes are possible again:"),
-     MAQUETA_TEXT("Captions", "{answering} of {voters} members of etcd work."), true},
+     MAQUETA_TEXT("Captions", "etcd has a majority (quorum), with {answering} of {voters}."), true},
     {BeatKind::MachineAdded, ofEtcd,
-     MAQUETA_TEXT("Captions", "{machine} is to hold a copy of etcd."),
-     MAQUETA_TEXT("Captions", "It copies the store first.")},
+     MAQUETA_TEXT("Captions", "{machine} will be a member of etcd."),
+     MAQUETA_TEXT("Captions", "First it copies the data from the others.")},
     {BeatKind::MachineAdded, withoutMember,
      MAQUETA_TEXT("Captions", "{machine} joins the control plane."),
-     MAQUETA_TEXT("Captions", "Its API server asks the etcd that is there.")},
+     MAQUETA_TEXT("Captions", "Its API server uses the etcd that is already there.")},
     {BeatKind::MachineAdded, ofControlPlane,
      MAQUETA_TEXT("Captions", "{machine} joins the control plane."),
-     MAQUETA_TEXT("Captions", "Its etcd member copies the store first.")},
-    {BeatKind::MachineAdded, byNeed, MAQUETA_TEXT("Captions", "Some pods fit nowhere:"),
-     MAQUETA_TEXT("Captions", "the cluster autoscaler adds {machine}.")},
-    {BeatKind::MachineAdded, ofWorker, MAQUETA_TEXT("Captions", "{machine} is new and boots."),
+     MAQUETA_TEXT("Captions", "Its etcd member first copies the data from the others.")},
+    {BeatKind::MachineAdded, byNeed,
+     MAQUETA_TEXT("Captions", "Some pods fit on no node and stay Pending,"),
+     MAQUETA_TEXT("Captions", "so the cluster autoscaler adds {machine}.")},
+    {BeatKind::MachineAdded, ofWorker,
+     MAQUETA_TEXT("Captions", "The new machine {machine} starts up."),
      MAQUETA_TEXT("Captions", "Its kubelet will register it as a Node.")},
-    {BeatKind::MachineAdded, nullptr, MAQUETA_TEXT("Captions", "{machine} is new and boots."), ""},
+    {BeatKind::MachineAdded, nullptr,
+     MAQUETA_TEXT("Captions", "The new machine {machine} starts up."), ""},
     {BeatKind::MachineLeaving, nullptr,
-     MAQUETA_TEXT("Captions", "{machine} is to go. Its etcd member leaves first:"),
-     MAQUETA_TEXT("Captions", "the others must agree to that.")},
+     MAQUETA_TEXT("Captions", "Before {machine} is removed, it has to leave etcd."),
+     MAQUETA_TEXT("Captions", "The other members must agree.")},
     {BeatKind::MachineRemoved, byNeed,
-     MAQUETA_TEXT("Captions", "Nothing has run on {machine} for a while:"),
-     MAQUETA_TEXT("Captions", "the cluster autoscaler gives it back.")},
-    {BeatKind::MachineRemoved, nullptr, MAQUETA_TEXT("Captions", "{machine} is taken away,"),
-     MAQUETA_TEXT("Captions", "with its disk.")},
-    {BeatKind::PowerLost, ofEtcd, MAQUETA_TEXT("Captions", "{machine} goes dark: one copy less."),
-     MAQUETA_TEXT("Captions", "A majority of the others goes on.")},
-    {BeatKind::PowerLost, ofControlPlane, MAQUETA_TEXT("Captions", "{machine} goes dark."),
-     MAQUETA_TEXT("Captions", "Every pod keeps running.")},
+     MAQUETA_TEXT("Captions", "{machine} has not been needed for a while,"),
+     MAQUETA_TEXT("Captions", "so the cluster autoscaler removes it.")},
+    {BeatKind::MachineRemoved, nullptr,
+     MAQUETA_TEXT("Captions", "{machine} is removed from the cluster,"),
+     MAQUETA_TEXT("Captions", "together with its disk.")},
+    {BeatKind::PowerLost, ofEtcd,
+     MAQUETA_TEXT("Captions", "{machine} has no power, so etcd loses a member."),
+     MAQUETA_TEXT("Captions", "etcd works while most members do.")},
+    {BeatKind::PowerLost, ofControlPlane, MAQUETA_TEXT("Captions", "{machine} has no power."),
+     MAQUETA_TEXT("Captions", "The pods on the workers keep running.")},
     {BeatKind::PowerLost, ofReadyWorker,
      MAQUETA_TEXT("Captions", "{machine} has no power. The cluster still says Ready:"),
-     MAQUETA_TEXT("Captions", "it cannot see it.")},
+     MAQUETA_TEXT("Captions", "it has not noticed yet.")},
     {BeatKind::PowerLost, nullptr, MAQUETA_TEXT("Captions", "{machine} has no power."),
      MAQUETA_TEXT("Captions", "Nothing runs there.")},
     {BeatKind::PowerBack, nullptr, MAQUETA_TEXT("Captions", "Power is back on {machine}:"),
-     MAQUETA_TEXT("Captions", "its processes start again and report.")},
+     MAQUETA_TEXT("Captions", "its programs start again.")},
     {BeatKind::CablePulled, nullptr,
-     MAQUETA_TEXT("Captions", "{machine} is cut off, yet it runs on:"),
-     MAQUETA_TEXT("Captions", "nobody hears it.")},
+     MAQUETA_TEXT("Captions", "{machine} is cut off from the network."),
+     MAQUETA_TEXT("Captions", "It keeps running, but nobody hears from it.")},
     {BeatKind::CablePlugged, nullptr, MAQUETA_TEXT("Captions", "{machine} is connected again"),
-     MAQUETA_TEXT("Captions", "and catches up.")},
+     MAQUETA_TEXT("Captions", "and catches up on what it missed.")},
     {BeatKind::NetworkCut, nullptr,
-     MAQUETA_TEXT("Captions", "The road is cut. No machine is broken:"),
-     MAQUETA_TEXT("Captions", "they just cannot hear each other.")},
-    {BeatKind::NetworkHealed, nullptr, MAQUETA_TEXT("Captions", "The road is whole again:"),
-     MAQUETA_TEXT("Captions", "everyone hears everyone.")},
-    {BeatKind::FaultInjected, nullptr, MAQUETA_TEXT("Captions", "By your hand: {text}."),
-     MAQUETA_TEXT("Captions", "The x on its badge heals it."), true},
-    {BeatKind::FaultHealed, nullptr, MAQUETA_TEXT("Captions", "By your hand {text}."), "", true},
+     MAQUETA_TEXT("Captions", "The network is cut in two (a partition)."),
+     MAQUETA_TEXT("Captions", "The machines work, but messages cannot cross the cut.")},
+    {BeatKind::NetworkHealed, nullptr,
+     MAQUETA_TEXT("Captions", "The cut in the network is repaired:"),
+     MAQUETA_TEXT("Captions", "messages get through again.")},
+    {BeatKind::FaultInjected, nullptr, MAQUETA_TEXT("Captions", "You cause a fault: {text}."),
+     MAQUETA_TEXT("Captions", "Click the × on its badge to heal it."), true},
+    {BeatKind::FaultHealed, nullptr, MAQUETA_TEXT("Captions", "You heal the fault."), "", true},
     {BeatKind::ProcessCrashed, nullptr, MAQUETA_TEXT("Captions", "{process} crashes on {machine}."),
      MAQUETA_TEXT("Captions", "What it had in memory is gone.")},
-    {BeatKind::ProcessExited, nullptr, MAQUETA_TEXT("Captions", "{part} on {machine} ends itself:"),
-     MAQUETA_TEXT("Captions", "it lost its Lease.")},
+    {BeatKind::ProcessExited, because<lostData>,
+     MAQUETA_TEXT("Captions", "etcd on {machine} shuts itself down,"),
+     MAQUETA_TEXT("Captions", "because its data is gone.")},
+    {BeatKind::ProcessExited, nullptr,
+     MAQUETA_TEXT("Captions", "{part} on {machine} shuts itself down,"),
+     MAQUETA_TEXT("Captions", "because it lost its Lease, the right to act.")},
     {BeatKind::BackendDown, nullptr,
-     MAQUETA_TEXT("Captions", "The load balancer takes {machine} out:"),
+     MAQUETA_TEXT("Captions", "The load balancer stops using {machine}:"),
      MAQUETA_TEXT("Captions", "its API server does not answer.")},
     {BeatKind::BackendUp, isAgain,
-     MAQUETA_TEXT("Captions", "The load balancer counts on {machine} again."), ""},
+     MAQUETA_TEXT("Captions", "The load balancer sends requests to {machine} again."), ""},
     {BeatKind::BackendUp, nullptr,
-     MAQUETA_TEXT("Captions", "The load balancer counts on {machine}:"),
+     MAQUETA_TEXT("Captions", "The load balancer sends requests to {machine}:"),
      MAQUETA_TEXT("Captions", "its API server is ready.")},
     {BeatKind::ElectionStarted, nullptr,
-     MAQUETA_TEXT("Captions", "{machine} hears no leader and asks:"),
-     MAQUETA_TEXT("Captions", "would you vote for me?")},
+     MAQUETA_TEXT("Captions", "{machine} hears nothing from etcd's leader,"),
+     MAQUETA_TEXT("Captions", "so it asks the others for their votes.")},
     {BeatKind::LeaderElected, nullptr,
-     MAQUETA_TEXT("Captions", "Term {term}: {votes} votes, a majority."),
-     MAQUETA_TEXT("Captions", "The crown goes to {machine}."), true},
+     MAQUETA_TEXT("Captions", "{machine} wins the election with {votes} {votes|vote|votes}."),
+     MAQUETA_TEXT("Captions", "It wears the crown as etcd's leader (term {term})."), true},
+    {BeatKind::LeaderStoodDown, handsOver,
+     MAQUETA_TEXT("Captions", "{machine} hands the lead of etcd to {to}."), "", true},
     {BeatKind::LeaderStoodDown, nullptr,
-     MAQUETA_TEXT("Captions", "Without a majority {machine} gives up the crown"),
-     MAQUETA_TEXT("Captions", "by itself."), true},
+     MAQUETA_TEXT("Captions", "{machine} steps down as etcd's leader,"),
+     MAQUETA_TEXT("Captions", "because it cannot reach a majority."), true},
     {BeatKind::MembershipChanged, isChange<learnerJoins>,
      MAQUETA_TEXT("Captions", "{member} joins etcd as a learner:"),
-     MAQUETA_TEXT("Captions", "it copies the store, and has no vote yet.")},
+     MAQUETA_TEXT("Captions", "it copies the data and cannot vote yet.")},
     {BeatKind::MembershipChanged, isChange<memberVotes>,
-     MAQUETA_TEXT("Captions", "{member} has caught up, and votes now:"),
-     MAQUETA_TEXT("Captions", "{voters} voting, {quorum} must agree.")},
-    {BeatKind::MembershipChanged, nullptr, MAQUETA_TEXT("Captions", "{member} leaves etcd:"),
-     MAQUETA_TEXT("Captions", "{voters} voting, {quorum} must agree.")},
+     MAQUETA_TEXT("Captions", "{member} has all the data and may vote now."),
+     MAQUETA_TEXT("Captions", "A change needs {quorum} of {voters} {voters|vote|votes}.")},
+    {BeatKind::MembershipChanged, nullptr, MAQUETA_TEXT("Captions", "{member} leaves etcd."),
+     MAQUETA_TEXT("Captions", "A change needs {quorum} of {voters} {voters|vote|votes}.")},
     {BeatKind::SnapshotInstalled, nullptr,
-     MAQUETA_TEXT("Captions", "{machine} was too far behind:"),
-     MAQUETA_TEXT("Captions", "it copies the leader's snapshot.")},
+     MAQUETA_TEXT("Captions", "{machine} has missed too many changes,"),
+     MAQUETA_TEXT("Captions", "so it gets a full copy (snapshot) from the leader.")},
     {BeatKind::SnapshotSaved, nullptr,
-     MAQUETA_TEXT("Captions", "A photo of etcd at revision {revision}:"),
-     MAQUETA_TEXT("Captions", "one file, {keys} keys. Nothing stops."), true},
+     MAQUETA_TEXT("Captions", "A snapshot saves all {keys} records of etcd in one file."),
+     MAQUETA_TEXT("Captions", "The cluster keeps running."), true},
     {BeatKind::SnapshotLoaded, nullptr,
-     MAQUETA_TEXT("Captions", "A photo from a file: etcd at revision {revision}."),
-     MAQUETA_TEXT("Captions", "It waits on the shelf until somebody restores it.")},
+     MAQUETA_TEXT("Captions", "A snapshot of etcd is loaded from a file."),
+     MAQUETA_TEXT("Captions", "It waits on the shelf until you restore it.")},
     {BeatKind::RestoreStarted, nullptr,
-     MAQUETA_TEXT("Captions", "Back to revision {revision}: API servers stop, then etcd."),
+     MAQUETA_TEXT("Captions", "The restore begins: etcd will go back to the snapshot."),
      MAQUETA_TEXT("Captions", "The pods keep running.")},
     {BeatKind::RestoreStep, atStage<stopServers>,
-     MAQUETA_TEXT("Captions", "Every API server stops."),
-     MAQUETA_TEXT("Captions", "Requests fail; the pods keep running."), true},
+     MAQUETA_TEXT("Captions", "First every API server stops."),
+     MAQUETA_TEXT("Captions", "kubectl gets no answer, but the pods keep running."), true},
     {BeatKind::RestoreStep, atStage<stopStore>,
      MAQUETA_TEXT("Captions", "Then every etcd member stops."),
-     MAQUETA_TEXT("Captions", "Kubelets cannot report; containers run."), true},
+     MAQUETA_TEXT("Captions", "The containers on the workers keep running."), true},
     {BeatKind::RestoreStep, isBumped,
-     MAQUETA_TEXT("Captions", "The same photo goes into every member:"),
-     MAQUETA_TEXT("Captions", "old content, and revisions that nobody has seen."), true},
+     MAQUETA_TEXT("Captions", "Every etcd member gets the same snapshot."),
+     MAQUETA_TEXT("Captions", "The data is old, but it gets new revision numbers."), true},
     {BeatKind::RestoreStep, atStage<rebuild>,
-     MAQUETA_TEXT("Captions", "The same photo goes into every member:"),
-     MAQUETA_TEXT("Captions", "a new etcd cluster, old content."), true},
-    {BeatKind::RestoreStep, atStage<startStore>, MAQUETA_TEXT("Captions", "The members start"),
+     MAQUETA_TEXT("Captions", "Every etcd member gets the same snapshot."),
+     MAQUETA_TEXT("Captions", "Together they form a new etcd with the old data."), true},
+    {BeatKind::RestoreStep, atStage<startStore>,
+     MAQUETA_TEXT("Captions", "The etcd members start again"),
      MAQUETA_TEXT("Captions", "and elect a leader."), true},
-    {BeatKind::RestoreStep, atStage<startServers>, MAQUETA_TEXT("Captions", "API servers return;"),
-     MAQUETA_TEXT("Captions", "everyone lists and watches anew."), true},
+    {BeatKind::RestoreStep, atStage<startServers>,
+     MAQUETA_TEXT("Captions", "The API servers start again,"),
+     MAQUETA_TEXT("Captions", "and everybody reads the restored records."), true},
     {BeatKind::RestoreStep, nullptr, MAQUETA_TEXT("Captions", "{text}."), "", true},
-    {BeatKind::RestoreDone, nullptr, MAQUETA_TEXT("Captions", "The records are back."),
-     MAQUETA_TEXT("Captions", "Data in volumes and memory is not in etcd.")},
+    {BeatKind::RestoreDone, nullptr,
+     MAQUETA_TEXT("Captions", "The cluster's records are restored."),
+     MAQUETA_TEXT("Captions", "Files in volumes are not: they need their own backup.")},
     {BeatKind::LeaseTaken, countsAnew,
-     MAQUETA_TEXT("Captions", "The Controller Manager on {machine} takes over and counts anew:"),
-     MAQUETA_TEXT("Captions", "{silent} may be silent for {patience} s more.")},
+     MAQUETA_TEXT("Captions", "The Controller Manager on {machine} takes over."),
+     MAQUETA_TEXT("Captions", "It gives {silent} another {patience} s to report.")},
     {BeatKind::LeaseTaken, nullptr,
-     MAQUETA_TEXT("Captions", "{machine} takes the Lease of {lease}"),
-     MAQUETA_TEXT("Captions", "and acts from now on.")},
-    {BeatKind::LeaseLost, nullptr, MAQUETA_TEXT("Captions", "{lease} on {machine} stops acting:"),
+     MAQUETA_TEXT("Captions", "{lease} on {machine} takes the Lease:"),
+     MAQUETA_TEXT("Captions", "from now on it does the work.")},
+    {BeatKind::LeaseLost, nullptr, MAQUETA_TEXT("Captions", "{lease} on {machine} stops working:"),
      MAQUETA_TEXT("Captions", "it could not renew its Lease.")},
     {BeatKind::NodeRegistered, nullptr, MAQUETA_TEXT("Captions", "{name} joins the cluster"),
      MAQUETA_TEXT("Captions", "as a Node.")},
     {BeatKind::NodeReady, nullptr, MAQUETA_TEXT("Captions", "{name} is Ready:"),
-     MAQUETA_TEXT("Captions", "pods may be scheduled there.")},
+     MAQUETA_TEXT("Captions", "the Scheduler may now put pods on it.")},
     {BeatKind::NodeNotReady, byLongSilence,
-     MAQUETA_TEXT("Captions", "{silence} s of silence: {name} is NotReady."),
-     MAQUETA_TEXT("Captions", "A new Controller Manager had begun to count anew.")},
+     MAQUETA_TEXT("Captions", "After {silence} s of silence, {name} is marked NotReady."),
+     MAQUETA_TEXT("Captions", "A new Controller Manager had restarted the wait.")},
     {BeatKind::NodeNotReady, bySilence,
-     MAQUETA_TEXT("Captions", "{patience} s of silence: {name} is NotReady."),
-     MAQUETA_TEXT("Captions", "No new pods, no more Service traffic there.")},
+     MAQUETA_TEXT("Captions", "After {patience} s of silence, {name} is marked NotReady."),
+     MAQUETA_TEXT("Captions", "It gets no new pods and no traffic.")},
     {BeatKind::NodeNotReady, nullptr, MAQUETA_TEXT("Captions", "{name} is NotReady:"),
      MAQUETA_TEXT("Captions", "{reason}.")},
+    {BeatKind::NodeChanged, isCordoned, MAQUETA_TEXT("Captions", "{name} is cordoned:"),
+     MAQUETA_TEXT("Captions", "it gets no new pods, but those on it keep running.")},
+    {BeatKind::NodeChanged, nullptr, MAQUETA_TEXT("Captions", "{name} is uncordoned:"),
+     MAQUETA_TEXT("Captions", "it can get new pods again.")},
+    {BeatKind::NodeTainted, isTaintedByHand,
+     MAQUETA_TEXT("Captions", "{name} gets the taint {added}."),
+     MAQUETA_TEXT("Captions", "It keeps away new pods that do not tolerate it.")},
     {BeatKind::EvictionPlanned, isPatient,
-     MAQUETA_TEXT("Captions", "{node}'s pods may stay {seconds} s more:"),
+     MAQUETA_TEXT("Captions", "The pods of {node} are not replaced for another {seconds} s:"),
      MAQUETA_TEXT("Captions", "the node might come back.")},
-    {BeatKind::ReplicasChanged, addsPods,
-     MAQUETA_TEXT("Captions", "{object} is too busy, so its {from} pods become {to}."),
-     MAQUETA_TEXT("Captions", "The autoscaler measures what they use.")},
+    {BeatKind::ReplicasChanged, addsPods, MAQUETA_TEXT("Captions", "{object} is too busy."),
+     MAQUETA_TEXT("Captions", "The autoscaler (HPA) raises it from {from} to {to} {to|pod|pods}.")},
     {BeatKind::ReplicasChanged, byAutoscaler,
-     MAQUETA_TEXT("Captions", "{object} has little to do: {to} pods are enough."),
-     MAQUETA_TEXT("Captions", "The autoscaler waited to be sure.")},
+     MAQUETA_TEXT("Captions", "{object} has had little to do for a while."),
+     MAQUETA_TEXT("Captions", "The autoscaler (HPA) lowers it to {to} {to|pod|pods}.")},
     {BeatKind::ReplicasChanged, ofReplicaSet,
-     MAQUETA_TEXT("Captions", "The Controller Manager counts: {object} shall have {to} pods."),
-     MAQUETA_TEXT("Captions", "It makes or ends them.")},
+     MAQUETA_TEXT("Captions", "The ReplicaSet {object} should now have {to} {to|pod|pods}."),
+     MAQUETA_TEXT("Captions", "It creates or deletes pods to match.")},
     {BeatKind::RolloutProgress, nullptr,
-     MAQUETA_TEXT("Captions", "{available} of {replicas} pods are available."), ""},
-    {BeatKind::RolloutComplete, nullptr, MAQUETA_TEXT("Captions", "{object} is rolled out:"),
-     MAQUETA_TEXT("Captions", "every copy is available.")},
+     MAQUETA_TEXT("Captions",
+                  "{object} has {available} of {replicas} {replicas|pod|pods} available."),
+     ""},
+    {BeatKind::RolloutComplete, nullptr,
+     MAQUETA_TEXT("Captions", "The rollout of {object} is complete:"),
+     MAQUETA_TEXT("Captions", "all its pods are up to date and available.")},
     {BeatKind::RolloutFailed, nullptr,
-     MAQUETA_TEXT("Captions", "{object} makes no progress: it only reports failure."),
-     MAQUETA_TEXT("Captions", "Going back is your order: undo.")},
-    {BeatKind::PodCreated, nullptr, MAQUETA_TEXT("Captions", "A new pod waits:"),
-     MAQUETA_TEXT("Captions", "{object} has no node yet.")},
-    {BeatKind::PodDecided, nullptr, MAQUETA_TEXT("Captions", "The Scheduler chooses {node}:"),
-     MAQUETA_TEXT("Captions", "{points} points, {feasible} nodes were possible.")},
+     MAQUETA_TEXT("Captions", "The rollout of {object} is stuck."),
+     MAQUETA_TEXT("Captions", "Kubernetes only reports it. Click it to see the cause.")},
+    {BeatKind::PodCreated, onANode,
+     MAQUETA_TEXT("Captions", "The new pod {object} already has its node:"),
+     MAQUETA_TEXT("Captions", "it will run on {node}.")},
+    {BeatKind::PodCreated, nullptr, MAQUETA_TEXT("Captions", "The new pod {object} is Pending:"),
+     MAQUETA_TEXT("Captions", "it has no node yet.")},
+    {BeatKind::PodDecided, hadNoChoice, MAQUETA_TEXT("Captions", "The Scheduler chooses {node}."),
+     MAQUETA_TEXT("Captions", "It is the only node that fits.")},
+    {BeatKind::PodDecided, nullptr, MAQUETA_TEXT("Captions", "The Scheduler chooses {node}."),
+     MAQUETA_TEXT("Captions",
+                  "Of the {feasible} nodes that fit, it has the most points: {points}.")},
     {BeatKind::PodScheduled, nullptr,
-     MAQUETA_TEXT("Captions", "It writes \"{node}\" on the pod, in the API."),
+     MAQUETA_TEXT("Captions", "The Scheduler writes \"{node}\" into the pod's record."),
      MAQUETA_TEXT("Captions", "It never talks to the worker.")},
-    {BeatKind::PodUnschedulable, nullptr, MAQUETA_TEXT("Captions", "{object} fits nowhere:"),
+    {BeatKind::PodUnschedulable, nullptr,
+     MAQUETA_TEXT("Captions", "{object} stays Pending, because no node fits:"),
      MAQUETA_TEXT("Captions", "{message}")},
-    {BeatKind::PodHeard, nullptr, MAQUETA_TEXT("Captions", "{node}'s kubelet is listening,"),
-     MAQUETA_TEXT("Captions", "and hears: a pod for you.")},
-    {BeatKind::PodRejected, nullptr, MAQUETA_TEXT("Captions", "{node}'s kubelet refuses the pod:"),
+    {BeatKind::PodHeard, nullptr,
+     MAQUETA_TEXT("Captions", "The kubelet of {node} watches the API server"),
+     MAQUETA_TEXT("Captions", "and learns that it has a new pod to run.")},
+    {BeatKind::PodRejected, nullptr,
+     MAQUETA_TEXT("Captions", "The kubelet of {node} refuses to run the pod:"),
      MAQUETA_TEXT("Captions", "{reason}.")},
-    {BeatKind::ImagePulling, nullptr, MAQUETA_TEXT("Captions", "{node} pulls the image"),
+    {BeatKind::ImagePulling, nullptr,
+     MAQUETA_TEXT("Captions", "{node} downloads (pulls) the image"),
      MAQUETA_TEXT("Captions", "{image}.")},
     {BeatKind::ImagePullFailed, nullptr,
-     MAQUETA_TEXT("Captions", "The image {image} cannot be pulled:"),
-     MAQUETA_TEXT("Captions", "the kubelet tries again, later and later.")},
-    {BeatKind::ContainerStarted, nullptr, MAQUETA_TEXT("Captions", "The container starts"),
+     MAQUETA_TEXT("Captions", "The image {image} cannot be downloaded."),
+     MAQUETA_TEXT("Captions", "The kubelet tries again, and waits longer each time.")},
+    {BeatKind::ContainerStarted, nullptr,
+     MAQUETA_TEXT("Captions", "A container of {object} starts"),
      MAQUETA_TEXT("Captions", "on {node}.")},
     {BeatKind::ContainerEnded, isNotableEnd,
-     MAQUETA_TEXT("Captions", "A container of {object} ended:"),
-     MAQUETA_TEXT("Captions", "{reason}.")},
-    {BeatKind::BackOff, nullptr, MAQUETA_TEXT("Captions", "{reason}:"),
+     MAQUETA_TEXT("Captions", "A container of {object} has stopped"),
+     MAQUETA_TEXT("Captions", "with exit code {code} ({reason}).")},
+    {BeatKind::BackOff, nullptr, MAQUETA_TEXT("Captions", "{object} keeps failing ({reason}):"),
      MAQUETA_TEXT("Captions", "the kubelet waits before it tries again.")},
-    {BeatKind::JobEnded, accepted, MAQUETA_TEXT("Captions", "{object} is complete:"),
-     MAQUETA_TEXT("Captions", "its pods stay, so that you can read what they did.")},
-    {BeatKind::JobEnded, nullptr, MAQUETA_TEXT("Captions", "{object} has failed for good:"),
+    {BeatKind::JobEnded, accepted, MAQUETA_TEXT("Captions", "The Job {object} is complete."),
+     MAQUETA_TEXT("Captions", "Click one of its pods and open Logs to read what it did.")},
+    {BeatKind::JobEnded, nullptr,
+     MAQUETA_TEXT("Captions", "The Job {object} has failed and will not try again:"),
      MAQUETA_TEXT("Captions", "{message}")},
     {BeatKind::VisitsFail, isLate, MAQUETA_TEXT("Captions", "A visitor of {name} gets no answer."),
-     MAQUETA_TEXT("Captions", "The first one waited for 5 s.")},
+     MAQUETA_TEXT("Captions", "Visitors give up after 5 s.")},
     {BeatKind::VisitsFail, nullptr, MAQUETA_TEXT("Captions", "A visitor of {name} is refused:"),
-     MAQUETA_TEXT("Captions", "nobody there can answer.")},
+     MAQUETA_TEXT("Captions", "no pod accepts the request.")},
     {BeatKind::VisitsAnswered, nullptr,
-     MAQUETA_TEXT("Captions", "All visitors of {name} are answered again."),
-     MAQUETA_TEXT("Captions", "{count} were not.")},
+     MAQUETA_TEXT("Captions", "All visitors of {name} get an answer again."),
+     MAQUETA_TEXT("Captions", "{count} {count|visit|visits} failed in the meantime.")},
     {BeatKind::RequestStep, fromOutside,
      MAQUETA_TEXT("Captions", "Where is {name}? Its name leads to {address}."),
-     MAQUETA_TEXT("Captions", "By this address people outside come in."), true},
+     MAQUETA_TEXT("Captions", "Visitors from outside come in at this address."), true},
     {BeatKind::RequestStep, answersWell<1>, MAQUETA_TEXT("Captions", "Where is {name}? {text}."),
-     MAQUETA_TEXT("Captions", "That is the Service's address, and no pod has it."), true},
+     MAQUETA_TEXT("Captions", "This address belongs to the Service, not to a pod."), true},
     {BeatKind::RequestStep, answersBadly<1>,
      MAQUETA_TEXT("Captions", "{from} cannot find {name}: {text}."),
      MAQUETA_TEXT("Captions", "Without an address nothing is sent."), true},
-    {BeatKind::RequestStep, ofOnePod, MAQUETA_TEXT("Captions", "{node} sends it to the only pod."),
+    {BeatKind::RequestStep, ofOnePod,
+     MAQUETA_TEXT("Captions", "{node} sends the request to the only pod."),
      MAQUETA_TEXT("Captions", "A Service is a rule on every worker, not a machine."), true},
     {BeatKind::RequestStep, answersWell<2>,
-     MAQUETA_TEXT("Captions", "{node} picks one of {count} pods."),
+     MAQUETA_TEXT("Captions", "{node} picks one of {count} ready pods (endpoints)."),
      MAQUETA_TEXT("Captions", "A Service is a rule on every worker, not a machine."), true},
     {BeatKind::RequestStep, answersBadly<2>,
-     MAQUETA_TEXT("Captions", "Nobody is behind {service}:"),
-     MAQUETA_TEXT("Captions", "{node} refuses the request at once."), true},
-    {BeatKind::RequestStep, isFenced, MAQUETA_TEXT("Captions", "The policy {policy} lets it pass."),
-     MAQUETA_TEXT("Captions", "Whom its rules do not name, it keeps out."), true},
-    {BeatKind::RequestStep, answersWell<3>, MAQUETA_TEXT("Captions", "Nothing forbids it:"),
-     MAQUETA_TEXT("Captions", "no policy protects {workload}.")},
+     MAQUETA_TEXT("Captions", "{service} has no pod (endpoint) for this request,"),
+     MAQUETA_TEXT("Captions", "so {node} refuses it at once."), true},
+    {BeatKind::RequestStep, isFenced,
+     MAQUETA_TEXT("Captions", "The NetworkPolicy {policy} lets the request pass."),
+     MAQUETA_TEXT("Captions", "It blocks whatever no rule allows."), true},
+    {BeatKind::RequestStep, answersWell<3>, MAQUETA_TEXT("Captions", "The request is allowed:"),
+     MAQUETA_TEXT("Captions", "no NetworkPolicy protects {workload}.")},
     {BeatKind::RequestStep, answersBadly<3>,
-     MAQUETA_TEXT("Captions", "The policy {policy} drops it."),
-     MAQUETA_TEXT("Captions", "Nobody says so: who asked waits for an answer."), true},
+     MAQUETA_TEXT("Captions", "The NetworkPolicy {policy} blocks the request."),
+     MAQUETA_TEXT("Captions", "The sender is not told, and keeps waiting."), true},
     {BeatKind::RequestStep, answersWell<4>,
      MAQUETA_TEXT("Captions", "{workload} answers after {seconds}."),
-     MAQUETA_TEXT("Captions", "Every request goes this way, each time anew."), true},
-    {BeatKind::RequestStep, isLost, MAQUETA_TEXT("Captions", "No answer comes: {text}."),
+     MAQUETA_TEXT("Captions", "Every request goes through these four steps."), true},
+    {BeatKind::RequestStep, isLost, MAQUETA_TEXT("Captions", "What comes back? {text}."),
      MAQUETA_TEXT("Captions", "{service} still counts that pod as ready."), true},
-    {BeatKind::RequestStep, nullptr, MAQUETA_TEXT("Captions", "What comes back is no answer:"),
+    {BeatKind::RequestStep, nullptr,
+     MAQUETA_TEXT("Captions", "The request fails. What comes back?"),
      MAQUETA_TEXT("Captions", "{text}."), true},
-    {BeatKind::ProbeFailed, nullptr, MAQUETA_TEXT("Captions", "{object} does not answer:"),
-     MAQUETA_TEXT("Captions", "the kubelet acts on the failed probe.")},
+    {BeatKind::ProbeFailed, ofReadiness,
+     MAQUETA_TEXT("Captions", "{object} fails its readiness check (probe),"),
+     MAQUETA_TEXT("Captions", "so it gets no requests until it passes again.")},
+    {BeatKind::ProbeFailed, nullptr,
+     MAQUETA_TEXT("Captions", "{object} fails a health check (probe),"),
+     MAQUETA_TEXT("Captions", "so the kubelet restarts its container.")},
     {BeatKind::PodReady, nullptr, MAQUETA_TEXT("Captions", "{object} is Ready:"),
-     MAQUETA_TEXT("Captions", "it counts from now on.")},
-    {BeatKind::PodNotReady, nullptr, MAQUETA_TEXT("Captions", "{object} counts as not ready:"),
-     MAQUETA_TEXT("Captions", "Services avoid it.")},
-    {BeatKind::PodStopping, nullptr, MAQUETA_TEXT("Captions", "{object} gets SIGTERM"),
-     MAQUETA_TEXT("Captions", "and its grace period to finish.")},
-    {BeatKind::PodEvicted, nullptr, MAQUETA_TEXT("Captions", "Time is up for {object}:"),
-     MAQUETA_TEXT("Captions", "it is evicted from {node}.")},
-    {BeatKind::PodPreempted, nullptr, MAQUETA_TEXT("Captions", "{object} makes room"),
-     MAQUETA_TEXT("Captions", "for a pod of higher priority.")},
+     MAQUETA_TEXT("Captions", "Services may now send it requests.")},
+    {BeatKind::PodNotReady, nullptr, MAQUETA_TEXT("Captions", "{object} is no longer Ready:"),
+     MAQUETA_TEXT("Captions", "Services stop sending it requests.")},
+    {BeatKind::PodStopping, nullptr,
+     MAQUETA_TEXT("Captions", "{object} is asked to stop (SIGTERM)."),
+     MAQUETA_TEXT("Captions", "It gets some time to finish its work (grace period).")},
+    {BeatKind::PodEvicted, nullptr, MAQUETA_TEXT("Captions", "{object} has to leave {node}:"),
+     MAQUETA_TEXT("Captions", "it is evicted.")},
+    {BeatKind::PodPreempted, nullptr, MAQUETA_TEXT("Captions", "{object} is removed (preempted)"),
+     MAQUETA_TEXT("Captions", "to make room for a pod of higher priority.")},
     {BeatKind::PodDeleted, onANode,
-     MAQUETA_TEXT("Captions", "Deletion is ordered: {object} is Terminating."),
-     MAQUETA_TEXT("Captions", "Its kubelet has to confirm.")},
+     MAQUETA_TEXT("Captions", "{object} is being deleted (Terminating)."),
+     MAQUETA_TEXT("Captions", "Its kubelet must confirm that it has stopped.")},
     {BeatKind::PodEnded, nullptr, MAQUETA_TEXT("Captions", "{object} is gone."), ""},
-    {BeatKind::OrphanEnded, nullptr, MAQUETA_TEXT("Captions", "{object} has no record any more:"),
-     MAQUETA_TEXT("Captions", "the kubelet stops it.")},
+    {BeatKind::OrphanEnded, nullptr,
+     MAQUETA_TEXT("Captions", "The API server no longer knows {object},"),
+     MAQUETA_TEXT("Captions", "so the kubelet stops it.")},
 };
 
 constexpr std::size_t longestPart = 88;
@@ -444,13 +376,16 @@ const CaptionRule* captionRule(const Beat& beat) {
 }
 
 std::string fillCaption(std::string_view pattern, const Beat& beat, std::string_view text) {
+    std::string said(text);
+    const bool beginsASentence =
+        pattern.starts_with("{text}") || pattern.find("? {text}") != std::string_view::npos;
+    if (beginsASentence && !said.empty())
+        said[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(said[0])));
     std::string out = base::fillSentence(pattern, [&](std::string_view name) {
-        return name == "text" ? std::string(text) : valueOf(name, beat);
+        return name == "text" ? said : valueOf(name, beat);
     });
     // No second full stop after a value that ends its own sentence.
     if (out.ends_with("..")) out.pop_back();
-    if (!out.empty() && pattern.starts_with("{text}"))
-        out[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(out[0])));
     return shortened(std::move(out));
 }
 

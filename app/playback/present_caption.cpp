@@ -1,0 +1,73 @@
+#include "app/playback/present_caption.h"
+
+#include "cluster/picture/workload_trouble.h"
+#include "cluster/trace/beat_text.h"
+#include "views/style/trace_words.h"
+
+#include <QCoreApplication>
+
+namespace maqueta::app {
+namespace {
+
+struct PresentText {
+    Q_DECLARE_TR_FUNCTIONS(PresentText)
+};
+
+views::Caption troubleCaption(const std::string& name, const cluster::Trouble& trouble) {
+    return {PresentText::tr("%1 has a problem (%2):")
+                .arg(QString::fromStdString(name), QString::fromStdString(trouble.word)),
+            views::sentenceText(trouble.plain) + '.'};
+}
+
+views::Caption complaintCaption(const cluster::Picture& picture,
+                                const cluster::DeploymentPicture& of) {
+    const QString name = QString::fromStdString(of.name);
+    if (of.complaint.message.find("exceeded quota") != std::string::npos)
+        return {PresentText::tr("%1 gets no more pods: the quota of its namespace is used up.")
+                    .arg(name),
+                PresentText::tr("Raise the ResourceQuota, or ask for less.")};
+    const cluster::Trouble trouble = troubleOfWorkload(picture, "Deployment", of.ns, of.name);
+    if (trouble.word == "ProgressDeadlineExceeded" && of.replicaSets.size() > 1)
+        return {PresentText::tr("The update of %1 is stuck.").arg(name),
+                PresentText::tr("Mend the cause, or go back with kubectl rollout undo.")};
+    return troubleCaption(of.name, trouble);
+}
+
+} // namespace
+
+views::Caption presentCaption(const cluster::Picture& picture) {
+    for (const cluster::DeploymentPicture& deployment : picture.deployments)
+        if (!deployment.complaint.reason.empty()) return complaintCaption(picture, deployment);
+    if (!picture.faults.empty())
+        return {PresentText::tr("This is still broken:"),
+                views::sentenceText(picture.faults.front().says) + '.'};
+    for (const cluster::WorkloadPicture& workload : picture.workloads)
+        if (!workload.complaint.reason.empty())
+            return troubleCaption(workload.name, troubleOfWorkload(picture, workload, {}));
+    // A pod that has failed for good is only kept to be read.
+    for (const cluster::PodPicture& pod : picture.pods)
+        if (pod.look != cluster::PodLook::Ready && pod.phase != "Failed")
+            if (const cluster::Trouble trouble = picture.troubleOf(pod); !trouble.empty())
+                return troubleCaption(pod.name, trouble);
+    if (const cluster::VisitsPicture visits = picture.visits(); visits.perSecond > 0)
+        return {PresentText::tr("Visitors keep coming, %1 a second.").arg(visits.perSecond),
+                visits.answeredOfThousand == 1000 ? PresentText::tr("All of them get an answer.")
+                                                  : PresentText::tr("Some of them get no answer.")};
+    const std::size_t pods = picture.podCounts().running;
+    return {PresentText::tr("The cluster is calm."),
+            pods == 0   ? PresentText::tr("None of your pods is running.")
+            : pods == 1 ? PresentText::tr("One pod is running.")
+                        : PresentText::tr("%1 pods are running.").arg(pods)};
+}
+
+std::optional<views::Caption> stuckCaption(const cluster::Picture& picture,
+                                           const cluster::Beat& beat) {
+    if (beat.kind != cluster::BeatKind::RolloutFailed) return {};
+    for (const cluster::DeploymentPicture& d : picture.deployments)
+        if (!d.complaint.reason.empty() &&
+            beat.object == cluster::objectText("Deployment", d.ns, d.name))
+            return complaintCaption(picture, d);
+    return {};
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,18 @@
+// When the last sentence of a story has grown old, the strip says how the cluster is instead.
+#pragma once
+
+#include "cluster/picture/picture.h"
+#include "views/canvas/frame.h"
+
+#include <optional>
+
+namespace maqueta::app {
+
+// Tells the first thing that is wrong, or that all is well.
+views::Caption presentCaption(const cluster::Picture& picture);
+// Tells why the rollout of that beat is stuck. The beat cannot: a quota's refusal is not in the
+// trace. Returns nothing when the picture shows no cause.
+std::optional<views::Caption> stuckCaption(const cluster::Picture& picture,
+                                           const cluster::Beat& beat);
+
+} // namespace maqueta::app
