@@ -44,7 +44,7 @@ private Q_SLOTS:
         const cluster::SetVisitors visitors{
             .name = "people", .to = "service/default/web", .perSecond = 1};
         QVERIFY(player.act(visitors, player.displayed()).ok);
-        playUntil(player, player.displayed() + sim::milliseconds(1));
+        play(player, 1500, 50);
         QCOMPARE(player.moment()->frame.caption.bold, "Visitors come to web.");
         QCOMPARE(player.moment()->frame.caption.rest, "They send 1 request a second to its pods.");
     }
