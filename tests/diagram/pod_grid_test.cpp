@@ -1,49 +1,103 @@
-// Names of workloads on a worker's card: whoever reads the picture can say what runs there.
-#include "diagram/layout/word_width.h"
+// These stories are about the cards of workers: whoever reads the picture can say what runs where,
+// and what is wrong.
 #include "diagram/layout/workers/card_words.h"
-#include "diagram/layout/workers/pod_grid.h"
+#include "diagram/layout/workers/worker_grid.h"
 #include "test_program.h"
 
-#include <QSet>
+#include <QRandomGenerator>
 #include <QTest>
 
+#include <set>
+
 using namespace maqueta;
+using cluster::PodLook;
+using cluster::PodPicture;
+using diagram::Box;
+using diagram::Fold;
 using diagram::PodName;
 using diagram::PodSlot;
+using diagram::WorkerCard;
 
 namespace {
 
-const diagram::Box cardArea{10, 20, 240, 78};
+using Names = std::multiset<std::string>;
 
-struct Workload {
-    const char* name;
-    int pods;
-};
-
-struct Placed {
+struct Yard {
     cluster::Picture picture;
-    std::vector<PodSlot> slots;
-    std::size_t unseen = 0;
+    std::vector<std::uint32_t> workers;
+    diagram::CardGrid grid;
+    diagram::Layout layout;
 
-    explicit Placed(const std::vector<Workload>& workloads, double words = diagram::smallWords) {
-        std::vector<std::uint32_t> all;
-        for (const Workload& workload : workloads)
-            for (int i = 0; i < workload.pods; ++i) {
-                cluster::PodPicture pod;
-                pod.workload = workload.name;
-                all.push_back(std::uint32_t(picture.pods.size()));
-                picture.pods.push_back(pod);
-            }
-        unseen = diagram::placePodsFor(picture, words, cardArea, all, slots);
+    explicit Yard(int count) {
+        for (int i = 0; i < count; ++i) {
+            cluster::MachinePicture& worker = picture.machines.emplace_back();
+            worker.spec.name = "worker-" + std::to_string(i + 1);
+            worker.spec.role = cluster::Role::Worker;
+            worker.on = worker.registered = worker.ready = true;
+            workers.push_back(std::uint32_t(i));
+        }
     }
-    QSet<QString> names() const {
-        QSet<QString> out;
-        for (const PodSlot& slot : slots)
-            if (slot.name != PodName::None)
-                out.insert(QString::fromStdString(picture.pods[slot.pod].workload));
-        return out;
+    static PodPicture podOf(const std::string& workload) {
+        PodPicture pod;
+        pod.ns = "default";
+        pod.workload = workload;
+        pod.workloadKind = "Deployment";
+        pod.look = PodLook::Ready;
+        return pod;
+    }
+    static PodPicture troubled(const std::string& workload, PodLook look, const char* word) {
+        PodPicture pod = podOf(workload);
+        pod.look = look;
+        pod.trouble =
+            std::make_shared<cluster::Trouble>(cluster::Trouble{word, {"no node has 8 CPUs free"}});
+        return pod;
+    }
+    void add(PodPicture pod, int worker, int count = 1) {
+        pod.machine = worker;
+        for (int i = 0; i < count; ++i) picture.pods.push_back(pod);
+    }
+    void addEverywhere(std::initializer_list<const char*> workloads) {
+        for (const char* workload : workloads)
+            for (const std::uint32_t worker : workers) add(podOf(workload), int(worker));
+    }
+    void place(double width, double height, double words, Fold fold,
+               diagram::WorkerRows rows = {}) {
+        const diagram::Band band{0, 0, width, words, false, fold, height};
+        grid = diagram::workerGridOf(picture, workers, rows, band);
+        layout.workers.clear();
+        for (const std::uint32_t worker : workers)
+            layout.workers.push_back(
+                diagram::workerCardAt(picture, worker, {0, 0, grid.cellW, grid.cellH}, rows, band));
+        diagram::placeCardsFor(picture, words, layout);
+    }
+    Names namesOn(std::size_t card) const {
+        Names names;
+        for (const PodSlot& slot : layout.workers[card].pods)
+            if (slot.name != PodName::None) names.insert(labelOf(picture.pods[slot.pod], slot));
+        return names;
     }
 };
+
+// Returns whether all parts of a card lie inside it, and none on another.
+bool isTidy(const WorkerCard& card) {
+    std::vector<Box> parts{card.head, card.proxy, card.load, card.why, card.more, card.taintBox};
+    for (const auto& note : card.notes) parts.push_back(note.box);
+    for (const PodSlot& slot : card.pods) {
+        const double r = slot.radius;
+        parts.insert(parts.end(),
+                     {{slot.at.x - r, slot.at.y - r, 2 * r, 2 * r}, slot.nameBox, slot.figure});
+    }
+    std::erase_if(parts, [](const Box& part) { return part.empty(); });
+    for (std::size_t i = 0; i < parts.size(); ++i) {
+        const Box inner{parts[i].x + 0.1, parts[i].y + 0.1, parts[i].w - 0.2, parts[i].h - 0.2};
+        if (!card.box.contains({inner.x, inner.y}) ||
+            !card.box.contains({inner.right(), inner.bottom()}))
+            return false;
+        for (std::size_t k = 0; k < i; ++k)
+            if (inner.intersects(parts[k])) return false;
+    }
+    return true;
+}
 
 } // namespace
 
@@ -51,91 +105,137 @@ class PodGridTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void fewPodsAreLargeWithTheirNamesBelow() {
-        const Placed shop({{"web", 1}, {"api", 1}, {"cart", 1}, {"db", 1}, {"mail", 1}});
-        QCOMPARE(shop.slots.size(), 5U);
-        for (const PodSlot& slot : shop.slots) {
-            QCOMPARE(slot.name, PodName::Below);
-            QVERIFY(slot.radius > 15);
+    void aLongNameAndASixthPodShrinkNobody() {
+        Yard shop(4);
+        shop.addEverywhere({"web", "api", "cart", "db", "mail"});
+        shop.place(1150, 330, 12, Fold::None);
+        const double radius = shop.layout.workers[0].pods[0].radius;
+        QVERIFY(radius > 25);
+        QVERIFY(shop.grid.width(4) > 1140);
+        shop.add(Yard::podOf("checkout-service"), 0);
+        shop.place(1150, 330, 12, Fold::None);
+        for (const WorkerCard& card : shop.layout.workers)
+            for (const PodSlot& slot : card.pods) {
+                QCOMPARE(slot.name, PodName::Below);
+                QCOMPARE(slot.radius, radius);
+            }
+    }
+
+    void onePodMoreAsksForNoMoreHeight() {
+        for (const Fold fold : {Fold::None, Fold::Low}) {
+            Yard shop(4);
+            shop.addEverywhere({"web", "api", "cart", "db"});
+            shop.place(1300, 1, 14, fold);
+            const double height = shop.grid.cellH;
+            shop.add(Yard::podOf("web"), 2);
+            shop.place(1300, 1, 14, fold);
+            QCOMPARE(shop.grid.cellH, height);
         }
     }
 
-    void longNamesGetRowsOfTheirOwn() {
-        const Placed demo({{"recommendationservice", 1}, {"cartservice", 2}, {"reviews-v1", 1}});
-        QCOMPARE(demo.names(),
-                 QSet<QString>({"recommendationservice", "cartservice", "reviews-v1"}));
-        for (const PodSlot& slot : demo.slots) {
-            // Two pods of a workload stand side by side, and share a name.
-            const bool first = demo.picture.pods[slot.pod].workload == "cartservice" &&
-                               slot.pod == demo.slots[1].pod;
-            QCOMPARE(slot.name, first ? PodName::None : PodName::Behind);
-            if (slot.name == PodName::Behind) QVERIFY(slot.nameRoom > 180);
-        }
-        QCOMPARE(demo.slots[1].at.y, demo.slots[2].at.y);
+    void aRowHoldsOneVersionOfOneNamespaceAndNoTroubleIsFolded() {
+        Yard yard(1);
+        yard.picture.rollouts.push_back(
+            {"default", "Deployment", "web", "b", {{"a", 1}, {"b", 2}}});
+        PodPicture web = Yard::podOf("web"), hello = Yard::podOf("hello");
+        web.revision = "a";
+        yard.add(web, 0, 40);
+        web.revision = "b";
+        yard.add(web, 0, 30);
+        web.look = PodLook::Running;
+        web.trouble = Yard::troubled("web", web.look, "CrashLoopBackOff").trouble;
+        yard.add(web, 0, 2);
+        yard.add(hello, 0);
+        hello.ns = "team";
+        yard.add(hello, 0);
+        yard.place(300, 1, 12, Fold::Line);
+        QCOMPARE(yard.namesOn(0),
+                 Names({"web v1 × 40", "web v2", "web v2 × 30", "default/hello", "team/hello"}));
+        QCOMPARE(yard.layout.workers[0].notes.size(), 1U);
+        QCOMPARE(yard.layout.workers[0].notes[0].who, std::string("web v2"));
     }
 
-    void manyPodsOfFewWorkloadsHaveNames_data() {
-        QTest::addColumn<int>("each");
-        QTest::addColumn<int>("workloads");
-        QTest::newRow("seven of two") << 4 << 2;
-        QTest::newRow("twenty of four") << 5 << 4;
-        QTest::newRow("sixteen of eight") << 2 << 8;
-    }
-    void manyPodsOfFewWorkloadsHaveNames() {
-        QFETCH(int, each);
-        QFETCH(int, workloads);
-        const char* names[] = {"web", "api", "cart", "db", "mail", "search", "users", "stock"};
-        std::vector<Workload> all;
-        for (int i = 0; i < workloads; ++i) all.push_back({names[i], each});
-        const Placed placed(all);
-        QCOMPARE(placed.names().size(), workloads);
-        QCOMPARE(placed.slots.size(), std::size_t(each * workloads));
-    }
-
-    // On a projector, or where a small picture has larger words beside its shapes.
-    void largerWordsKeepTheirRoom_data() {
-        QTest::addColumn<double>("words");
-        for (const double words : {12.0, 16.5, 20.0, 23.0}) QTest::addRow("%g", words) << words;
-    }
-    void largerWordsKeepTheirRoom() {
-        QFETCH(double, words);
-        const Placed shop({{"web", 2}, {"api", 2}, {"cart", 2}, {"db", 1}}, words);
-        QCOMPARE(shop.names(), QSet<QString>({"web", "api", "cart", "db"}));
-        std::vector<double> lines;
-        for (const PodSlot& slot : shop.slots) {
-            if (slot.name == PodName::None) continue;
-            const std::string& name = shop.picture.pods[slot.pod].workload;
-            QVERIFY(slot.nameRoom >= diagram::wordWidth(name, words, 1));
-            lines.push_back(slot.at.y);
-        }
-        std::sort(lines.begin(), lines.end());
-        for (std::size_t i = 1; i < lines.size(); ++i) {
-            const double apart = lines[i] - lines[i - 1];
-            QVERIFY(apart < 0.01 || apart >= words);
+    void aNodeSaysWhatIsWrongAtEveryFold() {
+        for (const Fold fold : {Fold::None, Fold::Low, Fold::Line, Fold::Least}) {
+            Yard yard(8);
+            yard.addEverywhere({"web", "api"});
+            cluster::MachinePicture& dark = yard.picture.machines[0];
+            dark.on = dark.ready = false;
+            dark.unschedulable = true;
+            dark.taints = {"node.kubernetes.io/unreachable:NoExecute", "gpu=true:NoSchedule"};
+            yard.place(2300, fold == Fold::Least ? 300 : 1, 24, fold);
+            const WorkerCard& card = yard.layout.workers[0];
+            QVERIFY(!card.why.empty() && !card.taintBox.empty() && isTidy(card));
+            QCOMPARE(card.taints, std::vector<std::string>(
+                                      {std::string(diagram::cordonTaint), "gpu=true:NoSchedule"}));
+            QCOMPARE(yard.namesOn(0), Names({"web", "api"}));
         }
     }
 
-    void everyPodStandsOnTheCardAndAlone() {
-        for (int pods = 1; pods < 200; ++pods) {
-            const Placed placed(
-                {{"web", pods / 2}, {"a-long-name-of-a-workload", pods - pods / 2}});
-            std::size_t shown = 0;
-            for (const PodSlot& slot : placed.slots) shown += slot.standsFor;
-            QCOMPARE(shown, std::size_t(pods));
-            QCOMPARE(placed.unseen, 0U);
-            QCOMPARE(placed.names().size(), std::min(pods, 2));
-            QVERIFY(!placed.slots.empty());
-            for (std::size_t i = 0; i < placed.slots.size(); ++i) {
-                const PodSlot& a = placed.slots[i];
-                QVERIFY(a.at.x - a.radius >= cardArea.x - 0.01);
-                QVERIFY(a.at.x + a.radius + a.nameRoom * (a.name == PodName::Behind) <=
-                        cardArea.right() + 0.01);
-                QVERIFY(a.at.y + a.radius <= cardArea.bottom() + 0.01);
-                for (std::size_t k = 0; k < i; ++k)
-                    QVERIFY2(diagram::distance(a.at, placed.slots[k].at) >= 9.9,
-                             qPrintable(QStringLiteral("%1 pods").arg(pods)));
+    void theTrayCostsAFoldedPictureARowOnlyWhileAPodIsStuck() {
+        Yard yard(1);
+        PodPicture passing = Yard::podOf("web");
+        passing.look = PodLook::Assigned;
+        yard.add(passing, 0);
+        const diagram::Band band{0, 50, 1100, 16, false, Fold::Low};
+        diagram::Tray tray;
+        QCOMPARE(diagram::sizeTray(yard.picture, band, tray), 50.0);
+        yard.add(Yard::troubled("report", PodLook::Waiting, "Pending"), -1, 20);
+        QVERIFY(diagram::sizeTray(yard.picture, band, tray) > 50);
+        diagram::fillTray(yard.picture, band.words, tray);
+        QCOMPARE(tray.notes.size(), 1U);
+        QCOMPARE(tray.notes[0].who, std::string("report × 20"));
+        QVERIFY(tray.notes[0].box.w >
+                band.words * diagram::smallWidth("report × 20 · Pending: no node has 8 CPUs free"));
+    }
+
+    // The rooms are those beside an open dock and beside the inspector, at half the scale.
+    void aClassSeesEveryNameInLittleRoom() {
+        for (quint32 seed = 0; seed < 300; ++seed) {
+            QRandomGenerator chance(seed);
+            const int workers = chance.bounded(1, 9);
+            Yard yard(workers);
+            for (char letter = 'a'; letter < 'a' + 12; ++letter) {
+                const std::string name(std::size_t(chance.bounded(2, chance.bounded(3, 65))),
+                                       letter);
+                for (int i = chance.bounded(1, 5); i > 0; --i)
+                    yard.add(Yard::podOf(name), chance.bounded(workers));
+            }
+            const Box room = seed % 2 == 0 ? Box{0, 0, 2300, 300} : Box{0, 0, 1700, 600};
+            yard.place(room.w, room.h, 24, Fold::Least, {.proxyRow = seed % 3 == 0});
+            QVERIFY(yard.grid.height(yard.workers.size()) <= room.h + 0.01);
+            QVERIFY(yard.grid.width(yard.grid.columns) <= room.w);
+            for (const WorkerCard& card : yard.layout.workers) {
+                QVERIFY2(card.podsUnseen == 0 && isTidy(card), qPrintable(QString::number(seed)));
+                for (const PodSlot& slot : card.pods) {
+                    const double name = diagram::smallWidth(yard.picture.pods[slot.pod].workload);
+                    QVERIFY2(slot.name == PodName::None ||
+                                 slot.nameBox.w > 24 * std::min(name, diagram::leastName) - 1,
+                             qPrintable(QString::number(seed)));
+                }
             }
         }
+    }
+
+    void everyPodStandsAloneOrIsCounted() {
+        for (int pods = 1; pods < 120; pods += 3)
+            for (const Fold fold : {Fold::None, Fold::Low, Fold::Line, Fold::Least}) {
+                Yard yard(4);
+                yard.picture.visitors.emplace_back();
+                yard.picture.services.emplace_back().ns = "default";
+                yard.picture.services[0].workloads = {"web"};
+                yard.add(Yard::podOf("web"), 0, pods);
+                yard.add(Yard::troubled("api", PodLook::Starting, "ErrImagePull"), 0, pods / 4);
+                for (int i = 0; i < pods / 3; ++i)
+                    yard.add(Yard::podOf("a-long-name-" + std::to_string(i)), 0);
+                yard.place(1500, 220, 19, fold, {.proxyRow = pods % 2 == 0});
+                const WorkerCard& card = yard.layout.workers[0];
+                std::size_t shown = card.podsUnseen;
+                for (const PodSlot& slot : card.pods) shown += slot.standsFor;
+                QCOMPARE(shown, yard.picture.pods.size());
+                QVERIFY(fold == Fold::Least || card.podsUnseen == 0);
+                QVERIFY2(isTidy(card), qPrintable(QStringLiteral("%1 pods").arg(pods)));
+            }
     }
 };
 

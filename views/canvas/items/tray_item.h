@@ -13,7 +13,7 @@ public:
 
 protected:
     void draw(Drawing& d) override;
-    double corner() const override { return 16; }
+    double corner() const override { return 15; }
 };
 
 } // namespace maqueta::views

@@ -1,10 +1,14 @@
 #include "views/canvas/items/worker_item.h"
 
+#include "diagram/layout/workers/card_plan.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/request_item.h"
+#include "views/canvas/items/workers/taint_signs.h"
+#include "views/canvas/items/workers/why_words.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
+#include "views/style/trace_words.h"
 
 #include <algorithm>
 
@@ -23,74 +27,77 @@ const cluster::ProcessPicture* kubeletOf(const cluster::Picture& picture, std::u
 
 } // namespace
 
-void WorkerItem::drawHeader(Drawing& d) {
+void WorkerItem::drawKubelet(Drawing& d, const diagram::WorkerCard& card, bool hears) {
+    const QPointF at(card.ear.x, card.head.centre().y);
+    d.strokeAt(at, earGlyph(), d(hears ? Tone::Running : Tone::InkFaint), d.look().stroke(1.9));
+    if (!hears) d.strokeAt(at + QPointF(5, 0), crossGlyph(6), d(Tone::NotReady), 1.8);
+    const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink)};
+    const QString name = QStringLiteral("kubelet");
+    if (d.fits(name, words, box().right() - 8 - (at.x() + 15)))
+        d.text(at + QPointF(15, 0.36 * d.look().px(12)), name, words);
+}
+
+// The name comes first, then the badge or the kubelet, and the zone gets what is left.
+bool WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     const Look& look = d.look();
     const cluster::MachinePicture& m = machine();
-    const QRectF b = box();
-    const bool full = look.detail() == Detail::Full;
-    if (m.exists) drawSwitch(d, {b.x() + 22, b.y() + 24});
-    // Where the control plane is not the subject, only a kubelet that is ill is.
-    const bool aside = !canvas().layout().as<diagram::ControlPlaneLayout>();
+    const double middle = card.head.centre().y;
+    if (m.exists) drawSwitch(d, {box().x() + 22, middle});
+    const double nameX = box().x() + (m.exists ? diagram::nameAt : diagram::pageNameAt);
+    const QString host = toQString(diagram::hostOf(m.spec.name)), wide = withWideDigits(host);
+    Words name{.px = 12, .weight = semiBold, .ink = look(Tone::Ink)};
+    const double leastName = std::min(d.width(wide, name), 7 * look.px(12));
+    double right = box().right() - 10;
     Tone tone = Tone::Running;
-    const double nameX = b.x() + (m.exists ? 52 : 14);
-    Words name{.px = 16, .weight = semiBold, .ink = look(Tone::Ink)};
-    double right = b.right() - 12;
-    const QString says =
-        badgeBeside(d, right - nameX - d.width(toQString(m.spec.name), name), tone);
-    if (!says.isEmpty()) {
-        drawBadge(d, {right, b.y() + 23.5}, says, tone);
-        right -= d.width(says, {.px = 12, .weight = semiBold, .ink = {}}) + 32;
-    } else if (const auto* kubelet = kubeletOf(canvas().picture(), index());
-               !aside || (m.on && (!kubelet || !kubelet->running))) {
-        const bool hears = kubelet && kubelet->running;
-        const Words words{.px = 12, .weight = medium, .ink = look(Tone::Ink)};
-        const QString kubeletName = QStringLiteral("kubelet");
-        const auto* card = canvas().layout().worker(index());
-        const double x = card ? card->ear.x : right;
-        d.strokeAt({x, b.y() + 22}, earGlyph(), look(hears ? Tone::Running : Tone::InkFaint),
-                   look.stroke(1.9));
-        if (!hears) d.strokeAt({x + 5, b.y() + 22}, crossGlyph(6), look(Tone::NotReady), 1.8);
-        if (full && d.fits(kubeletName, words, right + 2 - (x + 15)))
-            d.text({x + 15, b.y() + 28}, kubeletName, words);
-        right = x - 6;
+    const QString says = badgeBeside(d, right - nameX - leastName - 6, tone);
+    const double badge = d.width(says, {.px = 12, .weight = semiBold}) + 28;
+    const bool badged =
+        !says.isEmpty() && look.px(12) + 10 <= card.head.h && nameX + leastName + badge <= right;
+    const auto* kubelet = kubeletOf(canvas().picture(), index());
+    const bool hears = kubelet && kubelet->running;
+    if (badged) {
+        drawBadge(d, {right, middle}, says, tone);
+        right -= badge;
+    } else if (!says.isEmpty()) { // The outline says it, as that of a small control plane does.
+        d.box(box(), corner(), {}, look(tone), look.stroke(2.4));
+    } else if (card.rows.kubelet || (m.on && !hears)) {
+        // Where the control plane is not the subject, only a kubelet that is ill is shown.
+        drawKubelet(d, card, hears);
+        right = card.ear.x - 8;
     }
-    // A little smaller rather than shortened.
-    const Words usual = name;
-    const QString whole = withWideDigits(toQString(m.spec.name));
-    while (name.px > 12 && !d.fits(whole, name, right - nameX)) name.px -= 0.5;
-    if (!d.fits(whole, name, right - nameX)) name = usual;
-    const QString called = nameThatFits(d, toQString(m.spec.name), name, right - nameX);
-    const double w = d.text({nameX, b.y() + 29}, called, name);
-    if (!full || (m.exists && m.spec.zone.empty())) return;
-    const Words zone{.px = 12, .ink = look(Tone::InkSoft)};
-    const auto textOf = [](const QString& one) { return CanvasText::tr("zone %1").arg(one); };
-    // Beside a card that has room for "zone a" one without "zone b" would seem to be in none. So
-    // all zones have to fit, beside the widest name of as many letters.
-    const double wide = std::max(w, d.width(withWideDigits(called), name));
-    const double zoneX = std::max(nameX + 76, nameX + wide + 6);
-    const double room = right - zoneX - (says.isEmpty() ? 0 : 6);
-    if (!m.exists) {
-        const QString none = CanvasText::tr("no machine");
-        if (d.fits(none, zone, room)) d.text({zoneX, b.y() + 28}, none, zone);
-        return;
-    }
+    if (look.px(12) > card.head.h) return badged;
+    // A name becomes smaller before it is shortened.
+    name.px = 16;
+    while (name.px > 12 &&
+           (!d.fits(wide, name, right - nameX) || look.px(name.px) > card.head.h - 8))
+        name.px -= 1;
+    const QString whole = toQString(m.spec.name);
+    name.widest = right - nameX;
+    const double nameEnd =
+        nameX + d.text({nameX, middle + 0.36 * look.px(name.px)},
+                       d.fits(withWideDigits(whole), name, name.widest) ? whole : host, name);
+    const Words soft{.px = 12, .ink = look(Tone::InkSoft), .align = Qt::AlignRight};
+    const auto textOf = [](const QString& zone) { return CanvasText::tr("zone %1").arg(zone); };
+    // A request comes into the card at its entry. Beside a card that says "zone a", one without
+    // "zone b" would seem to be in none, so all zones have to fit.
+    const double from =
+        std::max({nameEnd, nameX + d.width(wide, name), card.rows.proxyRow ? card.entry.x : 0});
+    const auto fits = [&](const QString& text) {
+        return d.fits(text, soft, right - 4 - from - 10);
+    };
+    const QPointF at(right - 4, middle + 0.36 * look.px(12));
     const QStringList& zones = canvas().zones();
-    if (aside) { // at the right, beside the road that leads into the card
-        const auto* card = canvas().layout().worker(index());
-        const double from = std::max(nameX + w + 10, card->proxy.empty() ? 0 : card->entry.x + 10);
-        Words last = zone;
-        last.align = Qt::AlignRight;
-        const QString text = textOf(toQString(m.spec.zone));
-        if (d.fits(text, zone, right - from)) d.text({right, b.y() + 28}, text, last);
-        return;
-    }
-    if (std::all_of(zones.begin(), zones.end(),
-                    [&](const QString& one) { return d.fits(textOf(one), zone, room); }))
-        d.text({zoneX, b.y() + 28}, textOf(toQString(m.spec.zone)), zone);
+    if (const QString none = CanvasText::tr("no machine"); !m.exists && fits(none))
+        d.text(at, none, soft);
+    else if (!m.spec.zone.empty() &&
+             std::all_of(zones.begin(), zones.end(),
+                         [&](const QString& one) { return fits(textOf(one)); }))
+        d.text(at, textOf(toQString(m.spec.zone)), soft);
+    return badged;
 }
 
 void WorkerItem::drawHeaderOnPage(Drawing& d, const diagram::WorkerCard& card) {
-    const double line = box().y() + 28, edge = box().right() - 12;
+    const double line = card.head.centre().y + 5, edge = box().right() - 12;
     double right = edge;
     const double nameEnd = drawPageHead(d, line, right);
     const auto* kubelet = kubeletOf(canvas().picture(), index());
@@ -111,28 +118,25 @@ void WorkerItem::drawHeaderOnPage(Drawing& d, const diagram::WorkerCard& card) {
 }
 
 // The solid bar is what was promised, the needle what is used.
-void WorkerItem::drawBar(Drawing& d, const QRectF& trough, const QString& name, double requested,
+void WorkerItem::drawBar(Drawing& d, const QRectF& line, const QString& name, double requested,
                          double used) {
     const Look& look = d.look();
-    QRectF bar = trough;
-    if (!look.smallWordsFit()) {
-        bar.setLeft(box().x() + 14);
-        bar.setRight(box().right() - 14);
-    } else {
-        const double baseline = trough.y() + 9 + 0.36 * (look.px(12) - 12);
+    QRectF bar(line.x(), line.center().y() - 5, line.width(), 10);
+    if (look.px(12) <= line.height()) {
+        const double baseline = line.center().y() + 0.36 * look.px(12);
         const Words label{.px = 12, .ink = look(Tone::InkSoft)};
-        d.text({box().x() + 14, baseline}, name, label);
+        d.text({line.x(), baseline}, name, label);
         // Both bars begin where the longer name leaves room, also when words have grown.
         const double longer = std::max(d.width(CanvasText::tr("CPU"), label),
                                        d.width(CanvasText::tr("Memory"), label));
-        bar.setLeft(std::max(bar.left(), box().x() + 14 + longer + 7));
+        bar.setLeft(line.x() + longer + 7);
         const Words number{
             .px = 12, .weight = medium, .ink = look(Tone::Ink), .align = Qt::AlignRight};
         const QString percent = QStringLiteral("%1 %");
-        const double right = box().right() - 12;
-        bar.setRight(std::min(bar.right(), right - 6 - d.width(percent.arg(100), number)));
-        d.text({right, baseline}, percent.arg(qRound(requested * 100)), number);
+        bar.setRight(line.right() - 6 - d.width(percent.arg(100), number));
+        d.text({line.right(), baseline}, percent.arg(qRound(requested * 100)), number);
     }
+    if (bar.width() < bar.height()) return;
     const double r = bar.height() / 2;
     d.box(bar, r, look(Tone::Line));
     QRectF filled = bar;
@@ -150,22 +154,47 @@ void WorkerItem::drawRequests(Drawing& d, const diagram::WorkerCard& card) {
     const cluster::MachinePicture& m = machine();
     const double cpu = share(m.requestedCpuMilli, m.allocatableCpuMilli);
     const double memory = share(m.requestedMemory, m.allocatableMemory);
-    if (!d.look().smallWordsFit() && d.look().podNamesFit()) {
-        const QString line = CanvasText::tr("CPU %1 % · Memory %2 %");
-        const Words words{.px = 12, .ink = d(Tone::InkSoft)};
-        if (d.fits(line.arg(100).arg(100), words, card.box.w - 20)) {
-            d.text({card.box.x + 14, card.memory.centre().y},
-                   line.arg(qRound(cpu * 100)).arg(qRound(memory * 100)), words);
-            return;
-        }
+    QRectF line = toQt(card.load);
+    if (card.bars) {
+        line.setHeight(line.height() / 2);
+        drawBar(d, line, CanvasText::tr("CPU"), cpu, share(m.usedCpuMilli, m.allocatableCpuMilli));
+        drawBar(d, line.translated(0, line.height()), CanvasText::tr("Memory"), memory,
+                share(m.usedMemory, m.allocatableMemory));
+        return;
     }
-    drawBar(d, toQt(card.cpu), CanvasText::tr("CPU"), cpu,
-            share(m.usedCpuMilli, m.allocatableCpuMilli));
-    drawBar(d, toQt(card.memory), CanvasText::tr("Memory"), memory,
-            share(m.usedMemory, m.allocatableMemory));
+    const Words words{.px = 12, .ink = d(Tone::InkSoft)};
+    if (d.look().px(12) > line.height()) return;
+    // All cards say it in the same way, whatever their numbers are.
+    for (const QString& way :
+         {CanvasText::tr("Requested: CPU %1 % · Memory %2 %"),
+          CanvasText::tr("CPU %1 % · Memory %2 %"), CanvasText::tr("CPU %1 % · Mem %2 %")}) {
+        if (!d.fits(way.arg(88).arg(88), words, line.width())) continue;
+        d.text({line.x(), line.center().y() + 0.36 * d.look().px(12)},
+               way.arg(qRound(cpu * 100)).arg(qRound(memory * 100)), words);
+        return;
+    }
 }
 
-// Where the pods stand that every node has.
+void WorkerItem::drawNotes(Drawing& d, const diagram::WorkerCard& card, bool badged) {
+    const cluster::Picture& picture = canvas().picture();
+    const auto draw = [&](const diagram::Box& where, const std::string& who,
+                          const cluster::Trouble& trouble, Tone tone) {
+        if (where.empty() || (trouble.empty() && trouble.plain.empty())) return;
+        const QRectF b = toQt(where);
+        d.box(b.adjusted(-4, 0.5, 4, -0.5), 4, d.look()(tone, 0.14));
+        drawWhy(d, b, toQString(who), trouble);
+    };
+    const bool joins = !machine().registered;
+    draw(card.why, {}, {badged || joins ? "" : "NotReady", picture.why(machine())},
+         joins ? Tone::Pending : Tone::NotReady);
+    for (const diagram::TroubleNote& note : card.notes) {
+        const cluster::PodPicture& pod = picture.pods[note.pod];
+        draw(note.box, note.who, picture.troubleOf(pod),
+             pod.phase == "Pending" ? Tone::Pending : Tone::Failed);
+    }
+}
+
+// The pods that every node has stand here.
 void WorkerItem::drawFloor(Drawing& d, const QRectF& floor) {
     const double inside = 1, r = corner() - inside;
     const QRectF b = floor.adjusted(inside, 0, -inside, -inside);
@@ -187,13 +216,19 @@ void WorkerItem::draw(Drawing& d) {
     const diagram::WorkerCard* card = canvas().layout().worker(index());
     if (!card) return;
     if (!card->floor.empty()) drawFloor(d, toQt(card->floor));
-    d.look().paper ? drawHeaderOnPage(d, *card) : drawHeader(d);
-    if (!card->proxy.empty()) drawProxy(d, canvas(), index(), toQt(card->proxy));
-    drawRequests(d, *card);
-    if (card->podsUnseen > 0)
-        d.text({box().right() - 12, box().bottom() - 10 - card->floor.h},
+    if (machine().unschedulable)
+        drawCordonTape(d, {box().x() + corner(), box().y() + 1, box().width() - 2 * corner(), 5});
+    if (d.look().paper) drawHeaderOnPage(d, *card);
+    const bool badged = d.look().paper || drawHeader(d, *card);
+    const double px = d.look().px(12);
+    if (px <= card->proxy.h) drawProxy(d, canvas(), index(), toQt(card->proxy));
+    if (!card->load.empty()) drawRequests(d, *card);
+    if (d.look().podNamesFit()) drawNotes(d, *card, badged);
+    drawTaints(d, toQt(card->taintBox), card->taints, selectedPodOf(canvas()));
+    if (px <= card->more.h)
+        d.text({card->more.x + 2, card->more.centre().y + 0.36 * px},
                QStringLiteral("+%1").arg(card->podsUnseen),
-               {.px = 13, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignRight});
+               {.px = 12, .weight = semiBold, .ink = d(Tone::Ink)});
 }
 
 } // namespace maqueta::views

@@ -1,283 +1,220 @@
 #include "diagram/layout/workers/pod_grid.h"
 
-#include "diagram/layout/word_width.h"
-#include "diagram/layout/workers/card_words.h"
-
 #include <algorithm>
-#include <map>
-#include <string_view>
+#include <cmath>
+#include <numeric>
 
 namespace maqueta::diagram {
 namespace {
 
-// A pod with its name below it.
-struct LargePods {
-    double radius;
-    double middle; // from the area's top
-    double row;    // with the names
-    double pitch;
-    std::size_t most; // on a card
-};
-constexpr LargePods largePods[] = {
-    {26, 32, 82, 80, 6}, {19, 28, 62, 48, 5}, {19, 28, 62, 60, 5}, {19, 28, 62, 80, 5}};
-constexpr std::size_t largestRows = 2; // the largest stand only where a second row has room
-
-constexpr double usualRow = 19;
-constexpr double ofRowPitch = 0.4; // a pod's radius: two keep apart also in a small picture
-constexpr double rowRadius = ofRowPitch * usualRow;
-constexpr double widestRowPitch = 19;
-constexpr double leastRowPitch = 10;
+constexpr double figureWidth = 3.9; // It counts small words, as the next does.
+constexpr double longFigure = 5.8;
+constexpr double besideLargePod = 8;
 constexpr double beforeName = 5;
-constexpr double leastColumn = 110;  // of rows
-constexpr std::size_t mostInRow = 4; // before they may become one with a number
-constexpr std::size_t mostRowLines = 12;
-constexpr double shortName = 48; // two of them stand side by side
+constexpr double betweenColumns = 12; // A request passes there.
 
-constexpr double widestGridPitch = 39;
-constexpr double widestCellPitch = 20;
-constexpr double smallestPitch = 11;
-
-// Of a name that is drawn in small words of that size.
-double nameWidth(const std::string& name, double words) {
-    constexpr double usuallyLarger = 1.35; // a layout has room for that much anyway
-    constexpr double guessed = 1.08;       // letters may be wider than wordWidth() has them
-    return wordWidth(name, smallWords, std::max(usuallyLarger, guessed * words / smallWords));
+std::size_t timesIn(double room, double size) {
+    return static_cast<std::size_t>(std::max(0.0, room / size + 0.001));
 }
 
-bool placeLarge(const Box& area, double words, const std::vector<std::uint32_t>& pods,
-                double widestName, std::vector<PodSlot>& out) {
-    for (const LargePods& size : largePods) {
-        const double nameBelow = 1.3 * size.radius + 1.05 * words; // from a pod's middle
-        if (size.radius + 1 + nameBelow > area.h) continue;
-        const double height = std::max(size.row, size.radius + nameBelow + 3);
-        const double middle = std::min(size.middle, area.h - nameBelow);
-        const auto rows = static_cast<std::size_t>(std::max(1.0, area.h / height));
-        const auto inRow = static_cast<std::size_t>((area.w + 0.01) / size.pitch);
-        if (&size == largePods && rows < largestRows) continue;
-        if (pods.size() > size.most || widestName >= size.pitch || pods.size() > rows * inRow)
-            continue;
-        for (std::size_t i = 0; i < pods.size(); ++i) {
-            const std::size_t row = i / inRow;
-            out.push_back({.pod = pods[i],
-                           .at = {area.x + size.pitch * (0.5 + static_cast<double>(i % inRow)),
-                                  area.y + middle + height * static_cast<double>(row)},
-                           .radius = size.radius,
-                           .name = PodName::Below,
-                           .nameRoom = size.pitch - 1});
-        }
-        return true;
-    }
-    return false;
-}
-
-// The pods of one workload, in order of age.
-struct Row {
-    std::string_view workload;
-    std::vector<std::uint32_t> pods;
-    std::size_t lastStandsFor = 1;
-};
-
-// Leaves a few that are not Ready, and one for all others.
-void shortenRow(const cluster::Picture& picture, Row& row) {
-    if (row.pods.size() <= mostInRow) return;
-    const auto ready = std::stable_partition(row.pods.begin(), row.pods.end(), [&](auto pod) {
-        return picture.pods[pod].look != cluster::PodLook::Ready;
-    });
-    const auto single = std::min(static_cast<std::size_t>(ready - row.pods.begin()), mostInRow - 1);
-    row.lastStandsFor = row.pods.size() - single;
-    row.pods.resize(single + 1);
-}
-
-double lineHeight(double words) {
-    return std::max(usualRow, 1.1 * words);
-}
-
-bool placeRows(const Box& area, double words, const std::vector<Row>& rows, double widestName,
-               std::vector<PodSlot>& out) {
-    const double rowHeight = lineHeight(words);
-    const auto high = static_cast<std::size_t>(area.h / rowHeight);
-    const std::size_t columns = (rows.size() + high - 1) / high;
-    const double width = area.w / static_cast<double>(columns);
-    if (columns > 2 && width < std::max(leastColumn, widestName + widestRowPitch + 2 * beforeName))
-        return false;
-    std::size_t longest = 0;
-    for (const Row& row : rows) longest = std::max(longest, row.pods.size());
-    // Where a name is very long it is cut, so that each pod can still be seen.
-    const double pitch = std::clamp((std::min(width - widestName, width / 2) - beforeName) /
-                                        static_cast<double>(longest),
-                                    leastRowPitch, widestRowPitch);
-    const double forPods = pitch * static_cast<double>(longest) + beforeName;
-    if (forPods > width / 2 + 0.01) return false;
-    const std::size_t inColumn = (rows.size() + columns - 1) / columns;
-    for (std::size_t r = 0; r < rows.size(); ++r) {
-        const std::size_t column = r / inColumn;
-        const double x = area.x + width * static_cast<double>(column);
-        const double y = area.y + rowHeight * (0.5 + static_cast<double>(r % inColumn));
-        const std::vector<std::uint32_t>& pods = rows[r].pods;
-        for (std::size_t i = 0; i < pods.size(); ++i) {
-            PodSlot slot{.pod = pods[i],
-                         .at = {x + rowRadius + pitch * static_cast<double>(i), y},
-                         .radius = ofRowPitch * pitch};
-            if (i + 1 == pods.size()) {
-                slot.name = PodName::Behind;
-                slot.standsFor = rows[r].lastStandsFor;
-                slot.nameRoom = x + width - slot.at.x - slot.radius - 2 * beforeName;
+// Lets the pods follow one another like words, and returns their height. A long name widens only
+// its own cell.
+double flowLarge(const LargePods& size, const PodSet& set, const Box& area, std::size_t count,
+                 std::vector<PodSlot>* out) {
+    const double line = linePitch * size.words, apart = 0.5 * size.words;
+    const double least = 2 * size.radius + besideLargePod + (size.fences ? fenceRoom : 0);
+    const double pitch =
+        area.w / static_cast<double>(std::max<std::size_t>(1, timesIn(area.w, least)));
+    const double above = size.fences ? fenceRoom + 1 : 1;
+    const double below = std::max(1.2 * size.radius, size.radius + above);
+    const auto cellOf = [&](double name) { return std::max(least, name * size.words + apart); };
+    const auto hasFigure = [&](std::size_t i) { return size.figures && set.pods[i].visited; };
+    // A name takes two lines where one would push its neighbours far aside.
+    const auto widthOf = [&](std::size_t i) {
+        if (i >= set.pods.size()) return least;
+        const NamedPod& pod = set.pods[i];
+        const double name = cellOf(cellOf(pod.name) > 2 * pitch ? pod.broken : pod.name);
+        return std::min(area.w, std::max(name, hasFigure(i) ? figureWidth * size.words : 0));
+    };
+    count = std::max(count, set.pods.size());
+    double y = area.y;
+    for (std::size_t first = 0, end = 0; first < count; first = end) {
+        double taken = 0, wanted = 0;
+        for (; end < count && taken + widthOf(end) <= area.w + 0.01; ++end) taken += widthOf(end);
+        end = std::max(end, first + 1);
+        const std::size_t last = std::min(end, set.pods.size());
+        // Cells grow to the same pitch as far as the row has room, so that pods stand in columns.
+        for (std::size_t i = first; i < end; ++i) wanted += std::max(0.0, pitch - widthOf(i));
+        const double growth = wanted > 0 ? std::min(1.0, (area.w - taken) / wanted) : 0;
+        double x = area.x, lines = 1;
+        for (std::size_t i = first; i < last; ++i) {
+            const double width = widthOf(i) + growth * std::max(0.0, pitch - widthOf(i));
+            const double own = cellOf(set.pods[i].name) > width + 0.01 ? 2 : 1;
+            lines = std::max(lines, own + (hasFigure(i) ? 1 : 0));
+            if (out) {
+                PodSlot& slot = out->emplace_back(set.pods[i].slot);
+                slot.at = {x + width / 2, y + above + size.radius};
+                slot.radius = size.radius;
+                slot.nameBox = {x + 1, slot.at.y + below, width - 2, own * line};
+                if (hasFigure(i)) slot.figure = {x + 1, slot.nameBox.bottom(), width - 2, line};
             }
-            out.push_back(slot);
+            x += width;
         }
+        y += above + size.radius + below + lines * line;
+        if (end < count) y += apart / 2;
     }
-    return true;
+    return y - area.y;
 }
 
-struct Fit {
-    double pitch = 0;
-    std::size_t columns = 0;
-    std::size_t rows = 0;
-};
-
-Fit fitAt(const Box& area, double pitch) {
-    return {pitch, static_cast<std::size_t>(area.w / pitch),
-            static_cast<std::size_t>(area.h / pitch)};
+double rowRadius(const PodRows& size) {
+    return 0.42 * size.line;
 }
 
-std::size_t placeGrid(const Box& area, const std::vector<std::uint32_t>& pods, double widestPitch,
-                      std::vector<PodSlot>& out) {
-    if (pods.empty()) return 0;
-    Fit fit = fitAt(area, widestPitch);
-    while (fit.columns * fit.rows < pods.size() && fit.pitch > smallestPitch)
-        fit = fitAt(area, std::max(smallestPitch, fit.pitch - 0.5));
-    const std::size_t room = fit.columns * fit.rows;
-    // The last place is the sign that there are more.
-    const std::size_t seen =
-        pods.size() <= room ? pods.size() : room - std::min<std::size_t>(room, 3);
-    const double startY = area.y + (area.h - static_cast<double>(fit.rows) * fit.pitch) / 2;
-    for (std::size_t i = 0; i < seen; ++i) {
-        const std::size_t column = i % fit.columns, row = i / fit.columns;
-        out.push_back({.pod = pods[i],
-                       .at = {area.x + fit.pitch * (0.5 + static_cast<double>(column)),
-                              startY + fit.pitch * (0.5 + static_cast<double>(row))},
-                       .radius = fit.pitch * 0.42});
+double rowPitch(const PodRows& size) {
+    return 2 * rowRadius(size) + (size.fences ? 4 : 1);
+}
+
+// Returns the width of a row without its pods.
+double wordsWidth(const PodRows& size, const PodRow& row, double longestName) {
+    const double figure = size.figures && row.visited ? figureWidth : 0;
+    return beforeName + (std::min(row.name, longestName) + figure) * size.words;
+}
+
+double rowWidth(const PodRows& size, const PodRow& row, double longestName) {
+    return rowPitch(size) * static_cast<double>(row.slots.size()) +
+           wordsWidth(size, row, longestName);
+}
+
+// The rows run down one column after the other.
+std::vector<double> columnWidths(const PodRows& size, const std::vector<PodRow>& rows,
+                                 std::size_t lines, double longestName) {
+    std::vector<double> widths((rows.size() + lines - 1) / lines);
+    for (std::size_t r = 0; r < rows.size(); ++r)
+        widths[r / lines] = std::max(widths[r / lines], rowWidth(size, rows[r], longestName));
+    return widths;
+}
+
+double widthOfAll(const std::vector<double>& columns) {
+    return std::accumulate(columns.begin(), columns.end(), -betweenColumns,
+                           [](double sum, double one) { return sum + one + betweenColumns; });
+}
+
+// Returns the length of the columns when they are as few as the height allows, and equally long.
+std::size_t linesFor(std::size_t rows, std::size_t most) {
+    const std::size_t columns = (rows + most - 1) / most;
+    return (rows + columns - 1) / columns;
+}
+
+// The longest names are shortened first, and only as far as they must be.
+std::vector<double> fittedColumns(const PodRows& size, const std::vector<PodRow>& rows,
+                                  std::size_t lines, double width) {
+    double fits = 0, tooLong = 128;
+    for (int step = 0; step < 12; ++step) {
+        const double name = (fits + tooLong) / 2;
+        (widthOfAll(columnWidths(size, rows, lines, name)) <= width ? fits : tooLong) = name;
     }
-    return pods.size() - seen;
+    std::vector<double> widths = columnWidths(size, rows, lines, fits);
+    const double spare = (width - widthOfAll(widths)) / static_cast<double>(widths.size());
+    for (double& each : widths) each += spare;
+    return widths;
+}
+
+void placeRow(const PodRows& size, const PodRow& row, const Box& cell, std::vector<PodSlot>& out) {
+    const double pitch = rowPitch(size), text = linePitch * size.words;
+    double x = cell.x;
+    for (const PodSlot& each : row.slots) {
+        PodSlot& slot = out.emplace_back(each);
+        slot.at = {x + pitch / 2, cell.centre().y};
+        slot.radius = rowRadius(size);
+        x += pitch;
+    }
+    const double behind = cell.right() - x - beforeName;
+    const double spare = (behind - beforeName) / size.words - row.name;
+    const bool counted = row.visited && (size.figures || spare >= figureWidth);
+    const double figure = counted ? std::clamp(spare, figureWidth, longFigure) * size.words : 0;
+    const double room = behind - figure;
+    const double height = cell.h >= 2 * text && row.name * size.words > room ? 2 * text : text;
+    PodSlot& last = out.back();
+    last.name = PodName::Behind;
+    last.nameBox = {x + beforeName, last.at.y - height / 2,
+                    counted ? std::min(room, row.name * size.words + beforeName) : room, height};
+    if (counted) last.figure = {last.nameBox.right(), last.at.y - text / 2, figure, text};
 }
 
 } // namespace
 
-const std::string& labelOf(const cluster::PodPicture& pod) {
-    return pod.workloadKind == "StatefulSet" ? pod.name : pod.workload;
+double LargePods::height(const PodSet& set, double width, std::size_t count) const {
+    return flowLarge(*this, set, {0, 0, width, 0}, count, nullptr);
 }
 
-std::string labelOf(const cluster::PodPicture& pod, const PodSlot& slot) {
-    if (slot.name == PodName::Below) return labelOf(pod);
-    return slot.standsFor > 1 ? pod.workload + " × " + std::to_string(slot.standsFor)
-                              : pod.workload;
+void LargePods::place(const PodSet& set, const Box& area, std::vector<PodSlot>& out) const {
+    flowLarge(*this, set, area, 0, &out);
 }
 
-double RowDemand::width(double words) const {
-    return widestName * words / smallWords + 2 * widestRowPitch + beforeName;
+std::size_t PodRows::columns(const std::vector<PodRow>& rows, double width) const {
+    double widest = rowPitch(*this) + beforeName + leastName * words;
+    for (const PodRow& row : rows) widest = std::max(widest, rowWidth(*this, row, longestName));
+    return std::max<std::size_t>(1, timesIn(width + betweenColumns, widest + betweenColumns));
 }
 
-double RowDemand::height(double words) const {
-    // The bars above the rows move apart for larger words, too.
-    const double rows = lineHeight(words) * static_cast<double>(lines);
-    return rows + lineHeight(words) - barsApart + 1;
-}
-
-RowDemand rowDemandOf(const cluster::Picture& picture, bool onPage) {
-    constexpr std::size_t mostMachines = 50; // more have small cards, without names
-    constexpr double countWidth = 30;        // " × 12"
-    RowDemand demand;
-    if (picture.machines.size() > mostMachines) return demand;
-    std::vector<std::map<std::string_view, std::size_t>> rows(picture.machines.size());
-    for (const cluster::PodPicture& pod : picture.pods) {
-        const auto machine = static_cast<std::size_t>(pod.machine);
-        if (pod.machine >= 0 && (onPage || pod.workloadKind != "DaemonSet") &&
-            picture.machines[machine].spec.role == cluster::Role::Worker)
-            ++rows[machine][pod.workload];
-    }
-    for (const auto& ofCard : rows) {
-        double widest = 0;
-        for (const auto& [name, pods] : ofCard)
-            widest = std::max(widest,
-                              wordWidth(name, smallWords, 1) + (pods > mostInRow ? countWidth : 0));
-        const std::size_t lines = widest <= shortName ? (ofCard.size() + 1) / 2 : ofCard.size();
-        demand.lines = onPage ? std::max(ofCard.size(), demand.lines)
-                              : std::clamp(lines, demand.lines, mostRowLines);
-        demand.widestName = std::max(demand.widestName, widest);
-    }
-    return demand;
-}
-
-bool haveFloor(const cluster::Picture& picture) {
-    return std::any_of(picture.workloads.begin(), picture.workloads.end(),
-                       [](const auto& each) { return each.kind == "DaemonSet"; });
-}
-
-std::size_t placeOnFloor(const cluster::Picture& picture, const Box& floor,
-                         const std::vector<std::uint32_t>& pods, std::vector<PodSlot>& out) {
-    if (pods.empty()) return 0;
-    // In the order of their names, and not of their age: so each has the same place on every card.
-    std::vector<std::uint32_t> ordered = pods;
-    std::stable_sort(ordered.begin(), ordered.end(), [&](std::uint32_t a, std::uint32_t b) {
-        return picture.pods[a].workload < picture.pods[b].workload;
-    });
-    constexpr double radius = 8, edge = 6, leastCell = 2 * radius + 4;
-    const double room = floor.w - 2 * edge;
-    const std::size_t seen = std::min(ordered.size(), static_cast<std::size_t>(room / leastCell));
-    const double cell = room / static_cast<double>(std::max<std::size_t>(seen, 1));
-    for (std::size_t i = 0; i < seen; ++i)
-        out.push_back(
-            {.pod = ordered[i],
-             .at = {floor.x + edge + radius + cell * static_cast<double>(i), floor.centre().y},
-             .radius = radius,
-             .name = cell > 3 * leastCell / 2 ? PodName::Behind : PodName::None,
-             .nameRoom = cell - 2 * radius - beforeName - 3});
-    return ordered.size() - seen;
-}
-
-std::size_t placePods(const cluster::Picture& picture, const Box& area,
-                      const std::vector<std::uint32_t>& pods, std::vector<PodSlot>& out) {
-    return placePodsFor(picture, smallWords, area, pods, out);
-}
-
-std::size_t placePodsFor(const cluster::Picture& picture, double words, const Box& area,
-                         const std::vector<std::uint32_t>& pods, std::vector<PodSlot>& out) {
-    std::vector<Row> rows;
-    double widestName = 0;
-    double widestLabel = 0;
-    for (const std::uint32_t pod : pods) {
-        const std::string& workload = picture.pods[pod].workload;
-        widestLabel = std::max(widestLabel, nameWidth(labelOf(picture.pods[pod]), words));
-        auto row = std::find_if(rows.begin(), rows.end(),
-                                [&](const Row& r) { return r.workload == workload; });
-        if (row == rows.end()) {
-            widestName = std::max(widestName, nameWidth(workload, words));
-            row = rows.insert(rows.end(), Row{workload, {}});
+std::vector<PodRow> PodRows::wrapped(const std::vector<PodRow>& rows, double width) const {
+    std::vector<PodRow> out;
+    for (const PodRow& row : rows) {
+        const double name = std::min(wordsWidth(*this, row, longestName), 0.6 * width);
+        const std::size_t most = std::max<std::size_t>(1, timesIn(width - name, rowPitch(*this)));
+        for (std::size_t i = 0; i < row.slots.size(); ++i) {
+            if (i % most == 0) out.push_back({{}, row.name, row.troubled, row.visited});
+            out.back().slots.push_back(row.slots[i]);
         }
-        row->pods.push_back(pod);
     }
-    if (pods.empty() || placeLarge(area, words, pods, widestLabel, out)) return 0;
-    const auto isCut = [&](const PodSlot& slot) {
-        return slot.name != PodName::None &&
-               slot.nameRoom < wordWidth(picture.pods[slot.pod].workload, words, 1);
-    };
-    const auto before = static_cast<std::ptrdiff_t>(out.size());
-    if (placeRows(area, words, rows, widestName, out) &&
-        std::none_of(out.begin() + before, out.end(), isCut))
-        return 0;
-    out.erase(out.begin() + before, out.end());
-    for (Row& row : rows) shortenRow(picture, row);
-    // Of a cut name in very large words too little would be left.
-    if (placeRows(area, words, rows, widestName, out) &&
-        (words <= largestCardWords || std::none_of(out.begin() + before, out.end(), isCut)))
-        return 0;
-    out.erase(out.begin() + before, out.end());
-    return placeGrid(area, pods, widestGridPitch, out);
+    return out;
 }
 
-std::size_t placeCells(const Box& area, const std::vector<std::uint32_t>& pods,
-                       std::vector<PodSlot>& out) {
-    return placeGrid(area, pods, widestCellPitch, out);
+bool PodRows::fit(const std::vector<PodRow>& rows, const Box& area) const {
+    const std::size_t most = timesIn(area.h, line);
+    if (rows.empty() || most == 0) return rows.empty();
+    return rows.size() <= most || widthOfAll(columnWidths(*this, rows, linesFor(rows.size(), most),
+                                                          longestName)) <= area.w;
+}
+
+std::size_t PodRows::place(std::vector<PodRow> rows, const Box& area, std::vector<PodSlot>& out,
+                           Box& more) const {
+    PodRows tight = *this;
+    tight.longestName = leastName;
+    std::size_t unseen = 0;
+    if (!tight.fit(rows, area)) {
+        // Troubles stay in sight. A row without pods keeps the last place for the number.
+        std::stable_partition(rows.begin(), rows.end(), [](const auto& r) { return r.troubled; });
+        rows.push_back({{}, leastName / 2});
+        while (rows.size() > 1 && !tight.fit(rows, area)) {
+            for (const PodSlot& slot : rows[rows.size() - 2].slots) unseen += slot.standsFor;
+            rows.erase(rows.end() - 2);
+        }
+    }
+    const std::size_t most = timesIn(area.h, line);
+    if (rows.empty() || most == 0) return unseen;
+    const std::size_t lines = linesFor(rows.size(), most);
+    const std::vector<double> widths = fittedColumns(*this, rows, lines, area.w);
+    const double second = std::max(0.0, 2 * linePitch * words + 0.01 - line);
+    double x = area.x;
+    for (std::size_t column = 0; column < widths.size(); ++column) {
+        const std::size_t first = column * lines, end = std::min(rows.size(), first + lines);
+        double y = area.y, spare = area.h - line * static_cast<double>(end - first);
+        for (std::size_t r = first; r < end; ++r) {
+            // A name that would be cut takes a second line while the column has one to spare.
+            const bool twice =
+                rowWidth(*this, rows[r], rows[r].name) > widths[column] + 1 && spare >= second;
+            const Box cell{x, y, widths[column], line + (twice ? second : 0)};
+            spare -= cell.h - line;
+            y += cell.h;
+            if (rows[r].slots.empty())
+                more = cell;
+            else
+                placeRow(*this, rows[r], cell, out);
+        }
+        x += widths[column] + betweenColumns;
+    }
+    return unseen;
 }
 
 } // namespace maqueta::diagram

@@ -1,44 +1,41 @@
-// How pods fill the space of a worker card. Few pods stand in one row, large, with their workload's
-// name below. More pods, or long names, get a row for each workload with its name at the end. In a
-// row that is too long one pod stands for all that are Ready. Where that has no room, either, pods
-// stand without names, as large as they fit.
+// Pods fill the space of a card in one of two styles. They are large, with a name below each, or
+// each workload has a row with its name at the end.
 #pragma once
 
-#include "diagram/layout/layout.h"
+#include "diagram/layout/workers/card_content.h"
 
 namespace maqueta::diagram {
 
-// The name below a pod: its workload's, or its own where that is not just any pod of it.
-const std::string& labelOf(const cluster::PodPicture& pod);
-
-// The same with what a slot stands for: "web × 7".
-std::string labelOf(const cluster::PodPicture& pod, const PodSlot& slot);
-
-// What the fullest card needs so that each workload on it has a named row. Every card has room for
-// the values that this begins with.
-struct RowDemand {
-    std::size_t lines = 3;  // two short names share one
-    double widestName = 90; // in small words as they are made
-
-    double width(double words) const;
-    double height(double words) const;
-    friend bool operator==(const RowDemand&, const RowDemand&) = default;
+// All cards of a picture have the same.
+struct PodMeasures {
+    double words = 0;
+    bool fences = false;
+    bool figures = false; // Visits have room of their own. Else they get what is left.
 };
-// On a page every workload has a line of its own, however many there are.
-RowDemand rowDemandOf(const cluster::Picture& picture, bool onPage = false);
 
-// Whether cards have a floor, where the pods of DaemonSets stand: the same on every card.
-bool haveFloor(const cluster::Picture& picture);
-// Places them side by side, each with its name, and returns how many found no room.
-std::size_t placeOnFloor(const cluster::Picture& picture, const Box& floor,
-                         const std::vector<std::uint32_t>& pods, std::vector<PodSlot>& out);
+// A name is never made narrower than this, in small words. It then still shows both its ends.
+inline constexpr double leastName = 3.9;
 
-// Places pods (indices into Picture::pods) in `area`, appends to `out`, and returns how many found
-// no room. The first pods get the first places.
-std::size_t placePods(const cluster::Picture& picture, const Box& area,
-                      const std::vector<std::uint32_t>& pods, std::vector<PodSlot>& out);
-// The same for a small card, where no pod has a name.
-std::size_t placeCells(const Box& area, const std::vector<std::uint32_t>& pods,
-                       std::vector<PodSlot>& out);
+struct LargePods : PodMeasures {
+    double radius = 0;
+
+    // Returns the height of the pods in that width, with room for `count` of them.
+    double height(const PodSet& set, double width, std::size_t count) const;
+    void place(const PodSet& set, const Box& area, std::vector<PodSlot>& out) const;
+};
+
+struct PodRows : PodMeasures {
+    double line = 0;
+    double longestName = 0; // A longer name gives way to another column. It counts small words.
+
+    // Returns how many columns of these rows stand side by side in that width.
+    std::size_t columns(const std::vector<PodRow>& rows, double width) const;
+    // Returns the rows, with those that are too long for that width continued in further ones.
+    std::vector<PodRow> wrapped(const std::vector<PodRow>& rows, double width) const;
+    bool fit(const std::vector<PodRow>& rows, const Box& area) const;
+    // Returns how many pods found no room, and gives their number a place in `more`.
+    std::size_t place(std::vector<PodRow> rows, const Box& area, std::vector<PodSlot>& out,
+                      Box& more) const;
+};
 
 } // namespace maqueta::diagram

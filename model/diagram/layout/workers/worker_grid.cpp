@@ -2,34 +2,54 @@
 
 #include "diagram/layout/flow.h"
 #include "diagram/layout/word_width.h"
-#include "diagram/layout/workers/pod_grid.h"
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
 
 namespace maqueta::diagram {
 namespace {
 
-constexpr double workerWidth = 260;
-constexpr double widestWorker = 520;
-constexpr double widestRowOfWorkers = 1900; // beyond it a projector has no room for words
-constexpr double workerHeight = 166;
-constexpr double usualPodArea = 78;
-constexpr double secondPodRow = 94; // that cards have room for below plates, and larger pods
-constexpr double proxyRow = 37;
+// A card is at least so many small words wide at each fold.
+constexpr double narrowestCard[] = {13, 12, 9, 7};
 
-// How many columns make the block about `aspect` times as wide as high.
-std::size_t columnsFor(std::size_t n, double w, double h, double space, double aspect) {
-    const double ideal = std::sqrt(static_cast<double>(n) * aspect * (h + space) / (w + space));
-    return std::max<std::size_t>(4, static_cast<std::size_t>(std::lround(ideal)));
+CardPlan planFor(const CardContents& contents, WorkerRows rows, double width, const Band& band) {
+    WorkerCard like;
+    like.box.w = width;
+    like.rows = rows;
+    like.onPage = band.onPaper;
+    like.words = band.words;
+    return {contents, like, band.fold};
 }
 
-double workerCardHeight(const cluster::Picture& picture, WorkerRows extra, double forRows,
-                        bool oneRow) {
-    const double height = workerHeight + (haveFloor(picture) ? floorHeight : 0);
-    const double lacking = forRows - usualPodArea;
-    if (extra.proxyRow) return height + proxyRow + std::max(0.0, lacking + 5);
-    return height + std::max(extra.secondPodRow && oneRow ? secondPodRow : 0, lacking);
+// Returns the width of the longest row, in small words.
+double longestRowOf(const CardContents& contents) {
+    constexpr double podInRow = 1.4;
+    double longest = 0;
+    for (const CardContent& card : contents.cards)
+        for (const PodRow& row : card.all.brief)
+            longest =
+                std::max(longest, row.name + podInRow * static_cast<double>(row.slots.size()));
+    return longest;
+}
+
+// Nothing limits such a picture, so its cards are as wide as their names.
+CardGrid gridWithoutRoom(const cluster::Picture& picture, const CardContents& contents,
+                         WorkerRows rows, const Band& band) {
+    constexpr double usual = 260, widest = 520, widestRow = 1900, edges = 28, secondPodRow = 94;
+    const std::size_t n = contents.cards.size();
+    double width = std::max(usual, longestRowOf(contents) * band.words + edges);
+    for (const CardContent& card : contents.cards)
+        width = std::max(width, nameAt + 8 + earInside +
+                                    titleWidth(hostOf(picture.machines[card.machine].spec.name), 12,
+                                               band.words));
+    CardGrid grid{.columns = n > 16 ? 6U : 4U, .cellW = std::min(width, widest)};
+    if (n == 5 || n == 6) grid.columns = grid.width(n) <= widestRow ? n : 3;
+    const CardPlan plan = planFor(contents, rows, grid.cellW, band);
+    grid.cellH = plan.leastHeight();
+    if (rows.secondPodRow && n <= grid.columns)
+        grid.cellH = std::clamp(plan.usefulHeight(), grid.cellH, grid.cellH + secondPodRow);
+    return grid;
 }
 
 } // namespace
@@ -37,27 +57,43 @@ double workerCardHeight(const cluster::Picture& picture, WorkerRows extra, doubl
 CardGrid workerGridOf(const cluster::Picture& picture, const std::vector<std::uint32_t>& workers,
                       WorkerRows extra, const Band& band) {
     const std::size_t n = workers.size();
-    const double words = band.words;
-    constexpr double behindName = 8, besidePods = 20;
-    const RowDemand rows = rowDemandOf(picture);
-    double width = std::max(workerWidth, rows.width(words) + besidePods);
-    for (const std::uint32_t m : workers)
-        width = std::max(width, nameAt + behindName + earInside +
-                                    titleWidth(hostOf(picture.machines[m].spec.name), 12, words));
-    CardGrid grid{.columns = 4, .cellW = std::min(width, widestWorker)};
-    // Up to six in a row: a second row would cost a small window more of its scale.
-    if (n == 5 || n == 6) grid.columns = grid.width(n) <= widestRowOfWorkers ? n : 3;
-    if (n > 8) grid.columns = columnsFor(n, grid.cellW, workerHeight, cardGap, 2);
-    grid.cellH = workerCardHeight(picture, extra, rows.height(words), n <= grid.columns);
-    return grid;
+    if (n == 0) return {};
+    const CardContents contents = contentsOf(picture, workers);
+    if (band.height <= 0) return gridWithoutRoom(picture, contents, extra, band);
+    constexpr double usualWidest = 34, comfortable = 16;
+    std::size_t mostRows = 0;
+    for (const CardContent& card : contents.cards)
+        mostRows = std::max(mostRows, card.all.workloads);
+    const double widest =
+        band.words * usualWidest * std::ceil(static_cast<double>(mostRows + 1) / 12);
+    const double narrowest = band.words * narrowestCard[static_cast<std::size_t>(band.fold)];
+    // Cards take another row while that fits and they are narrow, or while that saves height.
+    std::optional<CardGrid> best;
+    for (std::size_t rows = 1; rows <= n; ++rows) {
+        CardGrid grid{.columns = (n + rows - 1) / rows};
+        const double share = (band.width + cardGap) / static_cast<double>(grid.columns) - cardGap;
+        if (grid.rows(n) != rows || (share < narrowest && grid.columns > 1)) continue;
+        grid.cellW = std::floor(std::min(share, widest));
+        grid.cellH = planFor(contents, extra, grid.cellW, band).leastHeight();
+        if (!best || grid.height(n) <= std::max(band.height, best->height(n))) best = grid;
+        const bool fits = best->height(n) <= band.height;
+        if (share >= widest || (fits && share >= comfortable * band.words)) break;
+    }
+    const auto rows = static_cast<double>(best->rows(n));
+    const double share = (band.height + cardGap) / rows - cardGap;
+    const double useful = planFor(contents, extra, best->cellW, band).usefulHeight();
+    // The lowest card still has its name and one line.
+    const double least = band.fold == Fold::Least ? 3.2 * band.words : best->cellH;
+    best->cellH = std::max(least, std::min(share, std::max(useful, best->cellH)));
+    return *best;
 }
 
 CardGrid workerGridOnPage(const cluster::Picture& picture,
                           const std::vector<std::uint32_t>& workers, WorkerRows extra,
                           double width) {
-    constexpr double leastCard = 210, badge = 100, besidePods = 20, podsAt = 88;
-    const RowDemand rows = rowDemandOf(picture, true);
-    double least = std::max(leastCard, rows.width(pageWords) + besidePods);
+    constexpr double leastCard = 210, badge = 100, edges = 28;
+    const CardContents contents = contentsOf(picture, workers);
+    double least = std::max(leastCard, longestRowOf(contents) * pageWords + edges);
     for (const std::uint32_t index : workers) {
         const cluster::MachinePicture& m = picture.machines[index];
         const double name = wordWidth(m.spec.name, 15, 1);
@@ -69,8 +105,8 @@ CardGrid workerGridOnPage(const cluster::Picture& picture,
         least = std::max(least, pageNameAt + name + zone + last + 12);
     }
     CardGrid grid = gridAcross(width, workers.size(), least);
-    grid.cellH = podsAt + std::max(usualPodArea - 14, rows.height(pageWords)) +
-                 (extra.proxyRow ? proxyRow + 5 : 0);
+    grid.cellH =
+        planFor(contents, extra, grid.cellW, {.words = pageWords, .onPaper = true}).leastHeight();
     return grid;
 }
 
@@ -80,29 +116,22 @@ WorkerCard workerCardAt(const cluster::Picture& picture, std::uint32_t machine, 
     WorkerCard card;
     card.machine = machine;
     card.box = box;
-    const Box& b = card.box;
-    card.entry = {b.centre().x, b.y};
+    card.rows = rows;
+    card.onPage = band.onPaper;
+    card.dns = rows.proxyRow && picture.machines[machine].dns;
+    card.entry = {box.centre().x, box.y};
     if (rows.proxyRow && !band.onPaper) {
-        // A request goes into the card there: behind the name.
+        // A request goes into the card behind the name.
         constexpr double beside = 14;
-        const double name =
-            titleWidth(hostOf(picture.machines[card.machine].spec.name), 16, band.words);
+        const double name = titleWidth(hostOf(picture.machines[machine].spec.name), 16, band.words);
         card.entry.x =
-            std::min(std::max(b.centre().x, b.x + nameAt + name + beside), b.right() - beside);
+            std::min(std::max(card.entry.x, box.x + nameAt + name + beside), box.right() - beside);
     }
-    card.power = {b.x + 6, b.y + 8, 40, 32};
-    card.ear = {b.right() - earInside, b.y + cardEdge};
-    const double floor = haveFloor(picture) && !band.onPaper ? floorHeight : 0;
-    // Nothing stands between the rules of a node and its pods: a request passes there.
-    const bool proxy = rows.proxyRow;
-    const double bars = proxy ? b.bottom() - floor - 40 : b.y + 46;
-    card.cpu = {b.x + 68, bars, b.w - 124, 10};
-    card.memory = {b.x + 68, bars + 17, b.w - 124, 10};
-    if (proxy) card.proxy = {b.x + 8, b.y + 42, b.w - 16, 27};
-    card.dns = proxy && picture.machines[card.machine].dns;
-    card.podArea = {b.x + 10, b.y + 82, b.w - 20, proxy ? bars - 8 - (b.y + 82) : b.h - 88 - floor};
-    if (floor > 0) card.floor = {b.x, b.bottom() - floor, b.w, floor};
-    if (!picture.machines[card.machine].exists) card.power = {};
+    // The ear does without its word where that would take the room of the name.
+    const double word = std::max(earInside, 4.2 * band.words + 27);
+    const double name = titleWidth(hostOf(picture.machines[machine].spec.name), 12, band.words);
+    const bool named = nameAt + name + word <= box.w;
+    card.ear = {box.right() - (band.onPaper ? earInside : named ? word : 22), box.y + cardEdge};
     return card;
 }
 

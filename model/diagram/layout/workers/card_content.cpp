@@ -1,0 +1,222 @@
+#include "diagram/layout/workers/card_content.h"
+
+#include "diagram/layout/word_width.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace maqueta::diagram {
+namespace {
+
+using cluster::Picture;
+using cluster::PodLook;
+using cluster::PodPicture;
+
+constexpr std::size_t mostInBriefRow = 4;
+
+struct Tenant {
+    PodSlot slot;
+    cluster::Trouble trouble;
+    bool visited = false;
+};
+
+// A name breaks behind the separator that is nearest to its middle.
+double brokenWidth(std::string_view name) {
+    std::size_t best = 0;
+    const auto off = [&](std::size_t at) { return std::max(at, name.size() - at); };
+    for (std::size_t at = 1; at < name.size(); ++at)
+        if (std::string_view("-./").find(name[at - 1]) != name.npos && off(at) < off(best))
+            best = at;
+    return std::max(smallWidth(name.substr(0, best)), smallWidth(name.substr(best)));
+}
+
+void addRow(const Picture& picture, std::vector<PodSlot> pods, bool troubled,
+            std::vector<PodRow>& rows) {
+    const double name = smallWidth(labelOf(picture.pods[pods.back().pod], pods.back()));
+    rows.push_back({std::move(pods), name, troubled});
+}
+
+// Healthy pods that look alike become one with a number. A troubled pod always stands for itself.
+void addBriefRows(const Picture& picture, const std::vector<const Tenant*>& group,
+                  std::vector<PodRow>& rows) {
+    std::map<PodLook, std::vector<PodSlot>> alike;
+    std::vector<PodSlot> troubled;
+    for (const Tenant* each : group) {
+        (each->trouble.empty() ? alike[picture.pods[each->slot.pod].look] : troubled)
+            .push_back(each->slot);
+        if (troubled.size() == mostInBriefRow)
+            addRow(picture, std::exchange(troubled, {}), true, rows);
+    }
+    if (!troubled.empty()) addRow(picture, std::move(troubled), true, rows);
+    for (auto& [look, pods] : alike) {
+        if (pods.size() > mostInBriefRow) {
+            pods.front().standsFor = pods.size();
+            pods.resize(1);
+        }
+        addRow(picture, std::move(pods), false, rows);
+    }
+}
+
+PodSet podSetOf(const Picture& picture, std::span<const Tenant> tenants) {
+    PodSet set;
+    std::vector<std::vector<const Tenant*>> groups;
+    for (const Tenant& tenant : tenants) {
+        const PodPicture& pod = picture.pods[tenant.slot.pod];
+        PodSlot below = tenant.slot;
+        below.name = PodName::Below;
+        const std::string name = labelOf(pod, below);
+        set.pods.push_back({below, smallWidth(name), brokenWidth(name), tenant.visited});
+        if (pod.look != PodLook::Terminating) ++set.staying;
+        const auto sameWorkload = [&](const auto& group) {
+            const PodPicture& other = picture.pods[group.front()->slot.pod];
+            return other.workload == pod.workload && other.ns == pod.ns &&
+                   other.workloadKind == pod.workloadKind;
+        };
+        // The versions of a workload stand below one another.
+        auto group = std::find_if(groups.begin(), groups.end(), sameWorkload);
+        if (group == groups.end()) ++set.workloads;
+        while (group != groups.end() && sameWorkload(*group) &&
+               group->front()->slot.version != tenant.slot.version)
+            ++group;
+        if (group == groups.end() || !sameWorkload(*group)) group = groups.emplace(group);
+        group->push_back(&tenant);
+    }
+    for (const auto& group : groups) {
+        std::vector<PodSlot> pods;
+        for (const Tenant* each : group) pods.push_back(each->slot);
+        const bool troubled = std::any_of(
+            group.begin(), group.end(), [](const Tenant* each) { return !each->trouble.empty(); });
+        addRow(picture, std::move(pods), troubled, set.rows);
+        const std::size_t before = set.brief.size();
+        if (group.size() <= mostInBriefRow)
+            set.brief.push_back(set.rows.back());
+        else
+            addBriefRows(picture, group, set.brief);
+        set.rows.back().visited = group.front()->visited;
+        for (PodRow& row : std::span(set.brief).subspan(before))
+            row.visited = group.front()->visited;
+    }
+    return set;
+}
+
+// Each trouble is told once, with the first two workloads that have it.
+std::vector<WantedNote> notesOf(const Picture& picture, std::span<const Tenant> tenants) {
+    std::vector<std::pair<const Tenant*, std::set<std::string_view>>> found;
+    for (const Tenant& tenant : tenants) {
+        if (tenant.trouble.empty()) continue;
+        auto same = std::find_if(found.begin(), found.end(), [&](const auto& each) {
+            return each.first->trouble == tenant.trouble;
+        });
+        if (same == found.end()) same = found.insert(same, {&tenant, {}});
+        same->second.insert(picture.pods[tenant.slot.pod].workload);
+    }
+    std::vector<WantedNote> notes;
+    for (const auto& [first, names] : found) {
+        std::string who = labelOf(picture.pods[first->slot.pod], first->slot);
+        if (names.size() > 1)
+            who = std::string(*names.begin()) + ", " + std::string(*std::next(names.begin()));
+        if (names.size() > 2) who += " +" + std::to_string(names.size() - 2);
+        notes.push_back({{first->slot.pod, who}, noteWidth(who, first->trouble)});
+    }
+    return notes;
+}
+
+CardContent contentOf(const Picture& picture, std::uint32_t machine, std::vector<Tenant> tenants,
+                      bool daemons) {
+    const cluster::MachinePicture& node = picture.machines[machine];
+    const auto podOf = [&](const Tenant& t) -> const PodPicture& {
+        return picture.pods[t.slot.pod];
+    };
+    std::stable_sort(tenants.begin(), tenants.end(), [&](const Tenant& a, const Tenant& b) {
+        return podOf(a).created < podOf(b).created;
+    });
+    CardContent card;
+    card.machine = machine;
+    card.all = podSetOf(picture, tenants);
+    // What is wrong with a node explains what is wrong with its pods.
+    if (const base::Sentence why = picture.why(node); !why.empty())
+        card.why = noteWidth({}, {"NotReady", why});
+    else
+        card.notes = notesOf(picture, tenants);
+    card.name = smallWidth(hostOf(node.spec.name));
+    card.cordoned = node.unschedulable;
+    card.taints = ownTaintsOf(node);
+    if (!daemons) return card;
+    const auto first = std::stable_partition(tenants.begin(), tenants.end(), [&](const Tenant& t) {
+        return podOf(t).workloadKind != "DaemonSet";
+    });
+    // In the order of their names, they have the same places on every card.
+    std::stable_sort(first, tenants.end(), [&](const Tenant& a, const Tenant& b) {
+        return podOf(a).workload < podOf(b).workload;
+    });
+    card.usual = podSetOf(picture, {tenants.begin(), first});
+    card.daemons = podSetOf(picture, {first, tenants.end()});
+    return card;
+}
+
+} // namespace
+
+std::string labelOf(const PodPicture& pod, const PodSlot& slot) {
+    std::string label = slot.withNamespace ? pod.ns + "/" : "";
+    if (slot.name == PodName::Below)
+        return label + (pod.workloadKind == "StatefulSet" ? pod.name : pod.workload);
+    label += pod.workload;
+    if (slot.version > 0) label += " v" + std::to_string(slot.version);
+    if (slot.standsFor > 1) label += " × " + std::to_string(slot.standsFor);
+    return label;
+}
+
+double smallWidth(std::string_view text) {
+    constexpr double guessed = 1.08; // Letters may be wider than wordWidth() has them.
+    return wordWidth(text, 1, guessed);
+}
+
+double noteWidth(std::string_view who, const cluster::Trouble& trouble) {
+    constexpr double signs = 2, longestWho = 12, otherLanguage = 1.2;
+    return std::min(smallWidth(who), longestWho) + signs + smallWidth(trouble.word) +
+           otherLanguage * smallWidth(trouble.plain.text());
+}
+
+std::vector<std::string> ownTaintsOf(const cluster::MachinePicture& node) {
+    std::vector<std::string> taints = node.taints;
+    std::erase_if(taints, [&](const std::string& taint) {
+        return taint == cordonTaint || taint.starts_with("node.kubernetes.io/not-ready:") ||
+               taint.starts_with("node.kubernetes.io/unreachable:");
+    });
+    return taints;
+}
+
+CardContents contentsOf(const Picture& picture, std::span<const std::uint32_t> workers) {
+    CardContents out;
+    out.request = !picture.request.empty();
+    out.daemons = std::any_of(picture.workloads.begin(), picture.workloads.end(),
+                              [](const auto& each) { return each.kind == "DaemonSet"; });
+    std::map<std::string_view, std::string_view> homes;
+    std::set<std::string_view> namesakes;
+    for (const PodPicture& pod : picture.pods)
+        if (pod.machine >= 0 && homes.try_emplace(pod.workload, pod.ns).first->second != pod.ns)
+            namesakes.insert(pod.workload);
+    std::vector<std::vector<Tenant>> tenants(picture.machines.size());
+    for (std::uint32_t i = 0; i < picture.pods.size(); ++i) {
+        const PodPicture& pod = picture.pods[i];
+        if (pod.machine < 0) continue;
+        out.fences = out.fences || !pod.policies.empty();
+        PodSlot slot;
+        slot.pod = i;
+        slot.version = picture.versionOf(pod);
+        slot.withNamespace = namesakes.contains(pod.workload);
+        const bool visited =
+            !picture.visitors.empty() &&
+            std::any_of(picture.services.begin(), picture.services.end(),
+                        [&](const auto& service) { return service.leadsTo(pod.ns, pod.workload); });
+        tenants[static_cast<std::size_t>(pod.machine)].push_back(
+            {slot, picture.troubleOf(pod), visited});
+    }
+    for (const std::uint32_t machine : workers)
+        out.cards.push_back(contentOf(picture, machine, std::move(tenants[machine]), out.daemons));
+    return out;
+}
+
+} // namespace maqueta::diagram

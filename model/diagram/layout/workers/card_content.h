@@ -1,0 +1,79 @@
+// This says what the cards have to show, whatever their size is. Widths are counted in small words,
+// so that a layout can try many sizes with one count.
+#pragma once
+
+#include "cluster/picture/picture.h"
+#include "diagram/layout/workers/pod_slot.h"
+
+#include <span>
+
+namespace maqueta::diagram {
+
+// Returns the name at a slot. It is the workload's, or below a pod of a StatefulSet the pod's own,
+// with what the slot stands for: "web v2 × 7".
+std::string labelOf(const cluster::PodPicture& pod, const PodSlot& slot);
+
+// Returns the width of a text in small words of size 1. It errs on the wide side.
+double smallWidth(std::string_view text);
+// Returns the width of "who · word: plain" in the same way, with room for a longer language.
+double noteWidth(std::string_view who, const cluster::Trouble& trouble);
+
+// A large pod has its name below it.
+struct NamedPod {
+    PodSlot slot;
+    double name = 0;
+    double broken = 0;    // The name is so wide in two lines.
+    bool visited = false; // There are visitors, and a Service leads to it.
+};
+
+// These pods of one workload and version stand side by side, with one name behind them.
+struct PodRow {
+    std::vector<PodSlot> slots;
+    double name = 0;
+    bool troubled = false;
+    bool visited = false;
+};
+
+// The oldest pods come first, so that a newcomer takes the next free place and moves nobody.
+struct PodSet {
+    std::vector<NamedPod> pods;
+    std::vector<PodRow> rows;
+    // These are the rows for little room. None is long, and healthy pods that look alike may be
+    // one.
+    std::vector<PodRow> brief;
+    std::size_t staying = 0;   // So many pods are not on their way out.
+    std::size_t workloads = 0; // They belong to so many.
+};
+
+struct WantedNote {
+    TroubleNote note;
+    double width = 0;
+};
+
+struct CardContent {
+    std::uint32_t machine = 0;
+    PodSet all;
+    PodSet usual, daemons; // They divide `all` when the picture has a DaemonSet.
+    std::vector<WantedNote> notes;
+    double why = 0;  // The node needs this width to say why it is not Ready.
+    double name = 0; // This is the width of its name.
+    bool cordoned = false;
+    std::vector<std::string> taints; // Those that only repeat its state are left out.
+};
+
+struct CardContents {
+    std::vector<CardContent> cards;
+    bool daemons = false;
+    bool fences = false;
+    bool request = false; // Somebody follows one.
+};
+
+// `workers` are indices into Picture::machines.
+CardContents contentsOf(const cluster::Picture& picture, std::span<const std::uint32_t> workers);
+
+// Kubernetes puts this taint on a cordoned node.
+inline constexpr std::string_view cordonTaint = "node.kubernetes.io/unschedulable:NoSchedule";
+// Returns the taints of a node without those that Kubernetes derives from what its badge says.
+std::vector<std::string> ownTaintsOf(const cluster::MachinePicture& node);
+
+} // namespace maqueta::diagram

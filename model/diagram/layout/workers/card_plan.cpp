@@ -1,0 +1,255 @@
+#include "diagram/layout/workers/card_plan.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace maqueta::diagram {
+namespace {
+
+constexpr double cardInset = 10;
+constexpr double largestPod = 32; // This is a radius.
+constexpr double usualPod = 18;
+constexpr double floorInset = 3;
+constexpr double leastLargePod = 0.9; // A pod has this radius in small words, for its version.
+
+// Rows are so many small words high, and names so many long, at each fold.
+constexpr double rowLines[] = {1.45, 1.3, linePitch, linePitch};
+constexpr double rowNames[] = {11, 9, 7, leastName};
+
+std::size_t roundedUp(std::size_t count) {
+    constexpr std::size_t step = 3, least = 6;
+    return std::max(least, (count + step - 1) / step * step);
+}
+
+// A line breaks between words, so it is seldom full.
+double linesOfNote(double text, double room, double most) {
+    constexpr double filled = 0.88;
+    return text <= room ? 1 : std::min(most, std::ceil(text / (filled * room)));
+}
+
+} // namespace
+
+CardPlan::CardPlan(const CardContents& contents, const WorkerCard& like, Fold fold)
+    : contents_(contents), fold_(fold), inside_(like.box.w - 2 * cardInset) {
+    like_.box = {0, 0, like.box.w, 0};
+    like_.rows = like.rows;
+    like_.onPage = like.onPage;
+    like_.words = like.words;
+    const bool traffic = like.rows.proxyRow;
+    measures_ = {like.words, contents.fences && traffic,
+                 !like.rows.kubelet && !like.onPage && fold < Fold::Line};
+    if (contents.daemons && !like.onPage && fold < Fold::Line) {
+        const PodRows rows = rowsOf(0);
+        std::size_t lines = 1;
+        for (const CardContent& card : contents.cards)
+            while (!rows.fit(rows.wrapped(card.daemons.brief, inside_),
+                             {0, 0, inside_, rows.line * static_cast<double>(lines)}))
+                ++lines;
+        floor_ = rows.line * static_cast<double>(lines) + 2 * floorInset;
+    }
+    for (const CardContent& card : contents.cards) {
+        pods_ = std::max(pods_, podsOf(card).staying);
+        workloads_ = std::max(workloads_, podsOf(card).workloads);
+    }
+    pods_ = roundedUp(pods_);
+    // A rollout needs one more row. A page does not change, and a line is too dear to keep free.
+    if (like.onPage) pods_ = 1;
+    workloads_ = like.onPage || fold >= Fold::Line ? 2 : roundedUp(workloads_ + 1);
+}
+
+const PodSet& CardPlan::podsOf(const CardContent& content) const {
+    return floor_ > 0 ? content.usual : content.all;
+}
+
+double CardPlan::leastRadius() const {
+    return std::max(14.0, leastLargePod * like_.words);
+}
+
+// The line is the least one of the fold, or higher.
+PodRows CardPlan::rowsOf(double line) const {
+    constexpr double whole = 1000;
+    const auto step = static_cast<std::size_t>(fold_);
+    return {measures_, std::max(line, rowLines[step] * like_.words),
+            like_.onPage ? whole : rowNames[step]};
+}
+
+// Taints and troubles stand below the pods, so that those keep their places when one comes.
+void CardPlan::placeFoot(const CardContent& content, WorkerCard& card) const {
+    const double words = card.words, line = linePitch * words, room = inside_ / words;
+    const double mostLines = fold_ < Fold::Line ? 4 : 3;
+    Box& area = card.podArea;
+    // A card that is too low keeps its room for the names of its pods.
+    const auto take = [&](double lines, double each) {
+        if (fold_ == Fold::Least && card.box.h > 0)
+            lines = std::min(lines, std::floor(area.h / 2 / each));
+        const double height = std::max(0.0, lines) * each;
+        area.h -= height;
+        return Box{area.x, area.bottom(), area.w, height};
+    };
+    constexpr double badge = 8, aroundTaint = 2.6;
+    card.taints = content.taints;
+    const double title = std::max(16 * 1.34, words) * std::min(content.name, 9.0);
+    if (content.cordoned && (content.why > 0 || nameAt + title + badge * words > card.box.w))
+        card.taints.insert(card.taints.begin(), std::string(cordonTaint));
+    if (!card.taints.empty()) {
+        double width = 0;
+        for (const std::string& taint : card.taints)
+            width += std::min(room, smallWidth(taint) + aroundTaint);
+        const double lines = std::min({linesOfNote(width, room, 3), fold_ < Fold::Line ? 3.0 : 1.0,
+                                       static_cast<double>(card.taints.size())});
+        card.taintBox = take(lines, line + 6);
+    }
+    if (content.why > 0 && !card.bars)
+        card.why = take(linesOfNote(content.why, room, mostLines), line);
+    for (auto each = content.notes.rbegin(); each != content.notes.rend(); ++each) {
+        TroubleNote note = each->note;
+        note.box = take(linesOfNote(each->width, room, mostLines), line);
+        if (!note.box.empty()) card.notes.insert(card.notes.begin(), std::move(note));
+    }
+}
+
+// The pods get the height that the other parts leave, which is negative in a card without one.
+void CardPlan::divide(const CardContent& content, WorkerCard& card) const {
+    const Box& b = card.box;
+    const double words = card.words, line = linePitch * words, x = b.x + cardInset;
+    const bool roomy = fold_ < Fold::Line;
+    card.head = {b.x, b.y, b.w, std::max(roomy ? 42.0 : 30.0, words + (roomy ? 18 : 12))};
+    card.power = card.onPage ? Box{} : Box{b.x + 6, card.head.centre().y - 16, 40, 32};
+    const bool proxy = card.rows.proxyRow && (roomy || contents_.request);
+    card.proxy = {b.x + 8, card.head.bottom(), b.w - 16, proxy ? std::max(27.0, line + 6) : 0};
+    card.floor = {b.x, b.bottom() - floor_, b.w, floor_};
+    double top = card.proxy.bottom() + (proxy ? 10 : 0);
+    double bottom = card.floor.y - (roomy ? 6 : 4);
+    card.bars = fold_ == Fold::None;
+    card.load = card.why = card.taintBox = card.more = {};
+    if (roomy) {
+        // Nothing stands between the rules of a node and its pods, because a request passes there.
+        const double height = card.bars ? 2 * std::max(17.0, line) : line, apart = 5;
+        card.load = {x + 4, proxy ? bottom - height : top, inside_ - 6, height};
+        if (proxy)
+            bottom -= height + apart;
+        else
+            top += height + apart;
+    }
+    if (content.why > 0 && card.bars) card.why = std::exchange(card.load, {});
+    card.podArea = {x, top, inside_, bottom - top};
+    card.notes.clear();
+    placeFoot(content, card);
+}
+
+Box CardPlan::areaOf(const CardContent& content, double height) const {
+    WorkerCard card = like_;
+    card.box.h = height;
+    divide(content, card);
+    return card.podArea;
+}
+
+// A card's foot may take the room that is kept for more pods.
+template <class PodsHeight>
+double CardPlan::heightWith(PodsHeight podsHeight) const {
+    const double bare = -areaOf({}, 0).h;
+    double height = 0;
+    for (const CardContent& card : contents_.cards)
+        height = std::max({height, bare + podsHeight(podsOf(card), true),
+                           -areaOf(card, 0).h + podsHeight(podsOf(card), false)});
+    return height;
+}
+
+double CardPlan::heightOfLarge(double radius) const {
+    return heightWith([&](const PodSet& set, bool spare) {
+        return LargePods{measures_, radius}.height(set, inside_, spare ? pods_ : 0);
+    });
+}
+
+double CardPlan::heightOfRows(const PodRows& rows) const {
+    return heightWith([&](const PodSet& set, bool spare) {
+        const std::vector<PodRow> all = rows.wrapped(set.brief, inside_);
+        const std::size_t columns = rows.columns(all, inside_);
+        std::size_t lines = ((spare ? workloads_ : all.size()) + columns - 1) / columns;
+        // Columns of short names are narrower, so more of them may stand side by side.
+        const auto high = [&](std::size_t count) { return rows.line * static_cast<double>(count); };
+        while (!spare && lines > 1 && rows.fit(all, {0, 0, inside_, high(lines - 1)})) --lines;
+        return high(lines);
+    });
+}
+
+double CardPlan::leastHeight() const {
+    const double rows = heightOfRows(rowsOf(0));
+    if (fold_ != Fold::None) return rows;
+    // Large pods are worth some more height than rows, but not any.
+    constexpr double worth = 5;
+    const double large = heightOfLarge(std::max(usualPod, leastRadius()));
+    return large <= rows + worth * like_.words ? large : rows;
+}
+
+double CardPlan::usefulHeight() const {
+    return heightOfLarge(largestPod);
+}
+
+bool CardPlan::holds(double height) const {
+    const double large = heightOfLarge(std::max(usualPod, leastRadius()));
+    return std::min(large, heightOfRows(rowsOf(0))) <= height + 0.01;
+}
+
+bool CardPlan::placeLarge(std::span<WorkerCard* const> cards) const {
+    const double height = cards.front()->box.h + 0.01, least = leastRadius();
+    LargePods size{measures_, std::max(largestPod, least)};
+    while (size.radius > least && heightOfLarge(size.radius) > height)
+        size.radius = std::max(least, size.radius - 2);
+    // The smallest ones do without room for more.
+    for (std::size_t i = 0; i < cards.size(); ++i)
+        if (size.height(podsOf(contents_.cards[i]), inside_, 0) > cards[i]->podArea.h + 0.01)
+            return false;
+    for (std::size_t i = 0; i < cards.size(); ++i)
+        size.place(podsOf(contents_.cards[i]), cards[i]->podArea, cards[i]->pods);
+    return true;
+}
+
+void CardPlan::placeRows(std::span<WorkerCard* const> cards) const {
+    constexpr double highestLine = 2.2, step = 0.15, roomyName = 14;
+    const auto allFit = [&](const PodRows& size, bool brief) {
+        for (std::size_t i = 0; i < cards.size(); ++i) {
+            const PodSet& set = podsOf(contents_.cards[i]);
+            if (!size.fit(size.wrapped(brief ? set.brief : set.rows, inside_), cards[i]->podArea))
+                return false;
+        }
+        return heightOfRows(size) <= cards.front()->box.h + 0.01;
+    };
+    // Pods grow only while names stay whole, and while none has to stand for others that fit.
+    const PodRows least = rowsOf(0);
+    const bool brief = !allFit(least, false);
+    PodRows size = least;
+    for (double line = highestLine * like_.words; line > least.line; line -= step * like_.words) {
+        const PodRows larger{measures_, line, std::max(least.longestName, roomyName)};
+        if (!allFit(larger, brief)) continue;
+        size = larger;
+        break;
+    }
+    for (std::size_t i = 0; i < cards.size(); ++i) {
+        WorkerCard& card = *cards[i];
+        const PodSet& set = podsOf(contents_.cards[i]);
+        std::vector<PodRow> rows = size.wrapped(set.rows, inside_);
+        if (!size.fit(rows, card.podArea)) rows = size.wrapped(set.brief, inside_);
+        card.podsUnseen = size.place(std::move(rows), card.podArea, card.pods, card.more);
+    }
+}
+
+void CardPlan::fill(std::span<WorkerCard* const> cards) const {
+    for (std::size_t i = 0; i < cards.size(); ++i) {
+        divide(contents_.cards[i], *cards[i]);
+        cards[i]->pods.clear();
+        cards[i]->podsUnseen = 0;
+    }
+    if (!placeLarge(cards)) placeRows(cards);
+    if (floor_ == 0) return;
+    const PodRows size = rowsOf(0);
+    for (std::size_t i = 0; i < cards.size(); ++i) {
+        WorkerCard& card = *cards[i];
+        const Box area{card.podArea.x, card.floor.y + floorInset, inside_, floor_ - 2 * floorInset};
+        size.place(size.wrapped(contents_.cards[i].daemons.brief, inside_), area, card.pods,
+                   card.more);
+    }
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,52 @@
+// A plan says how all cards of a picture look inside, so that neighbours look alike. The grid asks
+// it how high a card has to be, and the cards ask it where their parts stand.
+#pragma once
+
+#include "diagram/layout/workers/pod_grid.h"
+#include "diagram/layout/workers/worker_card.h"
+
+namespace maqueta::diagram {
+
+// These are scene units on a card.
+inline constexpr double nameAt = 52;     // The name stands behind switch and lamp.
+inline constexpr double pageNameAt = 14; // A card on a page has neither.
+inline constexpr double earInside = 79;  // "kubelet" has room between the ear and the right edge.
+
+class CardPlan {
+public:
+    // The plan is for cards that are as wide as `like`, and have its rows and its words.
+    CardPlan(const CardContents& contents, const WorkerCard& like, Fold fold);
+
+    // Both heights are rounded up for some more pods, so that a rollout seldom changes them.
+    double leastHeight() const;
+    double usefulHeight() const; // A higher card would show nothing more.
+    // Returns whether cards of that height name all their workloads at this fold.
+    bool holds(double height) const;
+    // The cards stand in the order of the contents.
+    void fill(std::span<WorkerCard* const> cards) const;
+
+private:
+    void divide(const CardContent& content, WorkerCard& card) const;
+    void placeFoot(const CardContent& content, WorkerCard& card) const;
+    const PodSet& podsOf(const CardContent& content) const;
+    Box areaOf(const CardContent& content, double height) const;
+    template <class PodsHeight>
+    double heightWith(PodsHeight podsHeight) const;
+    double heightOfLarge(double radius) const;
+    double heightOfRows(const PodRows& rows) const;
+    PodRows rowsOf(double line) const;
+    double leastRadius() const;
+    bool placeLarge(std::span<WorkerCard* const> cards) const;
+    void placeRows(std::span<WorkerCard* const> cards) const;
+
+    const CardContents& contents_;
+    WorkerCard like_;
+    Fold fold_;
+    PodMeasures measures_;
+    double inside_;             // The parts of a card are so wide.
+    double floor_ = 0;          // It is the height of the floor.
+    std::size_t pods_ = 0;      // Cards keep room for so many pods,
+    std::size_t workloads_ = 0; // and for so many rows.
+};
+
+} // namespace maqueta::diagram
