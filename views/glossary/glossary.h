@@ -1,5 +1,5 @@
-// What each part of a cluster is: two plain sentences, with whom it talks. Said where the pointer
-// rests, in the inspector, and in the glossary.
+// The glossary says what each word and each part of a cluster is, in plain sentences. They are said
+// where the pointer rests, in the inspector, and in the glossary's box.
 #pragma once
 
 #include "cluster/picture/picture.h"
@@ -11,15 +11,18 @@
 namespace maqueta::views {
 
 struct Term {
-    QString name;
+    QString word; // This is Kubernetes' word. The others are in the language that is shown.
+    QString plain;
     QString says;
-    QVector<Part> parts; // that it is the word for in the picture; may be none
+    QString inEnglish; // The plain word is found in English, too.
 };
 
-// In the order of the language that is shown.
-QVector<Term> glossary(const cluster::Picture& picture);
+QVector<Term> glossary();
 
-// Empty for what explains itself, such as a fault.
+// Returns the parts of the picture that a Term::word names. There may be none.
+QVector<Part> partsCalled(const QString& word, const cluster::Picture& picture);
+
+// It is empty for what explains itself, such as a fault.
 QString explained(const Part& part, const cluster::Picture& picture);
 
 } // namespace maqueta::views

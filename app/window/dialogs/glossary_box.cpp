@@ -1,64 +1,124 @@
 #include "app/window/dialogs/glossary_box.h"
+
+#include "app/window/dialogs/find_action.h"
 #include "views/style/fonts.h"
 
 #include <QDialogButtonBox>
+#include <QKeyEvent>
+#include <QPushButton>
+#include <QScreen>
 #include <QVBoxLayout>
 
-#include <algorithm>
+#include <limits>
 
 namespace maqueta::app {
+namespace {
+
+// The smaller the better, and -1 does not fit. A word counts before what is said of it.
+int fitnessOfTerm(const QString& letters, const views::Term& term) {
+    if (term.word.compare(letters.trimmed(), Qt::CaseInsensitive) == 0) return 0;
+    const QString names = term.word + ' ' + term.plain + ' ' + term.inEnglish;
+    if (const int fit = fitness(letters, names); fit >= 0) return 1 + fit;
+    return fitness(letters, names + ' ' + term.says) < 0 ? -1 : 10'000;
+}
+
+} // namespace
 
 GlossaryBox::GlossaryBox(const cluster::Picture& picture, QWidget* parent)
     : QDialog(parent, Qt::Tool)
-    , terms_(views::glossary(picture))
+    , picture_(picture)
+    , terms_(views::glossary())
     , search_(new QLineEdit(this))
-    , names_(new QListWidget(this))
+    , words_(new QTreeWidget(this))
+    , title_(new QLabel(this))
+    , plain_(new QLabel(this))
     , says_(new QLabel(this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(QStringLiteral("glossary"));
     setWindowTitle(tr("Glossary"));
-    resize(views::scaled(280), 460);
+    resize(QSize(views::scaled(460), views::scaled(520)).boundedTo(screen()->availableSize()));
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
+    buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
     auto* rows = new QVBoxLayout(this);
     rows->setContentsMargins(16, 14, 16, 14);
-    rows->setSpacing(10);
+    rows->setSpacing(4);
     rows->addWidget(search_);
-    rows->addWidget(names_, 1);
-    rows->addWidget(says_);
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
+    rows->addSpacing(4);
+    rows->addWidget(words_, 1);
+    rows->addSpacing(10);
+    for (QLabel* label : {title_, plain_, says_}) rows->addWidget(label);
     rows->addWidget(buttons);
     search_->setPlaceholderText(tr("Search a word"));
     search_->setAccessibleName(search_->placeholderText());
     search_->setClearButtonEnabled(true);
-    names_->setAccessibleName(tr("Words"));
+    words_->setAccessibleName(tr("Words"));
+    words_->setColumnCount(2);
+    words_->setHeaderHidden(true);
+    words_->setRootIsDecorated(false);
+    words_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    words_->setStyleSheet(QStringLiteral(
+        "QTreeView { border: 0; border-bottom: 1px solid palette(mid); outline: 0; }"
+        "QTreeView::item { padding: 4px; }"
+        "QTreeView::item:selected { background: palette(text); color: palette(base); }"));
+    title_->setObjectName(QStringLiteral("sideTitle"));
+    plain_->setObjectName(QStringLiteral("soft"));
+    says_->setObjectName(QStringLiteral("says"));
     says_->setWordWrap(true);
-    says_->setMinimumHeight(7 * fontMetrics().lineSpacing());
+    says_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    says_->setMinimumHeight(views::scaled(72));
     says_->setAlignment(Qt::AlignTop);
-    for (const views::Term& term : terms_) names_->addItem(term.name);
+    for (const views::Term& term : terms_)
+        (new QTreeWidgetItem(words_, {term.word, term.plain}))
+            ->setFont(0, views::panelFont(13, views::semiBold));
+    words_->resizeColumnToContents(0);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::close);
     connect(search_, &QLineEdit::textChanged, this, &GlossaryBox::filter);
-    connect(names_, &QListWidget::currentRowChanged, this, &GlossaryBox::tell);
+    connect(words_, &QTreeWidget::currentItemChanged, this, &GlossaryBox::tell);
     connect(this, &QDialog::finished, this, [this] { Q_EMIT lit({}); });
-    names_->setCurrentRow(0);
+    filter({});
 }
 
-// A word is found by its name or by what is said of it; its name counts first.
-void GlossaryBox::filter(const QString& words) {
-    int best = -1;
-    for (int i = 0; i < names_->count(); ++i) {
-        const bool named = terms_[i].name.contains(words, Qt::CaseInsensitive);
-        const bool said = named || terms_[i].says.contains(words, Qt::CaseInsensitive);
-        names_->item(i)->setHidden(!said);
-        if (named && (best < 0 || !terms_[best].name.contains(words, Qt::CaseInsensitive)))
-            best = i;
-        else if (said && best < 0)
-            best = i;
+std::vector<Findable> GlossaryBox::findables(const std::function<GlossaryBox*()>& open) {
+    std::vector<Findable> all;
+    for (const views::Term& term : views::glossary())
+        all.push_back({tr("In the glossary: %1").arg(term.word), term.plain,
+                       [open, word = term.word] {
+                           if (GlossaryBox* box = open()) box->search_->setText(word);
+                       },
+                       // As one word it never outranks an action that has it as a keyword.
+                       (term.plain + ' ' + term.inEnglish).replace(QChar(' '), QChar('_'))});
+    return all;
+}
+
+// The arrows walk through the words while a person types.
+void GlossaryBox::keyPressEvent(QKeyEvent* event) {
+    const bool down = event->key() == Qt::Key_Down;
+    if (!down && event->key() != Qt::Key_Up) return QDialog::keyPressEvent(event);
+    const QTreeWidgetItem* now = words_->currentItem();
+    if (QTreeWidgetItem* next = down ? words_->itemBelow(now) : words_->itemAbove(now))
+        words_->setCurrentItem(next);
+}
+
+void GlossaryBox::filter(const QString& letters) {
+    QTreeWidgetItem* best = nullptr;
+    int bestFit = std::numeric_limits<int>::max();
+    for (int i = 0; i < terms_.size(); ++i) {
+        const int fit = fitnessOfTerm(letters, terms_[i]);
+        words_->topLevelItem(i)->setHidden(fit < 0);
+        if (fit < 0 || fit >= bestFit) continue;
+        best = words_->topLevelItem(i);
+        bestFit = fit;
     }
-    names_->setCurrentRow(best);
+    words_->setCurrentItem(best);
+    words_->scrollToItem(best);
 }
 
-void GlossaryBox::tell(int row) {
-    says_->setText(row < 0 ? tr("No such word.") : terms_[row].says);
-    Q_EMIT lit(row < 0 ? QVector<views::Part>{} : terms_[row].parts);
+void GlossaryBox::tell(QTreeWidgetItem* item) {
+    const views::Term term = terms_.value(words_->indexOfTopLevelItem(item));
+    title_->setText(term.word);
+    plain_->setText(term.plain);
+    says_->setText(item ? term.says : tr("No such word."));
+    Q_EMIT lit(item ? views::partsCalled(term.word, picture_) : QVector<views::Part>{});
 }
 
 } // namespace maqueta::app

@@ -1,13 +1,14 @@
-// The words of the cluster, to be searched. The one that is chosen lights its parts in the picture
-// beside it.
+// This box lets a person search the glossary. The word that is chosen lights its parts in the
+// picture beside it.
 #pragma once
 
+#include "app/window/actions/action_registry.h"
 #include "views/glossary/glossary.h"
 
 #include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
-#include <QListWidget>
+#include <QTreeWidget>
 
 namespace maqueta::app {
 
@@ -16,17 +17,25 @@ class GlossaryBox : public QDialog {
 
 public:
     GlossaryBox(const cluster::Picture& picture, QWidget* parent);
+    // Returns a line of Ctrl+K for each word. It shows that word in the box that `open` returns.
+    static std::vector<Findable> findables(const std::function<GlossaryBox*()>& open);
 
 Q_SIGNALS:
     void lit(const QVector<maqueta::views::Part>& parts); // none: the box was closed
 
-private:
-    void filter(const QString& words);
-    void tell(int row);
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
 
+private:
+    void filter(const QString& letters);
+    void tell(QTreeWidgetItem* item);
+
+    cluster::Picture picture_;
     QVector<views::Term> terms_;
     QLineEdit* search_;
-    QListWidget* names_;
+    QTreeWidget* words_;
+    QLabel* title_;
+    QLabel* plain_;
     QLabel* says_;
 };
 
