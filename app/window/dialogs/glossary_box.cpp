@@ -86,7 +86,7 @@ std::vector<Findable> GlossaryBox::findables(const std::function<GlossaryBox*()>
                            if (GlossaryBox* box = open()) box->search_->setText(word);
                        },
                        // As one word it never outranks an action that has it as a keyword.
-                       (term.plain + ' ' + term.inEnglish).replace(QChar(' '), QChar('_'))});
+                       QString(term.plain + ' ' + term.inEnglish).replace(' ', '_')});
     return all;
 }
 
