@@ -11,7 +11,7 @@
 namespace maqueta::app {
 namespace {
 
-constexpr std::size_t mostEntries = 30; // of the list of what was done
+constexpr std::size_t mostHistoryEntries = 30; // of the list of what was done
 
 QString shortClock(sim::Time at) {
     return QString::fromStdString(sim::clockText(at, 0));
@@ -154,7 +154,7 @@ void TimeActs::fillHistory(QMenu& menu) {
     const auto& edits = moment->edits;
     const auto done = static_cast<std::size_t>(
         std::count_if(edits.begin(), edits.end(), [](const EditInfo& e) { return !e.undone; }));
-    const std::size_t first = edits.size() > mostEntries ? edits.size() - mostEntries : 0;
+    const std::size_t first = edits.size() > mostHistoryEntries ? edits.size() - mostHistoryEntries : 0;
     for (std::size_t i = edits.size(); i-- > first;) {
         const EditInfo& edit = edits[i];
         QString text = QString::fromStdString(edit.text);

@@ -42,7 +42,7 @@ std::vector<views::ChartSample> chartSamples(const std::vector<history::Series::
     return out;
 }
 
-std::vector<application::ObjectId> objectsOfFrame(const views::Frame& frame) {
+std::vector<application::ObjectId> objectsOfMoment(const views::Frame& frame) {
     std::vector<application::ObjectId> objects;
     if (frame.application)
         for (const application::Node& node : frame.application->nodes) objects.push_back(node.id);
@@ -87,7 +87,7 @@ DockPages::DockPages(Session& session, QWidget* parent)
     connect(charts_, &views::ChartsPage::momentChosen, this, &DockPages::timeWanted);
     terminal_->setCompleter([&session](const QString& line) {
         const auto moment = session.latest();
-        return moment ? kubectl::completionsOf(line, objectsOfFrame(moment->frame)) : QStringList();
+        return moment ? kubectl::completionsOf(line, objectsOfMoment(moment->frame)) : QStringList();
     });
     connect(terminal_, &views::TerminalPage::entered, &session, &Session::command);
     connect(terminal_, &views::TerminalPage::interrupted, &session, &Session::interruptCommand);

@@ -15,7 +15,7 @@ constexpr double firstPost = 24;     // The arrow below the last sign runs at th
 constexpr double postPitch = 10;     // The arrows of other signs pass at the right, so far apart.
 
 // Returns the width that the arrows of the upper signs take.
-double besideSigns(std::size_t signs) {
+double widthBesideSigns(std::size_t signs) {
     return signs < 2 ? 0 : postPitch * static_cast<double>(signs + 1);
 }
 
@@ -68,7 +68,7 @@ void Composer::workload() {
     const std::vector<std::size_t> above = signs(joined, fenced);
     const bool toldAtGate = fenced && !gaveWay(UnitFold::Uses);
     if (toldAtGate) {
-        const double right = width_ - besideSigns(above.size());
+        const double right = width_ - widthBesideSigns(above.size());
         y_ += above.empty() ? 0 : 3;
         for (const std::size_t edge : policies) {
             const Node& policy = *graph_.find(graph_.edges[edge].from);
@@ -211,7 +211,7 @@ std::vector<std::size_t> Composer::signs(bool joined, bool fenced) {
     for (const Node* service : plan_.signs) {
         const bool last = service == plan_.signs.back();
         if (!above.empty()) y_ += joined ? 2 : 6;
-        const double shorter = joined ? 0 : besideSigns(plan_.signs.size());
+        const double shorter = joined ? 0 : widthBesideSigns(plan_.signs.size());
         above.push_back(sign(*service, width_ - shorter,
                              paper_ || (!gaveWay(UnitFold::ArrowWords) && (fenced || !last))));
     }

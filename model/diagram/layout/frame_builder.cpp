@@ -14,10 +14,10 @@ namespace {
 
 constexpr double baseWidth = 1088;
 constexpr double leastWidth = 400;
-constexpr double top = 8;
+constexpr double frameTop = 8;
 constexpr double rampHeight = 24;
 constexpr double aboveLegend = 10;
-constexpr double margin = 12;
+constexpr double frameMargin = 12;
 constexpr double belowLegend = 3;
 
 void addGutters(const Box& box, std::vector<double>& out) {
@@ -35,7 +35,7 @@ FrameBuilder::FrameBuilder(const cluster::Picture& of, const LayoutOptions& with
         width_ = with.pageWidth;
     else if (!with.room.empty())
         width_ =
-            std::max(leastWidth, std::floor(with.room.w / fit.scale) - 2 * (margin + highwayEnd));
+            std::max(leastWidth, std::floor(with.room.w / fit.scale) - 2 * (frameMargin + highwayEnd));
 }
 
 void FrameBuilder::widenTo(double least) {
@@ -53,8 +53,8 @@ double FrameBuilder::lowest() const {
     if (options.room.empty()) return 0;
     const double legend = legendHeight();
     // A named wait hangs a line of words below a card.
-    const double below = legend > 0 ? aboveLegend + legend + belowLegend : std::max(margin, words);
-    return top - margin + options.room.h / layout.fit.scale - below;
+    const double below = legend > 0 ? aboveLegend + legend + belowLegend : std::max(frameMargin, words);
+    return frameTop - frameMargin + options.room.h / layout.fit.scale - below;
 }
 
 Band FrameBuilder::bandAt(double y) const {
@@ -186,7 +186,7 @@ void FrameBuilder::finish() {
     layout.gaps = gapsOf(picture, layout);
     placeCardsFor(picture, options.room.empty() ? smallWords : words, layout);
     if (!workers_.empty() && !layout.fleet) layout.zones = areasOf(picture, layout);
-    Box all = united(layout.highway, {left, top, width_, 40});
+    Box all = united(layout.highway, {left, frameTop, width_, 40});
     if (layout.fleet) all = united(all, layout.fleet->box);
     for (const ZoneArea& zone : layout.zones) all = united(all, zone.box);
     for (const auto& card : layout.controlPlanes()) all = united(all, card.box);
@@ -203,9 +203,9 @@ void FrameBuilder::finish() {
     // It stands below all that somebody put farther down, too.
     if (!layout.legend.empty())
         layout.legend.y = std::max(layout.legend.y, all.bottom() + aboveLegend);
-    const double bottom = layout.legend.empty() ? all.bottom() + std::max(margin, words)
+    const double bottom = layout.legend.empty() ? all.bottom() + std::max(frameMargin, words)
                                                 : layout.legend.bottom() + belowLegend;
-    layout.bounds = {all.x - margin, all.y - margin, all.w + 2 * margin, bottom - all.y + margin};
+    layout.bounds = {all.x - frameMargin, all.y - frameMargin, all.w + 2 * frameMargin, bottom - all.y + frameMargin};
 }
 
 } // namespace maqueta::diagram

@@ -6,13 +6,13 @@ namespace maqueta::diagram {
 namespace {
 
 // Each step shrinks until its small words have `words` scene units, and then the next is tried.
-struct Step {
+struct FoldStep {
     Fold band;
     Fold workers;
     bool legend;
     int words;
 };
-constexpr Step steps[] = {
+constexpr FoldStep foldSteps[] = {
     {Fold::None, Fold::None, true, 19},   {Fold::None, Fold::None, false, 19},
     {Fold::Low, Fold::None, false, 19},   {Fold::Low, Fold::Low, false, 20},
     {Fold::Line, Fold::Low, false, 21},   {Fold::Line, Fold::Line, false, 24},
@@ -38,7 +38,7 @@ Fit fitFor(const Room& room, const std::function<bool(const Fit&)>& fits) {
     constexpr double leastUnits = 1100;
     const double largest = std::min(room.largestScale, room.w / leastUnits);
     Fit fit;
-    for (const Step& step : steps) {
+    for (const FoldStep& step : foldSteps) {
         const auto at = [&](int words) {
             const double scale = scaleOf(room, words);
             return Fit{scale, room.lettering.px(smallWords, scale), step.band, step.workers,

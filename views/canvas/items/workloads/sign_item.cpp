@@ -13,7 +13,7 @@
 namespace maqueta::views {
 namespace {
 
-using diagram::Sign;
+
 
 QString withDot(const QString& first, const QString& second) {
     return second.isEmpty() ? first : first + QStringLiteral(" · ") + second;
@@ -88,7 +88,7 @@ void tellIngress(SignFace& face, const cluster::IngressPicture& ingress) {
     if (face.lines != 2) face.second << kind;
 }
 
-void tellTrouble(SignFace& face, const Sign& sign) {
+void tellTrouble(SignFace& face, const diagram::Sign& sign) {
     const QString kind = toQString(sign.kindName());
     const QString word = sentenceText(sign.trouble.word), plain = sentenceText(sign.trouble.plain);
     const QString both = word + QStringLiteral(": ") + plain;
@@ -100,7 +100,7 @@ void tellTrouble(SignFace& face, const Sign& sign) {
 }
 
 // One pill without a name stands for all visitors together.
-void tellVisitors(SignFace& face, const cluster::Picture& picture, const Sign& sign) {
+void tellVisitors(SignFace& face, const cluster::Picture& picture, const diagram::Sign& sign) {
     const cluster::VisitsPicture visits = picture.visits(sign.name);
     if (picture.visitors.size() <= 1) face.title = CanvasText::tr("Visitors");
     face.troubled = visits.answeredOfThousand < 1000;
@@ -111,10 +111,10 @@ void tellVisitors(SignFace& face, const cluster::Picture& picture, const Sign& s
                                         : QStringList{rate, share};
 }
 
-SignFace faceOfSign(const CanvasScene& scene, const Sign& sign, int lines) {
+SignFace faceOfSign(const CanvasScene& scene, const diagram::Sign& sign, int lines) {
     const cluster::Picture& picture = scene.picture();
     SignFace face{.kind = sign.kind, .title = toQString(sign.title()), .lines = lines};
-    if (sign.kind == Sign::Kind::Visitors) {
+    if (sign.kind == diagram::Sign::Kind::Visitors) {
         tellVisitors(face, picture, sign);
     } else if (const cluster::IngressPicture* ingress = diagram::ingressAt(picture, sign.number)) {
         tellIngress(face, *ingress);
@@ -139,26 +139,26 @@ void writeInBox(Drawing& d, const diagram::Box& box, const QStringList& ways, co
 
 } // namespace
 
-Part partOfSign(const Sign& sign) {
-    return sign.kind == Sign::Kind::Visitors ? visitorsPart(sign.name)
+Part partOfSign(const diagram::Sign& sign) {
+    return sign.kind == diagram::Sign::Kind::Visitors ? visitorsPart(sign.name)
                                              : objectPart(sign.kindName(), sign.ns, sign.name);
 }
 
-const Sign& SignItem::sign() const {
+const diagram::Sign& SignItem::sign() const {
     return canvas().layout().signs()->signs[sign_];
 }
 
 QString SignItem::spoken() const {
-    Sign calm = sign();
+    diagram::Sign calm = sign();
     calm.trouble = {};
     const SignFace face = faceOfSign(canvas(), calm, 3);
     const QString name = toQString(sign().name);
-    if (sign().kind == Sign::Kind::Visitors)
+    if (sign().kind == diagram::Sign::Kind::Visitors)
         return QStringLiteral("%1 %2: %3")
             .arg(CanvasText::tr("Visitors"), name, face.second.join(QStringLiteral(", ")))
             .simplified();
     QStringList says{face.count, face.third.value(0)};
-    if (sign().kind == Sign::Kind::Service) {
+    if (sign().kind == diagram::Sign::Kind::Service) {
         const cluster::ServicePicture& service = canvas().picture().services[sign().number];
         if (service.type == "ExternalName") says.prepend(toQString(service.type));
         says << portWays(service).first();
@@ -174,7 +174,7 @@ QString SignItem::spoken() const {
 
 bool SignItem::isFollowed() const {
     const cluster::RequestLeg* leg = canvas().followed();
-    return leg && sign().kind == Sign::Kind::Service && sign().ns == leg->serviceNs &&
+    return leg && sign().kind == diagram::Sign::Kind::Service && sign().ns == leg->serviceNs &&
            sign().name == leg->service;
 }
 
@@ -183,7 +183,7 @@ bool SignItem::isGuardedByMarked() const {
         return std::ranges::count(policy.guarded, sign().number) > 0 &&
                isMarked(canvas().marks(), objectPart("NetworkPolicy", policy.ns, policy.name));
     };
-    return sign().kind == Sign::Kind::Service &&
+    return sign().kind == diagram::Sign::Kind::Service &&
            std::ranges::any_of(canvas().layout().signs()->policies, guards);
 }
 
@@ -191,7 +191,7 @@ bool SignItem::isGuardedByMarked() const {
 bool SignItem::inFocus() const {
     const cluster::RequestLeg* leg = canvas().followed();
     if (!leg || !canvas().frame().focus.isEmpty()) return PartItem::inFocus();
-    const bool fromOutside = leg->pod.empty() && sign().kind != Sign::Kind::Service;
+    const bool fromOutside = leg->pod.empty() && sign().kind != diagram::Sign::Kind::Service;
     return fromOutside || isFollowed() || !sign().trouble.empty();
 }
 
@@ -229,7 +229,7 @@ void AsksItem::drawCalls(Drawing& d, const diagram::SignBand& band) {
     if (band.callEdges.empty()) return;
     const double unit = canvas().layout().fit.words;
     std::vector<bool> marked;
-    for (const Sign& sign : band.signs)
+    for (const diagram::Sign& sign : band.signs)
         marked.push_back(isMarked(canvas().marks(), partOfSign(sign)));
     const auto isLit = [&](const diagram::CallEdge& call) {
         return marked[call.from] || marked[call.to];
@@ -285,8 +285,8 @@ void AsksItem::draw(Drawing& d) {
     const diagram::SignBand* band = layout.signs();
     if (!band) return;
     if (band->posts && layout.as<diagram::TrafficLayout>())
-        for (const Sign& sign : band->signs)
-            if (sign.kind != Sign::Kind::Visitors)
+        for (const diagram::Sign& sign : band->signs)
+            if (sign.kind != diagram::Sign::Kind::Visitors)
                 d.box({sign.box.x + 1.1 * layout.fit.words - 1.5, sign.box.bottom(), 3,
                        layout.highway.y - sign.box.bottom()},
                       0, d(Tone::Ramp));
