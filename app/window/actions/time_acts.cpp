@@ -154,7 +154,8 @@ void TimeActs::fillHistory(QMenu& menu) {
     const auto& edits = moment->edits;
     const auto done = static_cast<std::size_t>(
         std::count_if(edits.begin(), edits.end(), [](const EditInfo& e) { return !e.undone; }));
-    const std::size_t first = edits.size() > mostHistoryEntries ? edits.size() - mostHistoryEntries : 0;
+    const std::size_t first =
+        edits.size() > mostHistoryEntries ? edits.size() - mostHistoryEntries : 0;
     for (std::size_t i = edits.size(); i-- > first;) {
         const EditInfo& edit = edits[i];
         QString text = QString::fromStdString(edit.text);

@@ -87,7 +87,8 @@ DockPages::DockPages(Session& session, QWidget* parent)
     connect(charts_, &views::ChartsPage::momentChosen, this, &DockPages::timeWanted);
     terminal_->setCompleter([&session](const QString& line) {
         const auto moment = session.latest();
-        return moment ? kubectl::completionsOf(line, objectsOfMoment(moment->frame)) : QStringList();
+        return moment ? kubectl::completionsOf(line, objectsOfMoment(moment->frame))
+                      : QStringList();
     });
     connect(terminal_, &views::TerminalPage::entered, &session, &Session::command);
     connect(terminal_, &views::TerminalPage::interrupted, &session, &Session::interruptCommand);

@@ -34,8 +34,8 @@ FrameBuilder::FrameBuilder(const cluster::Picture& of, const LayoutOptions& with
     if (onPage())
         width_ = with.pageWidth;
     else if (!with.room.empty())
-        width_ =
-            std::max(leastWidth, std::floor(with.room.w / fit.scale) - 2 * (frameMargin + highwayEnd));
+        width_ = std::max(leastWidth,
+                          std::floor(with.room.w / fit.scale) - 2 * (frameMargin + highwayEnd));
 }
 
 void FrameBuilder::widenTo(double least) {
@@ -53,7 +53,8 @@ double FrameBuilder::lowest() const {
     if (options.room.empty()) return 0;
     const double legend = legendHeight();
     // A named wait hangs a line of words below a card.
-    const double below = legend > 0 ? aboveLegend + legend + belowLegend : std::max(frameMargin, words);
+    const double below =
+        legend > 0 ? aboveLegend + legend + belowLegend : std::max(frameMargin, words);
     return frameTop - frameMargin + options.room.h / layout.fit.scale - below;
 }
 
@@ -205,7 +206,8 @@ void FrameBuilder::finish() {
         layout.legend.y = std::max(layout.legend.y, all.bottom() + aboveLegend);
     const double bottom = layout.legend.empty() ? all.bottom() + std::max(frameMargin, words)
                                                 : layout.legend.bottom() + belowLegend;
-    layout.bounds = {all.x - frameMargin, all.y - frameMargin, all.w + 2 * frameMargin, bottom - all.y + frameMargin};
+    layout.bounds = {all.x - frameMargin, all.y - frameMargin, all.w + 2 * frameMargin,
+                     bottom - all.y + frameMargin};
 }
 
 } // namespace maqueta::diagram

@@ -13,8 +13,6 @@
 namespace maqueta::views {
 namespace {
 
-
-
 QString withDot(const QString& first, const QString& second) {
     return second.isEmpty() ? first : first + QStringLiteral(" · ") + second;
 }
@@ -140,8 +138,9 @@ void writeInBox(Drawing& d, const diagram::Box& box, const QStringList& ways, co
 } // namespace
 
 Part partOfSign(const diagram::Sign& sign) {
-    return sign.kind == diagram::Sign::Kind::Visitors ? visitorsPart(sign.name)
-                                             : objectPart(sign.kindName(), sign.ns, sign.name);
+    return sign.kind == diagram::Sign::Kind::Visitors
+               ? visitorsPart(sign.name)
+               : objectPart(sign.kindName(), sign.ns, sign.name);
 }
 
 const diagram::Sign& SignItem::sign() const {
