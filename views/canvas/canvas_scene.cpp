@@ -1,6 +1,7 @@
 #include "views/canvas/canvas_scene.h"
 
 #include "diagram/layout/workers/card_words.h"
+#include "views/canvas/fleet/fleet_item.h"
 #include "views/canvas/items/gauge_item.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/sync/scene_sync.h"
@@ -143,8 +144,8 @@ void CanvasScene::placePods() {
 void CanvasScene::bringIntoLine() {
     syncItems();
     const auto gone = [&](const Part& part) {
-        // On a board a pod may have given way to a number.
-        if (board() && part.kind == Part::Kind::Pod &&
+        // A pod may have given way to a number, or to a tile.
+        if ((board() || layout_.fleet) && part.kind == Part::Kind::Pod &&
             picture().pod(part.object.ns.toStdString(), part.object.name.toStdString()))
             return false;
         return boxOf(part).isNull();
@@ -265,13 +266,7 @@ Part CanvasScene::partAt(QPointF at) const {
         if (!item->part() || !item->hits(at)) continue;
         if (!best || item->zValue() > best->zValue()) best = item;
     }
-    if (!best) {
-        for (const diagram::WorkerCard& card : layout_.workers)
-            if (card.look == diagram::WorkerLook::Tiles && card.box.contains({at.x(), at.y()}))
-                return {.kind = Part::Kind::Machine,
-                        .machine = toQString(picture().machines[card.machine].spec.name)};
-        return {};
-    }
+    if (!best) return {};
     // The ear on a worker's card is its kubelet.
     if (best->part().kind == Part::Kind::Machine)
         for (const diagram::WorkerCard& card : layout_.workers) {
@@ -326,6 +321,9 @@ QString CanvasScene::powerSwitchAt(QPointF at) const {
         const double growY = std::max(0.0, smallestTarget - box.h) / 2;
         return toQt(box).adjusted(-growX, -growY, growX, growY).contains(at);
     };
+    if (const auto* tile =
+            layout_.fleet ? dynamic_cast<const TileItem*>(itemOf(partAt(at))) : nullptr)
+        return tile->power().contains(at) ? tile->part().machine : QString();
     for (const WorkerLine::Pill& pill : workerLine_.pills)
         if (hit({pill.box.x, pill.box.y, pill.box.h + 2 * workerLine_.larger, pill.box.h}))
             return toQString(picture().machines[pill.machine].spec.name);
@@ -387,15 +385,17 @@ QVector<Part> CanvasScene::walk() const {
     // Chips and pods follow their machine.
     QVector<Part> out;
     const auto inside = [](const Stop& inner, const Stop& outer) {
-        return &inner != &outer && outer.part.kind == Part::Kind::Machine &&
-               inner.part.kind != Part::Kind::Machine && outer.box.contains(inner.box.center());
+        return outer.part.kind == Part::Kind::Machine && inner.part.kind != Part::Kind::Machine &&
+               outer.box.contains(inner.box.center());
     };
+    const auto isMachine = [](const Stop& s) { return s.part.kind == Part::Kind::Machine; };
+    QVector<Stop> others = stops; // There may be thousands of machines.
+    others.removeIf(isMachine);
     for (const Stop& stop : stops) {
-        const bool owned = std::any_of(stops.cbegin(), stops.cend(),
-                                       [&](const Stop& s) { return inside(stop, s); });
-        if (owned) continue;
+        const auto owns = [&](const Stop& s) { return inside(stop, s); };
+        if (!isMachine(stop) && std::any_of(stops.cbegin(), stops.cend(), owns)) continue;
         out.append(stop.part);
-        for (const Stop& s : stops)
+        for (const Stop& s : others)
             if (inside(s, stop) && !out.contains(s.part)) out.append(s.part);
     }
     return out;
@@ -403,6 +403,8 @@ QVector<Part> CanvasScene::walk() const {
 
 // A part of a board may have several items. The smallest one that Tab stops at stands for it.
 const PartItem* CanvasScene::itemOf(const Part& part) const {
+    if (part.kind == Part::Kind::Machine)
+        if (const PartItem* tile = items_.value(TileItem::keyOf(part.machine))) return tile;
     const auto rank = [](const PartItem* item) {
         const QRectF box = item->target();
         return std::tuple(!item->walkable(), box.height(), box.y(), box.x());

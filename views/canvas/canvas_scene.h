@@ -143,6 +143,8 @@ protected:
     void drawBackground(QPainter* painter, const QRectF& rect) override;
 
 private:
+    friend class CloseUp; // It fills a second scene with the cards of a fleet.
+
     void syncItems();
     // What a new picture means for the places that things have; `before` may be none.
     void follow(const cluster::Picture* before);

@@ -291,7 +291,9 @@ void CanvasView::zoomBy(double factor) {
 
 // What is under the pointer stays under it.
 void CanvasView::zoomTo(QPoint viewportPoint, double scale) {
-    const double next = std::clamp(scale, smallestScale, largestScale);
+    const std::optional<diagram::Fleet>& fleet = scene_->layout().fleet;
+    const double largest = std::max(largestScale, fleet ? fleet->largestScale() : 0);
+    const double next = std::clamp(scale, smallestScale, largest);
     if (next == transform().m11()) return;
     const QPointF anchor = mapToScene(viewportPoint);
     fitted_ = false;

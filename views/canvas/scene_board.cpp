@@ -26,7 +26,13 @@ const diagram::Board* CanvasScene::board() const {
 
 void CanvasScene::setSeen(const QRectF& seen) {
     const QRectF before = std::exchange(seen_, seen);
-    if (before == seen || !board()) return;
+    if (before == seen) return;
+    // Only the tiles that are in sight become cards.
+    const auto asCards = [&](const auto& pool) { return pool.showsCardsAt(look_.scale); };
+    if (layout_.fleet &&
+        (before.size() != seen.size() || std::ranges::any_of(layout_.fleet->pools, asCards)))
+        return syncItems();
+    if (!board()) return;
     if (before.size() != seen.size()) return syncItems();
     // A view that pans only takes the line of workers along.
     const diagram::Point by{seen.x() - before.x(), seen.y() - before.y()};
@@ -72,6 +78,9 @@ void CanvasScene::layOutBoard() {
 
 void CanvasScene::followSelection() {
     if (!empty() && board() && marks_.selected != followedSelection_) relayout();
+    // A selected tile shows its faults.
+    if (layout_.fleet && std::exchange(followedSelection_, marks_.selected) != marks_.selected)
+        syncItems();
 }
 
 bool CanvasScene::lights(const cluster::PodPicture& pod, bool ofWorkloads) const {

@@ -7,7 +7,7 @@ using application::EdgeType;
 
 namespace {
 
-constexpr double cardInset = 11;
+constexpr double unitInset = 11;
 constexpr double fenceWidth = 7;
 constexpr double boardSignTip = 8;
 constexpr double forEndpoints = 110; // A sign needs about so much for their number.
@@ -149,7 +149,7 @@ std::size_t Composer::sign(const Node& node, double width, bool withTarget) {
         return graph_.problems[index].object == node.id;
     });
     at(board).hollow = !paper_ && facts.endpoints == 0 && facts.externalName.empty();
-    Scribe words = scribe(board, cardInset - 1, boardSignTip + 5, m_.signHeight);
+    Scribe words = scribe(board, unitInset - 1, boardSignTip + 5, m_.signHeight);
     words.put(node.id.name, m_.signName);
     if (paper_) {
         const bool written = words.tryRight(ports, m_.code);
@@ -250,7 +250,7 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
     double h = 0;
     if (named) {
         const double row = roomy ? 35 : paper_ ? 30 : 24;
-        Scribe words = scribe(body, cardInset + (roomy ? 1 : -1), cardInset, row);
+        Scribe words = scribe(body, unitInset + (roomy ? 1 : -1), unitInset, row);
         words.put(node.id.name, m_.name);
         if (roomy)
             words.putRight(node.id.kind, m_.soft);
@@ -271,7 +271,7 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
             {{box.w - 9, h + row / 2 + 4.7}, node.id.kind, m_.soft, Label::Align::Right});
     h += row;
     if (paper_) {
-        Scribe words(at(body), shortfall_, {cardInset - 1, h + 9}, box.w - 9, m_.line);
+        Scribe words(at(body), shortfall_, {unitInset - 1, h + 9}, box.w - 9, m_.line);
         h += 18 + words.sentence(image, m_.soft)
                       .putRight(besidePods ? "" : node.id.kind, m_.soft)
                       .grown();
@@ -282,7 +282,7 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
         const bool unreached =
             !facts.ports.empty() && survey_.to(node.id, EdgeType::Selects).empty();
         at(body).rules.push_back(h);
-        Scribe words(at(body), shortfall_, {cardInset + 1, h + 17.5}, box.w - 9, m_.line);
+        Scribe words(at(body), shortfall_, {unitInset + 1, h + 17.5}, box.w - 9, m_.line);
         words.sentence(unreached ? say(MAQUETA_TEXT("Board", "No Service leads here")) : image,
                        m_.soft);
         at(body).box.h += 26 + words.grown();
@@ -330,10 +330,10 @@ void Composer::pods(std::size_t body, double middle, double taken) {
     const std::size_t all = std::max(living.size(), static_cast<std::size_t>(std::max(wanted, 0)));
 
     const Box box = at(body).box;
-    const double left = roomy ? cardInset + 1 : cardInset - 2;
+    const double left = roomy ? unitInset + 1 : unitInset - 2;
     constexpr double smallPitch = 15;
     const auto roomBeside = [&](const std::string& text) {
-        return box.w - left - cardInset - labelWidth(text, m_.strong) - taken - 4;
+        return box.w - left - unitInset - labelWidth(text, m_.strong) - taken - 4;
     };
     shortfall_.needed = std::max(shortfall_.needed, smallPitch - roomBeside("00/00"));
     const std::string count = tallyText(roomBeside(tallyText(false)) < smallPitch);
@@ -369,7 +369,7 @@ void Composer::pods(std::size_t body, double middle, double taken) {
     if (count.empty()) return;
     at(body).labels.push_back(
         paper_ ? Label{behind, count, m_.strong}
-               : Label{{box.w - cardInset, baseline}, count, m_.strong, Label::Align::Right});
+               : Label{{box.w - unitInset, baseline}, count, m_.strong, Label::Align::Right});
 }
 
 std::string Composer::scalerText(const Node& node, bool widest) const {

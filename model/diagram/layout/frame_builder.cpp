@@ -141,8 +141,13 @@ void FrameBuilder::placeWorkers() {
     const double free = options.room.empty() ? 0 : std::max(1.0, lowest() - y);
     const Band band{left, y, width_, words, onPage(), layout.fit.workers, free};
     measured = {width_, y};
-    if (asTiles())
-        layout.fleet = placeFleet(picture, workers_, options.fleet, band, layout.workers);
+    if (asTiles()) {
+        const auto& groups =
+            counted.once<FleetGroups>([&] { return groupsOf(picture, workers_, options.fleet); });
+        layout.fleet = placeFleet(groups, band);
+        if (!measuring)
+            layout.workers = tilesOf(picture, groups, *layout.fleet, layout.highway.bottom());
+    }
     bottom_ = layout.fleet ? layout.fleet->box.bottom() : placeCards(band);
     if (const double height = legendHeight(); height > 0)
         layout.legend = {left, bottom_ + aboveLegend, width_, height};

@@ -1,4 +1,5 @@
 // A new picture seldom moves anything. This file says when the last layout still holds.
+#include "diagram/layout/fleet/census.h"
 #include "diagram/layout/layout.h"
 
 #include <algorithm>
@@ -14,7 +15,8 @@ bool stands(const MachinePicture& a, const MachinePicture& b) {
     return a.id == b.id && a.exists == b.exists && a.on == b.on && a.plugged == b.plugged &&
            a.spec.name == b.spec.name && a.spec.role == b.spec.role && a.spec.zone == b.spec.zone &&
            a.labels == b.labels && a.taints == b.taints && a.ready == b.ready &&
-           a.unschedulable == b.unschedulable;
+           a.unschedulable == b.unschedulable && a.nodeGroup == b.nodeGroup &&
+           isFull(a) == isFull(b);
 }
 bool stands(const cluster::ProcessPicture& a, const cluster::ProcessPicture& b) {
     return a.id == b.id && a.kind == b.kind && a.machine == b.machine && a.running == b.running &&

@@ -46,7 +46,6 @@ void faultOfWay(SceneSync& sync, std::size_t index, std::vector<diagram::Box>& b
 // Above the name on the card that it sits on, one beside the other; of a cut on the highway.
 void syncFaults(SceneSync& sync) {
     std::vector<diagram::Box> badges;
-    constexpr double smallest = 40; // of a home: a tile shows its machine's state only
     constexpr double apart = 6;
     struct Row {
         double from = 0; // the home's end that is taken so far
@@ -60,7 +59,9 @@ void syncFaults(SceneSync& sync) {
         const bool cut = all[i].isCut();
         const diagram::Box home =
             cut ? sync.scene.layout().highway : sync.scene.layout().boxOf(all[i].machines[0]);
-        if (home.empty() || home.w < smallest) continue;
+        // A tile has a sign instead.
+        const diagram::Layout& layout = sync.scene.layout();
+        if (home.empty() || (!cut && layout.fleet && layout.worker(all[i].machines[0]))) continue;
         const double edge = cut ? 46 : FaultItem::inset(toQt(home));
         const double width = std::min(
             FaultItem::width(sync.scene.look(), FaultItem::words(all[i], sync.scene.picture())),

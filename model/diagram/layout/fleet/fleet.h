@@ -61,13 +61,4 @@ Fleet placeFleet(const FleetGroups& groups, const Band& band);
 std::vector<WorkerCard> tilesOf(const cluster::Picture& picture, const FleetGroups& groups,
                                 const Fleet& fleet, double highway);
 
-inline Fleet placeFleet(const cluster::Picture& picture, std::span<const std::uint32_t> workers,
-                        const FleetLabels& labels, const Band& band,
-                        std::vector<WorkerCard>& tiles) {
-    const FleetGroups groups = groupsOf(picture, workers, labels);
-    Fleet fleet = placeFleet(groups, band);
-    tiles = tilesOf(picture, groups, fleet, band.y - 12);
-    return fleet;
-}
-
 } // namespace maqueta::diagram
