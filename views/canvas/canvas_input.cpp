@@ -3,6 +3,7 @@
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/controls/cut_editor.h"
 #include "views/canvas/wiring/canvas_tool.h"
+#include "views/canvas/words.h"
 #include "views/glossary/glossary.h"
 #include "views/style/trace_words.h"
 
@@ -18,6 +19,17 @@ namespace maqueta::views {
 namespace {
 
 constexpr double zoomStep = 1.0015; // per unit of the wheel's angle
+
+// A pod or a plate may lack the room for all that it has to say.
+QString stateInTip(const CanvasScene& scene, const Part& part) {
+    if (part.kind == Part::Kind::Object && scene.layout().as<diagram::WorkloadsLayout>())
+        return scene.spoken(part);
+    if (part.kind != Part::Kind::Pod) return {};
+    const cluster::PodPicture* pod =
+        scene.picture().pod(part.object.ns.toStdString(), part.object.name.toStdString());
+    return pod ? part.object.name + QStringLiteral(": ") + podInWords(scene.picture(), *pod)
+               : QString();
+}
 
 } // namespace
 
@@ -130,7 +142,11 @@ QString CanvasView::tipAt(QPoint viewportPoint) const {
         return (machine->on ? tr("A click cuts the power of %1.") : tr("A click switches %1 on."))
             .arg(QString::fromStdString(machine->spec.name));
     const Part part = partAt(viewportPoint);
-    if (part.kind != Part::Kind::Fault) return explained(part, scene_->picture());
+    if (part.kind != Part::Kind::Fault) {
+        const QString state = stateInTip(*scene_, part),
+                      meaning = explained(part, scene_->picture());
+        return state.isEmpty() || meaning.isEmpty() ? state + meaning : state + '\n' + meaning;
+    }
     const auto& faults = scene_->picture().faults;
     if (part.fault >= faults.size()) return {};
     return tr("%1. A click heals it.").arg(sentenceText(faults[part.fault].says));

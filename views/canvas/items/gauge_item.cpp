@@ -1,6 +1,7 @@
 #include "views/canvas/items/gauge_item.h"
 
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/items/workloads/plate_line.h"
 #include "views/canvas/items/workloads/plate_words.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
@@ -32,14 +33,27 @@ QString GaugeItem::spoken() const {
             .arg(toQString(d.name))
             .arg(d.available)
             .arg(keptTags().join(QStringLiteral(", ")));
-    return CanvasText::tr("Rolling update of %1: %2 old, %3 new, %4 available; at least %5, at "
-                          "most %6 pods")
-        .arg(toQString(d.name))
-        .arg(gauge_.older)
-        .arg(gauge_.newer)
-        .arg(d.available)
-        .arg(d.least)
-        .arg(d.most);
+    QStringList all{CanvasText::tr("Rolling update of %1: %2 old, %3 new, %4 available; at least "
+                                   "%5, at most %6 pods")
+                        .arg(toQString(d.name))
+                        .arg(gauge_.older)
+                        .arg(gauge_.newer)
+                        .arg(d.available)
+                        .arg(d.least)
+                        .arg(d.most)};
+    for (const cluster::ReplicaSetPicture& set : d.replicaSets)
+        if (set.wanted > 0) all << spokenSet(set);
+    return all.join(QStringLiteral(". "));
+}
+
+QString GaugeItem::versions() const {
+    const auto& sets = deployment().replicaSets;
+    if (sets.size() < 2 || gauge_.kind == diagram::Gauge::Kind::Kept)
+        return sets.empty() ? QString() : versionText(sets.front().revision);
+    const auto from =
+        std::max_element(sets.begin() + 1, sets.end(),
+                         [](const auto& a, const auto& b) { return a.ready < b.ready; });
+    return versionText(from->revision) + QStringLiteral(" → ") + versionText(sets.front().revision);
 }
 
 QStringList GaugeItem::keptTags() const {
@@ -67,8 +81,8 @@ double GaugeItem::drawKept(Drawing& d, double right) {
     return right;
 }
 
-// One slot a pod, from the left those that serve: old ones full, new ones striped, new ones that do
-// not count yet hollow. The tall line is the floor; the track ends at the ceiling.
+// Each pod has a slot, and those that serve come first. As on a pod, an old version fills only the
+// bottom and the new one all. The thick line is the floor, and the track ends at the ceiling.
 void GaugeItem::drawTrack(Drawing& d, const QRectF& track) {
     const Look& look = d.look();
     const cluster::DeploymentPicture& deployment = this->deployment();
@@ -90,16 +104,11 @@ void GaugeItem::drawTrack(Drawing& d, const QRectF& track) {
     const int serving = oldOnes + gauge_.newerReady;
     const int coming = serving + gauge_.newer - gauge_.newerReady;
     d.box(track, 3, look(Tone::Line));
-    parts(0, oldOnes, [&](const QRectF& r) { d.box(r, 2, hue); });
-    parts(oldOnes, serving, [&](const QRectF& r) {
-        d.box(r, 2, look(Tone::Canvas), hue, 1.6);
-        QPainterPath stripes;
-        for (double x = r.left() + 3; x < r.right() - 1; x += 4) {
-            stripes.moveTo(x, r.bottom() - 1.5);
-            stripes.lineTo(x, r.top() + 1.5);
-        }
-        d.stroke(stripes, hue, 1.8);
+    parts(0, oldOnes, [&](const QRectF& r) {
+        d.box(r, 2, look(Tone::Panel), hue, 1.2);
+        d.box(r.adjusted(0, 0.65 * r.height(), 0, 0), 1, hue);
     });
+    parts(oldOnes, serving, [&](const QRectF& r) { d.box(r, 2, hue); });
     parts(serving, coming,
           [&](const QRectF& r) { d.box(r, 2, look(Tone::Canvas), look(Tone::Pending), 1.6); });
     const double over = track.height() / 3; // of the two lines, beyond the track
@@ -111,25 +120,22 @@ void GaugeItem::drawTrack(Drawing& d, const QRectF& track) {
 }
 
 void GaugeItem::drawRollout(Drawing& d) {
-    const Look& look = d.look();
     const QRectF b = box();
-    const double base = b.center().y() + look.px(12) * 0.36;
-    const Words name{.px = 12, .weight = semiBold, .ink = look(Tone::Ink), .widest = 52};
-    double x = b.x() + inset + d.text({b.x() + inset, base}, toQString(deployment().name), name);
-    double right = b.right() - inset;
-    const Words words{.px = 12, .weight = medium, .ink = look(Tone::Ink), .align = Qt::AlignRight};
-    QString says = CanvasText::tr("%1 serve").arg(deployment().available);
-    if (gauge_.kind == diagram::Gauge::Kind::Kept) {
-        right = drawKept(d, right);
-        says.clear();
-    }
-    const double w = d.width(says, words);
-    if (!says.isEmpty() && right - w > x + 30) {
-        d.text({right, base}, says, words);
-        right -= w + 8;
-    }
-    x += 8;
-    drawTrack(d, {x, b.center().y() - 6, right - x, 12});
+    const double em = d.look().px(12), leastTrack = 3 * em;
+    const Words bold{.px = 12, .weight = semiBold, .ink = d(Tone::Ink)};
+    const Words plain{.px = 12, .ink = d(Tone::Ink)};
+    if (b.height() < 1.2 * em) return;
+    PlateLine line(d, b.x() + inset, b.right() - inset, b.center().y());
+    if (gauge_.kind == diagram::Gauge::Kind::Kept)
+        line.right = drawKept(d, line.right);
+    else
+        line.putRight(
+            {CanvasText::tr("%1 of %2").arg(deployment().available).arg(deployment().replicas)},
+            bold);
+    const double spared = leastTrack + line.takes(versions(), plain);
+    line.putCut(toQString(deployment().name), bold, std::min(spared, line.room() - 3 * em));
+    line.put({versions()}, plain);
+    if (line.room() > 0.6 * leastTrack) drawTrack(d, {line.left, line.middle - 6, line.room(), 12});
 }
 
 // How long the cluster goes on trying, in words of their own line above the track.
@@ -155,8 +161,8 @@ void GaugeItem::drawProgress(Drawing& d, const diagram::Ring& wait) {
     d.text({right, base}, says, words);
     const Words name{.px = 12, .weight = semiBold, .ink = look(Tone::Ink)};
     const QString called = toQString(deployment().name);
-    if (d.fits(called, name, right - d.width(says, words) - 8 - b.x() - inset))
-        d.text({b.x() + inset, base}, called, name);
+    PlateLine(d, b.x() + inset, right - d.width(says, words) - 8, middle)
+        .put({called + ' ' + versions(), versions(), called}, name);
     drawTrack(d, {b.x() + inset, b.bottom() - 4 - trackHeight, b.width() - 2 * inset, trackHeight});
 }
 

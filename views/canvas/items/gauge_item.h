@@ -26,6 +26,7 @@ private:
     void drawProgress(Drawing& d, const diagram::Ring& wait);
     void drawTrack(Drawing& d, const QRectF& track);
     void drawCounts(Drawing& d);
+    QString versions() const; // "v1 → v2"
     QStringList keptTags() const;
     double drawKept(Drawing& d, double right);
 
