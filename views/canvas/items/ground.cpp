@@ -398,10 +398,13 @@ void RailItem::draw(Drawing& d) {
         CanvasText::tr("%1 of %2 · %3 must agree").arg(running).arg(members).arg(quorum),
         CanvasText::tr("%1 · %2 must agree").arg(running).arg(quorum),
         CanvasText::tr("%1 of %2").arg(running).arg(members)};
-    if (static_cast<int>(running) == members)
-        ways = {CanvasText::tr("%1 copies · %2 must agree").arg(members).arg(quorum),
-                CanvasText::tr("%1 · %2 must agree").arg(members).arg(quorum),
-                CanvasText::tr("%1 copies").arg(members)};
+    const QString copies =
+        members == 1 ? CanvasText::tr("1 copy") : CanvasText::tr("%1 copies").arg(members);
+    if (static_cast<int>(running) == members && members == 1)
+        ways = {copies};
+    else if (static_cast<int>(running) == members)
+        ways = {CanvasText::tr("%1 · %2 must agree").arg(copies).arg(quorum),
+                CanvasText::tr("%1 · %2 must agree").arg(members).arg(quorum), copies};
     if (static_cast<int>(running) == members && learners > 0)
         ways = {CanvasText::tr("%1 vote, %2 learning · %3 must agree")
                     .arg(members)
@@ -425,7 +428,7 @@ void RailItem::draw(Drawing& d) {
         ways = {CanvasText::tr("two believe they lead · term %1 does").arg(picture.etcdTerm),
                 CanvasText::tr("two crowns · term %1 leads").arg(picture.etcdTerm),
                 CanvasText::tr("two crowns")};
-    if (canvas().frame().asks) ways = {CanvasText::tr("%1 copies").arg(members)};
+    if (canvas().frame().asks) ways = {copies};
     const Words soft{.px = 12, .ink = look(Tone::Ink)};
     d.text({x, b.center().y() + look.px(12) * 0.36}, d.firstThatFits(ways, soft, b.right() - x - 8),
            soft);

@@ -1,8 +1,10 @@
 #include "views/canvas/items/machines.h"
 
+#include "diagram/layout/workers/card_content.h"
 #include "diagram/layout/workers/worker_grid.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/motion.h"
+#include "views/canvas/items/workers/taint_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
@@ -84,9 +86,11 @@ void MachineItem::drawGround(Drawing& d) {
 }
 
 void MachineItem::drawSwitch(Drawing& d, QPointF at) {
+    if (!d.look().paper) drawPowerSwitch(d, at, machine().on);
+}
+
+void drawPowerSwitch(Drawing& d, QPointF at, bool on) {
     const Look& look = d.look();
-    if (look.paper) return;
-    const bool on = machine().on;
     d.strokeAt(at, powerGlyph(), look(on ? Tone::InkSoft : Tone::NotReady), look.stroke(2));
     if (on)
         d.dot(at + QPointF(17, 0), 4, look(Tone::Running), look(Tone::Running), 1.6);
@@ -197,9 +201,15 @@ void ControlPlaneItem::draw(Drawing& d) {
     const Words address{
         .px = 12, .ink = look(Tone::InkSoft), .align = Qt::AlignRight, .mono = true};
     const QString ip = toQString(m.ip);
-    if (says.isEmpty() && detail == Detail::Full &&
-        d.fits(ip, address, right - std::max(nameX + w + 10, road + besideRoad)))
-        d.text({right, b.y() + 25}, ip, address);
+    // The address gives way to the taint that keeps a selected pod off this node.
+    const cluster::PodPicture* pod = selectedPodOf(canvas());
+    const double from = std::max(nameX + w + 10, road + besideRoad), line = 1.5 * look.px(12);
+    if (says.isEmpty() && !pod && detail == Detail::Full &&
+        d.fits(ip, address, right - from - line))
+        right -= d.text({right, b.y() + 25}, ip, address);
+    if (right - from >= line)
+        drawTaints(d, {from, power.y() - line / 2, pod ? right - from : line, line},
+                   diagram::ownTaintsOf(m), pod);
     drawSwitch(d, power);
     if (!slim) {
         QPainterPath inner(QPointF(b.center().x(), b.y() + 42));
@@ -225,7 +235,7 @@ void ControlPlaneItem::drawStore(Drawing& d, const diagram::ControlPlaneCard& ca
     drawSwitch(d, {b.right() - 44, b.center().y()});
 }
 
-void ChipItem::drawDot(Drawing& d, QPointF at, const cluster::ProcessPicture* process) {
+void drawProcessDot(Drawing& d, QPointF at, const cluster::ProcessPicture* process) {
     const double r = 4.5;
     if (!process || !process->running) {
         d.dot(at, r, {}, d(Tone::NotReady), 1.8);
@@ -291,7 +301,7 @@ void ChipItem::draw(Drawing& d) {
     const bool high = b.height() > 2 * look.px(12) + 12; // It has room for its job, too.
     const bool oneLine = !high || detail != Detail::Full;
     const double dotY = oneLine ? middle : b.y() + 18;
-    if (look.px(13) > b.height()) return drawDot(d, {b.x() + 12, dotY}, process);
+    if (look.px(13) > b.height()) return drawProcessDot(d, {b.x() + 12, dotY}, process);
     const Words name{.px = 13, .weight = semiBold, .ink = look(Tone::Ink)};
     // A Controller Manager's key stands at the foot of its chip, where letters are not large; where
     // there is room for the name alone, heads sit on the chip's corner.
@@ -306,7 +316,7 @@ void ChipItem::draw(Drawing& d) {
         text = d.firstThatFits(names, name, b.width() - 26);
         nameY = atFoot ? std::min(dotY, b.y() + 6 + half) : std::max(dotY, b.bottom() - 6 - half);
     }
-    drawDot(d, {b.x() + 12, nameY}, process);
+    drawProcessDot(d, {b.x() + 12, nameY}, process);
     const double w = d.text({b.x() + 22, nameY + look.px(13) * 0.35}, text, name);
     Words job{.px = 12, .ink = look(Tone::InkSoft)};
     const bool keyBeside = keyed && kind == cluster::ProcessKind::ControllerManager;

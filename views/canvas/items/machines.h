@@ -11,6 +11,11 @@
 namespace maqueta::views {
 
 // Keeps the index of its machine in the picture; the scene renews it with every picture.
+// The switch stands at `at`, and its lamp beside it.
+void drawPowerSwitch(Drawing& d, QPointF at, bool on);
+// A process that is null does not run.
+void drawProcessDot(Drawing& d, QPointF at, const cluster::ProcessPicture* process);
+
 class MachineItem : public PartItem {
 public:
     MachineItem(const CanvasScene& scene, Part part) : PartItem(scene, part, Level::Card) {}
@@ -74,7 +79,6 @@ protected:
     double corner() const override { return slim_ ? 7 : 9; }
 
 private:
-    void drawDot(Drawing& d, QPointF at, const cluster::ProcessPicture* process);
     bool timerRuns() const;
     bool requestWaits() const;
     // Of the chip's right end, to what is drawn there above all items.
