@@ -6,7 +6,9 @@
 #include "app/window/main_window.h"
 #include "app/window/window.h"
 #include "cluster/defaults.h"
+#include "diagram/visits/visit_dots.h"
 #include "document/document.h"
+#include "views/canvas/canvas_scene.h"
 
 #include <QApplication>
 #include <QDeadlineTimer>
@@ -152,9 +154,20 @@ std::optional<Figure> frameClass(Lab&) {
     useSoftwareRendering();
     Stage stage;
     if (!stage.ready()) return {};
+    stage.window->session().act(cluster::SetVisitors{.to = "service/default/web", .perSecond = 40});
+    const auto& scene = *static_cast<const views::CanvasScene*>(stage.window->canvas()->scene());
+    const auto dots = [&] {
+        const views::Frame& frame = scene.frame();
+        if (scene.empty() || !frame.film) return 0.0;
+        return static_cast<double>(diagram::visitDotsAt(scene.picture(), scene.layout(),
+                                                        *frame.film, frame.movieMs, frame.speed)
+                                       .size());
+    };
+    constexpr double fullRoad = 30; // Frames count once so many dots are on their way.
+    if (!stage.waitFor([&] { return dots() >= fullRoad; }, openTimeoutMs)) return {};
     stage.app.watch(stage.window.get());
     if (!stage.waitFor([&] { return stage.app.busyFrames.size() >= frames; })) return {};
-    return Figure{quantile(stage.app.busyFrames, 0.95), "ms"};
+    return Figure{quantile(stage.app.busyFrames, 0.95), "ms", {{"dots", dots()}}};
 }
 
 // 240 workers with 10,000 pods, all of them Running, and one Deployment that grows.

@@ -66,7 +66,7 @@ Road fromHighway(const Layout& layout, const PodPlace& place) {
 }
 
 Road wayOverRoad(const cluster::Picture& picture, const Layout& layout, const VisitStep& step) {
-    constexpr double besideLane = 4; // Two directions keep apart.
+    constexpr double keepRight = 4;  // Two directions keep apart.
     constexpr double intoRoad = 110; // A visitor that nobody takes gets this far.
     const PodPlace from = placeOfPod(picture, layout, step.from);
     Road last; // It leads from the highway to the end.
@@ -103,7 +103,7 @@ Road wayOverRoad(const cluster::Picture& picture, const Layout& layout, const Vi
         return road;
     }
     const double end = last.points.front().x;
-    const double lane = layout.podLane + (!from.card ? 0 : end < start ? -besideLane : besideLane);
+    const double lane = layout.podLane + (!from.card ? 0 : end < start ? -keepRight : keepRight);
     road.to({start, lane});
     road.to({end, lane});
     road.to(last);
