@@ -180,17 +180,21 @@ Json toJson(const Document& d) {
     for (const history::Branch& b : d.journal.branches()) branches.push_back(branchToJson(b));
     Json layout = Json::object();
     for (const auto& [name, at] : d.layout) layout[name] = {at.first, at.second};
-    return {{"format", "maqueta"},
-            {"version", formatVersion},
-            {"model", cluster::modelNumber()},
-            {"topology", machines},
-            {"settings", d.settings.values},
-            {"seed", d.seed},
-            {"journal", {{"branches", branches}, {"current", d.journal.current()}}},
-            {"cursorNs", d.cursor.ns},
-            {"layout", layout},
-            {"notes", notesToJson(d.notes)},
-            {"groupBy", d.groupBy}};
+    Json json{{"format", "maqueta"},
+              {"version", formatVersion},
+              {"model", cluster::modelNumber()},
+              {"topology", machines},
+              {"settings", d.settings.values},
+              {"seed", d.seed},
+              {"journal", {{"branches", branches}, {"current", d.journal.current()}}},
+              {"cursorNs", d.cursor.ns},
+              {"layout", layout},
+              {"notes", notesToJson(d.notes)},
+              {"groupBy", d.groupBy}};
+    // A reader that lacks these fields would refuse the file, so they are written only when set.
+    if (!d.fleet.columns.empty()) json["nodeColumns"] = d.fleet.columns;
+    if (!d.fleet.rows.empty()) json["nodeRows"] = d.fleet.rows;
+    return json;
 }
 
 std::string toText(const Document& document) {
@@ -258,6 +262,7 @@ base::Result<Document> fromJson(const Json& json, const std::string& file) {
         d.notes = *std::move(notes);
     }
     d.groupBy = f.text("groupBy");
+    d.fleet = {f.text("nodeColumns"), f.text("nodeRows")};
     f.nothingElse();
     if (f.error()) return refuse(*f.error());
     return d;

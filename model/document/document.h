@@ -11,6 +11,7 @@
 #include "base/result.h"
 #include "cluster/options.h"
 #include "cluster/topology.h"
+#include "diagram/layout/fleet/fleet_labels.h"
 #include "diagram/notes/note.h"
 #include "history/journal.h"
 
@@ -44,6 +45,7 @@ struct Document {
     std::map<std::string, std::pair<double, double>> layout;
     std::vector<diagram::Note> notes = {};
     std::string groupBy = {}; // This label groups the application. Namespaces do when it is empty.
+    diagram::FleetLabels fleet = {};
 
     friend bool operator==(const Document&, const Document&) = default;
 };

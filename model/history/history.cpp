@@ -227,8 +227,9 @@ base::Status History::act(cluster::Intervention what) {
     return {};
 }
 
-std::optional<Act> History::undo() {
+std::optional<Act> History::undo(std::uint64_t backTo) {
     const Act* act = journal_.undo();
+    while (act && backTo != 0 && act->number != backTo) act = journal_.undo();
     if (!act) return std::nullopt;
     const Act taken = *act;
     // The moment itself is reached without the act: every event up to it has happened.

@@ -58,7 +58,8 @@ public:
     // Does something at the cursor. Refused acts leave no mark.
     base::Status act(cluster::Intervention what);
     // Moves the cursor to just before the last act and takes it back; nullopt when there is none.
-    std::optional<Act> undo();
+    // With the number of an act, all acts from that one on are taken back in one replay.
+    std::optional<Act> undo(std::uint64_t backTo = 0);
     // Plays the act that was taken back again, at its own time.
     std::optional<Act> redo();
     // Forgets the acts of the current branch after that moment, which has to lie as far as the run

@@ -29,9 +29,14 @@ bool ownsOrSelects(const cluster::Picture& picture, const ObjectReference& objec
 
 } // namespace
 
-FleetItem::FleetItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Ground) {}
+FleetItem::FleetItem(const CanvasScene& scene)
+    : PartItem(scene, {}, Level::Ground), closeUp_(scene) {}
 
-FleetItem::~FleetItem() = default;
+void FleetItem::follow() {
+    place(canvas().layout().fleet->box);
+    counted_ = nullptr;
+    closeUp_.place();
+}
 
 std::vector<bool> FleetItem::litMachines() const {
     const cluster::Picture& picture = canvas().picture();
@@ -60,6 +65,12 @@ void FleetItem::drawTiles(FleetPainter& painter) {
         if (showsBars(fleet.pools[fleet.poolOf[i]], canvas().look().scale) ||
             !painter.sees(tile.box))
             continue;
+        const QRectF box = painter.at(tile.box);
+        const bool isLit = !lit.empty() && lit[tile.machine];
+        if (closeUp_.shows(tile.machine)) {
+            if (isLit) d.box(box.adjusted(-2, -2, 2, 2), 11, {}, d(Tone::Leader), 2.4);
+            continue;
+        }
         const std::string& machine = canvas().picture().machines[tile.machine].spec.name;
         if (!canvas().showsAll() &&
             !canvas().shows({.kind = Part::Kind::Machine, .machine = toQString(machine)}))
@@ -67,12 +78,10 @@ void FleetItem::drawTiles(FleetPainter& painter) {
         diagram::TileState state = census_.tiles[i];
         // The head of the zone says that it has no power.
         if (state.silent && census_.zones[fleet.zoneOf[i]].dark()) state.off = false;
-        const QRectF box = painter.at(tile.box);
         const bool named = painter.writes() && box.width() > diagram::namedTileWidth - 0.5 &&
                            box.height() > diagram::namedTileHeight - 0.5;
-        drawTile(lit.empty() || lit[tile.machine] ? d : faint, box, state, named ? nameLine : 0);
-        if (!lit.empty() && lit[tile.machine])
-            d.box(box, std::min(5.0, box.height() / 5), {}, d(Tone::Leader), 2.4);
+        drawTile(lit.empty() || isLit ? d : faint, box, state, named ? nameLine : 0);
+        if (isLit) d.box(box, std::min(5.0, box.height() / 5), {}, d(Tone::Leader), 2.4);
         if (named)
             d.text({box.center().x(), box.y() + 14},
                    nameThatFits(d, toQString(machine), words, box.width() - 6), words);
@@ -86,7 +95,7 @@ void FleetItem::drawRings(FleetPainter& painter) {
         if (part.kind != Part::Kind::Machine) return;
         const std::int32_t machine = canvas().picture().machineIndex(part.machine.toStdString());
         const auto* tile = machine < 0 ? nullptr : canvas().layout().worker(std::uint32_t(machine));
-        if (!tile || !painter.sees(tile->box)) return;
+        if (!tile || !painter.sees(tile->box) || closeUp_.shows(tile->machine)) return;
         const QRectF box = painter.at(tile->box).adjusted(-apart, -apart, apart, apart);
         d.box(box, std::min(5 + apart, box.height() / 4), {}, d(tone), width, style);
     };
@@ -101,10 +110,13 @@ void FleetItem::draw(Drawing& d) {
     const diagram::Layout& layout = canvas().layout();
     if (std::exchange(counted_, canvas().frame().picture) != canvas().frame().picture)
         census_ = diagram::censusOf(canvas().picture(), *layout.fleet, layout.workers);
-    FleetPainter painter(d, *layout.fleet, census_, canvas().seen());
-    if (canvas().showsAll()) painter.draw();
-    drawTiles(painter);
-    drawRings(painter);
+    {
+        FleetPainter painter(d, *layout.fleet, census_, canvas().seen());
+        if (canvas().showsAll()) painter.draw();
+        drawTiles(painter);
+        drawRings(painter);
+    }
+    closeUp_.paint(d.painter());
 }
 
 TileItem::TileItem(const CanvasScene& scene, Part part) : MachineItem(scene, std::move(part)) {

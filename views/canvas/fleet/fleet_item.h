@@ -3,25 +3,25 @@
 #pragma once
 
 #include "diagram/layout/fleet/census.h"
+#include "views/canvas/fleet/close_up.h"
 #include "views/canvas/items/machines.h"
 
 #include <memory>
 
 namespace maqueta::views {
 
-class CloseUp;
 class FleetPainter;
 
 class FleetItem final : public PartItem {
 public:
     explicit FleetItem(const CanvasScene& scene);
-    ~FleetItem() override;
     QString spoken() const override { return {}; }
     bool shown() const override { return true; } // It leaves single machines out by itself.
     bool inFocus() const override { return true; }
 
-    // Call it when the places have changed.
-    void forget() { counted_ = nullptr; }
+    // Call it when the places have changed, or what is in sight.
+    void follow();
+    const CloseUp& closeUp() const { return closeUp_; }
 
 protected:
     void draw(Drawing& d) override;
@@ -32,6 +32,7 @@ private:
     void drawTiles(FleetPainter& painter);
     void drawRings(FleetPainter& painter);
 
+    CloseUp closeUp_;
     diagram::FleetCensus census_;
     std::shared_ptr<const cluster::Picture> counted_; // The census is that of this picture.
 };

@@ -1,5 +1,6 @@
 #include "views/canvas/fleet/tile_painter.h"
 
+#include "views/canvas/items/workers/taint_signs.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -115,13 +116,10 @@ void drawTileAnew(Drawing& d, const QRectF& box, const TileState& state, double 
     else
         d.stroke(outline, d(state.full ? Tone::Pending : Tone::RoadLine), line);
     if (state.tainted) {
-        const double leg = std::clamp(0.36 * side, 6.5, 11.0);
-        const QPointF corner = box.bottomRight();
-        const QPainterPath fold =
-            pathThrough({corner, corner - QPointF(leg, 0), corner - QPointF(0, leg)});
-        d.fill(fold, d(Tone::Ink));
-        d.stroke(pathThrough({corner - QPointF(leg, 0), corner - QPointF(0, leg)}), d(Tone::Panel),
-                 1);
+        const double radius = std::clamp(0.2 * side, 3.6, 5.5);
+        const QPointF at = box.bottomRight() - QPointF(radius + 1, radius + 1);
+        d.dot(at, radius + 1, d(Tone::Panel));
+        drawTaintSign(d, at, radius, {});
     }
     drawTileMarks(d, head > 0 ? gauge : box, state);
 }

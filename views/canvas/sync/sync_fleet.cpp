@@ -28,8 +28,12 @@ void syncFaultsOfTile(SceneSync& sync, const diagram::Fleet& fleet,
 
 void syncFleet(SceneSync& sync, const diagram::Fleet& fleet) {
     auto* all = sync.keep<FleetItem>(QStringLiteral("fleet"));
-    all->place(fleet.box);
-    all->forget();
+    all->follow();
+    const CloseUp& closeUp = all->closeUp();
+    for (const auto& [part, box] : closeUp.parts())
+        sync.keep<StandInItem>(QStringLiteral("near:%1:").arg(part.fault) + SceneSync::keyOf(part),
+                               part, &closeUp)
+            ->place({box.x(), box.y(), box.width(), box.height()});
     const std::vector<diagram::WorkerCard>& tiles = sync.scene.layout().workers;
     const QVector<Part>& selected = sync.scene.marks().selected;
     for (std::size_t i = 0; i < tiles.size(); ++i) {
@@ -38,7 +42,8 @@ void syncFleet(SceneSync& sync, const diagram::Fleet& fleet) {
         item->setMachine(tiles[i].machine);
         item->setCell(fleet.zoneOf[i], fleet.poolOf[i]);
         item->place(tiles[i].box);
-        if (selected.size() == 1 && selected.first() == part)
+        item->setPower(closeUp.powerOf(tiles[i].machine));
+        if (selected.size() == 1 && selected.first() == part && !closeUp.shows(tiles[i].machine))
             syncFaultsOfTile(sync, fleet, tiles[i]);
     }
 }

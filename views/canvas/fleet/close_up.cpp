@@ -1,0 +1,95 @@
+#include "views/canvas/fleet/close_up.h"
+
+#include "diagram/layout/workers/card_words.h"
+#include "diagram/layout/workers/worker_grid.h"
+#include "views/canvas/sync/scene_sync.h"
+
+#include <algorithm>
+#include <map>
+
+namespace maqueta::views {
+
+void CloseUp::mirror() {
+    inner_.frame_ = outer_.frame_;
+    inner_.marks_ = outer_.marks_;
+    inner_.zones_ = outer_.zones_;
+    inner_.pose_.heard = outer_.pose_.heard;
+    inner_.look_ = outer_.look_;
+    inner_.look_.scale /= magnified_;
+}
+
+void CloseUp::place() {
+    const diagram::Layout& layout = outer_.layout();
+    const diagram::Fleet& fleet = *layout.fleet;
+    const double scale = outer_.look().scale;
+    // Cards grow to their usual size on screen. From there on they get more room for their pods.
+    magnified_ = scale;
+    std::map<std::uint32_t, std::vector<const diagram::WorkerCard*>> tilesOfPools;
+    for (std::size_t i = 0; i < layout.workers.size(); ++i) {
+        const diagram::FleetPool& pool = fleet.pools[fleet.poolOf[i]];
+        if (!pool.showsCardsAt(scale) || !outer_.seen().intersects(toQt(layout.workers[i].box)))
+            continue;
+        tilesOfPools[fleet.poolOf[i]].push_back(&layout.workers[i]);
+        magnified_ = std::max(magnified_, pool.scaleOfCards());
+    }
+    mirror();
+    const double k = magnified_, words = inner_.look().px(diagram::smallWords);
+    // Of all subjects, this one alone has nothing but its workers when it is empty.
+    diagram::Layout cards;
+    cards.subject = diagram::TrafficLayout{};
+    cards.fit = {.scale = inner_.look().scale, .words = words};
+    const diagram::WorkerRows rows{.proxyRow = layout.as<diagram::TrafficLayout>() != nullptr};
+    std::vector<diagram::WorkerCard> all;
+    // Cards that are filled together have to be of one size.
+    for (const auto& [pool, tiles] : tilesOfPools) {
+        cards.workers.clear();
+        for (const diagram::WorkerCard* tile : tiles) {
+            const diagram::Box& b = tile->box;
+            cards.workers.push_back(diagram::workerCardAt(outer_.picture(), tile->machine,
+                                                          {b.x * k, b.y * k, b.w * k, b.h * k},
+                                                          rows, {.words = words}));
+        }
+        diagram::placeCardsFor(outer_.picture(), words, cards);
+        all.insert(all.end(), cards.workers.begin(), cards.workers.end());
+    }
+    std::ranges::sort(all, {}, &diagram::WorkerCard::machine);
+    cards.workers = std::move(all);
+    inner_.layout_ = std::move(cards);
+    SceneSync sync(inner_, inner_.items_);
+    syncWorkers(sync);
+    if (!inner_.layout().workers.empty()) syncFaults(sync);
+}
+
+void CloseUp::paint(QPainter& painter) {
+    if (inner_.layout().workers.empty()) return;
+    mirror();
+    painter.save();
+    painter.scale(1 / magnified_, 1 / magnified_);
+    const QRectF& seen = outer_.seen();
+    inner_.paintInto(painter, {seen.topLeft() * magnified_, seen.size() * magnified_}, false, {});
+    painter.restore();
+}
+
+QRectF CloseUp::outside(const QRectF& box) const {
+    return {box.topLeft() / magnified_, box.size() / magnified_};
+}
+
+QRectF CloseUp::powerOf(std::uint32_t machine) const {
+    const diagram::WorkerCard* card = inner_.layout().worker(machine);
+    return card ? outside(toQt(card->power)) : QRectF();
+}
+
+QList<std::pair<Part, QRectF>> CloseUp::parts() const {
+    QList<std::pair<Part, QRectF>> parts;
+    for (const PartItem* item : inner_.items_)
+        if (item->part() && item->part().kind != Part::Kind::Machine)
+            parts.append({item->part(), outside(item->target())});
+    return parts;
+}
+
+StandInItem::StandInItem(const CanvasScene& scene, Part part, const CloseUp* closeUp)
+    : PartItem(scene, std::move(part), Level::Pod), closeUp_(closeUp) {
+    setFlag(ItemHasNoContents);
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,48 @@
+// Zooming in turns tiles into the cards of workers. A card is made for words of about 12 units, and
+// a tile has only a few units in all. So a second scene holds the cards that are in sight, with the
+// usual items at their usual size, and is drawn scaled down onto their tiles.
+#pragma once
+
+#include "views/canvas/canvas_scene.h"
+
+namespace maqueta::views {
+
+class CloseUp {
+public:
+    explicit CloseUp(const CanvasScene& outer) : outer_(outer) {}
+
+    // Makes the cards of the tiles that are in sight and large enough.
+    void place();
+    void paint(QPainter& painter);
+
+    bool shows(std::uint32_t machine) const { return inner_.layout().worker(machine) != nullptr; }
+    // Boxes are in the units of the outer scene. This one is null where there is no such switch.
+    QRectF powerOf(std::uint32_t machine) const;
+    // Returns the pods and the badges of faults that are on the cards.
+    QList<std::pair<Part, QRectF>> parts() const;
+    QString spoken(const Part& part) const { return inner_.spoken(part); }
+
+private:
+    void mirror();
+    QRectF outside(const QRectF& box) const;
+
+    const CanvasScene& outer_;
+    CanvasScene inner_;
+    double magnified_ = 1; // A unit of the outer scene has so many of the inner one.
+};
+
+// It stands for a pod or a badge of the close-up, so that pointer and keyboard find it.
+class StandInItem final : public PartItem {
+public:
+    StandInItem(const CanvasScene& scene, Part part, const CloseUp* closeUp);
+    QString spoken() const override { return closeUp_->spoken(part()); }
+    bool shown() const override { return false; }
+
+protected:
+    void draw(Drawing&) override {}
+
+private:
+    const CloseUp* closeUp_;
+};
+
+} // namespace maqueta::views

@@ -1,0 +1,45 @@
+// This tool gives the fleet its controls: the switches of zones, the tips of tiles and bars, and
+// the button that chooses the labels of columns and rows. It only asks; the next frame says what
+// holds.
+#pragma once
+
+#include "diagram/layout/fleet/census.h"
+#include "views/canvas/wiring/canvas_tool.h"
+
+class QToolButton;
+
+namespace maqueta::views {
+
+class FleetTool final : public CanvasTool {
+    Q_OBJECT
+
+public:
+    explicit FleetTool(CanvasView& canvas);
+
+    bool press(const QMouseEvent& event) override;
+    bool release(const QMouseEvent& event) override;
+    bool doubleClick(const QMouseEvent& event) override;
+    void cancel() override { pressed_.reset(); }
+    QString tipAt(QPoint at) const override;
+    std::optional<Qt::CursorShape> cursorAt(QPoint at) const override;
+    void fillMenu(QMenu& menu, const Part& part) override;
+    void follow() override;
+
+Q_SIGNALS:
+    void powerWanted(const QStringList& machines, bool on);
+    void labelsChosen(const maqueta::diagram::FleetLabels& labels);
+
+private:
+    const diagram::Fleet* fleet() const;
+    diagram::FleetCensus census() const;
+    std::optional<std::size_t> switchAt(QPoint at) const; // Returns its zone.
+    // Returns the zone and the pool of the bar that is there.
+    std::optional<std::pair<std::size_t, std::size_t>> barAt(QPoint at) const;
+    void toggle(std::size_t zone);
+    void fillLabels(QMenu& menu);
+
+    QToolButton* button_;
+    std::optional<std::size_t> pressed_; // The switch of this zone is held down.
+};
+
+} // namespace maqueta::views
