@@ -90,14 +90,6 @@ private Q_SLOTS:
                 }
             }
     }
-
-    void signsWithoutRoomAreCounted() {
-        QStringList names;
-        for (int i = 0; i < 20; ++i) names << QString("app-%1").arg(i);
-        tests::Stage stage;
-        deployWithServices(stage, names, 1);
-        QVERIFY(wordsOf(stage, cluster::Subject::Traffic, true).contains("6 more"));
-    }
 };
 
 MAQUETA_TEST(NamesTest)

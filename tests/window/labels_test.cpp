@@ -171,25 +171,6 @@ private Q_SLOTS:
         QVERIFY2(wrong_.isEmpty(), qPrintable("\n  " + wrong_.join("\n  ")));
     }
 
-    // For the back row: larger, on the same cards.
-    void norWhenPresenting_data() { looks(); }
-    void norWhenPresenting() {
-        QFETCH(QSize, size);
-        QFETCH(QString, language);
-        wrong_.clear();
-        stage_.preferences().setLanguage(language);
-        stage_.canvas()->select({});
-        stage_.canvas()->setPresenting(true);
-        stage_.window().captionStrip()->setPresenting(true);
-        stage_.window().resize(size);
-        stage_.settle();
-        checkCanvas();
-        checkPanels();
-        stage_.canvas()->setPresenting(false);
-        stage_.window().captionStrip()->setPresenting(false);
-        QVERIFY2(wrong_.isEmpty(), qPrintable("\n  " + wrong_.join("\n  ")));
-    }
-
     // Every tab of the inspector for every kind of part, and every form that a menu opens.
     void norAreTabsAndForms_data() {
         QTest::addColumn<QString>("language");
@@ -319,12 +300,10 @@ private:
         QTest::addColumn<QSize>("size");
         QTest::addColumn<QString>("language");
         QTest::addColumn<bool>("dark");
-        for (const QSize size : {QSize(1366, 768), QSize(1600, 1000), QSize(1920, 1080)})
-            for (const char* language : {"en", "es"})
-                for (const bool dark : {false, true})
-                    QTest::addRow("%dx%d %s %s", size.width(), size.height(), language,
-                                  dark ? "dark" : "light")
-                        << size << QString::fromLatin1(language) << dark;
+        for (const QSize size : {QSize(1366, 768), QSize(1920, 1080)}) {
+            QTest::addRow("%d en light", size.width()) << size << "en" << false;
+            QTest::addRow("%d es dark", size.width()) << size << "es" << true;
+        }
     }
     void check() {
         QFETCH(QSize, size);

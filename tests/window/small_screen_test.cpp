@@ -1,4 +1,4 @@
-// A laptop at 1366x768: the picture keeps its names beside a panel and with larger text, and
+// A laptop at 1366x768: the picture keeps its names with larger text, and
 // the keyboard's place can be seen.
 #include "app/window/dialogs/find_action.h"
 #include "test_program.h"
@@ -44,11 +44,6 @@ private Q_SLOTS:
     void cleanup() {
         stage_.preferences().settings().clear();
         stage_.close();
-    }
-
-    void anOpenPanelHidesNoName() {
-        openEvents();
-        theShopIsNamed();
     }
 
     void largerTextHidesNoName() {

@@ -211,6 +211,8 @@ void ControlPlaneItem::draw(Drawing& d) {
         drawTaints(d, {from, power.y() - line / 2, pod ? right - from : line, line},
                    diagram::ownTaintsOf(m), pod);
     drawSwitch(d, power);
+    if (m.unschedulable)
+        drawCordonTape(d, {b.x() + corner(), b.y() + 1, b.width() - 2 * corner(), 5});
     if (!slim) {
         QPainterPath inner(QPointF(b.center().x(), b.y() + 42));
         inner.lineTo(b.center().x(), b.bottom() - 1);

@@ -10,12 +10,12 @@
 
 namespace maqueta::views {
 
-// Keeps the index of its machine in the picture; the scene renews it with every picture.
 // The switch stands at `at`, and its lamp beside it.
 void drawPowerSwitch(Drawing& d, QPointF at, bool on);
 // A process that is null does not run.
 void drawProcessDot(Drawing& d, QPointF at, const cluster::ProcessPicture* process);
 
+// Keeps the index of its machine in the picture; the scene renews it with every picture.
 class MachineItem : public PartItem {
 public:
     MachineItem(const CanvasScene& scene, Part part) : PartItem(scene, part, Level::Card) {}

@@ -12,6 +12,7 @@ void faultItem(SceneSync& sync, std::size_t index, const diagram::Box& box) {
 
 // On the way between its two machines, where no other badge is yet.
 void faultOfWay(SceneSync& sync, std::size_t index, std::vector<diagram::Box>& badges) {
+    if (sync.scene.layout().highway.empty()) return; // A close-up has no roads.
     const cluster::FaultPicture& fault = sync.scene.picture().faults[index];
     const diagram::Road road = diagram::Router(sync.scene.picture(), sync.scene.layout())
                                    .between(fault.machines[0], fault.others[0]);
