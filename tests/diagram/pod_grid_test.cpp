@@ -1,6 +1,7 @@
 // These stories are about the cards of workers: whoever reads the picture can say what runs where,
 // and what is wrong.
 #include "diagram/layout/workers/card_words.h"
+#include "diagram/layout/workers/tray.h"
 #include "diagram/layout/workers/worker_grid.h"
 #include "test_program.h"
 
@@ -63,7 +64,7 @@ struct Yard {
     void place(double width, double height, double words, Fold fold,
                diagram::WorkerRows rows = {}) {
         const diagram::Band band{0, 0, width, words, false, fold, height};
-        grid = diagram::workerGridOf(picture, workers, rows, band);
+        grid = diagram::workerGridOf(diagram::contentsOf(picture, workers), rows, band);
         layout.workers.clear();
         for (const std::uint32_t worker : workers)
             layout.workers.push_back(
@@ -179,10 +180,10 @@ private Q_SLOTS:
         yard.add(passing, 0);
         const diagram::Band band{0, 50, 1100, 16, false, Fold::Low};
         diagram::Tray tray;
-        QCOMPARE(diagram::sizeTray(yard.picture, band, tray), 50.0);
+        QCOMPARE(diagram::sizeTray(diagram::waitingPodsOf(yard.picture), band, tray), 50.0);
         yard.add(Yard::troubled("report", PodLook::Waiting, "Pending"), -1, 20);
-        QVERIFY(diagram::sizeTray(yard.picture, band, tray) > 50);
-        diagram::fillTray(yard.picture, band.words, tray);
+        QVERIFY(diagram::sizeTray(diagram::waitingPodsOf(yard.picture), band, tray) > 50);
+        diagram::fillTray(diagram::waitingPodsOf(yard.picture), band.words, tray);
         QCOMPARE(tray.notes.size(), 1U);
         QCOMPARE(tray.notes[0].who, std::string("report × 20"));
         QVERIFY(tray.notes[0].box.w >

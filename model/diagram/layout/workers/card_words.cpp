@@ -1,11 +1,16 @@
 #include "diagram/layout/workers/card_words.h"
 
 #include "diagram/layout/workers/card_plan.h"
+#include "diagram/layout/workers/tray.h"
 
 namespace maqueta::diagram {
 
+double sizeTray(const cluster::Picture& picture, const Band& band, Tray& tray) {
+    return sizeTray(waitingPodsOf(picture), band, tray);
+}
+
 void placeCardsFor(const cluster::Picture& picture, double words, Layout& layout) {
-    if (Tray* tray = layout.tray()) fillTray(picture, words, *tray);
+    if (Tray* tray = layout.tray()) fillTray(waitingPodsOf(picture), words, *tray);
     if (layout.fleet || layout.workers.empty()) return;
     std::vector<WorkerCard*> cards;
     std::vector<std::uint32_t> machines;

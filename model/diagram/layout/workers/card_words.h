@@ -14,9 +14,6 @@ inline constexpr double largestPodWords = 32;
 // Places all that is inside the cards and the tray, for small words of that size.
 void placeCardsFor(const cluster::Picture& picture, double words, Layout& layout);
 
-// Gives the tray its box at the top of the band, which is as wide as the tray may be, and returns
-// the y below it. A folded picture has a tray only while a pod is stuck in it.
 double sizeTray(const cluster::Picture& picture, const Band& band, Tray& tray);
-void fillTray(const cluster::Picture& picture, double words, Tray& tray);
 
 } // namespace maqueta::diagram

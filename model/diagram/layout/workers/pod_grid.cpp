@@ -7,11 +7,11 @@
 namespace maqueta::diagram {
 namespace {
 
-constexpr double figureWidth = 3.9; // It counts small words, as the next does.
-constexpr double longFigure = 5.8;
+constexpr double visitsWidth = 3.9; // It counts small words, as the next does.
+constexpr double longVisits = 5.8;
 constexpr double besideLargePod = 8;
-constexpr double beforeName = 5;
-constexpr double betweenColumns = 12; // A request passes there.
+constexpr double beforePodName = 5;
+constexpr double betweenPodColumns = 12; // A request passes there.
 
 std::size_t timesIn(double room, double size) {
     return static_cast<std::size_t>(std::max(0.0, room / size + 0.001));
@@ -34,7 +34,7 @@ double flowLarge(const LargePods& size, const PodSet& set, const Box& area, std:
         if (i >= set.pods.size()) return least;
         const NamedPod& pod = set.pods[i];
         const double name = cellOf(cellOf(pod.name) > 2 * pitch ? pod.broken : pod.name);
-        return std::min(area.w, std::max(name, hasFigure(i) ? figureWidth * size.words : 0));
+        return std::min(area.w, std::max(name, hasFigure(i) ? visitsWidth * size.words : 0));
     };
     count = std::max(count, set.pods.size());
     double y = area.y;
@@ -70,18 +70,18 @@ double rowRadius(const PodRows& size) {
     return 0.42 * size.line;
 }
 
-double rowPitch(const PodRows& size) {
+double podRowPitch(const PodRows& size) {
     return 2 * rowRadius(size) + (size.fences ? 4 : 1);
 }
 
 // Returns the width of a row without its pods.
 double wordsWidth(const PodRows& size, const PodRow& row, double longestName) {
-    const double figure = size.figures && row.visited ? figureWidth : 0;
-    return beforeName + (std::min(row.name, longestName) + figure) * size.words;
+    const double figure = size.figures && row.visited ? visitsWidth : 0;
+    return beforePodName + (std::min(row.name, longestName) + figure) * size.words;
 }
 
-double rowWidth(const PodRows& size, const PodRow& row, double longestName) {
-    return rowPitch(size) * static_cast<double>(row.slots.size()) +
+double podRowWidth(const PodRows& size, const PodRow& row, double longestName) {
+    return podRowPitch(size) * static_cast<double>(row.slots.size()) +
            wordsWidth(size, row, longestName);
 }
 
@@ -90,13 +90,13 @@ std::vector<double> columnWidths(const PodRows& size, const std::vector<PodRow>&
                                  std::size_t lines, double longestName) {
     std::vector<double> widths((rows.size() + lines - 1) / lines);
     for (std::size_t r = 0; r < rows.size(); ++r)
-        widths[r / lines] = std::max(widths[r / lines], rowWidth(size, rows[r], longestName));
+        widths[r / lines] = std::max(widths[r / lines], podRowWidth(size, rows[r], longestName));
     return widths;
 }
 
 double widthOfAll(const std::vector<double>& columns) {
-    return std::accumulate(columns.begin(), columns.end(), -betweenColumns,
-                           [](double sum, double one) { return sum + one + betweenColumns; });
+    return std::accumulate(columns.begin(), columns.end(), -betweenPodColumns,
+                           [](double sum, double one) { return sum + one + betweenPodColumns; });
 }
 
 // Returns the length of the columns when they are as few as the height allows, and equally long.
@@ -120,7 +120,7 @@ std::vector<double> fittedColumns(const PodRows& size, const std::vector<PodRow>
 }
 
 void placeRow(const PodRows& size, const PodRow& row, const Box& cell, std::vector<PodSlot>& out) {
-    const double pitch = rowPitch(size), text = linePitch * size.words;
+    const double pitch = podRowPitch(size), text = linePitch * size.words;
     double x = cell.x;
     for (const PodSlot& each : row.slots) {
         PodSlot& slot = out.emplace_back(each);
@@ -128,16 +128,16 @@ void placeRow(const PodRows& size, const PodRow& row, const Box& cell, std::vect
         slot.radius = rowRadius(size);
         x += pitch;
     }
-    const double behind = cell.right() - x - beforeName;
-    const double spare = (behind - beforeName) / size.words - row.name;
-    const bool counted = row.visited && (size.figures || spare >= figureWidth);
-    const double figure = counted ? std::clamp(spare, figureWidth, longFigure) * size.words : 0;
+    const double behind = cell.right() - x - beforePodName;
+    const double spare = (behind - beforePodName) / size.words - row.name;
+    const bool counted = row.visited && (size.figures || spare >= visitsWidth);
+    const double figure = counted ? std::clamp(spare, visitsWidth, longVisits) * size.words : 0;
     const double room = behind - figure;
     const double height = cell.h >= 2 * text && row.name * size.words > room ? 2 * text : text;
     PodSlot& last = out.back();
     last.name = PodName::Behind;
-    last.nameBox = {x + beforeName, last.at.y - height / 2,
-                    counted ? std::min(room, row.name * size.words + beforeName) : room, height};
+    last.nameBox = {x + beforePodName, last.at.y - height / 2,
+                    counted ? std::min(room, row.name * size.words + beforePodName) : room, height};
     if (counted) last.figure = {last.nameBox.right(), last.at.y - text / 2, figure, text};
 }
 
@@ -152,16 +152,17 @@ void LargePods::place(const PodSet& set, const Box& area, std::vector<PodSlot>& 
 }
 
 std::size_t PodRows::columns(const std::vector<PodRow>& rows, double width) const {
-    double widest = rowPitch(*this) + beforeName + leastName * words;
-    for (const PodRow& row : rows) widest = std::max(widest, rowWidth(*this, row, longestName));
-    return std::max<std::size_t>(1, timesIn(width + betweenColumns, widest + betweenColumns));
+    double widest = podRowPitch(*this) + beforePodName + leastName * words;
+    for (const PodRow& row : rows) widest = std::max(widest, podRowWidth(*this, row, longestName));
+    return std::max<std::size_t>(1, timesIn(width + betweenPodColumns, widest + betweenPodColumns));
 }
 
 std::vector<PodRow> PodRows::wrapped(const std::vector<PodRow>& rows, double width) const {
     std::vector<PodRow> out;
     for (const PodRow& row : rows) {
         const double name = std::min(wordsWidth(*this, row, longestName), 0.6 * width);
-        const std::size_t most = std::max<std::size_t>(1, timesIn(width - name, rowPitch(*this)));
+        const std::size_t most =
+            std::max<std::size_t>(1, timesIn(width - name, podRowPitch(*this)));
         for (std::size_t i = 0; i < row.slots.size(); ++i) {
             if (i % most == 0) out.push_back({{}, row.name, row.troubled, row.visited});
             out.back().slots.push_back(row.slots[i]);
@@ -203,7 +204,7 @@ std::size_t PodRows::place(std::vector<PodRow> rows, const Box& area, std::vecto
         for (std::size_t r = first; r < end; ++r) {
             // A name that would be cut takes a second line while the column has one to spare.
             const bool twice =
-                rowWidth(*this, rows[r], rows[r].name) > widths[column] + 1 && spare >= second;
+                podRowWidth(*this, rows[r], rows[r].name) > widths[column] + 1 && spare >= second;
             const Box cell{x, y, widths[column], line + (twice ? second : 0)};
             spare -= cell.h - line;
             y += cell.h;
@@ -212,7 +213,7 @@ std::size_t PodRows::place(std::vector<PodRow> rows, const Box& area, std::vecto
             else
                 placeRow(*this, rows[r], cell, out);
         }
-        x += widths[column] + betweenColumns;
+        x += widths[column] + betweenPodColumns;
     }
     return unseen;
 }

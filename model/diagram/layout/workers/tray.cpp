@@ -1,7 +1,6 @@
-// Pods that are stuck stand first in the tray, each workload with its reason. Pods that only pass
-// through stand behind them, without words.
+#include "diagram/layout/workers/tray.h"
+
 #include "diagram/layout/workers/card_content.h"
-#include "diagram/layout/workers/card_words.h"
 
 #include <algorithm>
 #include <cmath>
@@ -19,18 +18,6 @@ constexpr double trayCount = 3;  // So does the room of "+12".
 constexpr std::size_t mostStuckShown = 4;
 constexpr std::size_t mostStuckGroups = 24;
 
-struct StuckPods {
-    std::vector<std::uint32_t> pods;
-    cluster::Trouble trouble;
-    std::string who = {};
-};
-
-struct WaitingPods {
-    std::vector<StuckPods> stuck;
-    std::vector<std::uint32_t> passing;
-    std::size_t all = 0;
-};
-
 // A bound pod has its slot, and waits in the tray until its kubelet hears of it. Where nobody can
 // hear, it stands in its slot alone.
 bool waitsInTray(const Picture& picture, const PodPicture& pod) {
@@ -38,6 +25,37 @@ bool waitsInTray(const Picture& picture, const PodPicture& pod) {
     const cluster::MachinePicture& node = picture.machines[static_cast<std::size_t>(pod.machine)];
     return pod.look == PodLook::Assigned && node.on && node.plugged;
 }
+
+double trayLine(double words) {
+    return std::max(30.0, linePitch * words + 8);
+}
+
+// The slots in the tray follow the height of its line.
+double trayPitch(double line) {
+    return 0.85 * line;
+}
+
+std::size_t shownOf(const StuckPods& stuck) {
+    return stuck.pods.size() > mostStuckShown ? 1 : stuck.pods.size();
+}
+
+double stuckWidth(const StuckPods& stuck, double words) {
+    return trayPitch(trayLine(words)) * static_cast<double>(shownOf(stuck)) +
+           (noteWidth(stuck.who, stuck.trouble) + 1) * words;
+}
+
+// Returns how many lines of that width the stuck pods fill.
+std::size_t trayLinesFor(const WaitingPods& waiting, double words, double width) {
+    std::size_t lines = 1;
+    double x = 0;
+    for (const StuckPods& each : waiting.stuck) {
+        if (x > 0 && x + stuckWidth(each, words) > width) ++lines, x = 0;
+        x += stuckWidth(each, words);
+    }
+    return lines;
+}
+
+} // namespace
 
 WaitingPods waitingPodsOf(const Picture& picture) {
     std::vector<std::uint32_t> pods;
@@ -72,37 +90,6 @@ WaitingPods waitingPodsOf(const Picture& picture) {
     return out;
 }
 
-double trayLine(double words) {
-    return std::max(30.0, linePitch * words + 8);
-}
-
-// The slots in the tray follow the height of its line.
-double trayPitch(double line) {
-    return 0.85 * line;
-}
-
-std::size_t shownOf(const StuckPods& stuck) {
-    return stuck.pods.size() > mostStuckShown ? 1 : stuck.pods.size();
-}
-
-double stuckWidth(const StuckPods& stuck, double words) {
-    return trayPitch(trayLine(words)) * static_cast<double>(shownOf(stuck)) +
-           (noteWidth(stuck.who, stuck.trouble) + 1) * words;
-}
-
-// Returns how many lines of that width the stuck pods fill.
-std::size_t trayLinesFor(const WaitingPods& waiting, double words, double width) {
-    std::size_t lines = 1;
-    double x = 0;
-    for (const StuckPods& each : waiting.stuck) {
-        if (x > 0 && x + stuckWidth(each, words) > width) ++lines, x = 0;
-        x += stuckWidth(each, words);
-    }
-    return lines;
-}
-
-} // namespace
-
 Point Tray::placeOf(std::size_t nth) const {
     if (nth < waiting.size()) return waiting[nth].at;
     if (box.empty()) return box.centre();
@@ -115,9 +102,8 @@ Point Tray::placeOf(std::size_t nth) const {
             last.at.y};
 }
 
-double sizeTray(const Picture& picture, const Band& band, Tray& tray) {
+double sizeTray(const WaitingPods& waiting, const Band& band, Tray& tray) {
     constexpr double leastWidth = 28;
-    const WaitingPods waiting = waitingPodsOf(picture);
     const double words = band.words, edges = 2 * trayInset + trayCount * words;
     double width = edges + trayTitle * words;
     for (const StuckPods& each : waiting.stuck) width += stuckWidth(each, words);
@@ -131,8 +117,7 @@ double sizeTray(const Picture& picture, const Band& band, Tray& tray) {
     return tray.box.bottom();
 }
 
-void fillTray(const Picture& picture, double words, Tray& tray) {
-    const WaitingPods waiting = waitingPodsOf(picture);
+void fillTray(const WaitingPods& waiting, double words, Tray& tray) {
     const Box box = tray.box;
     tray = {.box = box, .unseen = waiting.all};
     if (box.empty()) return;

@@ -34,15 +34,12 @@ double longestRowOf(const CardContents& contents) {
 }
 
 // Nothing limits such a picture, so its cards are as wide as their names.
-CardGrid gridWithoutRoom(const cluster::Picture& picture, const CardContents& contents,
-                         WorkerRows rows, const Band& band) {
+CardGrid gridWithoutRoom(const CardContents& contents, WorkerRows rows, const Band& band) {
     constexpr double usual = 260, widest = 520, widestRow = 1900, edges = 28, secondPodRow = 94;
     const std::size_t n = contents.cards.size();
     double width = std::max(usual, longestRowOf(contents) * band.words + edges);
     for (const CardContent& card : contents.cards)
-        width = std::max(width, nameAt + 8 + earInside +
-                                    titleWidth(hostOf(picture.machines[card.machine].spec.name), 12,
-                                               band.words));
+        width = std::max(width, nameAt + card.name * band.words + 12 + earInside);
     CardGrid grid{.columns = n > 16 ? 6U : 4U, .cellW = std::min(width, widest)};
     if (n == 5 || n == 6) grid.columns = grid.width(n) <= widestRow ? n : 3;
     const CardPlan plan = planFor(contents, rows, grid.cellW, band);
@@ -56,10 +53,13 @@ CardGrid gridWithoutRoom(const cluster::Picture& picture, const CardContents& co
 
 CardGrid workerGridOf(const cluster::Picture& picture, const std::vector<std::uint32_t>& workers,
                       WorkerRows extra, const Band& band) {
-    const std::size_t n = workers.size();
+    return workerGridOf(contentsOf(picture, workers), extra, band);
+}
+
+CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band& band) {
+    const std::size_t n = contents.cards.size();
     if (n == 0) return {};
-    const CardContents contents = contentsOf(picture, workers);
-    if (band.height <= 0) return gridWithoutRoom(picture, contents, extra, band);
+    if (band.height <= 0) return gridWithoutRoom(contents, extra, band);
     constexpr double usualWidest = 34, comfortable = 16;
     std::size_t mostRows = 0;
     for (const CardContent& card : contents.cards)
