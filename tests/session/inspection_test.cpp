@@ -75,6 +75,47 @@ private Q_SLOTS:
         QVERIFY(definition.yaml.contains("plural: offers"));
     }
 
+    void aPodIsOpenedAndItsSecretIsOnlyNamed() {
+        apply(R"({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "key"},
+            "stringData": {"word": "sesame"}})");
+        apply(R"({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "full"}, "spec": {
+            "initContainers": [{"name": "first", "image": "first:v1"}],
+            "containers": [{"name": "app", "image": "app:v1",
+                "readinessProbe": {"httpGet": {"path": "/ok", "port": 80}},
+                "envFrom": [{"secretRef": {"name": "key"}}],
+                "volumeMounts": [{"name": "tmp", "mountPath": "/tmp"}]}],
+            "volumes": [{"name": "tmp", "emptyDir": {}}]}})");
+        story_.run(sim::seconds(30));
+        story_.act(cluster::Misbehave{"default", "full", {}, {}, cluster::Misbehave::How::Crash});
+        story_.run(sim::seconds(40));
+        const auto containers = inspected({"Pod", "default", "full"}).containers;
+        QCOMPARE(containers.size(), 2U);
+        QCOMPARE(containers[0].word, "Completed");
+        const views::ContainerFacts& app = containers[1];
+        QCOMPARE(app.container.restarts, 1);
+        QCOMPARE(app.probes.at(0).name, "Readiness probe passes:");
+        QCOMPARE(app.probes.at(0).says, "GET :80/ok every 10 s");
+        QVERIFY(app.uses ==
+                (std::vector<views::Entry>{{"emptyDir tmp", "at /tmp"},
+                                           {"Secret key", "as variables", views::Entry::Mood::Plain,
+                                            views::objectPart("Secret", "default", "key")}}));
+        QCOMPARE(app.log.size(), 1);
+        QVERIFY(app.previousLog.last().contains("ends with exit code"));
+    }
+
+    void aQuotasRefusalStandsFirstAndAmongTheEvents() {
+        apply(R"({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "few"},
+            "spec": {"hard": {"pods": "6"}}})");
+        story_.deploy("many", 3);
+        story_.run(sim::seconds(20));
+        const auto facts = inspected({"Deployment", "default", "many"});
+        QVERIFY(facts.problems.at(0).contains("exceeded quota"));
+        QCOMPARE(facts.warnings.size(), 1U);
+        QVERIFY(facts.warnings[0].message.contains("exceeded quota"));
+        QCOMPARE(facts.lists.at(0).entries.at(0).part.object.kind, "ReplicaSet");
+        QCOMPARE(facts.lists.at(1).heading, "Pods (1)");
+    }
+
     void aServiceListsItsEndpointsWithProblemsFirst() {
         story_.act(cluster::PowerOff{"worker-2"});
         story_.run(sim::seconds(70));

@@ -129,12 +129,12 @@ inline PlainPods plainPods(const cluster::World& world,
     return out;
 }
 
-// Every field but the obstacle; one that is added has to be added here, or this does not compile.
+// A field that is added has to be named here, or this does not compile. Obstacles, containers,
+// claims, tolerations and troubles have tests of their own.
 inline std::string told(const cluster::PodPicture& pod) {
     const auto& [ns, name, uid, workload, workloadKind, revision, image, ip, machine, look, phase,
                  running, onlyRunning, reason, message, obstacle, restarts, cpuMilli, memory,
-                 created, calls, policies] = pod;
-    static_cast<void>(obstacle);
+                 created, calls, policies, containers, claims, tolerations, trouble] = pod;
     std::string out = ns + "/" + name + " asks " + calls;
     for (const std::string& policy : policies) out += " | " + policy;
     for (const std::string* text :

@@ -1,0 +1,150 @@
+// A pod in trouble has kubectl's word and a few plain ones, and a pod on its usual way has neither.
+#include "cluster/picture/picture_maker.h"
+#include "cluster/picture/pod_trouble.h"
+#include "stories/story.h"
+#include "test_program.h"
+
+using namespace maqueta;
+
+class PodTroubleTest : public QObject {
+    Q_OBJECT
+
+    tests::Story story_;
+    cluster::PictureMaker maker_; // It keeps pods from one picture to the next, as a window's does.
+
+    // The patches are merged into the pod's spec and into its container.
+    void create(const std::string& name, const char* container, const char* spec = "{}") {
+        base::Json c{{"name", "app"}, {"image", "app:v1"}};
+        c.merge_patch(base::Json::parse(container));
+        base::Json pod{{"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", {{"name", name}}}};
+        pod["spec"] = base::Json::parse(spec);
+        pod["spec"]["containers"] = base::Json::array({c});
+        story_.act(cluster::ApplyObjects{.objects = {pod}, .title = name});
+    }
+    QString troubleOf(const std::string& name) {
+        const cluster::Picture now = maker_.make(story_.world());
+        const cluster::PodPicture* pod = now.pod("default", name);
+        const cluster::Trouble trouble = pod ? now.troubleOf(*pod) : cluster::Trouble{};
+        return QString::fromStdString(trouble.empty() ? ""
+                                                      : trouble.word + ": " + trouble.plain.text());
+    }
+    void comesTo(const std::string& name, const QString& wanted) {
+        story_.runUntil([&] { return troubleOf(name) == wanted; }, sim::seconds(120));
+        QCOMPARE(troubleOf(name), wanted);
+    }
+    void misbehave(const std::string& name, cluster::Misbehave::How how) {
+        story_.act(cluster::Misbehave{"default", name, {}, {}, how});
+    }
+
+private Q_SLOTS:
+    void initTestCase() { story_.boot(); }
+
+    void aPodOnItsUsualWayNeverHasATrouble() {
+        story_.act(cluster::ApplyObjects{
+            .objects = {base::Json::parse(R"({"apiVersion": "v1", "kind": "PersistentVolumeClaim",
+                "metadata": {"name": "data"}, "spec": {"accessModes": ["ReadWriteOnce"],
+                "resources": {"requests": {"storage": "1Gi"}}}})")},
+            .title = "data"});
+        create("calm", R"({"readinessProbe": {"tcpSocket": {"port": 80}}})",
+               R"({"initContainers": [{"name": "first", "image": "first:v1"},
+                       {"name": "proxy", "image": "proxy:v1", "restartPolicy": "Always"}],
+                   "tolerations": [{"key": "gpu", "value": "yes", "effect": "NoSchedule"}],
+                   "volumes": [{"name": "v", "persistentVolumeClaim": {"claimName": "data"}}]})");
+        for (int step = 0; step < 400; ++step) {
+            story_.run(sim::milliseconds(100));
+            QCOMPARE(troubleOf("calm"), QString());
+        }
+        using C = cluster::ContainerPicture;
+        const cluster::PodPicture pod = *story_.picture().pod("default", "calm");
+        QVERIFY(pod.containers == (std::vector<C>{{"first", C::Role::Init, C::State::Done},
+                                                  {"proxy", C::Role::Sidecar, C::State::Ready},
+                                                  {"app", C::Role::Main, C::State::Ready}}));
+        QVERIFY(pod.claims == std::vector<std::string>{"data"});
+        QVERIFY(pod.tolerates("gpu=yes:NoSchedule"));
+        QVERIFY(pod.tolerates("node.kubernetes.io/unreachable:NoExecute"));
+        QVERIFY(!pod.tolerates("gpu=no:NoSchedule") && !pod.tolerates("gpu=yes:NoExecute"));
+    }
+
+    void aPodThatCannotStartSaysWhy_data() {
+        QTest::addColumn<QString>("container");
+        QTest::addColumn<QString>("spec");
+        QTest::addColumn<QString>("said");
+        QTest::newRow("large") << R"({"resources": {"requests": {"cpu": "8"}}})"
+                               << "{}"
+                               << "Pending: no node has 8 CPUs free";
+        QTest::newRow("choosy") << "{}"
+                                << R"({"nodeSelector": {"disk": "ssd"}})"
+                                << "Pending: no node has the labels it asks for";
+        QTest::newRow("gated") << "{}"
+                               << R"({"schedulingGates": [{"name": "a"}]})"
+                               << "SchedulingGated: a scheduling gate holds it back";
+        QTest::newRow("unclaimed")
+            << "{}"
+            << R"({"volumes": [{"name": "v", "persistentVolumeClaim": {"claimName": "x"}}]})"
+            << "Pending: its claim x is missing";
+        QTest::newRow("locked") << R"({"envFrom": [{"secretRef": {"name": "key"}}]})"
+                                << "{}"
+                                << "CreateContainerConfigError: its Secret key is missing";
+        QTest::newRow("unset") << "{}"
+                               << R"({"volumes": [{"name": "v", "configMap": {"name": "c"}}]})"
+                               << "ContainerCreating: its ConfigMap c is missing";
+        QTest::newRow("misspelt") << R"({"image": "missing.example/none:1"})"
+                                  << "{}"
+                                  << "ImagePullBackOff: its image cannot be downloaded";
+        QTest::newRow("early")
+            << "{}"
+            << R"({"initContainers": [{"name": "first", "image": "missing.example/none:1"}]})"
+            << "Init:ImagePullBackOff: first: its image cannot be downloaded";
+        QTest::newRow("pinned") << R"({"resources": {"requests": {"cpu": "8"}}})"
+                                << R"({"nodeName": "worker-1"})"
+                                << "OutOfcpu: its node has too little CPU free";
+    }
+    void aPodThatCannotStartSaysWhy() {
+        QFETCH(QString, container);
+        QFETCH(QString, spec);
+        QFETCH(QString, said);
+        create(QTest::currentDataTag(), qPrintable(container), qPrintable(spec));
+        comesTo(QTest::currentDataTag(), said);
+    }
+
+    void aProgramThatFailsIsToldFromOneThatAProbeEnds() {
+        create("hungry", R"({"resources": {"limits": {"memory": "128Mi"}}})");
+        create("deaf", R"({"livenessProbe": {"tcpSocket": {"port": 80}}})",
+               R"({"restartPolicy": "Never"})");
+        story_.run(sim::seconds(20));
+        misbehave("hungry", cluster::Misbehave::How::OutOfMemory);
+        comesTo("hungry", "OOMKilled: it needs more memory than 128Mi");
+        misbehave("deaf", cluster::Misbehave::How::Silent);
+        comesTo("deaf", "Error: its liveness probe fails");
+        misbehave("calm", cluster::Misbehave::How::Silent);
+        comesTo("calm", "Running 1/2: app: its readiness probe fails");
+    }
+
+    void theSchedulersReasonsAreSaidTogether() {
+        const auto plain = [](const std::string& reasons) {
+            cluster::PodPicture pod;
+            pod.cpuMilli = 500;
+            return QString::fromStdString(
+                cluster::plainRefusal(
+                    "0/7 nodes are available: " + reasons +
+                        "3 node(s) had untolerated taint {node-role.kubernetes.io/control-plane: "
+                        "}. "
+                        "preemption: 0/7 nodes are available: 4 No preemption victims found.",
+                    pod)
+                    .text());
+        };
+        QCOMPARE(plain(""), "there is no worker");
+        QCOMPARE(plain("4 Insufficient cpu, "), "no node has 500m of CPU free");
+        QCOMPARE(plain("4 Insufficient nvidia.com/gpu, "),
+                 "no node has enough nvidia.com/gpu free");
+        QCOMPARE(plain("4 node(s) had untolerated taint {gpu: }, "),
+                 "it tolerates no node's taint");
+        QCOMPARE(plain("1 node(s) were unschedulable, 3 Insufficient cpu, "),
+                 "every node lacks CPU or is cordoned");
+        QCOMPARE(plain("1 Too many pods, 3 node(s) didn't satisfy plugin(s) [NodeAffinity], "),
+                 "its node is full of pods");
+    }
+};
+
+MAQUETA_TEST(PodTroubleTest)
+#include "pod_trouble_test.moc"
