@@ -4,7 +4,7 @@
 #include "diagram/layout/gaps.h"
 #include "diagram/layout/word_width.h"
 #include "diagram/layout/workers/card_words.h"
-#include "diagram/layout/workers/pod_grid.h"
+#include "diagram/layout/workers/tray.h"
 
 #include <algorithm>
 #include <cmath>
@@ -63,6 +63,10 @@ Band FrameBuilder::bandAt(double y) const {
     return {left, y, width_, words, options.onPaper, layout.fit.band, mostOfRoom * lowest()};
 }
 
+const CardContents& FrameBuilder::contents() const {
+    return counted.once<CardContents>([&] { return contentsOf(picture, workers_); });
+}
+
 bool FrameBuilder::asTiles() const {
     constexpr std::size_t alwaysCards = 8;
     return workers_.size() > (layout.fit.workers == Fold::Least ? alwaysCards : mostCards);
@@ -75,7 +79,7 @@ void FrameBuilder::sizeWorkers(WorkerRows rows) {
             workers_.push_back(i);
     rows_ = rows;
     if (workers_.empty() || asTiles() || onPage() || !options.room.empty()) return;
-    const CardGrid usual = workerGridOf(picture, workers_, rows, {left, 0, baseWidth, words});
+    const CardGrid usual = workerGridOf(contents(), rows, {left, 0, baseWidth, words});
     widenTo(usual.width(std::min(workers_.size(), usual.columns)));
 }
 
@@ -84,7 +88,8 @@ double FrameBuilder::placeTray(Tray& tray, double y) const {
         return pod.look == cluster::PodLook::Waiting || pod.look == cluster::PodLook::Assigned;
     };
     if (onPage() && std::none_of(picture.pods.begin(), picture.pods.end(), waits)) return y;
-    const double below = sizeTray(picture, bandAt(y), tray);
+    const auto& waiting = counted.once<WaitingPods>([&] { return waitingPodsOf(picture); });
+    const double below = sizeTray(waiting, bandAt(y), tray);
     return tray.box.empty() ? y : below + (layout.fit.band == Fold::None ? cardGap : cardGap / 2);
 }
 
@@ -116,7 +121,7 @@ Box FrameBuilder::placed(Box box, std::uint32_t machine) const {
 // Returns the y below the cards.
 double FrameBuilder::placeCards(const Band& band) {
     const CardGrid grid = onPage() ? workerGridOnPage(picture, workers_, rows_, width_)
-                                   : workerGridOf(picture, workers_, rows_, band);
+                                   : workerGridOf(contents(), rows_, band);
     measured.pitch = grid.cellH + grid.rowGap;
     const double bottom = band.y + std::max(grid.height(workers_.size()), 40.0);
     if (measuring) return bottom;

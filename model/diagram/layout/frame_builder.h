@@ -82,6 +82,7 @@ public:
 
 private:
     bool asTiles() const;
+    const CardContents& contents() const;
     double legendHeight() const;
     double placeCards(const Band& band);
     bool free(double x, double y0, double y1, const Box& own) const;
