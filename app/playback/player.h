@@ -69,6 +69,8 @@ public:
     Displayed displayed() const { return {movie_, history_.now()}; }
     double shown() const { return lookahead_.shown(); }
     Reply act(cluster::Intervention what, const Displayed& seen);
+    // They are done at one moment, as far as they can be, and are undone in one step.
+    Reply actTogether(std::vector<cluster::Intervention> acts, const Displayed& seen);
     // A request of a real client, at the displayed moment. A picture that stands still does not go
     // on to tell of it.
     base::Status actForClient(cluster::Intervention what);
@@ -93,6 +95,7 @@ public:
     void keepPlaces(const std::map<std::string, diagram::Point>& places);
     Reply setNotes(std::vector<diagram::Note> notes, std::string what);
     void setGroupBy(std::string label);
+    void setFleetLabels(diagram::FleetLabels labels);
     // The list of everything that was done is one, across branches and for cards and acts alike.
     Reply undo();
     Reply redo();

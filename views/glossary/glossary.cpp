@@ -1,5 +1,6 @@
 #include "views/glossary/glossary.h"
 
+#include "diagram/layout/workers/card_content.h"
 #include "views/glossary/terms.h"
 
 #include <QCoreApplication>
@@ -120,9 +121,18 @@ QVector<Part> partsCalled(const QString& called, const cluster::Picture& picture
 
 QString explained(const Part& part, const cluster::Picture& picture) {
     const std::string word = termOf(part, picture);
+    QString says;
     for (const TermSource& term : allTerms())
-        if (word == term.word) return glossaryText(term.says);
-    return {};
+        if (word == term.word) says = glossaryText(term.says);
+    if (word != "Worker") return says;
+    says +=
+        ' ' + QCoreApplication::translate(
+                  "Glossary", "A bar shows what its pods request, and its needle what they use.");
+    // A card may shorten its taints.
+    for (const std::string& taint :
+         diagram::ownTaintsOf(*picture.machine(part.machine.toStdString())))
+        says += QStringLiteral("\nTaint: ") + QString::fromStdString(taint);
+    return says;
 }
 
 } // namespace maqueta::views

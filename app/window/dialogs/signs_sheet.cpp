@@ -1,39 +1,120 @@
 #include "app/window/dialogs/signs_sheet.h"
 
-#include "views/canvas/items/legend_item.h"
-#include "views/style/fonts.h"
+#include "app/window/dialogs/find_action.h"
 
 #include <QDialogButtonBox>
+#include <QGridLayout>
 #include <QLabel>
-#include <QPicture>
-#include <QVBoxLayout>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QScreen>
 
 namespace maqueta::app {
+namespace {
 
-SignsSheet::SignsSheet(views::Theme theme, QWidget* parent) : QDialog(parent) {
+class SignSample : public QWidget {
+public:
+    SignSample(views::SignPainter paint, views::Theme theme) : paint_(std::move(paint)) {
+        look_.theme = theme;
+        setFixedSize(
+            (QSizeF(views::sheetSignWidth, 2 * views::sheetSignHalf + 12) * views::panelScale())
+                .toSize());
+    }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.scale(views::panelScale(), views::panelScale());
+        const QRectF box(QPointF(), QSizeF(size()) / views::panelScale());
+        views::Drawing d(painter, look_);
+        d.box(box.adjusted(1, 1, -1, -1), 8, d(views::Tone::Canvas), d(views::Tone::Line));
+        paint_(d, box.center(), views::sheetSignHalf);
+    }
+
+private:
+    views::SignPainter paint_;
+    views::Look look_;
+};
+
+QLabel* sheetLabel(const QString& text, const char* style) {
+    auto* label = new QLabel(text);
+    label->setObjectName(QLatin1String(style));
+    label->setWordWrap(true);
+    return label;
+}
+
+QLayout* rowOfSign(const views::CanvasSign& sign, views::Theme theme) {
+    auto* words = new QVBoxLayout;
+    words->setSpacing(0);
+    words->addStretch();
+    words->addWidget(sheetLabel(sign.name, "heading"));
+    if (!sign.meaning.isEmpty()) words->addWidget(sheetLabel(sign.meaning, "soft"));
+    words->addStretch();
+    auto* row = new QHBoxLayout;
+    row->setSpacing(12);
+    row->addWidget(new SignSample(sign.paint, theme));
+    row->addLayout(words, 1);
+    return row;
+}
+
+} // namespace
+
+SignsSheet::SignsSheet(views::Theme theme, QWidget* parent)
+    : QDialog(parent), theme_(theme), groups_(views::allSigns()), area_(new QScrollArea(this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(QStringLiteral("signs"));
     setWindowTitle(tr("All signs"));
-    QPicture picture;
-    QPainter painter(&picture);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.scale(views::panelScale(), views::panelScale());
-    views::Look look;
-    look.theme = theme;
-    views::Drawing d(painter, look);
-    const QSizeF size = views::LegendItem::drawAll(d) * views::panelScale();
-    painter.end();
-    picture.setBoundingRect(QRect(QPoint(), size.toSize()));
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(24, 16, 24, 16);
-    auto* signs = new QLabel(this);
-    signs->setPicture(picture);
-    signs->setFixedSize(size.toSize());
-    signs->setAccessibleName(windowTitle());
-    rows->addWidget(signs);
+    resize(QSize(views::scaled(1080), views::scaled(660))
+               .boundedTo(screen()->availableSize() - QSize(40, 80)));
+    if (width() < views::scaled(860)) columns_ = 1;
+    auto* search = new QLineEdit(this);
+    search->setPlaceholderText(tr("Search a sign"));
+    search->setAccessibleName(search->placeholderText());
+    search->setClearButtonEnabled(true);
+    area_->setWidgetResizable(true);
+    area_->setAccessibleName(windowTitle());
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
+    buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
+    auto* rows = new QVBoxLayout(this);
+    rows->setContentsMargins(16, 14, 16, 14);
+    rows->setSpacing(10);
+    rows->addWidget(search);
+    rows->addWidget(area_, 1);
     rows->addWidget(buttons);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::close);
+    connect(search, &QLineEdit::textChanged, this, &SignsSheet::showWhatFits);
+    showWhatFits({});
+    search->setFocus();
+}
+
+void SignsSheet::showWhatFits(const QString& letters) {
+    auto* page = new QWidget;
+    auto* grid = new QGridLayout(page);
+    grid->setContentsMargins(0, 0, 10, 0);
+    grid->setHorizontalSpacing(20);
+    grid->setVerticalSpacing(6);
+    int row = 0;
+    for (const views::SignGroup& group : groups_) {
+        int shown = 0;
+        for (const views::CanvasSign& sign : group.signs) {
+            if (fitness(letters, QStringList{sign.name, sign.meaning, sign.brief, group.title}.join(
+                                     ' ')) < 0)
+                continue;
+            if (shown == 0) {
+                QLabel* title = sheetLabel(group.title, "sideTitle");
+                title->setContentsMargins(0, row == 0 ? 2 : 14, 0, 2);
+                grid->addWidget(title, row++, 0, 1, columns_);
+            }
+            grid->addLayout(rowOfSign(sign, theme_), row + shown / columns_, shown % columns_);
+            ++shown;
+        }
+        row += (shown + columns_ - 1) / columns_;
+    }
+    if (row == 0) grid->addWidget(sheetLabel(tr("No sign has such a name."), "soft"), row++, 0);
+    grid->setRowStretch(row, 1);
+    for (int column = 0; column < columns_; ++column) grid->setColumnStretch(column, 1);
+    area_->setWidget(page);
 }
 
 } // namespace maqueta::app

@@ -1,9 +1,10 @@
-// Every sign of the canvas and what it means.
+// This sheet shows every sign of the canvas with its meaning, in groups, and can be searched.
 #pragma once
 
-#include "views/style/theme.h"
+#include "views/canvas/legend/sign_table.h"
 
 #include <QDialog>
+#include <QScrollArea>
 
 namespace maqueta::app {
 
@@ -12,6 +13,14 @@ class SignsSheet : public QDialog {
 
 public:
     SignsSheet(views::Theme theme, QWidget* parent);
+
+private:
+    void showWhatFits(const QString& letters);
+
+    views::Theme theme_;
+    std::vector<views::SignGroup> groups_;
+    QScrollArea* area_;
+    int columns_ = 2;
 };
 
 } // namespace maqueta::app

@@ -7,11 +7,9 @@
 #include <cctype>
 
 namespace maqueta::diagram {
-namespace {
+namespace conditions {
 
-using cluster::Beat;
 using cluster::BeatKind;
-using namespace conditions;
 
 // The first rule that fits is taken.
 constexpr CaptionRule rules[] = {
@@ -350,6 +348,10 @@ constexpr CaptionRule rules[] = {
      MAQUETA_TEXT("Captions", "so the kubelet stops it.")},
 };
 
+} // namespace conditions
+
+namespace {
+
 constexpr std::size_t longestPart = 88;
 
 // Cuts at a space, by code points, with a sign that something is missing.
@@ -369,13 +371,14 @@ std::string shortened(std::string text) {
 
 } // namespace
 
-const CaptionRule* captionRule(const Beat& beat) {
-    for (const CaptionRule& rule : rules)
+const CaptionRule* captionRule(const cluster::Beat& beat) {
+    for (const CaptionRule& rule : conditions::rules)
         if (rule.kind == beat.kind && (!rule.applies || rule.applies(beat))) return &rule;
     return nullptr;
 }
 
-std::string fillCaption(std::string_view pattern, const Beat& beat, std::string_view text) {
+std::string fillCaption(std::string_view pattern, const cluster::Beat& beat,
+                        std::string_view text) {
     std::string said(text);
     const bool beginsASentence =
         pattern.starts_with("{text}") || pattern.find("? {text}") != std::string_view::npos;
@@ -389,7 +392,7 @@ std::string fillCaption(std::string_view pattern, const Beat& beat, std::string_
     return shortened(std::move(out));
 }
 
-int captionLength(const CaptionRule& rule, const Beat& beat) {
+int captionLength(const CaptionRule& rule, const cluster::Beat& beat) {
     const auto columns = [](const std::string& text) {
         return std::count_if(text.begin(), text.end(),
                              [](char c) { return (static_cast<unsigned char>(c) & 0xC0) != 0x80; });

@@ -42,25 +42,24 @@ QString FaultItem::spoken() const {
 void FaultItem::draw(Drawing& d) {
     const auto& faults = canvas().picture().faults;
     if (part().fault >= faults.size()) return;
-    const Look& look = d.look();
     const cluster::FaultPicture& fault = faults[part().fault];
-    const Tone tone = FaultItem::tone(fault);
-    const QRectF b = box();
+    // Of a process with its name, where that has room; the tip says it whole.
+    drawBadge(d, box(), {words(fault, canvas().picture()), faultName(fault)}, tone(fault),
+              hovered());
+}
+
+void FaultItem::drawBadge(Drawing& d, const QRectF& b, const QStringList& ways, Tone tone,
+                          bool lit) {
+    const Look& look = d.look();
     d.pill(b, look(Tone::Panel), look(tone), look.stroke(1.8));
     if (!look.paper) {
         const QPointF cross(b.right() - 14, b.center().y());
-        d.dot(cross, 8, hovered() ? look(tone) : QColor());
-        d.strokeAt(cross, crossGlyph(3.6), look(hovered() ? Tone::Panel : Tone::Ink),
-                   look.stroke(1.8));
+        d.dot(cross, 8, lit ? look(tone) : QColor());
+        d.strokeAt(cross, crossGlyph(3.6), look(lit ? Tone::Panel : Tone::Ink), look.stroke(1.8));
     }
     Words words{.px = 12, .weight = semiBold, .ink = look(Tone::Ink), .above = true};
-    const double room = b.width() - besideWordsIn(look);
-    // Of a process with its name, where that has room; the tip says it whole.
-    for (const QString& text : {FaultItem::words(fault, canvas().picture()), faultName(fault)}) {
-        if (!d.fits(text, words, room)) continue;
-        d.text({b.x() + 12, b.center().y() + look.px(12) * 0.36}, text, words);
-        break;
-    }
+    d.text({b.x() + 12, b.center().y() + look.px(12) * 0.36},
+           d.firstThatFits(ways, words, b.width() - besideWordsIn(look)), words);
 }
 
 } // namespace maqueta::views

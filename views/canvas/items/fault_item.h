@@ -25,6 +25,9 @@ public:
         return card.height() < highestPill ? card.bottom() - 6 : card.y() + 4 - height(look);
     }
     static double height(const Look& look) { return std::max(24.0, look.px(12) + 9); }
+    // It writes the first of the `ways` that fits. The x is `lit` below the pointer.
+    static void drawBadge(Drawing& d, const QRectF& box, const QStringList& ways, Tone tone,
+                          bool lit);
 
     FaultItem(const CanvasScene& scene, Part part) : PartItem(scene, part, Level::Glyph) {}
     QString spoken() const override;

@@ -1,0 +1,84 @@
+#include "views/canvas/legend/machine_signs.h"
+
+#include "views/style/glyphs.h"
+
+#include <algorithm>
+
+namespace maqueta::views {
+
+void drawNodeBadge(Drawing& d, QPointF right, const QString& text, Tone tone) {
+    const Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
+    const double w = d.width(text, words) + nodeBadgeRoom;
+    const double h = std::max(23.0, d.look().px(12) + 10);
+    const QRectF pill(right.x() - w, right.y() - h / 2, w, h);
+    d.pill(pill, {}, d(tone), d.look().stroke(1.8));
+    d.text({pill.center().x(), pill.center().y() + d.look().px(12) * 0.36}, text, words);
+}
+
+void drawEar(Drawing& d, QPointF at, bool hears) {
+    d.strokeAt(at, earGlyph(), d(hears ? Tone::Running : Tone::InkFaint), d.look().stroke(1.9));
+    if (!hears) d.strokeAt(at + QPointF(5, 0), crossGlyph(6), d(Tone::NotReady), 1.8);
+}
+
+void drawLoadBar(Drawing& d, const QRectF& bar, double requested, std::optional<double> used,
+                 bool live) {
+    const Look& look = d.look();
+    const double r = bar.height() / 2;
+    d.box(bar, r, look(Tone::Line));
+    QRectF filled = bar;
+    filled.setWidth(bar.width() * std::clamp(requested, 0.0, 1.0));
+    if (filled.width() > 1) d.box(filled, r, look(live ? Tone::Bar : Tone::InkFaint));
+    if (!used) return;
+    const double x = bar.x() + bar.width() * std::clamp(*used, 0.0, 1.0);
+    QPainterPath needle(QPointF(x, bar.y() - 2));
+    needle.lineTo(x, bar.bottom() + 2);
+    d.stroke(needle, look(Tone::Ink), look.stroke(2));
+}
+
+void drawMemberLamp(Drawing& d, QPointF at, MemberLamp lamp) {
+    if (lamp == MemberLamp::Voted)
+        d.dot(at, 6, d(Tone::Leader), d(Tone::Leader), 1.6);
+    else if (lamp == MemberLamp::Lit)
+        d.dot(at, 6, d(Tone::Running));
+    else
+        d.dot(at, 5.2, {}, d(lamp == MemberLamp::Waiting ? Tone::Pending : Tone::NotReady), 1.6);
+}
+
+void drawRamp(Drawing& d, const diagram::Road& road, double width, bool broken) {
+    const Look& look = d.look();
+    if (look.paper) width /= 2; // On white they would be the heaviest ink.
+    if (!broken) {
+        d.stroke(toQt(road, 6), look(Tone::Ramp), look.stroke(width));
+        return;
+    }
+    const double length = road.length();
+    const double gap = std::min(12.0, length * 0.5) / length;
+    const double from = 0.5 - gap / 2;
+    const double to = 0.5 + gap / 2;
+    d.stroke(toQt(road.upTo(from), 6), look(Tone::Ramp), look.stroke(width));
+    d.stroke(toQt(road.reversed().upTo(1 - to), 6), look(Tone::Ramp), look.stroke(width));
+    const QPointF at = toQt(road.at(0.5));
+    QPainterPath jag(at + QPointF(-9, -4));
+    for (const auto& p : {QPointF(-3, 3), QPointF(2, -4), QPointF(9, 4)}) jag.lineTo(at + p);
+    d.stroke(jag, look(Tone::Partitioned), look.stroke(2.4));
+}
+
+void drawFaultyWay(Drawing& d, const diagram::Road& road, bool oneWay) {
+    const Look& look = d.look();
+    const auto head = [&](const diagram::Road& way) {
+        const double length = way.length();
+        const QPointF tip = toQt(way.at(1));
+        const QPointF back = toQt(way.at(1 - std::min(1.0, 11 / length)));
+        const QPointF along = (tip - back) * 0.5;
+        const QPointF aside(-along.y(), along.x());
+        QPainterPath path(back + aside);
+        path.lineTo(tip);
+        path.lineTo(back - aside);
+        d.stroke(path, look(Tone::Failed), look.stroke(2.6));
+    };
+    d.stroke(toQt(road, 6), look(Tone::Failed), look.stroke(2.6), {3, 2.4});
+    head(road);
+    if (!oneWay) head(road.reversed());
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,28 @@
+// These functions paint the signs of cards and of their roads. They need no scene, so the canvas
+// and its legend draw the same signs.
+#pragma once
+
+#include "views/style/drawing.h"
+
+#include <optional>
+
+namespace maqueta::views {
+
+// The badge tells what the API says of a node. It ends at `right`.
+inline constexpr double nodeBadgeRoom = 24; // It has so much around its words.
+void drawNodeBadge(Drawing& d, QPointF right, const QString& text, Tone tone);
+void drawEar(Drawing& d, QPointF at, bool hears);
+// The solid bar is what pods request, and the needle is what they use. Both are shares.
+void drawLoadBar(Drawing& d, const QRectF& bar, double requested, std::optional<double> used,
+                 bool live);
+
+// The rail has a lamp for each member of etcd. Those that count come first.
+enum class MemberLamp : quint8 { Voted, Lit, Waiting, Dark };
+void drawMemberLamp(Drawing& d, QPointF at, MemberLamp lamp);
+
+// A broken road has a jagged gap.
+void drawRamp(Drawing& d, const diagram::Road& road, double width, bool broken);
+// Messages suffer on this way, in the directions of its heads.
+void drawFaultyWay(Drawing& d, const diagram::Road& road, bool oneWay);
+
+} // namespace maqueta::views

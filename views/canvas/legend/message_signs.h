@@ -1,0 +1,28 @@
+// These functions paint what moves on the roads and what waits on the cards. They need no scene, so
+// the canvas and its legend draw the same signs.
+#pragma once
+
+#include "cluster/trace/trace.h"
+#include "views/style/drawing.h"
+
+namespace maqueta::views {
+
+struct MessageSign {
+    cluster::TransitKind kind = cluster::TransitKind::Request;
+    double scale = 1;
+    bool several = false; // Another one stands behind it.
+    bool dashed = false;  // A pre-vote only asks.
+};
+void drawMessage(Drawing& d, QPointF at, const MessageSign& sign);
+// A lost message bursts where it got to, as `burst` grows from 0 to 1.
+void drawLostMessage(Drawing& d, QPointF at, double burst);
+// The outline is empty, because nothing is on its way.
+void drawMissedHeartbeat(Drawing& d, QPointF at, double scale);
+// So much is left of the ring, and of the sand.
+void drawEmptyingRing(Drawing& d, QPointF at, double radius, double left, const QColor& ink);
+void drawHourglass(Drawing& d, QPointF at, double left, double scale);
+void drawCrownOrKey(Drawing& d, QPointF at, bool crown, const QColor& ink, double scale);
+// A followed request has this number where one of its four questions is decided.
+void drawQuestionMark(Drawing& d, QPointF at, int number, bool answered, bool good);
+
+} // namespace maqueta::views

@@ -1,0 +1,118 @@
+#include "views/canvas/legend/signs_seen.h"
+
+#include "views/canvas/canvas_scene.h"
+#include "views/canvas/items/application/board_painter.h"
+#include "views/canvas/items/workloads/pod_painter.h"
+
+#include <algorithm>
+#include <set>
+
+namespace maqueta::views {
+namespace {
+
+using SeenKeys = std::set<std::string_view>;
+
+constexpr std::string_view keysByImportance[] = {
+    "Crown",     "Key",         "LostVisit", "Missed",  "Unschedulable", "Failed",    "Troubled",
+    "Unknown",   "FullQuota",   "Blocked",   "NoEntry", "PreVote",       "Vote",      "Hourglass",
+    "Countdown", "Timer",       "New",       "Old",     "Visit",         "Waiting",   "Starting",
+    "Running",   "Terminating", "Cordon",    "Taint",   "Request",       "Heartbeat", "Replication",
+    "Watch",     "Ready",       "Asks",      "Fence",   "Restarts",      "Requested", "Used",
+    "Disk",      "Containers",  "Succeeded", "Dial",    "Quota",         "Ordinal",   "Flag",
+    "Handle",    "Reply",       "Switch"};
+
+std::string_view keyOfLook(const cluster::PodPicture& pod) {
+    using enum cluster::PodLook;
+    switch (pod.look) {
+    case Waiting: return pod.trouble ? "Unschedulable" : "Waiting";
+    case Assigned:
+    case Starting: return pod.trouble ? "Troubled" : "Starting";
+    case Running: return "Running";
+    case Ready: return "Ready";
+    case Unknown: return "Unknown";
+    case Terminating: return "Terminating";
+    case Succeeded: return "Succeeded";
+    case Failed: return "Failed";
+    }
+    return {};
+}
+
+void seePods(SeenKeys& seen, const cluster::Picture& picture, const diagram::Layout& layout) {
+    const bool traffic = layout.as<diagram::TrafficLayout>() != nullptr;
+    for (const cluster::PodPicture& pod : picture.pods) {
+        if (pod.machine < 0 && !layout.tray()) continue;
+        seen.insert(keyOfLook(pod));
+        if (picture.versionOf(pod) > 0) seen.insert(picture.isOld(pod) ? "Old" : "New");
+        if (restartsOf(pod) > 0) seen.insert("Restarts");
+        if (!pod.claims.empty()) seen.insert("Disk");
+        if (pod.containers.size() > 1) seen.insert("Containers");
+        if (signOf(pod) != PodSign::None)
+            seen.insert(signOf(pod) == PodSign::Flag ? "Flag" : "Ordinal");
+        if (traffic && !pod.policies.empty()) seen.insert("Fence");
+        if (traffic &&
+            (pod.look == cluster::PodLook::Running || pod.look == cluster::PodLook::Failed))
+            seen.insert("NoEntry");
+    }
+}
+
+void seeCards(SeenKeys& seen, const cluster::Picture& picture, const diagram::Layout& layout) {
+    for (const diagram::WorkerCard& card : layout.workers) {
+        seen.insert("Switch");
+        if (card.bars) seen.insert({"Requested", "Used"});
+        if (!card.taintBox.empty() && !card.taints.empty()) seen.insert("Taint");
+        if (picture.machines[card.machine].unschedulable) seen.insert("Cordon");
+    }
+}
+
+void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
+    const cluster::Picture& picture = scene.picture();
+    const diagram::Layout& layout = scene.layout();
+    const diagram::Pose& pose = scene.pose();
+    if (layout.as<diagram::ControlPlaneLayout>())
+        seen.insert({"Crown", "Key", "Request", "Reply", "Heartbeat", "Replication", "Watch"});
+    if (layout.as<diagram::WorkloadsLayout>()) {
+        if (!picture.deployments.empty()) seen.insert("Handle");
+        if (!picture.autoscalers.empty()) seen.insert("Dial");
+        for (const cluster::QuotaPicture& quota : picture.quotas)
+            seen.insert(quota.share >= 1 ? "FullQuota" : "Quota");
+    }
+    if (const diagram::SignBand* band = layout.signs()) {
+        for (const diagram::CallEdge& edge : band->callEdges)
+            seen.insert(edge.refused ? "Blocked" : "Asks");
+        for (const diagram::Sign& sign : band->signs)
+            if (!sign.trouble.empty()) seen.insert("NoEntry");
+    }
+    if (!picture.visitors.empty()) seen.insert("Visit");
+    if (picture.visits().answeredOfThousand < 1000) seen.insert("LostVisit");
+    if (!pose.timers.empty()) seen.insert({"PreVote", "Vote", "Timer"});
+    if (!pose.hourglasses.empty()) seen.insert("Hourglass");
+    for (const diagram::Ring& ring : pose.rings)
+        seen.insert(ring.kind == diagram::Wait::Kind::LeaderLease ? "Timer" : "Countdown");
+    // The sign comes and goes with each heartbeat, and the legend would flicker with it.
+    for (const cluster::ProcessPicture& process : picture.processes)
+        if (diagram::mayBeMissed(picture, process)) seen.insert("Missed");
+}
+
+} // namespace
+
+std::vector<std::string> signsSeen(const CanvasScene& scene) {
+    if (const diagram::Board* board = scene.board()) {
+        std::vector<std::string> keys = signsOn(*board);
+        std::stable_partition(keys.begin(), keys.end(), [](const std::string& key) {
+            return key == "Problem" || key == "Refused";
+        });
+        return keys;
+    }
+    SeenKeys seen;
+    seeSubject(seen, scene);
+    if (!scene.layout().fleet) { // Tiles show no pods, and have a legend of their own.
+        seePods(seen, scene.picture(), scene.layout());
+        seeCards(seen, scene.picture(), scene.layout());
+    }
+    std::vector<std::string> keys;
+    for (const std::string_view key : keysByImportance)
+        if (seen.contains(key)) keys.emplace_back(key);
+    return keys;
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,280 @@
+#include "views/canvas/canvas_scene.h"
+#include "views/canvas/fleet/tile_painter.h"
+#include "views/canvas/items/fault_item.h"
+#include "views/canvas/items/machines.h"
+#include "views/canvas/items/workers/taint_signs.h"
+#include "views/canvas/legend/machine_signs.h"
+#include "views/canvas/legend/message_signs.h"
+#include "views/canvas/legend/sign_table.h"
+#include "views/canvas/overlay.h"
+#include "views/canvas/words.h"
+#include "views/style/glyphs.h"
+#include "views/style/texts.h"
+
+#include <algorithm>
+
+namespace maqueta::views {
+namespace samples {
+namespace {
+
+// Glyphs are made for a row of the legend, and grow a little on the sheet.
+double sizeOfGlyph(double half) {
+    return std::min(half / 10, 1.2);
+}
+
+SignPainter power(bool on) {
+    return [=](Drawing& d, QPointF at, double) { drawPowerSwitch(d, at - QPointF(7, 0), on); };
+}
+
+SignPainter ear(bool hears) {
+    return [=](Drawing& d, QPointF at, double) { drawEar(d, at - QPointF(5, 0), hears); };
+}
+
+SignPainter load(double requested, std::optional<double> used) {
+    return [=](Drawing& d, QPointF at, double half) {
+        drawLoadBar(d, boxAround(at, 3.6 * half, 10), requested, used, true);
+    };
+}
+
+SignPainter taint(std::optional<bool> tolerated) {
+    return [=](Drawing& d, QPointF at, double half) {
+        drawTaintSign(d, at, 7 * sizeOfGlyph(half), tolerated);
+    };
+}
+
+SignPainter badge(const QString& text, Tone tone) {
+    return [=](Drawing& d, QPointF at, double) {
+        const double width = d.width(text, {.px = 12, .weight = semiBold}) + nodeBadgeRoom;
+        drawNodeBadge(d, at + QPointF(width / 2, 0), text, tone);
+    };
+}
+
+SignPainter verdict(bool fits) {
+    return [=](Drawing& d, QPointF at, double) {
+        const QRectF cardBelow(at.x() - 60, at.y() + 7, 120, 1);
+        drawVerdict(d, cardBelow, {.node = {}, .fits = fits, .points = 472});
+    };
+}
+
+SignPainter head(bool crown, Tone tone) {
+    return [=](Drawing& d, QPointF at, double half) {
+        drawCrownOrKey(d, at, crown, d(tone), sizeOfGlyph(half));
+    };
+}
+
+SignPainter process(bool running, bool healthy, bool leads) {
+    cluster::ProcessPicture one;
+    one.kind = cluster::ProcessKind::Scheduler;
+    one.running = running;
+    one.healthy = healthy;
+    one.leads = leads;
+    return [=](Drawing& d, QPointF at, double) { drawProcessDot(d, at, &one); };
+}
+
+SignPainter lamps(const std::vector<MemberLamp>& three) {
+    return [=](Drawing& d, QPointF at, double) {
+        for (const MemberLamp lamp : three) {
+            drawMemberLamp(d, at - QPointF(20, 0), lamp);
+            at.rx() += 20;
+        }
+    };
+}
+
+SignPainter ring(Tone tone) {
+    return [=](Drawing& d, QPointF at, double half) {
+        drawEmptyingRing(d, at, 7 * sizeOfGlyph(half), 0.7, d(tone));
+    };
+}
+
+SignPainter message(const MessageSign& sign) {
+    return [=](Drawing& d, QPointF at, double half) {
+        drawMessage(d, at, {sign.kind, 0.9 * sizeOfGlyph(half), sign.several, sign.dashed});
+    };
+}
+
+QString capitalised(const QString& text) {
+    return text.left(1).toUpper() + text.mid(1);
+}
+
+// Power, cables, cuts and stopped processes have no kind, and are told apart by what heals them.
+void addFaultBadges(std::vector<CanvasSign>& signs) {
+    std::vector<cluster::FaultPicture> faults(4);
+    faults[0].heal = cluster::PowerOn{};
+    faults[1].heal = cluster::PlugCable{};
+    faults[2].others = {0};
+    faults[3].heal = cluster::StartProcess{};
+    for (const cluster::FaultInfo& info : cluster::allFaults())
+        faults.emplace_back().kind = info.kind;
+    for (const cluster::FaultPicture& fault : faults) {
+        const QString name = faultName(fault);
+        const auto paint = [name, tone = FaultItem::tone(fault)](Drawing& d, QPointF at, double) {
+            const QRectF box =
+                boxAround(at, FaultItem::width(d.look(), name), FaultItem::height(d.look()));
+            FaultItem::drawBadge(d, box, {name}, tone, false);
+        };
+        signs.push_back({capitalised(name),
+                         SignText::tr("%1. The × heals it.").arg(capitalised(faultMeaning(fault))),
+                         paint});
+    }
+}
+
+SignGroup tileGroup() {
+    SignGroup group{SignText::tr("Tiles of a large cluster"), {}};
+    for (const TileSign& tile : tileSigns())
+        group.signs.push_back({capitalised(tile.name),
+                               tile.shows
+                                   ? QString()
+                                   : SignText::tr("Each tile is a node, filled as far as its pods "
+                                                  "have reserved it. Zoom in to see its card."),
+                               [state = tile.sample()](Drawing& d, QPointF at, double half) {
+                                   drawTile(d, boxAround(at, 1.5 * half, 1.5 * half), state);
+                               }});
+    return group;
+}
+
+} // namespace
+} // namespace samples
+
+std::vector<SignGroup> signsOfMachines() {
+    using namespace samples;
+    using enum cluster::TransitKind;
+    using enum MemberLamp;
+    std::vector<SignGroup> groups;
+    groups.push_back({SignText::tr("Machines"), {}});
+    groups.back().signs = {
+        {SignText::tr("Switch and lamp"),
+         SignText::tr("The machine has power. Click the switch to cut it."), power(true), "Switch",
+         SignText::tr("click to switch off"), 1.7},
+        {SignText::tr("No power"),
+         SignText::tr("The machine is off, whatever the API server still says of it."),
+         power(false)},
+        {SignText::tr("kubelet"),
+         SignText::tr("The ear is the kubelet, which listens for its node's pods."), ear(true)},
+        {SignText::tr("Stopped kubelet"),
+         SignText::tr("Nobody starts pods on this node, or reports on them."), ear(false)},
+        {SignText::tr("Requests"),
+         SignText::tr(
+             "The bar is the CPU or memory that pods have reserved. The Scheduler counts this."),
+         load(0.6, {}), "Requested", SignText::tr("requested"), 1.8},
+        {SignText::tr("Use"), SignText::tr("The needle is what the pods really use."), load(0, 0.4),
+         "Used", SignText::tr("in use"), 1.8},
+        {SignText::tr("Taint"),
+         SignText::tr(
+             "It keeps away pods that do not tolerate it. A dashed chip only prefers that."),
+         taint({}), "Taint", SignText::tr("taint")},
+        {SignText::tr("Toleration"), SignText::tr("The selected pod tolerates this taint."),
+         taint(true)},
+        {SignText::tr("No toleration"), SignText::tr("This taint keeps the selected pod away."),
+         taint(false)},
+        {SignText::tr("Cordon"),
+         SignText::tr("The node gets no new pods. Those on it keep running."),
+         [](Drawing& d, QPointF at, double half) { drawCordonTape(d, boxAround(at, 4 * half, 5)); },
+         "Cordon", SignText::tr("cordoned"), 2},
+        {SignText::tr("Still called Ready"),
+         SignText::tr("The node is silent, but Kubernetes has not given up on it yet."),
+         badge(CanvasText::tr("Ready?"), Tone::InkSoft)},
+        {SignText::tr("NotReady"),
+         SignText::tr(
+             "A badge tells what the API server says. This node gets no pods and no traffic."),
+         badge(CanvasText::tr("NotReady"), Tone::NotReady)},
+        {SignText::tr("Joining or leaving"),
+         SignText::tr("The machine is not a Node yet, or is being removed."),
+         badge(CanvasText::tr("joining"), Tone::Pending)},
+        {SignText::tr("Score"),
+         SignText::tr("The Scheduler gives each node that fits some points. The most points win."),
+         verdict(true)},
+        {SignText::tr("Filtered out"), SignText::tr("The pod cannot go to this node."),
+         verdict(false)},
+    };
+    groups.push_back({SignText::tr("The control plane"), {}});
+    groups.back().signs = {
+        {SignText::tr("Crown"), SignText::tr("This member is the leader of etcd."),
+         head(true, Tone::Leader), "Crown", SignText::tr("etcd's leader"), 1.2},
+        {SignText::tr("Grey crown"),
+         SignText::tr("This member thinks that it leads, but it does not."),
+         head(true, Tone::InkFaint)},
+        {SignText::tr("Key (Lease)"),
+         SignText::tr("This Scheduler or Controller Manager does the work. The others are spares."),
+         head(false, Tone::Leader), "Key", SignText::tr("holds the Lease"), 1.1},
+        {SignText::tr("Working process"), SignText::tr("It runs and does its work."),
+         process(true, true, true)},
+        {SignText::tr("Spare process"), SignText::tr("It runs, and waits until the Lease is free."),
+         process(true, true, false)},
+        {SignText::tr("Process that is not ready"),
+         SignText::tr("It runs, but cannot do its work at the moment."),
+         process(true, false, false)},
+        {SignText::tr("Stopped process"), SignText::tr("It does not run."),
+         process(false, false, false)},
+        {SignText::tr("Members of etcd"),
+         SignText::tr("Each lamp is a member: it counts, it waits, or it is off. A line marks the "
+                      "majority (quorum)."),
+         lamps({Lit, Waiting, Dark})},
+        {SignText::tr("Votes"), SignText::tr("During an election, each blue lamp is a vote."),
+         lamps({Voted, Voted, Dark})},
+        {SignText::tr("Blue ring"),
+         SignText::tr("When it is empty, an election begins or a Lease runs out."),
+         ring(Tone::Leader), "Timer", SignText::tr("time left")},
+        {SignText::tr("Countdown"),
+         SignText::tr("When it is empty, the node is marked NotReady, or its pods are replaced."),
+         ring(Tone::NotReady), "Countdown", SignText::tr("time left")},
+        {SignText::tr("Hourglass"), SignText::tr("A request waits for etcd to answer."),
+         [](Drawing& d, QPointF at, double half) { drawHourglass(d, at, 0.5, sizeOfGlyph(half)); },
+         "Hourglass", SignText::tr("waits for etcd"), 0.7},
+        {SignText::tr("Snapshot"),
+         SignText::tr(
+             "Click the camera to save etcd. Drag a photo onto the control plane to restore it."),
+         [](Drawing& d, QPointF at, double) {
+             d.strokeAt(at, cameraGlyph(), d(Tone::InkSoft), 1.8);
+         }},
+    };
+    groups.push_back({SignText::tr("Messages"), {}});
+    groups.back().signs = {
+        {SignText::tr("Request"), SignText::tr("It goes to an API server or to etcd."),
+         message({Request}), "Request", SignText::tr("request")},
+        {SignText::tr("Reply"), SignText::tr("It answers a request."), message({Reply}), "Reply",
+         SignText::tr("reply")},
+        {SignText::tr("Heartbeat or health check"),
+         SignText::tr("A kubelet renews its Lease, etcd's leader calls its members, or the load "
+                      "balancer checks."),
+         message({Heartbeat}), "Heartbeat", SignText::tr("heartbeat")},
+        {SignText::tr("Missing heartbeat"), SignText::tr("A heartbeat was due, and did not come."),
+         [](Drawing& d, QPointF at, double half) { drawMissedHeartbeat(d, at, sizeOfGlyph(half)); },
+         "Missed", SignText::tr("missing heartbeat")},
+        {SignText::tr("Replication"),
+         SignText::tr("etcd's leader copies a change to another member."), message({Replication}),
+         "Replication", SignText::tr("etcd copies a change")},
+        {SignText::tr("Watch event"), SignText::tr("The API server tells somebody of a change."),
+         message({Watch}), "Watch", SignText::tr("news of a change")},
+        {SignText::tr("Pre-vote"),
+         SignText::tr("A member of etcd asks whether it would be elected."),
+         message({.kind = Vote, .dashed = true}), "PreVote", SignText::tr("only asks")},
+        {SignText::tr("Vote"), SignText::tr("The members of etcd elect a leader."), message({Vote}),
+         "Vote", SignText::tr("vote")},
+        {SignText::tr("Connection reset"),
+         SignText::tr("The machine answers that no program listens there."), message({Reset})},
+        {SignText::tr("Several messages"),
+         SignText::tr("One sign stands for several. A number says how many."),
+         message({.kind = Request, .several = true})},
+        {SignText::tr("Lost message"), SignText::tr("It bursts where it is lost."),
+         [](Drawing& d, QPointF at, double) { drawLostMessage(d, at, 0.25); }},
+    };
+    groups.push_back({SignText::tr("Faults"), {}});
+    groups.back().signs = {
+        {SignText::tr("Broken road"),
+         SignText::tr("A cable is out, or the network is cut here (a partition)."),
+         [](Drawing& d, QPointF at, double half) {
+             drawRamp(d, roadThrough(at, 4 * half), 6, true);
+         }},
+        {SignText::tr("Faulty link"),
+         SignText::tr(
+             "Messages between two machines are slow or lost, in the direction of the arrow."),
+         [](Drawing& d, QPointF at, double half) {
+             drawFaultyWay(d, roadThrough(at, 4 * half), false);
+         }},
+    };
+    addFaultBadges(groups.back().signs);
+    groups.push_back(tileGroup());
+    return groups;
+}
+
+} // namespace maqueta::views

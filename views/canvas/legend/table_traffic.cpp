@@ -1,0 +1,147 @@
+#include "views/canvas/items/application/board_painter.h"
+#include "views/canvas/items/visits_item.h"
+#include "views/canvas/items/workloads/plate_signs.h"
+#include "views/canvas/items/workloads/pod_signs.h"
+#include "views/canvas/items/workloads/sign_face.h"
+#include "views/canvas/legend/message_signs.h"
+#include "views/canvas/legend/sign_table.h"
+#include "views/style/texts.h"
+
+#include <algorithm>
+
+namespace maqueta::views {
+namespace samples {
+namespace {
+
+SignPainter face(const SignFace& shown) {
+    return [=](Drawing& d, QPointF at, double) {
+        const double unit = d.look().px(12);
+        drawSignFace(d, boxAround(at, 12.5 * unit, 2.2 * unit), shown, unit);
+    };
+}
+
+QString count(int ready, int all) {
+    return CanvasText::tr("%1 of %2").arg(ready).arg(all);
+}
+
+SignPainter call(bool refused) {
+    return [=](Drawing& d, QPointF at, double half) {
+        drawCallArrow(d, roadThrough(at, (refused ? 4.8 : 4) * half),
+                      d(refused ? Tone::Failed : Tone::InkSoft), refused, d.look().px(12));
+    };
+}
+
+void paintPolicy(Drawing& d, QPointF at, double) {
+    const double unit = d.look().px(12);
+    drawPolicyFace(d, boxAround(at, 12.5 * unit, 2.2 * unit), QStringLiteral("db-clients"), {}, 1,
+                   unit);
+}
+
+void paintFenced(Drawing& d, QPointF at, double half) {
+    paintPlainPod(d, at, 0.6 * half, {});
+    drawPodFence(d, at, half);
+}
+
+void paintQuestions(Drawing& d, QPointF at, double half) {
+    for (int i = 0; i < 3; ++i)
+        drawQuestionMark(d, at + QPointF(1.5 * half * (i - 1), 0), i + 1, i < 2, i == 0);
+}
+
+SignPainter board(std::string_view sign) {
+    return [=](Drawing& d, QPointF at, double) { paintSign(d, sign, at); };
+}
+
+} // namespace
+} // namespace samples
+
+std::vector<SignGroup> signsOfTraffic() {
+    using namespace samples;
+    using Kind = diagram::Sign::Kind;
+    std::vector<SignGroup> groups;
+    groups.push_back({SignText::tr("Traffic"), {}});
+    groups.back().signs = {
+        {SignText::tr("Visits"),
+         SignText::tr(
+             "The dots are requests on their way, in the colour of the workload that gets them."),
+         [](Drawing& d, QPointF at, double) {
+             drawVisitDot(d, at, workloadHue(0, d.look().theme));
+         },
+         "Visit", SignText::tr("visits"), 0.6},
+        {SignText::tr("Lost visits"), SignText::tr("Requests end here without an answer."),
+         [](Drawing& d, QPointF at, double) { drawLostVisit(d, at); }, "LostVisit",
+         SignText::tr("visits get no answer")},
+        {SignText::tr("Visitors"),
+         SignText::tr("People outside the cluster send their requests from here."),
+         face({.kind = Kind::Visitors, .title = CanvasText::tr("Visitors"), .lines = 1})},
+        {SignText::tr("Service"),
+         SignText::tr(
+             "One address for many pods. It tells its type, its port and how many pods are ready."),
+         face({.title = "web", .hue = 0, .count = count(3, 4), .lines = 1})},
+        {SignText::tr("Service without endpoints"),
+         SignText::tr(
+             "No ready pod stands behind it. An empty hexagon means that it selects none."),
+         face({.title = "db", .count = count(0, 0), .lines = 1, .troubled = true})},
+        {SignText::tr("Ingress"),
+         SignText::tr("The way in from outside. It picks a Service by host and path."),
+         face({.kind = Kind::Ingress, .title = "shop", .lines = 1})},
+        {SignText::tr("Call"),
+         SignText::tr("The pods at the tail send requests to the Service at the head."),
+         call(false), "Asks", SignText::tr("sends requests to"), 2},
+        {SignText::tr("Blocked call"),
+         SignText::tr("A NetworkPolicy does not let these requests through."), call(true),
+         "Blocked", SignText::tr("a policy blocks it"), 2.4},
+        {SignText::tr("NetworkPolicy"),
+         SignText::tr("It says whom it guards, and whom it lets in or out."), paintPolicy},
+        {SignText::tr("Fence"), SignText::tr("A NetworkPolicy judges the traffic of this pod."),
+         paintFenced, "Fence", SignText::tr("has a NetworkPolicy")},
+        {SignText::tr("No entry"),
+         SignText::tr("No requests come here, or a followed request was lost here."),
+         [](Drawing& d, QPointF at, double half) { drawNoEntry(d, at, std::min(half - 2, 9.0)); },
+         "NoEntry", SignText::tr("gets no requests")},
+        {SignText::tr("Steps of a followed request"),
+         SignText::tr(
+             "Each number is where one question is decided: answered, failed, or still to come."),
+         paintQuestions},
+    };
+    groups.push_back({SignText::tr("The application"), {}});
+    groups.back().signs = {
+        {SignText::tr("Service on the board"),
+         SignText::tr("It leads to the pods that its selector picks."), board("Service"), "Service",
+         SignText::tr("Service"), 1.5},
+        {SignText::tr("Arrow"), SignText::tr("One object sends requests to another, or uses it."),
+         board("Call"), "Call", SignText::tr("sends requests to"), 1.5},
+        {SignText::tr("Problem"),
+         SignText::tr(
+             "An object names something that does not exist. The words beside it say what."),
+         board("Problem"), "Problem", SignText::tr("leads nowhere")},
+        {SignText::tr("Refused"), SignText::tr("A NetworkPolicy refuses this call."),
+         board("Refused"), "Refused", SignText::tr("a policy blocks it")},
+    };
+    const std::pair<const char*, QString> kinds[] = {
+        {"Deployment", SignText::tr("It keeps a number of equal pods running.")},
+        {"ReplicaSet", SignText::tr("It keeps the pods of one version running.")},
+        {"StatefulSet", SignText::tr("Its pods keep their names and disks.")},
+        {"DaemonSet", SignText::tr("It keeps one pod on every node.")},
+        {"Job", SignText::tr("It runs pods until their work is done.")},
+        {"CronJob", SignText::tr("It starts Jobs on a timetable.")},
+        {"Ingress", SignText::tr("It lets requests in from outside.")},
+        {"ConfigMap", SignText::tr("It holds settings that pods read.")},
+        {"Secret", SignText::tr("It holds passwords and keys.")},
+        {"PersistentVolumeClaim", SignText::tr("It asks for a disk.")},
+        {"PersistentVolume", SignText::tr("It is a disk.")},
+        {"HorizontalPodAutoscaler", SignText::tr("It changes the number of pods with the load.")},
+        {"PodDisruptionBudget", SignText::tr("It says how many pods must stay during a drain.")},
+        {"NetworkPolicy", SignText::tr("It says who may talk to these pods.")},
+        {"Namespace", SignText::tr("It groups objects under one name.")},
+        {"ResourceQuota", SignText::tr("It limits what a namespace may use.")},
+        {"Visitors", SignText::tr("They send requests from outside.")},
+    };
+    for (const auto& [kind, meaning] : kinds) {
+        const QString name =
+            kind == std::string_view("Visitors") ? CanvasText::tr("Visitors") : kind;
+        groups.back().signs.push_back({name, meaning, board(kind), kind, name});
+    }
+    return groups;
+}
+
+} // namespace maqueta::views
