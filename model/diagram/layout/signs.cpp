@@ -26,7 +26,7 @@ constexpr SignForm signForms[] = {{3, 0.7, 0.5, true, true},
                                   {2, 0.6, 0.6, true, true},
                                   {1, 0.7, 0.55, true, true},
                                   {1, 0.3, 0.35, false, false}};
-constexpr double besideSigns = 0.8;
+constexpr double betweenSigns = 0.8;
 constexpr double smallLine = 1.25;
 constexpr std::size_t pillsInBand = 4;
 constexpr std::size_t mostWithoutRoom = 60;
@@ -133,7 +133,7 @@ public:
         , form_(form)
         , sizes_(frame, form)
         , w_(band.words)
-        , forArrow_((form.wordsArrows ? arrowWord + 0.5 : 1.2) * w_)
+        , forArrow_((form.wordsArrows ? arrowWord + 0.35 : 1.2) * w_)
         , pill_(list.pills > 0 ? sizes_.pillWidth(list) : 0) {}
 
     // Returns nothing when the signs or their arrows need more than a row.
@@ -144,7 +144,7 @@ public:
         SignPlan plan = begin(list_.namespaces > 1);
         plan.lanes = lanesOverRow(list_.calls);
         const int lanes = plan.lanes.empty() ? 0 : std::ranges::max(plan.lanes);
-        std::vector<double> before(count, besideSigns * w_), widths(count, pill_);
+        std::vector<double> before(count, betweenSigns * w_), widths(count, pill_);
         for (const CallEdge& call : list_.calls)
             if (call.to == call.from + 1) before[call.to] = forArrow_;
         if (count > 0) before.front() = 0;
@@ -169,7 +169,7 @@ public:
         SignPlan plan = begin(list_.namespaces > 1 && !headed);
         SignBand& out = plan.band;
         const bool calls = !list_.calls.empty();
-        const Gutters gutters{calls ? forArrow_ : besideSigns * w_, form_.betweenRows * w_,
+        const Gutters gutters{calls ? forArrow_ : betweenSigns * w_, form_.betweenRows * w_,
                               band_.x + band_.width, w_};
         const double indent = pill_ + (calls || list_.pills > 0 ? gutters.betweenColumns : 0);
         std::vector<SignColumns::Need> needs;
@@ -334,16 +334,6 @@ SignBand placeSigns(FrameBuilder& frame, const Band& band) {
     else
         routeOverRow(plan.band, plan.lanes, band.words);
     return std::move(plan.band);
-}
-
-SignBand placeSigns(const cluster::Picture& picture, const Band& band,
-                    std::vector<MoreNote>& more) {
-    const LayoutOptions options;
-    Counted counted;
-    FrameBuilder frame(picture, options, {.words = band.words}, counted);
-    SignBand out = placeSigns(frame, band);
-    more.insert(more.end(), frame.layout.more.begin(), frame.layout.more.end());
-    return out;
 }
 
 SignBand placeSignsOnPage(FrameBuilder& frame, const Band& band) {

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "base/sentence.h"
-#include "cluster/picture/picture.h"
 #include "diagram/layout/flow.h"
 
 #include <string>
@@ -85,7 +84,6 @@ struct SignBand {
 
 // Adds a note to the layout's `more` when some signs find no room.
 SignBand placeSigns(FrameBuilder& frame, const Band& band);
-SignBand placeSigns(const cluster::Picture& picture, const Band& band, std::vector<MoreNote>& more);
 // On a page every sign and every call has room: they stand in the columns of the layered layout.
 SignBand placeSignsOnPage(FrameBuilder& frame, const Band& band);
 

@@ -6,7 +6,7 @@
 namespace maqueta::diagram {
 
 // The word of an arrow is so wide, and its lane above a row so high, in heights of small words.
-inline constexpr double arrowWord = 2.4;
+inline constexpr double arrowWord = 2.7;
 inline constexpr double arrowLane = 1.3;
 
 // Returns the lane of each call where the signs stand in one row. An arrow to the next sign has 0

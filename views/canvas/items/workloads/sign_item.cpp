@@ -256,7 +256,8 @@ void AsksItem::drawCalls(Drawing& d, const diagram::SignBand& band) {
             std::ranges::any_of(written, covers))
             continue;
         written.push_back(call->word);
-        writeInBox(d, call->word, {CanvasText::tr("asks")}, word);
+        const bool people = band.signs[call->from].kind == Sign::Kind::Visitors;
+        writeInBox(d, call->word, {people ? CanvasText::tr("ask") : CanvasText::tr("asks")}, word);
     }
 }
 
