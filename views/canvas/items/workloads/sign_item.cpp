@@ -256,7 +256,7 @@ void AsksItem::drawCalls(Drawing& d, const diagram::SignBand& band) {
             std::ranges::any_of(written, covers))
             continue;
         written.push_back(call->word);
-        const bool people = band.signs[call->from].kind == Sign::Kind::Visitors;
+        const bool people = band.signs[call->from].kind == diagram::Sign::Kind::Visitors;
         writeInBox(d, call->word, {people ? CanvasText::tr("ask") : CanvasText::tr("asks")}, word);
     }
 }
