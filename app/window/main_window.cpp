@@ -167,6 +167,15 @@ void MainWindow::connectViews() {
     connect(request_, &views::RequestPanel::momentWanted, &session_, &Session::seek);
     connect(request_, &views::RequestPanel::closeWanted, &session_, &Session::closeRequest);
     connect(inspector_, &views::Inspector::beatWanted, this, &MainWindow::jumpTo);
+    inspector_->setMenuSource(
+        [this](QMenu& menu, const views::Part& part, QPoint at) { fillPartMenu(menu, part, at); });
+    connect(
+        inspector_, &views::Inspector::partWanted, this,
+        [this](const views::Part& part) {
+            goToPart(part);
+            inspector_->show();
+        },
+        Qt::QueuedConnection);
     connect(inspector_, &views::Inspector::closeWanted, this, &MainWindow::closeInspector);
 }
 
@@ -232,6 +241,8 @@ void MainWindow::select(const QVector<views::Part>& parts) {
     if (answer >= 0) session_.answerQuestion(answer);
     canvas_->setVictims({});
     acts_->setSelection(parts);
+    dock_->setSelection(part);
+    if (const auto moment = session_.latest()) dock_->setMoment(*moment); // It may be paused.
     inspect(parts.size() == 1 && part.kind != views::Part::Kind::Note ? part : views::Part{});
     if (!inspected_) inspector_->setSelection(parts.size() > 1 ? parts : QVector<views::Part>{});
     inspector_->setVisible(inspectorDocked_ || (part && inspector_->isVisible()));

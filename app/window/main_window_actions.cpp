@@ -334,6 +334,7 @@ std::vector<Action> MainWindow::actionTable() {
         handledByView(tr("Menu"), tr("What can be done with the part")),
         handledByView(tr("Del"), tr("Delete the part, heal the fault")),
         handledByView("F2", tr("Rename the object or the branch")),
+        handledByView("O", tr("Show or hide the ReplicaSets")),
         handledByView(tr("W, Tab, Enter"), tr("Draw an arrow: begin, choose, apply")),
         handledByView(tr("Ctrl+Enter"), tr("Apply the YAML, end a note")),
         handledByView(tr("Ctrl+Space"), tr("Complete a field in YAML")),

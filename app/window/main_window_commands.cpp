@@ -72,6 +72,11 @@ void MainWindow::findAction() {
         for (const application::Node& node : graph->nodes)
             if (const views::Part part = views::partOf(node.id); !parts.contains(part))
                 add(part, tr("in the cluster"), [this, part] { goToPart(part); });
+    const auto openGlossary = [this] {
+        showGlossary();
+        return findChildren<GlossaryBox*>().last();
+    };
+    for (Findable& word : GlossaryBox::findables(openGlossary)) all.push_back(std::move(word));
     (new FindAction(std::move(all), this))->openOver(this);
 }
 

@@ -145,6 +145,7 @@ QToolButton#offer { border: 1px solid @line2; padding: 3px 8px; color: @ink; }
 QLabel#soft { color: @ink2; }
 QLabel#wrong { color: @fail; }
 QWidget#side { background: @panel; border-left: 1px solid @line; }
+QWidget#side QTextBrowser { border: 0; }
 QLabel#sideTitle { font-size: 16px; font-weight: 600; color: @ink; }
 QLabel#plain { font-size: 12.5px; color: @ink; }
 QWidget#page { background: @panel; }

@@ -7,7 +7,6 @@
 #include "views/style/trace_words.h"
 
 #include <QEvent>
-#include <QGridLayout>
 #include <QHeaderView>
 #include <QScrollBar>
 
@@ -17,6 +16,7 @@ namespace maqueta::views {
 
 namespace {
 
+constexpr int roomForCauses = 760;
 constexpr int roomForFilter = 145;
 
 // What a part does again and again until something changes.
@@ -141,22 +141,24 @@ EventList::EventList(QWidget* parent)
     , table_(new QTableView(this))
     , filter_(new QLineEdit(this))
     , heading_(new QLabel(this))
-    , chain_(new QScrollArea(this)) {
-    auto* layout = new QGridLayout(this);
-    layout->setContentsMargins(8, 4, 8, 0);
-    layout->setHorizontalSpacing(12);
-    layout->setVerticalSpacing(4);
-    layout->addWidget(filter_, 0, 0);
-    layout->addWidget(table_, 1, 0);
-    layout->addWidget(heading_, 0, 1);
-    layout->addWidget(chain_, 1, 1);
-    layout->setColumnStretch(0, 1);
+    , chain_(new QScrollArea(this))
+    , both_(new QBoxLayout(QBoxLayout::LeftToRight, this)) {
+    auto* list = new QVBoxLayout;
+    list->addWidget(filter_);
+    list->addWidget(table_);
+    auto* causes = new QVBoxLayout;
+    causes->addWidget(heading_);
+    causes->addWidget(chain_);
+    both_->setContentsMargins(8, 4, 8, 0);
+    both_->setSpacing(12);
+    for (QVBoxLayout* half : {list, causes}) half->setSpacing(4);
+    both_->addLayout(list, 5);
+    both_->addLayout(causes, 2);
     heading_->setObjectName(QStringLiteral("heading"));
     heading_->setText(tr("What led here"));
     chain_->setFrameShape(QFrame::NoFrame);
     chain_->setWidgetResizable(true);
     chain_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    chain_->setFixedWidth(320);
     chain_->setAccessibleName(heading_->text());
     filter_->setPlaceholderText(tr("Filter: all parts"));
     filter_->setClearButtonEnabled(true);
@@ -190,9 +192,12 @@ void EventList::showEvent(QShowEvent* event) {
     fitRows();
 }
 
-// A low page is all events.
+// A low page is all events. A narrow one has the causes below them, and leaves the machines out.
 void EventList::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
+    const bool narrow = width() < scaled(roomForCauses);
+    both_->setDirection(narrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    table_->setColumnHidden(2, narrow);
     const bool room = height() >= roomForFilter;
     filter_->setVisible(room || !filter_->text().isEmpty());
     heading_->setVisible(room);

@@ -6,6 +6,7 @@
 #include "views/style/theme.h"
 
 #include <QAbstractTableModel>
+#include <QBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QScrollArea>
@@ -82,6 +83,7 @@ private:
     QLineEdit* filter_;
     QLabel* heading_;
     QScrollArea* chain_;
+    QBoxLayout* both_;
     Theme theme_ = Theme::Light;
     EventModel::Beats shown_;
     EventModel::Captions shownCaptions_;

@@ -1,8 +1,8 @@
 #include "app/window/panels/dock_pages.h"
 
 #include "app/kubectl/completion.h"
+#include "app/playback/chart_figures.h"
 #include "application/graph.h"
-#include "cluster/load/visitors.h"
 #include "scheduler/framework/registry.h"
 
 #include <QEvent>
@@ -157,7 +157,8 @@ void DockPages::setMoment(const Moment& moment) {
         }
         lesson_->setState(moment.lesson, told);
     } else if (page == charts_) {
-        charts_->setSamples(chartSamples(*moment.series));
+        charts_->setSamples(chartSamplesOf(moment));
+        charts_->setSelection(selectionFiguresOf(moment, selected_));
         charts_->setNow(moment.frame.picture->now.seconds());
     }
 }

@@ -27,6 +27,7 @@ public:
     void showPage(Page page) { open(widgetOf(page)); }
     void togglePage(Page page);
     void setLessonCards(const QVector<views::LessonCard>& cards) { lesson_->setCards(cards); }
+    void setSelection(const views::Part& part) { selected_ = part; }
     void setTheme(views::Theme theme);
     // Shows it on the open page alone: the others are filled when they are opened.
     void setMoment(const Moment& moment);
@@ -52,6 +53,7 @@ private:
     views::TerminalPage* terminal_;
     ShellPage* shell_ = nullptr; // in its place, where there is a kubectl
     QVector<QToolButton*> openers_;
+    views::Part selected_;
 };
 
 } // namespace maqueta::app
