@@ -11,6 +11,7 @@
 #include "app/session/seen_file.h"
 #include "cluster/etcd/restore_cost.h"
 #include "cluster/query/who_talks.h"
+#include "diagram/layout/fleet/fleet_labels.h"
 #include "history/history_options.h"
 #include "manifest/review.h"
 #include "views/canvas/drag/drop.h"
@@ -92,6 +93,7 @@ public:
 
     // At the moment that is displayed.
     void act(cluster::Intervention what);
+    void actTogether(std::vector<cluster::Intervention> acts); // They are undone in one step.
     // Each edit gets one editAnswered(), in their order, after its frame and its inspection. One
     // that changes nothing, or that the API refuses for what it says, leaves no step to undo.
     void edit(cluster::EditObjects what);
@@ -101,6 +103,7 @@ public:
     void moveCards(std::vector<CardPlace> cards);
     void setNotes(std::vector<diagram::Note> notes, const QString& what);
     void setGroupBy(std::string label); // The units lose their places with it.
+    void setFleetLabels(diagram::FleetLabels labels);
     // The layout chose these places. They join the saved ones, and are no step of undo.
     void keepPlaces(std::map<std::string, diagram::Point> places);
     // A line at the terminal's prompt; answered by printed(), then commandEnded().

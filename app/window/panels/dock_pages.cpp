@@ -10,39 +10,8 @@
 namespace maqueta::app {
 namespace {
 
-std::vector<views::ChartSample> chartSamples(const std::vector<history::Series::Sample>& samples) {
-    std::vector<views::ChartSample> out;
-    out.reserve(samples.size());
-    // A sample counts the visits of these last seconds.
-    constexpr double visited = cluster::VisitorGroup::window;
-    double before = 0;
-    for (const history::Series::Sample& sample : samples) {
-        const double seconds = sample.at.seconds();
-        const double length = seconds - before;
-        const auto rate = [&](cluster::TransitKind kind) {
-            return sample.messages[static_cast<std::size_t>(kind)] / length;
-        };
-        using cluster::TransitKind;
-        out.push_back({.seconds = seconds,
-                       .waiting = double(sample.waiting),
-                       .starting = double(sample.starting),
-                       .ready = double(sample.ready),
-                       .notReady = double(sample.notReady),
-                       .requestsASecond = rate(TransitKind::Request),
-                       .watchEventsASecond = rate(TransitKind::Watch),
-                       .replicationASecond = rate(TransitKind::Replication),
-                       .votesASecond = rate(TransitKind::Vote),
-                       .commitMs = sample.commit.seconds() * 1000,
-                       .visitsASecond = double(sample.visits) / visited,
-                       .lostASecond = double(sample.lostVisits) / visited,
-                       .medianMs = sample.median.seconds() * 1000,
-                       .p99Ms = sample.p99.seconds() * 1000});
-        before = seconds;
-    }
-    return out;
-}
-
-std::vector<application::ObjectId> objectsOfMoment(const views::Frame& frame) {
+std::vector<application::ObjectId> objectsOfMoment(const Moment& moment) {
+    const views::Frame& frame = moment.frame;
     std::vector<application::ObjectId> objects;
     if (frame.application)
         for (const application::Node& node : frame.application->nodes) objects.push_back(node.id);
@@ -87,8 +56,7 @@ DockPages::DockPages(Session& session, QWidget* parent)
     connect(charts_, &views::ChartsPage::momentChosen, this, &DockPages::timeWanted);
     terminal_->setCompleter([&session](const QString& line) {
         const auto moment = session.latest();
-        return moment ? kubectl::completionsOf(line, objectsOfMoment(moment->frame))
-                      : QStringList();
+        return moment ? kubectl::completionsOf(line, objectsOfMoment(*moment)) : QStringList();
     });
     connect(terminal_, &views::TerminalPage::entered, &session, &Session::command);
     connect(terminal_, &views::TerminalPage::interrupted, &session, &Session::interruptCommand);
