@@ -21,6 +21,7 @@ std::string sessionOf(std::uint64_t number, const history::Journal& journal) {
 QString nameOfCanvasEdit(const Edit& edit) {
     const CanvasChange& change = edit.after;
     if (change.notes) return QString::fromStdString(edit.what);
+    if (change.fleet) return QCoreApplication::translate("Player", "group the nodes anew");
     if (change.groupBy)
         return change.groupBy->empty() ? QCoreApplication::translate("Player", "group by namespace")
                                        : QCoreApplication::translate("Player", "group by %1")
@@ -57,7 +58,10 @@ void EditList::addAct(std::uint64_t number, const history::Journal& journal) {
     const bool joins = !session.empty() && !done_.empty() &&
                        sessionOf(done_.back().act, journal) == session &&
                        journal.branchOf(done_.back().act) == journal.branchOf(number);
-    if (!joins) return add({.act = number});
+    joins ? joinAct(number) : add({.act = number});
+}
+
+void EditList::joinAct(std::uint64_t number) {
     done_.back().more.push_back(number);
     listed_.erase(done_.back().act);
     undone_.clear();

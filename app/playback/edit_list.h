@@ -4,6 +4,7 @@
 #pragma once
 
 #include "app/playback/moment.h"
+#include "diagram/layout/fleet/fleet_labels.h"
 #include "diagram/notes/note.h"
 
 #include <map>
@@ -23,8 +24,9 @@ struct CanvasChange {
     std::vector<CardPlace> places = {};
     std::optional<std::vector<diagram::Note>> notes = {};
     std::optional<std::string> groupBy = {};
+    std::optional<diagram::FleetLabels> fleet = {};
 
-    bool empty() const { return places.empty() && !notes && !groupBy; }
+    bool empty() const { return places.empty() && !notes && !groupBy && !fleet; }
 };
 
 // One thing that was done.
@@ -34,7 +36,7 @@ struct Edit {
     CanvasChange after = {};
     std::string what = {}; // It names a change of the notes.
     // Further acts that belong to it, in their order: one command of a real client asks the API
-    // many times.
+    // many times, and the switch of a zone has many machines.
     std::vector<std::uint64_t> more = {};
 };
 
@@ -52,6 +54,7 @@ public:
     void add(Edit edit);
     // An act of the journal; it joins the last edit when both are requests of one command.
     void addAct(std::uint64_t number, const history::Journal& journal);
+    void joinAct(std::uint64_t number); // It belongs to the last edit, and is undone with it.
     // The change of the canvas belongs to the last act, and is undone with it.
     void attach(Edit change);
     void undid(); // the last edit was taken back

@@ -36,14 +36,24 @@ std::string Player::nameOf(std::uint32_t branch) const {
 }
 
 Reply Player::act(cluster::Intervention what, const Displayed& seen) {
+    return actTogether({std::move(what)}, seen);
+}
+
+Reply Player::actTogether(std::vector<cluster::Intervention> acts, const Displayed& seen) {
+    if (acts.empty()) return {};
     // A renewal that came since the frame that the person saw does not put them into the past.
     const history::Journal& journal = history_.journal();
     const bool overtaken = !knowsWhatComes() && journal.forksAt(seen.at) &&
                            renewsLease(journal.pathAct(journal.pathLength() - 1)->what);
     Reply told;
-    if (const base::Status status = perform(std::move(what), overtaken ? displayed() : seen, told);
+    if (const base::Status status =
+            perform(std::move(acts.front()), overtaken ? displayed() : seen, told);
         !status)
         return {.ok = false, .text = views::errorText(status.error()).toStdString()};
+    for (std::size_t i = 1; i < acts.size(); ++i)
+        if (history_.act(std::move(acts[i])))
+            edits_.joinAct(journal.pathAct(journal.pathLength() - 1)->number);
+    if (acts.size() > 1) reshoot(movie_);
     runOneBeatWhenPaused();
     return told;
 }
@@ -106,8 +116,6 @@ Reply Player::undo() {
         answer.text = undoneOnCanvas(edit, history_.journal()).toStdString();
     } else {
         const bool played = playing_ || pausedByUndo_;
-        for (auto number = edit.more.rbegin(); number != edit.more.rend(); ++number)
-            undoAct(*number);
         answer = undoAct(edit.act);
         pausedByUndo_ = played;
     }
@@ -124,17 +132,17 @@ Reply Player::undoAct(std::uint64_t number) {
     const sim::Time at = journal.act(number)->at;
     if (branch != journal.current()) showBranch(branch, at);
     pause();
-    // Renewals of Leases that came after it go with it.
-    auto taken = history_.undo();
-    while (taken && taken->number != number) taken = history_.undo();
+    // The further acts of its edit, and the renewals of Leases that came after it, go with it.
+    const auto taken = history_.undo(number);
     assert(taken);
     reshoot(film().movieAt(history_.now()));
     const history::Branch& own = journal.branches()[branch];
     if (branch != 0 && own.undone == own.acts.size()) showBranch(own.parent, at);
-    return {.text = QCoreApplication::translate("Player", "Back to %1, before: %2.")
-                        .arg(wholeSeconds(taken->at),
-                             QString::fromStdString(EditList::nameOf({.act = number}, journal)))
-                        .toStdString()};
+    return {.text =
+                QCoreApplication::translate("Player", "Back to %1, before: %2.")
+                    .arg(wholeSeconds(taken->at),
+                         QString::fromStdString(EditList::nameOf(edits_.done().back(), journal)))
+                    .toStdString()};
 }
 
 Reply Player::redo() {

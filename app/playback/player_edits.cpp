@@ -76,6 +76,7 @@ void Player::showCanvas() {
     for (const auto& [key, at] : document_.layout) layout.positions[key] = {at.first, at.second};
     layout.notes = document_.notes;
     layout.groupBy = document_.groupBy;
+    layout.fleet = document_.fleet;
     layout_ = std::make_shared<const diagram::LayoutOptions>(std::move(layout));
 }
 
@@ -102,6 +103,10 @@ Edit Player::changeCanvas(const CanvasChange& change) {
     if (change.groupBy && *change.groupBy != document_.groupBy) {
         edit.before.groupBy = std::exchange(document_.groupBy, *change.groupBy);
         edit.after.groupBy = change.groupBy;
+    }
+    if (change.fleet && *change.fleet != document_.fleet) {
+        edit.before.fleet = std::exchange(document_.fleet, *change.fleet);
+        edit.after.fleet = change.fleet;
     }
     if (!edit.after.empty()) showCanvas();
     return edit;
@@ -130,6 +135,10 @@ Reply Player::setNotes(std::vector<diagram::Note> notes, std::string what) {
         return {.ok = false, .text = views::errorText(read.error()).toStdString()};
     editCanvas({.notes = std::move(notes)}, std::move(what));
     return {};
+}
+
+void Player::setFleetLabels(diagram::FleetLabels labels) {
+    editCanvas({.fleet = std::move(labels)});
 }
 
 void Player::setGroupBy(std::string label) {

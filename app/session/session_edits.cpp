@@ -65,6 +65,19 @@ void Session::setGroupBy(std::string label) {
     });
 }
 
+void Session::setFleetLabels(diagram::FleetLabels labels) {
+    post([this, labels = std::move(labels)] {
+        if (player_) player_->setFleetLabels(labels), dirty_ = true;
+    });
+}
+
+void Session::actTogether(std::vector<cluster::Intervention> acts) {
+    post([this, acts = std::move(acts), at = displayed()]() mutable {
+        if (player_)
+            answer(player_->actTogether(std::move(acts), at.value_or(player_->displayed())));
+    });
+}
+
 void Session::undo() {
     post([this] {
         if (player_) answer(player_->undo()), showAtOnce();

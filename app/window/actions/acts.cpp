@@ -103,10 +103,18 @@ void Acts::act(cluster::Intervention what) {
 }
 
 void Acts::power(const QString& name, bool on) {
-    if (on)
-        act(cluster::PowerOn{name.toStdString()});
-    else
-        act(cluster::PowerOff{name.toStdString()});
+    powerAll({name}, on);
+}
+
+void Acts::powerAll(const QStringList& machines, bool on) {
+    std::vector<cluster::Intervention> acts;
+    for (const QString& name : machines)
+        if (on)
+            acts.emplace_back(cluster::PowerOn{name.toStdString()});
+        else
+            acts.emplace_back(cluster::PowerOff{name.toStdString()});
+    Q_EMIT began();
+    session_.actTogether(std::move(acts));
 }
 
 void Acts::healEverything() {

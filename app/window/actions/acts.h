@@ -31,6 +31,7 @@ public:
     void heal(int fault);
     void cutNetwork(const QStringList& sideA, const QStringList& sideB, bool oneWay);
     void power(const QString& machine, bool on);
+    void powerAll(const QStringList& machines, bool on); // It is undone in one step.
     // What is selected: of two machines a trouble of links is asked for.
     void setSelection(const QVector<views::Part>& parts);
     // Delete on a part; of a machine it asks which of the two ways.

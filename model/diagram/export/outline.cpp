@@ -90,19 +90,28 @@ private:
                      .name =
                          say({MAQUETA_TEXT("Outline", "namespace {name}"), {{"name", area.name}}}),
                      .box = area.box});
-        for (const ZoneArea& zone : layout_.zones) {
-            std::string name = zone.name;
-            if (zone.label.empty())
-                name = say({MAQUETA_TEXT("Outline", "zone {name}"), {{"name", zone.name}}});
-            else if (zone.name.empty())
-                name = say({MAQUETA_TEXT("Outline", "without {label}"), {{"label", zone.label}}});
-            else
-                name = zone.label + ": " + zone.name;
-            add({.id = "zone/" + zone.label + "/" + zone.name,
-                 .kind = ShapeKind::Zone,
-                 .name = std::move(name),
-                 .box = zone.box});
-        }
+        for (const ZoneArea& area : layout_.zones) zone(area.label, area.name, area.box);
+        if (!layout_.fleet) return;
+        for (const FleetZone& column : layout_.fleet->zones)
+            if (!column.group.name.empty())
+                zone(layout_.fleet->labels.columns, column.group.name, column.box);
+        for (const FleetPool& row : layout_.fleet->pools)
+            if (!row.group.name.empty())
+                add({.id = "pool/" + row.group.name,
+                     .kind = ShapeKind::Zone,
+                     .name = row.group.name,
+                     .box = row.side});
+    }
+    void zone(const std::string& label, const std::string& value, const Box& box) {
+        std::string name = label + ": " + value;
+        if (label.empty())
+            name = say({MAQUETA_TEXT("Outline", "zone {name}"), {{"name", value}}});
+        else if (value.empty())
+            name = say({MAQUETA_TEXT("Outline", "without {label}"), {{"label", label}}});
+        add({.id = "zone/" + label + "/" + value,
+             .kind = ShapeKind::Zone,
+             .name = std::move(name),
+             .box = box});
     }
 
     Shape machineShape(std::uint32_t index, const Box& box) const {
