@@ -5,6 +5,7 @@
 #include "app/window/panels/dock_pages.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/controls/board_controls.h"
+#include "views/canvas/fleet/fleet_tool.h"
 #include "views/canvas/notes/note_tool.h"
 #include "views/chrome/caption_strip.h"
 #include "views/editor/form/form.h"
@@ -78,6 +79,9 @@ void EditorConnections::connectEdits() {
 
 void EditorConnections::connectBoard() {
     CanvasView* canvas = views_.canvas;
+    auto* fleet = new views::FleetTool(*canvas);
+    connect(fleet, &views::FleetTool::powerWanted, &acts_, &Acts::powerAll);
+    connect(fleet, &views::FleetTool::labelsChosen, &session_, &Session::setFleetLabels);
     controls_->hide();
     connect(canvas, &CanvasView::placesSettled, &session_, &Session::keepPlaces);
     connect(controls_, &views::BoardControls::tidyWanted, canvas, &CanvasView::tidyUp);
