@@ -44,7 +44,7 @@ private Q_SLOTS:
         views::CanvasScene whole;
         whole.setFrame(all);
         const char* names[] = {"web", "api", "cart", "db"}; // as they were deployed
-        for (int i = 0; i < 4; ++i) QCOMPARE(whole.hueOf(names[i]), i);
+        for (int i = 0; i < 4; ++i) QCOMPARE(whole.hueOf("default", names[i]), i);
         cluster::Picture without = *all.picture;
         without.pods = {};
         for (const auto& pod : all.picture->pods)
@@ -53,11 +53,11 @@ private Q_SLOTS:
         frame.picture = std::make_shared<const cluster::Picture>(without);
         views::CanvasScene another;
         another.setFrame(frame);
-        for (int i = 0; i < 4; ++i) QCOMPARE(another.hueOf(names[i]), i);
+        for (int i = 0; i < 4; ++i) QCOMPARE(another.hueOf("default", names[i]), i);
         // Who was never seen to come has one, too, and always the same.
-        const int unknown = another.hueOf("restored");
+        const int unknown = another.hueOf("default", "restored");
         QVERIFY(unknown >= 0 && unknown < views::workloadLooks);
-        QCOMPARE(whole.hueOf("restored"), unknown);
+        QCOMPARE(whole.hueOf("default", "restored"), unknown);
     }
 
     // A card that is put on another one covers all of it: chips and pods, too.
