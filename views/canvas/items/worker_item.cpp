@@ -5,6 +5,7 @@
 #include "views/canvas/items/request_item.h"
 #include "views/canvas/items/workers/taint_signs.h"
 #include "views/canvas/items/workers/why_words.h"
+#include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
@@ -29,8 +30,7 @@ const cluster::ProcessPicture* kubeletOf(const cluster::Picture& picture, std::u
 
 void WorkerItem::drawKubelet(Drawing& d, const diagram::WorkerCard& card, bool hears) {
     const QPointF at(card.ear.x, card.head.centre().y);
-    d.strokeAt(at, earGlyph(), d(hears ? Tone::Running : Tone::InkFaint), d.look().stroke(1.9));
-    if (!hears) d.strokeAt(at + QPointF(5, 0), crossGlyph(6), d(Tone::NotReady), 1.8);
+    drawEar(d, at, hears);
     const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink)};
     const QString name = QStringLiteral("kubelet");
     if (d.fits(name, words, box().right() - 8 - (at.x() + 15)))
@@ -137,17 +137,8 @@ void WorkerItem::drawBar(Drawing& d, const QRectF& line, const QString& name, do
         d.text({line.right(), baseline}, percent.arg(qRound(requested * 100)), number);
     }
     if (bar.width() < bar.height()) return;
-    const double r = bar.height() / 2;
-    d.box(bar, r, look(Tone::Line));
-    QRectF filled = bar;
-    filled.setWidth(bar.width() * std::clamp(requested, 0.0, 1.0));
-    const bool live = machine().on && machine().ready;
-    if (filled.width() > 1) d.box(filled, r, look(live ? Tone::Bar : Tone::InkFaint));
-    if (!machine().on) return;
-    const double x = bar.x() + bar.width() * std::clamp(used, 0.0, 1.0);
-    QPainterPath needle(QPointF(x, bar.y() - 2));
-    needle.lineTo(x, bar.bottom() + 2);
-    d.stroke(needle, look(Tone::Ink), look.stroke(2));
+    drawLoadBar(d, bar, requested, machine().on ? std::optional(used) : std::nullopt,
+                machine().on && machine().ready);
 }
 
 void WorkerItem::drawRequests(Drawing& d, const diagram::WorkerCard& card) {

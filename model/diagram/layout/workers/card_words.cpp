@@ -5,10 +5,6 @@
 
 namespace maqueta::diagram {
 
-double sizeTray(const cluster::Picture& picture, const Band& band, Tray& tray) {
-    return sizeTray(waitingPodsOf(picture), band, tray);
-}
-
 void placeCardsFor(const cluster::Picture& picture, double words, Layout& layout) {
     if (Tray* tray = layout.tray()) fillTray(waitingPodsOf(picture), words, *tray);
     if (layout.fleet || layout.workers.empty()) return;

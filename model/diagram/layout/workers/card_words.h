@@ -14,6 +14,4 @@ inline constexpr double largestPodWords = 32;
 // Places all that is inside the cards and the tray, for small words of that size.
 void placeCardsFor(const cluster::Picture& picture, double words, Layout& layout);
 
-double sizeTray(const cluster::Picture& picture, const Band& band, Tray& tray);
-
 } // namespace maqueta::diagram

@@ -29,11 +29,11 @@ double flowLarge(const LargePods& size, const PodSet& set, const Box& area, std:
     const double below = std::max(1.2 * size.radius, size.radius + above);
     const auto cellOf = [&](double name) { return std::max(least, name * size.words + apart); };
     const auto hasFigure = [&](std::size_t i) { return size.figures && set.pods[i].visited; };
-    // A name takes two lines where one would push its neighbours far aside.
+    // A name takes two lines where one would push its neighbours aside.
     const auto widthOf = [&](std::size_t i) {
         if (i >= set.pods.size()) return least;
         const NamedPod& pod = set.pods[i];
-        const double name = cellOf(cellOf(pod.name) > 2 * pitch ? pod.broken : pod.name);
+        const double name = cellOf(cellOf(pod.name) > 1.2 * pitch ? pod.broken : pod.name);
         return std::min(area.w, std::max(name, hasFigure(i) ? visitsWidth * size.words : 0));
     };
     count = std::max(count, set.pods.size());

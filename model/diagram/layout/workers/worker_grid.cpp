@@ -51,11 +51,6 @@ CardGrid gridWithoutRoom(const CardContents& contents, WorkerRows rows, const Ba
 
 } // namespace
 
-CardGrid workerGridOf(const cluster::Picture& picture, const std::vector<std::uint32_t>& workers,
-                      WorkerRows extra, const Band& band) {
-    return workerGridOf(contentsOf(picture, workers), extra, band);
-}
-
 CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band& band) {
     const std::size_t n = contents.cards.size();
     if (n == 0) return {};

@@ -10,8 +10,6 @@ namespace maqueta::diagram {
 // The grid keeps within the band's width where the band has a height. Without a room it may be
 // wider, and the picture then grows.
 CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band& band);
-CardGrid workerGridOf(const cluster::Picture& picture, const std::vector<std::uint32_t>& workers,
-                      WorkerRows extra, const Band& band);
 // Returns the grid for a page of that width, on which every name is whole. `workers` are indices
 // into Picture::machines.
 CardGrid workerGridOnPage(const cluster::Picture& picture,
