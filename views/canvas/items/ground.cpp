@@ -3,6 +3,7 @@
 #include "cluster/etcd/quorum.h"
 #include "diagram/layout/route.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/texts.h"
 
@@ -56,25 +57,6 @@ void ZonesItem::draw(Drawing& d) {
 
 // --- roads
 
-void RoadsItem::drawRoad(Drawing& d, const diagram::Road& road, double width, bool broken) {
-    const Look& look = d.look();
-    if (look.paper) width /= 2; // On white they would be the heaviest ink.
-    if (!broken) {
-        d.stroke(toQt(road, 6), look(Tone::Ramp), look.stroke(width));
-        return;
-    }
-    const double length = road.length();
-    const double gap = std::min(12.0, length * 0.5) / length;
-    const double from = 0.5 - gap / 2;
-    const double to = 0.5 + gap / 2;
-    d.stroke(toQt(road.upTo(from), 6), look(Tone::Ramp), look.stroke(width));
-    d.stroke(toQt(road.reversed().upTo(1 - to), 6), look(Tone::Ramp), look.stroke(width));
-    const QPointF at = toQt(road.at(0.5));
-    QPainterPath jag(at + QPointF(-9, -4));
-    for (const auto& p : {QPointF(-3, 3), QPointF(2, -4), QPointF(9, 4)}) jag.lineTo(at + p);
-    d.stroke(jag, look(Tone::Partitioned), look.stroke(2.4));
-}
-
 void RoadsItem::draw(Drawing& d) {
     const diagram::Layout& layout = canvas().layout();
     const cluster::Picture& picture = canvas().picture();
@@ -88,23 +70,23 @@ void RoadsItem::draw(Drawing& d) {
     };
     if (!layout.fleet) {
         for (const auto& card : layout.workers)
-            drawRoad(d, card.ramp, 6, broken(card.machine) || cutOff(card.machine));
+            drawRamp(d, card.ramp, 6, broken(card.machine) || cutOff(card.machine));
     }
     if (const auto* shown = layout.as<diagram::TrafficLayout>(); shown && !d.look().paper)
-        drawRoad(d, shown->visitorsRoad, 4, false);
+        drawRamp(d, shown->visitorsRoad, 4, false);
     const auto* plane = layout.as<diagram::ControlPlaneLayout>();
     if (!plane) return;
-    drawRoad(d, plane->bypass, 4, false);
-    drawRoad(d, plane->clientRoad, 4, false);
+    drawRamp(d, plane->bypass, 4, false);
+    drawRamp(d, plane->clientRoad, 4, false);
     for (const auto& card : plane->cards) {
-        drawRoad(d, card.ramp, 6, broken(card.machine) || cutOff(card.machine));
+        drawRamp(d, card.ramp, 6, broken(card.machine) || cutOff(card.machine));
         if (card.store) continue;
-        drawRoad(d, card.feeder, 4, false);
+        drawRamp(d, card.feeder, 4, false);
         if (!broken(card.machine)) continue;
         diagram::Road last; // the way in
         last.to(card.feeder.at(1 - 16 / std::max(17.0, card.feeder.length())));
         last.to(card.entry);
-        drawRoad(d, last, 4, true);
+        drawRamp(d, last, 4, true);
     }
 }
 
@@ -302,26 +284,11 @@ bool WaysItem::inFocus() const {
 }
 
 void WaysItem::draw(Drawing& d) {
-    const Look& look = d.look();
     const diagram::Router router(canvas().picture(), canvas().layout());
-    const auto head = [&](const diagram::Road& road) {
-        const double length = road.length();
-        const QPointF tip = toQt(road.at(1));
-        const QPointF back = toQt(road.at(1 - std::min(1.0, 11 / length)));
-        const QPointF along = (tip - back) * 0.5;
-        const QPointF aside(-along.y(), along.x());
-        QPainterPath path(back + aside);
-        path.lineTo(tip);
-        path.lineTo(back - aside);
-        d.stroke(path, look(Tone::Failed), look.stroke(2.6));
-    };
     for (const cluster::FaultPicture& fault : canvas().picture().faults) {
         if (!fault.isWay()) continue;
         const diagram::Road road = router.between(fault.machines[0], fault.others[0]);
-        if (road.points.size() < 2) continue;
-        d.stroke(toQt(road, 6), look(Tone::Failed), look.stroke(2.6), {3, 2.4});
-        head(road);
-        if (!fault.oneWay) head(road.reversed());
+        if (road.points.size() >= 2) drawFaultyWay(d, road, fault.oneWay);
     }
 }
 
@@ -361,7 +328,7 @@ void RailItem::draw(Drawing& d) {
     }
     const bool electing = picture.etcdLeader < 0 && votes > 0;
     // What counts comes first, up to the line that it has to reach: the quorum.
-    enum class Lamp : std::uint8_t { Voted, Lit, Waiting, Dark };
+    using Lamp = MemberLamp;
     QVector<Lamp> lamps;
     for (const auto& p : picture.processes) {
         if (p.kind != cluster::ProcessKind::Etcd) continue;
@@ -374,16 +341,8 @@ void RailItem::draw(Drawing& d) {
         for (int i = 0; i < std::min(votes, static_cast<int>(lamps.size())); ++i)
             lamps[i] = Lamp::Voted;
     constexpr double apart = 20;
-    for (qsizetype i = 0; i < lamps.size(); ++i) {
-        const QPointF at(x + apart * static_cast<double>(i), b.center().y());
-        if (lamps[i] == Lamp::Voted)
-            d.dot(at, 6, look(Tone::Leader), look(Tone::Leader), 1.6);
-        else if (lamps[i] == Lamp::Lit)
-            d.dot(at, 6, look(Tone::Running));
-        else
-            d.dot(at, 5.2, {}, look(lamps[i] == Lamp::Waiting ? Tone::Pending : Tone::NotReady),
-                  1.6);
-    }
+    for (qsizetype i = 0; i < lamps.size(); ++i)
+        drawMemberLamp(d, {x + apart * static_cast<double>(i), b.center().y()}, lamps[i]);
     if (picture.etcdQuorum > 0 && static_cast<qsizetype>(picture.etcdQuorum) <= lamps.size()) {
         const double line = x + apart * (static_cast<double>(picture.etcdQuorum) - 0.5);
         QPainterPath mark(QPointF(line, b.y() + 6));

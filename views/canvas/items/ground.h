@@ -14,10 +14,6 @@ public:
 
 protected:
     void draw(Drawing& d) override;
-
-private:
-    // With a jagged gap where a cable is out.
-    void drawRoad(Drawing& d, const diagram::Road& road, double width, bool broken);
 };
 
 // Zones whose machines stand apart are drawn behind everything else.

@@ -5,6 +5,7 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/motion.h"
 #include "views/canvas/items/workers/taint_signs.h"
+#include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
@@ -17,7 +18,6 @@ namespace {
 
 // A kubelet renews its Lease every 10 s; what is older than that and a little is no news.
 constexpr sim::Duration newsLate = sim::seconds(13);
-constexpr double badgeRoom = 24; // around its words
 constexpr double besideRoad = 9; // from the middle of a card's inner road to words
 
 // Since its last renewal, as the API knows it; nothing when it never was.
@@ -128,16 +128,7 @@ QString MachineItem::badge(Tone& tone, bool brief) const {
 QString MachineItem::badgeBeside(Drawing& d, double room, Tone& tone) const {
     const QString says = badge(tone);
     const Words words{.px = 12, .weight = semiBold, .ink = {}};
-    return d.fits(says, words, room - badgeRoom) ? says : badge(tone, true);
-}
-
-void MachineItem::drawBadge(Drawing& d, QPointF right, const QString& text, Tone tone) {
-    const Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
-    const double w = d.width(text, words) + badgeRoom;
-    const double h = std::max(23.0, d.look().px(12) + 10);
-    const QRectF pill(right.x() - w, right.y() - h / 2, w, h);
-    d.pill(pill, {}, d(tone), d.look().stroke(1.8));
-    d.text({pill.center().x(), pill.center().y() + d.look().px(12) * 0.36}, text, words);
+    return d.fits(says, words, room - nodeBadgeRoom) ? says : badge(tone, true);
 }
 
 double MachineItem::drawPageHead(Drawing& d, double line, double& right) {
@@ -145,8 +136,8 @@ double MachineItem::drawPageHead(Drawing& d, double line, double& right) {
     const QString says =
         machine().exists && !machine().on ? CanvasText::tr("off") : badge(tone, true);
     if (!says.isEmpty()) {
-        drawBadge(d, {right + 4, line - 5}, says, machine().on ? tone : Tone::NotReady);
-        right -= d.width(says, {.px = 12, .weight = semiBold}) + badgeRoom;
+        drawNodeBadge(d, {right + 4, line - 5}, says, machine().on ? tone : Tone::NotReady);
+        right -= d.width(says, {.px = 12, .weight = semiBold}) + nodeBadgeRoom;
     }
     const double x = box().x() + diagram::pageNameAt;
     Words name{.px = 15, .weight = semiBold, .ink = d(Tone::Ink), .widest = right - x};
@@ -187,12 +178,12 @@ void ControlPlaneItem::draw(Drawing& d) {
     const double beside = std::max(nameX + full + 8, road + besideRoad);
     QString says = badgeBeside(d, right + 6 - beside, tone);
     const Words badgeWords{.px = 12, .weight = semiBold, .ink = {}};
-    if (!slim && !d.fits(says, badgeWords, right + 6 - badgeRoom - road - besideRoad)) {
+    if (!slim && !d.fits(says, badgeWords, right + 6 - nodeBadgeRoom - road - besideRoad)) {
         says.clear(); // the card says it by its outline, as a small one among many does
         d.box(b, corner(), {}, look(tone), look.stroke(2.4));
     }
     if (!says.isEmpty() && look.smallWordsFit()) {
-        drawBadge(d, {right + 6, power.y()}, says, tone);
+        drawNodeBadge(d, {right + 6, power.y()}, says, tone);
         right -= d.width(says, badgeWords) + 30;
     }
     const double nameEnd = slim ? right : std::min(right, road - besideRoad);

@@ -35,7 +35,6 @@ protected:
     // The longer one that leaves room for so much of the width.
     QString badgeBeside(Drawing& d, double room, Tone& tone) const;
     QString saysReady() const;
-    void drawBadge(Drawing& d, QPointF right, const QString& text, Tone tone);
     // A card on paper has its whole name at this baseline, and its badge at `right`, which then
     // moves left of it. Returns where the name ends.
     double drawPageHead(Drawing& d, double line, double& right);

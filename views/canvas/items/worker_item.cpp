@@ -56,7 +56,7 @@ bool WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     const auto* kubelet = kubeletOf(canvas().picture(), index());
     const bool hears = kubelet && kubelet->running;
     if (badged) {
-        drawBadge(d, {right, middle}, says, tone);
+        drawNodeBadge(d, {right, middle}, says, tone);
         right -= badge;
     } else if (!says.isEmpty()) { // The outline says it, as that of a small control plane does.
         d.box(box(), corner(), {}, look(tone), look.stroke(2.4));
