@@ -20,7 +20,7 @@ constexpr double longestTrouble = 44; // Longer words are cut rather than widen 
 constexpr std::size_t mostSetRows = 4;
 
 double setRowHeight(Fold fold) {
-    return fold == Fold::None ? 2.35 : 1.6;
+    return fold == Fold::None ? 2.35 : 1.9;
 }
 
 // A longer name is cut in its middle, unless columns are left over.
@@ -203,8 +203,9 @@ WorkloadPlate PlateSizer::placed(const Box& box, Fold fold, double words) const 
     out.fold = std::min(fold, Fold::Line);
     out.box = box;
     const double side = margin(fold) * words;
+    constexpr double button = 1.25;
     if (out.deploymentIndex >= 0)
-        out.handle = {box.right() - side - (handle - 0.3) * words, box.y, (handle - 0.3) * words,
+        out.handle = {box.right() - side - button * words, box.y, button * words,
                       head(fold) * words};
     if (!isOpen(fold)) return out;
     out.heldOpen = versions_ > 0 && !opened_;

@@ -65,10 +65,10 @@ inline std::string shortImage(const std::string& image) {
 // Layout and painter share these measures. Their unit is the size of small words.
 namespace plate_em {
 inline constexpr double mark = 1.55;  // The workload's hexagon takes this much before its name.
-inline constexpr double handle = 1.5; // The handle takes this much at the end of the first line.
+inline constexpr double handle = 1.7; // The handle takes this much at the end of the first line.
 inline constexpr double space = 0.7;  // It parts two things on a line.
 inline constexpr double line = 1.3;
-inline constexpr double podPitch = 2;
+inline constexpr double podPitch = 2.1;
 constexpr double margin(Fold fold) {
     return fold == Fold::None ? 0.85 : 0.55;
 }

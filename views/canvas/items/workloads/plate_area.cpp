@@ -59,6 +59,11 @@ void NamespaceItem::draw(Drawing& d) {
         line.putRight({says}, words);
     }
     if (!line.put({CanvasText::tr("namespace %1").arg(name)}, named)) line.putCut(name, named);
+    const auto& plates = canvas().layout().as<diagram::WorkloadsLayout>()->plates;
+    if (box().height() >= heading.height() + 1.6 * em &&
+        std::ranges::none_of(plates, [&](const auto& plate) { return plate.ns == area().name; }))
+        PlateLine(d, heading.left() + 0.3 * em, heading.right(), heading.bottom() + 0.8 * em)
+            .put({CanvasText::tr("no workloads")}, {.px = 12, .ink = look(Tone::InkSoft)});
 }
 
 } // namespace maqueta::views

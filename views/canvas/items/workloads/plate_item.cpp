@@ -6,6 +6,7 @@
 #include "views/canvas/items/workloads/plate_words.h"
 #include "views/canvas/items/workloads/pod_painter.h"
 #include "views/canvas/words.h"
+#include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
 #include <algorithm>
@@ -60,7 +61,13 @@ private:
     PlateLine headAt(double y) {
         PlateLine line = lineAt(y);
         const double radius = std::min(0.68 * em_, 0.4 * box_.height());
-        paintPlainPod(d_, {line.left + 0.87 * radius, y}, radius, {.hue = hue_});
+        const QPointF mark(line.left + 0.87 * radius, y);
+        // A workload gets its colour with its first pod.
+        const auto& cast = scene_.frame().cast;
+        if (plate_.pods.empty() && cast && !cast->placeOf(plate_.ns, plate_.name))
+            d_.strokeAt(mark, hexagon({}, 0.9 * radius), d_(Tone::InkFaint), 0.12 * em_);
+        else
+            paintPlainPod(d_, mark, radius, {.hue = hue_});
         line.left += plate_em::mark * em_;
         if (plate_.handle.empty() || zoomedOut_) return line;
         drawHandle(d_, {plate_.handle.centre().x, y}, plate_.handle.w, !plate_.rows.empty(),
@@ -129,8 +136,9 @@ private:
         const double versions = versionsWidth(line);
         putName(line, word + versions);
         putVersions(line);
-        if (troubled()) putWord(line);
-        line.put(troubled() ? QStringList{says_.plain} : says_.kinds, troubled() ? plain_ : soft_);
+        if (!troubled()) return;
+        putWord(line);
+        line.put({says_.plain}, plain_);
     }
 
     void drawLow() {
@@ -142,6 +150,7 @@ private:
         putName(head, troubled() ? versionsWidth(head) : 0);
         putVersions(troubled() ? head : below);
         if (troubled()) {
+            head.put(says_.kinds, soft_);
             putWord(below);
             return below.putCut(says_.plain, plain_);
         }
@@ -314,7 +323,8 @@ void PlateItem::draw(Drawing& d) {
     const Look& look = d.look();
     const PlateWords says = wordsOf(canvas().picture(), plate());
     const bool failed = !says.word.isEmpty() && !says.mild;
-    const bool lacks = !says.word.isEmpty() || plate().ready < plate().wanted;
+    const bool lacks =
+        !says.word.isEmpty() || (plate().ready < plate().wanted && plate().kind != "Job");
     d.box(box(), corner(), look(Tone::Panel),
           lacks ? look(failed ? Tone::Failed : Tone::Pending) : border(look, Tone::Border),
           look.stroke(lacks ? 1.8 : 1));
