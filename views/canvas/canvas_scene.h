@@ -154,8 +154,10 @@ private:
     QVector<Part> walkBoard() const;
     const PartItem* itemOf(const Part& part) const;
     Fit fitBoard(QSizeF room, double largest);
-    double wantedWords() const; // The words of a board are so many times their usual size.
-    void placePods();           // and the bars of cards, for words as large as they are drawn
+    // The words of a board are so many times their usual size, and never fewer.
+    double wantedWords() const;
+    double leastWords() const;
+    void placePods(); // and the bars of cards, for words as large as they are drawn
     void bringIntoLine();
     void takePose();
     void followRequest();

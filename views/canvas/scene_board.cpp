@@ -54,8 +54,12 @@ const application::Remedy* CanvasScene::remedyAt(QPointF at) const {
     return nullptr;
 }
 
+double CanvasScene::leastWords() const {
+    return look_.smallestText() / diagram::smallWords;
+}
+
 double CanvasScene::wantedWords() const {
-    return look_.smallestText() / 12 * std::max(1.0, look_.letters);
+    return leastWords() * std::max(1.0, look_.letters);
 }
 
 void CanvasScene::layOutBoard() {
@@ -163,9 +167,9 @@ CanvasScene::Fit CanvasScene::fitBoard(QSizeF room, double largest) {
     look_.scale = std::min(scaleFor(layout_.bounds), most);
     // Words never get too small to read. A board that still has no room scrolls.
     if (!paper) {
-        look_.scale = std::max(look_.scale, words / board()->larger);
+        look_.scale = std::max(look_.scale, leastWords() / board()->larger);
         zoomBoard();
-        look_.scale = std::max(look_.scale, words / board()->larger);
+        look_.scale = std::max(look_.scale, leastWords() / board()->larger);
     }
     const QRectF all = toQt(layout_.bounds);
     const double scale = look_.scale, spare = std::max(0.0, free.height() / scale - all.height());

@@ -65,7 +65,7 @@ private:
         const Json labels{{"app", called}};
         Json container{{"name", "main"}, {"image", "nginx:1.27"}};
         container["resources"]["requests"]["cpu"] = form == 2 ? "64" : "20m";
-        if (form == 3) container["envFrom"][0]["secretRef"]["name"] = "missing";
+        if (form == 3) container["envFrom"][0]["secretRef"]["name"] = "password";
         Json workload = object("apps/v1", kind, ns, called);
         workload["spec"]["selector"]["matchLabels"] = labels;
         workload["spec"]["template"]["metadata"]["labels"] = labels;

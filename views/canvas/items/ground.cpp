@@ -257,7 +257,7 @@ void HighwayItem::draw(Drawing& d) {
     const bool visited = visitorsComeFromTheLeft(canvas());
     const double w = sign.lines.isEmpty() || visited ? 0 : sign.box.width() - 2 * aroundSign;
     const double x = b.x() + 26 + w + 22;
-    const double between = b.y() + 42;
+    const double between = (canvas().layout().machineLane + canvas().layout().podLane) / 2;
     if (look.detail() == Detail::Full) {
         const QString machines = CanvasText::tr("machines"), pods = CanvasText::tr("pods");
         const double upper = writeLane(d, {machines + QStringLiteral(" 10.0.0.0/24"), machines},

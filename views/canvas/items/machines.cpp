@@ -197,9 +197,11 @@ void ControlPlaneItem::draw(Drawing& d) {
     const double from = std::max(nameX + w + 10, road + besideRoad), line = 1.5 * look.px(12);
     if (says.isEmpty() && !pod && detail == Detail::Full &&
         d.fits(ip, address, right - from - line))
-        right -= d.text({right, b.y() + 25}, ip, address);
+        right -= d.text({right, b.y() + 25}, ip, address) + 4;
     if (right - from >= line)
-        drawTaints(d, {from, power.y() - line / 2, pod ? right - from : line, line},
+        drawTaints(d,
+                   QRectF(QPointF(pod ? from : right - line, power.y() - line / 2),
+                          QPointF(right, power.y() + line / 2)),
                    diagram::ownTaintsOf(m), pod);
     drawSwitch(d, power);
     if (m.unschedulable)

@@ -44,7 +44,7 @@ void syncSubject(SceneSync& sync, const diagram::ApplicationLayout& application)
 void CanvasScene::syncItems() {
     workerLine_ = {};
     if (board() && !board()->onPaper && !seen_.isEmpty())
-        workerLine_ = workerLineOf(*this, wantedWords() / look_.scale);
+        workerLine_ = workerLineOf(*this, leastWords() / look_.scale);
     SceneSync sync(*this, items_);
     std::visit([&](const auto& subject) { syncSubject(sync, subject); }, layout_.subject);
     const diagram::SignBand* band = layout_.signs();

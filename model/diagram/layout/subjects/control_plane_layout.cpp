@@ -14,6 +14,7 @@ using cluster::Role;
 constexpr double cardsTop = 70;
 constexpr double busY = 58;
 constexpr double wideCard = 352;
+constexpr double narrowCard = 320; // Its chips still have room for their shortest names.
 constexpr double innerRoad = 24;   // between the chips of a wide card: a token's width and some
 constexpr double cardPad = 10;     // from a wide card's edge to its chips
 constexpr double widestCard = 450; // above five or six workers: its name has more room
@@ -23,10 +24,10 @@ constexpr double slimStore = 260;
 // A card of external etcd is this high: it has one chip on one line.
 constexpr double storeHeight = 46;
 constexpr double storeNameShare = 0.4; // The name takes this part of such a card's width.
-constexpr double highwayHeight = 64;
+constexpr double highwayHeight = 72;
 constexpr double oneLane = 30;       // A page and a folded picture have no lane for pods.
-constexpr double machineLaneAt = 30; // below the highway's edge: the lane's name lies between
-constexpr double podLaneAt = 53;
+constexpr double machineLaneAt = 34; // below the highway's edge: the lane's name lies between
+constexpr double podLaneAt = 58;
 constexpr double badgeGap = 48; // between rows: for waits below a card and faults above one
 // The rail grows by this much for each member beyond three.
 constexpr double lampRoom = 30;
@@ -97,7 +98,7 @@ private:
             cpGrid_ = rowsOf(n, std::max(slimStore, 14 * frame_.words), widest, 4);
             cpGrid_.cellH = external() ? 123 : 150;
         } else {
-            cpGrid_ = rowsOf(n, wideCard, widest, 3);
+            cpGrid_ = rowsOf(n, frame_.options.room.empty() ? wideCard : narrowCard, widest, 3);
             cpGrid_.cellH = folded() ? chipsAt + 2 * (lowChip() + betweenChips) : 156;
         }
         cpGrid_.rowGap = badgeGap;

@@ -12,7 +12,7 @@ namespace maqueta::views {
 namespace {
 
 constexpr double beforeWorkerName = 42; // The switch and the lamp stand there.
-constexpr Words lineWords{.px = 13, .weight = semiBold};
+constexpr Words lineWords{.px = 13, .weight = semiBold, .above = true};
 
 bool needsAttention(const cluster::MachinePicture& machine) {
     return !machine.on || !machine.plugged || !machine.ready;
@@ -111,7 +111,7 @@ void WorkerPillItem::drawPods(Drawing& d, const QRectF& room) const {
     const auto lit = [&](std::uint32_t pod) { return canvas().lights(now.pods[pod], true); };
     const double pitch = std::clamp(
         room.width() / static_cast<double>(std::max<std::size_t>(pods.size(), 1)), 11.0, 19.0);
-    const Words more{.px = 12, .ink = d(Tone::InkSoft), .align = Qt::AlignRight};
+    const Words more{.px = 12, .ink = d(Tone::InkSoft), .align = Qt::AlignRight, .above = true};
     if (pitch * static_cast<double>(pods.size()) > room.width() + 0.5) {
         const double left =
             room.width() - d.width(QStringLiteral("+%1").arg(pods.size()), more) - 2;
