@@ -195,10 +195,12 @@ private:
                     return std::any_of(machine.taints.begin(), machine.taints.end(),
                                        [&](const auto& taint) { return each.tolerates(taint); });
                 });
-            list.entries.push_back({words(each.text()),
-                                    nodes == 0 ? tr("No node has such a taint now.")
-                                               : tr("Nodes with such a taint: %1").arg(nodes),
-                                    nodes == 0 ? Mood::Plain : Mood::Good});
+            const QString says = nodes > 0 ? tr("Nodes with such a taint: %1").arg(nodes)
+                                 : each.seconds
+                                     ? tr("It may stay on such a node for %1 s.").arg(*each.seconds)
+                                     : tr("No node has such a taint now.");
+            list.entries.push_back(
+                {words(each.text()), says, nodes > 0 ? Mood::Good : Mood::Plain});
         }
         return list;
     }

@@ -9,6 +9,9 @@
 #include <QTextDocumentFragment>
 #include <QTextTable>
 
+#include <algorithm>
+#include <cmath>
+
 namespace maqueta::views {
 namespace {
 
@@ -35,7 +38,9 @@ public:
         if (facts.containers.size() > 1)
             heading(FactPage::tr("Inside, in the order in which they start"));
         for (const ContainerFacts& each : facts.containers) container(each);
+        if (listsFirst(facts)) lists(facts);
         if (facts.rows.empty()) return;
+        if (listsFirst(facts)) heading(FactPage::tr("The machine"));
         html += QStringLiteral(R"(<table width="100%" cellspacing="0" style="margin-top:6px">)");
         for (const auto& [name, value] : facts.rows)
             html += QStringLiteral(R"(<tr><td width="50%" style="padding:3px 12px 3px 0">%1</td>)"
@@ -45,16 +50,24 @@ public:
     }
 
     void lowerHalf(const Facts& facts) {
+        if (!listsFirst(facts)) lists(facts);
+        remarks(FactPage::tr("Not simulated"), facts.lacks, Entry::Mood::Plain);
+    }
+
+private:
+    // A node has so many rows and labels that nobody would find its taints and pods below them.
+    static bool listsFirst(const Facts& facts) {
+        return facts.part.kind == Part::Kind::Machine && !facts.lists.empty();
+    }
+    void lists(const Facts& facts) {
         for (const EntryList& list : facts.lists) {
             if (!list.heading.isEmpty()) heading(list.heading);
             html += entries(list.entries, "<br>");
             if (list.entries.empty()) paragraph(soft(FactPage::tr("There are none.")), 0, 0);
             if (list.more > 0) paragraph(soft(FactPage::tr("and %1 more").arg(list.more)), 2, 0);
         }
-        remarks(FactPage::tr("Not simulated"), facts.lacks, Entry::Mood::Plain);
     }
 
-private:
     static QString plain(const QString& text) { return breakable(text).toHtmlEscaped(); }
     static QString bold(const QString& text) {
         return R"(<span style="font-weight:600">)" + plain(text) + "</span>";
@@ -245,11 +258,14 @@ void FactPage::paintEvent(QPaintEvent* event) {
         const auto* table = qobject_cast<QTextTable*>(frame);
         if (!table || table->format().cellPadding() != boxPadding) continue;
         const bool alarm = alarms_.value(nth++);
-        QRectF box = document()->documentLayout()->frameBoundingRect(frame);
-        box.translate(-boxPadding, -boxPadding);
-        box.setLeft(0);
-        box.setRight(viewport()->width());
-        d.box(box.adjusted(0.5, table->format().topMargin() + 0.5, -0.5, -0.5), 8,
+        // The text says where the box is, because Qt's rectangle of a table is off by its margins.
+        const QTextFrame* inner = table->childFrames().constFirst();
+        const auto around = [this](const QTextCursor& at) {
+            return document()->documentLayout()->blockBoundingRect(at.block());
+        };
+        const double top = std::floor(around(inner->firstCursorPosition()).top()) - boxPadding - 1;
+        const double bottom = std::ceil(around(inner->lastCursorPosition()).bottom()) + boxPadding;
+        d.box({0.5, top + 0.5, viewport()->width() - 1.0, bottom - top + 1}, 8,
               alarm ? look(Tone::Failed, 0.06) : d(Tone::Canvas),
               d(alarm ? Tone::Failed : Tone::Line));
     }

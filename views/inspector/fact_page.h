@@ -17,7 +17,7 @@ class FactPage : public QTextBrowser {
     Q_OBJECT
 
 public:
-    // The upper half has what is wrong, the inside and the table. The lower one has the lists.
+    // The upper half has what is wrong, the inside and the table. The lower one has the rest.
     enum class Half : quint8 { Upper, Lower };
 
     explicit FactPage(QWidget* parent = nullptr);

@@ -7,6 +7,7 @@
 #include <QEvent>
 #include <QGridLayout>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QTabBar>
 
 #include <algorithm>
@@ -121,6 +122,8 @@ void Inspector::setFacts(const Facts& facts) {
     const bool same = facts.part == facts_.part && facts.problems == facts_.problems &&
                       facts.reasons == facts_.reasons && facts.warnings == facts_.warnings &&
                       newest(facts) == newest(facts_);
+    if (facts.part != facts_.part)
+        static_cast<QScrollArea*>(tabs_->widget(0))->verticalScrollBar()->setValue(0);
     facts_ = facts;
     showFacts(facts_, !same);
 }

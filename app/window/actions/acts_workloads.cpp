@@ -79,7 +79,7 @@ void Acts::fillWorkloadMenu(QMenu& menu, const Part& part, QPoint at) {
                                   .ns = part.object.ns.toStdString(),
                                   .name = part.object.name.toStdString(),
                                   .container = {},
-                                  .image = "missing.example/none:1"});
+                                  .image = "nginx:does-not-exist"});
         });
     }
     if (kind == QLatin1String("Deployment"))

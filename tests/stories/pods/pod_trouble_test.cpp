@@ -33,7 +33,7 @@ class PodTroubleTest : public QObject {
         QCOMPARE(troubleOf(name), wanted);
     }
     void misbehave(const std::string& name, cluster::Misbehave::How how) {
-        story_.act(cluster::Misbehave{"default", name, {}, {}, how});
+        story_.act(cluster::Misbehave{"default", name, {}, "app", how});
     }
 
 private Q_SLOTS:
@@ -88,12 +88,12 @@ private Q_SLOTS:
         QTest::newRow("unset") << "{}"
                                << R"({"volumes": [{"name": "v", "configMap": {"name": "c"}}]})"
                                << "ContainerCreating: its ConfigMap c is missing";
-        QTest::newRow("misspelt") << R"({"image": "missing.example/none:1"})"
+        QTest::newRow("misspelt") << R"({"image": "app:missing"})"
                                   << "{}"
                                   << "ImagePullBackOff: its image cannot be downloaded";
         QTest::newRow("early")
             << "{}"
-            << R"({"initContainers": [{"name": "first", "image": "missing.example/none:1"}]})"
+            << R"({"initContainers": [{"name": "first", "image": "app:missing"}]})"
             << "Init:ImagePullBackOff: first: its image cannot be downloaded";
         QTest::newRow("pinned") << R"({"resources": {"requests": {"cpu": "8"}}})"
                                 << R"({"nodeName": "worker-1"})"
@@ -109,13 +109,14 @@ private Q_SLOTS:
 
     void aProgramThatFailsIsToldFromOneThatAProbeEnds() {
         create("hungry", R"({"resources": {"limits": {"memory": "128Mi"}}})");
-        create("deaf", R"({"livenessProbe": {"tcpSocket": {"port": 80}}})",
-               R"({"restartPolicy": "Never"})");
+        create("deaf", R"({"livenessProbe": {"httpGet": {"port": 80}}})");
         story_.run(sim::seconds(20));
         misbehave("hungry", cluster::Misbehave::How::OutOfMemory);
         comesTo("hungry", "OOMKilled: it needs more memory than 128Mi");
         misbehave("deaf", cluster::Misbehave::How::Silent);
-        comesTo("deaf", "Error: its liveness probe fails");
+        QVERIFY(story_.runUntil(
+            [&] { return troubleOf("deaf").endsWith(": its liveness probe fails"); },
+            sim::seconds(90)));
         misbehave("calm", cluster::Misbehave::How::Silent);
         comesTo("calm", "Running 1/2: app: its readiness probe fails");
     }

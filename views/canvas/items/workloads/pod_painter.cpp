@@ -81,7 +81,7 @@ public:
         if (middle_ == Middle::Names)
             drawNamedContainers(d, pod_, style_.at, r_, style_.hue, version_);
         if (middle_ == Middle::Version)
-            drawVersion(d, style_.at, version_, d(solid() ? Tone::Panel : Tone::Ink));
+            drawVersion(d, style_.at, r_, version_, d(solid() ? Tone::Panel : Tone::Ink));
         if (!style_.slotOnly) drawRestarts(d);
     }
 

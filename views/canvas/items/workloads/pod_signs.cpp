@@ -52,9 +52,11 @@ void fillVersioned(Drawing& d, QPointF at, double radius, const QColor& hue, boo
     d.fill(tip.translated(at), hue);
 }
 
-void drawVersion(Drawing& d, QPointF at, const QString& version, const QColor& ink) {
+void drawVersion(Drawing& d, QPointF at, double radius, const QString& version, const QColor& ink) {
     Words words = versionWords;
     words.ink = ink;
+    // It grows with a large hexagon, so that the last row of a classroom can read it.
+    if (version.size() <= 3) words.px *= std::max(1.0, 0.76 * radius / d.look().px(words.px));
     d.text({at.x(), at.y() + 0.35 * d.look().px(words.px)}, version, words);
 }
 
@@ -73,7 +75,7 @@ void paintPlainPod(Drawing& d, QPointF middle, double radius, const PlainPod& po
                                open ? ink : inner(Tone::Panel));
             });
     if (versioned)
-        drawVersion(d, middle, version, d(pod.hollow || pod.old ? Tone::Ink : Tone::Panel));
+        drawVersion(d, middle, radius, version, d(pod.hollow || pod.old ? Tone::Ink : Tone::Panel));
 }
 
 void drawPodFence(Drawing& d, QPointF at, double radius) {

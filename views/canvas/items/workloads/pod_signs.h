@@ -23,7 +23,7 @@ QPainterPath patternOf(int hue, QPointF at, double radius);
 QString versionThatFits(const Look& look, std::int64_t version, double radius);
 // The newest version fills its whole hexagon, and an old one only the tip.
 void fillVersioned(Drawing& d, QPointF at, double radius, const QColor& hue, bool old);
-void drawVersion(Drawing& d, QPointF at, const QString& version, const QColor& ink);
+void drawVersion(Drawing& d, QPointF at, double radius, const QString& version, const QColor& ink);
 
 // NetworkPolicies judge what passes its gate. It stays within the square around that radius.
 void drawPodFence(Drawing& d, QPointF at, double radius);
