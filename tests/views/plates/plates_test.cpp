@@ -114,7 +114,7 @@ private Q_SLOTS:
         stage_->run(sim::seconds(50));
         showPlates();
         expectOn(web_, {"3 of 4", "ProgressDeadlineExceeded", "the rollout is stuck",
-                        "0 of 2 v2 ReplicaSet web:missing", "3 of 3 v1 ReplicaSet web:v1"});
+                        "0 of 2 v2 ReplicaSet", "web:missing", "3 of 3 v1 ReplicaSet", "web:v1"});
         showPlates(200);
         expectOn(web_, {"web", "3 of 4", "ProgressDeadlineExceeded", "v1", "v2"});
     }
@@ -131,7 +131,7 @@ private Q_SLOTS:
 
         const QPoint handle = onScreen(canvas_->boxOf(web_).topRight() + QPointF(-16, 16));
         QTest::mouseClick(surface(), Qt::LeftButton, {}, handle);
-        expectOn(web_, {"2 of 2 v3 ReplicaSet web:v1", "was v1", "0 pods v2 ReplicaSet web:v2"});
+        expectOn(web_, {"2 of 2 v3 ReplicaSet", "web:v1 was v1", "0 pods v2 ReplicaSet"});
         QVERIFY(canvas_->spoken(web_).contains("ReplicaSet v3, web:v1, 2 of 2"));
 
         canvas_->setFocusedPart(web_);

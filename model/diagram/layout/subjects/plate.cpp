@@ -130,6 +130,7 @@ PlateSizer::PlateSizer(const cluster::Picture& picture, const LayoutOptions& opt
         versions_ += emsOf(std::to_string(version.revision) + std::to_string(version.pods)) + 3;
     const cluster::DeploymentPicture* d = plate_.deployment(picture);
     if (!d) return;
+    hasHandle_ = !options.onPaper && options.pageWidth == 0;
     opened_ = options.opened.contains(plate_.key());
     if (!opened_ && versions.empty()) return;
     std::vector<std::size_t> empty;
@@ -165,7 +166,7 @@ double PlateSizer::troubleLines() const {
 PlateCell PlateSizer::cell(Fold fold, double words, double title) const {
     using namespace plate_em;
     const double frame = 2 * margin(fold);
-    const double beside = frame + mark + (plate_.deploymentIndex < 0 ? 0 : handle);
+    const double beside = frame + mark + (hasHandle_ ? handle : 0);
     const double name = name_ * (fold == Fold::None ? title / words : 1);
     const double keptName = std::min(name, longestName(fold));
     const double counted = beside + space + count_;
@@ -191,7 +192,9 @@ PlateCell PlateSizer::cell(Fold fold, double words, double title) const {
         wish = counted + name;
         height = lowPlate;
     } else {
-        need = counted + keptName + versions_ + (word_ > 0 ? space + word_ : 0);
+        // The plain words begin with their gist, such as "exceeded quota".
+        const double gist = fold == Fold::Line ? space + std::min(plain_, 8.5) : 0;
+        need = counted + keptName + versions_ + (word_ > 0 ? space + word_ + gist : 0);
         wish = counted + name + versions_ + (word_ > 0 ? space + trouble : 0);
     }
     return {need * words, std::max(need, wish) * words, height * words};
@@ -204,7 +207,7 @@ WorkloadPlate PlateSizer::placed(const Box& box, Fold fold, double words) const 
     out.box = box;
     const double side = margin(fold) * words;
     constexpr double button = 1.25;
-    if (out.deploymentIndex >= 0)
+    if (hasHandle_)
         out.handle = {box.right() - side - button * words, box.y, button * words,
                       head(fold) * words};
     if (!isOpen(fold)) return out;

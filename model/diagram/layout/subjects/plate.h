@@ -95,6 +95,7 @@ private:
     double troubleLines() const;
 
     WorkloadPlate plate_;
+    bool hasHandle_ = false;
     bool opened_ = false;           // A person has opened it.
     std::vector<std::size_t> sets_; // These get a row when it is open.
     std::size_t olderSets_ = 0;

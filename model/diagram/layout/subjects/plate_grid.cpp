@@ -26,7 +26,8 @@ public:
         }
     }
 
-    // Breaks the blocks into the shelves that are lowest together. Returns their height.
+    // Breaks the blocks into the shelves that are lowest together, with little unused room. Returns
+    // their height.
     double place() {
         const std::size_t n = blocks_.size();
         std::vector<double> below(n + 1, noHeight);
@@ -36,7 +37,7 @@ public:
             for (std::size_t to = from + 1; to <= n; ++to) {
                 Shelf shelf = shelfOf(from, to);
                 if (shelf.height == noHeight) break;
-                const double all = shelf.height + grid_.rowGap + below[to];
+                const double all = shelf.height + shelf.unused / 3 + grid_.rowGap + below[to];
                 if (all > below[from]) continue;
                 below[from] = all;
                 shelfAt[from] = std::move(shelf);
@@ -51,7 +52,7 @@ public:
             }
             y += shelfAt[from].height + grid_.rowGap;
         }
-        return below[0] - grid_.rowGap;
+        return y - grid_.at.y - grid_.rowGap;
     }
 
     // Of equally low grids the best cuts least, has fewest holes, and has most cells of one size.
@@ -74,6 +75,7 @@ private:
     struct Shelf {
         std::vector<int> spans; // Each of its blocks has so many columns.
         double height = noHeight;
+        double unused = 0; // Its blocks leave so much of that height empty, on average.
     };
 
     static std::size_t at(int span) { return static_cast<std::size_t>(span); }
@@ -120,6 +122,8 @@ private:
         shelf.height = 0;
         for (std::size_t i = 0; i < shelf.spans.size(); ++i)
             shelf.height = std::max(shelf.height, height(i));
+        for (std::size_t i = 0; i < shelf.spans.size() && shelf.height != noHeight; ++i)
+            shelf.unused += (shelf.height - height(i)) * shelf.spans[i] / columns_;
         return shelf;
     }
 

@@ -138,7 +138,9 @@ private:
         putVersions(line);
         if (!troubled()) return;
         putWord(line);
-        line.put({says_.plain}, plain_);
+        if (!line.put({says_.plain, says_.plain.section(':', 0, 0)}, plain_) &&
+            line.room() > 8 * em_)
+            line.putCut(says_.plain, plain_);
     }
 
     void drawLow() {
@@ -182,11 +184,12 @@ private:
             return PlateLine(d_, line.left, line.right, line.middle + lines * pitch);
         };
         if (troubled()) {
-            PlateLine first = shifted(-1.05);
+            const double lower = d_.fits(says_.plain, plain_, line.room()) ? 0.45 : 0;
+            PlateLine first = shifted(lower - 1.05);
             first.put({says_.count}, bold_);
             putWord(first);
             putVersions(first);
-            return putPlain(shifted(0.1), line.left, line.middle + 1.6 * pitch);
+            return putPlain(shifted(lower + 0.1), line.left, line.middle + 1.6 * pitch);
         }
         const double lower = hasKind ? 0 : 0.5;
         if (!hasKind) shifted(-1).put(says_.kinds, soft_);
@@ -225,6 +228,9 @@ private:
         putName(head, head.takes(says_.count, bold_));
         head.put({says_.count}, bold_);
         head.putRight(says_.kinds, soft_);
+        // The rows count ready pods, and one that is ready may not be available yet.
+        if (plate_.deployment(now_)->ready != plate_.ready)
+            head.put({CanvasText::tr("available")}, soft_);
         if (const QRectF room = toQt(plate_.troubleBox); troubled() && !room.isEmpty()) {
             PlateLine line = lineAt(room.top() + 0.4 * plate_em::line * em_);
             putWord(line);
@@ -238,6 +244,8 @@ private:
                 std::max(columns.version, head.takes(versionText(set.revision), bold_));
             columns.image = std::max(columns.image, head.takes(imageOf(set), plain_));
             columns.count = std::max(columns.count, head.takes(countText(set), bold_));
+            columns.name = std::max(columns.name, head.takes(toQString(set.name), soft_));
+            if (set.formerly > 0) columns.note = head.takes(formerlyText(set), soft_);
         }
         for (const diagram::ReplicaSetRow& row : plate_.rows)
             drawSet(sets[row.set], toQt(row.box), columns, row.set == 0);
@@ -249,8 +257,11 @@ private:
 
     // The rows of a plate keep to columns of these widths.
     struct SetColumns {
-        double version = 0, image = 0, count = 0;
+        double version = 0, name = 0, image = 0, note = 0, count = 0;
     };
+    static QString formerlyText(const cluster::ReplicaSetPicture& set) {
+        return CanvasText::tr("was %1").arg(versionText(set.formerly));
+    }
     static QString imageOf(const cluster::ReplicaSetPicture& set) {
         return toQString(diagram::shortImage(set.image));
     }
@@ -274,14 +285,19 @@ private:
         line.put({versionText(set.revision)}, bold_);
         line.left = kind;
         line.put({QStringLiteral("ReplicaSet")}, soft_);
+        const double pitch = plate_em::podPitch * radius;
+        if (line.room() >=
+            columns.name + columns.image + columns.note + pitch * (plate_.wanted + 1)) {
+            PlateLine(line).put({toQString(set.name)}, soft_);
+            line.left += columns.name;
+        }
         // Each row leaves the same room, which holds a few pods however long an image is.
-        const double forPods = plate_em::podPitch * radius * std::clamp(plate_.wanted + 1, 2, 4);
+        const double forPods = pitch * std::clamp(plate_.wanted + 1, 2, 4);
         const double podsAt = line.left + std::min(columns.image, line.room() - forPods);
         line.putCut(imageOf(set), empty ? soft_ : plain_, line.right - podsAt + 0.5 * em_);
         line.left = podsAt;
         line.left += drawPods(pods, {podsAt, row.top(), line.room(), row.height()}, radius);
-        if (set.formerly > 0)
-            line.putRight({CanvasText::tr("was %1").arg(versionText(set.formerly))}, soft_);
+        if (set.formerly > 0) line.putRight({formerlyText(set)}, soft_);
     }
 
     Drawing& d_;
