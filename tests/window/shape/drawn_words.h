@@ -35,25 +35,15 @@ public:
         return found;
     }
 
-    // A name counts when it is whole, broken into two lines, or cut with four letters left.
+    // A name counts when it is whole, or when five letters of its two ends are there.
     bool names(const QString& name, const QRectF& within) const {
-        const QStringList texts = textsIn(within);
-        for (const QString& text : texts)
-            for (const QString& word : text.split(QRegularExpression(QStringLiteral("[ :,]")))) {
-                const QString begin = word.section(cut, 0, 0), end = word.section(cut, 1);
-                if (word == name) return true;
-                if (word.contains(cut) && word.size() > 4 && name.startsWith(begin) &&
-                    name.endsWith(end))
-                    return true;
-                if (word.size() > 1 && name.startsWith(word) &&
-                    std::ranges::any_of(texts, [&](const QString& rest) {
-                        const QString last = rest.section(' ', 0, 0).section(cut, -1);
-                        return rest != text && last.size() > 0 &&
-                               name.mid(word.size()).endsWith(last);
-                    }))
-                    return true;
-            }
-        return false;
+        static const QRegularExpression between(QStringLiteral("[ :,/%1]").arg(cut));
+        qsizetype begin = 0, end = 0;
+        for (const QString& piece : textsIn(within).join(' ').split(between)) {
+            if (name.startsWith(piece)) begin = std::max(begin, piece.size());
+            if (name.endsWith(piece)) end = std::max(end, piece.size());
+        }
+        return begin == name.size() || (begin > 0 && end > 0 && begin + end >= 5);
     }
     bool counts(int ready, int wanted, const QRectF& within) const {
         const QRegularExpression count(

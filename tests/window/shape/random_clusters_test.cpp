@@ -1,7 +1,9 @@
 // Random clusters keep their shape beside any panel, at any size of text and in both languages.
 // MAQUETA_SEED chooses other clusters, MAQUETA_CLUSTERS says how many, and MAQUETA_PICTURES names a
 // folder for the pictures that are wrong.
+#include "diagram/board/board.h"
 #include "test_program.h"
+#include "views/canvas/canvas_scene.h"
 #include "window/shape/drawn_words.h"
 #include "window/shape/random_cluster.h"
 #include "window/word_checks.h"
@@ -41,15 +43,19 @@ class RandomClustersTest : public tests::WordChecks {
         stage_.window().resize(1366, 768);
         stage_.settle();
     }
-    QRectF onScreen(const views::Part& part) const {
-        return stage_.canvas()->mapFromScene(stage_.canvas()->boxOf(part)).boundingRect();
+    const views::CanvasScene& scene() const {
+        return *static_cast<const views::CanvasScene*>(stage_.canvas()->scene());
+    }
+    QRectF onScreen(const QRectF& box) const {
+        return stage_.canvas()->mapFromScene(box).boundingRect();
     }
     QStringList missingOnWorkers(const tests::DrawnWords& words) const {
         QStringList missing;
         const cluster::Picture& picture = stage_.picture();
         const auto need = [&](const cluster::MachinePicture& worker, const std::string& name) {
             const QString machine = QString::fromStdString(worker.spec.name);
-            const QRectF card = onScreen({.kind = views::Part::Kind::Machine, .machine = machine});
+            const QRectF card =
+                onScreen(scene().boxOf({.kind = views::Part::Kind::Machine, .machine = machine}));
             return words.names(QString::fromStdString(name), card);
         };
         for (const cluster::MachinePicture& worker : picture.machines)
@@ -69,14 +75,18 @@ class RandomClustersTest : public tests::WordChecks {
         if (subject != Subject::Application) missing = missingOnWorkers(all);
         const auto need = [&](const std::string& kind, const auto& object, int ready, int wanted) {
             const views::Part part = views::objectPart(kind, object.ns, object.name);
+            QRectF box = stage_.canvas()->boxOf(part);
             // The units of an application keep their places, so a low window scrolls to them.
             std::optional<tests::DrawnWords> scrolled;
-            if (subject == Subject::Application) {
-                stage_.canvas()->reveal(stage_.canvas()->boxOf(part));
+            if (const diagram::Board* board = scene().board()) {
+                for (const diagram::Unit& unit : board->units)
+                    if (views::toQt(unit.box).contains(box.center()))
+                        box.setTop(unit.box.y); // The sign of its Service may have its name.
+                stage_.canvas()->reveal(box);
                 scrolled.emplace(*stage_.canvas());
             }
             const tests::DrawnWords& words = scrolled ? *scrolled : all;
-            const QRectF box = onScreen(part);
+            box = onScreen(box);
             const QString name = QString::fromStdString(object.name);
             if (!words.names(name, box)) missing << kind.c_str() + (" " + name) + " has no name";
             if (!words.counts(ready, wanted, box))
@@ -105,7 +115,7 @@ class RandomClustersTest : public tests::WordChecks {
         found.removeDuplicates();
         if (found.isEmpty()) return;
         complain(QStringLiteral("%1: %2 (%3 in all)")
-                     .arg(which, found.mid(0, 2).join("; "))
+                     .arg(which, found.mid(0, 3).join("; "))
                      .arg(found.size()));
         if (const QString folder = qEnvironmentVariable("MAQUETA_PICTURES"); !folder.isEmpty())
             stage_.window().grab().save(folder + "/" + which + ".png");

@@ -2,6 +2,7 @@
 
 #include "diagram/layout/frame_builder.h"
 #include "diagram/layout/word_width.h"
+#include "diagram/motion/gauge.h"
 
 #include <algorithm>
 
@@ -147,7 +148,9 @@ private:
         out_.loadBalancer = {oneTopRow() ? out_.client.right() + 3 * cardGap
                                          : frame_.centre() - balancer / 2,
                              10, balancer, 36};
-        out_.shelf = {FrameBuilder::left + frame_.width() - 314, 8, 314, 40};
+        const double shelf =
+            oneTopRow() && frame_.picture.snapshots.empty() ? 50 + 7 * frame_.words : 314;
+        out_.shelf = {FrameBuilder::left + frame_.width() - shelf, 8, shelf, 40};
         out_.camera = {out_.shelf.x + 6, 12, 34, 32};
         const std::size_t n = std::min(frame_.picture.snapshots.size(), mostPhotos);
         out_.firstPhoto = frame_.picture.snapshots.size() - n;
@@ -248,7 +251,8 @@ private:
         const double end = onTop ? out_.shelf.x - cardGap : FrameBuilder::left + frame_.width();
         out_.rail = {x, y, std::max(324.0, 21 * frame_.words) + moreLamps(), 32};
         out_.gauge = {out_.rail.right() + 10, y - 1, std::max(222.0, 14 * frame_.words), 34};
-        const double trayX = std::max(out_.gauge.right() + 10, onTop ? 0 : frame_.centre() + 30);
+        const double taken = gaugeOf(frame_.picture) ? out_.gauge.right() : out_.rail.right();
+        const double trayX = std::max(taken + 10, onTop ? 0 : frame_.centre() + 30);
         out_.tray.box = {trayX, y, end - trayX, 32};
         if (folded())
             return frame_.placeHighway(frame_.across(onTop ? middleTop_ : y + 42, oneLane));
