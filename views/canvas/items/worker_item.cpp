@@ -38,7 +38,7 @@ void WorkerItem::drawKubelet(Drawing& d, const diagram::WorkerCard& card, bool h
 }
 
 // The name comes first, then the badge or the kubelet, and the zone gets what is left.
-bool WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
+void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     const Look& look = d.look();
     const cluster::MachinePicture& m = machine();
     const double middle = card.head.centre().y;
@@ -65,7 +65,7 @@ bool WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
         drawKubelet(d, card, hears);
         right = card.ear.x - 8;
     }
-    if (look.px(12) > card.head.h) return badged;
+    if (look.px(12) > card.head.h) return;
     // A name becomes smaller before it is shortened.
     name.px = 16;
     while (name.px > 12 &&
@@ -93,7 +93,6 @@ bool WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
              std::all_of(zones.begin(), zones.end(),
                          [&](const QString& one) { return fits(textOf(one)); }))
         d.text(at, textOf(toQString(m.spec.zone)), soft);
-    return badged;
 }
 
 void WorkerItem::drawHeaderOnPage(Drawing& d, const diagram::WorkerCard& card) {
@@ -166,18 +165,18 @@ void WorkerItem::drawRequests(Drawing& d, const diagram::WorkerCard& card) {
     }
 }
 
-void WorkerItem::drawNotes(Drawing& d, const diagram::WorkerCard& card, bool badged) {
+void WorkerItem::drawNotes(Drawing& d, const diagram::WorkerCard& card) {
     const cluster::Picture& picture = canvas().picture();
     const auto draw = [&](const diagram::Box& where, const std::string& who,
                           const cluster::Trouble& trouble, Tone tone) {
         if (where.empty() || (trouble.empty() && trouble.plain.empty())) return;
         const QRectF b = toQt(where);
-        d.box(b.adjusted(-4, 0.5, 4, -0.5), 4, d.look()(tone, 0.14));
+        d.box(b.adjusted(-4, 1, 4, -1), 4, d.look()(tone, 0.12));
         drawWhy(d, b, toQString(who), trouble);
     };
     const bool joins = !machine().registered;
-    draw(card.why, {}, {badged || joins ? "" : "NotReady", picture.why(machine())},
-         joins ? Tone::Pending : Tone::NotReady);
+    draw(card.why, {}, {joins ? "" : "NotReady", picture.why(machine())},
+         joins ? Tone::Pending : Tone::Failed);
     for (const diagram::TroubleNote& note : card.notes) {
         const cluster::PodPicture& pod = picture.pods[note.pod];
         draw(note.box, note.who, picture.troubleOf(pod),
@@ -209,12 +208,11 @@ void WorkerItem::draw(Drawing& d) {
     if (!card->floor.empty()) drawFloor(d, toQt(card->floor));
     if (machine().unschedulable)
         drawCordonTape(d, {box().x() + corner(), box().y() + 1, box().width() - 2 * corner(), 5});
-    if (d.look().paper) drawHeaderOnPage(d, *card);
-    const bool badged = d.look().paper || drawHeader(d, *card);
+    d.look().paper ? drawHeaderOnPage(d, *card) : drawHeader(d, *card);
     const double px = d.look().px(12);
     if (px <= card->proxy.h) drawProxy(d, canvas(), index(), toQt(card->proxy));
     if (!card->load.empty()) drawRequests(d, *card);
-    if (d.look().podNamesFit()) drawNotes(d, *card, badged);
+    if (d.look().podNamesFit()) drawNotes(d, *card);
     drawTaints(d, toQt(card->taintBox), card->taints, selectedPodOf(canvas()));
     if (px <= card->more.h)
         d.text({card->more.x + 2, card->more.centre().y + 0.36 * px},

@@ -13,13 +13,12 @@ protected:
     void draw(Drawing& d) override;
 
 private:
-    // Returns whether it had room for the badge.
-    bool drawHeader(Drawing& d, const diagram::WorkerCard& card);
+    void drawHeader(Drawing& d, const diagram::WorkerCard& card);
     void drawKubelet(Drawing& d, const diagram::WorkerCard& card, bool hears);
     void drawHeaderOnPage(Drawing& d, const diagram::WorkerCard& card);
     void drawFloor(Drawing& d, const QRectF& floor);
     void drawRequests(Drawing& d, const diagram::WorkerCard& card);
-    void drawNotes(Drawing& d, const diagram::WorkerCard& card, bool badged);
+    void drawNotes(Drawing& d, const diagram::WorkerCard& card);
     void drawBar(Drawing& d, const QRectF& line, const QString& name, double requested,
                  double used);
 };

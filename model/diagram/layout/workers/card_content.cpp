@@ -135,11 +135,9 @@ CardContent contentOf(const Picture& picture, std::uint32_t machine, std::vector
     CardContent card;
     card.machine = machine;
     card.all = podSetOf(picture, tenants);
-    // What is wrong with a node explains what is wrong with its pods.
     if (const base::Sentence why = picture.why(node); !why.empty())
         card.why = noteWidth({}, {"NotReady", why});
-    else
-        card.notes = notesOf(picture, tenants);
+    card.notes = notesOf(picture, tenants);
     card.name = smallWidth(hostOf(node.spec.name));
     card.cordoned = node.unschedulable;
     card.taints = ownTaintsOf(node);

@@ -8,17 +8,16 @@ namespace maqueta::diagram {
 namespace {
 
 constexpr double cardInset = 10;
-constexpr double largestPod = 32; // This is a radius.
-constexpr double usualPod = 18;
+constexpr double usualPod = 18; // This is a radius.
 constexpr double floorInset = 3;
-constexpr double leastLargePod = 0.9; // A pod has this radius in small words, for its version.
+constexpr double aroundNote = 5;
 
 // Rows are so many small words high, and names so many long, at each fold.
 constexpr double rowLines[] = {1.45, 1.3, linePitch, linePitch};
 constexpr double rowNames[] = {11, 9, 7, leastName};
 
-std::size_t roundedUp(std::size_t count) {
-    constexpr std::size_t step = 3, least = 6;
+std::size_t roundedUp(std::size_t count, std::size_t step) {
+    constexpr std::size_t least = 6;
     return std::max(least, (count + step - 1) / step * step);
 }
 
@@ -26,6 +25,21 @@ std::size_t roundedUp(std::size_t count) {
 double linesOfNote(double text, double room, double most) {
     constexpr double filled = 0.88;
     return text <= room ? 1 : std::min(most, std::ceil(text / (filled * room)));
+}
+
+// What is wrong with a node explains what is wrong with its pods, so their notes ask for no height.
+void placeNotesInSpareRoom(const CardContent& content, WorkerCard& card) {
+    const Box& area = card.podArea;
+    double top = std::max(area.y, card.more.bottom()), bottom = area.bottom();
+    for (const PodSlot& slot : card.pods)
+        top = std::max({top, slot.at.y + slot.radius, slot.nameBox.bottom(), slot.figure.bottom()});
+    for (const WantedNote& each : content.notes) {
+        const double lines = linesOfNote(each.width, area.w / card.words, 4);
+        const double height = lines * linePitch * card.words + aroundNote;
+        if (bottom - height < top) return;
+        bottom -= height;
+        card.notes.push_back({each.note.pod, each.note.who, {area.x, bottom, area.w, height}});
+    }
 }
 
 } // namespace
@@ -43,19 +57,17 @@ CardPlan::CardPlan(const CardContents& contents, const WorkerCard& like, Fold fo
         const PodRows rows = rowsOf(0);
         std::size_t lines = 1;
         for (const CardContent& card : contents.cards)
-            while (!rows.fit(rows.wrapped(card.daemons.brief, inside_),
-                             {0, 0, inside_, rows.line * static_cast<double>(lines)}))
-                ++lines;
+            lines =
+                std::max(lines, rows.lines(rows.wrapped(card.daemons.brief, inside_), inside_, 0));
         floor_ = rows.line * static_cast<double>(lines) + 2 * floorInset;
     }
     for (const CardContent& card : contents.cards) {
         pods_ = std::max(pods_, podsOf(card).staying);
         workloads_ = std::max(workloads_, podsOf(card).workloads);
     }
-    pods_ = roundedUp(pods_);
     // A rollout needs one more row. A page does not change, and a line is too dear to keep free.
-    if (like.onPage) pods_ = 1;
-    workloads_ = like.onPage || fold >= Fold::Line ? 2 : roundedUp(workloads_ + 1);
+    pods_ = like.onPage ? 1 : roundedUp(pods_, 3);
+    workloads_ = like.onPage || fold >= Fold::Line ? 2 : roundedUp(workloads_ + 1, 2);
 }
 
 const PodSet& CardPlan::podsOf(const CardContent& content) const {
@@ -63,15 +75,18 @@ const PodSet& CardPlan::podsOf(const CardContent& content) const {
 }
 
 double CardPlan::leastRadius() const {
-    return std::max(14.0, leastLargePod * like_.words);
+    return std::max(14.0, 0.9 * like_.words); // It has room for its version.
+}
+
+double CardPlan::largestRadius() const {
+    return std::max(32.0, 2 * like_.words);
 }
 
 // The line is the least one of the fold, or higher.
 PodRows CardPlan::rowsOf(double line) const {
-    constexpr double whole = 1000;
     const auto step = static_cast<std::size_t>(fold_);
     return {measures_, std::max(line, rowLines[step] * like_.words),
-            like_.onPage ? whole : rowNames[step]};
+            like_.onPage ? wholeName : rowNames[step]};
 }
 
 // Taints and troubles stand below the pods, so that those keep their places when one comes.
@@ -82,8 +97,8 @@ void CardPlan::placeFoot(const CardContent& content, WorkerCard& card) const {
     // A card that is too low keeps its room for the names of its pods.
     const auto take = [&](double lines, double each) {
         if (fold_ == Fold::Least && card.box.h > 0)
-            lines = std::min(lines, std::floor(area.h / 2 / each));
-        const double height = std::max(0.0, lines) * each;
+            lines = std::min(lines, std::floor((area.h / 2 - aroundNote) / each));
+        const double height = lines > 0 ? lines * each + aroundNote : 0;
         area.h -= height;
         return Box{area.x, area.bottom(), area.w, height};
     };
@@ -102,6 +117,7 @@ void CardPlan::placeFoot(const CardContent& content, WorkerCard& card) const {
     }
     if (content.why > 0 && !card.bars)
         card.why = take(linesOfNote(content.why, room, mostLines), line);
+    if (content.why > 0) return;
     for (auto each = content.notes.rbegin(); each != content.notes.rend(); ++each) {
         TroubleNote note = each->note;
         note.box = take(linesOfNote(each->width, room, mostLines), line);
@@ -164,13 +180,9 @@ double CardPlan::heightOfLarge(double radius) const {
 
 double CardPlan::heightOfRows(const PodRows& rows) const {
     return heightWith([&](const PodSet& set, bool spare) {
-        const std::vector<PodRow> all = rows.wrapped(set.brief, inside_);
-        const std::size_t columns = rows.columns(all, inside_);
-        std::size_t lines = ((spare ? workloads_ : all.size()) + columns - 1) / columns;
-        // Columns of short names are narrower, so more of them may stand side by side.
-        const auto high = [&](std::size_t count) { return rows.line * static_cast<double>(count); };
-        while (!spare && lines > 1 && rows.fit(all, {0, 0, inside_, high(lines - 1)})) --lines;
-        return high(lines);
+        const std::size_t lines =
+            rows.lines(rows.wrapped(set.brief, inside_), inside_, spare ? workloads_ : 0);
+        return rows.line * static_cast<double>(lines);
     });
 }
 
@@ -184,7 +196,7 @@ double CardPlan::leastHeight() const {
 }
 
 double CardPlan::usefulHeight() const {
-    return heightOfLarge(largestPod);
+    return heightOfLarge(largestRadius());
 }
 
 bool CardPlan::holds(double height) const {
@@ -194,7 +206,7 @@ bool CardPlan::holds(double height) const {
 
 bool CardPlan::placeLarge(std::span<WorkerCard* const> cards) const {
     const double height = cards.front()->box.h + 0.01, least = leastRadius();
-    LargePods size{measures_, std::max(largestPod, least)};
+    LargePods size{measures_, largestRadius()};
     while (size.radius > least && heightOfLarge(size.radius) > height)
         size.radius = std::max(least, size.radius - 2);
     // The smallest ones do without room for more.
@@ -242,10 +254,11 @@ void CardPlan::fill(std::span<WorkerCard* const> cards) const {
         cards[i]->podsUnseen = 0;
     }
     if (!placeLarge(cards)) placeRows(cards);
-    if (floor_ == 0) return;
     const PodRows size = rowsOf(0);
     for (std::size_t i = 0; i < cards.size(); ++i) {
         WorkerCard& card = *cards[i];
+        if (contents_.cards[i].why > 0) placeNotesInSpareRoom(contents_.cards[i], card);
+        if (floor_ == 0) continue;
         const Box area{card.podArea.x, card.floor.y + floorInset, inside_, floor_ - 2 * floorInset};
         size.place(size.wrapped(contents_.cards[i].daemons.brief, inside_), area, card.pods,
                    card.more);

@@ -36,6 +36,7 @@ private:
     double heightOfRows(const PodRows& rows) const;
     PodRows rowsOf(double line) const;
     double leastRadius() const;
+    double largestRadius() const;
     bool placeLarge(std::span<WorkerCard* const> cards) const;
     void placeRows(std::span<WorkerCard* const> cards) const;
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <numeric>
 
 namespace maqueta::diagram {
 namespace {
@@ -15,6 +14,11 @@ constexpr double betweenPodColumns = 12; // A request passes there.
 
 std::size_t timesIn(double room, double size) {
     return static_cast<std::size_t>(std::max(0.0, room / size + 0.001));
+}
+
+// Two lines help only a name that is whole in them.
+bool wantsTwoLines(double name, double room) {
+    return name > room + 0.01 && name < 2 * room;
 }
 
 // Lets the pods follow one another like words, and returns their height. A long name widens only
@@ -49,7 +53,7 @@ double flowLarge(const LargePods& size, const PodSet& set, const Box& area, std:
         double x = area.x, lines = 1;
         for (std::size_t i = first; i < last; ++i) {
             const double width = widthOf(i) + growth * std::max(0.0, pitch - widthOf(i));
-            const double own = cellOf(set.pods[i].name) > width + 0.01 ? 2 : 1;
+            const double own = wantsTwoLines(set.pods[i].name * size.words, width - 2) ? 2 : 1;
             lines = std::max(lines, own + (hasFigure(i) ? 1 : 0));
             if (out) {
                 PodSlot& slot = out->emplace_back(set.pods[i].slot);
@@ -85,38 +89,46 @@ double podRowWidth(const PodRows& size, const PodRow& row, double longestName) {
            wordsWidth(size, row, longestName);
 }
 
-// The rows run down one column after the other.
-std::vector<double> columnWidths(const PodRows& size, const std::vector<PodRow>& rows,
-                                 std::size_t lines, double longestName) {
-    std::vector<double> widths((rows.size() + lines - 1) / lines);
+// Rows fill the cells of equal columns as one reads. A long row takes several cells, and follows
+// the short ones, so that the ways between the columns stay free above it.
+struct RowCell {
+    std::size_t span = 1;
+    std::size_t row = 0;
+    std::size_t line = 0;
+    std::size_t column = 0;
+};
+
+double columnPitch(double width, std::size_t columns) {
+    return (width + betweenPodColumns) / static_cast<double>(columns);
+}
+
+std::size_t mostColumns(const PodRows& size, double width) {
+    constexpr double narrowest = 3.5; // This counts small words.
+    return std::max<std::size_t>(
+        1, timesIn(width + betweenPodColumns, narrowest * size.words + betweenPodColumns));
+}
+
+// Returns the number of lines. It counts `spare` more rows with short names.
+std::size_t fillCells(const PodRows& size, const std::vector<PodRow>& rows, double width,
+                      std::size_t columns, std::size_t spare, std::vector<RowCell>& cells) {
+    const auto spanOf = [&](double wanted) {
+        const double span = std::ceil((wanted + betweenPodColumns) / columnPitch(width, columns));
+        return std::min(columns, static_cast<std::size_t>(span));
+    };
+    cells.assign(spare, {spanOf(podRowPitch(size) + beforePodName + leastName * size.words)});
     for (std::size_t r = 0; r < rows.size(); ++r)
-        widths[r / lines] = std::max(widths[r / lines], podRowWidth(size, rows[r], longestName));
-    return widths;
-}
-
-double widthOfAll(const std::vector<double>& columns) {
-    return std::accumulate(columns.begin(), columns.end(), -betweenPodColumns,
-                           [](double sum, double one) { return sum + one + betweenPodColumns; });
-}
-
-// Returns the length of the columns when they are as few as the height allows, and equally long.
-std::size_t linesFor(std::size_t rows, std::size_t most) {
-    const std::size_t columns = (rows + most - 1) / most;
-    return (rows + columns - 1) / columns;
-}
-
-// The longest names are shortened first, and only as far as they must be.
-std::vector<double> fittedColumns(const PodRows& size, const std::vector<PodRow>& rows,
-                                  std::size_t lines, double width) {
-    double fits = 0, tooLong = 128;
-    for (int step = 0; step < 12; ++step) {
-        const double name = (fits + tooLong) / 2;
-        (widthOfAll(columnWidths(size, rows, lines, name)) <= width ? fits : tooLong) = name;
+        cells.push_back({spanOf(podRowWidth(size, rows[r], size.longestName)), r});
+    std::sort(cells.begin(), cells.end(), [](const RowCell& a, const RowCell& b) {
+        return std::pair(a.span, a.row) < std::pair(b.span, b.row);
+    });
+    std::size_t lines = 0, column = columns;
+    for (RowCell& cell : cells) {
+        if (column + cell.span > columns) ++lines, column = 0;
+        cell.line = lines - 1;
+        cell.column = column;
+        column += cell.span;
     }
-    std::vector<double> widths = columnWidths(size, rows, lines, fits);
-    const double spare = (width - widthOfAll(widths)) / static_cast<double>(widths.size());
-    for (double& each : widths) each += spare;
-    return widths;
+    return lines;
 }
 
 void placeRow(const PodRows& size, const PodRow& row, const Box& cell, std::vector<PodSlot>& out) {
@@ -133,7 +145,8 @@ void placeRow(const PodRows& size, const PodRow& row, const Box& cell, std::vect
     const bool counted = row.visited && (size.figures || spare >= visitsWidth);
     const double figure = counted ? std::clamp(spare, visitsWidth, longVisits) * size.words : 0;
     const double room = behind - figure;
-    const double height = cell.h >= 2 * text && row.name * size.words > room ? 2 * text : text;
+    const double height =
+        cell.h >= 2 * text && wantsTwoLines(row.name * size.words, room) ? 2 * text : text;
     PodSlot& last = out.back();
     last.name = PodName::Behind;
     last.nameBox = {x + beforePodName, last.at.y - height / 2,
@@ -151,10 +164,13 @@ void LargePods::place(const PodSet& set, const Box& area, std::vector<PodSlot>& 
     flowLarge(*this, set, area, 0, &out);
 }
 
-std::size_t PodRows::columns(const std::vector<PodRow>& rows, double width) const {
-    double widest = podRowPitch(*this) + beforePodName + leastName * words;
-    for (const PodRow& row : rows) widest = std::max(widest, podRowWidth(*this, row, longestName));
-    return std::max<std::size_t>(1, timesIn(width + betweenPodColumns, widest + betweenPodColumns));
+std::size_t PodRows::lines(const std::vector<PodRow>& rows, double width, std::size_t count) const {
+    const std::size_t spare = count - std::min(count, rows.size());
+    std::size_t least = rows.size() + spare;
+    std::vector<RowCell> cells;
+    for (std::size_t columns = mostColumns(*this, width); columns > 1 && least > 1; --columns)
+        least = std::min(least, fillCells(*this, rows, width, columns, spare, cells));
+    return least;
 }
 
 std::vector<PodRow> PodRows::wrapped(const std::vector<PodRow>& rows, double width) const {
@@ -173,47 +189,58 @@ std::vector<PodRow> PodRows::wrapped(const std::vector<PodRow>& rows, double wid
 
 bool PodRows::fit(const std::vector<PodRow>& rows, const Box& area) const {
     const std::size_t most = timesIn(area.h, line);
-    if (rows.empty() || most == 0) return rows.empty();
-    return rows.size() <= most || widthOfAll(columnWidths(*this, rows, linesFor(rows.size(), most),
-                                                          longestName)) <= area.w;
+    return rows.size() <= most || lines(rows, area.w, 0) <= most;
 }
 
 std::size_t PodRows::place(std::vector<PodRow> rows, const Box& area, std::vector<PodSlot>& out,
                            Box& more) const {
-    PodRows tight = *this;
-    tight.longestName = leastName;
+    // The longest names are shortened first, and only as far as they must be.
+    PodRows size = *this;
+    for (const double name : {wholeName, 24.0, 18.0, 14.0, 11.0, 9.0, 7.0, 5.5, leastName}) {
+        size.longestName = name;
+        if (size.fit(rows, area)) break;
+    }
     std::size_t unseen = 0;
-    if (!tight.fit(rows, area)) {
-        // Troubles stay in sight. A row without pods keeps the last place for the number.
+    if (!size.fit(rows, area)) {
+        // Troubles stay in sight. A row without pods keeps a place for the number.
         std::stable_partition(rows.begin(), rows.end(), [](const auto& r) { return r.troubled; });
-        rows.push_back({{}, leastName / 2});
-        while (rows.size() > 1 && !tight.fit(rows, area)) {
+        rows.push_back({{}, leastName});
+        while (rows.size() > 1 && !size.fit(rows, area)) {
             for (const PodSlot& slot : rows[rows.size() - 2].slots) unseen += slot.standsFor;
             rows.erase(rows.end() - 2);
         }
+        if (!size.fit(rows, area)) return unseen;
     }
-    const std::size_t most = timesIn(area.h, line);
-    if (rows.empty() || most == 0) return unseen;
-    const std::size_t lines = linesFor(rows.size(), most);
-    const std::vector<double> widths = fittedColumns(*this, rows, lines, area.w);
+    std::vector<RowCell> cells;
+    std::size_t columns = 0, taken = 0;
+    do {
+        taken = fillCells(size, rows, area.w, ++columns, 0, cells);
+    } while (taken > timesIn(area.h, line));
+    if (unseen > 0) { // The number stands last.
+        const auto number = std::find_if(cells.begin(), cells.end(), [&](const RowCell& c) {
+            return rows[c.row].slots.empty();
+        });
+        if (number->span == cells.back().span) std::swap(number->row, cells.back().row);
+    }
+    const double pitch = columnPitch(area.w, columns);
     const double second = std::max(0.0, 2 * linePitch * words + 0.01 - line);
-    double x = area.x;
-    for (std::size_t column = 0; column < widths.size(); ++column) {
-        const std::size_t first = column * lines, end = std::min(rows.size(), first + lines);
-        double y = area.y, spare = area.h - line * static_cast<double>(end - first);
-        for (std::size_t r = first; r < end; ++r) {
-            // A name that would be cut takes a second line while the column has one to spare.
-            const bool twice =
-                podRowWidth(*this, rows[r], rows[r].name) > widths[column] + 1 && spare >= second;
-            const Box cell{x, y, widths[column], line + (twice ? second : 0)};
-            spare -= cell.h - line;
-            y += cell.h;
-            if (rows[r].slots.empty())
-                more = cell;
-            else
-                placeRow(*this, rows[r], cell, out);
+    double y = area.y, spare = area.h - line * static_cast<double>(taken);
+    for (std::size_t i = 0; i < cells.size(); ++i) {
+        const PodRow& row = rows[cells[i].row];
+        const bool last = i + 1 == cells.size() || cells[i + 1].line != cells[i].line;
+        Box cell{area.x + pitch * static_cast<double>(cells[i].column), y,
+                 pitch * static_cast<double>(cells[i].span) - betweenPodColumns, line};
+        if (last) cell.w = area.right() - cell.x;
+        if (last && cells[i].column == 0 && spare >= second &&
+            wantsTwoLines(row.name * words, cell.w - podRowWidth(*this, row, 0))) {
+            cell.h += second;
+            spare -= second;
         }
-        x += widths[column] + betweenPodColumns;
+        if (row.slots.empty())
+            more = cell;
+        else
+            placeRow(*this, row, cell, out);
+        if (last) y += cell.h;
     }
     return unseen;
 }

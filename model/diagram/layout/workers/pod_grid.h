@@ -15,6 +15,7 @@ struct PodMeasures {
 
 // A name is never made narrower than this, in small words. It then still shows both its ends.
 inline constexpr double leastName = 3.9;
+inline constexpr double wholeName = 1000;
 
 struct LargePods : PodMeasures {
     double radius = 0;
@@ -26,10 +27,10 @@ struct LargePods : PodMeasures {
 
 struct PodRows : PodMeasures {
     double line = 0;
-    double longestName = 0; // A longer name gives way to another column. It counts small words.
+    double longestName = 0; // A longer name may be shortened. It counts small words.
 
-    // Returns how many columns of these rows stand side by side in that width.
-    std::size_t columns(const std::vector<PodRow>& rows, double width) const;
+    // Returns how many lines of that width the rows need at least, with room for `count` rows.
+    std::size_t lines(const std::vector<PodRow>& rows, double width, std::size_t count) const;
     // Returns the rows, with those that are too long for that width continued in further ones.
     std::vector<PodRow> wrapped(const std::vector<PodRow>& rows, double width) const;
     bool fit(const std::vector<PodRow>& rows, const Box& area) const;

@@ -58,7 +58,7 @@ void drawTaints(Drawing& d, const QRectF& box, std::span<const std::string> tain
     const double px = d.look().px(12), sign = 1.5 * px, end = 0.45 * px;
     if (taints.empty() || box.height() < px || box.width() < sign) return;
     const int lines = std::max(1, static_cast<int>(box.height() / (diagram::linePitch * px + 5)));
-    const double pitch = box.height() / lines, height = std::min(pitch - 2, 1.3 * px + 4);
+    const double pitch = box.height() / lines, height = std::min(pitch - 3, 1.3 * px + 4);
     QVector<TaintChip> chips;
     for (const std::string& taint : taints)
         chips.append({spellingsOf(taint), pod ? std::optional(pod->tolerates(taint)) : std::nullopt,
