@@ -171,8 +171,7 @@ private Q_SLOTS:
             QCOMPARE(sheet.x, layout.boxOf(3).right() + 300);
             QVERIFY(layout.bounds.contains({sheet.right(), sheet.bottom()}));
             QVERIFY(bare.legend.y < sheet.y);
-            QCOMPARE(layout.legend.empty(), subject == cluster::Subject::Traffic);
-            QVERIFY(layout.legend.empty() || layout.legend.y >= sheet.bottom());
+            QVERIFY(!layout.legend.empty() && layout.legend.y >= sheet.bottom());
         }
     }
 };

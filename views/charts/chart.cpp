@@ -45,7 +45,6 @@ Chart::Chart(QWidget* parent)
     , scale_(new QValueAxis(chart()))
     , stroke_(new QLineSeries(chart())) {
     setMouseTracking(true);
-    setMinimumWidth(160);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     setFrameShape(QFrame::NoFrame);
     setRenderHint(QPainter::Antialiasing);
@@ -192,16 +191,12 @@ double Chart::writeHead(QPainter* painter) const {
     return at.y() + high;
 }
 
-// Half of the last time and of the highest value stand beyond the plot.
+// Qt keeps no room for the half of the last time that stands beyond the plot.
 void Chart::placePlot() {
-    const QFontMetricsF metrics(fontOf(regular));
-    const double halfTime = metrics.horizontalAdvance(timeText(time_->max())) / 2 + 6;
-    const double left =
-        std::max(halfTime, metrics.horizontalAdvance(QString::number(scale_->max())) + 14);
-    const double top = writeHead(nullptr) + metrics.height() / 2 + 3;
-    const double bottom = metrics.height() + 9;
-    setMinimumHeight(int(top + bottom + 2.5 * metrics.height()));
-    chart()->setPlotArea(QRectF(rect()).adjusted(left, top, -halfTime, -bottom));
+    const QFontMetrics metrics(fontOf(regular));
+    const int head = int(writeHead(nullptr)) + 2;
+    setMinimumHeight(head + 4 * metrics.height());
+    chart()->setMargins({0, head, metrics.height() / 2, 0});
     viewport()->update();
 }
 

@@ -38,40 +38,40 @@ ChartData chartOfRows(const QString& title, const std::vector<Row>& rows,
 ChartsPage::ChartsPage(QWidget* parent) : QScrollArea(parent) {
     setFrameShape(QFrame::NoFrame);
     setWidgetResizable(true);
-    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setWidget(new QWidget(this));
     widget()->setAutoFillBackground(false);
     viewport()->setAutoFillBackground(false);
-    side_ = new QWidget(widget());
-    auto* column = new QVBoxLayout(side_);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(2);
+    buttons_ = new QBoxLayout(QBoxLayout::TopToBottom);
+    buttons_->setSpacing(4);
     for (QToolButton** button : {&ofRun_, &ofSelection_}) {
-        *button = new QToolButton(side_);
+        *button = new QToolButton(widget());
+        (*button)->setObjectName(QStringLiteral("leg")); // They look like the legs of a request.
         (*button)->setCheckable(true);
         (*button)->setAutoExclusive(true);
         (*button)->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-        column->addWidget(*button);
+        buttons_->addWidget(*button);
         connect(*button, &QToolButton::clicked, this, [this] {
             chosen_ = true;
             fill();
         });
     }
     ofRun_->setChecked(true);
-    about_ = new QLabel(side_);
+    about_ = new QLabel(widget());
     about_->setTextFormat(Qt::PlainText);
     about_->setWordWrap(true);
-    about_->setAlignment(Qt::AlignTop | Qt::AlignHCenter);
+    about_->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     about_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    about_->setContentsMargins(0, 4, 0, 0);
-    column->addWidget(about_, 1);
+    auto* side = new QVBoxLayout;
+    side->setSpacing(6);
+    side->addLayout(buttons_);
+    side->addWidget(about_, 1);
 
     grid_ = new QGridLayout;
     grid_->setSpacing(8);
     all_ = new QBoxLayout(QBoxLayout::LeftToRight, widget());
     all_->setContentsMargins(8, 4, 2, 2);
     all_->setSpacing(10);
-    all_->addWidget(side_);
+    all_->addLayout(side);
     all_->addLayout(grid_, 1);
     for (Chart*& chart : charts_) {
         chart = new Chart(widget());
@@ -166,30 +166,30 @@ void ChartsPage::fill() {
     ofRun_->setText(tr("Pods and messages"));
     ofSelection_->setText(tr("CPU and memory"));
     const QString what = selection_.kind + QLatin1Char(' ') + selection_.name;
-    about_->setText(ofRun_->isChecked() ? QString()
-                    : selection_.kind.isEmpty()
-                        ? tr("All nodes. Select one, or a pod, a workload or a Service.")
-                    : selection_.insteadOfPod
-                        ? tr("%1. Pods are too many for a chart each.").arg(what)
-                        : what);
+    about_->setText(
+        ofRun_->isChecked()         ? QString()
+        : selection_.kind.isEmpty() ? tr("The whole cluster. Select a part to see its own.")
+        : selection_.insteadOfPod   ? tr("%1. Pods are too many for a chart each.").arg(what)
+                                    : what);
     std::vector<ChartData> all = ofRun_->isChecked() ? chartsOfRun() : chartsOfSelection();
     for (std::size_t i = 0; i < all.size(); ++i) charts_[i]->setData(std::move(all[i]));
     if (std::exchange(shown_, int(all.size())) != shown_) arrange();
 }
 
-// The charts stand in a row where they can, else in two columns or in one below the buttons.
+// A wide page has one row beside the buttons, and a high one has one or two columns below them.
+// What finds no room is reached by scrolling.
 void ChartsPage::arrange() {
-    const int forChart = 17 * fontMetrics().height() * 4 / 5;
-    const int forSide = std::max(ofRun_->sizeHint().width(), ofSelection_->sizeHint().width());
-    const bool beside = width() >= forSide + 3 * forChart;
-    const int room = width() - (beside ? forSide : 0);
-    const int columns = room >= shown_ * forChart ? shown_ : room >= 2 * forChart ? 2 : 1;
-    all_->setDirection(beside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    const int forChart = 13 * fontMetrics().height();
+    const bool wide = width() > 2 * height();
+    const int columns = wide ? shown_ : width() >= 2 * forChart + 40 ? 2 : 1;
+    all_->setDirection(wide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    buttons_->setDirection(wide ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     for (int i = 0; i < int(charts_.size()); ++i) {
         Chart* chart = charts_[std::size_t(i)];
         grid_->removeWidget(chart);
         grid_->setColumnStretch(i, i < columns ? 1 : 0);
         grid_->setRowStretch(i, i * columns < shown_ ? 1 : 0);
+        chart->setMinimumWidth(wide ? forChart : 0);
         chart->setVisible(i < shown_);
         if (i < shown_) grid_->addWidget(chart, i / columns, i % columns);
     }

@@ -92,7 +92,7 @@ private:
     QToolButton* ofRun_;
     QToolButton* ofSelection_;
     QLabel* about_;
-    QWidget* side_;
+    QBoxLayout* buttons_;
     QBoxLayout* all_;
     QGridLayout* grid_;
     bool chosen_ = false;

@@ -7,8 +7,10 @@
 namespace maqueta::diagram {
 
 void layOutTraffic(FrameBuilder& frame) {
-    constexpr double postHeight = 12;
-    constexpr double roadHeight = 44; // A followed request needs so much.
+    constexpr double forRequest = 44; // The road has room for the labels of a followed request.
+    const bool thin = frame.layout.fit.band != Fold::None && frame.picture.request.empty();
+    const double roadHeight = thin ? std::min(forRequest, 1.9 * frame.words) : forRequest;
+    const double postHeight = thin ? 8 : 12;
     frame.sizeWorkers({.proxyRow = true});
     auto& out = frame.layout.subject.emplace<TrafficLayout>();
     out.band = frame.onPage() ? placeSignsOnPage(frame, frame.bandAt(8))
@@ -28,8 +30,6 @@ void layOutTraffic(FrameBuilder& frame) {
     }
     frame.placeHighway(highway);
     frame.placeWorkers();
-    // Only what is broken needs to be explained here.
-    if (frame.picture.faults.empty()) frame.layout.legend = {};
     frame.finish();
 }
 

@@ -22,16 +22,28 @@ bool isMarked(const Marks& marks, const Part& part) {
            (marks.hasKeys && marks.focused == part);
 }
 
-// Returns "port 80" or "ports 80, 53/UDP", and behind it shorter ways to say the same.
-QStringList portWays(const cluster::ServicePicture& service) {
+QStringList portsOfService(const cluster::ServicePicture& service) {
     QStringList ports;
     for (const std::string& port : service.ports)
         ports << toQString(port).remove(QStringLiteral("/TCP"));
+    return ports;
+}
+
+// Returns "port 80" or "ports 80, 53/UDP".
+QString portsInWords(const cluster::ServicePicture& service) {
+    const QStringList ports = portsOfService(service);
+    if (ports.isEmpty()) return {};
+    return (ports.size() == 1 ? CanvasText::tr("port %1") : CanvasText::tr("ports %1"))
+        .arg(ports.join(QStringLiteral(", ")));
+}
+
+// Returns " :80 :53/UDP", and behind it " :80 +1".
+QStringList portWays(const cluster::ServicePicture& service) {
+    const QStringList ports = portsOfService(service);
     if (ports.isEmpty()) return {QString()};
-    if (ports.size() == 1) return {CanvasText::tr("port %1").arg(ports[0]), ':' + ports[0]};
-    return {CanvasText::tr("ports %1").arg(ports.join(QStringLiteral(", "))),
-            ':' + ports.join(QStringLiteral(" :")),
-            QStringLiteral(":%1 +%2").arg(ports[0]).arg(ports.size() - 1)};
+    QStringList ways{QStringLiteral(" :") + ports.join(QStringLiteral(" :"))};
+    if (ports.size() > 1) ways << QStringLiteral(" :%1 +%2").arg(ports[0]).arg(ports.size() - 1);
+    return ways;
 }
 
 // Returns "NodePort 30080", and behind it the type alone.
@@ -61,15 +73,18 @@ void tellService(SignFace& face, const cluster::ServicePicture& service, bool on
         face.third = {other};
         return;
     }
-    const QStringList ports = portWays(service);
-    if (face.lines < 3)
-        for (const QString& type : typeWays(service))
-            for (const QString& port : ports) face.second << withDot(withDot(kind, type), port);
-    // The usual type gives way first, and another one is worth more than the word "Service".
-    if (face.lines < 3 && typeWays(service).last() != QStringLiteral("ClusterIP"))
-        for (const QString& type : typeWays(service)) face.second << type + ' ' + ports.last();
-    for (const QString& port : ports) face.second << withDot(kind, port);
-    face.second << kind + ' ' + ports.last() << ports.last();
+    const QStringList ports = portWays(service), types = typeWays(service);
+    // One line leaves the usual type out. Another type is worth more than the word "Service".
+    const bool usual = types.last() == QStringLiteral("ClusterIP");
+    if (face.lines == 3) {
+        face.second << withDot(kind, portsInWords(service));
+    } else if (face.lines == 2 || !usual) {
+        for (const QString& type : types)
+            for (const QString& port : ports) face.second << withDot(kind + port, type);
+        if (!usual) face.second << types.last() + ports.last();
+    }
+    for (const QString& port : ports) face.second << kind + port;
+    face.second << ports.last().trimmed();
     face.third = addressWays(service, onPaper);
 }
 
@@ -160,7 +175,7 @@ QString SignItem::spoken() const {
     if (sign().kind == diagram::Sign::Kind::Service) {
         const cluster::ServicePicture& service = canvas().picture().services[sign().number];
         if (service.type == "ExternalName") says.prepend(toQString(service.type));
-        says << portWays(service).first();
+        says << portsInWords(service);
     }
     says.removeAll(QString());
     QString all = QStringLiteral("%1 %2: %3")
