@@ -58,6 +58,25 @@ private Q_SLOTS:
         QCOMPARE(player.moment()->frame.caption.rest, "One pod is running.");
     }
 
+    void aRolloutThatAQuotaHoldsUpSaysSoAndAdvisesNoUndo() {
+        app::Player player = running();
+        const base::Json quota{{"apiVersion", "v1"},
+                               {"kind", "ResourceQuota"},
+                               {"metadata", {{"name", "few"}}},
+                               {"spec", {{"hard", {{"pods", "3"}}}}}};
+        QVERIFY(player.act(cluster::ApplyObjects{{quota}, "quota"}, player.displayed()).ok);
+        playUntil(player, at(50));
+        const cluster::SetImage update{.name = "web", .container = {}, .image = "web:v2"};
+        QVERIFY(player.act(update, player.displayed()).ok);
+        player.setSpeed(diagram::Pacing::Clock, 100);
+        for (const double seconds : {655.0, 2500.0}) { // The deadline passes after 600 s.
+            playUntil(player, at(seconds));
+            const views::Caption said = player.moment()->frame.caption;
+            QVERIFY2(said.bold.contains("quota") && !said.rest.contains("undo"),
+                     qPrintable(said.bold));
+        }
+    }
+
     void aFastLessonShortensOnlyToWholeSentences() {
         app::Player player = lessonPlayer("scheduling");
         player.setSpeed(diagram::Pacing::Story, 4);
