@@ -85,8 +85,8 @@ void MainWindow::compose() {
     dock_ = new DockPages(session_, centre);
 
     layout_ = new WindowLayout(centre,
-                               {lessons_, recovery_, palette_, subjects_, canvas_, request_,
-                                compare_, inspector_, caption_, timeline_, dock_},
+                               {lessons_, recovery_, subjects_, canvas_, request_, compare_,
+                                inspector_, caption_, timeline_, palette_, dock_},
                                preferences_.settings());
     setCentralWidget(centre);
     canvas_->setFocus();

@@ -58,7 +58,7 @@ QStatusBar QToolButton { font-size: 12px; padding: 2px 6px; }
 QStatusBar QToolButton#branch { border: 1px solid @line2; }
 QStatusBar QToolButton:checked { background: @hover; color: @ink; }
 QDialogButtonBox { dialogbuttonbox-buttons-have-icons: 0; }
-QWidget#dock { background: @panel; }
+QWidget#dock { background: @panel; border-top: 1px solid @line; }
 QTabBar::tab { background: transparent; border: 0; border-bottom: 2px solid transparent;
     padding: 6px 1px; margin-right: 12px; color: @ink2; }
 QTabBar::tab:selected { color: @ink; border-bottom: 2px solid @ink; font-weight: 600; }
@@ -88,16 +88,16 @@ QAbstractScrollArea::corner { background: transparent; }
 QDialog QTableView, QFileDialog QTreeView, QFileDialog QListView { border: 1px solid @line;
     border-radius: 7px; padding: 2px; }
 QDialog QTableView QHeaderView::section { padding: 6px 10px; }
-QFileDialog { min-width: 720px; }
+QFileDialog { min-width: 780px; }
 QFileDialog QAbstractItemView::item { padding: 4px; border: 0; }
 QFileDialog QAbstractItemView::item:hover { background: @hover; }
 QFileDialog QAbstractItemView::item:selected { background: @road; color: @ink; }
 QFileDialog QListView#sidebar { background: @canvas; min-width: 130px; }
 QFileDialog QToolButton { padding: 6px; }
 QFileDialog QToolButton:checked { background: @road; }
-QSplitter::handle { image: url(:/icons/grip.svg); width: 10px; }
+QSplitter { qproperty-handleWidth: 10; }
+QSplitter::handle { image: url(:/icons/grip.svg); }
 QMessageBox QLabel#qt_msgbox_label { font-size: 14px; padding: 6px 0 12px 0; }
-QDialogButtonBox QPushButton { min-width: 56px; }
 QLineEdit, QSpinBox, QComboBox { background: @canvas; color: @ink; border: 1px solid @line2;
     border-radius: 7px;
     padding: 5px 8px; min-height: 18px; selection-background-color: @ink; selection-color: @canvas; }

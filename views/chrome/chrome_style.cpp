@@ -2,10 +2,13 @@
 
 #include "views/style/fonts.h"
 
+#include <QFileDialog>
 #include <QGuiApplication>
+#include <QHeaderView>
 #include <QIconEngine>
 #include <QPainter>
 #include <QPainterPath>
+#include <QTreeView>
 
 namespace maqueta::views {
 namespace {
@@ -103,6 +106,18 @@ QPainterPath standardSketch(QStyle::StandardPixmap which) {
 }
 
 } // namespace
+
+// Qt's file dialog guesses the widths of its columns, and cuts dates in this program's font.
+void ChromeStyle::polish(QWidget* widget) {
+    QProxyStyle::polish(widget);
+    auto* dialog = qobject_cast<QFileDialog*>(widget);
+    const auto* files = dialog ? dialog->findChild<QTreeView*>() : nullptr;
+    if (!files || files->header()->count() == 0) return;
+    dialog->setSizeGripEnabled(false);
+    files->header()->setStretchLastSection(false);
+    files->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    files->header()->setSectionResizeMode(0, QHeaderView::Stretch);
+}
 
 QIcon ChromeStyle::standardIcon(StandardPixmap which, const QStyleOption* option,
                                 const QWidget* widget) const {

@@ -13,7 +13,7 @@
 namespace maqueta::views {
 namespace {
 
-constexpr int gripThickness = 9;
+constexpr int gripThickness = 8;
 
 // The icon is a window in which the place that the dock would go to is filled.
 QIcon dockPlaceIcon(bool beside, const QColor& ink) {
@@ -52,7 +52,7 @@ Dock::Dock(QWidget* parent)
     auto* rows = new QVBoxLayout;
     rows->addLayout(top);
     rows->addWidget(pages_, 1);
-    withGrip_->setContentsMargins({});
+    withGrip_->setContentsMargins(0, 1, 0, 0);
     withGrip_->setSpacing(0);
     withGrip_->addWidget(grip_);
     withGrip_->addLayout(rows, 1);
@@ -114,11 +114,11 @@ void Dock::paintGrip() {
     // It is drawn as it lies below the canvas, and mirrored for the side.
     if (beside_) p.setTransform(QTransform(0, 1, 1, 0, 0, 0));
     const int along = beside_ ? grip_->height() : grip_->width();
-    p.fillRect(0, 0, along, 1, colours.color(QPalette::Midlight));
+    if (beside_) p.fillRect(0, 0, along, 1, colours.color(QPalette::Midlight));
     p.setRenderHint(QPainter::Antialiasing);
     p.setPen(Qt::NoPen);
     p.setBrush(colours.color(grip_->underMouse() ? QPalette::Highlight : QPalette::Mid));
-    p.drawRoundedRect(QRectF(along / 2 - 22, 4, 44, 4), 2, 2);
+    p.drawRoundedRect(QRectF(along / 2.0 - 22, 4, 44, 4), 2, 2);
 }
 
 bool Dock::eventFilter(QObject* watched, QEvent* event) {

@@ -19,7 +19,6 @@
 namespace maqueta::views {
 namespace {
 
-constexpr int stripWidth = 56;
 constexpr int listWidth = 176;
 constexpr int besideAName = 62; // The icon, the margins and the scroll bar take this width.
 constexpr int lowestPaletteRow = 22;
@@ -96,7 +95,7 @@ PaletteView::PaletteView(QWidget* parent)
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(6, 2, 3, 2);
     layout->setSpacing(0);
-    connect(fold_, &QToolButton::clicked, this, [this] { setOpen(!open_); });
+    connect(fold_, &QToolButton::clicked, this, [this] { setOpen(!showsNames()); });
     fold_->setObjectName(QStringLiteral("fold"));
     layout->addWidget(list_);
     layout->addWidget(fold_, 0, Qt::AlignRight);
@@ -167,6 +166,13 @@ void PaletteView::setTheme(Theme theme) {
 
 void PaletteView::setOpen(bool open) {
     open_ = open;
+    yields_ = false; // A person who asks for the names gets them.
+    fill();
+}
+
+void PaletteView::setCramped(bool cramped) {
+    if (std::exchange(cramped_, cramped) == cramped) return;
+    yields_ = cramped;
     fill();
 }
 
@@ -189,32 +195,33 @@ void PaletteView::paintEvent(QPaintEvent*) {
 void PaletteView::fill() {
     setAccessibleName(tr("Palette"));
     list_->setAccessibleName(tr("Palette"));
-    fold_->setText(open_ ? QStringLiteral("«") : QStringLiteral("»"));
-    fold_->setToolTip(open_ ? tr("Icons only") : tr("Names in the palette"));
+    fold_->setText(showsNames() ? QStringLiteral("«") : QStringLiteral("»"));
+    fold_->setToolTip(showsNames() ? tr("Icons only") : tr("Names in the palette"));
     fold_->setAccessibleName(fold_->toolTip());
     list_->clear();
     foldedRows_ = 0;
     const QFontMetrics letters(panelFont(13));
-    int widest = scaled(listWidth);
+    namesWidth_ = scaled(listWidth);
     int index = 0;
     for (const PaletteGroup& group : paletteGroups()) {
-        if (open_) addHeading(group, index);
+        if (showsNames()) addHeading(group, index);
         if (!group.folds) unfolded_.insert(index);
         foldedRows_ += group.folds ? 1 : 1 + int(group.entries.size());
         for (const PaletteEntry& entry : group.entries) {
             auto* row = new QListWidgetItem(paletteIcon(itemNamed(entry.item), theme_),
-                                            open_ ? entry.name : QString(), list_);
+                                            showsNames() ? entry.name : QString(), list_);
             row->setData(Qt::UserRole, entry.item);
             row->setData(paletteGroupRole, index);
             row->setData(Qt::AccessibleTextRole, entry.name);
             row->setData(Qt::AccessibleDescriptionRole, entry.tip);
-            const bool named = open_ || entry.tip.startsWith(entry.name);
+            const bool named = showsNames() || entry.tip.startsWith(entry.name);
             row->setToolTip(shownAsIs(named ? entry.tip : entry.name + '\n' + entry.tip));
-            widest = std::max(widest, letters.horizontalAdvance(entry.name) + besideAName);
+            namesWidth_ =
+                std::max(namesWidth_, letters.horizontalAdvance(entry.name) + besideAName);
         }
         ++index;
     }
-    setFixedWidth(open_ ? widest : stripWidth);
+    setFixedWidth(showsNames() ? namesWidth_ : stripWidth);
     arrangeRows();
 }
 
@@ -233,8 +240,9 @@ void PaletteView::arrangeRows() {
     const int high = std::clamp(room, scaled(lowestPaletteRow), scaled(highestPaletteRow));
     for (int i = 0; i < list_->count(); ++i) {
         QListWidgetItem* row = list_->item(i);
-        const bool unfolded = !open_ || unfolded_.contains(row->data(paletteGroupRole).toInt());
-        row->setSizeHint({0, open_ ? high : highestPaletteRow});
+        const bool unfolded =
+            !showsNames() || unfolded_.contains(row->data(paletteGroupRole).toInt());
+        row->setSizeHint({0, showsNames() ? high : highestPaletteRow});
         if (!nameOfRow(*row).isEmpty()) {
             row->setHidden(!unfolded);
         } else if (row->flags().testFlag(Qt::ItemIsEnabled)) {

@@ -44,6 +44,10 @@ public:
     void setTheme(Theme theme);
     void setOpen(bool open);
     bool isOpen() const { return open_; }
+    // The picture needs the room, so an open palette shows its icons alone for the while.
+    void setCramped(bool cramped);
+    static constexpr int stripWidth = 56;
+    int wantedWidth() const { return open_ ? namesWidth_ : stripWidth; }
     void setReducedMotion(bool reduced) { list_->setReducedMotion(reduced); }
     // The item that the next click on the canvas places; empty = none.
     QString armed() const { return armed_; }
@@ -63,6 +67,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
+    bool showsNames() const { return open_ && !yields_; }
     void fill();
     void addHeading(const PaletteGroup& group, int index);
     void arrangeRows();
@@ -71,6 +76,9 @@ private:
     PaletteList* list_;
     QToolButton* fold_;
     Theme theme_ = Theme::Light;
+    bool cramped_ = false;
+    bool yields_ = false;
+    int namesWidth_ = 0;
     bool open_ = true;
     QSet<int> unfolded_; // These are indices into paletteGroups().
     int foldedRows_ = 1; // The list has so many rows while its groups are folded.

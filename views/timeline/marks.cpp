@@ -59,8 +59,8 @@ MarkStyle markStyle(BeatKind kind) {
     case BeatKind::NodeRegistered:
     case BeatKind::NodeReady:
     case BeatKind::NodeChanged: return {Lane::Nodes, Sign::Dot, Tone::Running};
-    case BeatKind::NodeNotReady:
-    case BeatKind::NodeTainted: return {Lane::Nodes, Sign::Dot, Tone::NotReady};
+    case BeatKind::NodeNotReady: return {Lane::Nodes, Sign::Dot, Tone::NotReady};
+    case BeatKind::NodeTainted: return {Lane::Nodes, Sign::Dot, Tone::Pending};
     case BeatKind::EvictionBlocked:
     case BeatKind::PodEvicted:
     case BeatKind::PodNotReady: return {Lane::Pods, Sign::Dot, Tone::NotReady};

@@ -133,27 +133,18 @@ QString shortenedText(sim::Duration length) {
 }
 
 RulerTicks rulerTicks(const diagram::MovieMap& film, const TimeScale& scale, double shown) {
-    constexpr int slice = 4;       // Ticks keep about so many pixels between them.
-    constexpr int usualSlices = 3; // At the lane's middle pace they are at least so far apart.
-    std::vector<std::int64_t> times, lengths;
-    for (int x = scale.left; x <= scale.right() && scale.movie(x) <= shown; x += slice)
-        times.push_back(film.simulatedAt(scale.movie(x)).ns);
-    for (std::size_t i = 1; i < times.size(); ++i) lengths.push_back(times[i] - times[i - 1]);
-    if (lengths.empty()) return {};
-    const auto middle = lengths.begin() + std::ssize(lengths) / 2;
-    std::nth_element(lengths.begin(), middle, lengths.end());
+    constexpr double usuallyApart = 12, nearest = 3; // These are pixels.
+    const double end = std::min(scale.movie(scale.right()), shown);
+    const std::int64_t first = film.simulatedAt(scale.from).ns, last = film.simulatedAt(end).ns;
+    const double most = (scale.x(end) - scale.left) / usuallyApart;
     RulerTicks ticks{sim::milliseconds(steps.front()), {}};
-    for (const std::int64_t ms : steps) {
-        const sim::Duration step = sim::milliseconds(ms);
-        // A film that stands still for most of the lane still needs a step for the rest.
-        const std::int64_t mean = (times.back() - times.front()) / std::ssize(lengths);
-        if (step.ns >= std::max(*middle * usualSlices, mean / 2)) ticks.step = step;
-    }
-    for (std::size_t i = 1; i < times.size(); ++i) {
-        const sim::Time at{times[i] / ticks.step.ns * ticks.step.ns};
-        const double x = scale.x(film.movieAt(at));
-        if (at.ns > times[i - 1] && (ticks.places.empty() || x - ticks.places.back() >= slice - 1))
-            ticks.places.push_back(x);
+    for (const std::int64_t ms : steps)
+        if (double(last - first) / double(sim::milliseconds(ms).ns) <= most)
+            ticks.step = sim::milliseconds(ms);
+    for (std::int64_t ns = (first / ticks.step.ns + 1) * ticks.step.ns; ns <= last;
+         ns += ticks.step.ns) {
+        const double x = scale.x(film.movieAt({ns}));
+        if (ticks.places.empty() || x - ticks.places.back() >= nearest) ticks.places.push_back(x);
     }
     return ticks;
 }

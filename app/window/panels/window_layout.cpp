@@ -107,30 +107,25 @@ void WindowLayout::reset() {
     share();
 }
 
-// A drag does not take the timeline away, because the grip would jump from under the pointer.
 void WindowLayout::dragDock(int length) {
-    const bool beside = views_.dock->isBeside();
-    settings_.setValue(beside ? dockWidthKey : dockHeightKey,
-                       std::max(length, beside ? usefulDockWidth : views::Dock::leastLength));
+    settings_.setValue(views_.dock->isBeside() ? dockWidthKey : dockHeightKey, std::max(length, 1));
     share();
 }
 
-int WindowLayout::wantedDockLength() const {
-    if (views_.dock->isBeside())
-        return settings_.value(dockWidthKey, centre_->width() * 2 / 5).toInt();
-    const bool lowForm = views_.dock->pageHasOwnHead() && centre_->height() < highWindow;
-    const int chosen = settings_.value(dockHeightKey).toInt();
-    return chosen > 0 ? chosen : views::scaled(lowForm ? usualFormHeight : usualDockHeight);
+void WindowLayout::share() {
+    const QSize least = presenting_ ? leastPresentedCanvas : leastCanvas;
+    shareWidth(least.width());
+    shareHeight(least.height());
 }
 
-void WindowLayout::share() {
+void WindowLayout::shareWidth(int leastWidth) {
     views::Dock* dock = views_.dock;
-    const QSize least = presenting_ ? leastPresentedCanvas : leastCanvas;
-
+    const int spare = centre_->width() - leastWidth - roomTakenBy(views_.inspector).width();
+    const int strip = views_.palette->isHidden() ? 0 : views::PaletteView::stripWidth;
+    const int useful = views::scaled(usefulDockWidth);
     // A form needs the window's width, and so do two branches that are compared.
-    const int spareWidth = centre_->width() - roomTakenBy(views_.palette).width() - least.width();
     const bool mayStandBeside =
-        !dock->pageHasOwnHead() && views_.compare->isHidden() && spareWidth >= usefulDockWidth;
+        !dock->pageHasOwnHead() && views_.compare->isHidden() && spare - strip >= useful;
     const bool beside = mayStandBeside && dockWantedBeside();
     dock->offerOtherPlace(mayStandBeside);
     if (beside != dock->isBeside()) {
@@ -138,9 +133,21 @@ void WindowLayout::share() {
         (beside ? canvasRow_ : rows_)->addWidget(dock);
         dock->setBeside(beside);
     }
+    const int forDock = beside && !dock->isHidden() ? useful : 0;
+    views_.palette->setCramped(views_.palette->wantedWidth() > spare - forDock);
+    if (!beside) return;
+    const int wanted = settings_.value(dockWidthKey, centre_->width() * 2 / 5).toInt();
+    dock->setLength(
+        std::min(std::max(wanted, useful), spare - roomTakenBy(views_.palette).width()));
+}
 
-    const bool below = !beside && !dock->isHidden();
-    const int wanted = wantedDockLength();
+void WindowLayout::shareHeight(int leastHeight) {
+    views::Dock* dock = views_.dock;
+    const bool below = !dock->isBeside() && !dock->isHidden();
+    const bool lowForm = dock->pageHasOwnHead() && centre_->height() < highWindow;
+    const int chosen = settings_.value(dockHeightKey).toInt();
+    const int wanted =
+        chosen > 0 ? chosen : views::scaled(lowForm ? usualFormHeight : usualDockHeight);
     const int timeline = roomOf(views_.timeline).height();
     const int cards = roomOf(views_.lessons).height();
     int height = centre_->height() - timeline; // The canvas and the dock share it.
@@ -153,16 +160,10 @@ void WindowLayout::share() {
     views_.lessons->setHidden(!withCards);
     if (withCards) height -= cards;
 
-    const bool crowded = below && height - least.height() < views::scaled(usefulDockHeight);
+    const bool crowded = below && height - leastHeight < views::scaled(usefulDockHeight);
     views_.timeline->setHidden(crowded);
     if (crowded) height += timeline;
-
-    if (beside) {
-        const int spare = spareWidth - roomTakenBy(views_.inspector).width();
-        dock->setLength(std::max(usefulDockWidth, std::min(wanted, spare)));
-    } else {
-        dock->setLength(std::min(wanted, height - least.height()));
-    }
+    if (below) dock->setLength(std::min(wanted, height - leastHeight));
 }
 
 } // namespace maqueta::app

@@ -1,8 +1,10 @@
 // WindowLayout puts the views around the canvas, and shares the window's room among them. The
-// canvas keeps a least size. The lesson cards give way first, then the dock, and then the timeline.
+// canvas keeps a least size. In height the lesson cards give way first, then the dock, and then the
+// timeline. In width the palette's names give way, and then a dock at the side.
 #pragma once
 
 #include "views/chrome/dock.h"
+#include "views/palette/palette_view.h"
 
 #include <QBoxLayout>
 #include <QSettings>
@@ -14,8 +16,9 @@ public:
     // All of them are children of the centre. The layout shows and hides the lessons and the
     // timeline, and leaves that to the window for the others.
     struct Views {
-        QWidget *lessons, *recovery, *palette, *subjects, *canvas, *request, *compare, *inspector,
-            *caption, *timeline;
+        QWidget *lessons, *recovery, *subjects, *canvas, *request, *compare, *inspector, *caption,
+            *timeline;
+        views::PaletteView* palette;
         views::Dock* dock;
     };
     WindowLayout(QWidget* centre, const Views& views, QSettings& settings);
@@ -23,7 +26,7 @@ public:
     void setPresenting(bool presenting);
     // The board of an application has no lessons.
     void setBuilding(bool building);
-    // Somebody who has acted has found a way in, and needs the lesson cards no longer.
+    // Somebody who has acted has found a way in, and can do without the lesson cards.
     void personActed();
     // The cards come back until the next act, or stay away for good.
     void setLessonsShown(bool shown);
@@ -39,8 +42,9 @@ private:
     enum class Cards { WhereRoomIs, AskedFor, Gone };
 
     void share();
+    void shareWidth(int leastWidth);
+    void shareHeight(int leastHeight);
     void dragDock(int length);
-    int wantedDockLength() const;
 
     QWidget* centre_;
     Views views_;

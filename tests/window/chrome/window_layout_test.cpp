@@ -107,6 +107,15 @@ private Q_SLOTS:
         theCanvasHasItsRoom();
     }
 
+    void thePaletteFoldsWhileLargeTextAndTheInspectorNeedItsRoom() {
+        const int open = stage_.window().palette()->width();
+        choose("inspector");
+        theCanvasHasItsRoom();
+        QVERIFY(stage_.window().palette()->width() < open);
+        choose("inspector");
+        QCOMPARE(stage_.window().palette()->width(), open);
+    }
+
     void smallTextStopsAtTwelvePixels() {
         reopenWithText(80);
         const auto widgets = stage_.window().findChildren<QWidget*>();

@@ -111,7 +111,8 @@ void SubjectTab::setState(const QString& name, const QString& says, bool news,
     brief_ = brief;
     news_ = news;
     setAccessibleDescription(says);
-    setToolTip(shownAsIs(QStringLiteral("%1 (%2)").arg(name).arg(key_)));
+    setToolTip(
+        shownAsIs(QStringLiteral("%1: %2 (%3, Alt+%3)").arg(name, says, QString::number(key_))));
     update();
 }
 
@@ -131,13 +132,19 @@ void SubjectTab::paintEvent(QPaintEvent*) {
     p.setPen(QPen(colour(line, theme_), front || marked ? 2 : 1));
     p.setBrush(colour(front ? Tone::Panel : Tone::Hover, theme_));
     p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 9, 9);
-    const double margin = 14;
-    const QFont bold = panelFont(13 * enlarged_, semiBold);
-    const QFont plain = panelFont(13 * enlarged_);
+    // The letters of all tabs shrink alike, until the longest name has room.
+    double px = panelPixels(13 * enlarged_), longest = 1;
+    for (const SubjectTab* tab : parent()->findChildren<SubjectTab*>())
+        longest =
+            std::max(longest, QFontMetricsF(textFont(px, semiBold)).horizontalAdvance(tab->text()));
+    const double margin = std::clamp((width() - longest) / 2, 6.0, 14.0);
+    px = std::clamp(std::floor(px * (width() - 2 * margin) / longest), 12.0, px);
+    const QFont bold = textFont(px, semiBold), plain = textFont(px);
     const double base = height() / 2.0 + QFontMetricsF(bold).capHeight() / 2;
     p.setFont(bold);
     p.setPen(colour(Tone::Ink, theme_));
-    p.drawText(QPointF(margin, base), text());
+    p.drawText(QPointF(margin, base),
+               QFontMetricsF(bold).elidedText(text(), Qt::ElideRight, width() - margin - 4));
     double x = margin + QFontMetricsF(bold).horizontalAdvance(text()) + 12;
     const double side = scaled(int(20 * enlarged_));
     const QRectF key(width() - margin - side, (height() - side) / 2, side, side);
@@ -153,7 +160,10 @@ void SubjectTab::paintEvent(QPaintEvent*) {
     const QFontMetricsF metrics(plain);
     const double room = key.left() - 8 - x;
     const bool whole = brief_.isEmpty() || metrics.horizontalAdvance(says_) <= room;
-    p.drawText(QPointF(x, base), metrics.elidedText(whole ? says_ : brief_, Qt::ElideRight, room));
+    const QString& says = whole ? says_ : brief_;
+    // A few letters say nothing, and the tip has all of it.
+    if (2 * room < metrics.horizontalAdvance(says)) return;
+    p.drawText(QPointF(x, base), metrics.elidedText(says, Qt::ElideRight, room));
 }
 
 SubjectTabs::SubjectTabs(QWidget* parent)
