@@ -2,6 +2,8 @@
 
 #include "diagram/layout/workers/card_words.h"
 #include "diagram/layout/workers/worker_grid.h"
+#include "views/canvas/fleet/fleet_item.h"
+#include "views/canvas/items/fault_item.h"
 #include "views/canvas/sync/scene_sync.h"
 
 #include <algorithm>
@@ -58,10 +60,33 @@ void CloseUp::place() {
     SceneSync sync(inner_, inner_.items_);
     syncWorkers(sync);
     if (!inner_.layout().workers.empty()) syncFaults(sync);
+    syncFaultsOfSelectedTile(sync);
+}
+
+// A tile has no room for badges. They stand above it while it alone is selected.
+void CloseUp::syncFaultsOfSelectedTile(SceneSync& sync) const {
+    const QVector<Part>& selected = outer_.marks().selected;
+    const diagram::WorkerCard* tile =
+        selected.size() == 1 ? tileOf(outer_, selected.first()) : nullptr;
+    if (!tile || shows(tile->machine)) return;
+    const cluster::Picture& picture = outer_.picture();
+    const double height = FaultItem::height(inner_.look());
+    const double right = outer_.layout().fleet->box.right() * magnified_;
+    double y = tile->box.y * magnified_ - 2;
+    for (std::uint32_t i = 0; i < picture.faults.size(); ++i) {
+        const cluster::FaultPicture& fault = picture.faults[i];
+        if (!fault.others.empty() || fault.machines != std::vector{tile->machine}) continue;
+        const double width = FaultItem::width(inner_.look(), FaultItem::words(fault, picture));
+        const double x = std::min(tile->box.centre().x * magnified_ - width / 2, right - width);
+        y -= height + 2;
+        sync.keep<FaultItem>(QStringLiteral("fault:%1").arg(i),
+                             Part{.kind = Part::Kind::Fault, .fault = i})
+            ->place({x, y, width, height});
+    }
 }
 
 void CloseUp::paint(QPainter& painter) {
-    if (inner_.layout().workers.empty()) return;
+    if (inner_.items_.isEmpty()) return;
     mirror();
     painter.save();
     painter.scale(1 / magnified_, 1 / magnified_);

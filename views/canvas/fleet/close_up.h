@@ -7,6 +7,8 @@
 
 namespace maqueta::views {
 
+class SceneSync;
+
 class CloseUp {
 public:
     explicit CloseUp(const CanvasScene& outer) : outer_(outer) {}
@@ -18,12 +20,13 @@ public:
     bool shows(std::uint32_t machine) const { return inner_.layout().worker(machine) != nullptr; }
     // Boxes are in the units of the outer scene. This one is null where there is no such switch.
     QRectF powerOf(std::uint32_t machine) const;
-    // Returns the pods and the badges of faults that are on the cards.
+    // Returns the pods and the badges of faults that it has.
     QList<std::pair<Part, QRectF>> parts() const;
     QString spoken(const Part& part) const { return inner_.spoken(part); }
 
 private:
     void mirror();
+    void syncFaultsOfSelectedTile(SceneSync& sync) const;
     QRectF outside(const QRectF& box) const;
 
     const CanvasScene& outer_;

@@ -10,8 +10,9 @@
 namespace maqueta::views {
 namespace {
 
-bool ownsOrSelects(const cluster::Picture& picture, const ObjectReference& object,
-                   std::vector<bool>& machines) {
+// Marks the machines that have a pod of the workload or Service, and returns whether any has.
+bool markMachinesOf(const cluster::Picture& picture, const ObjectReference& object,
+                    std::vector<bool>& machines) {
     const std::string kind = object.kind.toStdString(), ns = object.ns.toStdString(),
                       name = object.name.toStdString();
     const cluster::ServicePicture* service =
@@ -29,6 +30,12 @@ bool ownsOrSelects(const cluster::Picture& picture, const ObjectReference& objec
 
 } // namespace
 
+const diagram::WorkerCard* tileOf(const CanvasScene& scene, const Part& part) {
+    if (!scene.layout().fleet || part.kind != Part::Kind::Machine) return nullptr;
+    const std::int32_t machine = scene.picture().machineIndex(part.machine.toStdString());
+    return machine < 0 ? nullptr : scene.layout().worker(std::uint32_t(machine));
+}
+
 FleetItem::FleetItem(const CanvasScene& scene)
     : PartItem(scene, {}, Level::Ground), closeUp_(scene) {}
 
@@ -43,12 +50,10 @@ std::vector<bool> FleetItem::litMachines() const {
     std::vector<bool> lit(picture.machines.size());
     bool any = false;
     for (const Part& part : canvas().marks().selected + canvas().frame().focus)
-        if (!part.object.kind.isEmpty()) any = ownsOrSelects(picture, part.object, lit) || any;
-    for (const Part& part : canvas().frame().focus) {
-        const std::int32_t machine = picture.machineIndex(part.machine.toStdString());
-        if (machine >= 0 && canvas().layout().worker(std::uint32_t(machine)))
-            lit[std::size_t(machine)] = any = true;
-    }
+        if (!part.object.kind.isEmpty()) any = markMachinesOf(picture, part.object, lit) || any;
+    for (const Part& part : canvas().frame().focus)
+        if (const diagram::WorkerCard* tile = tileOf(canvas(), part))
+            lit[tile->machine] = any = true;
     return any ? lit : std::vector<bool>();
 }
 
@@ -92,9 +97,7 @@ void FleetItem::drawRings(FleetPainter& painter) {
     Drawing& d = painter.drawing();
     const auto ring = [&](const Part& part, double apart, Tone tone, double width,
                           Qt::PenStyle style = Qt::SolidLine) {
-        if (part.kind != Part::Kind::Machine) return;
-        const std::int32_t machine = canvas().picture().machineIndex(part.machine.toStdString());
-        const auto* tile = machine < 0 ? nullptr : canvas().layout().worker(std::uint32_t(machine));
+        const diagram::WorkerCard* tile = tileOf(canvas(), part);
         if (!tile || !painter.sees(tile->box) || closeUp_.shows(tile->machine)) return;
         const QRectF box = painter.at(tile->box).adjusted(-apart, -apart, apart, apart);
         d.box(box, std::min(5 + apart, box.height() / 4), {}, d(tone), width, style);
@@ -111,7 +114,7 @@ void FleetItem::draw(Drawing& d) {
     if (std::exchange(counted_, canvas().frame().picture) != canvas().frame().picture)
         census_ = diagram::censusOf(canvas().picture(), *layout.fleet, layout.workers);
     {
-        FleetPainter painter(d, *layout.fleet, census_, canvas().seen());
+        FleetPainter painter(d, layout, census_, canvas().seen());
         if (canvas().showsAll()) painter.draw();
         drawTiles(painter);
         drawRings(painter);

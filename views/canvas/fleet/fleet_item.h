@@ -12,6 +12,9 @@ namespace maqueta::views {
 
 class FleetPainter;
 
+// Returns null unless the part is a machine that has a tile.
+const diagram::WorkerCard* tileOf(const CanvasScene& scene, const Part& part);
+
 class FleetItem final : public PartItem {
 public:
     explicit FleetItem(const CanvasScene& scene);

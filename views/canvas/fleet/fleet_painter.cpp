@@ -15,11 +15,10 @@ constexpr double sampleTile = 14;
 constexpr double toBaseline = 0.36; // It is this part of their size from the middle of words.
 
 // Words and signs grow only a little when a person zooms in, so that the room goes to the tiles.
-double fleetUnitFor(const diagram::Fleet& fleet, const Look& look) {
-    constexpr double mostGrowth = 1.25;
-    const double usual = std::max(1.0, look.lettering().px(12, 1) / 12);
-    return look.stock ? std::min(fleet.unit, mostGrowth * std::max(usual, 1.3) / look.scale)
-                      : fleet.unit;
+double fleetUnitFor(const diagram::Layout& layout, const Look& look) {
+    constexpr double mostGrowth = 1.1;
+    const double zoom = look.stock ? look.scale / layout.fit.scale : 1;
+    return layout.fleet->unit * std::min(1.0, mostGrowth / zoom);
 }
 
 Look lookInUnits(Look look, double unit) {
@@ -43,13 +42,13 @@ bool showsBars(const diagram::FleetPool& pool, double scale) {
     return pool.bars && pool.tileW * scale < diagram::smallestTile;
 }
 
-FleetPainter::FleetPainter(Drawing& outer, const diagram::Fleet& fleet,
+FleetPainter::FleetPainter(Drawing& outer, const diagram::Layout& layout,
                            const diagram::FleetCensus& census, const QRectF& seen)
-    : fleet_(fleet)
+    : fleet_(*layout.fleet)
     , census_(census)
     , seen_(seen)
     , scale_(outer.look().scale)
-    , unit_(fleetUnitFor(fleet, outer.look()))
+    , unit_(fleetUnitFor(layout, outer.look()))
     , look_(lookInUnits(outer.look(), unit_))
     , d_(outer.painter(), look_) {
     d_.painter().save();

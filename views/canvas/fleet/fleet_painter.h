@@ -2,6 +2,7 @@
 #pragma once
 
 #include "diagram/layout/fleet/census.h"
+#include "diagram/layout/layout.h"
 #include "views/style/drawing.h"
 
 namespace maqueta::views {
@@ -12,7 +13,7 @@ bool showsBars(const diagram::FleetPool& pool, double scale);
 // While it lives, the painter stands in units in which small words are 12 large.
 class FleetPainter {
 public:
-    FleetPainter(Drawing& outer, const diagram::Fleet& fleet, const diagram::FleetCensus& census,
+    FleetPainter(Drawing& outer, const diagram::Layout& layout, const diagram::FleetCensus& census,
                  const QRectF& seen);
     ~FleetPainter();
     Q_DISABLE_COPY_MOVE(FleetPainter)

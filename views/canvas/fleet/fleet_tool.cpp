@@ -3,6 +3,7 @@
 #include "api/names.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
+#include "views/canvas/fleet/fleet_item.h"
 #include "views/canvas/fleet/fleet_painter.h"
 #include "views/canvas/fleet/fleet_words.h"
 #include "views/canvas/words.h"
@@ -138,11 +139,8 @@ QString FleetTool::tipAt(QPoint at) const {
         return countText(census().cell(bar->first, bar->second)) + '\n' +
                tr("A double click shows its nodes.");
     if (const Part part = view().partAt(at)) {
-        const std::int32_t machine = scene().picture().machineIndex(part.machine.toStdString());
-        const bool tile = part.kind == Part::Kind::Machine && machine >= 0 &&
-                          scene().layout().worker(std::uint32_t(machine));
-        return tile && scene().powerSwitchAt(view().mapToScene(at)).isEmpty() ? view().spoken(part)
-                                                                              : QString();
+        const bool onSwitch = !scene().powerSwitchAt(view().mapToScene(at)).isEmpty();
+        return tileOf(scene(), part) && !onSwitch ? view().spoken(part) : QString();
     }
     const QPointF point = view().mapToScene(at);
     for (std::size_t zone = 0; zone < fleet()->zones.size(); ++zone)
@@ -160,9 +158,7 @@ std::optional<Qt::CursorShape> FleetTool::cursorAt(QPoint at) const {
 
 // The keyboard reaches the switch of a zone through the menu of any of its tiles.
 void FleetTool::fillMenu(QMenu& menu, const Part& part) {
-    if (!fleet() || part.kind != Part::Kind::Machine) return;
-    const std::int32_t machine = scene().picture().machineIndex(part.machine.toStdString());
-    const auto* tile = machine < 0 ? nullptr : scene().layout().worker(std::uint32_t(machine));
+    const diagram::WorkerCard* tile = tileOf(scene(), part);
     if (!tile) return;
     const std::size_t zone = fleet()->zoneOf[std::size_t(tile - scene().layout().workers.data())];
     const QString text =

@@ -92,8 +92,12 @@ double FleetCount::load(NodeResource resource) const {
 }
 
 NodeResource FleetCount::scarcest() const {
-    return *std::max_element(std::begin(nodeResources), std::end(nodeResources),
-                             [&](NodeResource a, NodeResource b) { return load(a) < load(b); });
+    // The pods of DaemonSets alone must not make places the subject of an empty pool.
+    constexpr double fewPods = 0.1;
+    const NodeResource larger = load(NodeResource::Memory) > load(NodeResource::Cpu)
+                                    ? NodeResource::Memory
+                                    : NodeResource::Cpu;
+    return load(NodeResource::Pods) > std::max(fewPods, load(larger)) ? NodeResource::Pods : larger;
 }
 
 FleetCensus censusOf(const cluster::Picture& picture, const Fleet& fleet,

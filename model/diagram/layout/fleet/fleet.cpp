@@ -19,12 +19,12 @@ struct FleetStep {
     bool captions;
 };
 constexpr FleetStep fleetSteps[] = {{Fold::None, 26, true, true, true},
-                                    {Fold::None, 26, false, true, true},
-                                    {Fold::None, 26, false, false, true},
+                                    {Fold::None, 18, true, false, true},
                                     {Fold::None, 18, false, false, true},
                                     {Fold::Low, smallestTile, false, false, true},
                                     {Fold::Low, smallestTile, false, false, false},
                                     {Fold::Line, 0, true, true, true},
+                                    {Fold::Line, 0, true, false, true},
                                     {Fold::Line, 0, false, false, true},
                                     {Fold::Line, 0, false, false, false}};
 
@@ -57,7 +57,7 @@ public:
         setPools(groups.pools);
     }
 
-    Fleet place() {
+    Fleet place(bool legend) {
         // Where nothing limits the height, the fleet is about half as high as wide.
         const double free = band_.height > 0 ? band_.height / unit_ : 0.5 * width_;
         // The band above need not fold for tiles that would find no room anyway.
@@ -68,6 +68,7 @@ public:
         const FleetStep* last = fleetSteps;
         for (const FleetStep& step : fleetSteps) {
             if (band_.height > 0 && step.fold > band_.fold && !hopeless) break;
+            if (step.legend && !legend) continue;
             if (leastHeight(step) <= free) return placed(step, free);
             last = &step;
         }
@@ -257,8 +258,8 @@ double Fleet::largestScale() const {
     return scale;
 }
 
-Fleet placeFleet(const FleetGroups& groups, const Band& band) {
-    return FleetPlacer(groups, band).place();
+Fleet placeFleet(const FleetGroups& groups, const Band& band, bool legend) {
+    return FleetPlacer(groups, band).place(legend);
 }
 
 std::vector<WorkerCard> tilesOf(const cluster::Picture& picture, const FleetGroups& groups,

@@ -56,7 +56,7 @@ struct Fleet {
 };
 
 // `band.onPaper` means a page.
-Fleet placeFleet(const FleetGroups& groups, const Band& band);
+Fleet placeFleet(const FleetGroups& groups, const Band& band, bool legend = true);
 // Their roads begin at the upper edge of their zone and end at `highway`, which is a y.
 std::vector<WorkerCard> tilesOf(const cluster::Picture& picture, const FleetGroups& groups,
                                 const Fleet& fleet, double highway);
