@@ -139,14 +139,14 @@ private:
             return d.stroke(core, fill, line_ * 0.6);
         }
         d.fill(core, fill);
-        if (patterned && (signOf(pod_) == PodSign::None || !roomy()))
+        if (patterned && !showsSign(d.look(), pod_, r_))
             d.fill(patternOf(style_.hue, {}, r_ * 0.66), d(Tone::Panel));
     }
 
     void drawCore(Drawing& d) const {
         // In an old pod the sign stands half on the ground.
         const auto sign = [&](Tone ink) {
-            if (roomy() && !style_.plain)
+            if (showsSign(d.look(), pod_, r_) && !style_.plain)
                 drawSign(d, pod_, {}, r_, d(style_.old ? Tone::Ink : ink));
         };
         const auto mark = [&](char letter, Tone ink) {

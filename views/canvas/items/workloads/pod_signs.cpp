@@ -110,20 +110,17 @@ int ordinalOf(const cluster::PodPicture& pod) {
 }
 
 void drawMark(Drawing& d, QPointF at, double radius, const QString& sign, const QColor& ink) {
-    const double px = radius * (sign.size() < 3 ? 0.9 : 0.6);
-    if (d.look().paper) { // A figure has no text as small as this, so it gets the outline.
-        QPainterPath shape;
-        shape.addText(0, 0, textFont(px, semiBold), sign);
-        d.fill(shape.translated(at - shape.boundingRect().center()), ink);
-        return;
-    }
-    Look plain = d.look();
-    plain.scale = 100; // the pod alone decides how large its sign is
-    plain.presenting = false;
-    plain.letters = 1;
-    Drawing free(d.painter(), plain);
-    free.text({at.x(), at.y() + px * 0.36}, sign,
-              {.px = px, .weight = semiBold, .ink = ink, .align = Qt::AlignHCenter});
+    constexpr double large = 64; // A font has whole sizes only, so the outline is scaled down.
+    QPainterPath shape;
+    shape.addText(0, 0, textFont(large, semiBold), sign);
+    const double k = radius * (sign.size() < 3 ? 0.9 : 0.6) / large;
+    shape = QTransform::fromScale(k, k).map(shape);
+    d.fill(shape.translated(at - shape.boundingRect().center()), ink);
+}
+
+bool showsSign(const Look& look, const cluster::PodPicture& pod, double radius) {
+    if (signOf(pod) == PodSign::None || radius <= 7.5) return false;
+    return signOf(pod) == PodSign::Flag || look.paper || radius >= 0.95 * look.px(12);
 }
 
 void drawFlag(Drawing& d, QPointF at, double radius, const QColor& ink) {
@@ -170,7 +167,10 @@ void drawSign(Drawing& d, const cluster::PodPicture& pod, QPointF at, double rad
     switch (signOf(pod)) {
     case PodSign::Ordinal:
         if (const int number = ordinalOf(pod); number >= 0)
-            drawMark(d, at - QPointF(0, radius * 0.1), radius, QString::number(number), ink);
+            drawMark(d, at - QPointF(0, radius * 0.1),
+                     number > 9 || d.look().paper ? radius
+                                                  : std::max(radius, d.look().px(12) / 0.9),
+                     QString::number(number), ink);
         break;
     case PodSign::Flag: drawFlag(d, at, radius, ink); break;
     case PodSign::None: break;

@@ -39,7 +39,9 @@ void drawFlag(Drawing& d, QPointF at, double radius, const QColor& ink);
 void drawPlus(Drawing& d, QPointF at, double radius, const QColor& ink);
 // Below the middle of a hexagon: what it keeps stays.
 void drawDisk(Drawing& d, QPointF at, double radius);
-// The number or the flag.
+// A number that would be too small to read is left off, since the name has it.
+bool showsSign(const Look& look, const cluster::PodPicture& pod, double radius);
+// It draws the number or the flag.
 void drawSign(Drawing& d, const cluster::PodPicture& pod, QPointF at, double radius,
               const QColor& ink);
 
