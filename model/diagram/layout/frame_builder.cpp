@@ -43,6 +43,7 @@ void FrameBuilder::widenTo(double least) {
 }
 
 double FrameBuilder::legendHeight() const {
+    if (asTiles()) return 0; // The fleet has a legend of its own.
     // A wide picture has room for its signs in one row.
     constexpr double widthOfOneRow = 76;
     const double rows = width_ >= widthOfOneRow * words && picture.faults.empty() ? 1 : 2;
@@ -149,7 +150,7 @@ void FrameBuilder::placeWorkers() {
     if (asTiles()) {
         const auto& groups =
             counted.once<FleetGroups>([&] { return groupsOf(picture, workers_, options.fleet); });
-        layout.fleet = placeFleet(groups, band);
+        layout.fleet = placeFleet(groups, band, options.legend);
         if (!measuring)
             layout.workers = tilesOf(picture, groups, *layout.fleet, layout.highway.bottom());
     }

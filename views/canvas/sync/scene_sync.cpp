@@ -1,5 +1,6 @@
 #include "views/canvas/sync/scene_sync.h"
 
+#include "diagram/board/board.h"
 #include "views/canvas/items/ground.h"
 #include "views/canvas/items/legend_item.h"
 #include "views/canvas/items/motion.h"
