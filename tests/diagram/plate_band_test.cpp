@@ -75,6 +75,22 @@ private Q_SLOTS:
         QVERIFY(plates[4].box.w > 2 * plates[0].box.w);
     }
 
+    void theStaticPodsOfAllControlPlanesShareAPlate() {
+        cluster::Picture picture;
+        for (const std::string name : {"control-plane-1", "control-plane-2"}) {
+            cluster::PodPicture pod;
+            pod.ns = "kube-system";
+            pod.name = pod.workload = "etcd-" + name;
+            pod.machine = static_cast<std::int32_t>(picture.machines.size());
+            picture.pods.push_back(pod);
+            picture.machines.emplace_back().spec.name = name;
+        }
+        const std::vector<diagram::WorkloadPlate> plates = diagram::platesOf(picture);
+        QCOMPARE(int(plates.size()), 1);
+        QCOMPARE(plates[0].name, "etcd");
+        QCOMPARE(plates[0].wanted, 2);
+    }
+
     void whereNotAllFitProblemsComeFirstAndTheRowsAreFull() {
         cluster::Picture picture = pictureOf(300, 1, 6);
         picture.deployments.back().complaint = {"FailedCreate", "exceeded quota: "};

@@ -133,7 +133,7 @@ void GaugeItem::drawRollout(Drawing& d) {
             {CanvasText::tr("%1 of %2").arg(deployment().available).arg(deployment().replicas)},
             bold);
     const double spared = leastTrack + line.takes(versions(), plain);
-    line.putCut(toQString(deployment().name), bold, std::min(spared, line.room() - 3 * em));
+    line.putCut(toQString(deployment().name), bold, std::clamp(line.room() - 3 * em, 0.0, spared));
     line.put({versions()}, plain);
     if (line.room() > 0.6 * leastTrack) drawTrack(d, {line.left, line.middle - 6, line.room(), 12});
 }

@@ -14,10 +14,9 @@ void syncWorkloads(SceneSync& sync, const diagram::WorkloadsLayout& workloads) {
     }
     for (std::size_t i = 0; i < workloads.plates.size(); ++i) {
         const diagram::WorkloadPlate& plate = workloads.plates[i];
-        // A pod that no controller owns is selected on its worker's card.
-        const Part part = plate.kind == "Pod" || plate.kind == "Node"
-                              ? Part{}
-                              : objectPart(plate.kind, plate.ns, plate.name);
+        // A pod that nobody owns is selected on its worker's card.
+        const Part part =
+            plate.kind == "Pod" ? Part{} : objectPart(plate.kind, plate.ns, plate.name);
         sync.placeNth<PlateItem>("plate:" + plate.kind + ":" + plate.ns + "/" + plate.name, part, i,
                                  plate.box);
     }

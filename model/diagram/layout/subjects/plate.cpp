@@ -1,5 +1,6 @@
 #include "diagram/layout/subjects/plate.h"
 
+#include "api/system_objects.h"
 #include "cluster/picture/workload_trouble.h"
 #include "diagram/layout/layout.h"
 #include "diagram/layout/word_width.h"
@@ -30,6 +31,16 @@ double longestName(Fold fold) {
 
 double emsOf(std::string_view text, bool bold = false) {
     return wordWidth(text, 1, bold ? 1.1 : 1.02);
+}
+
+// Each control plane runs a static pod such as "etcd-control-plane-1". They share the plate "etcd".
+std::string_view plateNameOf(const cluster::Picture& picture, const cluster::PodPicture& pod) {
+    const std::string_view name = pod.workload;
+    if (pod.machine < 0 || pod.workloadKind != "Pod" || !api::isSystemObject(pod.ns, name))
+        return name;
+    const std::string node =
+        "-" + picture.machines[static_cast<std::size_t>(pod.machine)].spec.name;
+    return name.ends_with(node) ? name.substr(0, name.size() - node.size()) : name;
 }
 
 void countPods(const cluster::Picture& picture, WorkloadPlate& plate) {
@@ -84,11 +95,12 @@ std::vector<WorkloadPlate> platesOf(const cluster::Picture& picture) {
     auto last = known.end(); // The pods of a workload stand together.
     for (std::uint32_t i = 0; i < picture.pods.size(); ++i) {
         const cluster::PodPicture& pod = picture.pods[i];
-        if (const Key key{pod.workloadKind, pod.ns, pod.workload};
+        const std::string_view name = plateNameOf(picture, pod);
+        if (const Key key{pod.workloadKind, pod.ns, name};
             last == known.end() || last->first != key)
             last = known.try_emplace(key, out.size()).first;
         if (last->second == out.size())
-            out.push_back({.ns = pod.ns, .name = pod.workload, .kind = pod.workloadKind});
+            out.push_back({.ns = pod.ns, .name = std::string(name), .kind = pod.workloadKind});
         out[last->second].pods.push_back(i);
     }
     for (WorkloadPlate& plate : out) countPods(picture, plate);
@@ -180,6 +192,7 @@ PlateCell PlateSizer::cell(Fold fold, double words, double title) const {
         wish = std::max(counted + name + space + kind_, besideImage + image_ + pods);
         height += line * (troubleLines() + (olderSets_ > 0)) + belowRows +
                   setRowHeight(fold) * static_cast<double>(sets_.size());
+        if (fold == Fold::None) height = std::max(height, fullPlate);
     } else if (fold == Fold::None) {
         // The count stands beside Kubernetes' word, and the plain words have two lines.
         need = std::max(beside + keptName, word_ == 0 ? 0 : frame + count_ + space + word_);

@@ -124,10 +124,14 @@ public:
             for (std::size_t i = 0; i < plates.size(); ++i)
                 layout.plates.push_back(
                     ns.plates[plates[i]].placed(block->cells[i].box, foldOf(ns), band_.words));
-            if (plates.size() < ns.plates.size())
-                more.push_back({ns.plates.size() - plates.size(), block->cells.back().box});
-            if (all_.areas)
-                layout.namespaces.push_back({ns.name, block->box, block->heading.box, ns.quota});
+            Box heading = block->heading.box;
+            if (const std::size_t rest = ns.plates.size() - plates.size(); rest > 0 && all_.areas) {
+                heading.w -= noteWidth();
+                more.push_back({rest, {heading.right(), heading.y, noteWidth(), heading.h}});
+            } else if (rest > 0) {
+                more.push_back({rest, block->cells.back().box});
+            }
+            if (all_.areas) layout.namespaces.push_back({ns.name, block->box, heading, ns.quota});
             ++block;
         }
         if (elsewhere_ > 0) more.push_back({elsewhere_, block->cells.back().box});
@@ -138,13 +142,16 @@ private:
         return ns.system ? std::max(band_.fold, Fold::Line) : band_.fold;
     }
 
-    PlateCell headingOf(const PlatesOfNamespace& ns) const {
+    // An area counts the plates that it leaves out at the end of its heading.
+    double noteWidth() const { return 5 * band_.words; }
+
+    PlateCell headingOf(const PlatesOfNamespace& ns, bool withNote) const {
         if (!all_.areas) return {};
         constexpr double longest = 9, quotaNeeds = 14, quotaWishes = 22, word = 7.5;
         const double name = wordWidth(ns.name, 1, 1.1);
-        const double em = band_.words;
-        return {(std::min(name, longest) + (ns.quota < 0 ? 1 : quotaNeeds)) * em,
-                (word + name + (ns.quota < 0 ? 0 : quotaWishes)) * em,
+        const double em = band_.words, note = withNote ? noteWidth() : 0;
+        return {(std::min(name, longest) + (ns.quota < 0 ? 1 : quotaNeeds)) * em + note,
+                (word + name + (ns.quota < 0 ? 0 : quotaWishes)) * em + note,
                 (band_.fold == Fold::None ? 1.9 : 1.55) * em};
     }
 
@@ -161,11 +168,12 @@ private:
         for (auto& [index, plates] : shown_) {
             const PlatesOfNamespace& ns = all_.namespaces[index];
             // While all are shown, a plate keeps its place whatever happens to it.
-            if (plates.size() == ns.plates.size()) std::ranges::sort(plates);
-            PlateBlock& block = blocks_.emplace_back(PlateBlock{.heading = headingOf(ns)});
+            const bool whole = plates.size() == ns.plates.size();
+            if (whole) std::ranges::sort(plates);
+            PlateBlock& block = blocks_.emplace_back(PlateBlock{.heading = headingOf(ns, !whole)});
             for (const std::size_t plate : plates)
                 block.cells.push_back(ns.plates[plate].cell(foldOf(ns), band_.words, title_));
-            if (plates.size() < ns.plates.size()) block.cells.push_back(note);
+            if (!whole && !all_.areas) block.cells.push_back(note);
             elsewhere_ -= ns.plates.size();
         }
         if (elsewhere_ > 0) blocks_.push_back({.cells = {note}});

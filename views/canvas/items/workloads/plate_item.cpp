@@ -78,7 +78,8 @@ private:
 
     void putName(PlateLine& line, double spared = 0) {
         // A short name stays whole, whatever else wants room.
-        line.putCut(toQString(plate_.name), title(), std::min(spared, line.room() - 6 * em_));
+        line.putCut(toQString(plate_.name), title(),
+                    std::clamp(line.room() - 6 * em_, 0.0, spared));
     }
 
     QString podsText(const diagram::VersionCount& version) const {

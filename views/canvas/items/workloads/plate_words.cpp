@@ -50,8 +50,8 @@ void tellOfCronJob(const cluster::WorkloadPicture& cronJob, sim::Time now, Plate
 PlateWords wordsOf(const cluster::Picture& now, const diagram::WorkloadPlate& plate) {
     PlateWords says;
     says.count = CanvasText::tr("%1 of %2").arg(plate.ready).arg(plate.wanted);
-    // The kubelet runs a static pod from a file, and its mirror in the API belongs to the Node.
-    says.kinds = {plate.kind == "Node" ? CanvasText::tr("static pod") : toQString(plate.kind)};
+    const bool copies = plate.kind == "Pod" && now.pods[plate.pods.front()].workload != plate.name;
+    says.kinds = {copies ? CanvasText::tr("static pod") : toQString(plate.kind)};
     if (const cluster::Trouble trouble = plate.trouble(now); !trouble.empty()) {
         says.word = toQString(trouble.word);
         says.plain = sentenceText(trouble.plain);
