@@ -14,11 +14,14 @@ namespace {
 constexpr double sampleTile = 14;
 constexpr double toBaseline = 0.36; // It is this part of their size from the middle of words.
 
-// Words and signs grow only a little when a person zooms in, so that the room goes to the tiles.
+// Words and signs grow only a little when a person zooms in, so that the room goes to the tiles. In
+// a picture that is a little too small they keep their size on screen.
 double fleetUnitFor(const diagram::Layout& layout, const Look& look) {
-    constexpr double mostGrowth = 1.1;
-    const double zoom = look.stock ? look.scale / layout.fit.scale : 1;
-    return layout.fleet->unit * std::min(1.0, mostGrowth / zoom);
+    constexpr double mostGrowth = 1.1, mostCrowding = 1.25;
+    const double unit = layout.fleet->unit;
+    const double least = look.smallestText() / 12 / look.scale;
+    if (least > unit) return std::min(least, mostCrowding * unit);
+    return look.stock ? std::min(unit, mostGrowth * unit * layout.fit.scale / look.scale) : unit;
 }
 
 Look lookInUnits(Look look, double unit) {
@@ -156,6 +159,10 @@ void FleetPainter::drawRule(double left, double right, std::size_t pool) {
     d_.painter().fillRect(QRectF(left, y, right - left, 1), d_(Tone::Line));
 }
 
+double FleetPainter::besidePercent(const QRectF& body) const {
+    return body.width() - d_.width(percentText(1), boldWords(d_)) - 3;
+}
+
 void FleetPainter::drawCell(std::size_t zone, std::size_t pool) {
     const QRectF body = at(fleet_.bodyOf(zone, pool));
     drawRule(body.left(), body.right(), pool);
@@ -171,7 +178,7 @@ void FleetPainter::drawCell(std::size_t zone, std::size_t pool) {
                 soft);
         return;
     }
-    const double room = body.width() - d_.width(percentText(1), bold) - 3;
+    const double room = besidePercent(body);
     if (room < 0) return;
     d_.text({body.x(), line}, d_.firstThatFits(namesOfResource(resource), soft, room), soft);
     d_.text({body.right(), line}, percentText(count.load(resource)), bold);
@@ -219,8 +226,8 @@ void FleetPainter::drawPool(std::size_t pool) {
     name.px = fleet_.captions ? 15 : 13;
     name.widest = side.width();
     double y = side.y() + (fleet_.captions ? 14 : 12);
+    const diagram::NodeResource resource = census_.pools[pool].scarcest();
     if (!fleet_.captions) {
-        const diagram::NodeResource resource = census_.pools[pool].scarcest();
         const QString load = namesOfResource(resource).last() + ' ' +
                              percentText(census_.pools[pool].load(resource));
         name.widest -= d_.text({side.right(), y}, load, softWords(d_, Qt::AlignRight)) + 6;
@@ -229,6 +236,10 @@ void FleetPainter::drawPool(std::size_t pool) {
     QStringList lines{nodesText(group.nodes)};
     if (!group.size.empty() && group.size != group.name && y + 2 * line <= side.bottom())
         lines.prepend(toQString(group.size));
+    // Narrow zones have room for the number only.
+    if (const QStringList names = namesOfResource(resource);
+        fleet_.captions && !d_.fits(names.last(), soft, besidePercent(at(fleet_.bodyOf(0, pool)))))
+        lines.prepend(d_.firstThatFits(names, soft, side.width()));
     for (const QString& text : std::as_const(lines))
         if (y + line <= side.bottom() && d_.fits(text, soft, side.width() + 6))
             d_.text({side.x(), y += line}, text, soft);

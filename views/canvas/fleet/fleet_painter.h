@@ -34,6 +34,7 @@ private:
     void drawPool(std::size_t pool);
     void drawLegend();
     void drawRule(double left, double right, std::size_t pool);
+    double besidePercent(const QRectF& body) const; // Returns the room for the resource's name.
     // All zones have the first kind of name for which each of them has room.
     QString nameOfZone(std::size_t zone, const Words& words, double room) const;
 

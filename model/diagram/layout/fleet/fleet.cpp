@@ -58,8 +58,8 @@ public:
     }
 
     Fleet place(bool legend) {
-        // Where nothing limits the height, the fleet is about half as high as wide.
-        const double free = band_.height > 0 ? band_.height / unit_ : 0.5 * width_;
+        if (band_.height <= 0) return placeUnlimited(legend);
+        const double free = band_.height / unit_;
         // The band above need not fold for tiles that would find no room anyway.
         constexpr double mostOfPicture = 0.65;
         const FleetStep& smallest = *std::find_if(std::begin(fleetSteps), std::end(fleetSteps),
@@ -67,12 +67,11 @@ public:
         const bool hopeless = leastHeight(smallest) > mostOfPicture * (band_.y / unit_ + free);
         const FleetStep* last = fleetSteps;
         for (const FleetStep& step : fleetSteps) {
-            if (band_.height > 0 && step.fold > band_.fold && !hopeless) break;
+            if (step.fold > band_.fold && !hopeless) break;
             if (step.legend && !legend) continue;
             if (leastHeight(step) <= free) return placed(step, free);
             last = &step;
         }
-        if (band_.height <= 0) return placed(*last, leastHeight(*last));
         // Pools give way last. Beyond a dozen, that is better than a picture that is all folded.
         constexpr double manyPools = 12;
         const double rows = std::floor((free - headOf(*last)) / (lowestBar + belowOf(*last)));
@@ -82,6 +81,17 @@ public:
     }
 
 private:
+    // Where nothing limits the height, no word gives way. The fleet is about half as high as wide,
+    // and has bars where tiles would make it higher than wide.
+    Fleet placeUnlimited(bool legend) const {
+        FleetStep step{Fold::None, 0, legend, true, true};
+        for (const double tile : {26.0, 18.0, smallestTile, 0.0}) {
+            step.tile = tile;
+            if (leastHeight(step) <= width_) break;
+        }
+        return placed(step, std::max(0.5 * width_, leastHeight(step)));
+    }
+
     void setPools(FleetAxis pools) {
         pools_ = std::move(pools);
         std::vector<std::size_t> cells(pools_.groups.size() * zones_.groups.size());
