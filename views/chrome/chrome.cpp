@@ -75,19 +75,18 @@ QListView#palette::item:selected { background: @hover; color: @ink; }
 QListView#palette::item:focus { border: 1px solid @lead; }
 QPlainTextEdit#terminal { font-family: "JetBrains Mono"; font-size: 13px; padding: 2px 12px; }
 QTableView { font-size: 12px; gridline-color: @line; }
-QTreeView { background: @panel; color: @ink; outline: 0; selection-background-color: @road;
-    selection-color: @ink; }
-QTableView { selection-background-color: @road; }
+QTreeView { background: @panel; color: @ink; outline: 0; }
+QTableView::item:selected { background: @road; color: @ink; }
 QHeaderView { background: @panel; }
 QHeaderView::section, QTableCornerButton::section { background: @panel; color: @ink2; border: 0;
     border-bottom: 1px solid @line; padding: 4px 3px; font-size: 12px; font-weight: 600; }
-QHeaderView::section:vertical { padding: 4px 10px; }
-QHeaderView::down-arrow { image: url(:/icons/down-@theme.svg); width: 10px; height: 6px; }
-QHeaderView::up-arrow { image: url(:/icons/up-@theme.svg); width: 10px; height: 6px; }
+QFileDialog QHeaderView::down-arrow { image: url(:/icons/down-@theme.svg); width: 10px; height: 6px; }
+QFileDialog QHeaderView::up-arrow { image: url(:/icons/up-@theme.svg); width: 10px; height: 6px; }
 QAbstractScrollArea::corner { background: transparent; }
 QDialog QTableView, QFileDialog QTreeView, QFileDialog QListView { border: 1px solid @line;
     border-radius: 7px; padding: 2px; }
 QDialog QTableView QHeaderView::section { padding: 6px 10px; }
+QDialog QTableView QHeaderView::section:vertical { padding: 0 10px; }
 QFileDialog { min-width: 780px; }
 QFileDialog QAbstractItemView::item { padding: 4px; border: 0; }
 QFileDialog QAbstractItemView::item:hover { background: @hover; }

@@ -15,7 +15,7 @@ class Dock : public QWidget {
     Q_OBJECT
 
 public:
-    static constexpr int leastLength = 110;
+    static constexpr int leastLength = 90;
 
     explicit Dock(QWidget* parent = nullptr);
 

@@ -49,6 +49,8 @@ WhoTalksBox::WhoTalksBox(QWidget* parent)
     table_->setEditTriggers(QAbstractItemView::NoEditTriggers);
     table_->setSelectionMode(QAbstractItemView::SingleSelection);
     table_->setAccessibleName(windowTitle());
+    table_->verticalHeader()->setMinimumSectionSize(2 * fontMetrics().height());
+    table_->verticalHeader()->setSectionResizeMode(QHeaderView::Stretch);
     says_->setWordWrap(true);
     says_->setMinimumHeight(2 * fontMetrics().lineSpacing());
     says_->setAlignment(Qt::AlignTop);

@@ -160,7 +160,8 @@ void WindowLayout::shareHeight(int leastHeight) {
     views_.lessons->setHidden(!withCards);
     if (withCards) height -= cards;
 
-    const bool crowded = below && height - leastHeight < views::scaled(usefulDockHeight);
+    const bool crowded = below ? height - leastHeight < views::scaled(usefulDockHeight)
+                               : height < leastHeight && !views_.request->isHidden();
     views_.timeline->setHidden(crowded);
     if (crowded) height += timeline;
     if (below) dock->setLength(std::min(wanted, height - leastHeight));
