@@ -110,18 +110,19 @@ Road wayOverRoad(const cluster::Picture& picture, const Layout& layout, const Vi
     return road;
 }
 
-// Follows the arrow from that object to the step's Service. Visitors may pass an Ingress first.
-Road wayOverBoard(const Board& board, const application::ObjectId& from, const VisitStep& step) {
+bool standsForService(const Element& element, std::string_view service) {
+    return element.id.kind == "Service" && isCalled(service, element.id.ns, element.id.name);
+}
+
+// Follows the arrow from that object to the Service. Visitors may pass an Ingress first.
+Road alongArrows(const Board& board, const application::ObjectId& from, std::string_view service) {
     const auto arrow = [&](const application::ObjectId& start, auto wanted) -> const Connector* {
         for (const Connector& each : board.connectors)
             if (board.elements[each.from].id == start && wanted(board.elements[each.to]))
                 return &each;
         return nullptr;
     };
-    const auto isService = [&](const Element& element) {
-        return element.id.kind == "Service" &&
-               isCalled(step.service, element.id.ns, element.id.name);
-    };
+    const auto isService = [&](const Element& e) { return standsForService(e, service); };
     if (const Connector* direct = arrow(from, isService)) return direct->road;
     const Connector* first = arrow(from, [](const Element& e) { return e.id.kind == "Ingress"; });
     const Connector* second = first ? arrow(board.elements[first->to].id, isService) : nullptr;
@@ -131,13 +132,38 @@ Road wayOverBoard(const Board& board, const application::ObjectId& from, const V
     return road;
 }
 
-std::optional<Point> lossOnBoard(const cluster::Picture& picture, const Board& board,
-                                 const VisitStep& step) {
-    const std::int32_t pod = podCalled(picture, blamedPod(step));
+const Element* podOnBoard(const cluster::Picture& picture, const Board& board,
+                          std::string_view name) {
+    const std::int32_t pod = podCalled(picture, name);
     for (const Element& element : board.elements)
         if (element.form == Element::Form::Pod && pod >= 0 &&
             element.pod == static_cast<std::uint32_t>(pod))
-            return shoulderOf(element.box.centre(), element.box.w / 2);
+            return &element;
+    return nullptr;
+}
+
+Road wayOverBoard(const cluster::Picture& picture, const Board& board,
+                  const cluster::VisitorsPicture& visitors, const VisitStep& step) {
+    application::ObjectId from{"Visitors", "", visitors.name};
+    if (const std::int32_t index = podCalled(picture, step.from); index >= 0) {
+        const cluster::PodPicture& pod = picture.pods[static_cast<std::size_t>(index)];
+        from = {pod.workloadKind, pod.ns, pod.workload};
+    }
+    Road road = alongArrows(board, from, step.service);
+    if (const Element* pod = podOnBoard(picture, board, step.to); pod && !road.points.empty()) {
+        road.to({pod->box.centre().x, road.points.back().y});
+        road.to({pod->box.centre().x, pod->box.y});
+    }
+    return road;
+}
+
+std::optional<Point> lossOnBoard(const cluster::Picture& picture, const Board& board,
+                                 const VisitStep& step) {
+    if (const Element* pod = podOnBoard(picture, board, blamedPod(step)))
+        return shoulderOf(pod->box.centre(), 0.4 * pod->box.w);
+    if (step.end == FlowEnd::NoEndpoints)
+        for (const Element& element : board.elements)
+            if (standsForService(element, step.service)) return Point{element.box.x, element.box.y};
     return std::nullopt;
 }
 
@@ -146,12 +172,13 @@ std::optional<Point> lossOnBoard(const cluster::Picture& picture, const Board& b
 Road wayOf(const cluster::Picture& picture, const Layout& layout,
            const cluster::VisitorsPicture& visitors, const VisitStep& step) {
     const auto* application = layout.as<ApplicationLayout>();
-    if (!application) return wayOverRoad(picture, layout, step);
-    if (const std::int32_t index = podCalled(picture, step.from); index >= 0) {
-        const cluster::PodPicture& pod = picture.pods[static_cast<std::size_t>(index)];
-        return wayOverBoard(*application->board, {pod.workloadKind, pod.ns, pod.workload}, step);
-    }
-    return wayOverBoard(*application->board, {"Visitors", "", visitors.name}, step);
+    Road road = application ? wayOverBoard(picture, *application->board, visitors, step)
+                            : wayOverRoad(picture, layout, step);
+    // It ends in the sign that stands there, unless that is the caller's.
+    const bool callersFault = !step.from.empty() && blamedPod(step) == step.from;
+    if (step.end != FlowEnd::Served && !callersFault && !road.points.empty())
+        if (const auto sign = placeOfLoss(picture, layout, step)) road.to(*sign);
+    return road;
 }
 
 std::optional<Point> placeOfLoss(const cluster::Picture& picture, const Layout& layout,

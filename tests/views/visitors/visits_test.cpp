@@ -98,7 +98,7 @@ private Q_SLOTS:
         }
         const QStringList words = drawn(under(cluster::Subject::Traffic, stage.here())).words;
         QCOMPARE(words.filter(QRegularExpression("^\\d+/s$")).size(), 6);
-        QVERIFY(words.contains("= 5 visits"));
+        QVERIFY(words.contains("1 dot = 5 visits"));
     }
 
     void onlyThePodsOfADeadNodeAreBlamedUntilKubernetesNotices() {

@@ -4,6 +4,7 @@
 #include "views/canvas/items/ground.h"
 #include "views/canvas/items/invitation_item.h"
 #include "views/canvas/items/workloads/pod_item.h"
+#include "views/canvas/legend/message_signs.h"
 #include "views/canvas/overlay.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
@@ -17,32 +18,6 @@ namespace maqueta::views {
 namespace {
 
 constexpr double smallestRinged = 200; // a card's width that has room for a wait
-
-Tone toneOf(cluster::TransitKind kind) {
-    using cluster::TransitKind;
-    switch (kind) {
-    case TransitKind::Request:
-    case TransitKind::Reply: return Tone::InkSoft;
-    case TransitKind::Heartbeat:
-    case TransitKind::HealthCheck: return Tone::Running;
-    case TransitKind::Replication:
-    case TransitKind::Vote:
-    case TransitKind::Watch: return Tone::Leader;
-    case TransitKind::Reset: return Tone::Failed;
-    }
-    return Tone::InkSoft;
-}
-
-// A ring of which so much is left.
-void drawEmptying(Drawing& d, QPointF at, double radius, double left, const QColor& ink) {
-    constexpr double width = 3;
-    d.dot(at, radius, {}, d(Tone::Line), width);
-    QPainterPath arc;
-    const QRectF circle(at.x() - radius, at.y() - radius, 2 * radius, 2 * radius);
-    arc.arcMoveTo(circle, 90);
-    arc.arcTo(circle, 90, -360 * left);
-    d.stroke(arc, ink, width);
-}
 
 // A named wait at the foot of its machine's card: one left of the other.
 struct RingPill {
@@ -214,53 +189,16 @@ void TokensItem::drawToken(Drawing& d, const diagram::Token& token) {
     // While a beat is told, what goes on all the time stays behind it.
     const double quiet = canvas().frame().focus.isEmpty() ? 0.85 : 0.35;
     p.setOpacity(token.opacity * (token.quiet ? quiet : 1));
-    if (token.burst > 0) { // lost: it bursts where it got to
-        const QColor ink = look(Tone::Partitioned, 1 - token.burst);
-        for (int i = 0; i < 8; ++i) {
-            const double a = i * 0.785398 + 0.3;
-            const QPointF ray(std::cos(a), std::sin(a));
-            QPainterPath spark(at + ray * (4 + 8 * token.burst));
-            spark.lineTo(at + ray * (8 + 12 * token.burst));
-            d.stroke(spark, ink, look.stroke(2.2));
-        }
-        return;
-    }
+    if (token.burst > 0) return drawLostMessage(d, at, token.burst);
     const double size = look.presenting ? 1.4 : 1;
     const double scale = (!token.quiet ? 1 : cardAt(at) ? 0.55 : 0.75) * size;
-    const QPainterPath shape = tokenShape(token.kind);
-    const QColor ink = look(toneOf(token.kind));
-    if (token.count > 1) { // one more behind it: it stands for several
-        const QPointF behind = at + QPointF(3.5, -3.5) * scale;
-        d.fillAt(behind, shape, look(Tone::Canvas), scale);
-        d.strokeAt(behind, shape, ink, 1.6, scale);
-    }
-    if (token.dashed) { // a pre-vote: it only asks
-        constexpr double width = 2.4;
-        d.fillAt(at, shape, look(Tone::Canvas), scale);
-        p.save();
-        p.translate(at);
-        p.scale(scale, scale);
-        d.stroke(shape, ink, width, {4, 2.6});
-        p.restore();
-    } else if (tokenIsRing(token.kind)) {
-        d.fillAt(at, shape, look(Tone::Canvas), scale);
-        d.strokeAt(at, shape, ink, 3, scale);
-    } else {
-        // A thin rim keeps it apart from the road.
-        d.strokeAt(at, shape, look(Tone::Canvas), 2.4, scale);
-        d.fillAt(at, shape, ink, scale);
-    }
+    drawMessage(d, at, {token.kind, scale, token.count > 1, token.dashed});
     p.setOpacity(1);
 }
 
-// An empty outline: nothing is on its way.
 void TokensItem::drawMissed(Drawing& d, const diagram::MissedHeartbeats& missed, QPointF at) {
-    const Look& look = d.look();
-    const double size = look.presenting ? 1.4 : 1;
-    const QPainterPath shape = tokenShape(cluster::TransitKind::Heartbeat);
     d.painter().setOpacity(missed.opacity);
-    d.fillAt(at, shape, look(Tone::Canvas), 1.2 * size);
-    d.strokeAt(at, shape, look(Tone::NotReady), 2, size);
+    drawMissedHeartbeat(d, at, d.look().presenting ? 1.4 : 1);
     d.painter().setOpacity(1);
     tokens_.append(
         QRectF(at - QPointF(diamondHalf, diamondHalf), 2 * QSizeF(diamondHalf, diamondHalf)));
@@ -358,7 +296,7 @@ void GlyphsItem::drawRings(Drawing& d) {
         constexpr double r = 6.5;
         const QPointF at(pill.box.x() + 14, pill.box.center().y());
         const bool lease = pill.ring->kind == diagram::Wait::Kind::LeaderLease;
-        drawEmptying(d, at, r, pill.ring->left, look(lease ? Tone::Leader : Tone::NotReady));
+        drawEmptyingRing(d, at, r, pill.ring->left, look(lease ? Tone::Leader : Tone::NotReady));
         d.text({pill.box.x() + 27, pill.box.center().y() + look.px(12) * 0.36}, pill.text,
                ringWords(look));
     }
@@ -369,14 +307,12 @@ void GlyphsItem::drawMembers(Drawing& d) {
     const Look& look = d.look();
     const double size = look.presenting ? 1.25 : 1;
     for (const diagram::ElectionTimer& timer : canvas().pose().timers)
-        drawEmptying(d, toQt(timer.at), 7.5 * size, timer.left, look(Tone::Leader));
+        drawEmptyingRing(d, toQt(timer.at), 7.5 * size, timer.left, look(Tone::Leader));
     for (const diagram::Hourglass& glass : canvas().pose().hourglasses) {
         // Beside the seal on the corner of the chip below.
         const auto kind = canvas().picture().processes[glass.process].kind;
         const QPointF at = toQt(glass.at) - QPointF(headsOnCorners(canvas(), kind) ? 20 : 0, 0);
-        d.fillAt(at, hourglassGlyph(), look(Tone::Canvas), size);
-        d.fillAt(at, hourglassSand(std::round(glass.left * 24) / 24), look(Tone::Pending), size);
-        d.strokeAt(at, hourglassGlyph(), look(Tone::Ink), look.stroke(1.5), size);
+        drawHourglass(d, at, glass.left, size);
     }
 }
 
@@ -457,10 +393,7 @@ void GlyphsItem::draw(Drawing& d) {
             ink = look(Tone::Panel);
             size = radius / 13;
         }
-        if (glyph.kind == diagram::HeadGlyph::Kind::Crown)
-            d.fillAt(at, crownGlyph(), ink, size);
-        else
-            d.strokeAt(at, keyGlyph(), ink, look.stroke(2.2), size);
+        drawCrownOrKey(d, at, glyph.kind == diagram::HeadGlyph::Kind::Crown, ink, size);
     }
     d.painter().setOpacity(1);
 }

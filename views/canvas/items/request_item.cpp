@@ -2,6 +2,7 @@
 
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/workloads/plate_signs.h"
+#include "views/canvas/legend/message_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
@@ -11,8 +12,6 @@
 
 namespace maqueta::views {
 namespace {
-
-constexpr double seal = 9; // a number's radius
 
 // A pennant: rules that point the way.
 QPainterPath pennant() {
@@ -102,21 +101,6 @@ void drawProxy(Drawing& d, const CanvasScene& scene, std::uint32_t machine, cons
     d.text({at + 19, base}, to, cut);
 }
 
-void RequestItem::drawMark(Drawing& d, const diagram::RequestPath::Mark& mark) {
-    const Look& look = d.look();
-    const double r = std::max(seal, look.px(12) * 0.68);
-    const QColor ink = mark.answered && !mark.good ? look(Tone::Failed) : look(Tone::Ink);
-    d.dot(toQt(mark.at), r, mark.answered ? ink : look(Tone::Panel),
-          mark.answered ? look(Tone::Panel) : look(Tone::InkSoft), 1.4);
-    d.text(toQt(mark.at) + QPointF(0, look.px(12) * 0.36),
-           QString::number(static_cast<int>(mark.question) + 1),
-           {.px = 12,
-            .weight = semiBold,
-            .ink = mark.answered ? look(Tone::Panel) : look(Tone::Ink),
-            .align = Qt::AlignHCenter,
-            .above = true});
-}
-
 // Beside where the request is: whom it goes to, or that nobody answers.
 void RequestItem::drawLabel(Drawing& d, const diagram::RequestPath& path,
                             const cluster::RequestLeg& leg) {
@@ -173,7 +157,8 @@ void RequestItem::draw(Drawing& d) {
             .px = 12, .weight = medium, .ink = look(Tone::Ink), .align = Qt::AlignRight};
         d.text(at + QPointF(4, look.px(12) * 0.36), CanvasText::tr("dns"), words);
     }
-    for (const diagram::RequestPath::Mark& mark : path->marks) drawMark(d, mark);
+    for (const diagram::RequestPath::Mark& mark : path->marks)
+        drawQuestionMark(d, toQt(mark.at), int(mark.question) + 1, mark.answered, mark.good);
 }
 
 } // namespace maqueta::views

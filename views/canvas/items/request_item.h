@@ -18,7 +18,6 @@ protected:
 
 private:
     void drawLabel(Drawing& d, const diagram::RequestPath& path, const cluster::RequestLeg& leg);
-    void drawMark(Drawing& d, const diagram::RequestPath::Mark& mark);
 };
 
 // What stands in the row of a worker's kube-proxy: "knows 5 Services", or how it replaces an

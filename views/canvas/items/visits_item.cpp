@@ -43,6 +43,7 @@ QString visitRateText(double perSecond) {
     return CanvasText::tr("%1/s").arg(number);
 }
 
+// Returns the reason. Several pods of one workload on one node have the same.
 QString visitLossText(const cluster::Picture& picture, const diagram::VisitLoss& loss) {
     const auto plain = [](std::string_view name) { return toQString(name).section('/', -1); };
     const QString to = plain(loss.step.to);
@@ -54,26 +55,22 @@ QString visitLossText(const cluster::Picture& picture, const diagram::VisitLoss&
                       .arg(toQString(pod.workload),
                            toQString(picture.machines[std::size_t(pod.machine)].spec.name));
     }
-    const QString rate = visitRateText(loss.perSecond);
     switch (loss.step.end) {
-    case FlowEnd::NotLetIn:
-        return CanvasText::tr("%1 lost: a policy lets nobody in to %2").arg(rate, who);
-    case FlowEnd::NotLetOut:
-        return CanvasText::tr("%1 lost: a policy keeps %2 from calling").arg(rate, who);
+    case FlowEnd::NotLetIn: return CanvasText::tr("a policy keeps them from %1").arg(who);
+    case FlowEnd::NotLetOut: return CanvasText::tr("a policy keeps %1 from calling").arg(who);
     case FlowEnd::NoEndpoints:
-        return CanvasText::tr("%1 lost: the Service %2 has no pod for them")
-            .arg(rate, plain(loss.step.service));
-    case FlowEnd::NoName: return CanvasText::tr("%1 lost: %2 leads nowhere").arg(rate, to);
-    case FlowEnd::NoDns: return CanvasText::tr("%1 lost: DNS does not answer").arg(rate);
+        return CanvasText::tr("the Service %1 has no pod for them").arg(plain(loss.step.service));
+    case FlowEnd::NoName: return CanvasText::tr("%1 leads nowhere").arg(to);
+    case FlowEnd::NoDns: return CanvasText::tr("DNS does not answer");
     case FlowEnd::NodeLost:
-        if (to.isEmpty()) return CanvasText::tr("%1 lost: no worker answers").arg(rate);
+        if (to.isEmpty()) return CanvasText::tr("no worker answers");
         who = to;
         break;
     case FlowEnd::Served:
     case FlowEnd::Lost:
     case FlowEnd::AnswerLost: break;
     }
-    return CanvasText::tr("%1 lost: %2 does not answer").arg(rate, who);
+    return CanvasText::tr("%1 does not answer").arg(who);
 }
 
 // Writes what a pod, or a row of pods, gets. A loss takes the place of that.
@@ -165,34 +162,40 @@ void VisitsItem::drawEntrance(Drawing& d) {
     const QRectF pill(layout.highway.x, layout.podLane - h / 2, d.width(text, words) + h, h);
     d.pill(pill, d(Tone::Panel), d(Tone::InkSoft), 1.2);
     d.text({pill.x() + h / 2, layout.podLane + 0.36 * px}, text, words);
+    canvas().wordBoxes().append(pill);
 }
 
-// The road's right end tells of a loss that no figure explains, or else what a dot stands for.
-void VisitsItem::drawRoadNote(Drawing& d, const diagram::VisitLoss* loss) {
+// The road's right end tells of the largest of these losses, or else what a dot stands for.
+void VisitsItem::drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>& losses) {
+    const cluster::Picture& picture = canvas().picture();
     const diagram::Layout& layout = canvas().layout();
     const double px = d.look().px(12), h = 1.5 * px, y = layout.podLane;
     const NetworkSign sign = networkSign(canvas(), d.look());
     const bool signHere = !sign.lines.isEmpty() && sign.box.x() > layout.highway.centre().x;
     const double right = signHere ? sign.box.x() - px / 2 : layout.highway.right() - px;
-    if (!loss && canvas().frame().reducedMotion) return;
-    const Words words{.px = 12,
-                      .weight = loss ? semiBold : regular,
-                      .ink = d(loss ? Tone::Ink : Tone::InkSoft),
-                      .widest = right - layout.highway.x - 14 * px};
-    if (words.widest < 6 * px) return;
-    const std::int64_t perDot = diagram::visitsPerDot(canvas().picture());
-    const QString text = loss          ? visitLossText(canvas().picture(), *loss)
-                         : perDot == 1 ? CanvasText::tr("= 1 visit")
-                                       : CanvasText::tr("= %1 visits").arg(perDot);
-    const double x = right - std::min(d.width(text, words), words.widest) - px / 2;
-    if (loss) {
-        d.pill({x - h - 2, y - h / 2, right - x + h + 2, h}, d(Tone::Panel), d(Tone::Failed), 1.4);
-        drawLostVisit(d, {x - h / 2 - 2, y});
-    } else {
-        drawVisitDot(d, {x - 0.7 * px, y}, d(Tone::InkSoft));
+    const double room = right - layout.highway.x - 14 * px; // The entrance needs the rest.
+    if (losses.empty()) {
+        const std::int64_t perDot = diagram::visitsPerDot(picture);
+        const QString key = CanvasText::tr("1 dot = %1 visits").arg(perDot);
+        const Words words{.px = 12, .ink = d(Tone::InkSoft), .align = Qt::AlignRight};
+        if (perDot > 1 && !canvas().frame().reducedMotion && d.fits(key, words, room / 2))
+            d.text({right, y + 0.36 * px}, key, words);
+        return;
     }
-    d.text({x, y + 0.36 * px}, text, words);
-    canvas().wordBoxes().append({x - h, y - px / 2, h, px});
+    const QString reason = visitLossText(picture, losses.front());
+    double perSecond = 0;
+    for (const diagram::VisitLoss& loss : losses)
+        if (visitLossText(picture, loss) == reason) perSecond += loss.perSecond;
+    const Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink)};
+    const QString lost = CanvasText::tr("%1 lost").arg(visitRateText(perSecond));
+    const QString text = d.firstThatFits({lost + QStringLiteral(": ") + reason, lost}, words, room);
+    if (text.isEmpty()) return;
+    const double w = d.width(text, words) + h + 0.7 * px;
+    const QRectF pill(right - w, y - h / 2, w, h);
+    d.pill(pill, d(Tone::Panel), d(Tone::Failed), 1.4);
+    drawLostVisit(d, {pill.x() + h / 2, y});
+    d.text({pill.x() + h + 0.2 * px, y + 0.36 * px}, text, words);
+    canvas().wordBoxes().append(pill);
 }
 
 void VisitsItem::drawDots(Drawing& d) {
@@ -200,22 +203,32 @@ void VisitsItem::drawDots(Drawing& d) {
     const cluster::Picture& picture = canvas().picture();
     const Look& look = d.look();
     const double strength = canvas().requestPath() ? 0.2 : 1;
+    // Dots pass below words, and below whatever else is read.
     QVector<QRectF> covered = canvas().wordBoxes();
+    for (const diagram::WorkerCard& card : canvas().layout().workers)
+        if (card.look == diagram::WorkerLook::Cards && !card.cpu.empty())
+            covered << toQt(united(card.cpu, card.memory)).adjusted(0, 4, 0, -4);
     if (const diagram::Board* board = canvas().board())
         for (const diagram::Element& element : board->elements)
-            if (element.form == diagram::Element::Form::Ingress) covered << toQt(element.box);
+            if (element.form == diagram::Element::Form::Ingress ||
+                element.form == diagram::Element::Form::Sign)
+                covered << toQt(element.box);
     for (const diagram::VisitDot& dot : diagram::visitDotsAt(
              picture, canvas().layout(), *frame.film, frame.movieMs, frame.speed)) {
         const QPointF at = toQt(dot.at);
+        // A ring spreads from a lost dot. It grows in steps, so the stock has each of them.
+        const double spread = dot.lost ? 1 + std::round(*dot.lost * 8) / 10 : 1;
         const double radius = dot.lost ? lostVisitRadius(look) : visitDotRadius(look);
-        const double fading = dot.lost ? std::min(1.0, 2 - 2 * *dot.lost) : 1;
-        const double opacity = strength * fading * clearOfWords(at, radius, covered);
+        const double opacity = strength * clearOfWords(at, radius * spread, covered);
         if (opacity <= 0) continue;
-        d.painter().setOpacity(opacity);
         if (dot.lost) {
+            d.painter().setOpacity(opacity * (1 - *dot.lost));
+            d.dot(at, radius * spread, {}, look(Tone::Failed), 1.6);
+            d.painter().setOpacity(opacity * std::min(1.0, 2 - 2 * *dot.lost));
             drawLostVisit(d, at);
             continue;
         }
+        d.painter().setOpacity(opacity);
         QColor hue = look(Tone::InkSoft);
         if (dot.pod >= 0) {
             const cluster::PodPicture& pod = picture.pods[static_cast<std::size_t>(dot.pod)];
@@ -238,12 +251,12 @@ void VisitsItem::draw(Drawing& d) {
     // A followed request needs the whole road.
     if (!canvas().board() && !canvas().requestPath() && 1.2 * d.look().px(12) <= layout.highway.h) {
         if (!layout.as<diagram::TrafficLayout>()) drawEntrance(d);
-        const auto unsaid = std::ranges::find_if(rates.losses, [&](const auto& loss) {
-            const bool silent =
-                loss.step.end == FlowEnd::Lost || loss.step.end == FlowEnd::AnswerLost;
-            return !silent || std::ranges::count(said, loss.pod) == 0;
+        std::vector<diagram::VisitLoss> unsaid = rates.losses;
+        std::erase_if(unsaid, [&](const diagram::VisitLoss& loss) {
+            return (loss.step.end == FlowEnd::Lost || loss.step.end == FlowEnd::AnswerLost) &&
+                   std::ranges::count(said, loss.pod) > 0;
         });
-        drawRoadNote(d, unsaid == rates.losses.end() ? nullptr : &*unsaid);
+        drawRoadNote(d, unsaid);
     }
     if (canvas().frame().film && !canvas().frame().reducedMotion) drawDots(d);
     for (const diagram::VisitLoss& loss : rates.losses)

@@ -24,7 +24,7 @@ private:
     // Returns the pods whose figure says what they lose.
     std::vector<std::int32_t> drawFigures(Drawing& d, const diagram::VisitRates& rates);
     void drawEntrance(Drawing& d);
-    void drawRoadNote(Drawing& d, const diagram::VisitLoss* loss);
+    void drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>& losses);
     void drawDots(Drawing& d);
 };
 
