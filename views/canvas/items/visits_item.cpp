@@ -206,8 +206,8 @@ void VisitsItem::drawDots(Drawing& d) {
     // Dots pass below words, and below whatever else is read.
     QVector<QRectF> covered = canvas().wordBoxes();
     for (const diagram::WorkerCard& card : canvas().layout().workers)
-        if (card.look == diagram::WorkerLook::Cards && !card.cpu.empty())
-            covered << toQt(united(card.cpu, card.memory)).adjusted(0, 4, 0, -4);
+        if (card.look == diagram::WorkerLook::Cards && card.bars)
+            covered << toQt(card.load).adjusted(0, 4, 0, -4);
     if (const diagram::Board* board = canvas().board())
         for (const diagram::Element& element : board->elements)
             if (element.form == diagram::Element::Form::Ingress ||
