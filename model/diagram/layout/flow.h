@@ -1,4 +1,4 @@
-// Boxes of different widths in rows, as words in a paragraph: each is as wide as its name needs.
+// A band is the room that one part of the picture gets: the plates, the signs or the workers.
 #pragma once
 
 #include "diagram/layout/card_grid.h"
@@ -33,16 +33,5 @@ inline constexpr double pageWords = 13;
 // Returns columns of equal cells that fill a page's width, in rows of about the same length. A cell
 // is at least `least` wide where the page allows it. The cells have no height yet.
 CardGrid gridAcross(double width, std::size_t cells, double least, double gap = cardGap);
-
-struct Flow {
-    Box firstRow;
-    double pitch = 0; // from row to row
-    double gap = 0;
-    double mostGrowth = 0; // boxes share the room that is left, up to this much each
-
-    std::size_t rowsFor(const std::vector<double>& widths) const;
-    // In as few rows as can be, which are about equally long.
-    std::vector<Box> place(const std::vector<double>& widths) const;
-};
 
 } // namespace maqueta::diagram

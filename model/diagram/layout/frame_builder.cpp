@@ -56,7 +56,7 @@ double FrameBuilder::lowest() const {
     // A named wait hangs a line of words below a card.
     const double below =
         legend > 0 ? aboveLegend + legend + belowLegend : std::max(frameMargin, words);
-    return frameTop - frameMargin + options.room.h / layout.fit.scale - below;
+    return frameTop - frameMargin + options.room.h / layout.fit.scale - below - paperSigns_;
 }
 
 Band FrameBuilder::bandAt(double y) const {
@@ -142,7 +142,17 @@ double FrameBuilder::placeCards(const Band& band) {
     return bottom;
 }
 
+bool FrameBuilder::hasPaperSigns() const {
+    return options.onPaper && !onPage() && !layout.as<TrafficLayout>() &&
+           (!picture.services.empty() || !picture.ingresses.empty());
+}
+
 void FrameBuilder::placeWorkers() {
+    if (hasPaperSigns()) {
+        FrameBuilder trial = *this;
+        trial.measuring = true;
+        paperSigns_ = placeSigns(trial, bandAt(rampHeight)).bottom;
+    }
     const double y = layout.highway.bottom() + (asTiles() ? rampHeight / 2 : rampHeight);
     const double free = options.room.empty() ? 0 : std::max(1.0, lowest() - y);
     const Band band{left, y, width_, words, onPage(), layout.fit.workers, free};
@@ -207,8 +217,8 @@ void FrameBuilder::finish() {
         layout.bounds = all;
         return;
     }
-    const bool haveSigns = !picture.services.empty() || !picture.ingresses.empty();
-    if (options.onPaper && !layout.signs() && haveSigns) {
+    if (hasPaperSigns()) {
+        paperSigns_ = 0; // They get the band in which they were measured.
         layout.paperSigns = placeSigns(*this, bandAt(all.bottom() + rampHeight));
         all.h = layout.paperSigns->bottom - all.y;
     }

@@ -82,6 +82,7 @@ public:
 
 private:
     bool asTiles() const;
+    bool hasPaperSigns() const;
     const CardContents& contents() const;
     double legendHeight() const;
     double placeCards(const Band& band);
@@ -90,7 +91,8 @@ private:
     std::vector<std::uint32_t> workers_;
     WorkerRows rows_;
     double width_;
-    double bottom_ = 0; // The workers end here, unless somebody moved them.
+    double paperSigns_ = 0; // The signs below the workers need so much height.
+    double bottom_ = 0;     // The workers end here, unless somebody moved them.
 };
 
 } // namespace maqueta::diagram
