@@ -195,8 +195,12 @@ double CardPlan::leastHeight() const {
     return large <= rows + worth * like_.words ? large : rows;
 }
 
+double CardPlan::wholeHeight() const {
+    return std::max(leastHeight(), heightOfRows({measures_, rowsOf(0).line, wholeName}));
+}
+
 double CardPlan::usefulHeight() const {
-    return heightOfLarge(largestRadius());
+    return std::max(wholeHeight(), heightOfLarge(largestRadius()));
 }
 
 bool CardPlan::holds(double height) const {

@@ -17,8 +17,9 @@ public:
     // The plan is for cards that are as wide as `like`, and have its rows and its words.
     CardPlan(const CardContents& contents, const WorkerCard& like, Fold fold);
 
-    // Both heights are rounded up for some more pods, so that a rollout seldom changes them.
+    // These heights are rounded up for some more pods, so that a rollout seldom changes them.
     double leastHeight() const;
+    double wholeHeight() const;  // No name has to give way to another at this height.
     double usefulHeight() const; // A higher card would show nothing more.
     // Returns whether cards of that height name all their workloads at this fold.
     bool holds(double height) const;

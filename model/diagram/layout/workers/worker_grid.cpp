@@ -55,12 +55,13 @@ CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band
     const std::size_t n = contents.cards.size();
     if (n == 0) return {};
     if (band.height <= 0) return gridWithoutRoom(contents, extra, band);
-    constexpr double usualWidest = 34, comfortable = 16;
-    std::size_t mostRows = 0;
-    for (const CardContent& card : contents.cards)
-        mostRows = std::max(mostRows, card.all.workloads);
-    const double widest =
-        band.words * usualWidest * std::ceil(static_cast<double>(mostRows + 1) / 12);
+    constexpr double usualWidest = 34, comfortable = 16, edges = 3; // They count small words.
+    double widest = std::max(usualWidest, longestRowOf(contents) + edges);
+    for (const CardContent& card : contents.cards) {
+        widest = std::max(widest, card.name + usualWidest / 3);
+        for (const WantedNote& note : card.notes) widest = std::max(widest, note.width / 2 + edges);
+    }
+    widest *= band.words;
     const double narrowest = band.words * narrowestCard[static_cast<std::size_t>(band.fold)];
     // Cards take another row while that fits and they are narrow, or while that saves height.
     std::optional<CardGrid> best;
@@ -68,7 +69,12 @@ CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band
         CardGrid grid{.columns = (n + rows - 1) / rows};
         const double share = (band.width + cardGap) / static_cast<double>(grid.columns) - cardGap;
         if (grid.rows(n) != rows || (share < narrowest && grid.columns > 1)) continue;
-        grid.cellW = std::floor(std::min(share, widest));
+        grid.cellW = std::floor(share);
+        // A card is wider than looks good only where it would have to shorten names.
+        if (share > widest) {
+            grid.cellH = planFor(contents, extra, widest, band).wholeHeight();
+            if (grid.height(n) <= band.height) grid.cellW = widest;
+        }
         grid.cellH = planFor(contents, extra, grid.cellW, band).leastHeight();
         if (!best || grid.height(n) <= std::max(band.height, best->height(n))) best = grid;
         const bool fits = best->height(n) <= band.height;
@@ -79,7 +85,7 @@ CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band
     const double useful = planFor(contents, extra, best->cellW, band).usefulHeight();
     // The lowest card still has its name and one line.
     const double least = band.fold == Fold::Least ? 3.2 * band.words : best->cellH;
-    best->cellH = std::max(least, std::min(share, std::max(useful, best->cellH)));
+    best->cellH = std::max(least, std::min(share, useful));
     return *best;
 }
 
