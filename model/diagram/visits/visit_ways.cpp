@@ -21,7 +21,7 @@ PodPlace placeOfPod(const cluster::Picture& picture, const Layout& layout, std::
     const cluster::PodPicture& pod = picture.pods[static_cast<std::size_t>(index)];
     const WorkerCard* card =
         pod.machine < 0 ? nullptr : layout.worker(static_cast<std::uint32_t>(pod.machine));
-    if (!card || card->box.empty()) return {};
+    if (!card) return {};
     if (card->look != WorkerLook::Cards) return {card};
     return {card, slotFor(picture, *card, static_cast<std::uint32_t>(index))};
 }
@@ -29,8 +29,7 @@ PodPlace placeOfPod(const cluster::Picture& picture, const Layout& layout, std::
 const WorkerCard* workerCalled(const cluster::Picture& picture, const Layout& layout,
                                std::string_view name) {
     const std::int32_t index = picture.machineIndex(name);
-    const WorkerCard* card = index < 0 ? nullptr : layout.worker(static_cast<std::uint32_t>(index));
-    return card && !card->box.empty() ? card : nullptr;
+    return index < 0 ? nullptr : layout.worker(static_cast<std::uint32_t>(index));
 }
 
 bool isCalled(std::string_view whole, const std::string& ns, const std::string& name) {
@@ -50,13 +49,16 @@ Point shoulderOf(Point at, double radius) {
     return at - Point{0.8, 0.8} * radius;
 }
 
-// Leads from the highway to the pod. A tile has no ramp, so the way drops straight to it.
-Road fromHighway(const Layout& layout, const PodPlace& place) {
+// No words stand in the tip of a sign.
+Point tipOfSign(const Sign& sign) {
+    return {sign.box.right(), sign.box.centre().y};
+}
+
+// Leads from the highway to the pod. Among tiles it ends at their zone.
+Road fromHighway(const PodPlace& place) {
     const WorkerCard& card = *place.card;
     Road road = card.ramp.reversed();
-    if (card.look != WorkerLook::Cards || road.points.empty())
-        return {{{card.box.centre().x, layout.highway.bottom()}, card.box.centre()}};
-    if (!place.slot) return road;
+    if (!place.slot || road.points.empty()) return road;
     const Road inside = roadToPod(card, *place.slot);
     road.to({road.points.back().x, inside.points.front().y});
     road.to(inside);
@@ -75,17 +77,17 @@ Road wayOverRoad(const cluster::Picture& picture, const Layout& layout, const Vi
         to.card = workerCalled(picture, layout, step.to);
     } else if (step.end == FlowEnd::NoEndpoints) {
         if (const Sign* sign = signCalled(layout, step.service))
-            last.points = {{sign->box.centre().x, layout.highway.y},
-                           {sign->box.centre().x, sign->box.bottom()}};
+            last.points = {{tipOfSign(*sign).x, layout.highway.y}, tipOfSign(*sign)};
     } else if (step.end == FlowEnd::Served || blamedPod(step) == step.to) {
         to = placeOfPod(picture, layout, step.to);
         if (!to.card && step.end == FlowEnd::Served) return {};
     }
-    if (to.card) last = fromHighway(layout, to);
+    if (to.card) last = fromHighway(to);
 
     Road road;
     if (from.card) {
-        road = fromHighway(layout, from).reversed();
+        road = fromHighway(from).reversed();
+        if (road.points.empty()) return road;
         if (from.card == to.card) { // It stays on the node.
             if (!from.slot || !to.slot) return {};
             road = roadToPod(*from.card, *from.slot).reversed();
@@ -174,9 +176,9 @@ Road wayOf(const cluster::Picture& picture, const Layout& layout,
     const auto* application = layout.as<ApplicationLayout>();
     Road road = application ? wayOverBoard(picture, *application->board, visitors, step)
                             : wayOverRoad(picture, layout, step);
-    // It ends in the sign that stands there, unless that is the caller's.
+    // It ends in the sign that stands there, unless that is the caller's or on a tile.
     const bool callersFault = !step.from.empty() && blamedPod(step) == step.from;
-    if (step.end != FlowEnd::Served && !callersFault && !road.points.empty())
+    if (step.end != FlowEnd::Served && !callersFault && !layout.fleet && !road.points.empty())
         if (const auto sign = placeOfLoss(picture, layout, step)) road.to(*sign);
     return road;
 }
@@ -188,14 +190,15 @@ std::optional<Point> placeOfLoss(const cluster::Picture& picture, const Layout& 
     if (step.end == FlowEnd::NoEndpoints) {
         const Sign* sign = signCalled(layout, step.service);
         if (!sign) return std::nullopt;
-        return Point{sign->box.centre().x, sign->box.bottom()};
+        return tipOfSign(*sign);
     }
     const PodPlace place = step.end == FlowEnd::NodeLost
                                ? PodPlace{workerCalled(picture, layout, step.to)}
                                : placeOfPod(picture, layout, blamedPod(step));
     if (!place.card) return std::nullopt;
     if (place.slot) return shoulderOf(place.slot->at, place.slot->radius);
-    return fromHighway(layout, place).points.back();
+    const Box& box = place.card->box;
+    return place.card->look == WorkerLook::Cards ? place.card->entry : Point{box.right(), box.y};
 }
 
 } // namespace maqueta::diagram

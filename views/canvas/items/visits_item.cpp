@@ -99,7 +99,7 @@ void drawVisitFigure(Drawing& d, const diagram::PodSlot& slot, double gets, doub
 
 // Returns 1 far from all words, and 0 where a dot of that radius would touch one.
 double clearOfWords(QPointF at, double radius, const QVector<QRectF>& words) {
-    constexpr double fading = 5;
+    constexpr double fading = 3;
     double nearest = radius + fading;
     for (const QRectF& box : words)
         nearest = std::min(nearest, std::max({box.left() - at.x(), at.x() - box.right(),
