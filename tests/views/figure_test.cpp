@@ -263,7 +263,7 @@ private Q_SLOTS:
                      {"kubectl", "Snapshots", "Waiting", "The last thing", "10."})
                     QVERIFY2(!figure.says(absent), absent);
                 QCOMPARE(figure.says("etcd's leader"), subject == cluster::Subject::ControlPlane);
-                QCOMPARE(figure.texts.contains(":80"), subject == cluster::Subject::Traffic);
+                QCOMPARE(figure.says("port 80"), subject == cluster::Subject::Traffic);
                 QCOMPARE(figure.texts.contains("asks"), subject == cluster::Subject::Traffic);
             }
     }

@@ -196,7 +196,7 @@ void Chart::placePlot() {
     const QFontMetrics metrics(fontOf(regular));
     const int head = int(writeHead(nullptr)) + 2;
     setMinimumHeight(head + 4 * metrics.height());
-    chart()->setMargins({0, head, metrics.height() / 2, 0});
+    chart()->setMargins({0, head, metrics.horizontalAdvance(timeText(time_->max())) / 2 + 2, 0});
     viewport()->update();
 }
 

@@ -1,6 +1,7 @@
 #include "diagram/layout/signs.h"
 
 #include "diagram/layered/layered.h"
+#include "diagram/layout/calls.h"
 #include "diagram/layout/frame_builder.h"
 #include "diagram/layout/traffic/sign_arrows.h"
 #include "diagram/layout/traffic/sign_columns.h"
@@ -9,6 +10,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <set>
 
 namespace maqueta::diagram {
 namespace {
@@ -27,6 +29,8 @@ constexpr SignForm signForms[] = {{3, 0.7, 0.5, true, true},
                                   {1, 0.7, 0.55, true, true},
                                   {1, 0.3, 0.35, false, false}};
 constexpr double betweenSigns = 0.8;
+constexpr int seldomLong = 8, oftenLong = 3; // One box in so many may take several columns.
+constexpr double wordedGap = arrowWord + 0.35;
 constexpr double smallLine = 1.25;
 constexpr std::size_t pillsInBand = 4;
 constexpr std::size_t mostWithoutRoom = 60;
@@ -49,8 +53,11 @@ public:
         const bool counts = sign.kind == Sign::Kind::Service && !frame_.onPage();
         double first = (signLead + signTip) * w_ + name(sign.title(), form_.lines);
         if (counts) first += countWidth(sign);
-        if (form_.lines == 1) return first + (form_.tellsKind || !counts ? 6.6 * w_ : 0);
-        return std::max(first, (form_.lines == 2 ? 16.5 : 11.5) * w_);
+        if (form_.lines > 1) return std::max(first, (form_.lines == 2 ? 16.5 : 11.5) * w_);
+        if (const cluster::IngressPicture* ingress = ingressAt(frame_.picture, sign.number))
+            return first + 4.6 * w_ +
+                   (form_.tellsKind ? std::min(small(ingress->hosts()), 12 * w_) + w_ : 0);
+        return first + (form_.tellsKind ? 7.5 * w_ : 0);
     }
     double pillWidth(const SignList& list) const {
         double width = (form_.lines == 1 ? 10 : 8.5) * w_;
@@ -93,6 +100,7 @@ double placePolicies(std::vector<PolicySign>& policies, const SignSizes& sizes, 
                      double gap) {
     if (policies.empty()) return room.y;
     std::vector<PolicySign> best;
+    double below = 0;
     for (const int lines : {1, 2}) {
         std::vector<SignColumns::Need> needs;
         for (PolicySign& policy : policies) {
@@ -101,7 +109,7 @@ double placePolicies(std::vector<PolicySign>& policies, const SignSizes& sizes, 
         }
         const double widest = std::ranges::max(needs, {}, &SignColumns::Need::width).width;
         if (lines == 1 && widest > room.w) continue;
-        const SignColumns columns = signColumnsFor(needs, room.w, 2 * gap);
+        const SignColumns columns = signColumnsFor(needs, room.w, 2 * gap, seldomLong);
         const double height = sizes.height(lines);
         for (std::size_t i = 0; i < policies.size(); ++i) {
             const SignColumns::Cell& cell = columns.cells[i];
@@ -109,11 +117,14 @@ double placePolicies(std::vector<PolicySign>& policies, const SignSizes& sizes, 
                 room.x + cell.x, room.y + static_cast<double>(cell.row) * (height + gap),
                 policies.size() == 1 ? std::min(widest, room.w) : cell.width, height};
         }
-        if (best.empty() || policies.back().box.bottom() < best.back().box.bottom())
+        if (const double y = room.y + static_cast<double>(columns.rows) * (height + gap);
+            best.empty() || y < below) {
             best = policies;
+            below = y;
+        }
     }
     policies = std::move(best);
-    return policies.back().box.bottom() + gap;
+    return below;
 }
 
 // This is one way to place a list.
@@ -133,7 +144,7 @@ public:
         , form_(form)
         , sizes_(frame, form)
         , w_(band.words)
-        , forArrow_((form.wordsArrows ? arrowWord + 0.35 : 1.2) * w_)
+        , forArrow_((form.wordsArrows ? wordedGap : 1.2) * w_)
         , pill_(list.pills > 0 ? sizes_.pillWidth(list) : 0) {}
 
     // Returns nothing when the signs or their arrows need more than a row.
@@ -144,9 +155,10 @@ public:
         SignPlan plan = begin(list_.namespaces > 1);
         plan.lanes = lanesOverRow(list_.calls);
         const int lanes = plan.lanes.empty() ? 0 : std::ranges::max(plan.lanes);
+        const double forWord = wordedGap * w_;
         std::vector<double> before(count, betweenSigns * w_), widths(count, pill_);
         for (const CallEdge& call : list_.calls)
-            if (call.to == call.from + 1) before[call.to] = forArrow_;
+            if (call.to == call.from + 1) before[call.to] = forWord;
         if (count > 0) before.front() = 0;
         for (std::size_t i = list_.pills; i < count; ++i)
             widths[i] = sizes_.width(plan.band.signs[i]);
@@ -172,33 +184,53 @@ public:
         const Gutters gutters{calls ? forArrow_ : betweenSigns * w_, form_.betweenRows * w_,
                               band_.x + band_.width, w_};
         const double indent = pill_ + (calls || list_.pills > 0 ? gutters.betweenColumns : 0);
+        // The lowest form gives a heading a cell, and the others give it a line of its own.
+        using Begins = SignColumns::Begins;
+        const Begins heading = form_.tellsKind ? Begins::Row : Begins::Group;
         std::vector<SignColumns::Need> needs;
-        for (std::size_t i = list_.pills; i < out.signs.size(); ++i)
-            needs.push_back({sizes_.width(out.signs[i]),
-                             headed && (needs.empty() || out.signs[i].ns != out.signs[i - 1].ns)});
-        if (list_.leftOut > 0) needs.push_back({6 * w_});
+        std::vector<Box*> boxes;
+        out.headings.reserve(list_.namespaces);
+        for (Sign& sign : std::span(out.signs).subspan(list_.pills)) {
+            Begins begins = Begins::Nothing;
+            if (headed && (out.headings.empty() || out.headings.back().ns != sign.ns)) {
+                const double wide =
+                    std::min(sizes_.small("namespace " + sign.ns) + w_, band_.width - indent);
+                out.headings.push_back({sign.ns, {0, 0, wide, 1.1 * w_}});
+                if (heading == Begins::Row) begins = heading;
+                if (heading == Begins::Group) {
+                    needs.push_back({wide, heading});
+                    boxes.push_back(&out.headings.back().box);
+                }
+            }
+            needs.push_back({sizes_.width(sign), begins});
+            boxes.push_back(&sign.box);
+        }
+        if (list_.leftOut > 0) {
+            needs.push_back({6 * w_, Begins::Group});
+            boxes.push_back(&plan.more);
+        }
         const SignColumns columns =
-            signColumnsFor(needs, band_.width - indent, gutters.betweenColumns);
+            signColumnsFor(needs, band_.width - indent, gutters.betweenColumns,
+                           form_.tellsKind ? seldomLong : oftenLong);
         const double height = sizes_.height(form_.lines), x = band_.x + indent;
-        double top = out.bottom, y = top;
+        const double pitch = height + gutters.betweenRows;
+        double y = out.bottom; // Each heading with a line of its own pushes the rows below it down.
+        auto next = out.headings.begin();
         for (std::size_t i = 0; i < needs.size(); ++i) {
             const SignColumns::Cell& cell = columns.cells[i];
-            if (i > 0 && cell.row != columns.cells[i - 1].row) y += height + gutters.betweenRows;
-            Sign* sign = list_.pills + i < out.signs.size() ? &out.signs[list_.pills + i] : nullptr;
-            if (sign && needs[i].beginsRow) {
-                const double wide = sizes_.small("namespace " + sign->ns) + w_;
-                out.headings.push_back(
-                    {sign->ns, {x, y, std::min(wide, gutters.right - x), 1.1 * w_}});
-                y += 1.1 * w_ + gutters.betweenRows;
+            const double down = static_cast<double>(cell.row) * pitch;
+            if (needs[i].begins == Begins::Row) {
+                next->box = next->box.movedBy({x, y + down});
+                y += (next++)->box.h + gutters.betweenRows;
             }
-            if (i == 0) top = y;
-            (sign ? sign->box : plan.more) = {x + cell.x, y, cell.width, height};
+            *boxes[i] = {x + cell.x, y + down, cell.width, height};
         }
-        out.bottom = y + height;
+        const double top = boxes.empty() ? y : boxes.front()->y;
+        out.bottom = y + static_cast<double>(columns.rows) * pitch - gutters.betweenRows;
         plan.gutters = gutters;
         placePills(out, top, height, gutters.betweenRows);
         leaveCallsOut(out, gutters, x);
-        out.posts = columns.rows() == 1 && out.callsNote.empty();
+        out.posts = columns.rows == 1 && out.callsNote.empty();
         return plan;
     }
 
@@ -243,12 +275,14 @@ private:
     }
     // Arrows of different callers would share their gutters, and nobody could tell them apart.
     void leaveCallsOut(SignBand& out, const Gutters& gutters, double x) const {
-        const bool oneCaller = std::ranges::all_of(out.callEdges, [&](const CallEdge& call) {
-            return call.from == out.callEdges.back().from || call.from < list_.pills;
-        });
+        std::set<std::size_t> callers;
+        for (const CallEdge& call : out.callEdges)
+            if (call.from >= list_.pills &&
+                !isNextTo(out.signs[call.from].box, out.signs[call.to].box, gutters))
+                callers.insert(call.from);
         for (CallEdge& call : out.callEdges) {
             const Sign& from = out.signs[call.from];
-            call.always = oneCaller || call.refused || from.kind != Sign::Kind::Service ||
+            call.always = callers.size() <= 1 || call.refused || from.kind != Sign::Kind::Service ||
                           isNextTo(from.box, out.signs[call.to].box, gutters);
             out.callEdgesUnseen += !call.always;
         }
@@ -268,14 +302,16 @@ private:
 };
 
 // Returns the lowest plan that the fold allows. A lower one must save more than a line, because a
-// form that comes earlier tells more.
+// form that comes earlier tells more. To leave arrows out, it must save another one.
 SignPlan planSigns(const FrameBuilder& frame, const Band& band, const SignList& list) {
     const std::size_t forms = band.fold == Fold::None ? 2 : band.fold == Fold::Low ? 3 : 4;
     std::optional<SignPlan> best;
     const auto offer = [&](std::optional<SignPlan> plan) {
         const double saves = band.fold == Fold::Least ? 0 : 1.1 * band.words;
-        if (plan && (!best || plan->band.bottom + saves < best->band.bottom))
-            best = std::move(plan);
+        const auto cost = [&](const SignBand& of) {
+            return of.bottom + (of.callEdgesUnseen > 0 ? saves : 0);
+        };
+        if (plan && (!best || cost(plan->band) + saves < cost(best->band))) best = std::move(plan);
     };
     for (const SignForm& form : std::span(signForms, forms)) {
         const SignPlanner planner(frame, band, list, form);

@@ -192,13 +192,19 @@ bool SignItem::isFollowed() const {
            sign().name == leg->service;
 }
 
-bool SignItem::isGuardedByMarked() const {
+// A marked policy guards its pods, or an arrow joins it to a marked sign.
+bool SignItem::concernsMarked() const {
+    const diagram::SignBand& band = *canvas().layout().signs();
     const auto guards = [&](const diagram::PolicySign& policy) {
-        return std::ranges::count(policy.guarded, sign().number) > 0 &&
+        return sign().kind == diagram::Sign::Kind::Service &&
+               std::ranges::count(policy.guarded, sign().number) > 0 &&
                isMarked(canvas().marks(), objectPart("NetworkPolicy", policy.ns, policy.name));
     };
-    return sign().kind == diagram::Sign::Kind::Service &&
-           std::ranges::any_of(canvas().layout().signs()->policies, guards);
+    const auto joins = [&](const diagram::CallEdge& call) {
+        return (call.from == sign_ || call.to == sign_) &&
+               isMarked(canvas().marks(), partOfSign(band.signs[call.from + call.to - sign_]));
+    };
+    return std::ranges::any_of(band.policies, guards) || std::ranges::any_of(band.callEdges, joins);
 }
 
 // Of a followed request only its own signs are bright, and those with a problem.
@@ -215,8 +221,8 @@ QPainterPath SignItem::outline(const QRectF& box, double /*round*/) const {
 
 void SignItem::draw(Drawing& d) {
     SignFace face = faceOfSign(canvas(), sign(), sign().lines);
-    face.bold = isFollowed() || isGuardedByMarked();
-    face.border = face.bold ? d(Tone::Ink) : border(d.look(), Tone::Border);
+    face.bold = isFollowed();
+    face.border = face.bold || concernsMarked() ? d(Tone::Ink) : border(d.look(), Tone::Border);
     drawSignFace(d, box(), face, canvas().layout().fit.words);
 }
 
@@ -253,7 +259,7 @@ void AsksItem::drawCalls(Drawing& d, const diagram::SignBand& band) {
     for (const diagram::CallEdge& call : band.callEdges)
         if (call.always || isLit(call)) shown.push_back(&call);
     std::ranges::stable_sort(shown, {},
-                             [&](const auto* call) { return 2 * isLit(*call) + call->refused; });
+                             [&](const auto* call) { return 2 * isLit(*call) + !call->refused; });
     for (const diagram::CallEdge* call : shown) {
         const Tone tone = call->refused  ? Tone::Failed
                           : !anyLit      ? Tone::InkSoft

@@ -23,7 +23,7 @@ protected:
 private:
     const diagram::Sign& sign() const;
     bool isFollowed() const;
-    bool isGuardedByMarked() const;
+    bool concernsMarked() const;
 
     std::size_t sign_ = 0;
 };
