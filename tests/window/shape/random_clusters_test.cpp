@@ -97,8 +97,13 @@ class RandomClustersTest : public tests::WordChecks {
             for (const auto& d : picture.deployments) need("Deployment", d, d.ready, d.replicas);
             for (const auto& w : picture.workloads) need(w.kind, w, w.ready, w.wanted);
         }
-        if (subject == Subject::Traffic)
-            for (const auto& s : picture.services) need("Service", s, s.ready, s.all);
+        if (subject != Subject::Traffic) return missing;
+        for (const auto& s : picture.services) {
+            // A sign without endpoints counts the pods that its selector finds.
+            const auto selected =
+                std::ranges::count(picture.pods, s.name, &cluster::PodPicture::workload);
+            need("Service", s, s.ready, s.all > 0 ? s.all : int(selected));
+        }
         return missing;
     }
     void look(Subject subject, Panel panel, bool everyName) {
