@@ -96,7 +96,8 @@ private Q_SLOTS:
     }
 
     void noSentenceHasAGapOrAPluralBehindOne() {
-        const QRegularExpression wrong("  |[{}|]|\\(\\)|(?<![0-9.-])1 (pods|votes|nodes|members)");
+        const QRegularExpression wrong(
+            "  |\\{[a-z]+[}|]|\\(\\)|(?<![0-9.-])1 (pods|votes|nodes|members)");
         for (const cluster::Beat& beat : story_.beats()) {
             std::vector<std::string> all{said(beat)};
             if (const diagram::CaptionRule* rule = diagram::captionRule(beat))

@@ -44,7 +44,7 @@ class AllSignsTest : public QObject {
             [&] {
                 QVERIFY2(box.adjusted(-2, -2, 2, 2).contains(word.ink), qPrintable(word.shown));
             }();
-            told << word.shown;
+            if (word.shown.size() > 1) told << word.shown; // One letter is the glyph of a sign.
         }
         return told;
     }

@@ -1,12 +1,16 @@
 #include "views/canvas/items/invitation_item.h"
 
 #include "views/canvas/canvas_scene.h"
+#include "views/style/glyphs.h"
 
 #include <algorithm>
 #include <optional>
 
 namespace maqueta::views {
 namespace {
+
+constexpr double inviteTip = 8;
+constexpr double inviteSign = 32; // The note shows the switch in so much room.
 
 // Where a note of that size has room: in the band below the control plane, between what lies there,
 // as near to the switch as can be; below the card when there is no such place.
@@ -16,7 +20,10 @@ std::optional<QRectF> freePlace(const CanvasScene& scene, const QRectF& card, QS
     std::vector<std::pair<double, double>> free{
         {layout.highway.x, layout.highway.right()}}; // from, to
     const auto& plane = std::get<diagram::ControlPlaneLayout>(layout.subject);
-    std::vector<diagram::Box> taken{plane.rail, plane.tray.box};
+    // An empty tray needs only the room of its name.
+    diagram::Box tray = plane.tray.box;
+    if (plane.tray.waiting.empty()) tray.w = std::min(tray.w, 12 * scene.look().px(12));
+    std::vector<diagram::Box> taken{plane.rail, tray};
     if (scene.gauge()) taken.push_back(plane.gauge);
     for (const diagram::Box& there : taken) {
         std::vector<std::pair<double, double>> left;
@@ -33,12 +40,11 @@ std::optional<QRectF> freePlace(const CanvasScene& scene, const QRectF& card, QS
         const double x =
             std::clamp(wanted - size.width(), from + margin, to - margin - size.width());
         const QRectF place(QPointF(x, card.bottom() + 4), size);
-        const auto far = [&](const QRectF& note) {
-            return std::max({0.0, note.left() - wanted, wanted - note.right()});
-        };
-        // Farther off it would seem to speak of another machine.
-        if (far(place) > card.width() / 2) continue;
-        if (!best || far(place) < far(*best)) best = place;
+        // Its tip has to reach the card, or it would seem to speak of another machine.
+        const bool below = place.right() > card.left() + 4 * inviteTip &&
+                           place.left() < card.right() - 4 * inviteTip;
+        if (below && (!best || std::abs(place.right() - wanted) < std::abs(best->right() - wanted)))
+            best = place;
     }
     return best;
 }
@@ -55,7 +61,7 @@ Note noteFor(const CanvasScene& scene, Drawing& d, const QRectF& card) {
         for (qsizetype i = 0; i < lines.size(); ++i)
             w = std::max(w, d.width(lines[i], i + 1 == lines.size() ? rest : bold));
         const double line = std::max(17.0, look.px(13) * 1.3);
-        return QSizeF(w + 24, 10 + line * static_cast<double>(lines.size()));
+        return QSizeF(w + 24 + inviteSign, 10 + line * static_cast<double>(lines.size()));
     };
     std::vector<std::pair<QSizeF, QStringList>> ways;
     const auto way = [&](const QStringList& lines) { ways.emplace_back(sizeOf(lines), lines); };
@@ -85,20 +91,24 @@ void InvitationItem::draw(Drawing& d) {
     const QRectF box = toQt(card->box);
     const QPointF at(box.right() - 44, box.y() + 20);
     const Note note = noteFor(canvas(), d, box);
-    d.dot(at, 14, {}, look(Tone::Ink), 2);
+    d.dot(at, 12, {}, look(Tone::Ink), 2);
     if (note.lines.isEmpty()) return;
-    // Down the card's edge, where nothing stands.
-    const double edge = box.right() - 5;
-    const double level = note.place.top() + 6;
-    QPainterPath string(at + QPointF(10, 10));
-    string.quadTo({edge, at.y() + 14}, {edge, at.y() + 30});
-    string.lineTo(edge, level);
-    string.lineTo(std::clamp(edge, note.place.left() + 12, note.place.right() - 12), level);
-    d.stroke(string, look(Tone::Ink), 2);
+    // A line to the switch would run along the chips. So the note points at the card, and repeats
+    // the ringed switch.
+    const QRectF straight = note.place.adjusted(3 * inviteTip, 1, -3 * inviteTip, 0);
+    const QPointF foot(std::clamp(at.x(), straight.left(), straight.right()), straight.top());
+    QPainterPath tip;
+    tip.addPolygon(QPolygonF({foot - QPointF(inviteTip, 0), foot - QPointF(0, inviteTip + 2),
+                              foot + QPointF(inviteTip, 0)}));
+    d.fill(tip, look(Tone::Ink));
     d.box(note.place, 12, look(Tone::Ink));
+    const QPointF sign(note.place.x() + 22, note.place.center().y());
+    d.dot(sign, 12, {}, look(Tone::Canvas), 2);
+    d.strokeAt(sign, powerGlyph(), look(Tone::Canvas), 2);
     const double line = (note.place.height() - 10) / static_cast<double>(note.lines.size());
     for (qsizetype i = 0; i < note.lines.size(); ++i)
-        d.text({note.place.x() + 12, note.place.y() + 1 + line * static_cast<double>(i + 1)},
+        d.text({note.place.x() + 12 + inviteSign,
+                note.place.y() + 1 + line * static_cast<double>(i + 1)},
                note.lines[i],
                {.px = 13,
                 .weight = i + 1 == note.lines.size() ? regular : semiBold,

@@ -70,6 +70,8 @@ void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
     const diagram::Pose& pose = scene.pose();
     if (layout.as<diagram::ControlPlaneLayout>())
         seen.insert({"Crown", "Key", "Request", "Reply", "Heartbeat", "Replication", "Watch"});
+    for (const diagram::ControlPlaneCard& card : layout.controlPlanes())
+        if (!picture.machines[card.machine].taints.empty()) seen.insert("Taint");
     if (layout.as<diagram::WorkloadsLayout>()) {
         if (!picture.deployments.empty()) seen.insert("Handle");
         if (!picture.autoscalers.empty()) seen.insert("Dial");

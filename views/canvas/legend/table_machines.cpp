@@ -112,9 +112,7 @@ void addFaultBadges(std::vector<CanvasSign>& signs) {
                 boxAround(at, FaultItem::width(d.look(), name), FaultItem::height(d.look()));
             FaultItem::drawBadge(d, box, {name}, tone, false);
         };
-        signs.push_back({capitalised(name),
-                         SignText::tr("%1. The × heals it.").arg(capitalised(faultMeaning(fault))),
-                         paint});
+        signs.push_back({capitalised(name), faultMeaning(fault), paint});
     }
 }
 
@@ -258,7 +256,7 @@ std::vector<SignGroup> signsOfMachines() {
         {SignText::tr("Lost message"), SignText::tr("It bursts where it is lost."),
          [](Drawing& d, QPointF at, double) { drawLostMessage(d, at, 0.25); }},
     };
-    groups.push_back({SignText::tr("Faults"), {}});
+    groups.push_back({SignText::tr("Faults: the × on a badge heals it"), {}});
     groups.back().signs = {
         {SignText::tr("Broken road"),
          SignText::tr("A cable is out, or the network is cut here (a partition)."),

@@ -72,7 +72,10 @@ std::vector<SignGroup> signsOfTraffic() {
          SignText::tr("visits get no answer")},
         {SignText::tr("Visitors"),
          SignText::tr("People outside the cluster send their requests from here."),
-         face({.kind = Kind::Visitors, .title = CanvasText::tr("Visitors"), .lines = 1})},
+         face({.kind = Kind::Visitors,
+               .title = CanvasText::tr("Visitors"),
+               .second = {SignText::tr("40/s")},
+               .lines = 1})},
         {SignText::tr("Service"),
          SignText::tr(
              "One address for many pods. It tells its type, its port and how many pods are ready."),
@@ -120,6 +123,7 @@ std::vector<SignGroup> signsOfTraffic() {
     const std::pair<const char*, QString> kinds[] = {
         {"Deployment", SignText::tr("It keeps a number of equal pods running.")},
         {"ReplicaSet", SignText::tr("It keeps the pods of one version running.")},
+        {"ReplicationController", SignText::tr("It is the forerunner of the ReplicaSet.")},
         {"StatefulSet", SignText::tr("Its pods keep their names and disks.")},
         {"DaemonSet", SignText::tr("It keeps one pod on every node.")},
         {"Job", SignText::tr("It runs pods until their work is done.")},

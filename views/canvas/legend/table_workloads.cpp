@@ -193,7 +193,7 @@ std::vector<SignGroup> signsOfWorkloads() {
          SignText::tr("Each box is a run that has to succeed: done, running, or still to come."),
          paintCompletions},
         {SignText::tr("Clock of a CronJob"),
-         SignText::tr("The grey part is the time until its next Job."), paintClock},
+         SignText::tr("Its next Job starts when the hands meet."), paintClock},
         {SignText::tr("HorizontalPodAutoscaler (HPA)"),
          SignText::tr(
              "The needle is the load, and the mark is the target. Above it, pods are added."),
