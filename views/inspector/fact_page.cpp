@@ -16,6 +16,7 @@ namespace maqueta::views {
 namespace {
 
 constexpr QChar mayBreak(0x200B);
+constexpr int pageMargin = 4; // The ring of the keyboard's focus runs there.
 constexpr int boxPadding = 7; // A table with this padding is a box.
 
 // It writes the HTML of a page, and notes its links and boxes.
@@ -192,9 +193,9 @@ FactPage::FactPage(QWidget* parent) : QTextBrowser(parent) {
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setOpenLinks(false);
-    document()->setDocumentMargin(0);
+    document()->setDocumentMargin(pageMargin);
     connect(document()->documentLayout(), &QAbstractTextDocumentLayout::documentSizeChanged, this,
-            [this](const QSizeF& size) { setFixedHeight(int(size.height()) + 4); });
+            [this](const QSizeF& size) { setFixedHeight(int(size.height()) + 2); });
     connect(this, &QTextBrowser::anchorClicked, this, [this](const QUrl& url) {
         if (const Part part = links_.value(url.path().toInt())) Q_EMIT partWanted(part);
     });
@@ -265,8 +266,9 @@ void FactPage::paintEvent(QPaintEvent* event) {
         };
         const double top = std::floor(around(inner->firstCursorPosition()).top()) - boxPadding - 1;
         const double bottom = std::ceil(around(inner->lastCursorPosition()).bottom()) + boxPadding;
-        d.box({0.5, top + 0.5, viewport()->width() - 1.0, bottom - top + 1}, 8,
-              alarm ? look(Tone::Failed, 0.06) : d(Tone::Canvas),
+        d.box({pageMargin + 0.5, top + 0.5, viewport()->width() - 2 * pageMargin - 1.0,
+               bottom - top + 1},
+              8, alarm ? look(Tone::Failed, 0.06) : d(Tone::Canvas),
               d(alarm ? Tone::Failed : Tone::Line));
     }
     painter.end();

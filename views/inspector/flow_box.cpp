@@ -34,6 +34,8 @@ bool FlowBox::event(QEvent* event) {
 
 int FlowBox::flow(int width, bool place) const {
     constexpr int gap = 4;
+    const QMargins margins = contentsMargins();
+    width -= margins.left() + margins.right();
     QPoint at(0, gap);
     int bottom = 0;
     for (QWidget* widget : widgets_) {
@@ -41,7 +43,7 @@ int FlowBox::flow(int width, bool place) const {
         const QSize size(name ? width : std::min(width, widget->sizeHint().width()),
                          widget->sizeHint().height());
         if (at.x() + size.width() > width || name) at = {0, bottom + (name ? 3 : 1) * gap};
-        if (place) widget->setGeometry({at, size});
+        if (place) widget->setGeometry({at + QPoint(margins.left(), 0), size});
         at.rx() += size.width() + gap;
         bottom = std::max(bottom, at.y() + size.height());
     }

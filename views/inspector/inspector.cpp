@@ -82,9 +82,10 @@ QWidget* Inspector::makeOverview() {
     overview_->setObjectName(QStringLiteral("overview"));
     auto* page = new QWidget;
     auto* rows = new QVBoxLayout(page);
-    rows->setContentsMargins(0, 4, 4, 8);
+    rows->setContentsMargins(0, 2, 0, 8);
     rows->setSpacing(0);
     rows->addWidget(overview_);
+    chips_->setContentsMargins(4, 0, 4, 0);
     rows->addWidget(chips_);
     rows->addWidget(lists_);
     rows->addStretch();

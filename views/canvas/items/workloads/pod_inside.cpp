@@ -3,6 +3,7 @@
 #include "views/canvas/items/workloads/pod_signs.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace maqueta::views {
 namespace {
@@ -87,25 +88,31 @@ bool showsNames(const Look& look, const cluster::PodPicture& pod, double radius)
            radius * look.scale >= 3.8 * look.smallestText() * look.letters;
 }
 
-// Words grow with the zoom, and would never fit. So these are drawn in the pixels of the screen.
+// The scene's words grow with the zoom and would never fit, so these have a size of their own.
 void drawNamedContainers(Drawing& d, const cluster::PodPicture& pod, QPointF at, double radius,
                          int hue, const QString& heading) {
-    Look look = d.look();
-    const double r = radius * std::exchange(look.scale, 1);
+    const double r = radius * d.look().scale;
+    const double px = std::floor(std::max(d.look().smallestText() * d.look().letters, r / 5));
+    const Look look{.theme = d.look().theme, .words = d.look().words};
     d.painter().save();
     d.painter().translate(at);
     d.painter().scale(radius / r, radius / r);
     Drawing close(d.painter(), look);
-    const double px = look.px(12), pitch = 1.3 * px, left = -0.76 * r;
-    const auto shown = containersShown(pod, static_cast<std::size_t>(1.12 * r / pitch));
+    const double pitch = 1.3 * px, indent = 1.2 * px;
+    const auto shown = containersShown(pod, static_cast<std::size_t>(1.06 * r / pitch));
+    const Words words{.px = px, .ink = d(Tone::Ink), .widest = 1.56 * r - indent};
+    if (!heading.isEmpty())
+        close.text({0, -0.58 * r}, heading,
+                   {.px = px, .weight = semiBold, .ink = words.ink, .align = Qt::AlignHCenter});
+    double widest = 0;
+    for (const ContainerPicture* each : shown)
+        widest = std::max(widest, close.width(QString::fromStdString(each->name), words));
+    const double left = -(std::min(widest, words.widest) + indent) / 2;
     double y = -pitch * static_cast<double>(shown.size()) / 2;
-    Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
-    if (!heading.isEmpty()) close.text({0, -0.58 * r}, heading, words);
-    words = {.px = 12, .ink = d(Tone::Ink), .widest = -2 * left - 1.1 * px};
     for (const ContainerPicture* each : shown) {
         drawContainer(close, {left, y + 0.2 * px, 0.9 * px, 0.9 * px}, *each,
                       workloadHue(hue, look.theme));
-        close.text({left + 1.2 * px, y + px}, QString::fromStdString(each->name), words);
+        close.text({left + indent, y + px}, QString::fromStdString(each->name), words);
         y += pitch;
     }
     d.painter().restore();

@@ -110,7 +110,7 @@ QStringList PodItem::nameLines(const Look& look) const {
 QPainterPath PodItem::outline(const QRectF& box, double round) const {
     if (slot_.name != diagram::PodName::Below || slot_.pod >= canvas().picture().pods.size())
         return PartItem::outline(box, round);
-    double wider = 2;
+    double wider = 4;
     for (const QString& line : nameLines(canvas().look())) {
         const double name = std::min(slot_.nameBox.w, textWidth(canvas().look(), line, {.px = 12}));
         wider = std::max(wider, name / 2 + 4 - slot_.radius);
