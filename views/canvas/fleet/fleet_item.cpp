@@ -135,10 +135,13 @@ QString TileItem::spoken() const {
     using diagram::NodeResource;
     const cluster::MachinePicture& m = machine();
     const diagram::Fleet& fleet = *canvas().layout().fleet;
+    const auto& pods = canvas().picture().pods;
+    const auto isHere = [&](const auto& pod) { return pod.machine == std::int32_t(index()); };
+    const auto count = std::count_if(pods.begin(), pods.end(), isHere);
     QStringList lines{MachineItem::spoken(),
                       namesOfZone(fleet, zone_).first() + QStringLiteral(", ") +
                           nameOfPool(fleet, pool_),
-                      podsText(std::size_t(m.pods)) + QStringLiteral(" · ") +
+                      podsText(std::size_t(count)) + QStringLiteral(" · ") +
                           loadText(diagram::requestedOf(m, NodeResource::Cpu),
                                    diagram::requestedOf(m, NodeResource::Memory))};
     if (diagram::isFull(m)) lines.last() += QStringLiteral(" · ") + CanvasText::tr("full");
@@ -149,8 +152,8 @@ QString TileItem::spoken() const {
         if ((fault.kind || fault.process.valid()) &&
             std::ranges::count(fault.machines, index()) > 0)
             lines << faultName(fault);
-    for (const cluster::PodPicture& pod : canvas().picture().pods) {
-        if (pod.machine != std::int32_t(index()) || !m.ready || lines.size() >= mostLines) continue;
+    for (const cluster::PodPicture& pod : pods) {
+        if (!isHere(pod) || !m.ready || lines.size() >= mostLines) continue;
         if (const cluster::Trouble trouble = canvas().picture().troubleOf(pod); !trouble.empty())
             lines << QStringLiteral("%1: %2").arg(toQString(pod.name), toQString(trouble.word));
     }

@@ -246,20 +246,15 @@ void FleetPainter::drawPool(std::size_t pool) {
 }
 
 void FleetPainter::drawLegend() {
-    constexpr qsizetype always = 3;
     constexpr double behindSample = sampleTile + 7, apart = 18;
     const QRectF box = at(fleet_.legend);
     const double line = box.center().y() + toBaseline * 12;
     const Words words = softWords(d_);
-    const QList<TileSign> signs = tileSigns();
     double x = box.x();
-    for (qsizetype i = 0; i < signs.size(); ++i) {
-        const auto has = [&](const diagram::TileState& tile) { return tile.*signs[i].shows; };
-        if (i >= always && std::ranges::none_of(census_.tiles, has)) continue;
-        if (!d_.fits(signs[i].name, words, box.right() - x - behindSample)) return;
-        drawTile(d_, {x, box.center().y() - sampleTile / 2, sampleTile, sampleTile},
-                 signs[i].sample());
-        x += behindSample + d_.text({x + behindSample, line}, signs[i].name, words) + apart;
+    for (const TileSign& sign : tileSignsOf(census_)) {
+        if (!d_.fits(sign.name, words, box.right() - x - behindSample)) return;
+        drawTile(d_, {x, box.center().y() - sampleTile / 2, sampleTile, sampleTile}, sign.sample());
+        x += behindSample + d_.text({x + behindSample, line}, sign.name, words) + apart;
     }
     const auto bars = [&](const diagram::FleetPool& pool) { return showsBars(pool, scale_); };
     const bool counted = std::ranges::any_of(fleet_.pools, bars);

@@ -161,4 +161,13 @@ QList<TileSign> tileSigns() {
             {&TileState::joining, nullptr, CanvasText::tr("joining")}};
 }
 
+QList<TileSign> tileSignsOf(const diagram::FleetCensus& census) {
+    constexpr qsizetype always = 3;
+    const QList<TileSign> all = tileSigns();
+    QList<TileSign> signs = all.first(always);
+    for (const TileSign& sign : all.sliced(always))
+        if (std::ranges::any_of(census.tiles, sign.shows)) signs << sign;
+    return signs;
+}
+
 } // namespace maqueta::views

@@ -22,5 +22,7 @@ struct TileSign {
 };
 // The plain tile comes first, then "full" and "silent".
 QList<TileSign> tileSigns();
+// Returns those three, and the others that some tile has.
+QList<TileSign> tileSignsOf(const diagram::FleetCensus& census);
 
 } // namespace maqueta::views

@@ -2,6 +2,7 @@
 
 #include "diagram/board/board.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/fleet/tile_painter.h"
 #include "views/canvas/items/application/board_painter.h"
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/canvas/items/workloads/pod_item.h"
@@ -119,6 +120,15 @@ void addProcessSigns(std::vector<FigureSign>& signs, const cluster::Picture& pic
                          }});
 }
 
+void addTileSigns(std::vector<FigureSign>& signs, const CanvasScene& scene) {
+    const diagram::Layout& layout = scene.layout();
+    for (const TileSign& sign :
+         tileSignsOf(diagram::censusOf(scene.picture(), *layout.fleet, layout.workers)))
+        signs.push_back({sign.name, [tile = sign.sample()](Drawing& d, QPointF at) {
+                             drawTile(d, {at - QPointF(8, 8), QSizeF(16, 16)}, tile);
+                         }});
+}
+
 void addBarSigns(std::vector<FigureSign>& signs) {
     const auto trough = [](QPointF at) { return QRectF(at - QPointF(13, 5), QSizeF(26, 10)); };
     signs.push_back({ExportText::tr("requested by pods"), [trough](Drawing& d, QPointF at) {
@@ -152,8 +162,8 @@ std::vector<FigureSign> signsOfCluster(const CanvasScene& scene) {
                 boardSign("Service", ExportText::tr("Service, its ports and ready pods")));
         if (!band->callEdges.empty()) signs.push_back(boardSign("Call", CanvasText::tr("asks")));
     }
-    if (layout.workers.empty() || layout.workers.front().look != diagram::WorkerLook::Cards)
-        return signs;
+    if (layout.fleet) addTileSigns(signs, scene);
+    if (layout.fleet || layout.workers.empty()) return signs;
     addPodSigns(signs, scene);
     addBarSigns(signs);
     return signs;

@@ -28,7 +28,7 @@ bool isOwnTaint(std::string_view taint) {
 }
 
 // Returns a state for each machine, with what its faults and its pods say of it.
-std::vector<TileState> troublesOfMachines(const cluster::Picture& picture) {
+std::vector<TileState> statesOfMachines(const cluster::Picture& picture) {
     std::vector<TileState> states(picture.machines.size());
     for (const cluster::FaultPicture& fault : picture.faults) {
         if (fault.isCut()) {
@@ -41,8 +41,10 @@ std::vector<TileState> troublesOfMachines(const cluster::Picture& picture) {
         }
     }
     for (const cluster::PodPicture& pod : picture.pods) {
-        if (pod.machine < 0 || pod.look == cluster::PodLook::Ready) continue;
+        if (pod.machine < 0) continue;
         const auto m = static_cast<std::size_t>(pod.machine);
+        ++states[m].pods;
+        if (pod.look == cluster::PodLook::Ready) continue;
         // A node that is down explains its pods by itself.
         if (picture.machines[m].on && picture.machines[m].ready && !states[m].troubled)
             states[m].troubled = !picture.troubleOf(pod).empty();
@@ -52,7 +54,7 @@ std::vector<TileState> troublesOfMachines(const cluster::Picture& picture) {
 
 void countTile(const MachinePicture& node, const TileState& tile, FleetCount& count) {
     ++count.nodes;
-    count.pods += static_cast<std::size_t>(node.pods);
+    count.pods += tile.pods;
     count.full += tile.full;
     count.silent += tile.silent;
     count.off += tile.off;
@@ -102,14 +104,14 @@ NodeResource FleetCount::scarcest() const {
 
 FleetCensus censusOf(const cluster::Picture& picture, const Fleet& fleet,
                      std::span<const WorkerCard> tiles) {
-    const std::vector<TileState> troubles = troublesOfMachines(picture);
+    const std::vector<TileState> states = statesOfMachines(picture);
     FleetCensus census;
     census.zones.resize(fleet.zones.size());
     census.pools.resize(fleet.pools.size());
     census.cells.resize(fleet.zones.size() * fleet.pools.size());
     for (std::size_t i = 0; i < tiles.size(); ++i) {
         const MachinePicture& node = picture.machines[tiles[i].machine];
-        TileState& tile = census.tiles.emplace_back(troubles[tiles[i].machine]);
+        TileState& tile = census.tiles.emplace_back(states[tiles[i].machine]);
         tile.full = isFull(node);
         tile.silent = isSilent(node);
         tile.joining = !node.registered;

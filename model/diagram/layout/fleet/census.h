@@ -17,7 +17,8 @@ bool isSilent(const cluster::MachinePicture& node);
 bool isFull(const cluster::MachinePicture& node);
 
 struct TileState {
-    double load = 0; // So much is requested of the resource that runs out first in its pool.
+    double load = 0;      // So much is requested of the resource that runs out first in its pool.
+    std::size_t pods = 0; // It counts those that the picture shows, as the status bar does.
     bool full = false;
     bool silent = false;
     bool joining = false;
