@@ -17,11 +17,12 @@ constexpr int gripThickness = 8;
 
 // The icon is a window in which the place that the dock would go to is filled.
 QIcon dockPlaceIcon(bool beside, const QColor& ink) {
-    QPixmap pixmap(64, 64);
+    QPixmap pixmap(80, 64); // It keeps a gap to the words.
     pixmap.fill(Qt::transparent);
     QPainter p(&pixmap);
     p.setRenderHint(QPainter::Antialiasing);
     p.scale(4, 4);
+    p.translate(1, 0);
     p.setPen(QPen(ink, 1.3));
     p.drawRoundedRect(QRectF(1, 2, 14, 12), 2, 2);
     p.fillRect(beside ? QRectF(10, 2.5, 4.5, 11) : QRectF(1.5, 9.5, 13, 4), ink);
@@ -90,7 +91,7 @@ void Dock::showPlace() {
     move_->setToolTip(move_->text());
     move_->setToolButtonStyle(beside_ ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
     move_->setIcon(dockPlaceIcon(!beside_, QGuiApplication::palette().color(QPalette::Dark)));
-    move_->setIconSize(QSize(scaled(16), scaled(16)));
+    move_->setIconSize(QSize(scaled(20), scaled(16)));
 }
 
 void Dock::changeEvent(QEvent* event) {

@@ -48,9 +48,9 @@ ShellView::ShellView(QWidget* parent)
 }
 
 void ShellView::applyStyle() {
-    const QFont font = panelMono(13);
-    const QFontMetricsF metrics(font);
-    setFont(font);
+    // The style sheet says how large letters are, and makes them larger for a projector.
+    letters_ = monoFont(fontInfo().pixelSize());
+    const QFontMetricsF metrics(letters_);
     cell_ = {metrics.horizontalAdvance(QLatin1Char('M')), std::ceil(metrics.lineSpacing())};
     ascent_ = metrics.ascent();
     screen_.setGround(palette().color(QPalette::Base));
@@ -59,7 +59,7 @@ void ShellView::applyStyle() {
 
 void ShellView::changeEvent(QEvent* event) {
     if (event->type() == QEvent::PaletteChange || event->type() == QEvent::LanguageChange ||
-        event->type() == QEvent::StyleChange) {
+        event->type() == QEvent::StyleChange || event->type() == QEvent::FontChange) {
         applyStyle();
         fit();
         viewport()->update();
@@ -256,7 +256,7 @@ void ShellView::paintEvent(QPaintEvent*) {
         drawRow(painter, first + i, shellMargin / 2.0 + i * cell_.height());
     if (screen_.showsCursor()) drawCursor(painter);
     if (preedit_.isEmpty()) return;
-    QFont underlined = font();
+    QFont underlined = letters_;
     underlined.setUnderline(true);
     QRectF box = cursorBox();
     box.setWidth(QFontMetricsF(underlined).horizontalAdvance(preedit_));
@@ -290,7 +290,7 @@ void ShellView::drawRow(QPainter& painter, int row, double y) const {
                          cell_.height());
         if (ground.isValid()) painter.fillRect(box, ground);
         if (cell.text.isEmpty() || cell.text == QLatin1String(" ")) continue;
-        QFont font = this->font();
+        QFont font = letters_;
         font.setWeight(cell.bold ? QFont::Bold : QFont::Normal);
         font.setItalic(cell.italic);
         font.setUnderline(cell.underlined);
@@ -322,7 +322,7 @@ void ShellView::drawCursor(QPainter& painter) const {
     const std::vector<VtCell> cells = screen_.row(at.y() + screen_.above());
     if (at.x() >= int(cells.size())) return;
     painter.setPen(palette().color(QPalette::Base));
-    painter.setFont(font());
+    painter.setFont(letters_);
     painter.drawText(QPointF(box.left(), box.top() + ascent_), cells[std::size_t(at.x())].text);
 }
 

@@ -58,6 +58,7 @@ private:
     void drawCursor(QPainter& painter) const;
 
     VtScreen screen_;
+    QFont letters_;
     QSizeF cell_;
     double ascent_ = 0;
     std::optional<Selection> selection_;

@@ -162,7 +162,7 @@ void SubjectTab::paintEvent(QPaintEvent*) {
     const bool whole = brief_.isEmpty() || metrics.horizontalAdvance(says_) <= room;
     const QString& says = whole ? says_ : brief_;
     // A few letters say nothing, and the tip has all of it.
-    if (2 * room < metrics.horizontalAdvance(says)) return;
+    if (room < std::min(metrics.horizontalAdvance(says), 10 * metrics.averageCharWidth())) return;
     p.drawText(QPointF(x, base), metrics.elidedText(says, Qt::ElideRight, room));
 }
 
