@@ -86,7 +86,9 @@ void FleetItem::drawTiles(FleetPainter& painter) {
         const bool named = painter.writes() && box.width() > diagram::namedTileWidth - 0.5 &&
                            box.height() > diagram::namedTileHeight - 0.5;
         drawTile(lit.empty() || isLit ? d : faint, box, state, named ? nameLine : 0);
-        if (isLit) d.box(box, std::min(5.0, box.height() / 5), {}, d(Tone::Leader), 2.4);
+        if (isLit) // It stands outside, so that the tile's own outline still tells its state.
+            d.box(box.adjusted(-0.7, -0.7, 0.7, 0.7), std::min(6.0, box.height() / 4), {},
+                  d(Tone::Leader), 1.4);
         if (named)
             d.text({box.center().x(), box.y() + 14},
                    nameThatFits(d, toQString(machine), words, box.width() - 6), words);

@@ -161,6 +161,7 @@ private:
     TileSize largestTiles(const FleetStep& step, double free) const {
         constexpr double upright = 1.27;
         const TileSize least = leastTiles(step);
+        TileSize best = least;
         const double widest = band_.height > 0 ? widestTile : widestTileOnPaper;
         for (auto across = static_cast<std::size_t>(std::ceil(innerOf(step) / widest));
              across <= least.across; ++across) {
@@ -169,9 +170,12 @@ private:
             const double lowest = named ? namedTileHeight : std::max(step.tile, 0.85 * size.w);
             for (size.h = named && band_.height <= 0 ? 0.7 * size.w : upright * size.w;
                  size.h >= lowest; size.h -= 1)
-                if (heightOf(step, size) <= free) return size;
+                if (heightOf(step, size) <= free) break;
+            if (size.h < lowest) continue;
+            if (named) return size;
+            if (size.w * size.h > best.w * best.h) best = size;
         }
-        return least;
+        return best;
     }
     // Returns the largest squares of which so many fit into the height.
     TileSize tilesWithin(const FleetStep& step, std::size_t tiles, double height) const {
