@@ -146,11 +146,22 @@ private:
         addMemberFacts(out_, root.table, picture_, object);
         if (const auto* pod = api::objectCast<api::Pod>(&object))
             addPodFacts(out_, history_.world(), picture_, *pod);
+        if (reference.is(api::Kind::ResourceQuota)) quotaRows(api::codec::at(json, "status"));
         accountRows(root.table, object.meta.ns.str());
         const api::StoredObjects others(root.table);
         for (const api::Remark& remark : api::remarksOn(json, &others))
             (api::namesMissingObject(remark.says) ? out_.missing : out_.lacks)
                 .push_back({q(remark.field), views::sentenceText(remark.says)});
+    }
+
+    void quotaRows(const base::Json& status) {
+        using namespace api::codec;
+        for (const auto& [resource, hard] : stringMapAt(status, "hard")) {
+            const std::string name = resource.str();
+            row(q(name),
+                tr("%1 of %2")
+                    .arg(q(textAt(at(status, "used"), name.c_str()).str()), q(hard.str())));
+        }
     }
 
     // A pod, and whatever makes pods, has an account. The bindings that name it give it roles.

@@ -5,6 +5,7 @@
 
 namespace maqueta::views {
 
+// Entries that act on the cluster have a sign. The others, such as notes, are about the board.
 QVector<std::pair<QString, QAction*>> ActionRow::usualIn(const QMenu& menu) {
     constexpr qsizetype most = 5, longest = 22;
     QVector<std::pair<QString, QAction*>> usual;
@@ -13,7 +14,7 @@ QVector<std::pair<QString, QAction*>> ActionRow::usualIn(const QMenu& menu) {
         const QString text = action->text().section('\t', 0, 0);
         if (action->objectName() == QLatin1String(editEntry))
             usual.prepend({tr("Edit"), action});
-        else if (!action->menu() && action->isEnabled() && !text.isEmpty() &&
+        else if (!action->menu() && action->isEnabled() && !action->icon().isNull() &&
                  text.size() <= longest)
             usual.append({text, action});
     }

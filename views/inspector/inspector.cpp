@@ -36,10 +36,9 @@ Inspector::Inspector(QWidget* parent)
     grid->addWidget(title_, 0, 0);
     grid->addWidget(close_, 0, 1, Qt::AlignRight | Qt::AlignTop);
     grid->addWidget(subtitle_, 1, 0, 1, 2);
-    grid->addWidget(actions_, 2, 0, 1, 2);
-    grid->addWidget(tabs_, 3, 0, 1, 2);
+    grid->addWidget(tabs_, 2, 0, 1, 2);
     grid->setColumnStretch(0, 1);
-    grid->setRowStretch(3, 1);
+    grid->setRowStretch(2, 1);
     takeWidth();
     title_->setObjectName(QStringLiteral("sideTitle"));
     title_->setWordWrap(true);
@@ -82,10 +81,12 @@ QWidget* Inspector::makeOverview() {
     overview_->setObjectName(QStringLiteral("overview"));
     auto* page = new QWidget;
     auto* rows = new QVBoxLayout(page);
-    rows->setContentsMargins(0, 2, 0, 8);
+    rows->setContentsMargins(0, 4, 0, 8);
     rows->setSpacing(0);
+    for (QWidget* box : std::initializer_list<QWidget*>{actions_, chips_})
+        box->setContentsMargins(4, 0, 4, 0);
+    rows->addWidget(actions_);
     rows->addWidget(overview_);
-    chips_->setContentsMargins(4, 0, 4, 0);
     rows->addWidget(chips_);
     rows->addWidget(lists_);
     rows->addStretch();

@@ -31,8 +31,10 @@ private Q_SLOTS:
         views::Inspector inspector;
         QStringList done;
         inspector.setMenuSource([&](QMenu& menu, const views::Part& part, QPoint) {
-            menu.addAction("Delete\tDel", [&done, part] { done << part.object.name; });
-            menu.addAction("Do something that takes many words to say");
+            const QIcon sign(QPixmap(8, 8));
+            menu.addAction("Add a note");
+            menu.addAction(sign, "Delete\tDel", [&done, part] { done << part.object.name; });
+            menu.addAction(sign, "Do something that takes many words to say");
         });
         views::Facts facts = podFacts();
         inspector.setFacts(facts);

@@ -93,7 +93,8 @@ QStringList PodItem::nameLines(const Look& look) const {
     const auto fits = [&](const QString& text) {
         return textWidth(look, text, {.px = 12}) <= room;
     };
-    if (restartsOf(pod) > 0 && slot_.standsFor == 1 && !countFits(look, slot_.radius))
+    if (restartsOf(pod) > 0 && slot_.standsFor == 1 &&
+        !countFits(look, slot_.radius, canvas().picture().versionOf(pod) > 0))
         if (const QString more = name + QStringLiteral(" ↻%1").arg(restartsOf(pod)); fits(more))
             return {more};
     if (fits(name) || slot_.nameBox.h < 2 * diagram::linePitch * px - 0.5) return {name};

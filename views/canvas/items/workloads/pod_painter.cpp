@@ -190,7 +190,7 @@ private:
     void drawRestarts(Drawing& d) const {
         const int restarts = restartsOf(pod_);
         if (restarts == 0) return;
-        if (!countFits(d.look(), r_))
+        if (!countFits(d.look(), r_, style_.version > 0))
             return d.dot(style_.at + QPointF(0.68, 0.68) * r_, 0.26 * r_, d(Tone::Panel),
                          d(Tone::Failed), 1.2);
         const Words words{
@@ -259,8 +259,8 @@ int restartsOf(const cluster::PodPicture& pod) {
     return restarts;
 }
 
-bool countFits(const Look& look, double radius) {
-    return radius >= 1.15 * look.px(12);
+bool countFits(const Look& look, double radius, bool versioned) {
+    return radius >= (versioned ? 1.15 : 0.98) * look.px(12);
 }
 
 } // namespace maqueta::views

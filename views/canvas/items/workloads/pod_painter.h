@@ -32,7 +32,7 @@ bool isAdded(const cluster::Picture& now, const cluster::PodPicture& pod);
 
 // It counts those of init containers and sidecars, too.
 int restartsOf(const cluster::PodPicture& pod);
-// Returns whether a hexagon has room for the number of its restarts.
-bool countFits(const Look& look, double radius);
+// Returns whether a hexagon has room for the number of its restarts, beside a version or alone.
+bool countFits(const Look& look, double radius, bool versioned);
 
 } // namespace maqueta::views
