@@ -20,9 +20,9 @@ namespace {
 
 constexpr double zoomStep = 1.0015; // per unit of the wheel's angle
 
-// A pod or a plate may lack the room for all that it has to say.
+// A pod, a plate or a sign may lack the room for all that it has to say.
 QString stateInTip(const CanvasScene& scene, const Part& part) {
-    if (part.kind == Part::Kind::Object && scene.layout().as<diagram::WorkloadsLayout>())
+    if (part.kind == Part::Kind::Object && !scene.board())
         return scene.spoken(part);
     if (part.kind != Part::Kind::Pod) return {};
     const cluster::PodPicture* pod =
