@@ -22,8 +22,7 @@ constexpr double zoomStep = 1.0015; // per unit of the wheel's angle
 
 // A pod, a plate or a sign may lack the room for all that it has to say.
 QString stateInTip(const CanvasScene& scene, const Part& part) {
-    if (part.kind == Part::Kind::Object && !scene.board())
-        return scene.spoken(part);
+    if (part.kind == Part::Kind::Object && !scene.board()) return scene.spoken(part);
     if (part.kind != Part::Kind::Pod) return {};
     const cluster::PodPicture* pod =
         scene.picture().pod(part.object.ns.toStdString(), part.object.name.toStdString());

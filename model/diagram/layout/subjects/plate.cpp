@@ -26,7 +26,7 @@ double setRowHeight(Fold fold) {
 
 // A longer name is cut in its middle, unless columns are left over.
 double longestName(Fold fold) {
-    return fold == Fold::Least ? 8 : fold == Fold::Line ? 15 : 22;
+    return fold == Fold::Least ? 6 : fold == Fold::Line ? 15 : 22;
 }
 
 double emsOf(std::string_view text, bool bold = false) {

@@ -68,8 +68,8 @@ AllPlates allPlatesOf(const cluster::Picture& picture, const LayoutOptions& opti
 // It arranges some of the plates in a band, and counts the others.
 class PlateBand {
 public:
-    PlateBand(const AllPlates& all, const Band& band, double title)
-        : all_(all), band_(band), title_(title) {
+    PlateBand(const AllPlates& all, const Band& band, Fold plates, double title)
+        : all_(all), band_(band), fold_(plates), title_(title) {
         const double em = band.words;
         const bool full = band.fold == Fold::None;
         grid_ = {.at = {band.x, band.y},
@@ -139,7 +139,7 @@ public:
 
 private:
     Fold foldOf(const PlatesOfNamespace& ns) const {
-        return ns.system ? std::max(band_.fold, Fold::Line) : band_.fold;
+        return ns.system ? std::max(fold_, Fold::Line) : fold_;
     }
 
     // An area counts the plates that it leaves out at the end of its heading.
@@ -182,6 +182,7 @@ private:
 
     const AllPlates& all_;
     const Band band_;
+    const Fold fold_;
     const double title_;
     PlateGrid grid_;
     std::map<std::size_t, std::vector<std::size_t>> shown_; // A namespace shows these plates.
@@ -202,9 +203,11 @@ void layOutWorkloads(FrameBuilder& frame) {
     frame.widenTo(
         std::min(widest, emsOfPlate * frame.words * static_cast<double>(all.line.size())));
     auto& workloads = frame.layout.subject.emplace<WorkloadsLayout>();
-    PlateBand band(all, frame.bandAt(8),
+    const Fit& fit = frame.layout.fit;
+    // Plates cut long names before workers have to count the pods that they cannot name.
+    PlateBand band(all, frame.bandAt(8), fit.workers == Fold::Least ? Fold::Least : fit.band,
                    room.empty() ? frame.words * titleWords / smallWords
-                                : room.lettering.px(titleWords, frame.layout.fit.scale));
+                                : room.lettering.px(titleWords, fit.scale));
     const double y = band.arrange(frame.onPage() ? all.line.size()
                                   : room.empty() ? mostWithoutOne
                                                  : mostInARoom);
