@@ -238,7 +238,7 @@ private Q_SLOTS:
         high.show();
         QCOMPARE(bar.height(), 52);
         bar.setLanes(TimelineBar::Lanes::Five);
-        QCOMPARE(bar.height(), 88);
+        QCOMPARE(bar.height(), 98);
         QVERIFY(bar.lane()->hasFiveLanes());
     }
 

@@ -76,7 +76,7 @@ QListView#palette::item:focus { border: 1px solid @lead; }
 QPlainTextEdit#terminal { font-family: "JetBrains Mono"; font-size: 13px; padding: 2px 12px; }
 QTableView { font-size: 12px; gridline-color: @line; padding: 2px 4px; }
 QTreeView { background: @panel; color: @ink; outline: 0; }
-QTableView::item:selected { background: @road; color: @ink; }
+QTableView::item:selected { background: @line; color: @ink; }
 QHeaderView { background: @panel; }
 QHeaderView::section, QTableCornerButton::section { background: @panel; color: @ink2; border: 0;
     border-bottom: 1px solid @line; padding: 4px 3px; font-size: 12px; font-weight: 600; }
@@ -90,10 +90,10 @@ QDialog QTableView QHeaderView::section:vertical { padding: 0 10px; }
 QFileDialog { min-width: 780px; }
 QFileDialog QAbstractItemView::item { padding: 4px; border: 0; }
 QFileDialog QAbstractItemView::item:hover { background: @hover; }
-QFileDialog QAbstractItemView::item:selected { background: @road; color: @ink; }
+QFileDialog QAbstractItemView::item:selected { background: @line; color: @ink; }
 QFileDialog QListView#sidebar { background: @canvas; min-width: 130px; }
 QFileDialog QToolButton { padding: 6px; }
-QFileDialog QToolButton:checked { background: @road; }
+QFileDialog QToolButton:checked { background: @line; }
 QSplitter { qproperty-handleWidth: 10; }
 QSplitter::handle { image: url(:/icons/grip.svg); }
 QMessageBox QLabel#qt_msgbox_label { font-size: 14px; padding: 6px 0 12px 0; }
@@ -157,22 +157,25 @@ QToolButton#fold:checked, QToolButton#foldFirst:checked { background: transparen
         {"@canvas", Tone::Canvas}, {"@panel", Tone::Panel},  {"@line2", Tone::Border},
         {"@line", Tone::Line},     {"@ink2", Tone::InkSoft}, {"@ink3", Tone::InkFaint},
         {"@ink", Tone::Ink},       {"@hover", Tone::Hover},  {"@lead", Tone::Leader},
-        {"@fail", Tone::Failed},   {"@road", Tone::Road},
+        {"@fail", Tone::Failed},
     };
     for (const auto& [word, tone] : words)
         sheet.replace(QLatin1String(word), colour(tone, theme).name());
     sheet.replace(QLatin1String("@theme"),
                   theme == Theme::Light ? QLatin1String("light") : QLatin1String("dark"));
     // Letters, and the lines that hold them, follow the size that the person chose.
-    static const QRegularExpression size(QStringLiteral("(?:font-size|min-height): ([0-9.]+)px"));
+    static const QRegularExpression size(
+        QStringLiteral("(?:(?<letters>font-size)|min-height): (?<px>[0-9.]+)px"));
     QString out;
     qsizetype from = 0;
     for (auto found = size.globalMatch(sheet); found.hasNext();) {
         const QRegularExpressionMatch one = found.next();
-        out += sheet.mid(from, one.capturedStart(1) - from);
+        out += sheet.mid(from, one.capturedStart("px") - from);
+        const double px = one.captured("px").toDouble() * larger;
         // Qt reads whole pixels only, and leaves out any other size without a word.
-        out += QString::number(qRound(panelPixels(one.captured(1).toDouble() * larger)));
-        from = one.capturedEnd(1);
+        out +=
+            QString::number(qRound(one.hasCaptured("letters") ? panelPixels(px) : px * boxScale()));
+        from = one.capturedEnd("px");
     }
     return out + sheet.mid(from);
 }

@@ -13,7 +13,7 @@ namespace maqueta::views {
 namespace {
 
 constexpr int lowBar = 52;
-constexpr int tallBar = 88;
+constexpr int tallBar = 98;
 
 } // namespace
 

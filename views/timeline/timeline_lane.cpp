@@ -90,7 +90,7 @@ TimeScale TimelineLane::scale() const {
 }
 
 int TimelineLane::laneY(Lane lane) const {
-    return five_ ? int(11 + 13.2 * static_cast<int>(lane)) : 20;
+    return five_ ? 12 + 14 * static_cast<int>(lane) : 20;
 }
 
 std::vector<RulerLabel> TimelineLane::labels() const {

@@ -14,6 +14,9 @@ using Says = cluster::TalkRule::Says;
 
 namespace {
 
+constexpr int mostRowsAtOnce = 12;
+constexpr int rowsAroundTheTable = 7; // The headings, the sentences and the button take so many.
+
 // A tint lets both themes' ground through. What no policy judges has none.
 QBrush tintOfVerdict(Says says, const QPalette& palette) {
     using views::Tone;
@@ -34,7 +37,6 @@ WhoTalksBox::WhoTalksBox(QWidget* parent)
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(QStringLiteral("whoTalks"));
     setWindowTitle(tr("Who may talk to whom"));
-    resize(720, 460);
     auto* rows = new QVBoxLayout(this);
     rows->setContentsMargins(16, 14, 16, 14);
     rows->setSpacing(10);
@@ -49,8 +51,7 @@ WhoTalksBox::WhoTalksBox(QWidget* parent)
     table_->setEditTriggers(QAbstractItemView::NoEditTriggers);
     table_->setSelectionMode(QAbstractItemView::SingleSelection);
     table_->setAccessibleName(windowTitle());
-    table_->verticalHeader()->setMinimumSectionSize(2 * fontMetrics().height());
-    table_->verticalHeader()->setSectionResizeMode(QHeaderView::Stretch);
+    table_->verticalHeader()->setDefaultSectionSize(2 * fontMetrics().height());
     says_->setWordWrap(true);
     says_->setMinimumHeight(2 * fontMetrics().lineSpacing());
     says_->setAlignment(Qt::AlignTop);
@@ -68,6 +69,10 @@ QString WhoTalksBox::nameOf(const cluster::TalkingWorkload& workload) {
 void WhoTalksBox::setRules(const cluster::WhoTalks& rules) {
     rules_ = rules;
     const int count = int(rules.workloads.size());
+    if (count != table_->rowCount()) {
+        const int row = table_->verticalHeader()->defaultSectionSize();
+        resize(22 * row, (std::min(count, mostRowsAtOnce) + rowsAroundTheTable) * row);
+    }
     table_->clear();
     table_->setRowCount(count);
     table_->setColumnCount(count);
