@@ -176,6 +176,19 @@ private Q_SLOTS:
         QVERIFY(!inkOf("12 NotReady").isEmpty() || !inkOf("12 NotReady · 0 pods").isEmpty());
     }
 
+    void aCutMarksTheTilesThatHaveLostTheControlPlane() {
+        cluster::Picture picture = clusterOf(2, {{"general", 13}});
+        picture.machines.push_back(node("control-plane-1", "", {}));
+        picture.machines.back().spec.role = cluster::Role::ControlPlane;
+        cluster::FaultPicture& cut = picture.faults.emplace_back();
+        cut.machines = {1, 26};
+        cut.others = {0, 2, 4};
+        const diagram::Layout layout = diagram::layoutOf(picture);
+        const auto census = diagram::censusOf(picture, *layout.fleet, layout.workers);
+        QCOMPARE(census.zones[0].cutOff, 3U);
+        QCOMPARE(census.zones[1].cutOff, 0U);
+    }
+
     void wordsNeverMeetWhateverTheShapeOfTheCluster() {
         for (cluster::Picture picture :
              {clusterOf(1, {{"only", 25}}), clusterOf(12, {{"general", 6}, {"batch", 1}}),

@@ -6,6 +6,7 @@
 #include "views/canvas/fleet/tile_painter.h"
 #include "views/canvas/words.h"
 #include "views/style/texts.h"
+#include "views/style/trace_words.h"
 
 namespace maqueta::views {
 namespace {
@@ -153,7 +154,7 @@ QString TileItem::spoken() const {
     for (const cluster::FaultPicture& fault : canvas().picture().faults)
         if ((fault.kind || fault.process.valid()) &&
             std::ranges::count(fault.machines, index()) > 0)
-            lines << faultName(fault);
+            lines << sentenceText(fault.says);
     for (const cluster::PodPicture& pod : pods) {
         if (!isHere(pod) || !m.ready || lines.size() >= mostLines) continue;
         if (const cluster::Trouble trouble = canvas().picture().troubleOf(pod); !trouble.empty())

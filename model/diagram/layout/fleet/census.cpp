@@ -27,14 +27,24 @@ bool isOwnTaint(std::string_view taint) {
                         [&](std::string_view key) { return taint.starts_with(key); });
 }
 
+// It is the side with fewer control planes, and else the smaller one.
+const std::vector<std::uint32_t>& weakerSideOf(const cluster::FaultPicture& cut,
+                                               const cluster::Picture& picture) {
+    const auto strength = [&](const std::vector<std::uint32_t>& side) {
+        const auto controls = [&](std::uint32_t m) {
+            return picture.machines[m].spec.role == cluster::Role::ControlPlane;
+        };
+        return std::pair(std::count_if(side.begin(), side.end(), controls), side.size());
+    };
+    return strength(cut.machines) <= strength(cut.others) ? cut.machines : cut.others;
+}
+
 // Returns a state for each machine, with what its faults and its pods say of it.
 std::vector<TileState> statesOfMachines(const cluster::Picture& picture) {
     std::vector<TileState> states(picture.machines.size());
     for (const cluster::FaultPicture& fault : picture.faults) {
         if (fault.isCut()) {
-            const bool first = fault.machines.size() <= fault.others.size();
-            for (const std::uint32_t m : first ? fault.machines : fault.others)
-                states[m].cutOff = true;
+            for (const std::uint32_t m : weakerSideOf(fault, picture)) states[m].cutOff = true;
         } else if (fault.kind || fault.process.valid()) {
             for (const auto* side : {&fault.machines, &fault.others})
                 for (const std::uint32_t m : *side) states[m].faulty = true;

@@ -67,11 +67,12 @@ struct GroupMember {
     bool urgent = false;
 };
 
-// "zone-2" comes before "zone-10", and those without a name come last.
+// "zone-2" comes before "zone-10", "8 CPU" before "16 CPU", and those without a name come last.
 bool beforeByName(std::string_view a, std::string_view b) {
     const auto key = [](std::string_view name) {
         const std::size_t digits = name.find_last_not_of("0123456789") + 1;
-        return std::tuple(name.empty(), name.substr(0, digits), name.size(), name);
+        const std::size_t leading = std::min(name.find_first_not_of("0123456789"), name.size());
+        return std::tuple(name.empty(), leading, name.substr(0, digits), name.size(), name);
     };
     return key(a) < key(b);
 }
