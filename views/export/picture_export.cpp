@@ -175,19 +175,14 @@ QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFo
     if (!kinds.isEmpty())
         lines << ExportText::tr("Left out, because it is simulated in part or not at all: %1")
                      .arg(kinds.join(QStringLiteral(", ")));
-    // A figure tells the rest in its foot.
-    if (options.figure && infoOf(format).nature == Nature::Drawn) return lines.join('\n');
+    // A drawn picture says by itself what has no room on it.
+    if (infoOf(format).nature != Nature::Outline) return lines.join('\n');
     const diagram::Layout layout =
         diagram::layoutOf(*frame.picture, screenLayout(frame, options), frame.application);
     std::size_t plates = 0;
     for (const diagram::MoreNote& more : layout.more) plates += more.count;
     if (plates > 0)
         lines << ExportText::tr("Workloads and Services that have no room: %1").arg(plates);
-    const diagram::SignBand* band = layout.signs();
-    if (band && band->callEdgesUnseen > 0 && infoOf(format).nature != Nature::Outline)
-        lines << ExportText::tr("Calls between Services that have no room: %1. draw.io, Mermaid "
-                                "and DOT show them.")
-                     .arg(band->callEdgesUnseen);
     return lines.join('\n');
 }
 

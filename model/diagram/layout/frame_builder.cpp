@@ -46,8 +46,10 @@ double FrameBuilder::legendHeight() const {
     if (asTiles()) return 0; // The fleet has a legend of its own.
     // A wide picture has room for its signs in one row.
     constexpr double widthOfOneRow = 76;
-    const double rows = width_ >= widthOfOneRow * words && picture.faults.empty() ? 1 : 2;
-    return options.legend && layout.fit.legend ? rows * (words + 7) + 5 : 0;
+    const double rows = width_ >= widthOfOneRow * words && picture.faults.size() < 2 ? 1 : 2;
+    // The badges of faults stay explained for as long as the workers have room for their names.
+    const bool explains = !picture.faults.empty() && layout.fit.workers != Fold::Least;
+    return options.legend && (layout.fit.legend || explains) ? rows * (words + 7) + 5 : 0;
 }
 
 double FrameBuilder::lowest() const {

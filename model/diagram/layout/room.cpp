@@ -12,11 +12,12 @@ struct FoldStep {
     bool legend;
     int words;
 };
+constexpr int mostWords = 24;
 constexpr FoldStep foldSteps[] = {
-    {Fold::None, Fold::None, true, 19},   {Fold::None, Fold::None, false, 19},
-    {Fold::Low, Fold::None, false, 19},   {Fold::Low, Fold::Low, false, 20},
-    {Fold::Line, Fold::Low, false, 21},   {Fold::Line, Fold::Line, false, 24},
-    {Fold::Line, Fold::Least, false, 24}, {Fold::Least, Fold::Least, false, 24}};
+    {Fold::None, Fold::None, true, 19},          {Fold::None, Fold::None, false, 19},
+    {Fold::Low, Fold::None, false, 19},          {Fold::Low, Fold::Low, false, 20},
+    {Fold::Line, Fold::Low, false, 21},          {Fold::Line, Fold::Line, false, mostWords},
+    {Fold::Line, Fold::Least, false, mostWords}, {Fold::Least, Fold::Least, false, mostWords}};
 
 // Fonts come in whole units, so a scale lets the smallest text have a whole number of them. These
 // steps also keep a small change of the cluster from moving the picture.
@@ -44,9 +45,12 @@ Fit fitFor(const Room& room, const std::function<bool(const Fit&)>& fits) {
             return Fit{scale, room.lettering.px(smallWords, scale), step.band, step.workers,
                        step.legend};
         };
-        int low = static_cast<int>(std::ceil(room.lettering.smallest / largest)), high = step.words;
+        // A narrow room has no larger scale, whatever is folded.
+        int low =
+            std::min(static_cast<int>(std::ceil(room.lettering.smallest / largest)), mostWords);
+        int high = std::max(low, step.words);
         fit = at(high);
-        if (low > high || !fits(fit)) continue;
+        if (!fits(fit)) continue;
         if (step.workers == Fold::Least)
             return fit; // They would fit at any scale, with less on them.
         while (low < high) {
