@@ -14,7 +14,8 @@ constexpr double aroundNote = 5;
 
 // Rows are so many small words high, and names so many long, at each fold.
 constexpr double rowLines[] = {1.45, 1.3, linePitch, linePitch};
-constexpr double rowNames[] = {11, 9, 7, leastName};
+constexpr double rowNames[] = {12, 12, 9, leastName};
+constexpr double highestRowLine = 2.2;
 
 std::size_t roundedUp(std::size_t count, std::size_t step) {
     constexpr std::size_t least = 6;
@@ -200,7 +201,9 @@ double CardPlan::wholeHeight() const {
 }
 
 double CardPlan::usefulHeight() const {
-    return std::max(wholeHeight(), heightOfLarge(largestRadius()));
+    const double large = heightOfLarge(largestRadius());
+    const double rows = heightOfRows({measures_, highestRowLine * like_.words, wholeName});
+    return std::max(wholeHeight(), std::isinf(large) ? rows : large);
 }
 
 bool CardPlan::holds(double height) const {
@@ -223,7 +226,7 @@ bool CardPlan::placeLarge(std::span<WorkerCard* const> cards) const {
 }
 
 void CardPlan::placeRows(std::span<WorkerCard* const> cards) const {
-    constexpr double highestLine = 2.2, step = 0.15, roomyName = 14;
+    constexpr double step = 0.15, roomyName = 14;
     const auto allFit = [&](const PodRows& size, bool brief) {
         for (std::size_t i = 0; i < cards.size(); ++i) {
             const PodSet& set = podsOf(contents_.cards[i]);
@@ -236,7 +239,8 @@ void CardPlan::placeRows(std::span<WorkerCard* const> cards) const {
     const PodRows least = rowsOf(0);
     const bool brief = !allFit(least, false);
     PodRows size = least;
-    for (double line = highestLine * like_.words; line > least.line; line -= step * like_.words) {
+    for (double line = highestRowLine * like_.words; line > least.line;
+         line -= step * like_.words) {
         const PodRows larger{measures_, line, std::max(least.longestName, roomyName)};
         if (!allFit(larger, brief)) continue;
         size = larger;

@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 
 namespace maqueta::diagram {
 namespace {
 
 constexpr double visitsWidth = 3.9; // It counts small words, as the next does.
 constexpr double longVisits = 5.8;
+constexpr double shortName = 7; // It stays in one line below a pod.
 constexpr double besideLargePod = 8;
 constexpr double beforePodName = 5;
 constexpr double betweenPodColumns = 12; // A request passes there.
@@ -37,11 +39,13 @@ double flowLarge(const LargePods& size, const PodSet& set, const Box& area, std:
     const auto widthOf = [&](std::size_t i) {
         if (i >= set.pods.size()) return least;
         const NamedPod& pod = set.pods[i];
-        const double name = cellOf(cellOf(pod.name) > 1.2 * pitch ? pod.broken : pod.name);
+        const double name =
+            cellOf(pod.name > shortName && cellOf(pod.name) > 1.2 * pitch ? pod.broken : pod.name);
         return std::min(area.w, std::max(name, hasFigure(i) ? visitsWidth * size.words : 0));
     };
     count = std::max(count, set.pods.size());
     double y = area.y;
+    std::size_t rows = 0;
     for (std::size_t first = 0, end = 0; first < count; first = end) {
         double taken = 0, wanted = 0;
         for (; end < count && taken + widthOf(end) <= area.w + 0.01; ++end) taken += widthOf(end);
@@ -66,8 +70,15 @@ double flowLarge(const LargePods& size, const PodSet& set, const Box& area, std:
         }
         y += above + size.radius + below + lines * line;
         if (end < count) y += apart / 2;
+        if (first < last) ++rows;
     }
-    return y - area.y;
+    // Rows are tidier than many long names, and their pods are about as large as small ones here.
+    const auto isLong = [](const NamedPod& pod) {
+        return std::min(pod.name, pod.broken) > shortName;
+    };
+    const bool untidy = std::count_if(set.pods.begin(), set.pods.end(), isLong) > 2 ||
+                        (rows > 2 && size.radius < 1.3 * size.words);
+    return untidy ? std::numeric_limits<double>::infinity() : y - area.y;
 }
 
 double rowRadius(const PodRows& size) {

@@ -20,7 +20,8 @@ inline constexpr double wholeName = 1000;
 struct LargePods : PodMeasures {
     double radius = 0;
 
-    // Returns the height of the pods in that width, with room for `count` of them.
+    // Returns the height of the pods in that width, with room for `count` of them. It is
+    // infinite where they would look untidy.
     double height(const PodSet& set, double width, std::size_t count) const;
     void place(const PodSet& set, const Box& area, std::vector<PodSlot>& out) const;
 };
