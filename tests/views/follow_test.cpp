@@ -35,6 +35,15 @@ class FollowTest : public QObject {
         scene.render(&painter, image.rect(), all);
         return image;
     }
+    // Returns the box around all pixels that differ, so that a failure says where to look.
+    static QRect whereUnlike(const QImage& a, const QImage& b) {
+        QRect box;
+        if (a == b) return box;
+        for (int y = 0; y < a.height(); ++y)
+            for (int x = 0; x < a.width(); ++x)
+                if (a.pixel(x, y) != b.pixel(x, y)) box |= QRect(x, y, 1, 1);
+        return box;
+    }
     // Pixels of which a colour is plainly another one, in a thousand.
     static double unlike(const QImage& a, const QImage& b) {
         if (a.size() != b.size()) return 1000;
@@ -53,7 +62,7 @@ private Q_SLOTS:
     void fromPictureToPicture_data() {
         QTest::addColumn<int>("workers");
         QTest::newRow("cards") << 4;
-        QTest::newRow("compact cards") << 33;
+        QTest::newRow("tiles") << 33;
     }
     void fromPictureToPicture() {
         QFETCH(int, workers);
@@ -88,7 +97,7 @@ private Q_SLOTS:
             fresh.setFrame(frame);
             QCOMPARE(follower.walk(), fresh.walk());
             QCOMPARE(follower.extent(), fresh.extent());
-            QCOMPARE(drawn(follower), drawn(fresh));
+            QCOMPARE(whereUnlike(drawn(follower), drawn(fresh)), QRect());
         }
         views::Stock stock;
         const QImage plain = shown(follower, nullptr);

@@ -122,7 +122,8 @@ void drawGhost(Drawing& d, const CanvasScene& scene) {
 
 void drawOpinions(Drawing& d, const CanvasScene& scene) {
     const Marks& marks = scene.marks();
-    if (marks.context.pinned) return;
+    // Tiles have no room for them. The label at the pointer tells of the one below it.
+    if (marks.context.pinned || scene.layout().fleet) return;
     for (const NodeOpinion& opinion : marks.context.opinions) {
         const std::int32_t machine = indexOf(scene.picture(), opinion.node);
         if (machine < 0) continue;
