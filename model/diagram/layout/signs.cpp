@@ -20,19 +20,18 @@ struct SignForm {
     int lines;
     double padding; // above and below the lines together
     double betweenRows;
-    bool tellsKind;   // A sign keeps room for its kind and port.
-    bool wordsArrows; // The gutters keep room for the words of arrows.
+    bool roomy; // Signs keep room for their kind and port, and gutters for the words of arrows.
 };
 // The first of them is for one row alone.
-constexpr SignForm signForms[] = {{3, 0.7, 0.5, true, true},
-                                  {2, 0.6, 0.6, true, true},
-                                  {1, 0.7, 0.55, true, true},
-                                  {1, 0.3, 0.35, false, false}};
+constexpr SignForm signForms[] = {
+    {3, 0.7, 0.5, true}, {2, 0.6, 0.6, true}, {1, 0.7, 0.55, true}, {1, 0.3, 0.35, false}};
 constexpr double betweenSigns = 0.8;
 constexpr int seldomLong = 8, oftenLong = 3; // One box in so many may take several columns.
 constexpr double wordedGap = arrowWord + 0.35;
 constexpr double smallLine = 1.25;
 constexpr std::size_t pillsInBand = 4;
+// No screen holds more, so a large cluster is not planned in full at each try.
+constexpr std::size_t mostInBand = 240;
 constexpr std::size_t mostWithoutRoom = 60;
 
 // It estimates how much room the words of signs take, because a layout has no fonts.
@@ -56,8 +55,8 @@ public:
         if (form_.lines > 1) return std::max(first, (form_.lines == 2 ? 16.5 : 11.5) * w_);
         if (const cluster::IngressPicture* ingress = ingressAt(frame_.picture, sign.number))
             return first + 4.6 * w_ +
-                   (form_.tellsKind ? std::min(small(ingress->hosts()), 12 * w_) + w_ : 0);
-        return first + (form_.tellsKind ? 7.5 * w_ : 0);
+                   (form_.roomy ? std::min(small(ingress->hosts()), 12 * w_) + w_ : 0);
+        return first + (form_.roomy ? 7.5 * w_ : 0);
     }
     double pillWidth(const SignList& list) const {
         double width = (form_.lines == 1 ? 10 : 8.5) * w_;
@@ -70,7 +69,7 @@ public:
         const LocalPattern& local = frame_.options.local;
         const double first = (signLead + 1) * w_ + name(policy.title, 1);
         const double says = small(local ? policy.says.text(local) : policy.says.text()) + w_;
-        if (!form_.tellsKind) return first + says;
+        if (!form_.roomy) return first + says;
         const double kind = small("NetworkPolicy") + w_;
         return policy.lines == 1 ? first + kind + says : std::max(first + kind, says + w_);
     }
@@ -94,8 +93,8 @@ private:
     double w_;
 };
 
-// Places the policies in rows from `y` on, and returns the y below them. They take one line or two,
-// whichever is lower, but two where one would cut their words.
+// Places the policies in rows from the top of the room on, and returns the y below them. They take
+// one line or two, whichever is lower, but two where one would cut their words.
 double placePolicies(std::vector<PolicySign>& policies, const SignSizes& sizes, const Box& room,
                      double gap) {
     if (policies.empty()) return room.y;
@@ -144,7 +143,7 @@ public:
         , form_(form)
         , sizes_(frame, form)
         , w_(band.words)
-        , forArrow_((form.wordsArrows ? wordedGap : 1.2) * w_)
+        , forArrow_((form.roomy ? wordedGap : 1.2) * w_)
         , pill_(list.pills > 0 ? sizes_.pillWidth(list) : 0) {}
 
     // Returns nothing when the signs or their arrows need more than a row.
@@ -186,7 +185,7 @@ public:
         const double indent = pill_ + (calls || list_.pills > 0 ? gutters.betweenColumns : 0);
         // The lowest form gives a heading a cell, and the others give it a line of its own.
         using Begins = SignColumns::Begins;
-        const Begins heading = form_.tellsKind ? Begins::Row : Begins::Group;
+        const Begins heading = form_.roomy ? Begins::Row : Begins::Group;
         std::vector<SignColumns::Need> needs;
         std::vector<Box*> boxes;
         out.headings.reserve(list_.namespaces);
@@ -211,7 +210,7 @@ public:
         }
         const SignColumns columns =
             signColumnsFor(needs, band_.width - indent, gutters.betweenColumns,
-                           form_.tellsKind ? seldomLong : oftenLong);
+                           form_.roomy ? seldomLong : oftenLong);
         const double height = sizes_.height(form_.lines), x = band_.x + indent;
         const double pitch = height + gutters.betweenRows;
         double y = out.bottom; // Each heading with a line of its own pushes the rows below it down.
@@ -287,7 +286,7 @@ private:
             out.callEdgesUnseen += !call.always;
         }
         // The note also has the word that narrow gutters lack.
-        if (out.callEdgesUnseen == 0 && (form_.wordsArrows || out.callEdges.empty())) return;
+        if (out.callEdgesUnseen == 0 && (form_.roomy || out.callEdges.empty())) return;
         out.callsNote = {x, out.bottom + gutters.betweenRows / 2, gutters.right - x, 1.2 * w_};
         out.bottom = out.callsNote.bottom() - gutters.betweenRows;
     }
@@ -327,8 +326,6 @@ SignPlan planSigns(const FrameBuilder& frame, const Band& band, const SignList& 
 
 // Leaves out as few signs as it must. Policies give way before the signs do.
 SignList signsThatFit(const FrameBuilder& frame, const Band& band, const SignList& all) {
-    // No band holds more, so a large cluster is not planned in full at each try.
-    constexpr std::size_t mostInBand = 400;
     const auto first = [&](std::size_t count) {
         const std::size_t signs = std::min(count, all.signs.size() - all.pills);
         return all.only(2, signs, count - signs);
@@ -357,8 +354,7 @@ std::string Sign::kindName() const {
 
 SignBand placeSigns(FrameBuilder& frame, const Band& band) {
     const SignList& all = keptSignList(frame);
-    const std::size_t most =
-        band.height > 0 ? all.signs.size() + all.policies.size() : mostWithoutRoom;
+    const std::size_t most = band.height > 0 ? mostInBand : mostWithoutRoom;
     const SignList list = band.fold == Fold::Least && band.height > 0
                               ? signsThatFit(frame, band, all)
                               : all.only(pillsInBand, most, most);
