@@ -58,7 +58,7 @@ GlossaryBox::GlossaryBox(const cluster::Picture& picture, QWidget* parent)
     words_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     words_->setStyleSheet(QStringLiteral(
         "QTreeView { border: 0; border-bottom: 1px solid palette(mid); outline: 0; }"
-        "QTreeView::item { padding: 4px; }"
+        "QTreeView::item { padding: 4px; border: 0; }"
         "QTreeView::item:selected { background: palette(text); color: palette(base); }"));
     title_->setObjectName(QStringLiteral("sideTitle"));
     plain_->setObjectName(QStringLiteral("soft"));

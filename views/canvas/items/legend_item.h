@@ -14,6 +14,7 @@ class LegendItem final : public PartItem {
 public:
     explicit LegendItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Ground) {}
     QString spoken() const override { return {}; }
+    bool inFocus() const override { return true; }
 
 protected:
     void draw(Drawing& d) override;

@@ -96,6 +96,16 @@ void drawCrownOrKey(Drawing& d, QPointF at, bool crown, const QColor& ink, doubl
         d.strokeAt(at, keyGlyph(), ink, d.look().stroke(2.2), scale);
 }
 
+QPainterPath proxyGlyph() {
+    QPainterPath path(QPointF(-6, 8));
+    path.lineTo(-6, -7);
+    path.lineTo(4, -7);
+    path.lineTo(8, -2.5);
+    path.lineTo(4, 2);
+    path.lineTo(-6, 2);
+    return path;
+}
+
 void drawQuestionMark(Drawing& d, QPointF at, int number, bool answered, bool good) {
     const Look& look = d.look();
     const double r = std::max(9.0, look.px(12) * 0.68);

@@ -13,13 +13,14 @@ namespace {
 using SeenKeys = std::set<std::string_view>;
 
 constexpr std::string_view keysByImportance[] = {
-    "Crown",     "Key",         "LostVisit", "Missed",  "Unschedulable", "Failed",    "Troubled",
-    "Unknown",   "FullQuota",   "Blocked",   "NoEntry", "PreVote",       "Vote",      "Hourglass",
-    "Countdown", "Timer",       "New",       "Old",     "Visit",         "Waiting",   "Starting",
-    "Running",   "Terminating", "Cordon",    "Taint",   "Request",       "Heartbeat", "Replication",
-    "Watch",     "Ready",       "Asks",      "Fence",   "Restarts",      "Requested", "Used",
-    "Disk",      "Containers",  "Succeeded", "Dial",    "Quota",         "Ordinal",   "Flag",
-    "Handle",    "Reply",       "Switch"};
+    "Crown",    "Key",        "LostVisit", "Missed",      "Unschedulable", "Failed",
+    "Troubled", "Unknown",    "FullQuota", "Blocked",     "NoEntry",       "PreVote",
+    "Vote",     "Hourglass",  "Countdown", "Timer",       "New",           "Old",
+    "Visit",    "Waiting",    "Starting",  "Running",     "Terminating",   "Cordon",
+    "Taint",    "Request",    "Heartbeat", "Replication", "Watch",         "Ready",
+    "Asks",     "Fence",      "Restarts",  "Proxy",       "Requested",     "Used",
+    "Disk",     "Containers", "Succeeded", "Dial",        "Quota",         "Ordinal",
+    "Flag",     "Handle",     "Reply",     "Switch"};
 
 std::string_view keyOfLook(const cluster::PodPicture& pod) {
     using enum cluster::PodLook;
@@ -58,6 +59,7 @@ void seePods(SeenKeys& seen, const cluster::Picture& picture, const diagram::Lay
 void seeCards(SeenKeys& seen, const cluster::Picture& picture, const diagram::Layout& layout) {
     for (const diagram::WorkerCard& card : layout.workers) {
         seen.insert("Switch");
+        if (card.rows.proxyRow) seen.insert("Proxy");
         if (card.bars) seen.insert({"Requested", "Used"});
         if (!card.taintBox.empty() && !card.taints.empty()) seen.insert("Taint");
         if (picture.machines[card.machine].unschedulable) seen.insert("Cordon");

@@ -74,7 +74,7 @@ std::vector<SignGroup> signsOfTraffic() {
          SignText::tr("People outside the cluster send their requests from here."),
          face({.kind = Kind::Visitors,
                .title = CanvasText::tr("Visitors"),
-               .second = {SignText::tr("40/s")},
+               .second = {CanvasText::tr("%1 per s").arg(40)},
                .lines = 1})},
         {SignText::tr("Service"),
          SignText::tr(
@@ -87,6 +87,13 @@ std::vector<SignGroup> signsOfTraffic() {
         {SignText::tr("Ingress"),
          SignText::tr("The way in from outside. It picks a Service by host and path."),
          face({.kind = Kind::Ingress, .title = "shop", .lines = 1})},
+        {QStringLiteral("kube-proxy"),
+         SignText::tr(
+             "The rules on this node that send a request for a Service to one of its pods."),
+         [](Drawing& d, QPointF at, double) {
+             d.strokeAt(at, proxyGlyph(), d(Tone::InkSoft), 1.4);
+         },
+         "Proxy", QStringLiteral("kube-proxy")},
         {SignText::tr("Call"),
          SignText::tr("The pods at the tail send requests to the Service at the head."),
          call(false), "Asks", SignText::tr("sends requests to"), 2},

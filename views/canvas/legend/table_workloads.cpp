@@ -3,6 +3,7 @@
 #include "views/canvas/items/workloads/pod_painter.h"
 #include "views/canvas/items/workloads/pod_signs.h"
 #include "views/canvas/legend/sign_table.h"
+#include "views/style/glyphs.h"
 
 #include <algorithm>
 
@@ -46,6 +47,17 @@ SignPainter container(Role role, State state) {
 SignPainter plain(bool hollow) {
     return [=](Drawing& d, QPointF at, double half) {
         paintPlainPod(d, at, std::min(half, 11.0), {.hollow = hollow});
+    };
+}
+
+// A row of the legend has no room for the number, but the fill still has to be that of a version.
+SignPainter version(int number, bool old) {
+    return [=](Drawing& d, QPointF at, double half) {
+        const QColor hue = workloadHue(0, d.look().theme);
+        fillVersioned(d, at, half, hue, old);
+        d.stroke(hexagon(at, half), hue, d.look().stroke(half / 9.5));
+        drawVersion(d, at, versionThatFits(d.look(), number, half),
+                    d(old ? Tone::Ink : Tone::Panel));
     };
 }
 
@@ -137,10 +149,10 @@ std::vector<SignGroup> signsOfWorkloads() {
          pod(Ready, {.hue = hueCount + 1})},
         {SignText::tr("Newest revision"),
          SignText::tr("During a rollout each pod wears its version. The newest is full."),
-         pod(Ready, {.version = 2}), "New", SignText::tr("newest version")},
+         version(2, false), "New", SignText::tr("newest version")},
         {SignText::tr("Older revision"),
-         SignText::tr("This pod is of an older version, and will be replaced."),
-         pod(Ready, {.old = true, .version = 1}), "Old", SignText::tr("older version")},
+         SignText::tr("This pod is of an older version, and will be replaced."), version(1, true),
+         "Old", SignText::tr("older version")},
         {SignText::tr("Older template"),
          SignText::tr("An old pod is half full where its version has no room."),
          pod(Ready, {.old = true})},
