@@ -48,7 +48,7 @@ views::Caption presentCaption(const cluster::Picture& picture) {
     for (const cluster::PodPicture& pod : picture.pods)
         if (pod.look != cluster::PodLook::Ready && pod.phase != "Failed")
             if (const cluster::Trouble trouble = picture.troubleOf(pod); !trouble.empty())
-                return troubleCaption(pod.name, trouble);
+                return troubleCaption(pod.workload, trouble);
     if (const cluster::VisitsPicture visits = picture.visits(); visits.perSecond > 0)
         return {PresentText::tr("Visitors keep coming, %1 a second.").arg(visits.perSecond),
                 visits.answeredOfThousand == 1000 ? PresentText::tr("All of them get an answer.")

@@ -3,7 +3,6 @@
 #include "views/canvas/items/workloads/pod_painter.h"
 #include "views/canvas/items/workloads/pod_signs.h"
 #include "views/canvas/legend/sign_table.h"
-#include "views/style/glyphs.h"
 
 #include <algorithm>
 
@@ -50,14 +49,9 @@ SignPainter plain(bool hollow) {
     };
 }
 
-// A row of the legend has no room for the number, but the fill still has to be that of a version.
 SignPainter version(int number, bool old) {
     return [=](Drawing& d, QPointF at, double half) {
-        const QColor hue = workloadHue(0, d.look().theme);
-        fillVersioned(d, at, half, hue, old);
-        d.stroke(hexagon(at, half), hue, d.look().stroke(half / 9.5));
-        drawVersion(d, at, versionThatFits(d.look(), number, half),
-                    d(old ? Tone::Ink : Tone::Panel));
+        paintPlainPod(d, at, half, {.version = number, .old = old});
     };
 }
 
