@@ -231,6 +231,40 @@ private Q_SLOTS:
         QVERIFY(window.isWhole());
     }
 
+    void ticksCrowdWhereTimeIsShortened() {
+        const TimelineState state = run();
+        const views::TimeScale scale{0, state.shown, 0, 900};
+        const views::RulerTicks ticks = views::rulerTicks(*state.film, scale, state.shown);
+        QVERIFY(ticks.places.size() > 10);
+        const auto ticksAPixel = [&](double begin, double end) {
+            const double from = scale.x(state.film->movieAt(at(begin)));
+            const double to = scale.x(state.film->movieAt(at(end)));
+            const auto within = [&](double x) { return x > from && x <= to; };
+            return double(std::ranges::count_if(ticks.places, within)) / (to - from);
+        };
+        QVERIFY(ticksAPixel(0, 50) > 0);
+        QVERIFY(ticksAPixel(60, 350) > 3 * ticksAPixel(0, 50));
+    }
+
+    void routineBeatsWaitForThePointer() {
+        TimelineBar bar;
+        bar.resize(1366, 52);
+        bar.setState(run());
+        const auto greenPixels = [&] {
+            const QImage lane = bar.lane()->grab().toImage();
+            const QColor green = views::colour(views::Tone::Running, views::Theme::Light);
+            int found = 0;
+            for (int y = 0; y < lane.height(); ++y)
+                for (int x = 0; x < lane.width(); ++x) found += lane.pixelColor(x, y) == green;
+            return found;
+        };
+        QCOMPARE(greenPixels(), 0);
+        bar.lane()->setAttribute(Qt::WA_UnderMouse);
+        QEnterEvent enter({}, {}, {});
+        QCoreApplication::sendEvent(bar.lane(), &enter);
+        QVERIFY(greenPixels() > 0);
+    }
+
     void fiveLanesOnlyWhenChosen() {
         QWidget high;
         high.resize(1600, 1000);

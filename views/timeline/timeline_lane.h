@@ -1,6 +1,6 @@
 // Time to look at and to move through: beats as dots, faults as bolts, snapshots as cameras, acts
 // as large dots; shortened stretches; other branches where they part; the cursor. One lane, or
-// five.
+// five. One lane keeps routine beats back until the pointer or the focus comes.
 //
 // Its axis is movie time, its labels are the cluster's. To assistive tools it is a slider over the
 // shown run, in seconds.
