@@ -126,7 +126,7 @@ private Q_SLOTS:
         QCOMPARE(set.layout.zones[0].name, std::string("a"));
         QVERIFY(set.layout.zones[1].box.contains(set.layout.workers[1].box.centre()));
         QVERIFY(!set.layout.legend.intersects(set.layout.zones[0].box));
-        options.positions["worker-2"] = {40, y + 230}; // below the other: still apart
+        options.positions["worker-2"] = {40, y + set.layout.workers[0].box.h + 64}; // still apart
         set.layout = diagram::layoutOf(set.picture, options);
         QCOMPARE(set.layout.zones.size(), std::size_t(2));
         options.positions["worker-2"] = {40, y + 20}; // on it
