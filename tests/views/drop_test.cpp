@@ -224,25 +224,28 @@ private Q_SLOTS:
     }
 
     void theRoomForAMachineIsGivenBack() {
-        const QRectF before = canvas_->boxOf(machine("worker-1"));
-        const QRectF seen = canvas_->seen();
+        // The picture keeps its room, so the other cards step aside or become narrower.
+        const auto places = [&] {
+            return QList{canvas_->seen(), canvas_->boxOf(machine("worker-1")),
+                         canvas_->boxOf(machine("control-plane-1"))};
+        };
+        const QList<QRectF> before = places();
         for (const char* item : {"worker", "control-plane"}) {
             Drag drag(surface(), item);
             drag.over({600, 60});
-            QVERIFY2(canvas_->seen() != seen, item);
+            QVERIFY2(places() != before, item);
             drag.leave();
-            QCOMPARE(canvas_->boxOf(machine("worker-1")), before);
-            QCOMPARE(canvas_->seen(), seen);
+            QCOMPARE(places(), before);
         }
         // Dropped, but the act is refused: not for ever either.
         Drag drag(surface(), "worker");
         QVERIFY(drag.drop({600, 60}));
-        QVERIFY(canvas_->seen() != seen);
-        QTRY_COMPARE(canvas_->seen(), seen);
+        QVERIFY(places() != before);
+        QTRY_COMPARE(places(), before);
         // Nothing comes of what cannot be.
         Drag member(surface(), "etcd");
         QVERIFY(!member.over({600, 60}));
-        QCOMPARE(canvas_->seen(), seen);
+        QCOMPARE(places(), before);
     }
 
     // What the whole picture takes lights up as a whole, not part by part.
