@@ -38,6 +38,7 @@ ChartData chartOfRows(const QString& title, const std::vector<Row>& rows,
 ChartsPage::ChartsPage(QWidget* parent) : QScrollArea(parent) {
     setFrameShape(QFrame::NoFrame);
     setWidgetResizable(true);
+    setFocusPolicy(Qt::TabFocus);
     setWidget(new QWidget(this));
     widget()->setAutoFillBackground(false);
     viewport()->setAutoFillBackground(false);

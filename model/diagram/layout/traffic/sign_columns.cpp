@@ -16,7 +16,9 @@ SignColumns inSignColumns(const std::vector<SignColumns::Need>& needs, double wi
         const double span = std::clamp(std::ceil((need.width + gap) / pitch - 1e-9), 1.0, count);
         if (need.begins == SignColumns::Begins::Row) last = count;
         const bool movesUp = need.begins == SignColumns::Begins::Nothing && above + span <= count;
-        if (!movesUp && last + span > count) {
+        // The box that begins a group does not end a row, away from the rest of its group.
+        const bool leads = need.begins == SignColumns::Begins::Group && &need != &needs.back();
+        if (!movesUp && last + span + (leads ? 1 : 0) > count) {
             ++out.rows;
             above = std::exchange(last, 0);
         }
