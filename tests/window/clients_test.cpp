@@ -8,6 +8,7 @@
 #include <QClipboard>
 #include <QFile>
 #include <QProcess>
+#include <QRegularExpression>
 #include <QStandardPaths>
 
 using namespace maqueta;
@@ -101,19 +102,37 @@ private Q_SLOTS:
         auto* shell = stage_.window().findChild<app::ShellPage*>();
         QVERIFY(shell);
         stage_.window().dock()->open(shell);
-        QTRY_VERIFY_WITH_TIMEOUT(!shell->text().trimmed().isEmpty(), waitMs); // its prompt
+        const auto prompts = [&] {
+            return shell->text().contains(QRegularExpression("[$#]\\s*$"));
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(prompts(), waitMs);
+        QVERIFY(shell->text().startsWith("kubectl talks to the cluster in this window."));
         QTest::keyClicks(shell, "kubectl get nodes -o name | grep -c control-plane");
         QTest::keyClick(shell, Qt::Key_Return);
         QTRY_VERIFY_WITH_TIMEOUT(shell->text().contains("\n3\n"), waitMs);
         // Its keys are its own: Ctrl+D ends it, and the next key begins anew.
         QTest::keyClick(shell, Qt::Key_D, Qt::ControlModifier);
         QTRY_VERIFY_WITH_TIMEOUT(shell->text().contains("The shell has ended."), waitMs);
-        const QString before = shell->text();
         QTest::keyClick(shell, Qt::Key_Return);
-        QTRY_VERIFY_WITH_TIMEOUT(shell->text() != before, waitMs); // its prompt
+        QTRY_VERIFY_WITH_TIMEOUT(prompts(), waitMs);
         QTest::keyClicks(shell, "echo again | tr a-z A-Z");
         QTest::keyClick(shell, Qt::Key_Return);
         QTRY_VERIFY_WITH_TIMEOUT(shell->text().contains("AGAIN"), waitMs);
+    }
+
+    void bashCompletesKubectl() {
+        if (kubectl_.isEmpty()) QSKIP("there is no kubectl on this machine");
+        qputenv("HOME", runtime_.path().toUtf8()); // Nobody's own prompt is there.
+        qputenv("SHELL", "/bin/bash");
+        app::ShellPage shell(stage_.session(), nullptr);
+        shell.resize(900, 300);
+        shell.show();
+        const auto ends = [&](const char* end) {
+            return shell.text().contains(QRegularExpression(end + QStringLiteral("\\s*$")));
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(ends("[$#]"), waitMs);
+        QTest::keyClicks(&shell, "kubectl rollo\t");
+        QTRY_VERIFY_WITH_TIMEOUT(ends("kubectl rollout"), waitMs);
     }
 };
 
