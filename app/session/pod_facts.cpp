@@ -63,7 +63,7 @@ private:
     QStringList log(const PodContainer& of, bool previous) const {
         QStringList lines;
         for (const Logs::Line& line : Logs::linesOf(of, previous, world_))
-            lines << views::clockText(line.at) + ' ' + words(line.text);
+            lines << views::clockText(line.at) + " [model] " + words(line.text);
         return lines;
     }
 

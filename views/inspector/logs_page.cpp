@@ -58,6 +58,7 @@ void LogsPage::show(const Facts& facts) {
     }
     container_->setAccessibleName(tr("Container"));
     previous_->setText(tr("The run before"));
+    lines_->setToolTip(tr("No program runs in a model, so these lines are the model's own."));
     lines_->setAccessibleName(tr("Logs"));
     showChosen();
 }
@@ -70,9 +71,7 @@ void LogsPage::showChosen() {
     if (part_.object.ns != QLatin1String("default")) command += " -n " + part_.object.ns;
     if (containers_.size() > 1) command += " -c " + QString::fromStdString(chosen.container.name);
     if (previous) command += QLatin1String(" --previous");
-    command_->setText(
-        shownAsIs(tr("No program runs in a model, so these lines are the model's own.") + '\n' +
-                  breakable(command)));
+    command_->setText(shownAsIs(breakable(command)));
     QString text = (previous ? chosen.previousLog : chosen.log).join('\n');
     if (text.isEmpty())
         text = previous ? tr("It has no earlier run.")
