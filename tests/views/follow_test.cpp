@@ -16,6 +16,7 @@ class FollowTest : public QObject {
     static QImage drawn(views::CanvasScene& scene) {
         const QRectF all = scene.extent();
         QImage image(all.size().toSize() / 2, QImage::Format_RGB32);
+        image.fill(Qt::white); // The ground may end within the last row of pixels.
         QPainter painter(&image);
         painter.setRenderHint(QPainter::Antialiasing);
         painter.scale(0.5, 0.5);
@@ -30,6 +31,7 @@ class FollowTest : public QObject {
         scene.setLook(look);
         const QRectF all = scene.extent();
         QImage image(all.size().toSize(), QImage::Format_RGB32);
+        image.fill(Qt::white);
         QPainter painter(&image);
         painter.setRenderHint(QPainter::Antialiasing);
         scene.render(&painter, image.rect(), all);
