@@ -198,7 +198,8 @@ std::optional<Point> placeOfLoss(const cluster::Picture& picture, const Layout& 
     if (!place.card) return std::nullopt;
     if (place.slot) return shoulderOf(place.slot->at, place.slot->radius);
     const Box& box = place.card->box;
-    return place.card->look == WorkerLook::Cards ? place.card->entry : Point{box.right(), box.y};
+    return place.card->look == WorkerLook::Cards ? place.card->entry
+                                                 : Point{box.right(), box.bottom()};
 }
 
 } // namespace maqueta::diagram

@@ -73,8 +73,9 @@ QString visitLossText(const cluster::Picture& picture, const diagram::VisitLoss&
     return CanvasText::tr("%1 does not answer").arg(who);
 }
 
-// Writes what a pod, or a row of pods, gets. A loss takes the place of that.
-void drawVisitFigure(Drawing& d, const diagram::PodSlot& slot, double gets, double loses) {
+// Writes what a pod, or a row of pods, gets. A loss takes the place of that. Returns whether there
+// was room for the word "loses".
+bool drawVisitFigure(Drawing& d, const diagram::PodSlot& slot, double gets, double loses) {
     const Look& look = d.look();
     const QRectF room = toQt(slot.figure);
     const double px = look.px(12);
@@ -86,15 +87,16 @@ void drawVisitFigure(Drawing& d, const diagram::PodSlot& slot, double gets, doub
                                              : Tone::InkSoft)};
     const double pad = lost ? 0.25 * px : 0;
     const QString rate = visitRateText(lost ? loses : gets);
+    const QString inWords = CanvasText::tr("loses %1").arg(rate);
     const QString text =
-        lost ? d.firstThatFits({CanvasText::tr("loses %1").arg(rate), QChar(0x2212) + rate}, words,
-                               room.width() - pad)
+        lost ? d.firstThatFits({inWords, QChar(0x2212) + rate}, words, room.width() - pad)
              : d.firstThatFits({rate}, words, room.width());
-    if (text.isEmpty()) return;
+    if (text.isEmpty()) return false;
     const double w = d.width(text, words) + 2 * pad;
     const double x = slot.name == diagram::PodName::Below ? room.center().x() - w / 2 : room.x();
     if (lost) d.box({x, room.y(), w, room.height()}, pad, look(Tone::Failed));
     d.text({x + pad, room.center().y() + 0.36 * px}, text, words);
+    return text == inWords;
 }
 
 // Returns 1 far from all words, and 0 where a dot of that radius would touch one.
@@ -130,8 +132,12 @@ std::vector<std::int32_t> VisitsItem::drawFigures(Drawing& d, const diagram::Vis
     const cluster::Picture& picture = canvas().picture();
     for (const diagram::WorkerCard& card : canvas().layout().workers) {
         if (card.look != diagram::WorkerLook::Cards) continue;
-        std::map<const diagram::PodSlot*, std::pair<double, double>> sums;
-        const auto sumOf = [&](std::uint32_t pod) -> std::pair<double, double>* {
+        struct Sum {
+            double gets = 0, loses = 0;
+            std::vector<std::int32_t> losers;
+        };
+        std::map<const diagram::PodSlot*, Sum> sums;
+        const auto sumOf = [&](std::uint32_t pod) -> Sum* {
             if (picture.pods[pod].machine != std::int32_t(card.machine)) return nullptr;
             const diagram::PodSlot* slot = diagram::slotFor(picture, card, pod);
             if (!slot) return nullptr;
@@ -140,15 +146,18 @@ std::vector<std::int32_t> VisitsItem::drawFigures(Drawing& d, const diagram::Vis
             return slot->figure.empty() ? nullptr : &sums[slot];
         };
         for (const diagram::PodSlot& slot : card.pods)
-            if (!slot.figure.empty() && rates.concern(picture.pods[slot.pod])) sums[&slot];
+            if (!slot.figure.empty() && rates.concern(picture.pods[slot.pod]))
+                sums.try_emplace(&slot);
         for (const auto& [pod, gets] : rates.gets)
-            if (auto* sum = sumOf(pod)) sum->first += gets;
+            if (Sum* sum = sumOf(pod)) sum->gets += gets;
         for (const diagram::VisitLoss& loss : rates.losses)
-            if (auto* sum = loss.pod < 0 ? nullptr : sumOf(std::uint32_t(loss.pod))) {
-                sum->second += loss.perSecond;
-                said.push_back(loss.pod);
+            if (Sum* sum = loss.pod < 0 ? nullptr : sumOf(std::uint32_t(loss.pod))) {
+                sum->loses += loss.perSecond;
+                sum->losers.push_back(loss.pod);
             }
-        for (const auto& [slot, sum] : sums) drawVisitFigure(d, *slot, sum.first, sum.second);
+        for (const auto& [slot, sum] : sums)
+            if (drawVisitFigure(d, *slot, sum.gets, sum.loses))
+                said.insert(said.end(), sum.losers.begin(), sum.losers.end());
     }
     return said;
 }

@@ -21,7 +21,7 @@ protected:
     void draw(Drawing& d) override;
 
 private:
-    // Returns the pods whose figure says what they lose.
+    // Returns the pods whose figure says in words what they lose.
     std::vector<std::int32_t> drawFigures(Drawing& d, const diagram::VisitRates& rates);
     void drawEntrance(Drawing& d);
     void drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>& losses);
