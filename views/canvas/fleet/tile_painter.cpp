@@ -117,7 +117,7 @@ void drawTileAnew(Drawing& d, const QRectF& box, const TileState& state, double 
         d.stroke(outline, d(state.full ? Tone::Pending : Tone::RoadLine), line);
     if (state.tainted) {
         const double radius = std::clamp(0.2 * side, 3.6, 5.5);
-        const QPointF at = box.bottomRight() - QPointF(radius + 1, radius + 1);
+        const QPointF at = box.bottomRight() - QPointF(1, 1) * (radius + (side < 20 ? 1 : 2.4));
         d.dot(at, radius + 1, d(Tone::Panel));
         drawTaintSign(d, at, radius, {});
     }

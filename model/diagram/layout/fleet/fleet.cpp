@@ -85,7 +85,7 @@ private:
     // and has bars where tiles would make it higher than wide.
     Fleet placeUnlimited(bool legend) const {
         FleetStep step{Fold::None, 0, legend, true, true};
-        for (const double tile : {26.0, 18.0, smallestTile, 0.0}) {
+        for (const double tile : {18.0, smallestTile, 0.0}) {
             step.tile = tile;
             if (leastHeight(step) <= width_) break;
         }
