@@ -348,6 +348,7 @@ private:
         const sim::Time now = m_.film.simulatedAt(m_.movie);
         for (const ProcessPicture& p : m_.picture.processes) {
             if (!mayBeMissed(m_.picture, p)) continue;
+            if (m_.layout.fleet && m_.layout.worker(p.machine)) continue; // Tiles share a road.
             const cluster::MachinePicture& machine = m_.picture.machines[p.machine];
             const std::int64_t count = (now - machine.lastRenewal).ns / renewalDue.ns;
             const Road ramp = router_.ramp(p.machine);
@@ -362,7 +363,7 @@ private:
 
     // --- the scheduler's words
     void verdicts() {
-        if (!m_.verdicts) return;
+        if (!m_.verdicts || m_.layout.fleet) return; // Tiles have no room for them.
         constexpr double busyMs = 2500;
         constexpr std::size_t busyPods = 3;
         std::string_view pod;

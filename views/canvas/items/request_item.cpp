@@ -13,17 +13,6 @@
 namespace maqueta::views {
 namespace {
 
-// A pennant: rules that point the way.
-QPainterPath pennant() {
-    QPainterPath path(QPointF(-6, 8));
-    path.lineTo(-6, -7);
-    path.lineTo(4, -7);
-    path.lineTo(8, -2.5);
-    path.lineTo(4, 2);
-    path.lineTo(-6, 2);
-    return path;
-}
-
 void drawStruck(Drawing& d, QPointF baseline, const QString& text, const Words& words) {
     const double w = d.text(baseline, text, words);
     QPainterPath line(baseline + QPointF(0, -d.look().px(words.px) * 0.3));
@@ -60,12 +49,12 @@ void drawProxy(Drawing& d, const CanvasScene& scene, std::uint32_t machine, cons
                                               : CanvasText::tr("%1 Services").arg(m.services);
         const QString fits = d.firstThatFits({knows, brief}, soft, row.width() - 30);
         if (fits.isEmpty() || !m.exists) return;
-        d.strokeAt({row.x() + 14, row.center().y()}, pennant(), look(Tone::InkSoft), 1.4);
+        d.strokeAt({row.x() + 14, row.center().y()}, proxyGlyph(), look(Tone::InkSoft), 1.4);
         d.text({row.x() + 28, base}, fits, soft);
         return;
     }
     d.box(row, 7, look(Tone::Hover), look(Tone::Ink), look.stroke(2));
-    d.strokeAt({row.x() + 14, row.center().y()}, pennant(), look(Tone::Ink), 1.7);
+    d.strokeAt({row.x() + 14, row.center().y()}, proxyGlyph(), look(Tone::Ink), 1.7);
     const double x = row.x() + 28;
     const double room = row.right() - 12 - x;
     Words asked{.px = 12, .ink = look(Tone::InkSoft), .mono = true};
