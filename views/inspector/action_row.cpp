@@ -8,17 +8,19 @@ namespace maqueta::views {
 // Entries that act on the cluster have a sign. The others, such as notes, are about the board.
 QVector<std::pair<QString, QAction*>> ActionRow::usualIn(const QMenu& menu) {
     constexpr qsizetype most = 5, longest = 22;
-    QVector<std::pair<QString, QAction*>> usual;
+    QVector<std::pair<QString, QAction*>> usual, others;
     for (QAction* action : menu.actions()) {
         if (qobject_cast<QWidgetAction*>(action)) break; // Behind a heading another part is meant.
         const QString text = action->text().section('\t', 0, 0);
         if (action->objectName() == QLatin1String(editEntry))
             usual.prepend({tr("Edit"), action});
+        else if (action->priority() == QAction::HighPriority)
+            usual.append({text, action});
         else if (!action->menu() && action->isEnabled() && !action->icon().isNull() &&
                  text.size() <= longest)
-            usual.append({text, action});
+            others.append({text, action});
     }
-    return usual.mid(0, most);
+    return (usual + others).mid(0, most);
 }
 
 void ActionRow::show(const Part& part) {

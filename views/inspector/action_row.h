@@ -1,5 +1,6 @@
 // The row has buttons for the first short entries of a part's context menu, and one for the whole
-// menu. It keeps no list of its own: the menu is filled anew for each click.
+// menu. An entry of high priority comes first, however long it is.
+// It keeps no list of its own: the menu is filled anew for each click.
 #pragma once
 
 #include "views/canvas/part.h"

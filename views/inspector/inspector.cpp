@@ -86,6 +86,7 @@ QWidget* Inspector::makeOverview() {
     for (QWidget* box : std::initializer_list<QWidget*>{actions_, chips_})
         box->setContentsMargins(4, 0, 4, 0);
     rows->addWidget(actions_);
+    rows->addSpacing(4);
     rows->addWidget(overview_);
     rows->addWidget(chips_);
     rows->addWidget(lists_);
