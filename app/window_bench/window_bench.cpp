@@ -166,7 +166,8 @@ std::optional<Figure> frameClass(Lab&) {
     constexpr double fullRoad = 30; // Frames count once so many dots are on their way.
     if (!stage.waitFor([&] { return dots() >= fullRoad; }, openTimeoutMs)) return {};
     stage.app.watch(stage.window.get());
-    if (!stage.waitFor([&] { return stage.app.busyFrames.size() >= frames; })) return {};
+    if (!stage.waitFor([&] { return stage.app.busyFrames.size() >= frames; }, openTimeoutMs))
+        return {};
     return Figure{quantile(stage.app.busyFrames, 0.95), "ms", {{"dots", dots()}}};
 }
 
