@@ -2,6 +2,7 @@
 // for in return.
 #include "test_program.h"
 #include "tests/views/canvas_stage.h"
+#include "views/canvas/canvas_scene.h"
 #include "views/style/drawing.h"
 
 #include <QSignalSpy>
@@ -39,11 +40,13 @@ private:
         QApplication::sendEvent(surface(), &move);
     }
 
-    // Where the last gesture wants a card to be.
-    static QPointF placeOf(const QSignalSpy& moved, const char* name) {
+    // Returns where the last gesture wants a worker to be seen.
+    QPointF placeOf(const QSignalSpy& moved, const char* name) const {
+        const auto& stretch = static_cast<views::CanvasScene*>(canvas_->scene())->layout().stretch;
         if (moved.isEmpty()) return {};
         for (const auto& [machine, at] : moved.back()[0].value<views::CardMoves>())
-            if (machine == QLatin1String(name)) return at;
+            if (machine == QLatin1String(name))
+                return views::toQt(stretch.shown({at.x(), at.y()}, true));
         return {};
     }
 

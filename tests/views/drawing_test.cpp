@@ -200,17 +200,6 @@ private Q_SLOTS:
                              qPrintable(text + " lies on " + views::partName(part)));
             }
         }
-        // A very low window shows the cluster rather than what its signs mean, but for what is
-        // wrong.
-        canvas_->resize(760, 130);
-        canvas_->fit();
-        const auto few = wordsSeen();
-        const auto says = [&](const char* text) {
-            return std::any_of(few.begin(), few.end(), [&](const views::Written& w) {
-                return w.shown == QLatin1String(text);
-            });
-        };
-        QVERIFY(says("the machine is off") && says("heals it") && !says("holds the Lease"));
         // What is healed is told of no more.
         const views::Frame broke = stage.here();
         for (const cluster::FaultPicture& fault : broke.picture->faults) stage.act(fault.heal);

@@ -3,6 +3,7 @@
 #include "diagram/layout/areas.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
+#include "views/canvas/fleet/fleet_item.h"
 
 namespace maqueta::views {
 namespace {
@@ -10,8 +11,17 @@ namespace {
 constexpr double smallestCard = 60; // pills stay where they are
 constexpr double guideReach = 6;    // pixels
 
-CardMoves asKept(CardMoves moves, const diagram::Layout& layout) {
-    for (auto& [name, at] : moves) at = toQt(layout.stretch.kept({at.x(), at.y()}));
+bool isWorkerCard(const CanvasScene& scene, const QString& name) {
+    const std::int32_t index = scene.picture().machineIndex(name.toStdString());
+    return index >= 0 && scene.layout().worker(static_cast<std::uint32_t>(index));
+}
+
+diagram::Point keptPlace(const CanvasScene& scene, const QString& name, QPointF shown) {
+    return scene.layout().stretch.kept({shown.x(), shown.y()}, isWorkerCard(scene, name));
+}
+
+CardMoves asKept(CardMoves moves, const CanvasScene& scene) {
+    for (auto& [name, at] : moves) at = toQt(keptPlace(scene, name, at));
     return moves;
 }
 
@@ -27,7 +37,8 @@ QVector<std::pair<QString, QRectF>> CanvasView::movable() const {
     if (!now.machine.isEmpty() && !parts.contains(card)) parts = {card};
     for (const Part& part : parts) {
         const QRectF box = boxOf(part);
-        if (part.kind == Part::Kind::Machine && box.height() > smallestCard)
+        if (part.kind == Part::Kind::Machine && box.height() > smallestCard &&
+            !tileOf(*scene_, part))
             cards.append({part.machine, box});
     }
     return cards;
@@ -67,8 +78,7 @@ void CanvasView::moveCards(QPoint at, bool snap) {
     }
     diagram::LayoutOptions options = frame_.options();
     for (const auto& [name, box] : moving_)
-        options.positions[name.toStdString()] =
-            scene_->layout().stretch.kept({box.x() + by.x(), box.y() + by.y()});
+        options.positions[name.toStdString()] = keptPlace(*scene_, name, box.topLeft() + by);
     preview(std::move(options));
 }
 
@@ -78,7 +88,8 @@ void CanvasView::finishMove() {
     if (preview_)
         for (const auto& [name, box] : moving_) {
             const diagram::Point to = preview_->positions.at(name.toStdString());
-            moves.append({name, toQt(scene_->layout().stretch.shown(to))});
+            moves.append(
+                {name, toQt(scene_->layout().stretch.shown(to, isWorkerCard(*scene_, name)))});
         }
     const bool back = std::equal(
         moves.cbegin(), moves.cend(), moving_.cbegin(), moving_.cend(),
@@ -86,7 +97,7 @@ void CanvasView::finishMove() {
     if (back) return cancelMove();
     moving_.clear();
     if (fitted_) fit(); // the card may have left the window
-    Q_EMIT cardsMoved(asKept(moves, scene_->layout()));
+    Q_EMIT cardsMoved(asKept(moves, *scene_));
 }
 
 void CanvasView::cancelMove() {
@@ -99,13 +110,13 @@ void CanvasView::cancelMove() {
 void CanvasView::nudge(QPointF by) {
     CardMoves moves;
     for (const auto& [name, box] : movable()) moves.append({name, box.topLeft() + by});
-    if (!moves.isEmpty()) Q_EMIT cardsMoved(asKept(moves, scene_->layout()));
+    if (!moves.isEmpty()) Q_EMIT cardsMoved(asKept(moves, *scene_));
 }
 
 void CanvasView::align(Alignment how) {
     const auto cards = movable();
     const CardMoves moves = aligned(cards, how, cardsBut(cards));
-    if (!moves.isEmpty()) Q_EMIT cardsMoved(asKept(moves, scene_->layout()));
+    if (!moves.isEmpty()) Q_EMIT cardsMoved(asKept(moves, *scene_));
 }
 
 QStringList CanvasView::labelKeys() const {
@@ -122,7 +133,7 @@ CardMoves CanvasView::placesOf(Arrangement how, const QString& label) const {
     for (const auto& [name, at] :
          arranged(how, label.toStdString(), scene_->picture(), scene_->layout()))
         moves.append({QString::fromStdString(name), {at.x, at.y}});
-    return asKept(moves, scene_->layout());
+    return asKept(moves, *scene_);
 }
 
 } // namespace maqueta::views

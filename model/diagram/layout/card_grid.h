@@ -13,6 +13,7 @@ struct CardGrid {
     double cellH = 0;
     double rowGap = cardGap;
     double columnGap = cardGap;
+    bool cutsNames = false;
 
     double width(std::size_t n) const {
         return static_cast<double>(n) * cellW + static_cast<double>(n - 1) * columnGap;

@@ -61,6 +61,11 @@ double FrameBuilder::lowest() const {
     return frameTop - frameMargin + options.room.h / layout.fit.scale - below - paperSigns_;
 }
 
+Fitting FrameBuilder::fitting() const {
+    if (bottom_ > lowest() + 0.5) return Fitting::TooHigh;
+    return cutsNames_ ? Fitting::CutsNames : Fitting::Whole;
+}
+
 Band FrameBuilder::bandAt(double y) const {
     constexpr double mostOfRoom = 0.5;
     return {left, y, width_, words, options.onPaper, layout.fit.band, mostOfRoom * lowest()};
@@ -117,7 +122,8 @@ std::vector<Box> FrameBuilder::block(const CardGrid& grid, std::size_t n, double
 Box FrameBuilder::placed(Box box, std::uint32_t machine) const {
     const auto at = options.positions.find(picture.machines[machine].spec.name);
     if (at == options.positions.end()) return box;
-    const Point corner = layout.stretch.shown(at->second);
+    const Point corner =
+        layout.stretch.shown(at->second, std::ranges::binary_search(workers_, machine));
     return {corner.x, corner.y, box.w, box.h};
 }
 
@@ -125,7 +131,8 @@ Box FrameBuilder::placed(Box box, std::uint32_t machine) const {
 double FrameBuilder::placeCards(const Band& band) {
     const CardGrid grid = onPage() ? workerGridOnPage(picture, workers_, rows_, width_)
                                    : workerGridOf(contents(), rows_, band);
-    measured.pitch = grid.cellH + grid.rowGap;
+    cutsNames_ = grid.cutsNames;
+    measured.pitch = {grid.cellW + grid.columnGap, grid.cellH + grid.rowGap};
     const double bottom = band.y + std::max(grid.height(workers_.size()), 40.0);
     if (measuring) return bottom;
     // On a page the last row keeps to the columns, so that its ramps find their gutters.
@@ -208,7 +215,7 @@ Road FrameBuilder::vertical(Point from, double toY, const Box& own) const {
 void FrameBuilder::finish() {
     if (measuring) return;
     layout.gaps = gapsOf(picture, layout);
-    placeCardsFor(picture, options.room.empty() ? smallWords : words, layout);
+    placeCardsFor(picture, words, layout);
     if (!workers_.empty() && !layout.fleet) layout.zones = areasOf(picture, layout);
     Box all = united(layout.highway, {left, frameTop, width_, 40});
     if (layout.fleet) all = united(all, layout.fleet->box);

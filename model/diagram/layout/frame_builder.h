@@ -49,7 +49,7 @@ public:
     // Adds gaps, pods, zones and the signs of a picture on paper, and measures the bounds.
     void finish();
 
-    bool fits() const { return bottom_ <= lowest() + 0.5; } // Ask it after placeWorkers().
+    Fitting fitting() const; // Ask it after placeWorkers().
 
     bool onPage() const { return options.pageWidth > 0; }
     double width() const { return width_; }
@@ -92,7 +92,8 @@ private:
     WorkerRows rows_;
     double width_;
     double paperSigns_ = 0; // The signs below the workers need so much height.
-    double bottom_ = 0;     // The workers end here, unless somebody moved them.
+    bool cutsNames_ = false;
+    double bottom_ = 0; // The workers end here, unless somebody moved them.
 };
 
 } // namespace maqueta::diagram

@@ -43,11 +43,13 @@ Layout layoutOf(const Picture& picture, const LayoutOptions& options,
     };
     const Fit usual{.words = options.pageWidth > 0 ? pageWords : unfoldedWords};
     const Fit fit = options.room.empty() ? usual : fitFor(options.room, [&](const Fit& tried) {
-        return measure(options, tried).fits();
+        return measure(options, tried).fitting();
     });
     FrameBuilder frame(picture, options, fit, counted);
-    if (!options.room.empty() && options.subject == cluster::Subject::ControlPlane)
-        frame.layout.stretch = {measure({}, usual).measured, measure(options, fit).measured};
+    if (options.subject == cluster::Subject::ControlPlane && options.pageWidth == 0) {
+        const Stretch::Rows rows = measure({}, usual).measured;
+        frame.layout.stretch = {{rows.width, rows.top}, measure(options, fit).measured};
+    }
     frame.graph = graph.get();
     layOut(frame);
     Layout layout = std::move(frame.layout);

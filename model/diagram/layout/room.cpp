@@ -27,14 +27,14 @@ double scaleOf(const Room& room, int words) {
 
 } // namespace
 
-Point Stretch::shown(Point kept) const {
+Point Stretch::shown(Point kept, bool ofWorker) const {
     if (usual == now) return kept;
-    return {kept.x * now.width / usual.width,
+    return {kept.x * (ofWorker ? now.pitch.x / usual.pitch.x : now.width / usual.width),
             kept.y < usual.top ? kept.y * now.top / usual.top
-                               : now.top + (kept.y - usual.top) * now.pitch / usual.pitch};
+                               : now.top + (kept.y - usual.top) * now.pitch.y / usual.pitch.y};
 }
 
-Fit fitFor(const Room& room, const std::function<bool(const Fit&)>& fits) {
+Fit fitFor(const Room& room, const std::function<Fitting(const Fit&)>& tryOut) {
     // The picture was drawn for this width, and a narrower one has no room for its top row.
     constexpr double leastUnits = 1100;
     const double largest = std::min(room.largestScale, room.w / leastUnits);
@@ -50,12 +50,13 @@ Fit fitFor(const Room& room, const std::function<bool(const Fit&)>& fits) {
             std::min(static_cast<int>(std::ceil(room.lettering.smallest / largest)), mostWords);
         int high = std::max(low, step.words);
         fit = at(high);
-        if (!fits(fit)) continue;
+        const Fitting best = tryOut(fit);
+        if (best == Fitting::TooHigh) continue;
         if (step.workers == Fold::Least)
             return fit; // They would fit at any scale, with less on them.
         while (low < high) {
             const int middle = (low + high) / 2;
-            if (fits(at(middle)))
+            if (tryOut(at(middle)) >= best)
                 high = middle;
             else
                 low = middle + 1;

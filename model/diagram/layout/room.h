@@ -66,23 +66,27 @@ struct Fit {
     friend bool operator==(const Fit&, const Fit&) = default;
 };
 
-// A document keeps the place of a card as it is without a room. In a room the rows have other
-// sizes, and the place moves with them, so cards that stood apart stay apart.
+// A document keeps the place of a card as it is among cards of the usual size. In a room cards have
+// other sizes, and their places move with them, so cards that stood apart stay apart.
 struct Stretch {
     struct Rows {
         double width = 1;
-        double top = 1; // The workers begin at this y.
-        double pitch = 1;
+        double top = 1;           // The workers begin at this y.
+        Point pitch = {276, 182}; // The next worker stands so far to the right, and so far below.
         friend bool operator==(const Rows&, const Rows&) = default;
     };
     Rows usual = {}, now = {};
 
-    Point shown(Point kept) const;
-    Point kept(Point shown) const { return Stretch{now, usual}.shown(shown); }
+    Point shown(Point kept, bool ofWorker) const;
+    Point kept(Point shown, bool ofWorker) const {
+        return Stretch{now, usual}.shown(shown, ofWorker);
+    }
 };
 
-// Returns the least folded, and then the largest, picture that `fits`. Where none does, it returns
-// the lowest one whose words can still be read, and the view scrolls.
-Fit fitFor(const Room& room, const std::function<bool(const Fit&)>& fits);
+enum class Fitting : std::uint8_t { TooHigh, CutsNames, Whole };
+
+// Returns the least folded picture that fits, at the largest scale that keeps its names whole.
+// Where none fits, it returns the lowest one whose words can still be read, and the view scrolls.
+Fit fitFor(const Room& room, const std::function<Fitting(const Fit&)>& tryOut);
 
 } // namespace maqueta::diagram

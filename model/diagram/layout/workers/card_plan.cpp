@@ -249,8 +249,11 @@ void CardPlan::placeRows(std::span<WorkerCard* const> cards) const {
     for (std::size_t i = 0; i < cards.size(); ++i) {
         WorkerCard& card = *cards[i];
         const PodSet& set = podsOf(contents_.cards[i]);
-        std::vector<PodRow> rows = size.wrapped(set.rows, inside_);
-        if (!size.fit(rows, card.podArea)) rows = size.wrapped(set.brief, inside_);
+        // Pods become a number before their name is shortened.
+        const PodRows whole{measures_, size.line, wholeName};
+        std::vector<PodRow> rows = whole.wrapped(set.rows, inside_);
+        if (!whole.fit(rows, card.podArea)) rows = whole.wrapped(set.brief, inside_);
+        if (!whole.fit(rows, card.podArea)) rows = size.wrapped(set.brief, inside_);
         card.podsUnseen = size.place(std::move(rows), card.podArea, card.pods, card.more);
     }
 }

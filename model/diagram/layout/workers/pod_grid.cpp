@@ -187,7 +187,7 @@ std::size_t PodRows::lines(const std::vector<PodRow>& rows, double width, std::s
 std::vector<PodRow> PodRows::wrapped(const std::vector<PodRow>& rows, double width) const {
     std::vector<PodRow> out;
     for (const PodRow& row : rows) {
-        const double name = std::min(wordsWidth(*this, row, longestName), 0.6 * width);
+        const double name = std::min(wordsWidth(*this, row, longestName), 0.8 * width);
         const std::size_t most =
             std::max<std::size_t>(1, timesIn(width - name, podRowPitch(*this)));
         for (std::size_t i = 0; i < row.slots.size(); ++i) {

@@ -86,6 +86,10 @@ CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band
     // The lowest card still has its name and one line.
     const double least = band.fold == Fold::Least ? 3.2 * band.words : best->cellH;
     best->cellH = std::max(least, std::min(share, useful));
+    best->cutsNames = best->cellH < planFor(contents, extra, best->cellW, band).wholeHeight() ||
+                      longestRowOf(contents) + edges > best->cellW / band.words;
+    for (const CardContent& card : contents.cards)
+        best->cutsNames |= nameAt + (card.name + edges) * band.words > best->cellW;
     return *best;
 }
 
