@@ -155,14 +155,19 @@ void Acts::fillMachineMenu(QMenu& menu, const Part& part, QPoint at) {
     menu.addSeparator();
     addEditEntry(menu, part, kubectl(tr("Edit its labels, taints, zone and size…")));
     if (m->unschedulable)
-        menu.addAction(kubectl(tr("Uncordon")), this, [=, this] {
-            act(cluster::Cordon{name, false});
-        });
+        menu.addAction(kubectl(tr("Uncordon")), this,
+                       [=, this] {
+                           act(cluster::Cordon{name, false});
+                       })
+            ->setPriority(QAction::HighPriority);
     else
-        menu.addAction(kubectl(tr("Cordon")), this, [=, this] {
-            act(cluster::Cordon{name, true});
-        });
-    menu.addAction(kubectl(tr("Drain")), this, [=, this] { act(cluster::Drain{name}); });
+        menu.addAction(kubectl(tr("Cordon")), this,
+                       [=, this] {
+                           act(cluster::Cordon{name, true});
+                       })
+            ->setPriority(QAction::HighPriority);
+    menu.addAction(kubectl(tr("Drain")), this, [=, this] { act(cluster::Drain{name}); })
+        ->setPriority(QAction::HighPriority);
     if (!m->ready || isOutOfService(*m)) {
         const bool out = isOutOfService(*m);
         menu.addAction(kubectl(out ? tr("It is back in service (take its taint away)")
@@ -181,9 +186,11 @@ void Acts::fillHardwareMenu(QMenu& menu, const Part& part, QPoint at, const clus
                             const cluster::MachinePicture& m) {
     const std::string name = m.spec.name;
     if (m.on)
-        menu.addAction(hands(tr("Cut the power")), this, [=, this] { power(part.machine, false); });
+        menu.addAction(hands(tr("Cut the power")), this, [=, this] { power(part.machine, false); })
+            ->setPriority(QAction::HighPriority);
     else
-        menu.addAction(hands(tr("Switch it on")), this, [=, this] { power(part.machine, true); });
+        menu.addAction(hands(tr("Switch it on")), this, [=, this] { power(part.machine, true); })
+            ->setPriority(QAction::HighPriority);
     if (m.plugged)
         menu.addAction(hands(tr("Pull the cable")), this,
                        [=, this] { act(cluster::PullCable{name}); });
