@@ -23,6 +23,17 @@ void hatch(Drawing& d, QPointF at, double radius, const QColor& ink, double widt
     d.fill(stroker.createStroke(lines).intersected(hexagon(at, radius)), ink);
 }
 
+// Returns whether the pod is there because an autoscaler has just asked for more.
+bool isAdded(const cluster::Picture& now, const cluster::PodPicture& pod) {
+    constexpr sim::Duration atOnce = sim::seconds(10);
+    if (pod.look != PodLook::Waiting && pod.look != PodLook::Assigned &&
+        pod.look != PodLook::Starting)
+        return false;
+    const auto* scaler = now.autoscalerOf(pod.workloadKind, pod.ns, pod.workload);
+    return scaler && scaler->scaled && pod.created >= *scaler->scaled - sim::seconds(1) &&
+           pod.created - *scaler->scaled < atOnce;
+}
+
 // One thing takes the middle of a hexagon. The first of these that a pod has gets it.
 enum class Middle : quint8 { Names, Version, Containers, Core };
 
@@ -241,16 +252,6 @@ void drawStillPod(Drawing& d, const cluster::PodPicture& pod, const PodStyle& st
     d.shape(painter.key(), style.at, {-room, -room, 2 * room, 2 * room},
             [&](Drawing& inner) { painter.drawShape(inner); });
     painter.drawWords(d);
-}
-
-bool isAdded(const cluster::Picture& now, const cluster::PodPicture& pod) {
-    constexpr sim::Duration atOnce = sim::seconds(10);
-    if (pod.look != PodLook::Waiting && pod.look != PodLook::Assigned &&
-        pod.look != PodLook::Starting)
-        return false;
-    const auto* scaler = now.autoscalerOf(pod.workloadKind, pod.ns, pod.workload);
-    return scaler && scaler->scaled && pod.created >= *scaler->scaled - sim::seconds(1) &&
-           pod.created - *scaler->scaled < atOnce;
 }
 
 int restartsOf(const cluster::PodPicture& pod) {

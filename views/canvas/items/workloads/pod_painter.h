@@ -27,8 +27,6 @@ PodStyle styleOf(const CanvasScene& scene, const cluster::PodPicture& pod, QPoin
 void drawPod(Drawing& d, const cluster::PodPicture& pod, const PodStyle& style);
 // It draws the same, and takes the shape from the stock.
 void drawStillPod(Drawing& d, const cluster::PodPicture& pod, const PodStyle& style);
-// Returns whether the pod is there because an autoscaler has just asked for more.
-bool isAdded(const cluster::Picture& now, const cluster::PodPicture& pod);
 
 // It counts those of init containers and sidecars, too.
 int restartsOf(const cluster::PodPicture& pod);
