@@ -1,6 +1,6 @@
 #!/bin/sh
 # sh packaging/lint.sh: clang-format, clang-tidy and shellcheck over the sources, tests and scripts included. Prints
-# what they found and exits with 1 when there is anything. Compiles nothing: clang reads each layer as one unit.
+# what they found and exits with 1 when there is anything. Compiles nothing: clang reads each library as one unit.
 set -eu
 
 cd "$(dirname "$0")/.."
@@ -19,9 +19,15 @@ configure tidy
 # What Qt's moc writes is included by the sources.
 find build/tidy -name AutogenInfo.json -exec cmake -E cmake_autogen {} Debug \;
 say "clang-tidy"
-sed -n 's/^ *"file": "\(.*\)".*/\1/p' build/tidy/compile_commands.json |
-    grep -vE '/(planted|planted_[a-z]*\.dir|\.rcc|[a-z_]*_autogen)/' |
-    xargs -n 1 -P 2 clang-tidy --quiet -p build/tidy 2>build/tidy/counts.log || found=1
+units=$(sed -n 's/^ *"file": "\(.*\)".*/\1/p' build/tidy/compile_commands.json | sort -u |
+    grep -vE '/(planted|planted_[a-z]*\.dir|\.rcc|embedded|[a-z_]*_autogen)/')
+# Most of the time goes into headers. The layers of the model have a namespace each, so they are read as one unit.
+layers=/build/tidy/CMakeFiles/
+model=$PWD${layers}maqueta_base.dir/Unity/model.cxx
+printf '%s\n' "$units" | grep -F $layers | sed 's/.*/#include "&"/' >"$model"
+printf '%s\n' "$model" "$units" | awk -v layers=$layers 'NR == 1 || !index($0, layers)' |
+    GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs -n 1 -P 2 clang-tidy --quiet -p build/tidy 2>build/tidy/counts.log ||
+    found=1
 
 [ "$found" -eq 0 ] || die "the findings are above"
 say "no findings"

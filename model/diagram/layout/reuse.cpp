@@ -1,6 +1,7 @@
 // A new picture seldom moves anything. This file says when the last layout still holds.
 #include "diagram/layout/fleet/census.h"
 #include "diagram/layout/layout.h"
+#include "diagram/motion/gauge.h"
 
 #include <algorithm>
 
@@ -86,8 +87,10 @@ LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& 
         before.pods, [&](std::size_t i) { same = same && stands(before.pods[i], now.pods[i]); });
     if (same && asMany && sameWorkloads(before, now)) return LayoutReuse::All;
     // Tiles keep their places whatever their pods do, and the control plane shows no workloads.
-    return layout.fleet && layout.as<ControlPlaneLayout>() ? LayoutReuse::AllButPods
-                                                           : LayoutReuse::None;
+    return layout.fleet && layout.as<ControlPlaneLayout>() &&
+                   gaugeOf(before).has_value() == gaugeOf(now).has_value()
+               ? LayoutReuse::AllButPods
+               : LayoutReuse::None;
 }
 
 } // namespace maqueta::diagram
