@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/sentence.h"
-#include "diagram/layout/flow.h"
+#include "diagram/layout/band.h"
 
 #include <string>
 #include <vector>

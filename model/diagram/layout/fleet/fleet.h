@@ -1,8 +1,8 @@
 // Many workers stand as tiles: zones are columns, and pools are rows.
 #pragma once
 
+#include "diagram/layout/band.h"
 #include "diagram/layout/fleet/groups.h"
-#include "diagram/layout/flow.h"
 #include "diagram/layout/workers/worker_card.h"
 
 namespace maqueta::diagram {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cluster/picture/picture.h"
-#include "diagram/layout/flow.h"
+#include "diagram/layout/band.h"
 #include "diagram/layout/workers/pod_slot.h"
 
 namespace maqueta::diagram {

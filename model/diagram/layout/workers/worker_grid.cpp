@@ -1,6 +1,6 @@
 #include "diagram/layout/workers/worker_grid.h"
 
-#include "diagram/layout/flow.h"
+#include "diagram/layout/band.h"
 #include "diagram/layout/word_width.h"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "diagram/layout/flow.h"
+#include "diagram/layout/band.h"
 
 #include <algorithm>
 
