@@ -243,10 +243,10 @@ QVariant FactPage::loadResource(int, const QUrl& name) {
 }
 
 QMimeData* FactPage::createMimeDataFromSelection() const {
-    auto* data = new QMimeData;
-    data->setText(textCursor().selection().toPlainText().remove(mayBreak).remove(
+    auto* copied = new QMimeData;
+    copied->setText(textCursor().selection().toPlainText().remove(mayBreak).remove(
         QChar::ObjectReplacementCharacter));
-    return data;
+    return copied;
 }
 
 void FactPage::paintEvent(QPaintEvent* event) {

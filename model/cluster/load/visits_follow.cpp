@@ -147,7 +147,7 @@ void Visits::tellDoor(const Visit& visit, const traffic::Service* service) {
 }
 
 void Visits::tellWhere(const Visit& visit, const NameAnswer& name, std::string_view host) {
-    using Trouble = NameAnswer::Trouble;
+    using NameTrouble = NameAnswer::Trouble;
     RequestLeg* leg = legOf(visit);
     if (!leg) return;
     const sim::Time at = name.at + betweenSteps;
@@ -157,22 +157,22 @@ void Visits::tellWhere(const Visit& visit, const NameAnswer& name, std::string_v
     }
     if (!name.addresses.empty()) leg->address = name.addresses.front().text();
     switch (name.trouble) {
-    case Trouble::None:
+    case NameTrouble::None:
         return plan(visit, Question::Where, true,
                     {name.asked ? MAQUETA_TEXT("Interventions", "DNS says {address}")
                                 : MAQUETA_TEXT("Interventions", "{address} is an address already"),
                      {{"how", name.asked ? "name" : "address"}}},
                     at);
-    case Trouble::Unknown:
+    case NameTrouble::Unknown:
         return plan(visit, Question::Where, false,
                     {MAQUETA_TEXT("Interventions", "DNS knows no {name}"), {{"why", "unknown"}}},
                     at);
-    case Trouble::NoServer:
+    case NameTrouble::NoServer:
         return plan(visit, Question::Where, false,
                     {MAQUETA_TEXT("Interventions", "no pod of the cluster's DNS answers"),
                      {{"why", "no-dns"}}},
                     at);
-    case Trouble::Silent:
+    case NameTrouble::Silent:
         return plan(
             visit, Question::Where, false,
             {name.forbidden ? MAQUETA_TEXT("Interventions", "a policy does not let it ask DNS")

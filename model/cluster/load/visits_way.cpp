@@ -218,11 +218,11 @@ Visits::NameAnswer Visits::resolve(const ServingPod& pod, network::MachineId fro
 
 // The pods of the cluster's DNS are reached as any others. False when no answer comes back.
 bool Visits::reachDns(const ServingPod& pod, network::MachineId from, NameAnswer& out) {
-    using Trouble = NameAnswer::Trouble;
+    using NameTrouble = NameAnswer::Trouble;
     constexpr sim::Duration lookUpTime = sim::microseconds(100);
     const traffic::Route way = routeOf(clientOf(pod), traffic::dnsAddress, dnsPort());
     if (!way.drawn) {
-        out.trouble = Trouble::NoServer;
+        out.trouble = NameTrouble::NoServer;
         return false;
     }
     const traffic::End& server = *way.drawn;
@@ -235,12 +235,12 @@ bool Visits::reachDns(const ServingPod& pod, network::MachineId from, NameAnswer
     out.forbidden = !passes;
     out.at = back.value_or(out.at);
     if (!back)
-        out.trouble = Trouble::Silent;
+        out.trouble = NameTrouble::Silent;
     else if (!WorldDataplane(w_).listens(*server.pod, machine,
                                          w_.runtime(machine).find(server.pod->meta.uid),
                                          {server.port, dnsPort().protocol}))
-        out.trouble = Trouble::NoServer;
-    return out.trouble == Trouble::None;
+        out.trouble = NameTrouble::NoServer;
+    return out.trouble == NameTrouble::None;
 }
 
 // All pods of a namespace that have the usual resolver hear the same: that is remembered.

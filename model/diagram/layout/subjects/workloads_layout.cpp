@@ -28,8 +28,8 @@ struct PlateInLine {
 
 // This is what all tries of a layout have in common.
 struct AllPlates {
-    std::vector<PlatesOfNamespace> namespaces;
-    std::vector<PlateInLine> line; // Those at its end are the first to be left out.
+    std::vector<PlatesOfNamespace> namespaces = {};
+    std::vector<PlateInLine> line = {}; // Those at its end are the first to be left out.
     bool areas = false;
 };
 
