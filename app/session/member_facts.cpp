@@ -103,7 +103,7 @@ private:
             list.entries.push_back(
                 {toQString(set.name),
                  dotted({QStringLiteral("v%1").arg(set.revision),
-                         tr("%1 of %2").arg(set.ready).arg(set.wanted), toQString(set.image)}),
+                         views::readyText(set.ready, set.wanted), toQString(set.image)}),
                  set.wanted == 0          ? Mood::Plain
                  : set.ready < set.wanted ? Mood::Waiting
                                           : Mood::Good,

@@ -54,6 +54,11 @@ QString nameThatFits(const Drawing& d, const QString& machine, const Words& word
     return {};
 }
 
+QString readyText(int ready, int wanted) {
+    const QString pattern = ready > wanted ? QStringLiteral("%1 → %2") : CanvasText::tr("%1 of %2");
+    return pattern.arg(ready).arg(wanted);
+}
+
 QString processName(cluster::ProcessKind kind) {
     using cluster::ProcessKind;
     switch (kind) {

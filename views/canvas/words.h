@@ -61,4 +61,7 @@ QString labelText(const char* label);                     // a message's label, 
 // The sentence of a beat in the person's language.
 Caption captionText(const diagram::Director::Told& told);
 
+// Returns "2 of 3". More than are wanted read "5 → 4", because "5 of 4" looks like a mistake.
+QString readyText(int ready, int wanted);
+
 } // namespace maqueta::views

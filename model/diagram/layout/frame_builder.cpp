@@ -16,7 +16,6 @@ constexpr double baseWidth = 1088;
 constexpr double leastWidth = 400;
 constexpr double frameTop = 8;
 constexpr double rampHeight = 24;
-constexpr double aboveLegend = 10;
 constexpr double frameMargin = 12;
 constexpr double belowLegend = 3;
 
@@ -55,9 +54,7 @@ double FrameBuilder::legendHeight() const {
 double FrameBuilder::lowest() const {
     if (options.room.empty()) return 0;
     const double legend = legendHeight();
-    // A named wait hangs a line of words below a card.
-    const double below =
-        legend > 0 ? aboveLegend + legend + belowLegend : std::max(frameMargin, words);
+    const double below = belowCards() + (legend > 0 ? legend + belowLegend : 0);
     return frameTop - frameMargin + options.room.h / layout.fit.scale - below - paperSigns_;
 }
 
@@ -175,7 +172,7 @@ void FrameBuilder::placeWorkers() {
     }
     bottom_ = layout.fleet ? layout.fleet->box.bottom() : placeCards(band);
     if (const double height = legendHeight(); height > 0)
-        layout.legend = {left, bottom_ + aboveLegend, width_, height};
+        layout.legend = {left, bottom_ + belowCards(), width_, height};
 }
 
 bool FrameBuilder::free(double x, double y0, double y1, const Box& own) const {
@@ -233,9 +230,9 @@ void FrameBuilder::finish() {
     }
     // It stands below all that somebody put farther down, too.
     if (!layout.legend.empty())
-        layout.legend.y = std::max(layout.legend.y, all.bottom() + aboveLegend);
-    const double bottom = layout.legend.empty() ? all.bottom() + std::max(frameMargin, words)
-                                                : layout.legend.bottom() + belowLegend;
+        layout.legend.y = std::max(layout.legend.y, all.bottom() + belowCards());
+    const double bottom =
+        layout.legend.empty() ? all.bottom() + belowCards() : layout.legend.bottom() + belowLegend;
     layout.bounds = {all.x - frameMargin, all.y - frameMargin, all.w + 2 * frameMargin,
                      bottom - all.y + frameMargin};
 }

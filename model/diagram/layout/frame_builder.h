@@ -81,6 +81,7 @@ public:
     Layout layout;
 
 private:
+    double belowCards() const { return words + 5; } // A named wait hangs there.
     bool asTiles() const;
     bool hasPaperSigns() const;
     const CardContents& contents() const;

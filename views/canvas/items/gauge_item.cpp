@@ -129,9 +129,7 @@ void GaugeItem::drawRollout(Drawing& d) {
     if (gauge_.kind == diagram::Gauge::Kind::Kept)
         line.right = drawKept(d, line.right);
     else
-        line.putRight(
-            {CanvasText::tr("%1 of %2").arg(deployment().available).arg(deployment().replicas)},
-            bold);
+        line.putRight({readyText(deployment().available, deployment().replicas)}, bold);
     const double spared = leastTrack + line.takes(versions(), plain);
     line.putCut(toQString(deployment().name), bold, std::clamp(line.room() - 3 * em, 0.0, spared));
     line.put({versions()}, plain);

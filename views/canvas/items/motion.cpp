@@ -43,7 +43,7 @@ bool endsFirst(const diagram::Ring& ring, const std::vector<diagram::Ring>& all)
 }
 
 std::vector<RingPill> ringPills(const Drawing& d, const CanvasScene& canvas) {
-    constexpr double overlap = 9; // of the card: below what stands on it
+    constexpr double overlap = 5; // of the card: below what stands on it
     const Look& look = d.look();
     const double h = std::max(23.0, look.px(12) + 9);
     std::map<std::uint32_t, double> taken;                        // up to where a card's foot is

@@ -49,7 +49,7 @@ void tellOfCronJob(const cluster::WorkloadPicture& cronJob, sim::Time now, Plate
 
 PlateWords wordsOf(const cluster::Picture& now, const diagram::WorkloadPlate& plate) {
     PlateWords says;
-    says.count = CanvasText::tr("%1 of %2").arg(plate.ready).arg(plate.wanted);
+    says.count = readyText(plate.ready, plate.wanted);
     const bool copies = plate.kind == "Pod" && now.pods[plate.pods.front()].workload != plate.name;
     says.kinds = {copies ? CanvasText::tr("static pod") : toQString(plate.kind)};
     if (const cluster::Trouble trouble = plate.trouble(now); !trouble.empty()) {
@@ -87,7 +87,7 @@ QString versionText(std::int64_t revision) {
 }
 
 QString countText(const cluster::ReplicaSetPicture& set) {
-    if (set.wanted > 0) return CanvasText::tr("%1 of %2").arg(set.ready).arg(set.wanted);
+    if (set.wanted > 0) return readyText(set.ready, set.wanted);
     return set.ready > 0 ? CanvasText::tr("%1 → 0").arg(set.ready) : CanvasText::tr("0 pods");
 }
 
