@@ -169,7 +169,9 @@ private Q_SLOTS:
             broken(cluster::FaultKind::ClockSkew, "control-plane-2"),
             broken(cluster::FaultKind::Loss, "worker-1"),
         };
-        const QStringList always{"etcd's leader", "holds the Lease"};
+        // In a low window the other signs give way.
+        const QStringList always =
+            size.height() < 500 ? QStringList{} : QStringList{"etcd's leader", "holds the Lease"};
         for (std::size_t i = 0; i <= acts.size(); ++i) {
             if (i > 0) stage.act(acts[i - 1]);
             const views::Frame frame = stage.here();
@@ -260,7 +262,8 @@ private Q_SLOTS:
                 const QPointF at = views::missedPlace(scene, missed, views::badgesOf(scene));
                 const QRectF sign(at - QPointF(8, 8), QSizeF(16, 16));
                 const diagram::WorkerCard* card = scene.layout().worker(missed.machine);
-                QCOMPARE(at.x(), card->entry.x); // on its road, or where that meets the highway
+                // It lies on its road, or where that meets the highway.
+                QVERIFY(at.x() == card->entry.x || at.x() == card->ramp.points.back().x);
                 QVERIFY(at.y() < card->box.y && at.y() > scene.layout().highway.y);
                 for (const quint32 fault : {0U, 1U})
                     QVERIFY2(
@@ -291,7 +294,9 @@ private Q_SLOTS:
             QStringList there;
             for (const views::Written& w : words)
                 if (gauge.contains(w.ink)) there << w.shown;
-            QCOMPARE(there, (QStringList{views::ringText(*scene.pose().progress), "web"}));
+            QCOMPARE(there.size(), 2);
+            QCOMPARE(there[0], views::ringText(*scene.pose().progress));
+            QCOMPARE(there[1].section(' ', 0, 0), "web"); // Its versions may follow.
         }
     }
 

@@ -172,8 +172,8 @@ private Q_SLOTS:
         if (size.height() < 500) return;
         views::Frame frame = stage.here();
         diagram::LayoutOptions moved;
-        double next[] = {scene().layout().highway.bottom() + 60,
-                         scene().layout().highway.bottom() + 90};
+        const double top = scene().layout().stretch.usual.top;
+        double next[] = {top + 36, top + 66};
         for (const auto& machine : frame.picture->machines)
             if (machine.spec.role == cluster::Role::Worker) {
                 const bool left = machine.spec.zone == "a";

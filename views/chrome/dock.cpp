@@ -1,6 +1,7 @@
 #include "views/chrome/dock.h"
 
 #include "views/chrome/fresh_tabs.h"
+#include "views/style/as_is.h"
 #include "views/style/fonts.h"
 
 #include <QGuiApplication>
@@ -88,7 +89,7 @@ void Dock::showPlace() {
     grip_->setMinimumSize(gripThickness, gripThickness);
     grip_->setCursor(beside_ ? Qt::SplitHCursor : Qt::SplitVCursor);
     move_->setText(beside_ ? tr("Move below") : tr("Move to the side"));
-    move_->setToolTip(move_->text());
+    move_->setToolTip(shownAsIs(move_->text()));
     move_->setToolButtonStyle(beside_ ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
     move_->setIcon(dockPlaceIcon(!beside_, QGuiApplication::palette().color(QPalette::Dark)));
     move_->setIconSize(QSize(scaled(20), scaled(16)));

@@ -24,6 +24,15 @@ void addGutters(const Box& box, std::vector<double>& out) {
     out.push_back(box.right() + cardGap / 2);
 }
 
+// A card that a person has put beside the highway is reached around its upper corner.
+Road rampFromBeside(const WorkerCard& card, const Box& highway) {
+    const double y = card.box.y - cardGap / 2;
+    const double x = card.box.centre().x < highway.centre().x
+                         ? std::max(card.box.right() + cardGap / 2, highway.x + cardGap / 2)
+                         : std::min(card.box.x - cardGap / 2, highway.right() - cardGap / 2);
+    return {{card.entry, {card.entry.x, y}, {x, y}, {x, highway.centre().y}}};
+}
+
 } // namespace
 
 FrameBuilder::FrameBuilder(const cluster::Picture& of, const LayoutOptions& with, const Fit& fit,
@@ -142,6 +151,10 @@ double FrameBuilder::placeCards(const Band& band) {
         if (!picture.machines[card.machine].exists) continue;
         const bool above = card.box.bottom() <= layout.highway.y;
         if (above) card.entry.y = card.box.bottom();
+        if (!above && card.box.y < layout.highway.bottom()) {
+            card.ramp = rampFromBeside(card, layout.highway);
+            continue;
+        }
         card.ramp =
             vertical(card.entry, above ? layout.highway.y : layout.highway.bottom(), card.box);
     }

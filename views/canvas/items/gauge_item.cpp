@@ -160,7 +160,7 @@ void GaugeItem::drawProgress(Drawing& d, const diagram::Ring& wait) {
     const Words name{.px = 12, .weight = semiBold, .ink = look(Tone::Ink)};
     const QString called = toQString(deployment().name);
     PlateLine(d, b.x() + inset, right - d.width(says, words) - 8, middle)
-        .put({called + ' ' + versions(), versions(), called}, name);
+        .put({called + ' ' + versions(), called}, name);
     drawTrack(d, {b.x() + inset, b.bottom() - 4 - trackHeight, b.width() - 2 * inset, trackHeight});
 }
 

@@ -192,8 +192,8 @@ NetworkSign networkSign(const CanvasScene& scene, const Look& look) {
         sign->box = {x, b.center().y() - h / 2, w + 2 * aroundSign, h};
         sign->onRoad = sign->box.right() > firstRamp - rampRoom;
     }
-    if (layout.machineLane == layout.podLane) { // one lane: nothing crosses it
-        one.onRoad = false;
+    if (layout.machineLane == layout.podLane) { // Only messages would cross its name.
+        one.onRoad = one.onRoad && layout.as<diagram::ControlPlaneLayout>();
         return one;
     }
     if (two.box.height() <= 0.8 * b.height()) return two;

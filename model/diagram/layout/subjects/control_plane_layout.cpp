@@ -21,6 +21,7 @@ constexpr double cardPad = 10;     // from a wide card's edge to its chips
 constexpr double widestCard = 450; // above five or six workers: its name has more room
 constexpr double chipsAt = 38;     // They begin so far below the edge of their card.
 constexpr double betweenChips = 6;
+constexpr double slimPlane = 300; // Its name has room beside what the API says.
 constexpr double slimStore = 260;
 // A card of external etcd is this high: it has one chip on one line.
 constexpr double storeHeight = 46;
@@ -93,13 +94,15 @@ private:
         const std::size_t n = controlPlanes_.size(), s = stores_.size();
         const double widest = std::max(widestCard, 26 * frame_.words);
         // Chips stand in two columns where all cards then fit into one row.
-        const CardGrid wide{.cellW = std::max(wideCard, 17 * frame_.words)};
-        slim_ = n > 3 && wide.width(n) > frame_.width();
+        const bool free = frame_.options.room.empty();
+        const CardGrid wide{.cellW = free ? wideCard : std::max(narrowCard, 15.5 * frame_.words)};
+        slim_ = free ? n > 3 : n > 0 && wide.width(n) > frame_.width();
         if (slim_) {
-            cpGrid_ = rowsOf(n, std::max(slimStore, 14 * frame_.words), widest, 4);
+            cpGrid_ =
+                rowsOf(n, free ? slimPlane : std::max(slimStore, 13 * frame_.words), widest, 4);
             cpGrid_.cellH = external() ? 123 : 150;
         } else {
-            cpGrid_ = rowsOf(n, frame_.options.room.empty() ? wideCard : narrowCard, widest, 3);
+            cpGrid_ = rowsOf(n, wide.cellW, widest, 3);
             cpGrid_.cellH = folded() ? chipsAt + 2 * (lowChip() + betweenChips) : 156;
         }
         cpGrid_.rowGap = badgeGap;
