@@ -140,7 +140,8 @@ private Q_SLOTS:
             const QString says = views::explained(part, picture());
             QVERIFY(!says.isEmpty());
             pointTo(centreOf(part));
-            QTRY_COMPARE_WITH_TIMEOUT(tipShown(), says, 10'000);
+            // The state of a pod stands before what it is.
+            QTRY_VERIFY_WITH_TIMEOUT(tipShown().endsWith(says), 10'000);
         }
         const QRectF card =
             window_->canvas()->boxOf({.kind = Kind::Machine, .machine = "worker-1"});
