@@ -1,5 +1,6 @@
 #include "app/playback/present_caption.h"
 
+#include "cluster/picture/pod_trouble.h"
 #include "cluster/picture/workload_trouble.h"
 #include "cluster/trace/beat_text.h"
 #include "views/style/trace_words.h"
@@ -33,6 +34,26 @@ views::Caption complaintCaption(const cluster::Picture& picture,
     return troubleCaption(of.name, trouble);
 }
 
+// The scheduler's message lists every node, and the strip would cut it before the cause.
+std::optional<views::Caption> unfitCaption(const cluster::Picture& picture,
+                                           const cluster::Beat& beat) {
+    const std::string *message = beat.field("message"), *bound = beat.field("bound");
+    if (!message || (bound && *bound == "no")) return {};
+    for (const cluster::PodPicture& pod : picture.pods) {
+        if (!beat.object.ends_with(pod.name) ||
+            beat.object != cluster::objectText("Pod", pod.ns, pod.name))
+            continue;
+        // The pod's record tells more, but the beat comes before the scheduler has written it.
+        const cluster::Trouble trouble = picture.troubleOf(pod);
+        const base::Sentence plain =
+            trouble.word == "Pending" ? trouble.plain : cluster::plainRefusal(*message, pod);
+        return views::Caption{
+            PresentText::tr("%1 stays Pending:").arg(QString::fromStdString(pod.name)),
+            views::sentenceText(plain) + '.'};
+    }
+    return {};
+}
+
 } // namespace
 
 views::Caption presentCaption(const cluster::Picture& picture) {
@@ -62,6 +83,7 @@ views::Caption presentCaption(const cluster::Picture& picture) {
 
 std::optional<views::Caption> stuckCaption(const cluster::Picture& picture,
                                            const cluster::Beat& beat) {
+    if (beat.kind == cluster::BeatKind::PodUnschedulable) return unfitCaption(picture, beat);
     if (beat.kind != cluster::BeatKind::RolloutFailed) return {};
     for (const cluster::DeploymentPicture& d : picture.deployments)
         if (!d.complaint.reason.empty() &&

@@ -16,6 +16,14 @@ constexpr TermSource termSources[] = {
      MAQUETA_TEXT("Glossary",
       "A key and a value that people or tools write on an object. Unlike a label, it cannot be "
       "selected.")},
+    {"BackoffLimitExceeded", MAQUETA_TEXT("Glossary", "a Job has given up"),
+     MAQUETA_TEXT("Glossary",
+      "The pods of a Job have failed more often than its backoffLimit allows, so it starts no "
+      "more of them.")},
+    {"Beat", MAQUETA_TEXT("Glossary", "one step of the story"),
+     MAQUETA_TEXT("Glossary",
+      "One thing that happens in the cluster, told in one sentence below the picture. The word "
+      "is Maqueta's own, and Kubernetes does not use it.")},
     {"Clients", MAQUETA_TEXT("Glossary", "visitors"),
      MAQUETA_TEXT("Glossary",
       "People outside the cluster who send requests to a Service or an Ingress. A visitor who "
@@ -126,6 +134,10 @@ constexpr TermSource termSources[] = {
      MAQUETA_TEXT("Glossary",
       "The pod has ended for good, and at least one container ended with an error or was "
       "killed.")},
+    {"FailedCreate", MAQUETA_TEXT("Glossary", "a pod was refused"),
+     MAQUETA_TEXT("Glossary",
+      "A controller asked for a pod, and the API server refused it, often because of a quota. "
+      "The pod does not exist, so look at the events of its owner.")},
     {"Headless Service", MAQUETA_TEXT("Glossary", "a Service without an address"),
      MAQUETA_TEXT("Glossary",
       "A Service with clusterIP: None. DNS answers with the addresses of the pods themselves, "
@@ -153,6 +165,10 @@ constexpr TermSource termSources[] = {
      MAQUETA_TEXT("Glossary",
       "A container that runs to its end before the pod's main containers start. While it fails, "
       "they do not start.")},
+    {"InvalidImageName", MAQUETA_TEXT("Glossary", "a malformed image name"),
+     MAQUETA_TEXT("Glossary",
+      "The name of the image breaks the rules, for example with a capital letter or a space. "
+      "The kubelet does not try to download it.")},
     {"Job", MAQUETA_TEXT("Glossary", "work that ends"),
      MAQUETA_TEXT("Glossary",
       "Runs pods until enough of them have succeeded. A pod that fails is replaced, but not for "
@@ -173,6 +189,9 @@ constexpr TermSource termSources[] = {
      MAQUETA_TEXT("Glossary",
       "Chooses a node for each new pod, by what the pod asks for and what is still free. It "
       "reads from the API server and writes its choice there; it never talks to a worker.")},
+    {"kubeconfig", MAQUETA_TEXT("Glossary", "how to reach a cluster"),
+     MAQUETA_TEXT("Glossary",
+      "A file that tells kubectl and other clients where the API server is, and who they are.")},
     {"kubectl", MAQUETA_TEXT("Glossary", "the command line"),
      MAQUETA_TEXT("Glossary",
       "You, at a terminal. What you ask for goes through the load balancer to an API server.")},
@@ -252,6 +271,10 @@ constexpr TermSource termSources[] = {
      MAQUETA_TEXT("Glossary",
       "The container was killed because it used more memory than its limit, or than its node "
       "had left.")},
+    {"p99", MAQUETA_TEXT("Glossary", "how long slow answers take"),
+     MAQUETA_TEXT("Glossary",
+      "Of 100 requests, 99 are answered within this time. It shows the slow answers that an "
+      "average hides.")},
     {"Pending", MAQUETA_TEXT("Glossary", "not started yet"),
      MAQUETA_TEXT("Glossary",
       "The pod exists, but its containers have not all started. Usually it waits for a node, "
@@ -279,6 +302,10 @@ constexpr TermSource termSources[] = {
      MAQUETA_TEXT("Glossary",
       "Gives pods a priority. When an important pod fits nowhere, the Scheduler may remove less "
       "important ones to make room (preemption).")},
+    {"ProgressDeadlineExceeded", MAQUETA_TEXT("Glossary", "a rollout is stuck"),
+     MAQUETA_TEXT("Glossary",
+      "A Deployment has made no progress for progressDeadlineSeconds, which is 600 unless you "
+      "set it. Kubernetes reports this and keeps trying, but does not roll back.")},
     {"QoS class", MAQUETA_TEXT("Glossary", "who is evicted first"),
      MAQUETA_TEXT("Glossary",
       "Kubernetes calls a pod Guaranteed, Burstable or BestEffort, by its requests and limits. "

@@ -153,8 +153,8 @@ Facts Inspector::ofSelection() const {
     Facts facts;
     if (several_.isEmpty()) {
         facts.title = tr("Nothing is selected");
-        facts.about = tr("Click a part of the cluster: what it is, why it is so and its "
-                         "events stand here then.");
+        facts.about = tr("Click a part of the cluster to see what it is, how it is doing "
+                         "and what has happened to it.");
         return facts;
     }
     facts.title = tr("%1 parts selected").arg(several_.size());

@@ -76,6 +76,22 @@ base::Sentence plainVerdict(const api::PodStatus& status) {
     return {MAQUETA_TEXT("Trouble", "it has failed")};
 }
 
+// The scheduler's message names neither the class nor the label that somebody may have misspelt.
+base::Sentence withMistakeNamed(base::Sentence plain, const api::Pod& pod,
+                                const PodPicture& known) {
+    const std::string_view said = plain.pattern;
+    if (said == "its claim has no volume")
+        for (const auto& [field, value] : known.obstacle.fields)
+            if (field == "class") return missingObject("StorageClass", value);
+    if (said != "no node has the labels it asks for" || pod.spec->nodeSelector.empty() ||
+        pod.spec->nodeAffinity->required)
+        return plain;
+    std::string labels;
+    for (const auto& [key, value] : pod.spec->nodeSelector)
+        labels += (labels.empty() ? "" : ",") + key.str() + '=' + value.str();
+    return {MAQUETA_TEXT("Trouble", "no node has {labels}"), {{"labels", labels}}};
+}
+
 TimedTrouble troubleWithoutNode(const api::Pod& pod, const PodPicture& known) {
     if (!scheduler::profileOf(pod))
         return {{"Pending",
@@ -88,11 +104,13 @@ TimedTrouble troubleWithoutNode(const api::Pod& pod, const PodPicture& known) {
     const sim::Time late = known.created + volumePatience;
     if (known.message.empty()) {
         if (known.obstacle.empty()) return {};
-        return {{"Pending", {MAQUETA_TEXT("Trouble", "its claim has no volume")}}, late};
+        const base::Sentence plain{MAQUETA_TEXT("Trouble", "its claim has no volume")};
+        return {{"Pending", withMistakeNamed(plain, pod, known)}, late};
     }
     const bool usual = mentions(known.message, "unbound immediate") ||
                        mentions(known.message, "ephemeral volume controller");
-    return {{"Pending", plainRefusal(known.message, known)}, usual ? late : sim::Time{}};
+    return {{"Pending", withMistakeNamed(plainRefusal(known.message, known), pod, known)},
+            usual ? late : sim::Time{}};
 }
 
 TimedTrouble troubleOfVolumes(const store::Root& root, const api::Pod& pod,
@@ -156,7 +174,7 @@ TimedTrouble troubleOfContainers(const store::Root& root, const api::Pod& pod) {
                 found.trouble.word +=
                     " " + std::to_string(row.ready) + "/" + std::to_string(row.containers);
             if (pod.spec->initContainers.size() + pod.spec->containers.size() > 1)
-                found.trouble.plain = {"{container}: {what}",
+                found.trouble.plain = {MAQUETA_TEXT("Trouble", "{what} (container {container})"),
                                        {{"container", status.name.str()}},
                                        {{"what", found.trouble.plain}}};
             if (down) return found;

@@ -25,6 +25,7 @@ struct SignTrouble {
     base::Sentence word = {};  // Kubernetes says this: "no endpoints".
     base::Sentence plain = {}; // "no pod is ready"
     base::Sentence whole = {}; // This sentence stands alone, and tells more.
+    bool partial = false;      // Another rule of the Ingress still leads to a Service.
 
     bool empty() const { return word.empty(); }
 };

@@ -74,7 +74,7 @@ private Q_SLOTS:
                                << "Pending: no node has 8 CPUs free";
         QTest::newRow("choosy") << "{}"
                                 << R"({"nodeSelector": {"disk": "ssd"}})"
-                                << "Pending: no node has the labels it asks for";
+                                << "Pending: no node has disk=ssd";
         QTest::newRow("gated") << "{}"
                                << R"({"schedulingGates": [{"name": "a"}]})"
                                << "SchedulingGated: a scheduling gate holds it back";
@@ -94,7 +94,7 @@ private Q_SLOTS:
         QTest::newRow("early")
             << "{}"
             << R"({"initContainers": [{"name": "first", "image": "app:missing"}]})"
-            << "Init:ImagePullBackOff: first: its image cannot be downloaded";
+            << "Init:ImagePullBackOff: its image cannot be downloaded (container first)";
         QTest::newRow("pinned") << R"({"resources": {"requests": {"cpu": "8"}}})"
                                 << R"({"nodeName": "worker-1"})"
                                 << "OutOfcpu: its node has too little CPU free";
@@ -118,7 +118,7 @@ private Q_SLOTS:
             [&] { return troubleOf("deaf").endsWith(": its liveness probe fails"); },
             sim::seconds(90)));
         misbehave("calm", cluster::Misbehave::How::Silent);
-        comesTo("calm", "Running 1/2: app: its readiness probe fails");
+        comesTo("calm", "Running 1/2: its readiness probe fails (container app)");
     }
 
     void theSchedulersReasonsAreSaidTogether() {

@@ -113,9 +113,25 @@ private Q_SLOTS:
         apply(g::service("lonely") + g::workload("huge", "resources: {requests: {cpu: 99}}") +
               g::service("huge") + ingressTo("door", "gone"));
         show();
-        expectOn("Service", "lonely", {"no endpoints", "selects no pod"});
+        expectOn("Service", "lonely", {"Service", "no endpoints", "selects no pod"});
         expectOn("Service", "huge", {"no endpoints", "no pod is ready", "0 of 1"});
-        expectOn("Ingress", "door", {"not found", "no Service gone"});
+        expectOn("Ingress", "door", {"Ingress", "books.example", "no Service gone"});
+    }
+
+    void anIngressWithOneGoodPathStaysOpenAndNamesTheOther() {
+        namespace g = tests::graphs;
+        apply(g::workload("web") + g::service("web") +
+              g::object("networking.k8s.io/v1", "Ingress", "door",
+                        "spec: {rules: [{host: books.example, http: {paths: ["
+                        "{path: /, pathType: Prefix, "
+                        "backend: {service: {name: web, port: {number: 80}}}}, "
+                        "{path: /api, pathType: Prefix, "
+                        "backend: {service: {name: apii, port: {number: 80}}}}]}}]}"));
+        show();
+        expectOn("Ingress", "door", {"books.example", "/api: no Service apii"});
+        const diagram::SignBand band = *layoutIn(1190, 640).signs();
+        for (const diagram::Sign& sign : band.signs)
+            QCOMPARE(sign.trouble.partial, sign.name == "door");
     }
 
     void aPolicyTellsWhomItGuardsAndItsRefusalIsAnArrow() {

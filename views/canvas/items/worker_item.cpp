@@ -1,5 +1,6 @@
 #include "views/canvas/items/worker_item.h"
 
+#include "diagram/layout/workers/card_content.h"
 #include "diagram/layout/workers/card_plan.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/request_item.h"
@@ -175,7 +176,7 @@ void WorkerItem::drawNotes(Drawing& d, const diagram::WorkerCard& card) {
         drawWhy(d, b, toQString(who), trouble);
     };
     const bool joins = !machine().registered;
-    draw(card.why, {}, {joins ? "" : "NotReady", picture.why(machine())},
+    draw(card.why, {}, {joins ? "" : "NotReady", diagram::plainWhyOf(picture, machine())},
          joins ? Tone::Pending : Tone::Failed);
     for (const diagram::TroubleNote& note : card.notes) {
         const cluster::PodPicture& pod = picture.pods[note.pod];

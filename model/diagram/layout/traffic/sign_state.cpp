@@ -2,7 +2,9 @@
 
 #include "application/graph.h"
 #include "cluster/picture/workload_trouble.h"
+#include "diagram/layout/calls.h"
 
+#include <algorithm>
 #include <array>
 #include <set>
 
@@ -18,7 +20,7 @@ SignTrouble signTroubleOf(const Problem& problem) {
     if (problem.kind == Problem::Kind::Selector)
         return {{noEndpoints}, {MAQUETA_TEXT("Application", "selects no pod")}, problem.message};
     if (problem.kind == Problem::Kind::Service)
-        return {{MAQUETA_TEXT("Application", "not found")},
+        return {{MAQUETA_TEXT("Application", "no Service")},
                 {MAQUETA_TEXT("Application", "no Service {name}"), {{"name", problem.target.name}}},
                 problem.message};
     const bool ofPods = problem.object.kind == "Service";
@@ -30,6 +32,33 @@ SignTrouble signTroubleOf(const Problem& problem) {
                     : MAQUETA_TEXT("Application", "wrong port")},
             problem.port != 0 ? plain : problem.title,
             problem.message};
+}
+
+bool ruleLeadsToService(const cluster::Picture& picture, const std::string& ns,
+                        const cluster::IngressRulePicture& rule) {
+    const auto asked = [&](const std::string& port) {
+        return rule.port == 0 || port.starts_with(std::to_string(rule.port) + '/');
+    };
+    return std::any_of(picture.services.begin(), picture.services.end(), [&](const auto& service) {
+        return service.ns == ns && service.name == rule.service &&
+               std::ranges::any_of(service.ports, asked);
+    });
+}
+
+// An Ingress with several rules says which of them names the missing Service.
+SignTrouble ingressTroubleOf(const cluster::Picture& picture,
+                             const cluster::IngressPicture& ingress, const Problem& problem) {
+    SignTrouble trouble = signTroubleOf(problem);
+    if (ingress.rules.size() < 2) return trouble;
+    trouble.partial = std::ranges::any_of(ingress.rules, [&](const auto& rule) {
+        return ruleLeadsToService(picture, ingress.ns, rule);
+    });
+    const auto broken = std::ranges::find(ingress.rules, problem.target.name,
+                                          &cluster::IngressRulePicture::service);
+    if (problem.kind == Problem::Kind::Service && broken != ingress.rules.end() &&
+        !broken->path.empty())
+        trouble.plain = {"{path}: {what}", {{"path", broken->path}}, {{"what", trouble.plain}}};
+    return trouble;
 }
 
 SignTrouble withoutReadyPod(const Sign& sign, const cluster::Trouble& ofPod) {
@@ -57,7 +86,10 @@ public:
     void fill(Sign& sign) {
         const ObjectId id{sign.kindName(), sign.ns, sign.name};
         if (const auto found = problems_.find(id); found != problems_.end())
-            sign.trouble = signTroubleOf(*found->second);
+            sign.trouble =
+                sign.kind == Sign::Kind::Ingress
+                    ? ingressTroubleOf(picture_, *ingressAt(picture_, sign.number), *found->second)
+                    : signTroubleOf(*found->second);
         if (sign.kind != Sign::Kind::Service) return;
         const cluster::ServicePicture& service = picture_.services[sign.number];
         const std::set<ObjectId>& workloads = selected_[id];

@@ -68,8 +68,6 @@ PlateWords wordsOf(const cluster::Picture& now, const diagram::WorkloadPlate& pl
                                          : CanvasText::tr("no node suits it")};
     else if (plate.wanted == 0 && (w || plate.deployment(now)))
         says.details = {CanvasText::tr("scaled to 0")};
-    else if (plate.kind == "StatefulSet")
-        says.details = {CanvasText::tr("in order")};
     else if (const cluster::DeploymentPicture* d = plate.deployment(now))
         says.details = imageWays(d->image);
     else

@@ -40,7 +40,8 @@ void drawSignMark(Drawing& d, QPointF at, const SignFace& face, double unit) {
     } else {
         d.strokeAt(at, hexagon({}, 0.9 * radius), d(Tone::InkFaint), d.look().stroke(1.2));
     }
-    if (face.troubled) drawNoEntry(d, at + QPointF(0.65, -0.5) * radius, 0.62 * radius);
+    if (face.troubled && !face.passable)
+        drawNoEntry(d, at + QPointF(0.65, -0.5) * radius, 0.62 * radius);
 }
 
 void drawPillWords(Drawing& d, const QRectF& box, const SignFace& face, double unit) {

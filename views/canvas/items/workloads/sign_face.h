@@ -18,8 +18,9 @@ struct SignFace {
     QStringList third = {};
     int lines = 2;
     bool troubled = false;
-    QColor border = {}; // It has the usual one when this is not valid.
-    bool bold = false;  // Its border is thick.
+    bool passable = false; // Some requests get through in spite of its trouble.
+    QColor border = {};    // It has the usual one when this is not valid.
+    bool bold = false;     // Its border is thick.
 };
 
 // `unit` is the height of the small words for which the box was made.

@@ -106,10 +106,15 @@ void tellTrouble(SignFace& face, const diagram::Sign& sign) {
     const QString word = sentenceText(sign.trouble.word), plain = sentenceText(sign.trouble.plain);
     const QString both = word + QStringLiteral(": ") + plain;
     face.troubled = true;
-    face.third = {plain};
-    face.second = face.lines == 3   ? QStringList{withDot(kind, word), word}
-                  : face.lines == 2 ? QStringList{withDot(kind, both), both, plain, word}
-                                    : QStringList{both, plain, word};
+    face.passable = sign.trouble.partial;
+    const bool ingress = sign.kind == diagram::Sign::Kind::Ingress;
+    if (face.lines == 3) {
+        face.third = ingress ? QStringList{plain} : QStringList{both, plain};
+        return;
+    }
+    const QString longest = ingress ? withDot(face.third.last(), plain) : both;
+    face.second = {longest, plain, word};
+    if (face.lines == 2) face.second.prepend(withDot(kind, longest));
 }
 
 // One pill without a name stands for all visitors together.
@@ -126,7 +131,9 @@ void tellVisitors(SignFace& face, const cluster::Picture& picture, const diagram
 
 SignFace faceOfSign(const CanvasScene& scene, const diagram::Sign& sign, int lines) {
     const cluster::Picture& picture = scene.picture();
-    SignFace face{.kind = sign.kind, .title = toQString(sign.title()), .lines = lines};
+    SignFace face{.kind = sign.kind, .title = toQString(sign.title())};
+    // A problem takes the third line, so the sign says what it is in two.
+    face.lines = sign.trouble.empty() ? lines : std::min(lines, 2);
     if (sign.kind == diagram::Sign::Kind::Visitors) {
         tellVisitors(face, picture, sign);
     } else if (const cluster::IngressPicture* ingress = diagram::ingressAt(picture, sign.number)) {
@@ -138,6 +145,7 @@ SignFace faceOfSign(const CanvasScene& scene, const diagram::Sign& sign, int lin
         if (service.type != "ExternalName")
             face.count = CanvasText::tr("%1 of %2").arg(service.ready).arg(sign.pods);
     }
+    face.lines = lines;
     if (!sign.trouble.empty()) tellTrouble(face, sign);
     return face;
 }
