@@ -11,6 +11,7 @@
 #include "app/session/pod_facts.h"
 #include "application/graph.h"
 #include "cluster/picture/workload_trouble.h"
+#include "diagram/layout/workers/card_content.h"
 #include "document/manifests.h"
 #include "history/history.h"
 #include "manifest/as_manifest.h"
@@ -231,7 +232,7 @@ private:
                 tr("%1 of %2").arg(memory(m->requestedMemory), memory(m->allocatableMemory)));
             row(tr("Memory used"), memory(m->usedMemory));
         }
-        if (const base::Sentence why = picture_.why(*m); !why.empty())
+        if (const base::Sentence why = diagram::plainWhyOf(picture_, *m); !why.empty())
             trouble({"NotReady", why}, {});
         if (!m->spec.zone.empty()) row(tr("Zone"), q(m->spec.zone));
         const network::MachineId id = m->id;

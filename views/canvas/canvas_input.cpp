@@ -23,6 +23,14 @@ constexpr double zoomStep = 1.0015; // per unit of the wheel's angle
 // A pod, a plate or a sign may lack the room for all that it has to say.
 QString stateInTip(const CanvasScene& scene, const Part& part) {
     if (part.kind == Part::Kind::Object && !scene.board()) return scene.spoken(part);
+    if (part.kind == Part::Kind::Machine) {
+        // These words explain its badge, such as "Ready? 58 s".
+        const cluster::MachinePicture* m = scene.picture().machine(part.machine.toStdString());
+        const bool doubtful = m && m->registered &&
+                              (!m->on || !m->plugged || !m->ready ||
+                               scene.picture().now - m->lastRenewal > sim::seconds(10));
+        return doubtful ? scene.spoken(part) : QString();
+    }
     if (part.kind != Part::Kind::Pod) return {};
     const cluster::PodPicture* pod =
         scene.picture().pod(part.object.ns.toStdString(), part.object.name.toStdString());

@@ -47,7 +47,8 @@ QString MachineItem::spoken() const {
         facts << (!m.registered ? CanvasText::tr("not a Node yet")
                   : m.ready     ? saysReady()
                                 : CanvasText::tr("the API says NotReady"));
-    if (const base::Sentence why = canvas().picture().why(m); !why.empty() && m.on && m.plugged)
+    if (const base::Sentence why = diagram::plainWhyOf(canvas().picture(), m);
+        !why.empty() && m.on && m.plugged)
         facts << sentenceText(why);
     if (m.unschedulable) facts << CanvasText::tr("cordoned");
     if (m.leaving) facts << CanvasText::tr("its etcd member leaves first");
