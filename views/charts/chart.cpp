@@ -135,6 +135,12 @@ void Chart::setTheme(Theme theme) {
     paint();
 }
 
+void Chart::setRoom(int height) {
+    if (room_ == height) return;
+    room_ = height;
+    paint();
+}
+
 void Chart::paint() {
     const QColor soft = colour(Tone::InkSoft, theme_);
     const QPen grid(colour(Tone::Line, theme_), 1);
@@ -153,9 +159,11 @@ void Chart::paint() {
     placePlot();
 }
 
-// Words are as large as small ones beside the chart.
+// Words are as large as small ones beside the chart. In a low room the head and the times, which
+// are five and a half letters high, leave half of it to the plot.
 QFont Chart::fontOf(int weight) const {
-    return textFont(std::max(12.0, QFontInfo(font()).pixelSize() * 12 / 13.0), weight);
+    const double usual = QFontInfo(font()).pixelSize() * 12 / 13.0;
+    return textFont(std::max(12.0, room_ > 0 ? std::min(usual, room_ / 11.0) : usual), weight);
 }
 
 QPen Chart::penOf(const ChartLine& line) const {
@@ -195,7 +203,12 @@ double Chart::writeHead(QPainter* painter) const {
 void Chart::placePlot() {
     const QFontMetrics metrics(fontOf(regular));
     const int head = int(writeHead(nullptr)) + 2;
-    setMinimumHeight(head + 4 * metrics.height());
+    if (room_ > 0) {
+        setFixedHeight(std::max(room_, head + 3 * metrics.height()));
+    } else {
+        setMaximumHeight(QWIDGETSIZE_MAX);
+        setMinimumHeight(head + 4 * metrics.height());
+    }
     chart()->setMargins({0, head, metrics.horizontalAdvance(timeText(time_->max())) / 2 + 2, 0});
     viewport()->update();
 }

@@ -40,6 +40,8 @@ public:
     void setData(ChartData data);
     void setNow(double seconds);
     void setTheme(Theme theme);
+    // A low page gives it this height, and its words shrink for the plot. 0 lifts the limit.
+    void setRoom(int height);
     const ChartData& data() const { return data_; }
     double xOf(double seconds) const;
     // "00:40: Ready 12, Starting 3", of the sample at or before that moment.
@@ -71,6 +73,7 @@ private:
 
     ChartData data_;
     double now_ = 0;
+    int room_ = 0;
     Theme theme_ = Theme::Light;
     // Owned by the chart.
     QCategoryAxis* time_;

@@ -4,6 +4,7 @@
 #include <QEvent>
 #include <QGridLayout>
 #include <QLabel>
+#include <QScrollBar>
 #include <QToolButton>
 
 #include <algorithm>
@@ -182,6 +183,11 @@ void ChartsPage::fill() {
 void ChartsPage::arrange() {
     const int forChart = 13 * fontMetrics().height();
     const bool wide = width() > 2 * height();
+    // The buttons and their words may be higher than a low page, but its charts are not.
+    const bool low = wide && height() < 11 * fontInfo().pixelSize();
+    const QMargins margins = all_->contentsMargins();
+    const int room =
+        height() - margins.top() - margins.bottom() - horizontalScrollBar()->sizeHint().height();
     const int columns = wide ? shown_ : width() >= 2 * forChart + 40 ? 2 : 1;
     all_->setDirection(wide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     buttons_->setDirection(wide ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
@@ -191,8 +197,10 @@ void ChartsPage::arrange() {
         grid_->setColumnStretch(i, i < columns ? 1 : 0);
         grid_->setRowStretch(i, i * columns < shown_ ? 1 : 0);
         chart->setMinimumWidth(wide ? forChart : 0);
+        chart->setRoom(low ? std::max(room, 1) : 0);
         chart->setVisible(i < shown_);
-        if (i < shown_) grid_->addWidget(chart, i / columns, i % columns);
+        if (i < shown_)
+            grid_->addWidget(chart, i / columns, i % columns, low ? Qt::AlignTop : Qt::Alignment());
     }
 }
 

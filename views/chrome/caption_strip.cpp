@@ -32,8 +32,9 @@ double widthOfWords(const QString& text, const QFont& font) {
     return width;
 }
 
-// Word by word; what has no place on the last line is cut there. True when nothing was.
-bool drawSentence(QPainter& p, const Sentence& sentence) {
+// It goes word by word, and cuts what has no place. It returns true when nothing was cut, and only
+// measures when there is no painter.
+bool drawSentence(QPainter* p, const Sentence& sentence) {
     const QFont fonts[] = {panelFont(sentence.px, semiBold), panelFont(sentence.px)};
     const QFontMetricsF metrics[] = {QFontMetricsF(fonts[0]), QFontMetricsF(fonts[1])};
     const double step = panelPixels(sentence.px) * 1.3;
@@ -43,22 +44,25 @@ bool drawSentence(QPainter& p, const Sentence& sentence) {
     int line = 1;
     const QString texts[] = {sentence.bold, sentence.rest};
     for (int part = 0; part < 2; ++part) {
-        p.setFont(fonts[part]);
+        if (p) p->setFont(fonts[part]);
         const QStringList words = texts[part].split(' ', Qt::SkipEmptyParts);
         for (qsizetype i = 0; i < words.size(); ++i) {
             const double w = metrics[part].horizontalAdvance(words[i]);
-            if (x > 0 && x + w > sentence.room) {
-                if (line == sentence.lines) { // the rest of this part, as far as it goes
-                    p.drawText(QPointF(sentence.left + x, base),
-                               metrics[part].elidedText(words.mid(i).join(' '), Qt::ElideRight,
-                                                        sentence.room - x));
-                    return false;
-                }
+            if (x > 0 && x + w > sentence.room && line < sentence.lines) {
                 ++line;
                 x = 0;
                 base += step;
             }
-            p.drawText(QPointF(sentence.left + x, base), words[i]);
+            const QPointF at(sentence.left + x, base);
+            if (x + w > sentence.room) {
+                if (!p) return false;
+                // Qt returns nothing where the ellipsis itself has no room.
+                const QString cut = metrics[part].elidedText(words.mid(i).join(' '), Qt::ElideRight,
+                                                             sentence.room - x);
+                p->drawText(at, cut.isEmpty() ? QStringLiteral("…") : cut);
+                return false;
+            }
+            if (p) p->drawText(at, words[i]);
             x += w + metrics[part].horizontalAdvance(' ');
         }
     }
@@ -192,7 +196,7 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
         return widthOfWords(bold + ' ', panelFont(size, semiBold)) +
                widthOfWords(rest, panelFont(size));
     };
-    // A little smaller, then in two lines, before anything is cut.
+    // The letters shrink a little, and then take two lines.
     const double onOneLine = px * 0.8;
     while (px > onOneLine && widthAt(px) > room) px -= 0.5;
     const bool two = widthAt(px) > room;
@@ -206,13 +210,18 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
         x += 24;
     }
     p.setPen(colour(Tone::Ink, theme_));
-    whole_ = drawSentence(p, {.bold = bold,
-                              .rest = rest,
-                              .px = px,
-                              .left = x,
-                              .room = room + margin - x,
-                              .height = double(height()),
-                              .lines = two ? 2 : 1});
+    Sentence sentence{.bold = bold,
+                      .rest = rest,
+                      .px = px,
+                      .left = x,
+                      .room = room + margin - x,
+                      .height = double(height()),
+                      .lines = two ? 2 : 1};
+    // Enlarged letters go back as far as their size at 100 % before anything is cut.
+    const double least = px / boxScale();
+    while (sentence.px > least && !drawSentence(nullptr, sentence))
+        sentence.px = std::max(least, sentence.px - 0.5);
+    whole_ = drawSentence(&p, sentence);
     if (caption_.beat > 0) {
         p.setFont(panelFont(presenting_ ? 16 : 12));
         p.setPen(colour(Tone::InkSoft, theme_));

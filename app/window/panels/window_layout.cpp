@@ -56,6 +56,8 @@ WindowLayout::WindowLayout(QWidget* centre, const Views& views, QSettings& setti
     all->addWidget(views.lessons);
     all->addWidget(views.recovery);
     all->addLayout(body, 1);
+    // Qt would add up what the panels need, and push the window past the screen's lower edge.
+    centre->setMinimumHeight(leastCanvas.height());
 
     if (!settings_.value(lessonsKey, true).toBool()) cards_ = Cards::Gone;
     connect(views.dock, &views::Dock::pageChanged, this, &WindowLayout::share);

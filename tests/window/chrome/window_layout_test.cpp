@@ -1,6 +1,7 @@
 // On a laptop the canvas keeps its room and its tabs, wherever the dock stands and however it is
 // dragged, and the lesson cards go once a person has acted.
 #include "test_program.h"
+#include "views/charts/charts_page.h"
 #include "views/style/fonts.h"
 #include "window/window_stage.h"
 
@@ -114,6 +115,18 @@ private Q_SLOTS:
         QVERIFY(stage_.window().palette()->width() < open);
         choose("inspector");
         QCOMPARE(stage_.window().palette()->width(), open);
+    }
+
+    void theChartsStayInSightBelowTheInspectorWithLargeText() {
+        auto* page = child<views::ChartsPage>();
+        choose("inspector");
+        dock()->open(page);
+        stage_.settle();
+        theCanvasHasItsRoom();
+        QVERIFY(dock()->height() > views::Dock::leastLength);
+        QTRY_VERIFY(placeOf(page->charts()[0]).bottom() <= placeOf(page).bottom());
+        choose("inspector");
+        choose("terminal");
     }
 
     void smallTextStopsAtTwelvePixels() {

@@ -16,6 +16,7 @@
 #include <algorithm>
 #include <cmath>
 #include <set>
+#include <utility>
 
 namespace maqueta::views {
 namespace {
@@ -25,7 +26,7 @@ constexpr int tabHeight = 34;
 struct Line {
     QString says;
     bool news = false;
-    QString brief = {}; // A narrow tab says this instead.
+    QStringList brief = {}; // A narrow tab says the first of these that fits.
 };
 
 Line controlPlaneLine(const cluster::Picture& now) {
@@ -72,7 +73,8 @@ Line trafficLine(const cluster::Picture& now) {
                     .arg(visits.perSecond)
                     .arg(shareText(visits.answeredOfThousand)),
                 visits.answeredOfThousand < 1000,
-                CanvasText::tr("%1 answered").arg(shareText(visits.answeredOfThousand))};
+                {CanvasText::tr("%1 answered").arg(shareText(visits.answeredOfThousand)),
+                 shareText(visits.answeredOfThousand)}};
     if (now.services.empty()) return {CanvasText::tr("no Services")};
     return {CanvasText::tr("Services: %1").arg(now.services.size())};
 }
@@ -91,7 +93,7 @@ Line applicationLine(const application::Graph* graph) {
     const QString problems = graph->problems.size() == 1
                                  ? CanvasText::tr("1 problem")
                                  : CanvasText::tr("%1 problems").arg(graph->problems.size());
-    return {spaces + QStringLiteral(" · ") + problems, true, problems};
+    return {spaces + QStringLiteral(" · ") + problems, true, {problems}};
 }
 
 } // namespace
@@ -104,7 +106,7 @@ SubjectTab::SubjectTab(int key, QWidget* parent) : QAbstractButton(parent), key_
 }
 
 void SubjectTab::setState(const QString& name, const QString& says, bool news,
-                          const QString& brief) {
+                          const QStringList& brief) {
     if (name == text() && says == says_ && news == news_) return;
     setText(name);
     says_ = says;
@@ -159,8 +161,9 @@ void SubjectTab::paintEvent(QPaintEvent*) {
     p.setPen(colour(news_ ? Tone::Ink : Tone::InkSoft, theme_));
     const QFontMetricsF metrics(plain);
     const double room = key.left() - 8 - x;
-    const bool whole = brief_.isEmpty() || metrics.horizontalAdvance(says_) <= room;
-    const QString& says = whole ? says_ : brief_;
+    QString says = says_;
+    for (const QString& shorter : std::as_const(brief_))
+        if (metrics.horizontalAdvance(says) > room) says = shorter;
     // A few letters say nothing, and the tip has all of it.
     if (room < std::min(metrics.horizontalAdvance(says), 10 * metrics.averageCharWidth())) return;
     p.drawText(QPointF(x, base), metrics.elidedText(says, Qt::ElideRight, room));

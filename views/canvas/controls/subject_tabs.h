@@ -7,6 +7,7 @@
 #include "views/style/theme.h"
 
 #include <QAbstractButton>
+#include <QStringList>
 #include <QWidget>
 
 #include <array>
@@ -18,7 +19,8 @@ class SubjectTab final : public QAbstractButton {
 
 public:
     SubjectTab(int key, QWidget* parent);
-    void setState(const QString& name, const QString& says, bool news, const QString& brief = {});
+    void setState(const QString& name, const QString& says, bool news,
+                  const QStringList& brief = {});
     void setLook(Theme theme, double enlarged);
 
 protected:
@@ -27,7 +29,7 @@ protected:
 private:
     int key_;
     QString says_;
-    QString brief_;
+    QStringList brief_;
     bool news_ = false;
     Theme theme_ = Theme::Light;
     double enlarged_ = 1;
