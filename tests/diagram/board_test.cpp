@@ -301,6 +301,26 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::count(board.elements, Form::Frame, &diagram::Element::form), 1);
     }
 
+    void aCardSaysWhatIsWrongAndKeepsItsBox() {
+        const auto graph = application::graphOf(Manifests{deployment("a", "web")});
+        cluster::Picture now;
+        cluster::DeploymentPicture& web = now.deployments.emplace_back();
+        web.ns = "a";
+        web.name = "web";
+        web.replicas = 2;
+        const diagram::Board well = diagram::boardOf(&now, {}, graph);
+        QVERIFY(!find(well, Form::Card, "web")->broken);
+
+        web.complaint.reason = "FailedCreate";
+        const diagram::Board ill = diagram::boardOf(&now, {}, graph);
+        const diagram::Element& card = *find(ill, Form::Card, "web");
+        QVERIFY(card.broken);
+        QVERIFY(std::ranges::count(card.labels, "FailedCreate", &diagram::Label::text) == 1);
+        QVERIFY(card.box == find(well, Form::Card, "web")->box);
+        QVERIFY2(faultOf(ill).empty(), faultOf(ill).c_str());
+        QVERIFY(!find(diagram::boardOf(&now, optionsFor(732), graph), Form::Card, "web")->broken);
+    }
+
     void anEmptyBoardSaysHowToBegin() {
         const diagram::Board board = diagram::boardOf(nullptr, {}, nullptr);
         QVERIFY(board.elements.back().name.find("palette") != std::string::npos);

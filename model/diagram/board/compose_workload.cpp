@@ -110,10 +110,20 @@ void Composer::workload() {
 void Composer::workloadInOneLine() {
     constexpr double tab = 13;
     const Node& node = *plan_.main;
-    const double x = plan_.signs.empty() ? 0 : tab + 1;
+    // A Service with a problem keeps its sign, or the problem would seem to be the workload's.
+    std::vector<const Node*> tabbed;
+    for (const Node* service : plan_.signs) {
+        if (hasProblem(*service)) {
+            sign(*service, width_, false);
+            y_ += 2;
+        } else {
+            tabbed.push_back(service);
+        }
+    }
+    const double x = tabbed.empty() ? 0 : tab + 1, top = y_, middle = top + m_.signHeight / 2;
     const std::size_t first =
-        x > 0 ? add(Form::Sign, plan_.signs.back()->id, {0, 0, tab, m_.signHeight}) : 0;
-    const std::size_t body = add(Form::Card, node.id, {x, 0, width_ - x, 0});
+        x > 0 ? add(Form::Sign, tabbed.back()->id, {0, top, tab, m_.signHeight}) : 0;
+    const std::size_t body = add(Form::Card, node.id, {x, top, width_ - x, 0});
     Scribe words = scribe(body, 20, 9, m_.signHeight);
     const std::string count = tallyText(true);
     const double reserve = labelWidth("00/00", m_.plain);
@@ -121,22 +131,29 @@ void Composer::workloadInOneLine() {
         .putRight(labelWidth(count, m_.plain) <= reserve + 1 ? count
                                                              : count.substr(0, count.find('/')),
                   m_.plain, reserve + 1);
-    y_ = at(body).box.h = m_.signHeight + words.grown();
+    y_ += at(body).box.h = m_.signHeight + words.grown();
     const std::optional<Tally> tally = survey_.tallyOf(node.id);
-    Element& pod = at(add(Form::Pod, {}, {x + 5, m_.signHeight / 2 - 6, 12, 12}));
+    Element& pod = at(add(Form::Pod, {}, {x + 5, middle - 6, 12, 12}));
     pod.name = node.id.name;
     pod.hollow = tally && tally->ready < tally->wanted;
-    for (const Node* service : plan_.signs) {
+    trouble(body, {.pods = words.at().y});
+    for (const Node* service : tabbed) {
         enter(service->id.text(), first, m_.signHeight);
-        if (service != plan_.signs.back()) foldAway(service->id, first);
+        if (service != tabbed.back()) foldAway(service->id, first);
     }
-    piece_.entries[node.id.text()] = {body, {0, m_.signHeight / 2}, 14};
+    piece_.entries[node.id.text()] = {body, {0, middle}, 14};
     for (const EdgeType type : {EdgeType::Scales, EdgeType::Protects})
         for (const std::size_t edge : survey_.to(node.id, type))
             foldAway(graph_.edges[edge].from, body);
     for (const Use& use : uses()) foldUse(use, body);
-    leave(body, {width_, m_.signHeight / 2});
+    leave(body, {width_, middle});
     problems(body, y_);
+}
+
+bool Composer::hasProblem(const Node& service) const {
+    return std::ranges::any_of(plan_.problems, [&](std::size_t index) {
+        return graph_.problems[index].object == service.id;
+    });
 }
 
 std::size_t Composer::sign(const Node& node, double width, bool withTarget) {
@@ -145,9 +162,7 @@ std::size_t Composer::sign(const Node& node, double width, bool withTarget) {
     const std::string ports = portsText(facts, withTarget);
     const std::string type = typeText(survey_, facts);
     at(board).detail = portsText(facts, true) + (ports.empty() || type.empty() ? "" : " · ") + type;
-    at(board).broken = std::ranges::any_of(plan_.problems, [&](std::size_t index) {
-        return graph_.problems[index].object == node.id;
-    });
+    at(board).broken = hasProblem(node);
     at(board).hollow = !paper_ && facts.endpoints == 0 && facts.externalName.empty();
     Scribe words = scribe(board, unitInset - 1, boardSignTip + 5, m_.signHeight);
     words.put(node.id.name, m_.signName);
@@ -248,6 +263,7 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
         facts.images.empty() ? "" : imageText(survey_, facts.images.front(), node.id.name);
     at(body).detail = node.id.kind + (image.empty() ? "" : " · " + image);
     double h = 0;
+    CardLines lines;
     if (named) {
         const double row = roomy ? 35 : paper_ ? 30 : 24;
         Scribe words = scribe(body, unitInset + (roomy ? 1 : -1), unitInset, row);
@@ -256,6 +272,7 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
             words.putRight(node.id.kind, m_.soft);
         else if (!paper_)
             words.tryRight(node.id.kind, m_.soft);
+        lines.name = words.at().y;
         h = row + words.grown() - (roomy ? 11 : 6);
     }
     const double row = roomy ? 42 : paper_ ? 30 : 26;
@@ -266,12 +283,14 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
                             kind + forPods <= inside && node.id.kind != "DaemonSet" &&
                             node.id.kind != "CronJob";
     pods(body, h + row / 2, besidePods ? kind : 0);
+    lines.pods = h + row / 2 + m_.strong.px * 0.36;
     if (besidePods)
         at(body).labels.push_back(
             {{box.w - 9, h + row / 2 + 4.7}, node.id.kind, m_.soft, Label::Align::Right});
     h += row;
     if (paper_) {
         Scribe words(at(body), shortfall_, {unitInset - 1, h + 9}, box.w - 9, m_.line);
+        lines.image = words.at().y;
         h += 18 + words.sentence(image, m_.soft)
                       .putRight(besidePods ? "" : node.id.kind, m_.soft)
                       .grown();
@@ -283,10 +302,12 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
             !facts.ports.empty() && survey_.to(node.id, EdgeType::Selects).empty();
         at(body).rules.push_back(h);
         Scribe words(at(body), shortfall_, {unitInset + 1, h + 17.5}, box.w - 9, m_.line);
+        lines.image = words.at().y;
         words.sentence(unreached ? say(MAQUETA_TEXT("Board", "No Service leads here")) : image,
                        m_.soft);
         at(body).box.h += 26 + words.grown();
     }
+    trouble(body, lines);
     return body;
 }
 

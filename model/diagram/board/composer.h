@@ -6,6 +6,8 @@
 #include "diagram/board/scribe.h"
 #include "diagram/board/survey.h"
 
+#include <functional>
+
 namespace maqueta::diagram {
 
 class Composer {
@@ -37,6 +39,13 @@ private:
         std::int64_t bytes = 0;
         std::vector<ObjectId> claims = {}; // The template became these.
     };
+    // These are the baselines of a card on which its trouble may stand.
+    struct CardLines {
+        std::optional<double> name = {};
+        double pods = 0;
+        std::optional<double> image = {};
+    };
+    using LabelTest = std::function<bool(const Label&)>;
 
     // composer.cpp
     std::size_t add(Form form, const ObjectId& id, const Box& box);
@@ -56,6 +65,7 @@ private:
     // compose_workload.cpp
     void workload();
     void workloadInOneLine();
+    bool hasProblem(const Node& service) const;
     std::size_t sign(const Node& node, double width, bool withTarget);
     void endpoints(Scribe& words, std::size_t element, const application::Service& service);
     std::vector<std::size_t> signs(bool joined, bool fenced);
@@ -66,6 +76,11 @@ private:
     void pods(std::size_t card, double middle, double taken);
     void foot(std::size_t card, const std::vector<std::size_t>& policies);
     std::string scalerText(const Node& node, bool widest) const;
+
+    // compose_trouble.cpp
+    void trouble(std::size_t card, const CardLines& lines);
+    bool causeDangles() const;
+    bool squeeze(std::size_t card, const Label& words, const LabelTest& yields);
 
     // compose_uses.cpp
     std::vector<Use> uses() const;

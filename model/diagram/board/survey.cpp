@@ -1,5 +1,6 @@
 #include "diagram/board/survey.h"
 
+#include "cluster/picture/workload_trouble.h"
 #include "diagram/layout/calls.h"
 
 #include <set>
@@ -95,6 +96,11 @@ std::optional<Tally> Survey::tallyOf(const ObjectId& workload) const {
     return found == tallies_.end() ? std::nullopt : std::optional(found->second);
 }
 
+const cluster::Trouble* Survey::troubleOf(const ObjectId& workload) const {
+    const auto found = troubles_.find(workload);
+    return found == troubles_.end() ? nullptr : &found->second;
+}
+
 int Survey::hueOf(const ObjectId& workload) const {
     const auto found = hues_.find(workload);
     return found == hues_.end() ? 0 : found->second;
@@ -123,6 +129,7 @@ void Survey::readPicture() {
         if (workload.kind != "StatefulSet") // Its pods keep the order of their names.
             std::ranges::stable_sort(pods, {},
                                      [&](std::uint32_t pod) { return now.pods[pod].created; });
+    findTroubles();
     if (now.visitors.empty() || onPaper()) return;
     for (const std::optional<std::size_t>& sign : whoAsks(now).visitors) {
         ObjectId& aim = aims_.emplace_back();
@@ -132,6 +139,23 @@ void Survey::readPicture() {
         else
             aim = {"Service", now.services[*sign].ns, now.services[*sign].name};
     }
+}
+
+void Survey::findTroubles() {
+    const cluster::Picture& now = *picture_;
+    const auto keep = [&](const ObjectId& id, cluster::Trouble trouble) {
+        if (!trouble.empty()) troubles_[id] = std::move(trouble);
+    };
+    for (const cluster::DeploymentPicture& d : now.deployments) {
+        const ObjectId id{"Deployment", d.ns, d.name};
+        keep(id, cluster::troubleOfWorkload(now, d, podsOf(id)));
+    }
+    for (const cluster::WorkloadPicture& w : now.workloads) {
+        const ObjectId id{w.kind, w.ns, w.name};
+        keep(id, cluster::troubleOfWorkload(now, w, podsOf(id)));
+    }
+    for (const auto& [id, pods] : pods_)
+        if (id.kind == "Pod") keep(id, cluster::troubleAmong(now, pods, true));
 }
 
 // Those that call most come first, so that their lines differ in hue.

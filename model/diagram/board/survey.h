@@ -62,6 +62,8 @@ public:
     // Returns indices into Picture::pods, the oldest first.
     std::span<const std::uint32_t> podsOf(const application::ObjectId& workload) const;
     std::optional<Tally> tallyOf(const application::ObjectId& workload) const;
+    // Returns null when nothing is wrong.
+    const cluster::Trouble* troubleOf(const application::ObjectId& workload) const;
     int hueOf(const application::ObjectId& workload) const;
     // Returns the Service or Ingress that these visitors ask, or an empty id.
     const application::ObjectId& aimOf(std::size_t visitors) const { return aims_[visitors]; }
@@ -72,6 +74,7 @@ private:
     std::vector<std::size_t> ofType(const EdgeIndex& index, const application::ObjectId& id,
                                     application::EdgeType type) const;
     void readPicture();
+    void findTroubles();
     void chooseHues();
     void planUnitOf(const application::Node& node);
     void planObjects();
@@ -85,6 +88,7 @@ private:
     EdgeIndex from_, to_;
     std::map<application::ObjectId, std::vector<std::uint32_t>> pods_;
     std::map<application::ObjectId, Tally> tallies_;
+    std::map<application::ObjectId, cluster::Trouble> troubles_;
     std::map<application::ObjectId, int> hues_;
     std::map<application::ObjectId, std::size_t> homes_;
     std::vector<application::ObjectId> aims_;

@@ -95,9 +95,11 @@ void BoardControls::setState(const Frame& frame) {
 void BoardControls::retranslate() {
     groupLabel_->setText(tr("Group by"));
     group_->setAccessibleName(groupLabel_->text());
+    group_->setToolTip(groupLabel_->text()); // A narrow view has no labels.
     group_->setItemText(0, tr("namespace"));
     showLabel_->setText(tr("Show"));
     show_->setAccessibleName(tr("Show the namespace"));
+    show_->setToolTip(show_->accessibleName());
     show_->setItemText(0, tr("all"));
     tidy_->setText(tr("Tidy up"));
     tidy_->setToolTip(tr("Lay everything out again (Ctrl+L)"));
@@ -105,8 +107,11 @@ void BoardControls::retranslate() {
 
 void BoardControls::keepInCorner() {
     constexpr int margin = 14, middle = 24; // The line of workers has its middle so far up.
-    const QSize size(scaled(int(WorkerLine::controlsWidth)) - 2 * margin, sizeHint().height());
     const QWidget* home = parentWidget();
+    const int room = WorkerLine::controlsWidthIn(home->width());
+    for (QLabel* label : {groupLabel_, showLabel_})
+        label->setVisible(room == scaled(int(WorkerLine::controlsWidth)));
+    const QSize size(room - 2 * margin, sizeHint().height());
     setGeometry(
         {{home->width() - margin - size.width(), home->height() - middle - size.height() / 2},
          size});

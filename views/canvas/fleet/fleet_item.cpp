@@ -86,7 +86,9 @@ void FleetItem::drawTiles(FleetPainter& painter) {
         if (state.silent && census_.zones[fleet.zoneOf[i]].dark()) state.off = false;
         const bool named = painter.writes() && box.width() > diagram::namedTileWidth - 0.5 &&
                            box.height() > diagram::namedTileHeight - 0.5;
-        drawTile(lit.empty() || isLit ? d : faint, box, state, named ? nameLine : 0);
+        Drawing& onTile = lit.empty() || isLit ? d : faint;
+        drawTile(onTile, box, state, named ? nameLine : 0);
+        if (painter.writes()) drawTilePods(onTile, box, state, named ? nameLine : 0);
         if (isLit) // It stands outside, so that the tile's own outline still tells its state.
             d.box(box.adjusted(-0.7, -0.7, 0.7, 0.7), std::min(6.0, box.height() / 4), {},
                   d(Tone::Leader), 1.4);

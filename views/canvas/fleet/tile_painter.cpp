@@ -1,5 +1,6 @@
 #include "views/canvas/fleet/tile_painter.h"
 
+#include "views/canvas/fleet/fleet_words.h"
 #include "views/canvas/items/workers/taint_signs.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
@@ -140,6 +141,28 @@ void drawTile(Drawing& d, const QRectF& box, const TileState& state, double head
         {ofTile, number(box.width()), number(box.height()), number(head), number(filled), flags},
         box.topLeft(), around.adjusted(-1, -1, 1, 1),
         [&](Drawing& inner) { drawTileAnew(inner, around, state, head, filled); });
+}
+
+void drawTilePods(Drawing& d, const QRectF& box, const TileState& state, double head) {
+    constexpr double lowest = 10, line = 15, forTaint = 12;
+    const QRectF gauge = gaugeOfTile(box, head);
+    if (box.width() < countedTileWidth || gauge.height() < lowest) return;
+    // In a tall tile the number stands above all signs.
+    const bool tall = gauge.height() >= 3.4 * line;
+    const auto marks = std::ranges::count_if(tileMarks, [&](TileFlag mark) { return state.*mark; });
+    if (marks > (tall ? 2 : 0)) return;
+    const Words words{.px = 12, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
+    const QString text =
+        d.firstThatFits({podsText(state.pods), QString::number(state.pods)}, words,
+                        gauge.width() - 2 - (state.tainted && !tall ? 2 * forTaint : 0));
+    if (text.isEmpty()) return;
+    const QPointF middle(gauge.center().x(), tall ? gauge.y() + line / 2 + 2 : gauge.center().y());
+    if (state.load > 0) { // The ink would be hard to read on the bar.
+        QRectF ground(0, 0, d.width(text, words) + 4, std::min(line, gauge.height()));
+        ground.moveCenter(middle);
+        d.box(ground, 3, d(Tone::Panel));
+    }
+    d.text(middle + QPointF(0, 4.3), text, words);
 }
 
 TileState TileSign::sample() const {

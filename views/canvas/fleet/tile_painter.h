@@ -12,6 +12,10 @@ namespace maqueta::views {
 // urgent sign only.
 void drawTile(Drawing& d, const QRectF& box, const diagram::TileState& state, double head = 0);
 
+inline constexpr double countedTileWidth = 24; // A narrower tile has no room for a number.
+// Writes the number of its pods into a tile, where its signs leave room for that.
+void drawTilePods(Drawing& d, const QRectF& box, const diagram::TileState& state, double head);
+
 struct TileSign {
     bool diagram::TileState::*shows = nullptr;         // It is null for the plain tile.
     std::size_t diagram::FleetCount::*count = nullptr; // It is null when nobody counts them.

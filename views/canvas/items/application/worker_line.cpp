@@ -5,6 +5,7 @@
 #include "views/canvas/items/application/board_painter.h"
 #include "views/canvas/items/workloads/pod_signs.h"
 #include "views/canvas/words.h"
+#include "views/style/fonts.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -19,6 +20,11 @@ bool needsAttention(const cluster::MachinePicture& machine) {
 }
 
 } // namespace
+
+int WorkerLine::controlsWidthIn(double view) {
+    constexpr double mostOfView = 0.65;
+    return std::min(scaled(int(controlsWidth)), int(mostOfView * view));
+}
 
 WorkerLine workerLineOf(const CanvasScene& scene, double larger) {
     constexpr double margin = 14, roadHeight = 34, inset = 4, apart = 6;
@@ -39,8 +45,9 @@ WorkerLine workerLineOf(const CanvasScene& scene, double larger) {
     });
 
     const QRectF seen = scene.seen();
-    const double controls = WorkerLine::controlsWidth * panelScale() / scene.look().scale;
-    const double width = std::max(240.0, (seen.width() - controls) / larger - margin);
+    const double scale = scene.look().scale;
+    const double controls = WorkerLine::controlsWidthIn(seen.width() * scale) / scale;
+    const double width = std::max(narrowest, (seen.width() - controls) / larger - margin);
     const double name =
         textWidth({}, partName({.kind = Part::Kind::Network}), lineWords) + 2 * margin;
     WorkerLine line{.named = name + roomy * static_cast<double>(all.size()) <= width,

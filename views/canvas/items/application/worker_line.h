@@ -18,6 +18,8 @@ struct WorkerLine {
     // controls at its right.
     static constexpr double height = 46;
     static constexpr double controlsWidth = 440;
+    // Returns the pixels that the controls get in a view of that width. A narrow one gives fewer.
+    static int controlsWidthIn(double view);
 
     diagram::Box road = {};
     std::vector<Pill> pills = {};

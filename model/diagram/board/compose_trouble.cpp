@@ -1,0 +1,84 @@
+// A card says what is wrong with its workload. The words take only room that the card has anyway,
+// because a change of state must not move a unit.
+#include "diagram/board/composer.h"
+
+namespace maqueta::diagram {
+
+// Writes the text into what is free of a line. The labels that `yield` make way if it fits then.
+bool Composer::squeeze(std::size_t body, const Label& words, const LabelTest& yields) {
+    constexpr double apart = 6, sameLine = 8;
+    Element& host = at(body);
+    const bool atRight = words.align == Label::Align::Right;
+    double left = gaveWay(UnitFold::Volumes) ? 10 : 12, right = host.box.w - (atRight ? 11 : 5);
+    for (const Label& label : host.labels) {
+        if (std::abs(label.at.y - words.at.y) > sameLine || (yields && yields(label))) continue;
+        const double taken = labelWidth(label.text, label.style) + apart;
+        if (label.align == Label::Align::Right)
+            right = std::min(right, label.at.x - taken);
+        else
+            left = std::max(left, label.at.x + taken);
+    }
+    for (const Element& pod : piece_.elements)
+        if (pod.form == Form::Pod && !pod.folded &&
+            std::abs(pod.box.centre().y - host.box.y - words.at.y) < sameLine)
+            left = std::max(left, pod.box.right() - host.box.x + apart);
+    if (words.text.empty() || labelWidth(words.text, words.style) > right - left) return false;
+    if (yields) std::erase_if(host.labels, yields);
+    host.labels.push_back(words);
+    host.labels.back().at.x = atRight ? right : left;
+    return true;
+}
+
+bool Composer::causeDangles() const {
+    const auto stopsPods = [&](std::size_t index) {
+        using Kind = application::Problem::Kind;
+        const Kind kind = graph_.problems[index].kind;
+        return kind == Kind::Data || kind == Kind::Claim || kind == Kind::Quota;
+    };
+    return std::ranges::any_of(plan_.problems, stopsPods) ||
+           std::ranges::any_of(plan_.apart, stopsPods);
+}
+
+void Composer::trouble(std::size_t body, const CardLines& lines) {
+    const cluster::Trouble* wrong = survey_.troubleOf(plan_.main->id);
+    if (!wrong) return;
+    Element& host = at(body);
+    host.broken = wrong->word != "DeploymentPaused"; // A pause is no failure.
+    if (causeDangles()) return;
+
+    const LabelTest isKind = [&](const Label& label) {
+        return label.at.y == lines.name && label.text == host.id.kind;
+    };
+    const LabelTest isImage = [&](const Label& label) {
+        return label.at.y > *lines.image - 1 && label.align == Label::Align::Left;
+    };
+    const auto tell = [&](const std::string& text, double line, const LabelTest& yields) {
+        const Label::Align align = line == lines.name ? Label::Align::Right : Label::Align::Left;
+        return squeeze(body, {{0, line}, text, {m_.plain.px, 600}, align}, yields) ||
+               squeeze(body, {{0, line}, text, m_.plain, align}, yields);
+    };
+    if (tell(wrong->word, lines.pods, {}) ||
+        (lines.name && tell(wrong->word, *lines.name, isKind))) {
+        const std::string plain = survey_.say(wrong->plain);
+        if (!lines.image || !squeeze(body, {{0, *lines.image}, plain, m_.plain}, isImage))
+            squeeze(body, {{0, lines.pods}, plain, m_.soft}, {});
+        return;
+    }
+    if ((lines.image && tell(wrong->word, *lines.image, isImage)) || !lines.name) return;
+
+    // At last the pods give way to the word, and their count moves up beside the name.
+    const std::vector<Label> before = host.labels;
+    const auto foldPods = [&](bool folded) {
+        for (Element& pod : piece_.elements)
+            if (pod.form == Form::Pod) pod.folded = folded;
+    };
+    foldPods(true);
+    if (tell(wrong->word, lines.pods,
+             [&](const Label& label) { return std::abs(label.at.y - lines.pods) < 1; }) &&
+        (tell(tallyText(false), *lines.name, isKind) || tell(tallyText(true), *lines.name, isKind)))
+        return;
+    foldPods(false);
+    host.labels = before;
+}
+
+} // namespace maqueta::diagram
