@@ -119,7 +119,9 @@ std::vector<Action> MainWindow::actionTable() {
         {"newShop", "new", tr("Running cluster with a shop"), {QKeySequence::New},
          [this] { files_->leave([this] { session_.openDefault(); }); }},
         {.id = "newBlog", .menu = "new", .text = tr("Running cluster with a blog and its database"),
-         .run = [this] { files_->leave([this] { session_.openExample("blog.yaml", tr("Blog")); }); },
+         .run = [this] {
+ const auto open = [this] { session_.openExample("blog.yaml", tr("Blog")); };
+ files_->leave(open); },
          .keywords = "statefulset"},
         {"newEmpty", "new", tr("Empty cluster, to build an application"), {ctrlShift | Qt::Key_N},
          [this] { files_->leave([this] { openEmpty(); }); }},

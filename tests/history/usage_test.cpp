@@ -25,7 +25,8 @@ class UsageTest : public QObject {
         history::History history(cluster::makeTopology(1, 2), {}, 7);
         history.advance(second(20));
         const base::Json service = base::Json::parse(R"({"apiVersion": "v1", "kind": "Service",
-            "metadata": {"name": "door"}, "spec": {"selector": {"app": "web"}, "ports": [{"port": 80}]}})");
+            "metadata": {"name": "door"},
+            "spec": {"selector": {"app": "web"}, "ports": [{"port": 80}]}})");
         act(history, cluster::ApplyObjects{{web(2, "200m"), service}, "web"});
         history.advance(second(60));
         return history;
@@ -97,7 +98,8 @@ private Q_SLOTS:
     void anAutoscalerTellsItsReplicasItsBoundsAndItsAim() {
         history::History history = withWeb();
         act(history, cluster::ApplyObjects{{base::Json::parse(R"({"apiVersion": "autoscaling/v2",
-            "kind": "HorizontalPodAutoscaler", "metadata": {"name": "web"}, "spec": {"minReplicas": 2,
+            "kind": "HorizontalPodAutoscaler", "metadata": {"name": "web"},
+            "spec": {"minReplicas": 2,
             "maxReplicas": 4, "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment",
             "name": "web"}, "metrics": [{"type": "Resource", "resource": {"name": "cpu",
             "target": {"type": "Utilization", "averageUtilization": 50}}}]}})")},

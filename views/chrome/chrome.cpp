@@ -81,7 +81,8 @@ QTableView::item:selected { background: @line; color: @ink; }
 QHeaderView { background: @panel; }
 QHeaderView::section, QTableCornerButton::section { background: @panel; color: @ink2; border: 0;
     border-bottom: 1px solid @line; padding: 4px 3px; font-size: 12px; font-weight: 600; }
-QFileDialog QHeaderView::down-arrow { image: url(:/icons/down-@theme.svg); width: 10px; height: 6px; }
+QFileDialog QHeaderView::down-arrow { image: url(:/icons/down-@theme.svg);
+    width: 10px; height: 6px; }
 QFileDialog QHeaderView::up-arrow { image: url(:/icons/up-@theme.svg); width: 10px; height: 6px; }
 QAbstractScrollArea::corner { background: transparent; }
 QDialog QTableView, QFileDialog QTreeView, QFileDialog QListView { border: 1px solid @line;
@@ -100,7 +101,8 @@ QSplitter::handle { image: url(:/icons/grip.svg); }
 QMessageBox QLabel#qt_msgbox_label { font-size: 14px; padding: 6px 0 12px 0; }
 QLineEdit, QSpinBox, QComboBox { background: @canvas; color: @ink; border: 1px solid @line2;
     border-radius: 7px;
-    padding: 5px 8px; min-height: 18px; selection-background-color: @ink; selection-color: @canvas; }
+    padding: 5px 8px; min-height: 18px; selection-background-color: @ink;
+    selection-color: @canvas; }
 QComboBox QAbstractItemView { background: @panel; color: @ink; border: 1px solid @line2;
     selection-background-color: @hover; selection-color: @ink; }
 QSpinBox { padding-right: 24px; }

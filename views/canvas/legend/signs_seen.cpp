@@ -58,7 +58,6 @@ void seePods(SeenKeys& seen, const cluster::Picture& picture, const diagram::Lay
 
 void seeCards(SeenKeys& seen, const cluster::Picture& picture, const diagram::Layout& layout) {
     for (const diagram::WorkerCard& card : layout.workers) {
-        seen.insert("Switch");
         if (card.rows.proxyRow) seen.insert("Proxy");
         if (card.bars) seen.insert({"Requested", "Used"});
         if (!card.taintBox.empty() && !card.taints.empty()) seen.insert("Taint");
@@ -67,6 +66,8 @@ void seeCards(SeenKeys& seen, const cluster::Picture& picture, const diagram::La
 }
 
 void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
+    // Nobody can click a picture that has left the window.
+    if (scene.look().stock && !scene.layout().workers.empty()) seen.insert("Switch");
     const cluster::Picture& picture = scene.picture();
     const diagram::Layout& layout = scene.layout();
     const diagram::Pose& pose = scene.pose();

@@ -24,8 +24,10 @@ SignTrouble signTroubleOf(const Problem& problem) {
                 {MAQUETA_TEXT("Application", "no Service {name}"), {{"name", problem.target.name}}},
                 problem.message};
     const bool ofPods = problem.object.kind == "Service";
-    const base::Sentence plain{MAQUETA_TEXT("Application", "nothing at port {port}"),
-                               {{"port", std::to_string(problem.port)}}};
+    const base::Sentence plain =
+        !ofPods ? problem.title
+                : base::Sentence{MAQUETA_TEXT("Application", "nothing at port {port}"),
+                                 {{"port", std::to_string(problem.port)}}};
     if (problem.kind != Problem::Kind::Port)
         return {{MAQUETA_TEXT("Application", "not found")}, problem.title, problem.message};
     return {{ofPods ? MAQUETA_TEXT("Application", "wrong targetPort")
