@@ -19,7 +19,7 @@ configure tidy
 # What Qt's moc writes is included by the sources.
 find build/tidy -name AutogenInfo.json -exec cmake -E cmake_autogen {} Debug \;
 say "clang-tidy"
-units=$(sed -n 's/^ *"file": "\(.*\)".*/\1/p' build/tidy/compile_commands.json | sort -u |
+units=$(sed -n 's/^ *"file": "\(.*\)".*/\1/p' build/tidy/compile_commands.json | sort -ru |
     grep -vE '/(planted|planted_[a-z]*\.dir|\.rcc|embedded|[a-z_]*_autogen)/')
 # Most of the time goes into headers. The layers of the model have a namespace each, so they are read as one unit.
 layers=/build/tidy/CMakeFiles/

@@ -1,4 +1,5 @@
 // What the mouse means on the canvas.
+#include "cluster/picture/workload_trouble.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/controls/cut_editor.h"
@@ -22,7 +23,17 @@ constexpr double zoomStep = 1.0015; // per unit of the wheel's angle
 
 // A pod, a plate or a sign may lack the room for all that it has to say.
 QString stateInTip(const CanvasScene& scene, const Part& part) {
-    if (part.kind == Part::Kind::Object && !scene.board()) return scene.spoken(part);
+    if (part.kind == Part::Kind::Object) {
+        if (!scene.board()) return scene.spoken(part);
+        // A card of the board may lack the room for these words.
+        const cluster::Trouble trouble = cluster::troubleOfWorkload(
+            scene.picture(), part.object.kind.toStdString(), part.object.ns.toStdString(),
+            part.object.name.toStdString());
+        if (trouble.empty()) return {};
+        return QString::fromStdString(trouble.word) +
+               (trouble.plain.empty() ? QString()
+                                      : QStringLiteral(": ") + sentenceText(trouble.plain));
+    }
     if (part.kind == Part::Kind::Machine) {
         // These words explain its badge, such as "Ready? 58 s".
         const cluster::MachinePicture* m = scene.picture().machine(part.machine.toStdString());

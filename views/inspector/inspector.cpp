@@ -30,6 +30,7 @@ Inspector::Inspector(QWidget* parent)
     , logs_(new LogsPage(this)) {
     setObjectName(QStringLiteral("side"));
     setAttribute(Qt::WA_StyledBackground);
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     auto* grid = new QGridLayout(this);
     grid->setVerticalSpacing(4);
     grid->setContentsMargins(16, 14, 8, 4);

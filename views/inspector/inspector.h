@@ -20,6 +20,10 @@ class Inspector : public QWidget {
 
 public:
     explicit Inspector(QWidget* parent = nullptr);
+
+    // Its pages scroll, so its wrapped title must not claim the dock's height.
+    bool hasHeightForWidth() const override { return false; }
+
     void setFacts(const Facts& facts);
     // None or several are selected: nobody in particular is told of.
     void setSelection(const QVector<Part>& parts);

@@ -120,9 +120,9 @@ void WindowLayout::share() {
     shareHeight(least.height());
 }
 
-void WindowLayout::shareWidth(int leastWidth) {
+void WindowLayout::shareWidth(int canvasWidth) {
     views::Dock* dock = views_.dock;
-    const int spare = centre_->width() - leastWidth - roomTakenBy(views_.inspector).width();
+    const int spare = centre_->width() - canvasWidth - roomTakenBy(views_.inspector).width();
     const int strip = views_.palette->isHidden() ? 0 : views::PaletteView::stripWidth;
     const int useful = views::scaled(usefulDockWidth);
     // A form needs the window's width, and so do two branches that are compared.

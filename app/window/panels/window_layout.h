@@ -42,7 +42,7 @@ private:
     enum class Cards { WhereRoomIs, AskedFor, Gone };
 
     void share();
-    void shareWidth(int leastWidth);
+    void shareWidth(int canvasWidth);
     void shareHeight(int leastHeight);
     void dragDock(int length);
 

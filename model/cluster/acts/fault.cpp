@@ -5,8 +5,6 @@
 namespace maqueta::cluster {
 namespace {
 
-using network::Trouble;
-
 constexpr sim::Duration heldUpTo = sim::milliseconds(50);
 
 // The rows stand in the order of FaultKind.
@@ -147,7 +145,7 @@ constexpr FaultInfo faults[] = {
                    "Drop it on a machine, or on the network between two: messages take longer"),
                .badge = MAQUETA_TEXT("Faults", "slow link"),
                .legend = MAQUETA_TEXT("Faults", "messages take longer")},
-     .trouble = [](Trouble& t, int ms) { t.latency = sim::milliseconds(ms); }},
+     .trouble = [](network::Trouble& t, int ms) { t.latency = sim::milliseconds(ms); }},
     {.kind = FaultKind::Loss,
      .name = "loss",
      .place = FaultPlace::Link,
@@ -165,7 +163,7 @@ constexpr FaultInfo faults[] = {
                    "Drop it on a machine, or on the network between two: messages are lost"),
                .badge = MAQUETA_TEXT("Faults", "loses"),
                .legend = MAQUETA_TEXT("Faults", "messages get lost")},
-     .trouble = [](Trouble& t, int percent) { t.lossPerMillion = percent * 10'000; }},
+     .trouble = [](network::Trouble& t, int percent) { t.lossPerMillion = percent * 10'000; }},
     {.kind = FaultKind::Duplication,
      .name = "duplication",
      .place = FaultPlace::Link,
@@ -184,7 +182,7 @@ constexpr FaultInfo faults[] = {
                .badge = MAQUETA_TEXT("Faults", "twice"),
                .legend = MAQUETA_TEXT("Faults", "messages come twice")},
      .trouble =
-         [](Trouble& t, int percent) {
+         [](network::Trouble& t, int percent) {
              t.duplicatePerMillion = percent * 10'000;
              t.heldUpTo = heldUpTo;
          }},
@@ -207,7 +205,7 @@ constexpr FaultInfo faults[] = {
           .badge = MAQUETA_TEXT("Faults", "disorder"),
           .legend = MAQUETA_TEXT("Faults", "messages overtake others")},
      .trouble =
-         [](Trouble& t, int percent) {
+         [](network::Trouble& t, int percent) {
              t.heldPerMillion = percent * 10'000;
              t.heldUpTo = heldUpTo;
          }},
@@ -227,7 +225,7 @@ constexpr FaultInfo faults[] = {
                    "Drop it on a machine, or on the network between two: few bytes fit through"),
                .badge = MAQUETA_TEXT("Faults", "narrow"),
                .legend = MAQUETA_TEXT("Faults", "little fits through")},
-     .trouble = [](Trouble& t, int kB) { t.bytesPerSecond = std::int64_t{kB} * 1000; }},
+     .trouble = [](network::Trouble& t, int kB) { t.bytesPerSecond = std::int64_t{kB} * 1000; }},
 };
 
 // Whose messages: "worker-1", "worker-1 → control-plane-1".

@@ -37,7 +37,8 @@ struct TileSize {
     std::size_t across = 1;
 
     double heightOf(std::size_t tiles) const {
-        return static_cast<double>((tiles + across - 1) / across) * (h + gap) - gap;
+        const std::size_t rows = (tiles + across - 1) / across;
+        return static_cast<double>(rows) * (h + gap) - gap;
     }
 };
 
