@@ -107,7 +107,9 @@ set(kit_of_api maqueta_manifest)
 # Lessons read their acts as documents do, and a run is compared through one.
 if(TARGET maqueta_document)
     set(kit_of_lessons maqueta_document)
-    set(kit_of_history maqueta_document)
+    # A document takes only types from the diagram. Without that library the sanitizers have a fifth less to build.
+    set_target_properties(maqueta_document PROPERTIES OPTIMIZE_DEPENDENCIES ON)
+    set(kit_of_history $<TARGET_FILE:maqueta_document> maqueta_history maqueta_lessons maqueta_manifest EXPAT::EXPAT)
     set(kit_of_document maqueta_storage)
 endif()
 
@@ -121,6 +123,7 @@ foreach(layer cluster history lessons application diagram manifest document)
         maqueta_tests(${layer} test_base_cluster maqueta_${layer} ${kit_of_${layer}})
     endif()
 endforeach()
+add_dependencies(history_tests maqueta_document)
 # These tests replace files on full disks and in programs that are killed.
 maqueta_tests(platform test_base_cluster maqueta_storage)
 # A build whose model has another number opens what the program saved.

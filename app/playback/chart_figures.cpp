@@ -92,18 +92,6 @@ std::vector<views::ChartSample> chartSamplesOf(const Moment& moment) {
     return out;
 }
 
-std::vector<application::ObjectId> objectsOfFrame(const views::Frame& frame) {
-    std::vector<application::ObjectId> objects;
-    if (frame.application)
-        for (const application::Node& node : frame.application->nodes) objects.push_back(node.id);
-    for (const auto& pod : frame.picture->pods) objects.push_back({"Pod", pod.ns, pod.name});
-    for (const auto& machine : frame.picture->machines)
-        if (machine.registered) objects.push_back({"Node", {}, machine.spec.name});
-    for (const std::string& ns : frame.picture->namespaces)
-        objects.push_back({"Namespace", {}, ns});
-    return objects;
-}
-
 views::SelectionFigures selectionFiguresOf(const Moment& moment, const views::Part& selected) {
     const cluster::Picture& picture = *moment.frame.picture;
     views::SelectionFigures out;

@@ -17,7 +17,7 @@ namespace {
 // Qt keeps these icons while the theme changes.
 class LineIconEngine final : public QIconEngine {
 public:
-    explicit LineIconEngine(QPainterPath path) : path_(std::move(path)) {}
+    explicit LineIconEngine(const QPainterPath& path) : path_(path) {}
 
     QIconEngine* clone() const override { return new LineIconEngine(path_); }
     void paint(QPainter* painter, const QRect& box, QIcon::Mode mode, QIcon::State) override {

@@ -126,9 +126,9 @@ void drawSignFace(Drawing& d, const QRectF& box, const SignFace& face, double un
 void drawPolicyFace(Drawing& d, const QRectF& box, const QString& title, const QString& says,
                     int wanted, double unit) {
     const Look& look = d.look();
-    const double inset = 0.14 * unit;
+    const double inner = 0.14 * unit;
     d.box(box, 0.55 * unit, look(Tone::Panel), look(Tone::InkSoft), look.stroke(1));
-    d.box(box.adjusted(inset, inset, -inset, -inset), 0.55 * unit - inset, Qt::transparent,
+    d.box(box.adjusted(inner, inner, -inner, -inner), 0.55 * unit - inner, Qt::transparent,
           look(Tone::Border), look.stroke(1));
     const SignLines lines(look, box, wanted);
     d.strokeAt({box.x() + 1.15 * unit, lines.middle(0)}, kindGlyph("NetworkPolicy"),
