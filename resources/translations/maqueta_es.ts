@@ -183,6 +183,54 @@
         <source>Use the key {meant}</source>
         <translation>Usar la clave {meant}</translation>
     </message>
+    <message>
+        <source>guards no pod</source>
+        <translation>no protege ningún pod</translation>
+    </message>
+    <message>
+        <source>guards {names}</source>
+        <translation>protege a {names}</translation>
+    </message>
+    <message>
+        <source>no endpoints</source>
+        <translation>sin endpoints</translation>
+    </message>
+    <message>
+        <source>selects no pod</source>
+        <translation>no selecciona ningún pod</translation>
+    </message>
+    <message>
+        <source>no Service</source>
+        <translation>sin Service</translation>
+    </message>
+    <message>
+        <source>no Service {name}</source>
+        <translation>no existe el Service {name}</translation>
+    </message>
+    <message>
+        <source>nothing at port {port}</source>
+        <translation>nada en el puerto {port}</translation>
+    </message>
+    <message>
+        <source>not found</source>
+        <translation>no encontrado</translation>
+    </message>
+    <message>
+        <source>wrong targetPort</source>
+        <translation>targetPort erróneo</translation>
+    </message>
+    <message>
+        <source>wrong port</source>
+        <translation>puerto erróneo</translation>
+    </message>
+    <message>
+        <source>no pod is ready</source>
+        <translation>ningún pod está listo</translation>
+    </message>
+    <message>
+        <source>it has no pod</source>
+        <translation>no tiene ningún pod</translation>
+    </message>
 </context>
 <context>
     <name>Beats</name>
@@ -201,10 +249,6 @@
     <message>
         <source>is added</source>
         <translation>se añade</translation>
-    </message>
-    <message>
-        <source>is taken away, with its disk</source>
-        <translation>se retira, con su disco</translation>
     </message>
     <message>
         <source>loses power</source>
@@ -239,22 +283,6 @@
         <translation>arranca</translation>
     </message>
     <message>
-        <source>ends itself: it lost its Lease</source>
-        <translation>termina por sí mismo: perdió su Lease</translation>
-    </message>
-    <message>
-        <source>takes {machine} out: its API server does not answer</source>
-        <translation>retira {machine}: su API server no responde</translation>
-    </message>
-    <message>
-        <source>takes {machine} out: its API server is not ready</source>
-        <translation>retira {machine}: su API server no está listo</translation>
-    </message>
-    <message>
-        <source>takes {machine} out: its API server refuses connections</source>
-        <translation>retira {machine}: su API server rechaza las conexiones</translation>
-    </message>
-    <message>
         <source>sends requests to {machine} again</source>
         <translation>vuelve a enviar peticiones a {machine}</translation>
     </message>
@@ -265,14 +293,6 @@
     <message>
         <source>votes for {candidate}</source>
         <translation>vota por {candidate}</translation>
-    </message>
-    <message>
-        <source>is the leader of term {term} with {votes} votes</source>
-        <translation>es el líder del mandato {term} con {votes} votos</translation>
-    </message>
-    <message>
-        <source>hears no majority and gives up leading</source>
-        <translation>no oye a una mayoría y deja de ser líder</translation>
     </message>
     <message>
         <source>catches up from the leader&apos;s snapshot</source>
@@ -315,10 +335,6 @@
         <translation>toma el Lease</translation>
     </message>
     <message>
-        <source>leads no longer: {reason}</source>
-        <translation>deja de liderar: {reason}</translation>
-    </message>
-    <message>
         <source>is known to the API server again</source>
         <translation>vuelve a ser conocido por el API server</translation>
     </message>
@@ -344,39 +360,19 @@
     </message>
     <message>
         <source>is cordoned</source>
-        <translation>queda en cordon</translation>
+        <translation>queda acordonado (cordon)</translation>
     </message>
     <message>
         <source>is uncordoned</source>
-        <translation>sale de cordon</translation>
+        <translation>deja de estar acordonado (uncordon)</translation>
     </message>
     <message>
         <source>is created</source>
         <translation>se crea</translation>
     </message>
     <message>
-        <source>has a new specification</source>
-        <translation>tiene una especificación nueva</translation>
-    </message>
-    <message>
         <source>is gone</source>
         <translation>desaparece</translation>
-    </message>
-    <message>
-        <source>is created for {to} pods</source>
-        <translation>se crea para {to} pods</translation>
-    </message>
-    <message>
-        <source>goes from {from} to {to} pods</source>
-        <translation>pasa de {from} a {to} pods</translation>
-    </message>
-    <message>
-        <source>wants {to} pods instead of {from}</source>
-        <translation>quiere {to} pods en lugar de {from}</translation>
-    </message>
-    <message>
-        <source>{available} of {replicas} pods are available</source>
-        <translation>{available} de {replicas} pods disponibles</translation>
     </message>
     <message>
         <source>is rolled out</source>
@@ -391,10 +387,6 @@
         <translation>va a {node}</translation>
     </message>
     <message>
-        <source>goes to {node}: {points} points of {feasible} nodes</source>
-        <translation>va a {node}: {points} puntos, {feasible} nodos posibles</translation>
-    </message>
-    <message>
         <source>is bound to {node}</source>
         <translation>queda asignado a {node}</translation>
     </message>
@@ -405,10 +397,6 @@
     <message>
         <source>fits nowhere: {message}</source>
         <translation>no cabe en ningún nodo: {message}</translation>
-    </message>
-    <message>
-        <source>is heard of by its kubelet</source>
-        <translation>su kubelet oye de él</translation>
     </message>
     <message>
         <source>{reason}: {message}</source>
@@ -435,24 +423,8 @@
         <translation>arranca su contenedor {container}</translation>
     </message>
     <message>
-        <source>starts its container {container}, restart {restarts}</source>
-        <translation>arranca su contenedor {container}, reinicio {restarts}</translation>
-    </message>
-    <message>
-        <source>has its container {container} end with code {code}</source>
-        <translation>su contenedor {container} termina con código {code}</translation>
-    </message>
-    <message>
-        <source>{reason} until {until}</source>
-        <translation>{reason} hasta {until}</translation>
-    </message>
-    <message>
         <source>is not Ready any more</source>
         <translation>ya no está Ready</translation>
-    </message>
-    <message>
-        <source>gets SIGTERM</source>
-        <translation>recibe SIGTERM</translation>
     </message>
     <message>
         <source>is evicted from {node}</source>
@@ -463,20 +435,8 @@
         <translation>deja sitio en {node} a {preemptor}</translation>
     </message>
     <message>
-        <source>is to be deleted</source>
-        <translation>se ha mandado borrar</translation>
-    </message>
-    <message>
-        <source>is ended: the API has no such pod</source>
-        <translation>se termina: la API no tiene ese pod</translation>
-    </message>
-    <message>
         <source>is not cut any more</source>
         <translation>ya no está cortada</translation>
-    </message>
-    <message>
-        <source>has one cut less</source>
-        <translation>tiene un corte menos</translation>
     </message>
     <message>
         <source>{process} crashes again</source>
@@ -487,40 +447,8 @@
         <translation>etcd se detiene: {reason}</translation>
     </message>
     <message>
-        <source>ends itself: its data is gone, and the member has already been bootstrapped</source>
-        <translation>termina por sí mismo: perdió sus datos y el miembro ya se había iniciado antes</translation>
-    </message>
-    <message>
-        <source>hands leading over to {to}</source>
-        <translation>cede el liderazgo a {to}</translation>
-    </message>
-    <message>
-        <source>has its init container {container} end with code {code}, as the model assumes</source>
-        <translation>su contenedor de init {container} termina con código {code}, como supone el modelo</translation>
-    </message>
-    <message>
-        <source>has its container {container} end with code {code}, as the model assumes</source>
-        <translation>su contenedor {container} termina con código {code}, como supone el modelo</translation>
-    </message>
-    <message>
-        <source>has its init container {container} end with code {code}</source>
-        <translation>su contenedor de init {container} termina con código {code}</translation>
-    </message>
-    <message>
         <source>sends requests to {machine}</source>
         <translation>envía peticiones a {machine}</translation>
-    </message>
-    <message>
-        <source>follows {leader} in term {term}, and copies {behind} entries that it missed</source>
-        <translation>sigue a {leader} en el mandato {term} y copia {behind} entradas que le faltaban</translation>
-    </message>
-    <message>
-        <source>restore snapshot {number}: {returning} objects return, {lost} are lost, {orphaned} pods lose their record</source>
-        <translation>restaurar el snapshot {number}: {returning} objetos vuelven, {lost} se pierden, {orphaned} pods pierden su registro</translation>
-    </message>
-    <message>
-        <source>is to have the image {image} instead of {before}</source>
-        <translation>debe tener la imagen {image} en lugar de {before}</translation>
     </message>
     <message>
         <source>cannot go to {nodes}: {reason}</source>
@@ -543,20 +471,12 @@
         <translation>se corta: los mensajes de un lado al otro se pierden</translation>
     </message>
     <message>
-        <source>scheduler, controller manager and kubelets start anew: {returning} objects are back, {lost} are gone, {orphaned} pods lost their record</source>
-        <translation>scheduler, controller manager y kubelets empiezan de nuevo: {returning} objetos han vuelto, {lost} ya no están, {orphaned} pods perdieron su registro</translation>
-    </message>
-    <message>
         <source>load snapshot {number} from {file}: revision {revision}</source>
         <translation>carga el snapshot {number} de {file}: revisión {revision}</translation>
     </message>
     <message>
         <source>every member gets the snapshot&apos;s data and a new cluster id; revisions go on at {revision}</source>
         <translation>cada miembro recibe los datos del snapshot y un id de clúster nuevo; las revisiones siguen en {revision}</translation>
-    </message>
-    <message>
-        <source>scheduler, controller manager and kubelets go on as they were: {returning} objects are back, {lost} are gone, {orphaned} pods lost their record</source>
-        <translation>el scheduler, el controller manager y los kubelets siguen como estaban: {returning} objetos han vuelto, {lost} se han ido, {orphaned} pods perdieron su registro</translation>
     </message>
     <message>
         <source>refused: the client&apos;s cable is out ({message})</source>
@@ -567,56 +487,12 @@
         <translation>rechazado: el balanceador de carga no responde ({message})</translation>
     </message>
     <message>
-        <source>refused: etcd has no majority, {answering} of {voters} members answer and {needed} are needed ({message})</source>
-        <translation>rechazado: etcd no tiene mayoría, responden {answering} de {voters} miembros y hacen falta {needed} ({message})</translation>
-    </message>
-    <message>
         <source>refused: etcd has no leader at this moment ({message})</source>
         <translation>rechazado: etcd no tiene líder en este momento ({message})</translation>
     </message>
     <message>
         <source>refused: no API server is ready ({message})</source>
         <translation>rechazado: ningún API server está listo ({message})</translation>
-    </message>
-    <message>
-        <source>is to go: its etcd member leaves first</source>
-        <translation>se va a quitar: primero sale su miembro de etcd</translation>
-    </message>
-    <message>
-        <source>takes the member of {member} in as a learner: it catches up before it votes</source>
-        <translation>admite al miembro de {member} como aprendiz: se pone al día antes de votar</translation>
-    </message>
-    <message>
-        <source>promotes the member of {member}: {voters} voting, {quorum} must agree</source>
-        <translation>da voto al miembro de {member}: votan {voters} y deben coincidir {quorum}</translation>
-    </message>
-    <message>
-        <source>lets the member of {member} go: {voters} voting, {quorum} must agree</source>
-        <translation>deja salir al miembro de {member}: votan {voters} y deben coincidir {quorum}</translation>
-    </message>
-    <message>
-        <source>waits {seconds} s and asks again, {number} of {most} ({request}): the connection was reset</source>
-        <translation>espera {seconds} s y vuelve a pedir, {number} de {most} ({request}): la conexión se cerró de golpe</translation>
-    </message>
-    <message>
-        <source>waits {seconds} s and asks again, {number} of {most} ({request}): {message}</source>
-        <translation>espera {seconds} s y vuelve a pedir, {number} de {most} ({request}): {message}</translation>
-    </message>
-    <message>
-        <source>{verb}; stored, nothing acts on it in this model</source>
-        <translation>{verb}; guardado, nada actúa sobre ello en este modelo</translation>
-    </message>
-    <message>
-        <source>stays on {node}, whose drain waits for it: {message} (budget {budget})</source>
-        <translation>se queda en {node}, cuyo vaciado (drain) lo espera: {message} (presupuesto {budget})</translation>
-    </message>
-    <message>
-        <source>takes no changes: {answering} of {voters} members of etcd work, {needed} are needed</source>
-        <translation>no acepta cambios: funcionan {answering} de {voters} miembros de etcd, hacen falta {needed}</translation>
-    </message>
-    <message>
-        <source>takes changes again</source>
-        <translation>vuelve a aceptar cambios</translation>
     </message>
     <message>
         <source>is complete</source>
@@ -651,8 +527,180 @@
         <translation>son rechazados</translation>
     </message>
     <message>
-        <source>are all answered again: {count} were not</source>
-        <translation>vuelven a recibir respuesta todos: {count} no la tuvieron</translation>
+        <source>{verb}; it is stored, but this model does nothing with it</source>
+        <translation>{verb}; queda guardado, pero este modelo no lo usa</translation>
+    </message>
+    <message>
+        <source>refused: etcd has no majority; it needs {needed} of {voters} and has {answering} ({message})</source>
+        <translation>rechazado: etcd no tiene mayoría; necesita {needed} de {voters} y tiene {answering} ({message})</translation>
+    </message>
+    <message>
+        <source>tries again in {seconds} s, retry {number} of {most} ({request}): the connection was reset</source>
+        <translation>lo reintenta en {seconds} s, intento {number} de {most} ({request}): la conexión se cerró de golpe</translation>
+    </message>
+    <message>
+        <source>tries again in {seconds} s, retry {number} of {most} ({request}): {message}</source>
+        <translation>lo reintenta en {seconds} s, intento {number} de {most} ({request}): {message}</translation>
+    </message>
+    <message>
+        <source>holds up the drain of {node}: {message} (PodDisruptionBudget {budget})</source>
+        <translation>retrasa el vaciado (drain) de {node}: {message} (PodDisruptionBudget {budget})</translation>
+    </message>
+    <message>
+        <source>accepts no changes: etcd needs {needed} of {voters} {voters|member|members} and has {answering}</source>
+        <translation>no acepta cambios: etcd necesita {needed} de {voters} {voters|miembro|miembros} y tiene {answering}</translation>
+    </message>
+    <message>
+        <source>accepts changes again</source>
+        <translation>vuelve a aceptar cambios</translation>
+    </message>
+    <message>
+        <source>will be removed, but has to leave etcd first</source>
+        <translation>se va a quitar, pero antes tiene que salir de etcd</translation>
+    </message>
+    <message>
+        <source>is removed, together with its disk</source>
+        <translation>se quita, junto con su disco</translation>
+    </message>
+    <message>
+        <source>has one of its cuts repaired</source>
+        <translation>tiene un corte menos</translation>
+    </message>
+    <message>
+        <source>shuts itself down: its data is gone, and it cannot join as the same member again</source>
+        <translation>se detiene por sí mismo: perdió sus datos y no puede volver como el mismo miembro</translation>
+    </message>
+    <message>
+        <source>shuts itself down: it lost its Lease</source>
+        <translation>se detiene por sí mismo: perdió su Lease</translation>
+    </message>
+    <message>
+        <source>stops using {machine}: its API server does not answer</source>
+        <translation>deja de usar {machine}: su API server no responde</translation>
+    </message>
+    <message>
+        <source>stops using {machine}: its API server is not ready</source>
+        <translation>deja de usar {machine}: su API server no está listo</translation>
+    </message>
+    <message>
+        <source>stops using {machine}: its API server refuses connections</source>
+        <translation>deja de usar {machine}: su API server rechaza las conexiones</translation>
+    </message>
+    <message>
+        <source>is elected leader with {votes} {votes|vote|votes} (term {term})</source>
+        <translation>sale elegido líder con {votes} {votes|voto|votos} (mandato {term})</translation>
+    </message>
+    <message>
+        <source>cannot reach a majority and steps down as leader</source>
+        <translation>no llega a la mayoría y deja de ser líder</translation>
+    </message>
+    <message>
+        <source>hands the lead to {to}</source>
+        <translation>cede el liderazgo a {to}</translation>
+    </message>
+    <message>
+        <source>follows {leader} in term {term}, and copies {behind} {behind|change|changes} that it missed</source>
+        <translation>sigue a {leader} en el mandato {term} y copia {behind} {behind|cambio que le faltaba|cambios que le faltaban}</translation>
+    </message>
+    <message>
+        <source>adds {member} as a learner, which copies the data before it may vote</source>
+        <translation>añade a {member} como aprendiz, que copia los datos antes de poder votar</translation>
+    </message>
+    <message>
+        <source>lets {member} vote: a change now needs {quorum} of {voters} {voters|vote|votes}</source>
+        <translation>da voto a {member}: un cambio necesita ahora {quorum} de {voters} {voters|voto|votos}</translation>
+    </message>
+    <message>
+        <source>removes {member}: a change now needs {quorum} of {voters} {voters|vote|votes}</source>
+        <translation>quita a {member}: un cambio necesita ahora {quorum} de {voters} {voters|voto|votos}</translation>
+    </message>
+    <message>
+        <source>restore snapshot {number}: {returning} {returning|object returns|objects return}, {lost} {lost|is|are} lost, {orphaned} {orphaned|pod loses its|pods lose their} record</source>
+        <translation>restaurar el snapshot {number}: {returning} {returning|objeto vuelve|objetos vuelven}, {lost} se {lost|pierde|pierden}, {orphaned} {orphaned|pod pierde|pods pierden} su registro</translation>
+    </message>
+    <message>
+        <source>scheduler, controller manager and kubelets are not restarted: {returning} {returning|object is|objects are} back, {lost} {lost|is|are} gone, {orphaned} {orphaned|pod lost its|pods lost their} record</source>
+        <translation>el scheduler, el controller manager y los kubelets no se reinician: {returning} {returning|objeto ha|objetos han} vuelto, {lost} ya no {lost|está|están}, {orphaned} {orphaned|pod perdió|pods perdieron} su registro</translation>
+    </message>
+    <message>
+        <source>scheduler, controller manager and kubelets restart: {returning} {returning|object is|objects are} back, {lost} {lost|is|are} gone, {orphaned} {orphaned|pod lost its|pods lost their} record</source>
+        <translation>el scheduler, el controller manager y los kubelets se reinician: {returning} {returning|objeto ha|objetos han} vuelto, {lost} ya no {lost|está|están}, {orphaned} {orphaned|pod perdió|pods perdieron} su registro</translation>
+    </message>
+    <message>
+        <source>loses the Lease: {reason}</source>
+        <translation>pierde el Lease: {reason}</translation>
+    </message>
+    <message>
+        <source>gets the image {image} instead of {before}</source>
+        <translation>pasa a usar la imagen {image} en lugar de {before}</translation>
+    </message>
+    <message>
+        <source>is changed (a new spec)</source>
+        <translation>cambia (spec nueva)</translation>
+    </message>
+    <message>
+        <source>is created for {to} {to|pod|pods}</source>
+        <translation>se crea para {to} {to|pod|pods}</translation>
+    </message>
+    <message>
+        <source>goes from {from} to {to} {to|pod|pods}</source>
+        <translation>pasa de {from} a {to} {to|pod|pods}</translation>
+    </message>
+    <message>
+        <source>wants {to} {to|pod|pods} instead of {from}</source>
+        <translation>quiere {to} {to|pod|pods} en lugar de {from}</translation>
+    </message>
+    <message>
+        <source>has {available} of {replicas} {replicas|pod|pods} available</source>
+        <translation>tiene {available} de {replicas} {replicas|pod disponible|pods disponibles}</translation>
+    </message>
+    <message>
+        <source>goes to {node} with {points} points ({feasible} {feasible|node fits|nodes fit})</source>
+        <translation>va a {node} con {points} puntos ({feasible} {feasible|nodo sirve|nodos sirven})</translation>
+    </message>
+    <message>
+        <source>is noticed by its kubelet</source>
+        <translation>llega a conocimiento de su kubelet</translation>
+    </message>
+    <message>
+        <source>restarts its container {container} (restart {restarts})</source>
+        <translation>reinicia su contenedor {container} (reinicio {restarts})</translation>
+    </message>
+    <message>
+        <source>finishes its init container {container} with exit code {code}, as the model assumes</source>
+        <translation>termina su contenedor init {container} con el código {code}, como supone el modelo</translation>
+    </message>
+    <message>
+        <source>finishes its container {container} with exit code {code}, as the model assumes</source>
+        <translation>termina su contenedor {container} con el código {code}, como supone el modelo</translation>
+    </message>
+    <message>
+        <source>reports that its init container {container} ended with exit code {code}</source>
+        <translation>avisa de que su contenedor init {container} terminó con el código {code}</translation>
+    </message>
+    <message>
+        <source>reports that its container {container} ended with exit code {code}</source>
+        <translation>avisa de que su contenedor {container} terminó con el código {code}</translation>
+    </message>
+    <message>
+        <source>waits until {until} before it tries again ({reason})</source>
+        <translation>espera hasta {until} antes de reintentarlo ({reason})</translation>
+    </message>
+    <message>
+        <source>all get an answer again, after {count} failed {count|visit|visits}</source>
+        <translation>vuelven a recibir respuesta, tras {count} {count|visita fallida|visitas fallidas}</translation>
+    </message>
+    <message>
+        <source>is asked to stop (SIGTERM)</source>
+        <translation>recibe la orden de parar (SIGTERM)</translation>
+    </message>
+    <message>
+        <source>is being deleted (Terminating)</source>
+        <translation>se está borrando (Terminating)</translation>
+    </message>
+    <message>
+        <source>is stopped, because the API server no longer knows it</source>
+        <translation>se para, porque el API server ya no lo conoce</translation>
     </message>
 </context>
 <context>
@@ -819,10 +867,6 @@
     <message>
         <source>network</source>
         <translation>virtual</translation>
-    </message>
-    <message>
-        <source>%1 copies · %2 must agree</source>
-        <translation>%1 copias · %2 de acuerdo</translation>
     </message>
     <message>
         <source>%1 of %2 votes · %3 needed</source>
@@ -1061,38 +1105,6 @@
         <translation>rev %1</translation>
     </message>
     <message>
-        <source>request</source>
-        <translation>petición</translation>
-    </message>
-    <message>
-        <source>reply</source>
-        <translation>respuesta</translation>
-    </message>
-    <message>
-        <source>heartbeat</source>
-        <translation>latido</translation>
-    </message>
-    <message>
-        <source>replication</source>
-        <translation>réplica</translation>
-    </message>
-    <message>
-        <source>vote</source>
-        <translation>voto</translation>
-    </message>
-    <message>
-        <source>watch</source>
-        <translation>watch</translation>
-    </message>
-    <message>
-        <source>health check</source>
-        <translation>sondeo</translation>
-    </message>
-    <message>
-        <source>nobody here</source>
-        <translation>aquí no hay nadie</translation>
-    </message>
-    <message>
         <source>%1 of %2 · %3 must agree</source>
         <translation>%1 de %2 · %3 de acuerdo</translation>
     </message>
@@ -1143,10 +1155,6 @@
     <message>
         <source>Rolling update of %1: %2 old, %3 new, %4 available; at least %5, at most %6 pods</source>
         <translation>Actualización progresiva de %1: %2 viejos, %3 nuevos, %4 disponibles; al menos %5 y como mucho %6 pods</translation>
-    </message>
-    <message>
-        <source>%1 serve</source>
-        <translation>sirven %1</translation>
     </message>
     <message>
         <source>%1: the cluster counts %2</source>
@@ -1217,24 +1225,12 @@
         <translation>Tú</translation>
     </message>
     <message>
-        <source>only asks</source>
-        <translation>solo pregunta</translation>
-    </message>
-    <message>
         <source>etcd&apos;s leader</source>
         <translation>líder de etcd</translation>
     </message>
     <message>
         <source>holds the Lease</source>
         <translation>tiene el Lease</translation>
-    </message>
-    <message>
-        <source>waits for etcd</source>
-        <translation>espera a etcd</translation>
-    </message>
-    <message>
-        <source>time left</source>
-        <translation>cuánto falta</translation>
     </message>
     <message>
         <source>the API still says Ready, %1 s after its last sign of life</source>
@@ -1296,10 +1292,6 @@
     <message>
         <source>ended for good</source>
         <translation>no vuelve a arrancar</translation>
-    </message>
-    <message>
-        <source>missing heartbeat</source>
-        <translation>latido que falta</translation>
     </message>
     <message>
         <source>a heartbeat is missing</source>
@@ -1390,28 +1382,12 @@
         <translation>%1 pods → %2</translation>
     </message>
     <message>
-        <source>%1 of %2 new</source>
-        <translation>%1 de %2 nuevos</translation>
-    </message>
-    <message>
-        <source>in order</source>
-        <translation>en orden</translation>
-    </message>
-    <message>
         <source>one per node</source>
         <translation>uno por nodo</translation>
     </message>
     <message>
         <source>suspended</source>
         <translation>suspendido</translation>
-    </message>
-    <message>
-        <source>has failed</source>
-        <translation>ha fallado</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>hecho</translation>
     </message>
     <message>
         <source>runs now</source>
@@ -1464,10 +1440,6 @@
     <message>
         <source>Traffic</source>
         <translation>Tráfico</translation>
-    </message>
-    <message>
-        <source>without an address</source>
-        <translation>sin dirección</translation>
     </message>
     <message>
         <source>Services: %1</source>
@@ -1594,14 +1566,6 @@
         <translation>apagada</translation>
     </message>
     <message>
-        <source>a quota refuses</source>
-        <translation>una cuota lo rechaza</translation>
-    </message>
-    <message>
-        <source>quota</source>
-        <translation>cuota</translation>
-    </message>
-    <message>
         <source>a note</source>
         <translation>una nota</translation>
     </message>
@@ -1637,28 +1601,346 @@
         <source>Problem of %1</source>
         <translation>Problema de %1</translation>
     </message>
+    <message>
+        <source>Hide its ReplicaSets</source>
+        <translation>Ocultar sus ReplicaSets</translation>
+    </message>
+    <message>
+        <source>Keep its ReplicaSets open after the rollout</source>
+        <translation>Dejar sus ReplicaSets a la vista tras la actualización</translation>
+    </message>
+    <message>
+        <source>Show its ReplicaSets</source>
+        <translation>Mostrar sus ReplicaSets</translation>
+    </message>
+    <message>
+        <source>Key O: %1</source>
+        <translation>Tecla O: %1</translation>
+    </message>
+    <message>
+        <source>full</source>
+        <translation>lleno</translation>
+    </message>
+    <message>
+        <source>taint %1</source>
+        <translation>taint %1</translation>
+    </message>
+    <message>
+        <source>A bar stands for many nodes.</source>
+        <translation>Una barra representa muchos nodos.</translation>
+    </message>
+    <message>
+        <source>One tile is one node.</source>
+        <translation>Cada casilla es un nodo.</translation>
+    </message>
+    <message>
+        <source>One tile is one node, with its number of pods.</source>
+        <translation>Cada casilla es un nodo, con su número de pods.</translation>
+    </message>
+    <message>
+        <source>Zoom in to see them.</source>
+        <translation>Amplía para verlos.</translation>
+    </message>
+    <message>
+        <source>Zoom in to see its pods.</source>
+        <translation>Amplía para ver sus pods.</translation>
+    </message>
+    <message>
+        <source>all workers</source>
+        <translation>todos los workers</translation>
+    </message>
+    <message>
+        <source>no zone</source>
+        <translation>sin zona</translation>
+    </message>
+    <message>
+        <source>%1 NotReady</source>
+        <translation>%1 NotReady</translation>
+    </message>
+    <message>
+        <source>%1 without power</source>
+        <translation>%1 sin corriente</translation>
+    </message>
+    <message>
+        <source>CPU requested</source>
+        <translation>CPU reservada</translation>
+    </message>
+    <message>
+        <source>Memory requested</source>
+        <translation>Memoria reservada</translation>
+    </message>
+    <message>
+        <source>Mem.</source>
+        <translation>Mem.</translation>
+    </message>
+    <message>
+        <source>Places for pods taken</source>
+        <translation>Plazas de pods ocupadas</translation>
+    </message>
+    <message>
+        <source>Pods</source>
+        <translation>Pods</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pools</source>
+        <translation>
+            <numerusform>%n grupo</numerusform>
+            <numerusform>%n grupos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more pools</source>
+        <translation>
+            <numerusform>%n grupo más</numerusform>
+            <numerusform>%n grupos más</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>1 node</source>
+        <translation>1 nodo</translation>
+    </message>
+    <message>
+        <source>%1 nodes</source>
+        <translation>%1 nodos</translation>
+    </message>
+    <message>
+        <source>1 pod</source>
+        <translation>1 pod</translation>
+    </message>
+    <message>
+        <source>%1 pods</source>
+        <translation>%1 pods</translation>
+    </message>
+    <message>
+        <source>requested</source>
+        <translation>reservado</translation>
+    </message>
+    <message>
+        <source>silent (NotReady)</source>
+        <translation>en silencio (NotReady)</translation>
+    </message>
+    <message>
+        <source>cut off</source>
+        <translation>aislado</translation>
+    </message>
+    <message>
+        <source>has a fault</source>
+        <translation>tiene un fallo</translation>
+    </message>
+    <message>
+        <source>a pod is in trouble</source>
+        <translation>un pod tiene problemas</translation>
+    </message>
+    <message>
+        <source>has a taint</source>
+        <translation>tiene un taint</translation>
+    </message>
+    <message>
+        <source>1 copy</source>
+        <translation>1 copia</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/s</translation>
+    </message>
+    <message>
+        <source>a policy keeps them from %1</source>
+        <translation>una política no las deja llegar a %1</translation>
+    </message>
+    <message>
+        <source>a policy keeps %1 from calling</source>
+        <translation>una política impide que %1 llame</translation>
+    </message>
+    <message>
+        <source>the Service %1 has no pod for them</source>
+        <translation>el Service %1 no tiene pods listos</translation>
+    </message>
+    <message>
+        <source>%1 leads nowhere</source>
+        <translation>%1 no lleva a ninguna parte</translation>
+    </message>
+    <message>
+        <source>DNS does not answer</source>
+        <translation>el DNS no responde</translation>
+    </message>
+    <message>
+        <source>no worker answers</source>
+        <translation>ningún worker responde</translation>
+    </message>
+    <message>
+        <source>%1 does not answer</source>
+        <translation>%1 no responde</translation>
+    </message>
+    <message>
+        <source>loses %1</source>
+        <translation>pierde %1</translation>
+    </message>
+    <message>
+        <source>1 dot = %1 visits</source>
+        <translation>1 punto = %1 visitas</translation>
+    </message>
+    <message>
+        <source>%1 lost</source>
+        <translation>Se pierden %1</translation>
+    </message>
+    <message>
+        <source>Requested: CPU %1 % · Memory %2 %</source>
+        <translation>Solicitado: CPU %1 % · Memoria %2 %</translation>
+    </message>
+    <message>
+        <source>CPU %1 % · Mem %2 %</source>
+        <translation>CPU %1 % · Mem. %2 %</translation>
+    </message>
+    <message>
+        <source>quota full: %1</source>
+        <translation>cuota llena: %1</translation>
+    </message>
+    <message>
+        <source>quota: %1</source>
+        <translation>cuota: %1</translation>
+    </message>
+    <message>
+        <source>no workloads</source>
+        <translation>sin cargas de trabajo</translation>
+    </message>
+    <message>
+        <source>available</source>
+        <translation>disponibles</translation>
+    </message>
+    <message>
+        <source>Older ones: %1</source>
+        <translation>Más antiguos: %1</translation>
+    </message>
+    <message>
+        <source>was %1</source>
+        <translation>antes %1</translation>
+    </message>
+    <message>
+        <source>1 pod → %1</source>
+        <translation>1 pod → %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 done</source>
+        <translation>%1 de %2 hechos</translation>
+    </message>
+    <message>
+        <source>finished</source>
+        <translation>terminado</translation>
+    </message>
+    <message>
+        <source>%1 at work</source>
+        <translation>%1 en marcha</translation>
+    </message>
+    <message>
+        <source>about to start</source>
+        <translation>por empezar</translation>
+    </message>
+    <message>
+        <source>static pod</source>
+        <translation>pod estático</translation>
+    </message>
+    <message>
+        <source>no node suits it</source>
+        <translation>ningún nodo le sirve</translation>
+    </message>
+    <message>
+        <source>scaled to 0</source>
+        <translation>escalado a 0</translation>
+    </message>
+    <message>
+        <source>%1 → 0</source>
+        <translation>%1 → 0</translation>
+    </message>
+    <message>
+        <source>0 pods</source>
+        <translation>0 pods</translation>
+    </message>
+    <message>
+        <source>port %1</source>
+        <translation>puerto %1</translation>
+    </message>
+    <message>
+        <source>ports %1</source>
+        <translation>puertos %1</translation>
+    </message>
+    <message>
+        <source>headless: no address</source>
+        <translation>headless: sin dirección</translation>
+    </message>
+    <message>
+        <source>any host</source>
+        <translation>cualquier host</translation>
+    </message>
+    <message>
+        <source>ask</source>
+        <translation>piden</translation>
+    </message>
+    <message>
+        <source>arrows that are left out: %1</source>
+        <translation>flechas omitidas: %1</translation>
+    </message>
+    <message>
+        <source>%1 (point at a sign to see its arrows)</source>
+        <translation>%1 (apunta a una señal para ver sus flechas)</translation>
+    </message>
+    <message>
+        <source>init container</source>
+        <translation>contenedor init</translation>
+    </message>
+    <message>
+        <source>sidecar</source>
+        <translation>sidecar</translation>
+    </message>
+    <message>
+        <source>container</source>
+        <translation>contenedor</translation>
+    </message>
+    <message>
+        <source>waits for its turn</source>
+        <translation>espera su turno</translation>
+    </message>
+    <message>
+        <source>runs and is ready</source>
+        <translation>corre y está listo</translation>
+    </message>
+    <message>
+        <source>has done its work</source>
+        <translation>ya hizo su trabajo</translation>
+    </message>
+    <message>
+        <source>does not run</source>
+        <translation>no corre</translation>
+    </message>
+    <message>
+        <source>restarted once</source>
+        <translation>reiniciado una vez</translation>
+    </message>
+    <message>
+        <source>restarted %1 times</source>
+        <translation>reiniciado %1 veces</translation>
+    </message>
+    <message>
+        <source>v%1, an old version</source>
+        <translation>v%1, una versión antigua</translation>
+    </message>
+    <message>
+        <source>v%1, the newest version</source>
+        <translation>v%1, la versión más nueva</translation>
+    </message>
+    <message>
+        <source>keeps its data in the claim %1</source>
+        <translation>guarda sus datos en el claim %1</translation>
+    </message>
+    <message>
+        <source>fenced by the NetworkPolicy %1</source>
+        <translation>vallado por la NetworkPolicy %1</translation>
+    </message>
 </context>
 <context>
     <name>Captions</name>
     <message>
-        <source>You ask: {text}.</source>
-        <translation>Pides: {text}.</translation>
-    </message>
-    <message>
-        <source>The API server is the only door.</source>
-        <translation>El API server es la única puerta.</translation>
-    </message>
-    <message>
-        <source>A majority of etcd has it on disk: accepted.</source>
-        <translation>Una mayoría de etcd lo tiene en disco: aceptado.</translation>
-    </message>
-    <message>
         <source>Now the controllers see it.</source>
         <translation>Ahora lo ven los controladores.</translation>
-    </message>
-    <message>
-        <source>Refused: {reason}.</source>
-        <translation>Rechazado: {reason}.</translation>
     </message>
     <message>
         <source>{message}</source>
@@ -1669,40 +1951,12 @@
         <translation>{machine} se une al control plane.</translation>
     </message>
     <message>
-        <source>Its etcd member copies the store first.</source>
-        <translation>Su miembro de etcd copia antes el almacén.</translation>
-    </message>
-    <message>
-        <source>{machine} is new and boots.</source>
-        <translation>{machine} es nueva y arranca.</translation>
-    </message>
-    <message>
         <source>Its kubelet will register it as a Node.</source>
         <translation>Su kubelet la registrará como Node.</translation>
     </message>
     <message>
-        <source>{machine} is taken away,</source>
-        <translation>Se llevan {machine},</translation>
-    </message>
-    <message>
-        <source>with its disk.</source>
-        <translation>con su disco.</translation>
-    </message>
-    <message>
-        <source>{machine} goes dark.</source>
-        <translation>{machine} se apaga.</translation>
-    </message>
-    <message>
-        <source>Every pod keeps running.</source>
-        <translation>Todos los pods siguen corriendo.</translation>
-    </message>
-    <message>
         <source>{machine} has no power. The cluster still says Ready:</source>
         <translation>{machine} no tiene corriente. El clúster aún dice Ready:</translation>
-    </message>
-    <message>
-        <source>it cannot see it.</source>
-        <translation>no puede verlo.</translation>
     </message>
     <message>
         <source>{machine} has no power.</source>
@@ -1713,40 +1967,8 @@
         <translation>Vuelve la corriente a {machine}:</translation>
     </message>
     <message>
-        <source>its processes start again and report.</source>
-        <translation>sus procesos arrancan y avisan.</translation>
-    </message>
-    <message>
-        <source>{machine} is cut off, yet it runs on:</source>
-        <translation>{machine} está aislada, pero sigue en marcha:</translation>
-    </message>
-    <message>
-        <source>nobody hears it.</source>
-        <translation>nadie la oye.</translation>
-    </message>
-    <message>
         <source>{machine} is connected again</source>
-        <translation>{machine} vuelve a estar conectada</translation>
-    </message>
-    <message>
-        <source>and catches up.</source>
-        <translation>y se pone al día.</translation>
-    </message>
-    <message>
-        <source>The road is cut. No machine is broken:</source>
-        <translation>La autopista se corta. Ninguna máquina falla:</translation>
-    </message>
-    <message>
-        <source>they just cannot hear each other.</source>
-        <translation>solo dejan de oírse.</translation>
-    </message>
-    <message>
-        <source>The road is whole again:</source>
-        <translation>La autopista vuelve a estar entera:</translation>
-    </message>
-    <message>
-        <source>everyone hears everyone.</source>
-        <translation>todos se oyen.</translation>
+        <translation>{machine} vuelve a tener red</translation>
     </message>
     <message>
         <source>{process} crashes on {machine}.</source>
@@ -1757,136 +1979,24 @@
         <translation>Lo que tenía en memoria se pierde.</translation>
     </message>
     <message>
-        <source>{part} on {machine} ends itself:</source>
-        <translation>{part} en {machine} termina por sí mismo:</translation>
-    </message>
-    <message>
-        <source>it lost its Lease.</source>
-        <translation>perdió su Lease.</translation>
-    </message>
-    <message>
-        <source>The load balancer takes {machine} out:</source>
-        <translation>El balanceador retira {machine}:</translation>
-    </message>
-    <message>
         <source>its API server does not answer.</source>
         <translation>su API server no responde.</translation>
     </message>
     <message>
-        <source>The load balancer counts on {machine} again.</source>
-        <translation>El balanceador vuelve a contar con {machine}.</translation>
-    </message>
-    <message>
-        <source>{machine} hears no leader and asks:</source>
-        <translation>{machine} no oye a un líder y pregunta:</translation>
-    </message>
-    <message>
-        <source>would you vote for me?</source>
-        <translation>¿me votarías?</translation>
-    </message>
-    <message>
-        <source>Term {term}: {votes} votes, a majority.</source>
-        <translation>Mandato {term}: {votes} votos, mayoría.</translation>
-    </message>
-    <message>
-        <source>The crown goes to {machine}.</source>
-        <translation>La corona pasa a {machine}.</translation>
-    </message>
-    <message>
-        <source>Without a majority {machine} gives up the crown</source>
-        <translation>Sin mayoría, {machine} deja la corona</translation>
-    </message>
-    <message>
-        <source>by itself.</source>
-        <translation>por sí mismo.</translation>
-    </message>
-    <message>
-        <source>{machine} was too far behind:</source>
-        <translation>{machine} iba demasiado atrasado:</translation>
-    </message>
-    <message>
-        <source>it copies the leader&apos;s snapshot.</source>
-        <translation>copia el snapshot del líder.</translation>
-    </message>
-    <message>
-        <source>A photo of etcd at revision {revision}:</source>
-        <translation>Una foto de etcd en la revisión {revision}:</translation>
-    </message>
-    <message>
-        <source>one file, {keys} keys. Nothing stops.</source>
-        <translation>un archivo, {keys} claves. Nada para.</translation>
-    </message>
-    <message>
-        <source>Back to revision {revision}: API servers stop, then etcd.</source>
-        <translation>Vuelta a la revisión {revision}: paran los API server, luego etcd.</translation>
-    </message>
-    <message>
         <source>The pods keep running.</source>
-        <translation>Los pods siguen corriendo.</translation>
-    </message>
-    <message>
-        <source>Every API server stops.</source>
-        <translation>Paran todos los API server.</translation>
-    </message>
-    <message>
-        <source>Requests fail; the pods keep running.</source>
-        <translation>Las peticiones fallan; los pods siguen.</translation>
+        <translation>Los pods siguen en marcha.</translation>
     </message>
     <message>
         <source>Then every etcd member stops.</source>
-        <translation>Luego paran todos los miembros de etcd.</translation>
-    </message>
-    <message>
-        <source>Kubelets cannot report; containers run.</source>
-        <translation>Los kubelets no pueden avisar; los contenedores siguen.</translation>
-    </message>
-    <message>
-        <source>The same photo goes into every member:</source>
-        <translation>La misma foto entra en todos los miembros:</translation>
-    </message>
-    <message>
-        <source>a new etcd cluster, old content.</source>
-        <translation>un etcd nuevo con el contenido de antes.</translation>
-    </message>
-    <message>
-        <source>The members start</source>
-        <translation>Los miembros arrancan</translation>
+        <translation>Luego se paran todos los miembros de etcd.</translation>
     </message>
     <message>
         <source>and elect a leader.</source>
         <translation>y eligen líder.</translation>
     </message>
     <message>
-        <source>API servers return;</source>
-        <translation>Vuelven los API server;</translation>
-    </message>
-    <message>
-        <source>everyone lists and watches anew.</source>
-        <translation>todos listan y vigilan de nuevo.</translation>
-    </message>
-    <message>
         <source>{text}.</source>
         <translation>{text}.</translation>
-    </message>
-    <message>
-        <source>The records are back.</source>
-        <translation>Los registros han vuelto.</translation>
-    </message>
-    <message>
-        <source>Data in volumes and memory is not in etcd.</source>
-        <translation>Los datos de volúmenes y memoria no están en etcd.</translation>
-    </message>
-    <message>
-        <source>{machine} takes the Lease of {lease}</source>
-        <translation>{machine} toma el Lease de {lease}</translation>
-    </message>
-    <message>
-        <source>and acts from now on.</source>
-        <translation>y actúa desde ahora.</translation>
-    </message>
-    <message>
-        <source>{lease} on {machine} stops acting:</source>
-        <translation>{lease} en {machine} deja de actuar:</translation>
     </message>
     <message>
         <source>it could not renew its Lease.</source>
@@ -1905,18 +2015,6 @@
         <translation>{name} está Ready:</translation>
     </message>
     <message>
-        <source>pods may be scheduled there.</source>
-        <translation>puede recibir pods.</translation>
-    </message>
-    <message>
-        <source>{patience} s of silence: {name} is NotReady.</source>
-        <translation>{patience} s de silencio: {name} está NotReady.</translation>
-    </message>
-    <message>
-        <source>No new pods, no more Service traffic there.</source>
-        <translation>Ni pods nuevos ni tráfico de Services allí.</translation>
-    </message>
-    <message>
         <source>{name} is NotReady:</source>
         <translation>{name} está NotReady:</translation>
     </message>
@@ -1929,104 +2027,16 @@
         <translation>el nodo podría volver.</translation>
     </message>
     <message>
-        <source>The Controller Manager counts: {object} shall have {to} pods.</source>
-        <translation>El Controller Manager cuenta: {object} debe tener {to} pods.</translation>
-    </message>
-    <message>
-        <source>It makes or ends them.</source>
-        <translation>Los crea o los termina.</translation>
-    </message>
-    <message>
-        <source>{available} of {replicas} pods are available.</source>
-        <translation>{available} de {replicas} pods disponibles.</translation>
-    </message>
-    <message>
-        <source>{object} is rolled out:</source>
-        <translation>{object} está desplegado:</translation>
-    </message>
-    <message>
-        <source>every copy is available.</source>
-        <translation>todas las copias disponibles.</translation>
-    </message>
-    <message>
-        <source>{object} makes no progress: it only reports failure.</source>
-        <translation>{object} no avanza: solo avisa del fallo.</translation>
-    </message>
-    <message>
-        <source>Going back is your order: undo.</source>
-        <translation>Volver atrás lo ordenas tú: undo.</translation>
-    </message>
-    <message>
-        <source>A new pod waits:</source>
-        <translation>Un pod nuevo espera:</translation>
-    </message>
-    <message>
-        <source>{object} has no node yet.</source>
-        <translation>{object} aún no tiene nodo.</translation>
-    </message>
-    <message>
-        <source>The Scheduler chooses {node}:</source>
-        <translation>El Scheduler elige {node}:</translation>
-    </message>
-    <message>
-        <source>{points} points, {feasible} nodes were possible.</source>
-        <translation>{points} puntos, {feasible} nodos eran posibles.</translation>
-    </message>
-    <message>
-        <source>It writes &quot;{node}&quot; on the pod, in the API.</source>
-        <translation>Escribe «{node}» en el pod, en la API.</translation>
-    </message>
-    <message>
         <source>It never talks to the worker.</source>
         <translation>Nunca habla con el worker.</translation>
-    </message>
-    <message>
-        <source>{object} fits nowhere:</source>
-        <translation>{object} no cabe en ningún nodo:</translation>
-    </message>
-    <message>
-        <source>{node}&apos;s kubelet is listening,</source>
-        <translation>El kubelet de {node} está a la escucha</translation>
-    </message>
-    <message>
-        <source>and hears: a pod for you.</source>
-        <translation>y oye: un pod para ti.</translation>
-    </message>
-    <message>
-        <source>{node}&apos;s kubelet refuses the pod:</source>
-        <translation>El kubelet de {node} rechaza el pod:</translation>
-    </message>
-    <message>
-        <source>{node} pulls the image</source>
-        <translation>{node} descarga la imagen</translation>
     </message>
     <message>
         <source>{image}.</source>
         <translation>{image}.</translation>
     </message>
     <message>
-        <source>The image {image} cannot be pulled:</source>
-        <translation>La imagen {image} no se puede descargar:</translation>
-    </message>
-    <message>
-        <source>the kubelet tries again, later and later.</source>
-        <translation>el kubelet lo reintenta, cada vez más tarde.</translation>
-    </message>
-    <message>
-        <source>The container starts</source>
-        <translation>El contenedor arranca</translation>
-    </message>
-    <message>
         <source>on {node}.</source>
         <translation>en {node}.</translation>
-    </message>
-    <message>
-        <source>A container of {object} ended:</source>
-        <translation>Un contenedor de {object} terminó:</translation>
-    </message>
-    <message>
-        <source>{reason}:</source>
-        <translation>{reason}:</translation>
     </message>
     <message>
         <source>the kubelet waits before it tries again.</source>
@@ -2037,192 +2047,24 @@
         <translation>{object} está Ready:</translation>
     </message>
     <message>
-        <source>it counts from now on.</source>
-        <translation>cuenta desde ahora.</translation>
-    </message>
-    <message>
-        <source>{object} counts as not ready:</source>
-        <translation>{object} cuenta como no listo:</translation>
-    </message>
-    <message>
-        <source>Services avoid it.</source>
-        <translation>los Services lo evitan.</translation>
-    </message>
-    <message>
-        <source>{object} gets SIGTERM</source>
-        <translation>{object} recibe SIGTERM</translation>
-    </message>
-    <message>
-        <source>and its grace period to finish.</source>
-        <translation>y su periodo de gracia para acabar.</translation>
-    </message>
-    <message>
-        <source>Time is up for {object}:</source>
-        <translation>Se acabó el tiempo de {object}:</translation>
-    </message>
-    <message>
-        <source>it is evicted from {node}.</source>
-        <translation>se le desaloja de {node}.</translation>
-    </message>
-    <message>
-        <source>{object} makes room</source>
-        <translation>{object} deja sitio</translation>
-    </message>
-    <message>
-        <source>for a pod of higher priority.</source>
-        <translation>a un pod de mayor prioridad.</translation>
-    </message>
-    <message>
-        <source>Deletion is ordered: {object} is Terminating.</source>
-        <translation>Se ordena borrar: {object} está Terminating.</translation>
-    </message>
-    <message>
-        <source>Its kubelet has to confirm.</source>
-        <translation>Su kubelet tiene que confirmarlo.</translation>
-    </message>
-    <message>
         <source>{object} is gone.</source>
         <translation>{object} ha desaparecido.</translation>
-    </message>
-    <message>
-        <source>{object} has no record any more:</source>
-        <translation>{object} ya no tiene registro:</translation>
-    </message>
-    <message>
-        <source>the kubelet stops it.</source>
-        <translation>el kubelet lo para.</translation>
-    </message>
-    <message>
-        <source>The load balancer counts on {machine}:</source>
-        <translation>El balanceador cuenta con {machine}:</translation>
     </message>
     <message>
         <source>its API server is ready.</source>
         <translation>su API server está listo.</translation>
     </message>
     <message>
-        <source>A photo from a file: etcd at revision {revision}.</source>
-        <translation>Una foto de un archivo: etcd en la revisión {revision}.</translation>
-    </message>
-    <message>
-        <source>It waits on the shelf until somebody restores it.</source>
-        <translation>Espera en la repisa hasta que alguien la restaure.</translation>
-    </message>
-    <message>
-        <source>old content, and revisions that nobody has seen.</source>
-        <translation>contenido antiguo y revisiones que nadie ha visto.</translation>
-    </message>
-    <message>
-        <source>Nothing can be written; what is there is still read.</source>
-        <translation>No se puede escribir nada; lo que hay aún se lee.</translation>
-    </message>
-    <message>
-        <source>Refused: etcd has no majority.</source>
-        <translation>Rechazado: etcd no tiene mayoría.</translation>
-    </message>
-    <message>
-        <source>{answering} of {voters} members answer, {needed} are needed.</source>
-        <translation>Responden {answering} de {voters} miembros y hacen falta {needed}.</translation>
-    </message>
-    <message>
-        <source>Refused: etcd has no leader at this moment.</source>
-        <translation>Rechazado: etcd no tiene líder en este momento.</translation>
-    </message>
-    <message>
-        <source>Ask again when one is elected.</source>
-        <translation>Pregunta de nuevo cuando haya uno elegido.</translation>
-    </message>
-    <message>
-        <source>Refused: no API server is ready.</source>
-        <translation>Rechazado: ningún API server está listo.</translation>
-    </message>
-    <message>
-        <source>Nobody answers: the load balancer is out of reach.</source>
-        <translation>Nadie responde: no se alcanza el balanceador de carga.</translation>
-    </message>
-    <message>
-        <source>Nobody answers: the client&apos;s cable is out.</source>
-        <translation>Nadie responde: el cable del cliente está desconectado.</translation>
-    </message>
-    <message>
         <source>The cluster goes on without you.</source>
         <translation>El clúster sigue sin ti.</translation>
-    </message>
-    <message>
-        <source>{machine} is to hold a copy of etcd.</source>
-        <translation>{machine} va a guardar una copia de etcd.</translation>
-    </message>
-    <message>
-        <source>It copies the store first.</source>
-        <translation>Primero copia los datos.</translation>
-    </message>
-    <message>
-        <source>Its API server asks the etcd that is there.</source>
-        <translation>Su API server pregunta al etcd que ya hay.</translation>
-    </message>
-    <message>
-        <source>{machine} is to go. Its etcd member leaves first:</source>
-        <translation>{machine} se va. Primero sale su miembro de etcd:</translation>
-    </message>
-    <message>
-        <source>the others must agree to that.</source>
-        <translation>los demás deben estar de acuerdo.</translation>
-    </message>
-    <message>
-        <source>{machine} goes dark: one copy less.</source>
-        <translation>{machine} se apaga: una copia menos.</translation>
-    </message>
-    <message>
-        <source>A majority of the others goes on.</source>
-        <translation>La mayoría de las demás sigue adelante.</translation>
     </message>
     <message>
         <source>{member} joins etcd as a learner:</source>
         <translation>{member} entra en etcd como aprendiz:</translation>
     </message>
     <message>
-        <source>it copies the store, and has no vote yet.</source>
-        <translation>copia los datos y aún no tiene voto.</translation>
-    </message>
-    <message>
-        <source>{member} has caught up, and votes now:</source>
-        <translation>{member} se ha puesto al día y ya vota:</translation>
-    </message>
-    <message>
-        <source>{voters} voting, {quorum} must agree.</source>
-        <translation>votan {voters} y deben coincidir {quorum}.</translation>
-    </message>
-    <message>
-        <source>{member} leaves etcd:</source>
-        <translation>{member} sale de etcd:</translation>
-    </message>
-    <message>
-        <source>{node}&apos;s pods may stay {seconds} s more:</source>
-        <translation>Los pods de {node} pueden quedarse {seconds} s más:</translation>
-    </message>
-    <message>
-        <source>kubectl waits {seconds} s and asks again, {number} of {most}:</source>
-        <translation>kubectl espera {seconds} s y vuelve a pedir, {number} de {most}:</translation>
-    </message>
-    <message>
         <source>Nothing runs there.</source>
         <translation>Ahí no se ejecuta nada.</translation>
-    </message>
-    <message>
-        <source>By your hand: {text}.</source>
-        <translation>Por tu mano: {text}.</translation>
-    </message>
-    <message>
-        <source>The x on its badge heals it.</source>
-        <translation>La x de su distintivo lo repara.</translation>
-    </message>
-    <message>
-        <source>By your hand {text}.</source>
-        <translation>Por tu mano {text}.</translation>
-    </message>
-    <message>
-        <source>{object} is stored. Nothing in this model acts on it:</source>
-        <translation>{object} queda guardado. Nada en este modelo actúa sobre ello:</translation>
     </message>
     <message>
         <source>{lacks}.</source>
@@ -2233,16 +2075,8 @@
         <translation>{object} queda aceptado:</translation>
     </message>
     <message>
-        <source>The drain of {node} waits: budget {budget} keeps {object} there.</source>
-        <translation>El vaciado de {node} espera: el presupuesto {budget} retiene allí a {object}.</translation>
-    </message>
-    <message>
         <source>Nothing can be changed now.</source>
         <translation>Ahora no se puede cambiar nada.</translation>
-    </message>
-    <message>
-        <source>{answering} of {voters} members of etcd work, {needed} are needed.</source>
-        <translation>Funcionan {answering} de {voters} miembros de etcd, hacen falta {needed}.</translation>
     </message>
     <message>
         <source>The pod keeps running.</source>
@@ -2257,104 +2091,20 @@
         <translation>Ya se pueden hacer cambios:</translation>
     </message>
     <message>
-        <source>{answering} of {voters} members of etcd work.</source>
-        <translation>funcionan {answering} de {voters} miembros de etcd.</translation>
-    </message>
-    <message>
-        <source>The Controller Manager on {machine} takes over and counts anew:</source>
-        <translation>El Controller Manager de {machine} toma el relevo y cuenta de nuevo:</translation>
-    </message>
-    <message>
-        <source>{silent} may be silent for {patience} s more.</source>
-        <translation>{silent} puede callar {patience} s más.</translation>
-    </message>
-    <message>
-        <source>{silence} s of silence: {name} is NotReady.</source>
-        <translation>{silence} s de silencio: {name} está NotReady.</translation>
-    </message>
-    <message>
-        <source>A new Controller Manager had begun to count anew.</source>
-        <translation>Un Controller Manager nuevo había empezado a contar de cero.</translation>
-    </message>
-    <message>
-        <source>{object} is too busy, so its {from} pods become {to}.</source>
-        <translation>{object} tiene demasiado trabajo: sus {from} pods pasan a ser {to}.</translation>
-    </message>
-    <message>
-        <source>The autoscaler measures what they use.</source>
-        <translation>El autoscaler mide lo que usan.</translation>
-    </message>
-    <message>
-        <source>{object} has little to do: {to} pods are enough.</source>
-        <translation>{object} tiene poco que hacer: bastan {to} pods.</translation>
-    </message>
-    <message>
-        <source>The autoscaler waited to be sure.</source>
-        <translation>El autoscaler esperó para estar seguro.</translation>
-    </message>
-    <message>
-        <source>{object} is complete:</source>
-        <translation>{object} ha terminado su trabajo:</translation>
-    </message>
-    <message>
-        <source>its pods stay, so that you can read what they did.</source>
-        <translation>sus pods se quedan, para que puedas leer qué hicieron.</translation>
-    </message>
-    <message>
-        <source>{object} has failed for good:</source>
-        <translation>{object} ha fallado definitivamente:</translation>
-    </message>
-    <message>
-        <source>{object} does not answer:</source>
-        <translation>{object} no responde:</translation>
-    </message>
-    <message>
-        <source>the kubelet acts on the failed probe.</source>
-        <translation>el kubelet actúa por la sonda fallida.</translation>
-    </message>
-    <message>
-        <source>Refused: etcd&apos;s database is full.</source>
-        <translation>Rechazado: la base de datos de etcd está llena.</translation>
-    </message>
-    <message>
         <source>A visitor of {name} gets no answer.</source>
         <translation>Un visitante de {name} no recibe respuesta.</translation>
-    </message>
-    <message>
-        <source>The first one waited for 5 s.</source>
-        <translation>El primero esperó 5 s.</translation>
     </message>
     <message>
         <source>A visitor of {name} is refused:</source>
         <translation>Un visitante de {name} es rechazado:</translation>
     </message>
     <message>
-        <source>nobody there can answer.</source>
-        <translation>allí nadie puede responder.</translation>
-    </message>
-    <message>
-        <source>All visitors of {name} are answered again.</source>
-        <translation>Todos los visitantes de {name} vuelven a recibir respuesta.</translation>
-    </message>
-    <message>
-        <source>{count} were not.</source>
-        <translation>{count} no la tuvieron.</translation>
-    </message>
-    <message>
         <source>Where is {name}? Its name leads to {address}.</source>
         <translation>¿Dónde está {name}? Su nombre lleva a {address}.</translation>
     </message>
     <message>
-        <source>By this address people outside come in.</source>
-        <translation>Por esta dirección entra la gente de fuera.</translation>
-    </message>
-    <message>
         <source>Where is {name}? {text}.</source>
         <translation>¿Dónde está {name}? {text}.</translation>
-    </message>
-    <message>
-        <source>That is the Service&apos;s address, and no pod has it.</source>
-        <translation>Es la dirección del Service, y ningún pod la tiene.</translation>
     </message>
     <message>
         <source>{from} cannot find {name}: {text}.</source>
@@ -2365,88 +2115,732 @@
         <translation>Sin dirección no se envía nada.</translation>
     </message>
     <message>
-        <source>{node} sends it to the only pod.</source>
-        <translation>{node} la manda al único pod.</translation>
-    </message>
-    <message>
         <source>A Service is a rule on every worker, not a machine.</source>
         <translation>Un Service es una regla en cada worker, no una máquina.</translation>
-    </message>
-    <message>
-        <source>{node} picks one of {count} pods.</source>
-        <translation>{node} elige uno de {count} pods.</translation>
-    </message>
-    <message>
-        <source>Nobody is behind {service}:</source>
-        <translation>No hay nadie detrás de {service}:</translation>
-    </message>
-    <message>
-        <source>{node} refuses the request at once.</source>
-        <translation>{node} rechaza la petición al momento.</translation>
-    </message>
-    <message>
-        <source>The policy {policy} lets it pass.</source>
-        <translation>La política {policy} la deja pasar.</translation>
-    </message>
-    <message>
-        <source>Whom its rules do not name, it keeps out.</source>
-        <translation>A quien sus reglas no nombran lo deja fuera.</translation>
-    </message>
-    <message>
-        <source>Nothing forbids it:</source>
-        <translation>Nada lo prohíbe:</translation>
-    </message>
-    <message>
-        <source>no policy protects {workload}.</source>
-        <translation>ninguna política protege {workload}.</translation>
-    </message>
-    <message>
-        <source>The policy {policy} drops it.</source>
-        <translation>La política {policy} la descarta.</translation>
-    </message>
-    <message>
-        <source>Nobody says so: who asked waits for an answer.</source>
-        <translation>Nadie lo dice: quien preguntó espera la respuesta.</translation>
     </message>
     <message>
         <source>{workload} answers after {seconds}.</source>
         <translation>{workload} responde tras {seconds}.</translation>
     </message>
     <message>
-        <source>Every request goes this way, each time anew.</source>
-        <translation>Cada petición va por este camino, cada vez de nuevo.</translation>
-    </message>
-    <message>
-        <source>No answer comes: {text}.</source>
-        <translation>No llega respuesta: {text}.</translation>
-    </message>
-    <message>
         <source>{service} still counts that pod as ready.</source>
         <translation>{service} aún cuenta ese pod como listo.</translation>
     </message>
     <message>
-        <source>What comes back is no answer:</source>
-        <translation>Lo que vuelve no es una respuesta:</translation>
-    </message>
-    <message>
-        <source>Some pods fit nowhere:</source>
-        <translation>Hay pods que no caben en ningún sitio:</translation>
-    </message>
-    <message>
-        <source>the cluster autoscaler adds {machine}.</source>
-        <translation>el autoescalador del clúster añade {machine}.</translation>
-    </message>
-    <message>
-        <source>Nothing has run on {machine} for a while:</source>
-        <translation>Hace un rato que nada se ejecuta en {machine}:</translation>
-    </message>
-    <message>
-        <source>the cluster autoscaler gives it back.</source>
-        <translation>el autoescalador del clúster la devuelve.</translation>
-    </message>
-    <message>
         <source>Pods that run keep running.</source>
         <translation>Los pods en marcha siguen en marcha.</translation>
+    </message>
+    <message>
+        <source>You ask the cluster: {text}.</source>
+        <translation>Pides al clúster: {text}.</translation>
+    </message>
+    <message>
+        <source>Every request goes to the API server.</source>
+        <translation>Toda petición va al API server.</translation>
+    </message>
+    <message>
+        <source>Visitors come to {where}.</source>
+        <translation>Llegan visitantes a {where}.</translation>
+    </message>
+    <message>
+        <source>They send {count} {count|request|requests} a second to its pods.</source>
+        <translation>Envían {count} {count|petición|peticiones} por segundo a sus pods.</translation>
+    </message>
+    <message>
+        <source>The visitors of {name} leave.</source>
+        <translation>Los visitantes de {name} se van.</translation>
+    </message>
+    <message>
+        <source>They send no more requests.</source>
+        <translation>Ya no envían más peticiones.</translation>
+    </message>
+    <message>
+        <source>You change the load: {object} now uses {cpu}m of CPU.</source>
+        <translation>Cambias la carga: {object} usa ahora {cpu}m de CPU.</translation>
+    </message>
+    <message>
+        <source>1000m is one whole CPU.</source>
+        <translation>1000m es una CPU entera.</translation>
+    </message>
+    <message>
+        <source>The program in {object} stops answering.</source>
+        <translation>El programa de {object} deja de responder.</translation>
+    </message>
+    <message>
+        <source>Only a health check (probe) can tell Kubernetes.</source>
+        <translation>Kubernetes solo puede notarlo con una sonda (probe).</translation>
+    </message>
+    <message>
+        <source>You did this: {text}.</source>
+        <translation>Has hecho esto: {text}.</translation>
+    </message>
+    <message>
+        <source>{object} is stored, but this model does nothing with it:</source>
+        <translation>{object} queda guardado, pero este modelo no lo usa:</translation>
+    </message>
+    <message>
+        <source>The change is accepted: most members of etcd have saved it.</source>
+        <translation>El cambio se acepta: la mayoría de etcd lo ha guardado.</translation>
+    </message>
+    <message>
+        <source>The request is refused: etcd&apos;s database is full.</source>
+        <translation>La petición se rechaza: la base de datos de etcd está llena.</translation>
+    </message>
+    <message>
+        <source>You can still read, but not write.</source>
+        <translation>Aún puedes leer, pero no escribir.</translation>
+    </message>
+    <message>
+        <source>The request is refused: etcd has no majority (quorum).</source>
+        <translation>La petición se rechaza: etcd no tiene mayoría (quórum).</translation>
+    </message>
+    <message>
+        <source>It needs {needed} {needed|member|members} and has {answering}.</source>
+        <translation>Necesita {needed} {needed|miembro|miembros} y tiene {answering}.</translation>
+    </message>
+    <message>
+        <source>The request is refused: etcd has no leader right now.</source>
+        <translation>La petición se rechaza: etcd no tiene líder ahora mismo.</translation>
+    </message>
+    <message>
+        <source>Try again after the election.</source>
+        <translation>Repítela tras la elección.</translation>
+    </message>
+    <message>
+        <source>The request is refused: no API server is ready.</source>
+        <translation>La petición se rechaza: ningún API server está listo.</translation>
+    </message>
+    <message>
+        <source>Nobody answers: kubectl cannot reach the load balancer.</source>
+        <translation>Nadie responde: kubectl no llega al balanceador.</translation>
+    </message>
+    <message>
+        <source>Nobody answers: your own network cable is unplugged.</source>
+        <translation>Nadie responde: tu propio cable de red está desconectado.</translation>
+    </message>
+    <message>
+        <source>The request is refused ({reason}):</source>
+        <translation>La petición se rechaza ({reason}):</translation>
+    </message>
+    <message>
+        <source>kubectl tries again in {seconds} s (retry {number} of {most}):</source>
+        <translation>kubectl lo reintenta en {seconds} s (intento {number} de {most}):</translation>
+    </message>
+    <message>
+        <source>The drain of {node} has to wait:</source>
+        <translation>El vaciado (drain) de {node} tiene que esperar:</translation>
+    </message>
+    <message>
+        <source>the PodDisruptionBudget {budget} does not let {object} go yet.</source>
+        <translation>el PodDisruptionBudget {budget} aún no deja salir a {object}.</translation>
+    </message>
+    <message>
+        <source>etcd needs {needed} working {needed|member|members} and has {answering}.</source>
+        <translation>etcd necesita {needed} {needed|miembro|miembros} en marcha y tiene {answering}.</translation>
+    </message>
+    <message>
+        <source>etcd has a majority (quorum), with {answering} of {voters}.</source>
+        <translation>etcd tiene mayoría (quórum), con {answering} de {voters}.</translation>
+    </message>
+    <message>
+        <source>{machine} will be a member of etcd.</source>
+        <translation>{machine} será miembro de etcd.</translation>
+    </message>
+    <message>
+        <source>First it copies the data from the others.</source>
+        <translation>Primero copia los datos de los demás.</translation>
+    </message>
+    <message>
+        <source>Its API server uses the etcd that is already there.</source>
+        <translation>Su API server usa el etcd que ya existe.</translation>
+    </message>
+    <message>
+        <source>Its etcd member first copies the data from the others.</source>
+        <translation>Su miembro de etcd copia primero los datos de los demás.</translation>
+    </message>
+    <message>
+        <source>Some pods fit on no node and stay Pending,</source>
+        <translation>Hay pods que no caben en ningún nodo y siguen Pending,</translation>
+    </message>
+    <message>
+        <source>so the cluster autoscaler adds {machine}.</source>
+        <translation>así que el autoescalador del clúster añade {machine}.</translation>
+    </message>
+    <message>
+        <source>The new machine {machine} starts up.</source>
+        <translation>La máquina nueva {machine} arranca.</translation>
+    </message>
+    <message>
+        <source>Before {machine} is removed, it has to leave etcd.</source>
+        <translation>Antes de quitar {machine}, tiene que salir de etcd.</translation>
+    </message>
+    <message>
+        <source>The other members must agree.</source>
+        <translation>Los demás miembros deben aprobarlo.</translation>
+    </message>
+    <message>
+        <source>{machine} has not been needed for a while,</source>
+        <translation>Hace un rato que {machine} no hace falta,</translation>
+    </message>
+    <message>
+        <source>so the cluster autoscaler removes it.</source>
+        <translation>así que el autoescalador del clúster lo quita.</translation>
+    </message>
+    <message>
+        <source>{machine} is removed from the cluster,</source>
+        <translation>{machine} se quita del clúster,</translation>
+    </message>
+    <message>
+        <source>together with its disk.</source>
+        <translation>junto con su disco.</translation>
+    </message>
+    <message>
+        <source>{machine} has no power, so etcd loses a member.</source>
+        <translation>{machine} no tiene corriente y etcd pierde un miembro.</translation>
+    </message>
+    <message>
+        <source>etcd works while most members do.</source>
+        <translation>etcd funciona mientras quede la mayoría.</translation>
+    </message>
+    <message>
+        <source>The pods on the workers keep running.</source>
+        <translation>Los pods de los workers siguen en marcha.</translation>
+    </message>
+    <message>
+        <source>it has not noticed yet.</source>
+        <translation>todavía no se ha dado cuenta.</translation>
+    </message>
+    <message>
+        <source>its programs start again.</source>
+        <translation>sus programas arrancan de nuevo.</translation>
+    </message>
+    <message>
+        <source>{machine} is cut off from the network.</source>
+        <translation>{machine} se queda sin red.</translation>
+    </message>
+    <message>
+        <source>It keeps running, but nobody hears from it.</source>
+        <translation>Sigue en marcha, pero nadie recibe sus mensajes.</translation>
+    </message>
+    <message>
+        <source>and catches up on what it missed.</source>
+        <translation>y se pone al día.</translation>
+    </message>
+    <message>
+        <source>The network is cut in two (a partition).</source>
+        <translation>La red se corta en dos (una partición).</translation>
+    </message>
+    <message>
+        <source>The machines work, but messages cannot cross the cut.</source>
+        <translation>Las máquinas funcionan, pero los mensajes no cruzan el corte.</translation>
+    </message>
+    <message>
+        <source>The cut in the network is repaired:</source>
+        <translation>El corte de la red está reparado:</translation>
+    </message>
+    <message>
+        <source>messages get through again.</source>
+        <translation>los mensajes vuelven a pasar.</translation>
+    </message>
+    <message>
+        <source>You cause a fault: {text}.</source>
+        <translation>Provocas un fallo: {text}.</translation>
+    </message>
+    <message>
+        <source>Click the × on its badge to heal it.</source>
+        <translation>Pulsa la × de su distintivo para repararlo.</translation>
+    </message>
+    <message>
+        <source>You heal the fault.</source>
+        <translation>Reparas el fallo.</translation>
+    </message>
+    <message>
+        <source>etcd on {machine} shuts itself down,</source>
+        <translation>etcd se detiene por sí mismo en {machine},</translation>
+    </message>
+    <message>
+        <source>because its data is gone.</source>
+        <translation>porque ha perdido sus datos.</translation>
+    </message>
+    <message>
+        <source>{part} on {machine} shuts itself down,</source>
+        <translation>{part} se detiene por sí mismo en {machine},</translation>
+    </message>
+    <message>
+        <source>because it lost its Lease, the right to act.</source>
+        <translation>porque perdió su Lease, el derecho a actuar.</translation>
+    </message>
+    <message>
+        <source>The load balancer stops using {machine}:</source>
+        <translation>El balanceador deja de usar {machine}:</translation>
+    </message>
+    <message>
+        <source>The load balancer sends requests to {machine} again.</source>
+        <translation>El balanceador vuelve a enviar peticiones a {machine}.</translation>
+    </message>
+    <message>
+        <source>The load balancer sends requests to {machine}:</source>
+        <translation>El balanceador envía peticiones a {machine}:</translation>
+    </message>
+    <message>
+        <source>{machine} hears nothing from etcd&apos;s leader,</source>
+        <translation>{machine} no sabe nada del líder de etcd,</translation>
+    </message>
+    <message>
+        <source>so it asks the others for their votes.</source>
+        <translation>así que pide el voto a los demás.</translation>
+    </message>
+    <message>
+        <source>{machine} wins the election with {votes} {votes|vote|votes}.</source>
+        <translation>{machine} gana la elección con {votes} {votes|voto|votos}.</translation>
+    </message>
+    <message>
+        <source>It wears the crown as etcd&apos;s leader (term {term}).</source>
+        <translation>Lleva la corona de líder de etcd (mandato {term}).</translation>
+    </message>
+    <message>
+        <source>{machine} hands the lead of etcd to {to}.</source>
+        <translation>{machine} cede el liderazgo de etcd a {to}.</translation>
+    </message>
+    <message>
+        <source>{machine} steps down as etcd&apos;s leader,</source>
+        <translation>{machine} deja de ser el líder de etcd,</translation>
+    </message>
+    <message>
+        <source>because it cannot reach a majority.</source>
+        <translation>porque no llega a la mayoría.</translation>
+    </message>
+    <message>
+        <source>it copies the data and cannot vote yet.</source>
+        <translation>copia los datos y aún no puede votar.</translation>
+    </message>
+    <message>
+        <source>{member} has all the data and may vote now.</source>
+        <translation>{member} ya tiene todos los datos y puede votar.</translation>
+    </message>
+    <message>
+        <source>A change needs {quorum} of {voters} {voters|vote|votes}.</source>
+        <translation>Un cambio necesita {quorum} de {voters} {voters|voto|votos}.</translation>
+    </message>
+    <message>
+        <source>{member} leaves etcd.</source>
+        <translation>{member} sale de etcd.</translation>
+    </message>
+    <message>
+        <source>{machine} has missed too many changes,</source>
+        <translation>{machine} se ha perdido demasiados cambios,</translation>
+    </message>
+    <message>
+        <source>so it gets a full copy (snapshot) from the leader.</source>
+        <translation>así que recibe del líder una copia completa (snapshot).</translation>
+    </message>
+    <message>
+        <source>A snapshot saves all {keys} records of etcd in one file.</source>
+        <translation>Un snapshot guarda los {keys} registros de etcd en un archivo.</translation>
+    </message>
+    <message>
+        <source>The cluster keeps running.</source>
+        <translation>El clúster sigue en marcha.</translation>
+    </message>
+    <message>
+        <source>A snapshot of etcd is loaded from a file.</source>
+        <translation>Se carga un snapshot de etcd desde un archivo.</translation>
+    </message>
+    <message>
+        <source>It waits on the shelf until you restore it.</source>
+        <translation>Espera en la repisa hasta que lo restaures.</translation>
+    </message>
+    <message>
+        <source>The restore begins: etcd will go back to the snapshot.</source>
+        <translation>Empieza la restauración: etcd volverá al snapshot.</translation>
+    </message>
+    <message>
+        <source>First every API server stops.</source>
+        <translation>Primero se paran todos los API server.</translation>
+    </message>
+    <message>
+        <source>kubectl gets no answer, but the pods keep running.</source>
+        <translation>kubectl no recibe respuesta, pero los pods siguen en marcha.</translation>
+    </message>
+    <message>
+        <source>The containers on the workers keep running.</source>
+        <translation>Los contenedores de los workers siguen en marcha.</translation>
+    </message>
+    <message>
+        <source>Every etcd member gets the same snapshot.</source>
+        <translation>Cada miembro de etcd recibe el mismo snapshot.</translation>
+    </message>
+    <message>
+        <source>The data is old, but it gets new revision numbers.</source>
+        <translation>Los datos son antiguos, pero con números de revisión nuevos.</translation>
+    </message>
+    <message>
+        <source>Together they form a new etcd with the old data.</source>
+        <translation>Juntos forman un etcd nuevo con los datos antiguos.</translation>
+    </message>
+    <message>
+        <source>The etcd members start again</source>
+        <translation>Los miembros de etcd arrancan de nuevo</translation>
+    </message>
+    <message>
+        <source>The API servers start again,</source>
+        <translation>Los API server arrancan de nuevo,</translation>
+    </message>
+    <message>
+        <source>and everybody reads the restored records.</source>
+        <translation>y todos leen los registros restaurados.</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s records are restored.</source>
+        <translation>Los registros del clúster están restaurados.</translation>
+    </message>
+    <message>
+        <source>Files in volumes are not: they need their own backup.</source>
+        <translation>Los archivos de los volúmenes no: necesitan su propia copia.</translation>
+    </message>
+    <message>
+        <source>The Controller Manager on {machine} takes over.</source>
+        <translation>El Controller Manager de {machine} toma el relevo.</translation>
+    </message>
+    <message>
+        <source>It gives {silent} another {patience} s to report.</source>
+        <translation>Da a {silent} otros {patience} s para responder.</translation>
+    </message>
+    <message>
+        <source>{lease} on {machine} takes the Lease:</source>
+        <translation>{lease} toma el Lease en {machine}:</translation>
+    </message>
+    <message>
+        <source>from now on it does the work.</source>
+        <translation>desde ahora hace el trabajo.</translation>
+    </message>
+    <message>
+        <source>{lease} on {machine} stops working:</source>
+        <translation>{lease} deja de trabajar en {machine}:</translation>
+    </message>
+    <message>
+        <source>the Scheduler may now put pods on it.</source>
+        <translation>el Scheduler ya puede asignarle pods.</translation>
+    </message>
+    <message>
+        <source>After {silence} s of silence, {name} is marked NotReady.</source>
+        <translation>Tras {silence} s de silencio, {name} pasa a NotReady.</translation>
+    </message>
+    <message>
+        <source>A new Controller Manager had restarted the wait.</source>
+        <translation>Un Controller Manager nuevo reinició la espera.</translation>
+    </message>
+    <message>
+        <source>After {patience} s of silence, {name} is marked NotReady.</source>
+        <translation>Tras {patience} s de silencio, {name} pasa a NotReady.</translation>
+    </message>
+    <message>
+        <source>It gets no new pods and no traffic.</source>
+        <translation>Ya no recibe pods nuevos ni tráfico.</translation>
+    </message>
+    <message>
+        <source>{name} is cordoned:</source>
+        <translation>{name} queda acordonado (cordon):</translation>
+    </message>
+    <message>
+        <source>it gets no new pods, but those on it keep running.</source>
+        <translation>no recibe pods nuevos, pero los que tiene siguen en marcha.</translation>
+    </message>
+    <message>
+        <source>{name} is uncordoned:</source>
+        <translation>{name} deja de estar acordonado (uncordon):</translation>
+    </message>
+    <message>
+        <source>it can get new pods again.</source>
+        <translation>puede volver a recibir pods.</translation>
+    </message>
+    <message>
+        <source>{name} gets the taint {added}.</source>
+        <translation>{name} recibe el taint {added}.</translation>
+    </message>
+    <message>
+        <source>It keeps away new pods that do not tolerate it.</source>
+        <translation>Aleja a los pods nuevos que no lo toleran.</translation>
+    </message>
+    <message>
+        <source>The pods of {node} are not replaced for another {seconds} s:</source>
+        <translation>Los pods de {node} no se reemplazan hasta dentro de {seconds} s:</translation>
+    </message>
+    <message>
+        <source>{object} is too busy.</source>
+        <translation>{object} tiene demasiado trabajo.</translation>
+    </message>
+    <message>
+        <source>The autoscaler (HPA) raises it from {from} to {to} {to|pod|pods}.</source>
+        <translation>El autoescalador (HPA) lo sube de {from} a {to} {to|pod|pods}.</translation>
+    </message>
+    <message>
+        <source>{object} has had little to do for a while.</source>
+        <translation>{object} lleva un rato con poco trabajo.</translation>
+    </message>
+    <message>
+        <source>The autoscaler (HPA) lowers it to {to} {to|pod|pods}.</source>
+        <translation>El autoescalador (HPA) lo baja a {to} {to|pod|pods}.</translation>
+    </message>
+    <message>
+        <source>The ReplicaSet {object} should now have {to} {to|pod|pods}.</source>
+        <translation>El ReplicaSet {object} debe tener ahora {to} {to|pod|pods}.</translation>
+    </message>
+    <message>
+        <source>It creates or deletes pods to match.</source>
+        <translation>Crea o borra pods hasta lograrlo.</translation>
+    </message>
+    <message>
+        <source>{object} has {available} of {replicas} {replicas|pod|pods} available.</source>
+        <translation>{object} tiene {available} de {replicas} {replicas|pod disponible|pods disponibles}.</translation>
+    </message>
+    <message>
+        <source>The rollout of {object} is complete:</source>
+        <translation>El despliegue (rollout) de {object} ha terminado:</translation>
+    </message>
+    <message>
+        <source>all its pods are up to date and available.</source>
+        <translation>todos sus pods están al día y disponibles.</translation>
+    </message>
+    <message>
+        <source>The rollout of {object} is stuck.</source>
+        <translation>El despliegue (rollout) de {object} está atascado.</translation>
+    </message>
+    <message>
+        <source>Kubernetes only reports it. Click it to see the cause.</source>
+        <translation>Kubernetes solo avisa. Haz clic en él para ver la causa.</translation>
+    </message>
+    <message>
+        <source>The new pod {object} already has its node:</source>
+        <translation>El pod nuevo {object} ya tiene su nodo:</translation>
+    </message>
+    <message>
+        <source>it will run on {node}.</source>
+        <translation>se ejecutará en {node}.</translation>
+    </message>
+    <message>
+        <source>The new pod {object} is Pending:</source>
+        <translation>El pod nuevo {object} está Pending:</translation>
+    </message>
+    <message>
+        <source>it has no node yet.</source>
+        <translation>aún no tiene nodo.</translation>
+    </message>
+    <message>
+        <source>The Scheduler chooses {node}.</source>
+        <translation>El Scheduler elige {node}.</translation>
+    </message>
+    <message>
+        <source>It is the only node that fits.</source>
+        <translation>Es el único nodo que sirve.</translation>
+    </message>
+    <message>
+        <source>Of the {feasible} nodes that fit, it has the most points: {points}.</source>
+        <translation>De los {feasible} nodos que sirven, es el que más puntos tiene: {points}.</translation>
+    </message>
+    <message>
+        <source>The Scheduler writes &quot;{node}&quot; into the pod&apos;s record.</source>
+        <translation>El Scheduler anota «{node}» en el registro del pod.</translation>
+    </message>
+    <message>
+        <source>{object} stays Pending, because no node fits:</source>
+        <translation>{object} sigue Pending, porque ningún nodo sirve:</translation>
+    </message>
+    <message>
+        <source>The kubelet of {node} watches the API server</source>
+        <translation>El kubelet de {node} vigila el API server</translation>
+    </message>
+    <message>
+        <source>and learns that it has a new pod to run.</source>
+        <translation>y se entera de que tiene un pod nuevo.</translation>
+    </message>
+    <message>
+        <source>The kubelet of {node} refuses to run the pod:</source>
+        <translation>El kubelet de {node} se niega a ejecutar el pod:</translation>
+    </message>
+    <message>
+        <source>{node} downloads (pulls) the image</source>
+        <translation>{node} descarga (pull) la imagen</translation>
+    </message>
+    <message>
+        <source>The image {image} cannot be downloaded.</source>
+        <translation>La imagen {image} no se puede descargar.</translation>
+    </message>
+    <message>
+        <source>The kubelet tries again, and waits longer each time.</source>
+        <translation>El kubelet lo reintenta, y cada vez espera más.</translation>
+    </message>
+    <message>
+        <source>A container of {object} starts</source>
+        <translation>Un contenedor de {object} arranca</translation>
+    </message>
+    <message>
+        <source>A container of {object} has stopped</source>
+        <translation>Un contenedor de {object} se ha parado</translation>
+    </message>
+    <message>
+        <source>with exit code {code} ({reason}).</source>
+        <translation>con el código de salida {code} ({reason}).</translation>
+    </message>
+    <message>
+        <source>{object} keeps failing ({reason}):</source>
+        <translation>{object} falla una y otra vez ({reason}):</translation>
+    </message>
+    <message>
+        <source>The Job {object} is complete.</source>
+        <translation>El Job {object} ha terminado.</translation>
+    </message>
+    <message>
+        <source>Click one of its pods and open Logs to read what it did.</source>
+        <translation>Haz clic en uno de sus pods y abre Logs para leer qué hizo.</translation>
+    </message>
+    <message>
+        <source>The Job {object} has failed and will not try again:</source>
+        <translation>El Job {object} ha fallado y no lo intentará más:</translation>
+    </message>
+    <message>
+        <source>Visitors give up after 5 s.</source>
+        <translation>Los visitantes se rinden a los 5 s.</translation>
+    </message>
+    <message>
+        <source>no pod accepts the request.</source>
+        <translation>ningún pod acepta la petición.</translation>
+    </message>
+    <message>
+        <source>All visitors of {name} get an answer again.</source>
+        <translation>Todos los visitantes de {name} vuelven a recibir respuesta.</translation>
+    </message>
+    <message>
+        <source>{count} {count|visit|visits} failed in the meantime.</source>
+        <translation>Entretanto {count|falló|fallaron} {count} {count|visita|visitas}.</translation>
+    </message>
+    <message>
+        <source>Visitors from outside come in at this address.</source>
+        <translation>Los visitantes de fuera entran por esta dirección.</translation>
+    </message>
+    <message>
+        <source>This address belongs to the Service, not to a pod.</source>
+        <translation>Esa dirección es del Service, no de un pod.</translation>
+    </message>
+    <message>
+        <source>{node} sends the request to the only pod.</source>
+        <translation>{node} envía la petición al único pod.</translation>
+    </message>
+    <message>
+        <source>{node} picks one of {count} ready pods (endpoints).</source>
+        <translation>{node} elige uno de {count} pods listos (endpoints).</translation>
+    </message>
+    <message>
+        <source>{service} has no pod (endpoint) for this request,</source>
+        <translation>{service} no tiene ningún pod (endpoint) para la petición,</translation>
+    </message>
+    <message>
+        <source>so {node} refuses it at once.</source>
+        <translation>así que {node} la rechaza al momento.</translation>
+    </message>
+    <message>
+        <source>The NetworkPolicy {policy} lets the request pass.</source>
+        <translation>La NetworkPolicy {policy} deja pasar la petición.</translation>
+    </message>
+    <message>
+        <source>It blocks whatever no rule allows.</source>
+        <translation>Bloquea lo que ninguna regla permite.</translation>
+    </message>
+    <message>
+        <source>The request is allowed:</source>
+        <translation>La petición está permitida:</translation>
+    </message>
+    <message>
+        <source>no NetworkPolicy protects {workload}.</source>
+        <translation>ninguna NetworkPolicy protege a {workload}.</translation>
+    </message>
+    <message>
+        <source>The NetworkPolicy {policy} blocks the request.</source>
+        <translation>La NetworkPolicy {policy} bloquea la petición.</translation>
+    </message>
+    <message>
+        <source>The sender is not told, and keeps waiting.</source>
+        <translation>Nadie avisa al remitente, que sigue esperando.</translation>
+    </message>
+    <message>
+        <source>Every request goes through these four steps.</source>
+        <translation>Cada petición pasa por estos cuatro pasos.</translation>
+    </message>
+    <message>
+        <source>What comes back? {text}.</source>
+        <translation>¿Qué vuelve? {text}.</translation>
+    </message>
+    <message>
+        <source>The request fails. What comes back?</source>
+        <translation>La petición falla. ¿Qué vuelve?</translation>
+    </message>
+    <message>
+        <source>{object} fails its readiness check (probe),</source>
+        <translation>{object} no pasa su sonda de disponibilidad (readiness),</translation>
+    </message>
+    <message>
+        <source>so it gets no requests until it passes again.</source>
+        <translation>así que no recibe peticiones hasta que la pase.</translation>
+    </message>
+    <message>
+        <source>{object} fails a health check (probe),</source>
+        <translation>{object} no pasa una comprobación de salud (sonda),</translation>
+    </message>
+    <message>
+        <source>so the kubelet restarts its container.</source>
+        <translation>así que el kubelet reinicia su contenedor.</translation>
+    </message>
+    <message>
+        <source>Services may now send it requests.</source>
+        <translation>los Services ya pueden enviarle peticiones.</translation>
+    </message>
+    <message>
+        <source>{object} is no longer Ready:</source>
+        <translation>{object} ya no está Ready:</translation>
+    </message>
+    <message>
+        <source>Services stop sending it requests.</source>
+        <translation>los Services dejan de enviarle peticiones.</translation>
+    </message>
+    <message>
+        <source>{object} is asked to stop (SIGTERM).</source>
+        <translation>Se pide a {object} que pare (SIGTERM).</translation>
+    </message>
+    <message>
+        <source>It gets some time to finish its work (grace period).</source>
+        <translation>Tiene un tiempo para acabar (periodo de gracia).</translation>
+    </message>
+    <message>
+        <source>{object} has to leave {node}:</source>
+        <translation>{object} tiene que dejar {node}:</translation>
+    </message>
+    <message>
+        <source>it is evicted.</source>
+        <translation>se le desaloja (eviction).</translation>
+    </message>
+    <message>
+        <source>{object} is removed (preempted)</source>
+        <translation>{object} es expulsado (preemption)</translation>
+    </message>
+    <message>
+        <source>to make room for a pod of higher priority.</source>
+        <translation>para dejar sitio a un pod de más prioridad.</translation>
+    </message>
+    <message>
+        <source>{object} is being deleted (Terminating).</source>
+        <translation>{object} se está borrando (Terminating).</translation>
+    </message>
+    <message>
+        <source>Its kubelet must confirm that it has stopped.</source>
+        <translation>Su kubelet debe confirmar que ha parado.</translation>
+    </message>
+    <message>
+        <source>The API server no longer knows {object},</source>
+        <translation>El API server ya no conoce {object},</translation>
+    </message>
+    <message>
+        <source>so the kubelet stops it.</source>
+        <translation>así que el kubelet lo para.</translation>
     </message>
 </context>
 <context>
@@ -2471,16 +2865,16 @@
         <translation>{node} aún no está vacío: todavía no llegó ninguna respuesta</translation>
     </message>
     <message>
-        <source>{node} is not drained yet: {left} pods are to go</source>
-        <translation>{node} aún no está vacío: faltan {left} pods por irse</translation>
-    </message>
-    <message>
         <source>{node} is not drained yet: {message} (pod {pod}, budget {budget})</source>
         <translation>{node} aún no está vacío: {message} (pod {pod}, presupuesto {budget})</translation>
     </message>
     <message>
         <source>{node} is not drained yet: {message} (pod {pod}, budget {budget}, and {more} more)</source>
         <translation>{node} aún no está vacío: {message} (pod {pod}, presupuesto {budget}, y {more} más)</translation>
+    </message>
+    <message>
+        <source>{node} is not drained yet: {left} {left|pod has|pods have} to leave</source>
+        <translation>{node} aún no está vacío: {left|falta|faltan} {left} {left|pod|pods} por salir</translation>
     </message>
 </context>
 <context>
@@ -3026,10 +3420,6 @@
     <message>
         <source>Workloads and Services that have no room: %1</source>
         <translation>Cargas y Services que no caben: %1</translation>
-    </message>
-    <message>
-        <source>Calls between Services that have no room: %1. draw.io, Mermaid and DOT show them.</source>
-        <translation>Llamadas entre Services que no caben: %1. draw.io, Mermaid y DOT las muestran.</translation>
     </message>
     <message>
         <source>Left out, because it is simulated in part or not at all: %1</source>
@@ -3792,16 +4182,12 @@
         <translation>La única puerta del clúster: todos leen y escriben a través de él, y solo él habla con etcd. Le preguntan kubectl, los kubelets, el Scheduler y el Controller Manager.</translation>
     </message>
     <message>
-        <source>etcd</source>
-        <translation>etcd</translation>
-    </message>
-    <message>
         <source>The cluster&apos;s memory: each member has a copy of every object, and a write counts once a majority has it on disk. It talks to the API servers and to its other members.</source>
         <translation>La memoria del clúster: cada miembro tiene una copia de todos los objetos, y una escritura cuenta cuando la mayoría la tiene en disco. Habla con los API server y con sus otros miembros.</translation>
     </message>
     <message>
         <source>Scheduler</source>
-        <translation>Scheduler</translation>
+        <translation>Scheduler (planificador)</translation>
     </message>
     <message>
         <source>Chooses a node for each new pod, by what the pod asks for and what is still free. It reads from the API server and writes its choice there; it never talks to a worker.</source>
@@ -3816,32 +4202,16 @@
         <translation>Compara lo que se quiere con lo que hay y corrige la diferencia: crea y borra pods, y nota los nodos que callan. Solo habla con el API server.</translation>
     </message>
     <message>
-        <source>kubelet</source>
-        <translation>kubelet</translation>
-    </message>
-    <message>
         <source>Runs the pods of its node and reports how they are. It hears from the API server which pods are for its node, and renews its Lease there every 10 s.</source>
         <translation>Ejecuta los pods de su nodo e informa de cómo están. Oye del API server qué pods son para su nodo, y renueva allí su Lease cada 10 s.</translation>
-    </message>
-    <message>
-        <source>Load balancer</source>
-        <translation>Balanceador</translation>
     </message>
     <message>
         <source>Gives the API servers one address and sends each connection to one that is ready. kubectl and the kubelets of workers go through it.</source>
         <translation>Da a los API server una sola dirección y envía cada conexión a uno que esté listo. Por él pasan kubectl y los kubelets de los workers.</translation>
     </message>
     <message>
-        <source>kubectl</source>
-        <translation>kubectl</translation>
-    </message>
-    <message>
         <source>You, at a terminal. What you ask for goes through the load balancer to an API server.</source>
         <translation>Tú, ante un terminal. Lo que pides llega a un API server a través del balanceador.</translation>
-    </message>
-    <message>
-        <source>Control-plane machine</source>
-        <translation>Máquina del control plane</translation>
     </message>
     <message>
         <source>A machine that runs an API server, a Scheduler and a Controller Manager, and usually a member of etcd. It decides; your pods run on workers.</source>
@@ -3849,171 +4219,867 @@
     </message>
     <message>
         <source>etcd machine</source>
-        <translation>Máquina de etcd</translation>
+        <translation>máquina de etcd</translation>
     </message>
     <message>
         <source>A machine that holds a copy of etcd and nothing else. The API servers ask it over the network.</source>
         <translation>Una máquina que guarda una copia de etcd y nada más. Los API server le preguntan por la red.</translation>
     </message>
     <message>
-        <source>Worker</source>
-        <translation>Worker</translation>
-    </message>
-    <message>
         <source>A machine that runs your pods. Its kubelet hears from the API server what to run.</source>
         <translation>Una máquina que ejecuta tus pods. Su kubelet oye del API server qué ejecutar.</translation>
-    </message>
-    <message>
-        <source>Virtual network</source>
-        <translation>Red virtual</translation>
     </message>
     <message>
         <source>Every message between two machines takes this road. Machines have addresses of their own; pods have others, in a network that lies over it.</source>
         <translation>Todo mensaje entre dos máquinas va por esta vía. Las máquinas tienen sus direcciones; los pods tienen otras, en una red que va por encima.</translation>
     </message>
     <message>
-        <source>Pod</source>
-        <translation>Pod</translation>
-    </message>
-    <message>
         <source>One or more containers that share an address and run on one node. It never moves: when it is lost, only an owner such as a Deployment makes another one.</source>
         <translation>Uno o más contenedores que comparten dirección y corren en un nodo. Nunca se muda: si se pierde, solo un dueño, como un Deployment, crea otro.</translation>
-    </message>
-    <message>
-        <source>Deployment</source>
-        <translation>Deployment</translation>
     </message>
     <message>
         <source>Keeps a number of equal pods running, and replaces them step by step when their template changes. The Controller Manager does it, through a ReplicaSet.</source>
         <translation>Mantiene en marcha un número de pods iguales, y los reemplaza poco a poco cuando cambia su plantilla. Lo hace el Controller Manager, mediante un ReplicaSet.</translation>
     </message>
     <message>
-        <source>StatefulSet</source>
-        <translation>StatefulSet</translation>
-    </message>
-    <message>
         <source>Keeps pods that are not equal, such as those of a database: each has a number, and keeps its name and its disk when it is replaced. They start one after the other.</source>
         <translation>Mantiene pods que no son iguales, como los de una base de datos: cada uno tiene un número, y conserva su nombre y su disco cuando se reemplaza. Arrancan uno tras otro.</translation>
-    </message>
-    <message>
-        <source>DaemonSet</source>
-        <translation>DaemonSet</translation>
     </message>
     <message>
         <source>Keeps one pod on every node, such as a collector of logs. A new node gets its pod at once.</source>
         <translation>Mantiene un pod en cada nodo, como un recolector de registros. Un nodo nuevo recibe el suyo enseguida.</translation>
     </message>
     <message>
-        <source>Job</source>
-        <translation>Job</translation>
-    </message>
-    <message>
         <source>Runs pods until enough of them have succeeded. A pod that fails is replaced, but not for ever.</source>
         <translation>Ejecuta pods hasta que bastantes terminan bien. Un pod que falla se reemplaza, pero no para siempre.</translation>
-    </message>
-    <message>
-        <source>CronJob</source>
-        <translation>CronJob</translation>
     </message>
     <message>
         <source>Starts a new Job at the times of its schedule.</source>
         <translation>Inicia un Job nuevo en las horas de su horario.</translation>
     </message>
     <message>
-        <source>Service</source>
-        <translation>Service</translation>
-    </message>
-    <message>
         <source>One address for several pods. Each node sends what is meant for it to one of the pods that are ready.</source>
         <translation>Una sola dirección para varios pods. Cada nodo envía lo que va dirigido a ella a uno de los pods que están listos.</translation>
-    </message>
-    <message>
-        <source>Visitors</source>
-        <translation>Visitantes</translation>
-    </message>
-    <message>
-        <source>People outside the cluster who ask a Service for something. Who has no answer after 5 s gives up.</source>
-        <translation>Personas de fuera del clúster que piden algo a un Service. Quien no tiene respuesta tras 5 s desiste.</translation>
-    </message>
-    <message>
-        <source>ReplicaSet</source>
-        <translation>ReplicaSet</translation>
     </message>
     <message>
         <source>Keeps a number of pods of one version running. A Deployment makes one for each version.</source>
         <translation>Mantiene en marcha un número de pods de una versión. Un Deployment crea uno por versión.</translation>
     </message>
     <message>
-        <source>Node</source>
-        <translation>Nodo</translation>
-    </message>
-    <message>
         <source>What the API knows of a machine: its size, its taints, and whether it is Ready. Its kubelet keeps it up to date.</source>
         <translation>Lo que la API sabe de una máquina: su tamaño, sus taints y si está Ready. Su kubelet lo mantiene al día.</translation>
-    </message>
-    <message>
-        <source>Waiting for a node</source>
-        <translation>Esperan un nodo</translation>
     </message>
     <message>
         <source>Pods stand here until the Scheduler has chosen a node for them and its kubelet has heard of it.</source>
         <translation>Los pods esperan aquí hasta que el Scheduler les ha elegido un nodo y su kubelet se ha enterado.</translation>
     </message>
     <message>
-        <source>Snapshot</source>
-        <translation>Snapshot</translation>
-    </message>
-    <message>
         <source>A photo of etcd&apos;s store: every object of the cluster at one moment. Click the camera to take one; drag a photo onto the control plane to bring the cluster back to it.</source>
         <translation>Una foto del almacén de etcd: todos los objetos del clúster en un momento. Pulsa la cámara para hacer una; arrastra una foto al control plane para volver a ella.</translation>
-    </message>
-    <message>
-        <source>Lease</source>
-        <translation>Lease</translation>
     </message>
     <message>
         <source>A small record that its holder renews to show that it still works. Each kubelet has one; the Scheduler and the Controller Manager use one each to agree who acts. The key marks who holds it.</source>
         <translation>Un pequeño registro que su titular renueva para mostrar que sigue funcionando. Cada kubelet tiene uno; el Scheduler y el Controller Manager usan uno cada uno para acordar quién actúa. La llave marca al titular.</translation>
     </message>
     <message>
-        <source>Leader of etcd</source>
-        <translation>Líder de etcd</translation>
-    </message>
-    <message>
         <source>The member that takes all writes and passes them on to the others. They elect it by a majority; the crown marks it.</source>
         <translation>El miembro que recibe todas las escrituras y las pasa a los demás. Lo eligen por mayoría; lo marca la corona.</translation>
-    </message>
-    <message>
-        <source>Majority</source>
-        <translation>Mayoría</translation>
     </message>
     <message>
         <source>More than half of the members of etcd. Without it nothing can be changed, because two halves could decide differently.</source>
         <translation>Más de la mitad de los miembros de etcd. Sin ella no se puede cambiar nada, porque dos mitades podrían decidir cosas distintas.</translation>
     </message>
     <message>
-        <source>Taint</source>
-        <translation>Taint</translation>
-    </message>
-    <message>
         <source>A mark on a node that keeps pods away unless they tolerate it. The Controller Manager sets one on a node that is silent.</source>
         <translation>Una marca en un nodo que aleja a los pods que no la toleran. El Controller Manager pone una en un nodo que calla.</translation>
-    </message>
-    <message>
-        <source>Request of a pod</source>
-        <translation>Request de un pod</translation>
     </message>
     <message>
         <source>CPU and memory that a pod is promised. The Scheduler counts these promises, not what is used.</source>
         <translation>La CPU y la memoria que se prometen a un pod. El Scheduler cuenta estas promesas, no lo que se usa.</translation>
     </message>
     <message>
-        <source>Ingress</source>
-        <translation>Ingress</translation>
-    </message>
-    <message>
         <source>The way in for web pages. Its rules say by host and path which Service gets a request.</source>
         <translation>La entrada para páginas web. Sus reglas dicen, por host y ruta, qué Service recibe una petición.</translation>
+    </message>
+    <message>
+        <source>A bar shows what its pods request, and its needle what they use.</source>
+        <translation>Una barra muestra lo que reservan sus pods, y su aguja lo que usan.</translation>
+    </message>
+    <message>
+        <source>where a pod wants to be</source>
+        <translation>afinidad</translation>
+    </message>
+    <message>
+        <source>Rules that draw a pod to certain nodes, or next to certain pods. Anti-affinity keeps pods apart. A rule is either required or only preferred.</source>
+        <translation>Reglas que atraen un pod a ciertos nodos, o junto a ciertos pods. La antiafinidad los separa. Una regla puede ser obligatoria o solo preferida.</translation>
+    </message>
+    <message>
+        <source>a note on an object</source>
+        <translation>anotación</translation>
+    </message>
+    <message>
+        <source>A key and a value that people or tools write on an object. Unlike a label, it cannot be selected.</source>
+        <translation>Una clave y un valor que las personas o las herramientas escriben en un objeto. A diferencia de una etiqueta, no sirve para seleccionar.</translation>
+    </message>
+    <message>
+        <source>a Job has given up</source>
+        <translation>un Job se ha rendido</translation>
+    </message>
+    <message>
+        <source>The pods of a Job have failed more often than its backoffLimit allows, so it starts no more of them.</source>
+        <translation>Los pods de un Job han fallado más veces de las que permite su backoffLimit, así que no arranca más.</translation>
+    </message>
+    <message>
+        <source>one step of the story</source>
+        <translation>un paso de la historia</translation>
+    </message>
+    <message>
+        <source>One thing that happens in the cluster, told in one sentence below the picture. The word is Maqueta&apos;s own, and Kubernetes does not use it.</source>
+        <translation>Algo que ocurre en el clúster, contado en una frase bajo la imagen. Es una palabra de Maqueta, y Kubernetes no la usa.</translation>
+    </message>
+    <message>
+        <source>visitors</source>
+        <translation>visitantes</translation>
+    </message>
+    <message>
+        <source>People outside the cluster who send requests to a Service or an Ingress. A visitor who has no answer after 5 s gives up.</source>
+        <translation>Personas de fuera del clúster que envían peticiones a un Service o a un Ingress. Un visitante que no tiene respuesta a los 5 s se rinde.</translation>
+    </message>
+    <message>
+        <source>machines that work as one</source>
+        <translation>clúster: máquinas unidas</translation>
+    </message>
+    <message>
+        <source>A group of machines that Kubernetes runs as one. The control plane decides, and the workers run your pods.</source>
+        <translation>Un grupo de máquinas que Kubernetes gestiona como una sola. El control plane decide y los workers ejecutan tus pods.</translation>
+    </message>
+    <message>
+        <source>more nodes when needed</source>
+        <translation>autoescalador de nodos</translation>
+    </message>
+    <message>
+        <source>Adds a worker when pods fit nowhere, and removes one that has not been needed for a while.</source>
+        <translation>Añade un worker cuando hay pods que no caben en ningún nodo, y quita el que lleva un rato sin hacer falta.</translation>
+    </message>
+    <message>
+        <source>virtual network</source>
+        <translation>red virtual</translation>
+    </message>
+    <message>
+        <source>a Service for inside only</source>
+        <translation>Service solo interno</translation>
+    </message>
+    <message>
+        <source>The usual type of Service. Its address works only inside the cluster.</source>
+        <translation>El tipo habitual de Service. Su dirección solo funciona dentro del clúster.</translation>
+    </message>
+    <message>
+        <source>the network plugin</source>
+        <translation>el plugin de red</translation>
+    </message>
+    <message>
+        <source>The plugin that gives each pod an address and joins the pods of all nodes. In this model it is built in.</source>
+        <translation>El plugin que da una dirección a cada pod y une los pods de todos los nodos. En este modelo viene incorporado.</translation>
+    </message>
+    <message>
+        <source>settings for pods</source>
+        <translation>configuración para pods</translation>
+    </message>
+    <message>
+        <source>Settings that are kept outside the image. A pod reads them as environment variables or as files.</source>
+        <translation>Ajustes que se guardan fuera de la imagen. Un pod los lee como variables de entorno o como archivos.</translation>
+    </message>
+    <message>
+        <source>one running program</source>
+        <translation>contenedor: un programa</translation>
+    </message>
+    <message>
+        <source>A program that runs apart from all others, with the files of its image. In this model no real program runs: a container only starts, answers and ends like one.</source>
+        <translation>Un programa que se ejecuta aislado de los demás, con los archivos de su imagen. En este modelo no se ejecuta ningún programa real: el contenedor solo arranca, responde y termina como uno.</translation>
+    </message>
+    <message>
+        <source>starts the containers</source>
+        <translation>arranca los contenedores</translation>
+    </message>
+    <message>
+        <source>The program on each node, such as containerd, that starts and stops containers when the kubelet says so. This model draws it as part of the kubelet.</source>
+        <translation>El programa de cada nodo, como containerd, que arranca y para los contenedores cuando lo dice el kubelet. Este modelo lo dibuja como parte del kubelet.</translation>
+    </message>
+    <message>
+        <source>being set up</source>
+        <translation>preparándose</translation>
+    </message>
+    <message>
+        <source>The pod has a node. Its kubelet is setting up the network, mounting the volumes or downloading the image.</source>
+        <translation>El pod ya tiene nodo. Su kubelet está preparando la red, montando los volúmenes o descargando la imagen.</translation>
+    </message>
+    <message>
+        <source>the machines that decide</source>
+        <translation>plano de control</translation>
+    </message>
+    <message>
+        <source>a loop that mends differences</source>
+        <translation>controlador</translation>
+    </message>
+    <message>
+        <source>A loop that watches one kind of object and acts whenever reality differs from the spec. This is called reconciling.</source>
+        <translation>Un bucle que vigila un tipo de objeto y actúa cuando la realidad difiere de la spec. A esto se le llama reconciliar.</translation>
+    </message>
+    <message>
+        <source>close a node to new pods</source>
+        <translation>acordonar un nodo</translation>
+    </message>
+    <message>
+        <source>kubectl cordon marks a node so that it gets no new pods. Those on it keep running; uncordon opens it again.</source>
+        <translation>kubectl cordon marca un nodo para que no reciba pods nuevos. Los que tiene siguen en marcha; uncordon lo vuelve a abrir.</translation>
+    </message>
+    <message>
+        <source>keeps crashing</source>
+        <translation>se cae una y otra vez</translation>
+    </message>
+    <message>
+        <source>A container ends again and again, so the kubelet waits longer before each restart, up to 5 minutes. Its logs usually say why.</source>
+        <translation>Un contenedor termina una y otra vez, así que el kubelet espera más antes de cada reinicio, hasta 5 minutos. Sus logs suelen decir por qué.</translation>
+    </message>
+    <message>
+        <source>a setting is missing</source>
+        <translation>falta una configuración</translation>
+    </message>
+    <message>
+        <source>The container cannot start, usually because a ConfigMap, a Secret or one of their keys does not exist.</source>
+        <translation>El contenedor no puede arrancar, normalmente porque no existe un ConfigMap, un Secret o una de sus claves.</translation>
+    </message>
+    <message>
+        <source>a Job on a timetable</source>
+        <translation>un Job con horario</translation>
+    </message>
+    <message>
+        <source>a new kind of object (CRD)</source>
+        <translation>un tipo de objeto nuevo (CRD)</translation>
+    </message>
+    <message>
+        <source>Teaches the API server a new kind of object. Such objects do nothing until a controller for them, an operator, runs.</source>
+        <translation>Enseña al API server un tipo de objeto nuevo. Esos objetos no hacen nada hasta que se ejecuta un controlador para ellos, un operador.</translation>
+    </message>
+    <message>
+        <source>one pod on every node</source>
+        <translation>un pod en cada nodo</translation>
+    </message>
+    <message>
+        <source>keeps equal pods running</source>
+        <translation>mantiene pods iguales</translation>
+    </message>
+    <message>
+        <source>names to addresses (CoreDNS)</source>
+        <translation>de nombres a direcciones</translation>
+    </message>
+    <message>
+        <source>Turns the name of a Service, such as db or db.shop.svc.cluster.local, into its address. It runs in the cluster as the pods of CoreDNS.</source>
+        <translation>Convierte el nombre de un Service, como db o db.shop.svc.cluster.local, en su dirección. Se ejecuta en el clúster como los pods de CoreDNS.</translation>
+    </message>
+    <message>
+        <source>empty a node</source>
+        <translation>vaciar un nodo</translation>
+    </message>
+    <message>
+        <source>kubectl drain cordons a node and evicts its pods, so that it can be switched off. Their workloads create new pods elsewhere.</source>
+        <translation>kubectl drain acordona un nodo y desaloja sus pods para poder apagarlo. Sus cargas de trabajo crean pods nuevos en otros nodos.</translation>
+    </message>
+    <message>
+        <source>the pods behind a Service</source>
+        <translation>los pods tras un Service</translation>
+    </message>
+    <message>
+        <source>The addresses of the pods that a Service selects, kept in EndpointSlices. Only those that are Ready get requests.</source>
+        <translation>Las direcciones de los pods que selecciona un Service, guardadas en EndpointSlices. Solo reciben peticiones los que están Ready.</translation>
+    </message>
+    <message>
+        <source>the cluster&apos;s memory</source>
+        <translation>la memoria del clúster</translation>
+    </message>
+    <message>
+        <source>a note of what happened</source>
+        <translation>evento</translation>
+    </message>
+    <message>
+        <source>A short record of something that happened to an object, such as a failed download. kubectl describe lists them, and they are the first place to look for a cause.</source>
+        <translation>Un registro breve de algo que le pasó a un objeto, como una descarga fallida. kubectl describe los muestra, y son el primer sitio donde buscar una causa.</translation>
+    </message>
+    <message>
+        <source>a pod has to leave</source>
+        <translation>desalojo</translation>
+    </message>
+    <message>
+        <source>A pod is ended because its node is drained, is short of memory or has been silent too long. It does not move: its workload creates another.</source>
+        <translation>Un pod se termina porque su nodo se vacía, anda escaso de memoria o lleva demasiado tiempo callado. No se muda: su carga de trabajo crea otro.</translation>
+    </message>
+    <message>
+        <source>a Service that is only a name</source>
+        <translation>Service que es solo un nombre</translation>
+    </message>
+    <message>
+        <source>A type of Service without pods. DNS answers with another name, usually one outside the cluster.</source>
+        <translation>Un tipo de Service sin pods. El DNS responde con otro nombre, normalmente de fuera del clúster.</translation>
+    </message>
+    <message>
+        <source>finished with an error</source>
+        <translation>terminó con un error</translation>
+    </message>
+    <message>
+        <source>The pod has ended for good, and at least one container ended with an error or was killed.</source>
+        <translation>El pod ha terminado para siempre, y al menos un contenedor acabó con un error o fue matado.</translation>
+    </message>
+    <message>
+        <source>a pod was refused</source>
+        <translation>se rechazó un pod</translation>
+    </message>
+    <message>
+        <source>A controller asked for a pod, and the API server refused it, often because of a quota. The pod does not exist, so look at the events of its owner.</source>
+        <translation>Un controlador pidió un pod y el API server lo rechazó, a menudo por una cuota. El pod no existe, así que mira los eventos de su dueño.</translation>
+    </message>
+    <message>
+        <source>a Service without an address</source>
+        <translation>Service sin dirección</translation>
+    </message>
+    <message>
+        <source>A Service with clusterIP: None. DNS answers with the addresses of the pods themselves, which StatefulSets use.</source>
+        <translation>Un Service con clusterIP: None. El DNS responde con las direcciones de los propios pods, y eso lo usan los StatefulSets.</translation>
+    </message>
+    <message>
+        <source>a package manager</source>
+        <translation>gestor de paquetes</translation>
+    </message>
+    <message>
+        <source>A tool that fills in a package of manifests, called a chart, with your values and installs it.</source>
+        <translation>Una herramienta que rellena con tus valores un paquete de manifiestos, llamado chart, y lo instala.</translation>
+    </message>
+    <message>
+        <source>more pods under load (HPA)</source>
+        <translation>autoescalador de pods (HPA)</translation>
+    </message>
+    <message>
+        <source>Measures what the pods of a workload use, and changes their number to match. A target in percent needs pods with requests.</source>
+        <translation>Mide lo que usan los pods de una carga y ajusta su número. Un objetivo en porcentaje necesita pods con requests.</translation>
+    </message>
+    <message>
+        <source>a packed program</source>
+        <translation>imagen: programa empaquetado</translation>
+    </message>
+    <message>
+        <source>A program packed with all the files that it needs. In web:v2, the part after the colon is the tag, which names the version.</source>
+        <translation>Un programa empaquetado con todos los archivos que necesita. En web:v2, lo que sigue a los dos puntos es el tag, que nombra la versión.</translation>
+    </message>
+    <message>
+        <source>the image cannot be fetched</source>
+        <translation>la imagen no se descarga</translation>
+    </message>
+    <message>
+        <source>The download of the image failed (ErrImagePull), and the kubelet waits before it tries again. Check the image&apos;s name and tag.</source>
+        <translation>La descarga de la imagen falló (ErrImagePull) y el kubelet espera antes de reintentarlo. Revisa el nombre y el tag de la imagen.</translation>
+    </message>
+    <message>
+        <source>the way in from outside</source>
+        <translation>la entrada desde fuera</translation>
+    </message>
+    <message>
+        <source>prepares the pod</source>
+        <translation>prepara el pod</translation>
+    </message>
+    <message>
+        <source>A container that runs to its end before the pod&apos;s main containers start. While it fails, they do not start.</source>
+        <translation>Un contenedor que se ejecuta hasta el final antes de que arranquen los principales del pod. Mientras falle, estos no arrancan.</translation>
+    </message>
+    <message>
+        <source>a malformed image name</source>
+        <translation>un nombre de imagen mal formado</translation>
+    </message>
+    <message>
+        <source>The name of the image breaks the rules, for example with a capital letter or a space. The kubelet does not try to download it.</source>
+        <translation>El nombre de la imagen incumple las reglas, por ejemplo con una mayúscula o un espacio. El kubelet no intenta descargarla.</translation>
+    </message>
+    <message>
+        <source>work that ends</source>
+        <translation>trabajo que termina</translation>
+    </message>
+    <message>
+        <source>makes Services work</source>
+        <translation>hace funcionar los Services</translation>
+    </message>
+    <message>
+        <source>Runs on every node and writes the rules that turn a Service&apos;s address into the address of one of its pods.</source>
+        <translation>Se ejecuta en cada nodo y escribe las reglas que convierten la dirección de un Service en la de uno de sus pods.</translation>
+    </message>
+    <message>
+        <source>how to reach a cluster</source>
+        <translation>cómo llegar a un clúster</translation>
+    </message>
+    <message>
+        <source>A file that tells kubectl and other clients where the API server is, and who they are.</source>
+        <translation>Un archivo que dice a kubectl y a otros clientes dónde está el API server y quiénes son.</translation>
+    </message>
+    <message>
+        <source>the command line</source>
+        <translation>la línea de órdenes</translation>
+    </message>
+    <message>
+        <source>the agent on each node</source>
+        <translation>el agente de cada nodo</translation>
+    </message>
+    <message>
+        <source>a tag on an object</source>
+        <translation>etiqueta</translation>
+    </message>
+    <message>
+        <source>A key and a value on an object, such as app=web. Services and Deployments find their pods by labels, not by names.</source>
+        <translation>Una clave y un valor en un objeto, como app=web. Los Services y los Deployments encuentran sus pods por las etiquetas, no por el nombre.</translation>
+    </message>
+    <message>
+        <source>the member that leads etcd</source>
+        <translation>líder de etcd</translation>
+    </message>
+    <message>
+        <source>a sign of life, the right to act</source>
+        <translation>latido, derecho a actuar</translation>
+    </message>
+    <message>
+        <source>the most it may use</source>
+        <translation>límite de CPU y memoria</translation>
+    </message>
+    <message>
+        <source>The most CPU and memory that a container may use. At its CPU limit it is slowed down; above its memory limit it is killed (OOMKilled).</source>
+        <translation>El máximo de CPU y memoria que puede usar un contenedor. En su límite de CPU se le frena; si supera el de memoria, se le mata (OOMKilled).</translation>
+    </message>
+    <message>
+        <source>sizes for each container</source>
+        <translation>tamaños por contenedor</translation>
+    </message>
+    <message>
+        <source>Gives the containers of a namespace default requests and limits, and refuses those that are too large or too small.</source>
+        <translation>Da requests y límites por defecto a los contenedores de un namespace, y rechaza los que son demasiado grandes o pequeños.</translation>
+    </message>
+    <message>
+        <source>is it still alive?</source>
+        <translation>sonda: ¿sigue vivo?</translation>
+    </message>
+    <message>
+        <source>A check that the kubelet repeats. When it fails several times in a row, the kubelet restarts the container.</source>
+        <translation>Una comprobación que el kubelet repite. Cuando falla varias veces seguidas, el kubelet reinicia el contenedor.</translation>
+    </message>
+    <message>
+        <source>one address for the API servers</source>
+        <translation>balanceador de los API server</translation>
+    </message>
+    <message>
+        <source>a Service with a public address</source>
+        <translation>Service con dirección pública</translation>
+    </message>
+    <message>
+        <source>A type of Service that also gets an outside address of its own, usually from a cloud provider.</source>
+        <translation>Un tipo de Service que además recibe una dirección externa propia, normalmente de un proveedor de nube.</translation>
+    </message>
+    <message>
+        <source>what a container prints</source>
+        <translation>lo que escribe un contenedor</translation>
+    </message>
+    <message>
+        <source>The lines that a container&apos;s program prints. Read them with kubectl logs, or in the Logs tab of a pod.</source>
+        <translation>Las líneas que escribe el programa de un contenedor. Léelas con kubectl logs o en la pestaña Logs de un pod.</translation>
+    </message>
+    <message>
+        <source>an object written in YAML</source>
+        <translation>manifiesto en YAML</translation>
+    </message>
+    <message>
+        <source>A text file, usually YAML, that describes the objects you want. kubectl apply sends it to the API server.</source>
+        <translation>Un archivo de texto, casi siempre YAML, que describe los objetos que quieres. kubectl apply lo envía al API server.</translation>
+    </message>
+    <message>
+        <source>a thousandth of a CPU (m)</source>
+        <translation>milésima de CPU (m)</translation>
+    </message>
+    <message>
+        <source>CPU is counted in thousandths: 500m is half a CPU. Memory is counted in Mi and Gi, and 1Gi is 1024Mi.</source>
+        <translation>La CPU se cuenta en milésimas: 500m es media CPU. La memoria se cuenta en Mi y Gi, y 1Gi son 1024Mi.</translation>
+    </message>
+    <message>
+        <source>a folder for objects</source>
+        <translation>espacio de nombres</translation>
+    </message>
+    <message>
+        <source>A named group of objects, often for one team or application. Names must be unique only inside it. By itself it does not block any traffic.</source>
+        <translation>Un grupo de objetos con nombre, a menudo de un equipo o de una aplicación. Los nombres solo deben ser únicos dentro de él. Por sí solo no bloquea ningún tráfico.</translation>
+    </message>
+    <message>
+        <source>a firewall for pods</source>
+        <translation>cortafuegos para pods</translation>
+    </message>
+    <message>
+        <source>Says who may talk to the pods that it selects (ingress), or whom they may talk to (egress). In that direction, whatever no policy allows is blocked.</source>
+        <translation>Dice quién puede hablar con los pods que selecciona (ingress) o con quién pueden hablar ellos (egress). En ese sentido se bloquea todo lo que ninguna política permita.</translation>
+    </message>
+    <message>
+        <source>a machine of the cluster</source>
+        <translation>nodo: una máquina del clúster</translation>
+    </message>
+    <message>
+        <source>a Service on every node&apos;s port</source>
+        <translation>Service en un puerto del nodo</translation>
+    </message>
+    <message>
+        <source>A type of Service that also opens one port on every node, so that it can be reached from outside.</source>
+        <translation>Un tipo de Service que además abre un puerto en cada nodo, para poder llegar a él desde fuera.</translation>
+    </message>
+    <message>
+        <source>only nodes with this label</source>
+        <translation>solo nodos con esta etiqueta</translation>
+    </message>
+    <message>
+        <source>Labels that a node must have to get the pod. If no node has them, the pod stays Pending.</source>
+        <translation>Etiquetas que debe tener un nodo para recibir el pod. Si ningún nodo las tiene, el pod sigue Pending.</translation>
+    </message>
+    <message>
+        <source>a node in trouble</source>
+        <translation>un nodo con problemas</translation>
+    </message>
+    <message>
+        <source>The node&apos;s kubelet reports a problem, or has been silent for 50 s. Its pods are replaced 300 s later, unless it comes back.</source>
+        <translation>El kubelet del nodo avisa de un problema o lleva 50 s callado. Sus pods se reemplazan 300 s después, salvo que vuelva.</translation>
+    </message>
+    <message>
+        <source>out of memory</source>
+        <translation>sin memoria</translation>
+    </message>
+    <message>
+        <source>The container was killed because it used more memory than its limit, or than its node had left.</source>
+        <translation>Se mató el contenedor porque usó más memoria que su límite, o que la que le quedaba a su nodo.</translation>
+    </message>
+    <message>
+        <source>how long slow answers take</source>
+        <translation>cuánto tardan las respuestas lentas</translation>
+    </message>
+    <message>
+        <source>Of 100 requests, 99 are answered within this time. It shows the slow answers that an average hides.</source>
+        <translation>De cada 100 peticiones, 99 se responden en este tiempo. Muestra las respuestas lentas que una media oculta.</translation>
+    </message>
+    <message>
+        <source>not started yet</source>
+        <translation>pendiente: aún no arrancó</translation>
+    </message>
+    <message>
+        <source>The pod exists, but its containers have not all started. Usually it waits for a node, and Why? says what keeps it from each one.</source>
+        <translation>El pod existe, pero sus contenedores aún no han arrancado todos. Lo normal es que espere un nodo, y «¿Por qué?» dice qué le impide ir a cada uno.</translation>
+    </message>
+    <message>
+        <source>a disk (PV)</source>
+        <translation>un disco (PV)</translation>
+    </message>
+    <message>
+        <source>A disk that the cluster knows. Its data stays when the pod that used it is gone.</source>
+        <translation>Un disco que el clúster conoce. Sus datos se conservan cuando desaparece el pod que lo usaba.</translation>
+    </message>
+    <message>
+        <source>a claim for a disk (PVC)</source>
+        <translation>reclamación de disco (PVC)</translation>
+    </message>
+    <message>
+        <source>A request for a disk of some size. Kubernetes binds it to a PersistentVolume, and pods mount the claim.</source>
+        <translation>Una solicitud de un disco de cierto tamaño. Kubernetes la une a un PersistentVolume, y los pods montan la reclamación.</translation>
+    </message>
+    <message>
+        <source>containers that run together</source>
+        <translation>contenedores que van juntos</translation>
+    </message>
+    <message>
+        <source>how many must stay (PDB)</source>
+        <translation>cuántos deben quedar (PDB)</translation>
+    </message>
+    <message>
+        <source>Says how many pods of a workload must stay available during a drain. It cannot protect them from a failure.</source>
+        <translation>Dice cuántos pods de una carga deben seguir disponibles durante un drain. No puede protegerlos de una avería.</translation>
+    </message>
+    <message>
+        <source>where requests arrive</source>
+        <translation>puertos de Service y de pod</translation>
+    </message>
+    <message>
+        <source>Callers use the Service&apos;s port. The Service passes each request on to the targetPort, where the container listens.</source>
+        <translation>Quien llama usa el port del Service. El Service pasa cada petición al targetPort, donde escucha el contenedor.</translation>
+    </message>
+    <message>
+        <source>priority and preemption</source>
+        <translation>prioridad y expulsión</translation>
+    </message>
+    <message>
+        <source>Gives pods a priority. When an important pod fits nowhere, the Scheduler may remove less important ones to make room (preemption).</source>
+        <translation>Da una prioridad a los pods. Cuando un pod importante no cabe en ningún nodo, el Scheduler puede expulsar a otros menos importantes (preemption).</translation>
+    </message>
+    <message>
+        <source>a rollout is stuck</source>
+        <translation>una actualización está atascada</translation>
+    </message>
+    <message>
+        <source>A Deployment has made no progress for progressDeadlineSeconds, which is 600 unless you set it. Kubernetes reports this and keeps trying, but does not roll back.</source>
+        <translation>Un Deployment no ha avanzado durante progressDeadlineSeconds, que son 600 si no lo cambias. Kubernetes lo avisa y sigue intentándolo, pero no vuelve atrás.</translation>
+    </message>
+    <message>
+        <source>who is evicted first</source>
+        <translation>a quién se desaloja antes</translation>
+    </message>
+    <message>
+        <source>Kubernetes calls a pod Guaranteed, Burstable or BestEffort, by its requests and limits. When a node runs out of memory, pods that use more than they requested go first.</source>
+        <translation>Kubernetes llama a un pod Guaranteed, Burstable o BestEffort según sus requests y sus límites. Cuando un nodo se queda sin memoria, salen primero los pods que usan más de lo que pidieron.</translation>
+    </message>
+    <message>
+        <source>majority</source>
+        <translation>quórum, mayoría</translation>
+    </message>
+    <message>
+        <source>who may do what</source>
+        <translation>quién puede hacer qué</translation>
+    </message>
+    <message>
+        <source>Role-based access control: the API server allows a request only if a role of the sender permits it. Try it with kubectl auth can-i.</source>
+        <translation>Control de acceso por roles: el API server solo admite una petición si lo permite un rol de quien la envía. Pruébalo con kubectl auth can-i.</translation>
+    </message>
+    <message>
+        <source>may it get requests?</source>
+        <translation>sonda: ¿puede atender?</translation>
+    </message>
+    <message>
+        <source>A check that the kubelet repeats. While it fails, the pod is not Ready and Services send it nothing; it is not restarted.</source>
+        <translation>Una comprobación que el kubelet repite. Mientras falla, el pod no está Ready y los Services no le envían nada; no se reinicia.</translation>
+    </message>
+    <message>
+        <source>able to work</source>
+        <translation>listo para trabajar</translation>
+    </message>
+    <message>
+        <source>A pod is Ready when all its containers run and pass their readiness probes. A node is Ready while its kubelet reports that all is well.</source>
+        <translation>Un pod está Ready cuando todos sus contenedores están en marcha y pasan sus sondas readiness. Un nodo está Ready mientras su kubelet avisa de que todo va bien.</translation>
+    </message>
+    <message>
+        <source>where images are kept</source>
+        <translation>registro de imágenes</translation>
+    </message>
+    <message>
+        <source>A server that keeps images. A node downloads (pulls) an image from there before it can start the container.</source>
+        <translation>Un servidor que guarda imágenes. Un nodo descarga (pull) de ahí la imagen antes de poder arrancar el contenedor.</translation>
+    </message>
+    <message>
+        <source>one of several equal pods</source>
+        <translation>réplica</translation>
+    </message>
+    <message>
+        <source>One of the equal pods of a workload. To scale a workload is to change its number of replicas.</source>
+        <translation>Uno de los pods iguales de una carga de trabajo. Escalarla es cambiar su número de réplicas.</translation>
+    </message>
+    <message>
+        <source>the pods of one version</source>
+        <translation>los pods de una versión</translation>
+    </message>
+    <message>
+        <source>reserved CPU and memory</source>
+        <translation>CPU y memoria reservadas</translation>
+    </message>
+    <message>
+        <source>a namespace&apos;s allowance</source>
+        <translation>cuota de un namespace</translation>
+    </message>
+    <message>
+        <source>Sets how many pods, and how much CPU and memory, a whole namespace may have. The API server refuses a pod that would exceed it.</source>
+        <translation>Fija cuántos pods, y cuánta CPU y memoria, puede tener todo un namespace. El API server rechaza el pod que la supere.</translation>
+    </message>
+    <message>
+        <source>a numbered version</source>
+        <translation>revisión: versión numerada</translation>
+    </message>
+    <message>
+        <source>Each new pod template of a Deployment gets the next number, drawn as v1, v2 and so on. etcd uses the same word for the number of its latest change.</source>
+        <translation>Cada plantilla de pod nueva de un Deployment recibe el número siguiente, dibujado como v1, v2, etc. etcd usa la misma palabra para el número de su último cambio.</translation>
+    </message>
+    <message>
+        <source>a list of permissions</source>
+        <translation>rol: lista de permisos</translation>
+    </message>
+    <message>
+        <source>Lists what may be done, such as reading pods, in one namespace. A ClusterRole does the same for the whole cluster.</source>
+        <translation>Enumera lo que se puede hacer, como leer pods, en un namespace. Un ClusterRole hace lo mismo para todo el clúster.</translation>
+    </message>
+    <message>
+        <source>gives somebody a role</source>
+        <translation>asigna un rol</translation>
+    </message>
+    <message>
+        <source>Gives a role to users, groups or ServiceAccounts. Without a binding, a role has no effect.</source>
+        <translation>Asigna un rol a usuarios, grupos o ServiceAccounts. Sin un binding, un rol no tiene efecto.</translation>
+    </message>
+    <message>
+        <source>going back a version</source>
+        <translation>volver a la versión anterior</translation>
+    </message>
+    <message>
+        <source>kubectl rollout undo brings back the pods of an earlier revision. Kubernetes never does this by itself.</source>
+        <translation>kubectl rollout undo recupera los pods de una revisión anterior. Kubernetes nunca lo hace por su cuenta.</translation>
+    </message>
+    <message>
+        <source>rollout, pod by pod</source>
+        <translation>actualización progresiva</translation>
+    </message>
+    <message>
+        <source>A Deployment replaces its pods a few at a time, so that some always answer. maxSurge says how many may be extra, and maxUnavailable how many may be missing.</source>
+        <translation>Un Deployment reemplaza sus pods poco a poco, para que siempre respondan algunos. maxSurge dice cuántos pueden sobrar y maxUnavailable cuántos pueden faltar.</translation>
+    </message>
+    <message>
+        <source>started</source>
+        <translation>en marcha</translation>
+    </message>
+    <message>
+        <source>The pod has a node and at least one container has started. That does not mean that it is Ready.</source>
+        <translation>El pod tiene nodo y al menos un contenedor ha arrancado. Eso no significa que esté Ready.</translation>
+    </message>
+    <message>
+        <source>waiting for a node</source>
+        <translation>esperan un nodo</translation>
+    </message>
+    <message>
+        <source>passwords and keys</source>
+        <translation>secreto: contraseñas y claves</translation>
+    </message>
+    <message>
+        <source>Like a ConfigMap, but for passwords and keys. Its values are only encoded (base64), not encrypted, so limit who may read it.</source>
+        <translation>Como un ConfigMap, pero para contraseñas y claves. Sus valores solo están codificados (base64), no cifrados, así que limita quién puede leerlo.</translation>
+    </message>
+    <message>
+        <source>picks objects by label</source>
+        <translation>elige objetos por etiqueta</translation>
+    </message>
+    <message>
+        <source>A list of labels that an object must have to be picked. A Service whose selector matches no pod has nowhere to send requests.</source>
+        <translation>Una lista de etiquetas que un objeto debe tener para ser elegido. Un Service cuyo selector no encaja con ningún pod no tiene adónde enviar las peticiones.</translation>
+    </message>
+    <message>
+        <source>one address for many pods</source>
+        <translation>servicio: una dirección fija</translation>
+    </message>
+    <message>
+        <source>a pod&apos;s identity</source>
+        <translation>la identidad de un pod</translation>
+    </message>
+    <message>
+        <source>The name under which a pod talks to the API server. Every namespace has one that is called default.</source>
+        <translation>El nombre con el que un pod habla con el API server. Cada namespace tiene una que se llama default.</translation>
+    </message>
+    <message>
+        <source>a helper container</source>
+        <translation>contenedor auxiliar</translation>
+    </message>
+    <message>
+        <source>A container that runs beside the main one for the pod&apos;s whole life, for example to pass on its logs. It is written as an init container with restartPolicy: Always.</source>
+        <translation>Un contenedor que acompaña al principal durante toda la vida del pod, por ejemplo para reenviar sus logs. Se escribe como un contenedor init con restartPolicy: Always.</translation>
+    </message>
+    <message>
+        <source>a backup of etcd</source>
+        <translation>copia de seguridad de etcd</translation>
+    </message>
+    <message>
+        <source>what is wanted, and what is</source>
+        <translation>lo deseado y lo real</translation>
+    </message>
+    <message>
+        <source>You write what you want into an object&apos;s spec. Kubernetes writes what is really there into its status, and works to make the two match.</source>
+        <translation>Tú escribes lo que quieres en la spec de un objeto. Kubernetes escribe lo que hay de verdad en su status y trabaja para que coincidan.</translation>
+    </message>
+    <message>
+        <source>has it started yet?</source>
+        <translation>sonda: ¿ya arrancó?</translation>
+    </message>
+    <message>
+        <source>A check for programs that start slowly. The other two probes wait until it has passed.</source>
+        <translation>Una comprobación para programas que tardan en arrancar. Las otras dos sondas esperan a que la pase.</translation>
+    </message>
+    <message>
+        <source>pods with a name and a disk</source>
+        <translation>pods con nombre y disco</translation>
+    </message>
+    <message>
+        <source>a kind of disk</source>
+        <translation>un tipo de disco</translation>
+    </message>
+    <message>
+        <source>Says what kind of disk is created when a claim asks for one, so that nobody has to make it by hand.</source>
+        <translation>Dice qué tipo de disco se crea cuando una reclamación (PVC) pide uno, para que nadie tenga que crearlo a mano.</translation>
+    </message>
+    <message>
+        <source>finished well (Completed)</source>
+        <translation>terminó bien (Completed)</translation>
+    </message>
+    <message>
+        <source>All containers of the pod have ended without an error, and will not start again. The pods of a Job end this way.</source>
+        <translation>Todos los contenedores del pod han terminado sin error y no volverán a arrancar. Así acaban los pods de un Job.</translation>
+    </message>
+    <message>
+        <source>a mark that keeps pods away</source>
+        <translation>marca que aleja a los pods</translation>
+    </message>
+    <message>
+        <source>being deleted</source>
+        <translation>borrándose</translation>
+    </message>
+    <message>
+        <source>The pod has been told to stop (SIGTERM). After its grace period, usually 30 s, it is killed.</source>
+        <translation>Se ha pedido al pod que pare (SIGTERM). Pasado su periodo de gracia, normalmente 30 s, se le mata.</translation>
+    </message>
+    <message>
+        <source>lets a pod ignore a taint</source>
+        <translation>tolerancia a un taint</translation>
+    </message>
+    <message>
+        <source>Allows a pod onto nodes with a certain taint. It does not draw the pod to these nodes.</source>
+        <translation>Permite que un pod vaya a nodos con cierto taint. No lo atrae hacia esos nodos.</translation>
+    </message>
+    <message>
+        <source>pods spread evenly</source>
+        <translation>reparto uniforme de pods</translation>
+    </message>
+    <message>
+        <source>A rule that spreads the pods of a workload evenly over nodes or zones, so that one failure cannot hit them all.</source>
+        <translation>Una regla que reparte por igual los pods de una carga entre nodos o zonas, para que un solo fallo no los alcance a todos.</translation>
+    </message>
+    <message>
+        <source>files that a pod mounts</source>
+        <translation>volumen</translation>
+    </message>
+    <message>
+        <source>A folder that a pod&apos;s containers can mount. It may be empty scratch space (emptyDir), a ConfigMap, a Secret or a disk that outlives the pod.</source>
+        <translation>Una carpeta que pueden montar los contenedores de un pod. Puede ser un espacio temporal (emptyDir), un ConfigMap, un Secret o un disco que sobrevive al pod.</translation>
+    </message>
+    <message>
+        <source>being told of changes</source>
+        <translation>aviso de cambios</translation>
+    </message>
+    <message>
+        <source>A request that stays open, so that the API server can report each change at once. The kubelets, the Scheduler and the controllers all learn of their work this way.</source>
+        <translation>Una petición que queda abierta para que el API server avise de cada cambio al momento. Así se enteran de su trabajo los kubelets, el Scheduler y los controladores.</translation>
+    </message>
+    <message>
+        <source>a machine for your pods</source>
+        <translation>máquina para tus pods</translation>
+    </message>
+    <message>
+        <source>whatever runs pods</source>
+        <translation>carga de trabajo</translation>
+    </message>
+    <message>
+        <source>An object that creates pods and looks after them: a Deployment, StatefulSet, DaemonSet, Job or CronJob.</source>
+        <translation>Un objeto que crea pods y cuida de ellos: un Deployment, StatefulSet, DaemonSet, Job o CronJob.</translation>
+    </message>
+    <message>
+        <source>machines that fail together</source>
+        <translation>zona</translation>
+    </message>
+    <message>
+        <source>A group of machines that share power and network, such as one data centre. A label on each node names its zone.</source>
+        <translation>Un grupo de máquinas que comparten corriente y red, como un centro de datos. Una etiqueta de cada nodo dice su zona.</translation>
     </message>
 </context>
 <context>
@@ -4139,7 +5205,7 @@
     </message>
     <message>
         <source>CPU requested</source>
-        <translation>CPU solicitada</translation>
+        <translation>CPU reservada</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -4151,15 +5217,11 @@
     </message>
     <message>
         <source>Memory requested</source>
-        <translation>Memoria solicitada</translation>
+        <translation>Memoria reservada</translation>
     </message>
     <message>
         <source>Memory used</source>
         <translation>Memoria usada</translation>
-    </message>
-    <message>
-        <source>Taint</source>
-        <translation>Taint</translation>
     </message>
     <message>
         <source>Zone</source>
@@ -4214,24 +5276,12 @@
         <translation>desconocido para la API, sigue corriendo</translation>
     </message>
     <message>
-        <source>Node</source>
-        <translation>Nodo</translation>
-    </message>
-    <message>
         <source>none yet</source>
         <translation>aún ninguno</translation>
     </message>
     <message>
-        <source>Message</source>
-        <translation>Mensaje</translation>
-    </message>
-    <message>
         <source>Image</source>
         <translation>Imagen</translation>
-    </message>
-    <message>
-        <source>Restarts</source>
-        <translation>Reinicios</translation>
     </message>
     <message>
         <source>Created</source>
@@ -4312,10 +5362,6 @@
     <message>
         <source>The x on its badge heals it, and so does Delete.</source>
         <translation>La x de su etiqueta lo repara, y también Supr.</translation>
-    </message>
-    <message>
-        <source>Why not Ready</source>
-        <translation>Por qué no está Ready</translation>
     </message>
     <message>
         <source>Why</source>
@@ -4414,10 +5460,6 @@
         <translation>99 de 100 tardan menos de</translation>
     </message>
     <message>
-        <source>More endpoints</source>
-        <translation>Más endpoints</translation>
-    </message>
-    <message>
         <source>ready</source>
         <translation>listo</translation>
     </message>
@@ -4452,6 +5494,90 @@
     <message>
         <source>all pods</source>
         <translation>todos los pods</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Versión</translation>
+    </message>
+    <message>
+        <source>Pods (%1)</source>
+        <translation>Pods (%1)</translation>
+    </message>
+    <message>
+        <source>Taints</source>
+        <translation>Taints</translation>
+    </message>
+    <message>
+        <source>Pods that do not tolerate it must leave.</source>
+        <translation>Los pods que no lo toleran deben irse.</translation>
+    </message>
+    <message>
+        <source>Only pods that tolerate it are sent here.</source>
+        <translation>Aquí solo se envían pods que lo toleran.</translation>
+    </message>
+    <message>
+        <source>Pods that do not tolerate it rather go elsewhere.</source>
+        <translation>Los pods que no lo toleran prefieren otro nodo.</translation>
+    </message>
+    <message>
+        <source>Belongs to</source>
+        <translation>Pertenece a</translation>
+    </message>
+    <message>
+        <source>Endpoints (%1)</source>
+        <translation>Endpoints (%1)</translation>
+    </message>
+    <message>
+        <source>%1 every %2 s</source>
+        <translation>%1 cada %2 s</translation>
+    </message>
+    <message>
+        <source>passes</source>
+        <translation>pasa</translation>
+    </message>
+    <message>
+        <source>failed, and ended its last run</source>
+        <translation>falló y terminó su última ejecución</translation>
+    </message>
+    <message>
+        <source>is not asked now</source>
+        <translation>no se consulta ahora</translation>
+    </message>
+    <message>
+        <source>fails</source>
+        <translation>falla</translation>
+    </message>
+    <message>
+        <source>has not passed yet</source>
+        <translation>aún no ha pasado</translation>
+    </message>
+    <message>
+        <source>Startup probe</source>
+        <translation>La sonda startup</translation>
+    </message>
+    <message>
+        <source>Readiness probe</source>
+        <translation>La sonda readiness</translation>
+    </message>
+    <message>
+        <source>Liveness probe</source>
+        <translation>La sonda liveness</translation>
+    </message>
+    <message>
+        <source>Claim</source>
+        <translation>Claim</translation>
+    </message>
+    <message>
+        <source>is missing</source>
+        <translation>falta</translation>
+    </message>
+    <message>
+        <source>at %1</source>
+        <translation>en %1</translation>
+    </message>
+    <message>
+        <source>as variables</source>
+        <translation>como variables</translation>
     </message>
 </context>
 <context>
@@ -5255,13 +6381,13 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Correcto.</translation>
     </message>
     <message>
-        <source>Not so: %1.</source>
-        <translation>No: %1.</translation>
-    </message>
-    <message>
         <source>en</source>
         <extracomment>The code of the language that lessons are told in: en or es.</extracomment>
         <translation>es</translation>
+    </message>
+    <message>
+        <source>Not quite. The right answer is: %1.</source>
+        <translation>No exactamente. La respuesta correcta es: %1.</translation>
     </message>
 </context>
 <context>
@@ -6015,6 +7141,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>Notes</source>
         <translation>Notas</translation>
     </message>
+    <message>
+        <source>Blog</source>
+        <translation>Blog</translation>
+    </message>
+    <message>
+        <source>A page, and its database as a StatefulSet with disks</source>
+        <translation>Una página y su base de datos, un StatefulSet con discos</translation>
+    </message>
 </context>
 <context>
     <name>PlacementForm</name>
@@ -6292,6 +7426,69 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>Undone: %1.</source>
         <translation>Se ha deshecho: %1.</translation>
     </message>
+    <message>
+        <source>group the nodes anew</source>
+        <translation>reagrupar los nodos</translation>
+    </message>
+</context>
+<context>
+    <name>PresentText</name>
+    <message>
+        <source>%1 has a problem (%2):</source>
+        <translation>%1 tiene un problema (%2):</translation>
+    </message>
+    <message>
+        <source>%1 gets no more pods: the quota of its namespace is used up.</source>
+        <translation>%1 no recibe más pods: la cuota de su namespace está agotada.</translation>
+    </message>
+    <message>
+        <source>Raise the ResourceQuota, or ask for less.</source>
+        <translation>Sube la ResourceQuota o pide menos.</translation>
+    </message>
+    <message>
+        <source>The update of %1 is stuck.</source>
+        <translation>La actualización de %1 está atascada.</translation>
+    </message>
+    <message>
+        <source>Mend the cause, or go back with kubectl rollout undo.</source>
+        <translation>Arregla la causa o vuelve atrás con kubectl rollout undo.</translation>
+    </message>
+    <message>
+        <source>%1 stays Pending:</source>
+        <translation>%1 sigue Pending:</translation>
+    </message>
+    <message>
+        <source>This is still broken:</source>
+        <translation>Esto sigue averiado:</translation>
+    </message>
+    <message>
+        <source>Visitors keep coming, %1 a second.</source>
+        <translation>Siguen llegando visitantes, %1 por segundo.</translation>
+    </message>
+    <message>
+        <source>All of them get an answer.</source>
+        <translation>Todos reciben respuesta.</translation>
+    </message>
+    <message>
+        <source>Some of them get no answer.</source>
+        <translation>Algunos no reciben respuesta.</translation>
+    </message>
+    <message>
+        <source>The cluster is calm.</source>
+        <translation>El clúster está en calma.</translation>
+    </message>
+    <message>
+        <source>None of your pods is running.</source>
+        <translation>No hay ningún pod tuyo en marcha.</translation>
+    </message>
+    <message>
+        <source>One pod is running.</source>
+        <translation>Hay un pod en marcha.</translation>
+    </message>
+    <message>
+        <source>%1 pods are running.</source>
+        <translation>Hay %1 pods en marcha.</translation>
+    </message>
 </context>
 <context>
     <name>QShortcut</name>
@@ -6456,6 +7653,74 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>the volume of its claim {claim} is not attached to {node} yet</source>
         <translation>el volumen de su claim {claim} aún no está conectado a {node}</translation>
+    </message>
+    <message>
+        <source>exceeded quota: the namespace allows only {limit}</source>
+        <translation>cuota superada: el namespace solo permite {limit}</translation>
+    </message>
+    <message>
+        <source>the quota wants each pod to state {resource}</source>
+        <translation>la cuota exige que cada pod indique {resource}</translation>
+    </message>
+    <message>
+        <source>its ServiceAccount does not exist</source>
+        <translation>su ServiceAccount no existe</translation>
+    </message>
+    <message>
+        <source>its PriorityClass does not exist</source>
+        <translation>su PriorityClass no existe</translation>
+    </message>
+    <message>
+        <source>a LimitRange forbids pods of this size</source>
+        <translation>un LimitRange prohíbe pods de este tamaño</translation>
+    </message>
+    <message>
+        <source>the API server refuses its pods</source>
+        <translation>el API server rechaza sus pods</translation>
+    </message>
+    <message>
+        <source>its pods failed too often, so it gave up</source>
+        <translation>sus pods fallaron demasiadas veces y se rindió</translation>
+    </message>
+    <message>
+        <source>it ran out of time, so it gave up</source>
+        <translation>se le acabó el tiempo y se rindió</translation>
+    </message>
+    <message>
+        <source>a pod failed in a way that ends the Job</source>
+        <translation>un pod falló de un modo que termina el Job</translation>
+    </message>
+    <message>
+        <source>the rollout is stuck</source>
+        <translation>la actualización está atascada</translation>
+    </message>
+    <message>
+        <source>the rollout is stuck: {why}</source>
+        <translation>la actualización está atascada: {why}</translation>
+    </message>
+    <message>
+        <source>the autoscaler needs more pods, but may make only {most}</source>
+        <translation>el autoescalador necesita más pods, pero su máximo es {most}</translation>
+    </message>
+    <message>
+        <source>the autoscaler needs pods that request {resource}</source>
+        <translation>el autoescalador necesita pods que soliciten {resource}</translation>
+    </message>
+    <message>
+        <source>the autoscaler has no measurements</source>
+        <translation>el autoescalador no tiene mediciones</translation>
+    </message>
+    <message>
+        <source>changes wait until it is resumed</source>
+        <translation>los cambios esperan a que se reanude</translation>
+    </message>
+    <message>
+        <source>its pod network is not ready yet</source>
+        <translation>su red de pods aún no está lista</translation>
+    </message>
+    <message>
+        <source>its kubelet is back and will report soon</source>
+        <translation>su kubelet ha vuelto e informará pronto</translation>
     </message>
 </context>
 <context>
@@ -7889,6 +9154,1061 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
 </context>
 <context>
+    <name>SignText</name>
+    <message>
+        <source>Tiles of a large cluster</source>
+        <translation>Casillas de un clúster grande</translation>
+    </message>
+    <message>
+        <source>Each tile is a node, filled as far as its pods have reserved it. Zoom in to see its card.</source>
+        <translation>Cada casilla es un nodo, lleno hasta donde lo han reservado sus pods. Acércate para ver su tarjeta.</translation>
+    </message>
+    <message>
+        <source>Machines</source>
+        <translation>Máquinas</translation>
+    </message>
+    <message>
+        <source>Switch and lamp</source>
+        <translation>Interruptor y piloto</translation>
+    </message>
+    <message>
+        <source>The machine has power. Click the switch to cut it.</source>
+        <translation>La máquina tiene corriente. Haz clic en el interruptor para cortarla.</translation>
+    </message>
+    <message>
+        <source>click to switch off</source>
+        <translation>clic para apagar</translation>
+    </message>
+    <message>
+        <source>No power</source>
+        <translation>Sin corriente</translation>
+    </message>
+    <message>
+        <source>The machine is off, whatever the API server still says of it.</source>
+        <translation>La máquina está apagada, diga lo que diga aún el API server.</translation>
+    </message>
+    <message>
+        <source>kubelet</source>
+        <translation>kubelet</translation>
+    </message>
+    <message>
+        <source>The ear is the kubelet, which listens for its node&apos;s pods.</source>
+        <translation>La oreja es el kubelet, que está a la escucha de los pods de su nodo.</translation>
+    </message>
+    <message>
+        <source>Stopped kubelet</source>
+        <translation>kubelet parado</translation>
+    </message>
+    <message>
+        <source>Nobody starts pods on this node, or reports on them.</source>
+        <translation>Nadie arranca pods en este nodo ni informa de ellos.</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Requests</translation>
+    </message>
+    <message>
+        <source>The bar is the CPU or memory that pods have reserved. The Scheduler counts this.</source>
+        <translation>La barra es la CPU o memoria que los pods han reservado. Es lo que cuenta el Scheduler.</translation>
+    </message>
+    <message>
+        <source>requested</source>
+        <translation>reservado</translation>
+    </message>
+    <message>
+        <source>Use</source>
+        <translation>Uso</translation>
+    </message>
+    <message>
+        <source>The needle is what the pods really use.</source>
+        <translation>La aguja es lo que los pods usan de verdad.</translation>
+    </message>
+    <message>
+        <source>in use</source>
+        <translation>en uso</translation>
+    </message>
+    <message>
+        <source>Taint</source>
+        <translation>Taint</translation>
+    </message>
+    <message>
+        <source>It keeps away pods that do not tolerate it. A dashed chip only prefers that.</source>
+        <translation>Aleja a los pods que no lo toleran. Con borde discontinuo solo lo prefiere.</translation>
+    </message>
+    <message>
+        <source>taint</source>
+        <translation>taint</translation>
+    </message>
+    <message>
+        <source>Toleration</source>
+        <translation>Tolerancia (toleration)</translation>
+    </message>
+    <message>
+        <source>The selected pod tolerates this taint.</source>
+        <translation>El pod seleccionado tolera este taint.</translation>
+    </message>
+    <message>
+        <source>No toleration</source>
+        <translation>Sin tolerancia</translation>
+    </message>
+    <message>
+        <source>This taint keeps the selected pod away.</source>
+        <translation>Este taint aleja al pod seleccionado.</translation>
+    </message>
+    <message>
+        <source>Cordon</source>
+        <translation>Cordon</translation>
+    </message>
+    <message>
+        <source>The node gets no new pods. Those on it keep running.</source>
+        <translation>El nodo no recibe pods nuevos. Los que tiene siguen en marcha.</translation>
+    </message>
+    <message>
+        <source>cordoned</source>
+        <translation>acordonado</translation>
+    </message>
+    <message>
+        <source>Still called Ready</source>
+        <translation>Aún figura como Ready</translation>
+    </message>
+    <message>
+        <source>The node is silent, but Kubernetes has not given up on it yet.</source>
+        <translation>El nodo está callado, pero Kubernetes aún no lo da por perdido.</translation>
+    </message>
+    <message>
+        <source>NotReady</source>
+        <translation>NotReady</translation>
+    </message>
+    <message>
+        <source>A badge tells what the API server says. This node gets no pods and no traffic.</source>
+        <translation>Un distintivo indica lo que dice el API server. Este nodo no recibe pods ni tráfico.</translation>
+    </message>
+    <message>
+        <source>Joining or leaving</source>
+        <translation>Entra o sale</translation>
+    </message>
+    <message>
+        <source>The machine is not a Node yet, or is being removed.</source>
+        <translation>La máquina aún no es un Node, o se está quitando.</translation>
+    </message>
+    <message>
+        <source>Score</source>
+        <translation>Puntuación</translation>
+    </message>
+    <message>
+        <source>The Scheduler gives each node that fits some points. The most points win.</source>
+        <translation>El Scheduler da puntos a cada nodo que sirve. Gana el que más tiene.</translation>
+    </message>
+    <message>
+        <source>Filtered out</source>
+        <translation>Descartado</translation>
+    </message>
+    <message>
+        <source>The pod cannot go to this node.</source>
+        <translation>El pod no puede ir a este nodo.</translation>
+    </message>
+    <message>
+        <source>The control plane</source>
+        <translation>El control plane</translation>
+    </message>
+    <message>
+        <source>Crown</source>
+        <translation>Corona</translation>
+    </message>
+    <message>
+        <source>This member is the leader of etcd.</source>
+        <translation>Este miembro es el líder de etcd.</translation>
+    </message>
+    <message>
+        <source>etcd&apos;s leader</source>
+        <translation>líder de etcd</translation>
+    </message>
+    <message>
+        <source>Grey crown</source>
+        <translation>Corona gris</translation>
+    </message>
+    <message>
+        <source>This member thinks that it leads, but it does not.</source>
+        <translation>Este miembro cree que lidera, pero no es así.</translation>
+    </message>
+    <message>
+        <source>Key (Lease)</source>
+        <translation>Llave (Lease)</translation>
+    </message>
+    <message>
+        <source>This Scheduler or Controller Manager does the work. The others are spares.</source>
+        <translation>Este Scheduler o Controller Manager hace el trabajo. Los demás están de reserva.</translation>
+    </message>
+    <message>
+        <source>holds the Lease</source>
+        <translation>tiene el Lease</translation>
+    </message>
+    <message>
+        <source>Working process</source>
+        <translation>Proceso en marcha</translation>
+    </message>
+    <message>
+        <source>It runs and does its work.</source>
+        <translation>Está en marcha y hace su trabajo.</translation>
+    </message>
+    <message>
+        <source>Spare process</source>
+        <translation>Proceso de reserva</translation>
+    </message>
+    <message>
+        <source>It runs, and waits until the Lease is free.</source>
+        <translation>Está en marcha y espera a que el Lease quede libre.</translation>
+    </message>
+    <message>
+        <source>Process that is not ready</source>
+        <translation>Proceso no listo</translation>
+    </message>
+    <message>
+        <source>It runs, but cannot do its work at the moment.</source>
+        <translation>Está en marcha, pero ahora no puede hacer su trabajo.</translation>
+    </message>
+    <message>
+        <source>Stopped process</source>
+        <translation>Proceso parado</translation>
+    </message>
+    <message>
+        <source>It does not run.</source>
+        <translation>No se está ejecutando.</translation>
+    </message>
+    <message>
+        <source>Members of etcd</source>
+        <translation>Miembros de etcd</translation>
+    </message>
+    <message>
+        <source>Each lamp is a member: it counts, it waits, or it is off. A line marks the majority (quorum).</source>
+        <translation>Cada piloto es un miembro: cuenta, espera o está apagado. Una raya marca la mayoría (quórum).</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>Votos</translation>
+    </message>
+    <message>
+        <source>During an election, each blue lamp is a vote.</source>
+        <translation>Durante una elección, cada piloto azul es un voto.</translation>
+    </message>
+    <message>
+        <source>Blue ring</source>
+        <translation>Anillo azul</translation>
+    </message>
+    <message>
+        <source>When it is empty, an election begins or a Lease runs out.</source>
+        <translation>Cuando se vacía, empieza una elección o caduca un Lease.</translation>
+    </message>
+    <message>
+        <source>time left</source>
+        <translation>tiempo que queda</translation>
+    </message>
+    <message>
+        <source>Countdown</source>
+        <translation>Cuenta atrás</translation>
+    </message>
+    <message>
+        <source>When it is empty, the node is marked NotReady, or its pods are replaced.</source>
+        <translation>Cuando se vacía, el nodo pasa a NotReady o se reemplazan sus pods.</translation>
+    </message>
+    <message>
+        <source>Hourglass</source>
+        <translation>Reloj de arena</translation>
+    </message>
+    <message>
+        <source>A request waits for etcd to answer.</source>
+        <translation>Una petición espera la respuesta de etcd.</translation>
+    </message>
+    <message>
+        <source>waits for etcd</source>
+        <translation>espera a etcd</translation>
+    </message>
+    <message>
+        <source>Snapshot</source>
+        <translation>Snapshot</translation>
+    </message>
+    <message>
+        <source>Click the camera to save etcd. Drag a photo onto the control plane to restore it.</source>
+        <translation>Haz clic en la cámara para guardar etcd. Arrastra una foto al control plane para restaurarla.</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Mensajes</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>Petición</translation>
+    </message>
+    <message>
+        <source>It goes to an API server or to etcd.</source>
+        <translation>Va a un API server o a etcd.</translation>
+    </message>
+    <message>
+        <source>request</source>
+        <translation>petición</translation>
+    </message>
+    <message>
+        <source>Reply</source>
+        <translation>Respuesta</translation>
+    </message>
+    <message>
+        <source>It answers a request.</source>
+        <translation>Responde a una petición.</translation>
+    </message>
+    <message>
+        <source>reply</source>
+        <translation>respuesta</translation>
+    </message>
+    <message>
+        <source>Heartbeat or health check</source>
+        <translation>Latido o comprobación de salud</translation>
+    </message>
+    <message>
+        <source>A kubelet renews its Lease, etcd&apos;s leader calls its members, or the load balancer checks.</source>
+        <translation>Un kubelet renueva su Lease, el líder de etcd llama a sus miembros o el balanceador comprueba.</translation>
+    </message>
+    <message>
+        <source>heartbeat</source>
+        <translation>latido</translation>
+    </message>
+    <message>
+        <source>Missing heartbeat</source>
+        <translation>Latido que falta</translation>
+    </message>
+    <message>
+        <source>A heartbeat was due, and did not come.</source>
+        <translation>Tocaba un latido y no llegó.</translation>
+    </message>
+    <message>
+        <source>missing heartbeat</source>
+        <translation>latido que falta</translation>
+    </message>
+    <message>
+        <source>Replication</source>
+        <translation>Replicación</translation>
+    </message>
+    <message>
+        <source>etcd&apos;s leader copies a change to another member.</source>
+        <translation>El líder de etcd copia un cambio a otro miembro.</translation>
+    </message>
+    <message>
+        <source>etcd copies a change</source>
+        <translation>etcd copia un cambio</translation>
+    </message>
+    <message>
+        <source>Watch event</source>
+        <translation>Aviso (watch)</translation>
+    </message>
+    <message>
+        <source>The API server tells somebody of a change.</source>
+        <translation>El API server avisa a alguien de un cambio.</translation>
+    </message>
+    <message>
+        <source>news of a change</source>
+        <translation>aviso de un cambio</translation>
+    </message>
+    <message>
+        <source>Pre-vote</source>
+        <translation>Voto previo (pre-vote)</translation>
+    </message>
+    <message>
+        <source>A member of etcd asks whether it would be elected.</source>
+        <translation>Un miembro de etcd pregunta si saldría elegido.</translation>
+    </message>
+    <message>
+        <source>only asks</source>
+        <translation>solo pregunta</translation>
+    </message>
+    <message>
+        <source>Vote</source>
+        <translation>Voto</translation>
+    </message>
+    <message>
+        <source>The members of etcd elect a leader.</source>
+        <translation>Los miembros de etcd eligen un líder.</translation>
+    </message>
+    <message>
+        <source>vote</source>
+        <translation>voto</translation>
+    </message>
+    <message>
+        <source>Connection reset</source>
+        <translation>Conexión rechazada</translation>
+    </message>
+    <message>
+        <source>The machine answers that no program listens there.</source>
+        <translation>La máquina responde que allí no escucha ningún programa.</translation>
+    </message>
+    <message>
+        <source>Several messages</source>
+        <translation>Varios mensajes</translation>
+    </message>
+    <message>
+        <source>One sign stands for several. A number says how many.</source>
+        <translation>Un signo representa varios. Un número dice cuántos.</translation>
+    </message>
+    <message>
+        <source>Lost message</source>
+        <translation>Mensaje perdido</translation>
+    </message>
+    <message>
+        <source>It bursts where it is lost.</source>
+        <translation>Estalla donde se pierde.</translation>
+    </message>
+    <message>
+        <source>Faults: the × on a badge heals it</source>
+        <translation>Fallos: la × de un distintivo lo repara</translation>
+    </message>
+    <message>
+        <source>Broken road</source>
+        <translation>Camino roto</translation>
+    </message>
+    <message>
+        <source>A cable is out, or the network is cut here (a partition).</source>
+        <translation>Hay un cable desconectado, o la red está cortada aquí (una partición).</translation>
+    </message>
+    <message>
+        <source>Faulty link</source>
+        <translation>Enlace con fallos</translation>
+    </message>
+    <message>
+        <source>Messages between two machines are slow or lost, in the direction of the arrow.</source>
+        <translation>Los mensajes entre dos máquinas van lentos o se pierden, en el sentido de la flecha.</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>Tráfico</translation>
+    </message>
+    <message>
+        <source>Visits</source>
+        <translation>Visitas</translation>
+    </message>
+    <message>
+        <source>The dots are requests on their way, in the colour of the workload that gets them.</source>
+        <translation>Los puntos son peticiones en camino, del color de la carga que las recibe.</translation>
+    </message>
+    <message>
+        <source>visits</source>
+        <translation>visitas</translation>
+    </message>
+    <message>
+        <source>Lost visits</source>
+        <translation>Visitas perdidas</translation>
+    </message>
+    <message>
+        <source>Requests end here without an answer.</source>
+        <translation>Aquí terminan peticiones sin respuesta.</translation>
+    </message>
+    <message>
+        <source>visits get no answer</source>
+        <translation>visitas sin respuesta</translation>
+    </message>
+    <message>
+        <source>Visitors</source>
+        <translation>Visitantes</translation>
+    </message>
+    <message>
+        <source>People outside the cluster send their requests from here.</source>
+        <translation>La gente de fuera del clúster envía sus peticiones desde aquí.</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>Service</translation>
+    </message>
+    <message>
+        <source>One address for many pods. It tells its type, its port and how many pods are ready.</source>
+        <translation>Una dirección para varios pods. Indica su tipo, su puerto y cuántos pods están listos.</translation>
+    </message>
+    <message>
+        <source>Service without endpoints</source>
+        <translation>Service sin endpoints</translation>
+    </message>
+    <message>
+        <source>No ready pod stands behind it. An empty hexagon means that it selects none.</source>
+        <translation>No hay ningún pod listo detrás. Un hexágono vacío significa que no selecciona ninguno.</translation>
+    </message>
+    <message>
+        <source>Ingress</source>
+        <translation>Ingress</translation>
+    </message>
+    <message>
+        <source>The way in from outside. It picks a Service by host and path.</source>
+        <translation>La entrada desde fuera. Elige un Service según el host y la ruta.</translation>
+    </message>
+    <message>
+        <source>The rules on this node that send a request for a Service to one of its pods.</source>
+        <translation>Las reglas de este nodo que llevan una petición para un Service a uno de sus pods.</translation>
+    </message>
+    <message>
+        <source>Call</source>
+        <translation>Llamada</translation>
+    </message>
+    <message>
+        <source>The pods at the tail send requests to the Service at the head.</source>
+        <translation>Los pods del origen envían peticiones al Service de la punta.</translation>
+    </message>
+    <message>
+        <source>sends requests to</source>
+        <translation>envía peticiones a</translation>
+    </message>
+    <message>
+        <source>Blocked call</source>
+        <translation>Llamada bloqueada</translation>
+    </message>
+    <message>
+        <source>A NetworkPolicy does not let these requests through.</source>
+        <translation>Una NetworkPolicy no deja pasar estas peticiones.</translation>
+    </message>
+    <message>
+        <source>a policy blocks it</source>
+        <translation>una política la bloquea</translation>
+    </message>
+    <message>
+        <source>NetworkPolicy</source>
+        <translation>NetworkPolicy</translation>
+    </message>
+    <message>
+        <source>It says whom it guards, and whom it lets in or out.</source>
+        <translation>Dice a quién protege y a quién deja entrar o salir.</translation>
+    </message>
+    <message>
+        <source>Fence</source>
+        <translation>Valla</translation>
+    </message>
+    <message>
+        <source>A NetworkPolicy judges the traffic of this pod.</source>
+        <translation>Una NetworkPolicy decide sobre el tráfico de este pod.</translation>
+    </message>
+    <message>
+        <source>has a NetworkPolicy</source>
+        <translation>tiene NetworkPolicy</translation>
+    </message>
+    <message>
+        <source>No entry</source>
+        <translation>Prohibido el paso</translation>
+    </message>
+    <message>
+        <source>No requests come here, or a followed request was lost here.</source>
+        <translation>Aquí no llegan peticiones, o aquí se perdió la petición que sigues.</translation>
+    </message>
+    <message>
+        <source>gets no requests</source>
+        <translation>no recibe peticiones</translation>
+    </message>
+    <message>
+        <source>Steps of a followed request</source>
+        <translation>Pasos de una petición seguida</translation>
+    </message>
+    <message>
+        <source>Each number is where one question is decided: answered, failed, or still to come.</source>
+        <translation>Cada número marca dónde se decide una pregunta: resuelta, fallida o pendiente.</translation>
+    </message>
+    <message>
+        <source>The application</source>
+        <translation>La aplicación</translation>
+    </message>
+    <message>
+        <source>Service on the board</source>
+        <translation>Service en el tablero</translation>
+    </message>
+    <message>
+        <source>It leads to the pods that its selector picks.</source>
+        <translation>Lleva a los pods que elige su selector.</translation>
+    </message>
+    <message>
+        <source>Arrow</source>
+        <translation>Flecha</translation>
+    </message>
+    <message>
+        <source>One object sends requests to another, or uses it.</source>
+        <translation>Un objeto envía peticiones a otro, o lo usa.</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>Problema</translation>
+    </message>
+    <message>
+        <source>An object names something that does not exist. The words beside it say what.</source>
+        <translation>Un objeto nombra algo que no existe. El texto de al lado dice qué.</translation>
+    </message>
+    <message>
+        <source>leads nowhere</source>
+        <translation>no lleva a nada</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>Rechazado</translation>
+    </message>
+    <message>
+        <source>A NetworkPolicy refuses this call.</source>
+        <translation>Una NetworkPolicy rechaza esta llamada.</translation>
+    </message>
+    <message>
+        <source>It keeps a number of equal pods running.</source>
+        <translation>Mantiene en marcha varios pods iguales.</translation>
+    </message>
+    <message>
+        <source>It keeps the pods of one version running.</source>
+        <translation>Mantiene en marcha los pods de una versión.</translation>
+    </message>
+    <message>
+        <source>It is the forerunner of the ReplicaSet.</source>
+        <translation>Es el antecesor del ReplicaSet.</translation>
+    </message>
+    <message>
+        <source>Its pods keep their names and disks.</source>
+        <translation>Sus pods conservan su nombre y su disco.</translation>
+    </message>
+    <message>
+        <source>It keeps one pod on every node.</source>
+        <translation>Mantiene un pod en cada nodo.</translation>
+    </message>
+    <message>
+        <source>It runs pods until their work is done.</source>
+        <translation>Ejecuta pods hasta que terminan su trabajo.</translation>
+    </message>
+    <message>
+        <source>It starts Jobs on a timetable.</source>
+        <translation>Inicia Jobs según un horario.</translation>
+    </message>
+    <message>
+        <source>It lets requests in from outside.</source>
+        <translation>Deja entrar peticiones desde fuera.</translation>
+    </message>
+    <message>
+        <source>It holds settings that pods read.</source>
+        <translation>Guarda ajustes que leen los pods.</translation>
+    </message>
+    <message>
+        <source>It holds passwords and keys.</source>
+        <translation>Guarda contraseñas y claves.</translation>
+    </message>
+    <message>
+        <source>It asks for a disk.</source>
+        <translation>Solicita un disco.</translation>
+    </message>
+    <message>
+        <source>It is a disk.</source>
+        <translation>Es un disco.</translation>
+    </message>
+    <message>
+        <source>It changes the number of pods with the load.</source>
+        <translation>Cambia el número de pods según la carga.</translation>
+    </message>
+    <message>
+        <source>It says how many pods must stay during a drain.</source>
+        <translation>Dice cuántos pods deben quedar durante un drain.</translation>
+    </message>
+    <message>
+        <source>It says who may talk to these pods.</source>
+        <translation>Dice quién puede hablar con estos pods.</translation>
+    </message>
+    <message>
+        <source>It groups objects under one name.</source>
+        <translation>Agrupa objetos bajo un nombre.</translation>
+    </message>
+    <message>
+        <source>It limits what a namespace may use.</source>
+        <translation>Limita lo que puede usar un namespace.</translation>
+    </message>
+    <message>
+        <source>They send requests from outside.</source>
+        <translation>Envían peticiones desde fuera.</translation>
+    </message>
+    <message>
+        <source>The state of a pod</source>
+        <translation>El estado de un pod</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>Ready</translation>
+    </message>
+    <message>
+        <source>The pod runs and gets requests. Its colour tells its workload.</source>
+        <translation>El pod está en marcha y recibe peticiones. Su color indica su carga de trabajo.</translation>
+    </message>
+    <message>
+        <source>ready pod</source>
+        <translation>pod listo</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>Pending</translation>
+    </message>
+    <message>
+        <source>The pod has no node yet.</source>
+        <translation>El pod aún no tiene nodo.</translation>
+    </message>
+    <message>
+        <source>Pending: no node yet</source>
+        <translation>Pending: aún sin nodo</translation>
+    </message>
+    <message>
+        <source>Pending: Unschedulable</source>
+        <translation>Pending: Unschedulable</translation>
+    </message>
+    <message>
+        <source>No node can take the pod. The words beside it say why.</source>
+        <translation>Ningún nodo puede recibir el pod. El texto de al lado dice por qué.</translation>
+    </message>
+    <message>
+        <source>Pending: no node fits</source>
+        <translation>Pending: ningún nodo sirve</translation>
+    </message>
+    <message>
+        <source>A place for a pod</source>
+        <translation>Un sitio para un pod</translation>
+    </message>
+    <message>
+        <source>The Scheduler has chosen this node, and its kubelet has not heard of it yet.</source>
+        <translation>El Scheduler ha elegido este nodo, y su kubelet aún no se ha enterado.</translation>
+    </message>
+    <message>
+        <source>ContainerCreating</source>
+        <translation>ContainerCreating</translation>
+    </message>
+    <message>
+        <source>The pod has a node, which downloads the image and starts it.</source>
+        <translation>El pod tiene un nodo, que descarga la imagen y la arranca.</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>arrancando</translation>
+    </message>
+    <message>
+        <source>ImagePullBackOff, and others</source>
+        <translation>ImagePullBackOff y otros</translation>
+    </message>
+    <message>
+        <source>Something keeps a container from running. The card says what.</source>
+        <translation>Algo impide que un contenedor se ejecute. La tarjeta dice qué.</translation>
+    </message>
+    <message>
+        <source>pod in trouble</source>
+        <translation>pod con problemas</translation>
+    </message>
+    <message>
+        <source>Running, not Ready</source>
+        <translation>Running, no Ready</translation>
+    </message>
+    <message>
+        <source>The pod runs, but gets no requests until it passes its readiness probe.</source>
+        <translation>El pod está en marcha, pero no recibe peticiones hasta pasar su sonda readiness.</translation>
+    </message>
+    <message>
+        <source>runs, not Ready</source>
+        <translation>en marcha, no Ready</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Unknown</translation>
+    </message>
+    <message>
+        <source>Its node is silent, so nobody knows whether the pod still runs.</source>
+        <translation>Su nodo está callado, así que nadie sabe si el pod sigue en marcha.</translation>
+    </message>
+    <message>
+        <source>its node is silent</source>
+        <translation>su nodo no responde</translation>
+    </message>
+    <message>
+        <source>Without a record</source>
+        <translation>Sin registro</translation>
+    </message>
+    <message>
+        <source>Its containers still run, but the API server no longer knows the pod.</source>
+        <translation>Sus contenedores siguen en marcha, pero el API server ya no conoce el pod.</translation>
+    </message>
+    <message>
+        <source>Terminating</source>
+        <translation>Terminating</translation>
+    </message>
+    <message>
+        <source>The pod is being deleted.</source>
+        <translation>El pod se está borrando.</translation>
+    </message>
+    <message>
+        <source>Succeeded (Completed)</source>
+        <translation>Succeeded (Completed)</translation>
+    </message>
+    <message>
+        <source>The pod has finished its work.</source>
+        <translation>El pod ha terminado su trabajo.</translation>
+    </message>
+    <message>
+        <source>finished</source>
+        <translation>terminado</translation>
+    </message>
+    <message>
+        <source>Failed, CrashLoopBackOff</source>
+        <translation>Failed, CrashLoopBackOff</translation>
+    </message>
+    <message>
+        <source>The pod has ended with an error, or keeps crashing.</source>
+        <translation>El pod ha terminado con un error, o se cae una y otra vez.</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>ha fallado</translation>
+    </message>
+    <message>
+        <source>Restarts</source>
+        <translation>Reinicios</translation>
+    </message>
+    <message>
+        <source>The red ring counts how often its containers were restarted.</source>
+        <translation>El anillo rojo cuenta cuántas veces se reiniciaron sus contenedores.</translation>
+    </message>
+    <message>
+        <source>was restarted</source>
+        <translation>se reinició</translation>
+    </message>
+    <message>
+        <source>What a pod is</source>
+        <translation>Qué es un pod</translation>
+    </message>
+    <message>
+        <source>Pattern</source>
+        <translation>Trama</translation>
+    </message>
+    <message>
+        <source>After eight workloads the colours repeat, and a pattern tells them apart.</source>
+        <translation>Tras ocho cargas de trabajo los colores se repiten, y una trama las distingue.</translation>
+    </message>
+    <message>
+        <source>Newest revision</source>
+        <translation>Revisión más reciente</translation>
+    </message>
+    <message>
+        <source>During a rollout each pod wears its version. The newest is full.</source>
+        <translation>Durante un despliegue cada pod lleva su versión. La más reciente está llena.</translation>
+    </message>
+    <message>
+        <source>newest version</source>
+        <translation>versión nueva</translation>
+    </message>
+    <message>
+        <source>Older revision</source>
+        <translation>Revisión anterior</translation>
+    </message>
+    <message>
+        <source>This pod is of an older version, and will be replaced.</source>
+        <translation>Este pod es de una versión anterior y será reemplazado.</translation>
+    </message>
+    <message>
+        <source>older version</source>
+        <translation>versión anterior</translation>
+    </message>
+    <message>
+        <source>Older template</source>
+        <translation>Plantilla anterior</translation>
+    </message>
+    <message>
+        <source>An old pod is half full where its version has no room.</source>
+        <translation>Un pod antiguo está medio lleno cuando no cabe su versión.</translation>
+    </message>
+    <message>
+        <source>Pod of a StatefulSet</source>
+        <translation>Pod de un StatefulSet</translation>
+    </message>
+    <message>
+        <source>It wears its number, which a replacement keeps.</source>
+        <translation>Lleva su número, que su sustituto conserva.</translation>
+    </message>
+    <message>
+        <source>StatefulSet</source>
+        <translation>StatefulSet</translation>
+    </message>
+    <message>
+        <source>Pod of a Job</source>
+        <translation>Pod de un Job</translation>
+    </message>
+    <message>
+        <source>It does its work and then ends.</source>
+        <translation>Hace su trabajo y luego termina.</translation>
+    </message>
+    <message>
+        <source>Job</source>
+        <translation>Job</translation>
+    </message>
+    <message>
+        <source>Added by an HPA</source>
+        <translation>Añadido por un HPA</translation>
+    </message>
+    <message>
+        <source>The autoscaler has just asked for this pod.</source>
+        <translation>El autoescalador acaba de pedir este pod.</translation>
+    </message>
+    <message>
+        <source>Disk (PersistentVolumeClaim)</source>
+        <translation>Disco (PersistentVolumeClaim)</translation>
+    </message>
+    <message>
+        <source>The pod stands on a disk whose data outlives it.</source>
+        <translation>El pod se apoya en un disco cuyos datos le sobreviven.</translation>
+    </message>
+    <message>
+        <source>has a disk</source>
+        <translation>tiene disco</translation>
+    </message>
+    <message>
+        <source>Several containers</source>
+        <translation>Varios contenedores</translation>
+    </message>
+    <message>
+        <source>They stand inside the pod in the order in which they start.</source>
+        <translation>Están dentro del pod en el orden en que arrancan.</translation>
+    </message>
+    <message>
+        <source>several containers</source>
+        <translation>varios contenedores</translation>
+    </message>
+    <message>
+        <source>Container</source>
+        <translation>Contenedor</translation>
+    </message>
+    <message>
+        <source>A full box is a container that is ready.</source>
+        <translation>Una caja llena es un contenedor listo.</translation>
+    </message>
+    <message>
+        <source>Sidecar</source>
+        <translation>Sidecar</translation>
+    </message>
+    <message>
+        <source>A low box is a helper that runs beside the main container.</source>
+        <translation>Una caja baja es un auxiliar que acompaña al contenedor principal.</translation>
+    </message>
+    <message>
+        <source>Init container</source>
+        <translation>Contenedor init</translation>
+    </message>
+    <message>
+        <source>A dot runs to its end before the others start. It is grey when it is done.</source>
+        <translation>Un punto se ejecuta hasta el final antes que los demás. Es gris cuando ha terminado.</translation>
+    </message>
+    <message>
+        <source>Waiting container</source>
+        <translation>Contenedor en espera</translation>
+    </message>
+    <message>
+        <source>It has not started yet.</source>
+        <translation>Aún no ha arrancado.</translation>
+    </message>
+    <message>
+        <source>Container that is not ready</source>
+        <translation>Contenedor no listo</translation>
+    </message>
+    <message>
+        <source>It runs, but has not passed its probe.</source>
+        <translation>Está en marcha, pero no ha pasado su sonda.</translation>
+    </message>
+    <message>
+        <source>Failing container</source>
+        <translation>Contenedor que falla</translation>
+    </message>
+    <message>
+        <source>It has crashed, or cannot start.</source>
+        <translation>Se ha caído o no puede arrancar.</translation>
+    </message>
+    <message>
+        <source>Workloads</source>
+        <translation>Cargas de trabajo</translation>
+    </message>
+    <message>
+        <source>Replica</source>
+        <translation>Réplica</translation>
+    </message>
+    <message>
+        <source>On a workload&apos;s plate, each hexagon is one of its pods.</source>
+        <translation>En la placa de una carga de trabajo, cada hexágono es uno de sus pods.</translation>
+    </message>
+    <message>
+        <source>Missing replica</source>
+        <translation>Réplica que falta</translation>
+    </message>
+    <message>
+        <source>This pod is wanted, but is not ready.</source>
+        <translation>Este pod se desea, pero no está listo.</translation>
+    </message>
+    <message>
+        <source>pod that is not ready</source>
+        <translation>pod que no está listo</translation>
+    </message>
+    <message>
+        <source>ReplicaSets</source>
+        <translation>ReplicaSets</translation>
+    </message>
+    <message>
+        <source>Click it to open a Deployment into its ReplicaSets, one for each version.</source>
+        <translation>Haz clic para abrir un Deployment en sus ReplicaSets, uno por versión.</translation>
+    </message>
+    <message>
+        <source>shows the ReplicaSets</source>
+        <translation>muestra los ReplicaSets</translation>
+    </message>
+    <message>
+        <source>DaemonSet</source>
+        <translation>DaemonSet</translation>
+    </message>
+    <message>
+        <source>Each small card is a node. Its floor is full when the pod there is ready.</source>
+        <translation>Cada tarjeta pequeña es un nodo. Su suelo está lleno cuando el pod de allí está listo.</translation>
+    </message>
+    <message>
+        <source>Completions of a Job</source>
+        <translation>Finalizaciones de un Job</translation>
+    </message>
+    <message>
+        <source>Each box is a run that has to succeed: done, running, or still to come.</source>
+        <translation>Cada casilla es una ejecución que debe salir bien: hecha, en marcha o pendiente.</translation>
+    </message>
+    <message>
+        <source>Clock of a CronJob</source>
+        <translation>Reloj de un CronJob</translation>
+    </message>
+    <message>
+        <source>Its next Job starts when the hands meet.</source>
+        <translation>Su próximo Job empieza cuando se juntan las agujas.</translation>
+    </message>
+    <message>
+        <source>HorizontalPodAutoscaler (HPA)</source>
+        <translation>HorizontalPodAutoscaler (HPA)</translation>
+    </message>
+    <message>
+        <source>The needle is the load, and the mark is the target. Above it, pods are added.</source>
+        <translation>La aguja es la carga y la marca es el objetivo. Por encima, se añaden pods.</translation>
+    </message>
+    <message>
+        <source>load and target (HPA)</source>
+        <translation>carga y objetivo (HPA)</translation>
+    </message>
+    <message>
+        <source>ResourceQuota</source>
+        <translation>ResourceQuota</translation>
+    </message>
+    <message>
+        <source>The namespace has used so much of its quota.</source>
+        <translation>El namespace ha usado esta parte de su cuota.</translation>
+    </message>
+    <message>
+        <source>quota used</source>
+        <translation>cuota usada</translation>
+    </message>
+    <message>
+        <source>Full quota</source>
+        <translation>Cuota agotada</translation>
+    </message>
+    <message>
+        <source>The API server refuses further pods in this namespace.</source>
+        <translation>El API server rechaza más pods en este namespace.</translation>
+    </message>
+    <message>
+        <source>quota is full</source>
+        <translation>cuota agotada</translation>
+    </message>
+</context>
+<context>
     <name>SmallForms</name>
     <message>
         <source>Labels</source>
@@ -8132,7 +10452,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>CPU requested</source>
-        <translation>CPU solicitada</translation>
+        <translation>CPU reservada</translation>
     </message>
     <message>
         <source>All pods of the namespace together may request this much CPU.</source>
@@ -8140,7 +10460,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>Memory requested</source>
-        <translation>Memoria solicitada</translation>
+        <translation>Memoria reservada</translation>
     </message>
     <message>
         <source>All pods of the namespace together may request this much memory.</source>
@@ -8441,19 +10761,358 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
 </context>
 <context>
+    <name>Trouble</name>
+    <message>
+        <source>it runs on, though it was deleted</source>
+        <translation>sigue en marcha, aunque se borró</translation>
+    </message>
+    <message>
+        <source>no scheduler is at work</source>
+        <translation>no hay scheduler en marcha</translation>
+    </message>
+    <message>
+        <source>its node is not ready</source>
+        <translation>su nodo no está listo</translation>
+    </message>
+    <message>
+        <source>its node is gone</source>
+        <translation>su nodo ya no existe</translation>
+    </message>
+    <message>
+        <source>its node does not confirm its end</source>
+        <translation>su nodo no confirma su final</translation>
+    </message>
+    <message>
+        <source>its node does not answer</source>
+        <translation>su nodo no responde</translation>
+    </message>
+    <message>
+        <source>no node is ready</source>
+        <translation>ningún nodo está listo</translation>
+    </message>
+    <message>
+        <source>is not ready</source>
+        <translation>no está listo</translation>
+    </message>
+    <message>
+        <source>lacks memory</source>
+        <translation>tiene poca memoria</translation>
+    </message>
+    <message>
+        <source>no node has the labels it asks for</source>
+        <translation>ningún nodo tiene las etiquetas que pide</translation>
+    </message>
+    <message>
+        <source>lacks a label</source>
+        <translation>carece de una etiqueta</translation>
+    </message>
+    <message>
+        <source>no node can reach its volume</source>
+        <translation>ningún nodo alcanza su volumen</translation>
+    </message>
+    <message>
+        <source>cannot reach its volume</source>
+        <translation>no alcanza su volumen</translation>
+    </message>
+    <message>
+        <source>another pod holds its volume</source>
+        <translation>otro pod ocupa su volumen</translation>
+    </message>
+    <message>
+        <source>the volume of its claim is gone</source>
+        <translation>el volumen de su claim ya no existe</translation>
+    </message>
+    <message>
+        <source>its claim has no volume</source>
+        <translation>su claim no tiene volumen</translation>
+    </message>
+    <message>
+        <source>every node is cordoned</source>
+        <translation>todos los nodos están acordonados</translation>
+    </message>
+    <message>
+        <source>is cordoned</source>
+        <translation>está acordonado</translation>
+    </message>
+    <message>
+        <source>there is no worker</source>
+        <translation>no hay ningún worker</translation>
+    </message>
+    <message>
+        <source>no node has {cpu} free</source>
+        <translation>ningún nodo tiene {cpu} sin reservar</translation>
+    </message>
+    <message>
+        <source>lacks CPU</source>
+        <translation>tiene poca CPU</translation>
+    </message>
+    <message>
+        <source>no node has {memory} of memory free</source>
+        <translation>ningún nodo tiene {memory} de memoria libre</translation>
+    </message>
+    <message>
+        <source>no node has enough disk free</source>
+        <translation>ningún nodo tiene bastante disco libre</translation>
+    </message>
+    <message>
+        <source>lacks disk space</source>
+        <translation>tiene poco disco</translation>
+    </message>
+    <message>
+        <source>no node has enough {rest} free</source>
+        <translation>ningún nodo tiene bastante {rest}</translation>
+    </message>
+    <message>
+        <source>lacks {rest}</source>
+        <translation>carece de {rest}</translation>
+    </message>
+    <message>
+        <source>every node is full of pods</source>
+        <translation>todos los nodos están llenos de pods</translation>
+    </message>
+    <message>
+        <source>is full of pods</source>
+        <translation>está lleno de pods</translation>
+    </message>
+    <message>
+        <source>every node is short of memory</source>
+        <translation>a todos los nodos les falta memoria</translation>
+    </message>
+    <message>
+        <source>it tolerates no node&apos;s taint</source>
+        <translation>no tolera el taint de ningún nodo</translation>
+    </message>
+    <message>
+        <source>has a taint</source>
+        <translation>tiene un taint</translation>
+    </message>
+    <message>
+        <source>no node has the label it spreads by</source>
+        <translation>ningún nodo tiene la etiqueta con que se reparte</translation>
+    </message>
+    <message>
+        <source>the node it asks for is not there</source>
+        <translation>el nodo que pide no existe</translation>
+    </message>
+    <message>
+        <source>is not the one it asks for</source>
+        <translation>no es el que pide</translation>
+    </message>
+    <message>
+        <source>its affinity rules contradict each other</source>
+        <translation>sus reglas de afinidad se contradicen</translation>
+    </message>
+    <message>
+        <source>every node is near a pod it must avoid</source>
+        <translation>cada nodo está junto a un pod que debe evitar</translation>
+    </message>
+    <message>
+        <source>is near a pod it must avoid</source>
+        <translation>está junto a un pod que debe evitar</translation>
+    </message>
+    <message>
+        <source>no node is near the pod it must join</source>
+        <translation>ningún nodo está junto al pod que debe acompañar</translation>
+    </message>
+    <message>
+        <source>is far from the pod it must join</source>
+        <translation>está lejos del pod que debe acompañar</translation>
+    </message>
+    <message>
+        <source>its pods would be spread unevenly</source>
+        <translation>sus pods quedarían mal repartidos</translation>
+    </message>
+    <message>
+        <source>would upset the spread</source>
+        <translation>desequilibraría el reparto</translation>
+    </message>
+    <message>
+        <source>its host port is taken on every node</source>
+        <translation>su puerto está ocupado en todos los nodos</translation>
+    </message>
+    <message>
+        <source>has its port taken</source>
+        <translation>tiene ocupado su puerto</translation>
+    </message>
+    <message>
+        <source>no node can attach another volume</source>
+        <translation>ningún nodo admite otro volumen</translation>
+    </message>
+    <message>
+        <source>is full of volumes</source>
+        <translation>está lleno de volúmenes</translation>
+    </message>
+    <message>
+        <source>has its volume in use</source>
+        <translation>tiene su volumen en uso</translation>
+    </message>
+    <message>
+        <source>has no volume for it</source>
+        <translation>no tiene volumen para él</translation>
+    </message>
+    <message>
+        <source>its claim {name} is being deleted</source>
+        <translation>su claim {name} se está borrando</translation>
+    </message>
+    <message>
+        <source>its claim belongs to another pod</source>
+        <translation>su claim es de otro pod</translation>
+    </message>
+    <message>
+        <source>its claim has not been made yet</source>
+        <translation>su claim aún no se ha creado</translation>
+    </message>
+    <message>
+        <source>its claim {name} is missing</source>
+        <translation>falta su claim {name}</translation>
+    </message>
+    <message>
+        <source>1 CPU</source>
+        <translation>1 CPU</translation>
+    </message>
+    <message>
+        <source>{n} CPUs</source>
+        <translation>{n} CPU</translation>
+    </message>
+    <message>
+        <source>{n} of CPU</source>
+        <translation>{n} de CPU</translation>
+    </message>
+    <message>
+        <source>no node can take it</source>
+        <translation>ningún nodo puede acogerlo</translation>
+    </message>
+    <message>
+        <source>{one} or {other}</source>
+        <translation>{one} o {other}</translation>
+    </message>
+    <message>
+        <source>its node {reasons}</source>
+        <translation>su nodo {reasons}</translation>
+    </message>
+    <message>
+        <source>every node {reasons}</source>
+        <translation>cada nodo {reasons}</translation>
+    </message>
+    <message>
+        <source>its startup probe fails</source>
+        <translation>falla su sonda startup</translation>
+    </message>
+    <message>
+        <source>its {kind} {name} is missing</source>
+        <translation>falta su {kind} {name}</translation>
+    </message>
+    <message>
+        <source>its {kind} {name} has no key {key}</source>
+        <translation>su {kind} {name} no tiene la clave {key}</translation>
+    </message>
+    <message>
+        <source>its node ran out of memory</source>
+        <translation>su nodo se quedó sin memoria</translation>
+    </message>
+    <message>
+        <source>it needs more memory than {limit}</source>
+        <translation>necesita más de {limit} de memoria</translation>
+    </message>
+    <message>
+        <source>it was lost when its node stopped</source>
+        <translation>se perdió al pararse su nodo</translation>
+    </message>
+    <message>
+        <source>its program keeps ending</source>
+        <translation>su programa termina una y otra vez</translation>
+    </message>
+    <message>
+        <source>it keeps crashing</source>
+        <translation>se cae una y otra vez</translation>
+    </message>
+    <message>
+        <source>it crashed with exit code {code}</source>
+        <translation>se cayó con el código {code}</translation>
+    </message>
+    <message>
+        <source>its time ran out</source>
+        <translation>se le acabó el tiempo</translation>
+    </message>
+    <message>
+        <source>its node has too little CPU free</source>
+        <translation>a su nodo le queda poca CPU</translation>
+    </message>
+    <message>
+        <source>its node has too little memory free</source>
+        <translation>a su nodo le queda poca memoria</translation>
+    </message>
+    <message>
+        <source>its node is full</source>
+        <translation>su nodo está lleno</translation>
+    </message>
+    <message>
+        <source>its node lacks a label it asks for</source>
+        <translation>a su nodo le falta una etiqueta que pide</translation>
+    </message>
+    <message>
+        <source>its host port is taken</source>
+        <translation>su puerto del nodo está ocupado</translation>
+    </message>
+    <message>
+        <source>it does not tolerate its node&apos;s taint</source>
+        <translation>no tolera el taint de su nodo</translation>
+    </message>
+    <message>
+        <source>it has failed</source>
+        <translation>ha fallado</translation>
+    </message>
+    <message>
+        <source>no node has {labels}</source>
+        <translation>ningún nodo tiene {labels}</translation>
+    </message>
+    <message>
+        <source>its scheduler {name} is missing</source>
+        <translation>falta su scheduler {name}</translation>
+    </message>
+    <message>
+        <source>a scheduling gate holds it back</source>
+        <translation>lo retiene un scheduling gate</translation>
+    </message>
+    <message>
+        <source>other pods are making room for it</source>
+        <translation>otros pods le están haciendo sitio</translation>
+    </message>
+    <message>
+        <source>its volume is not attached</source>
+        <translation>su volumen no está conectado</translation>
+    </message>
+    <message>
+        <source>its readiness probe fails</source>
+        <translation>falla su sonda readiness</translation>
+    </message>
+    <message>
+        <source>{what} (container {container})</source>
+        <translation>{what} (contenedor {container})</translation>
+    </message>
+    <message>
+        <source>its liveness probe fails</source>
+        <translation>falla su sonda liveness</translation>
+    </message>
+    <message>
+        <source>its image&apos;s name is not valid</source>
+        <translation>el nombre de su imagen no es válido</translation>
+    </message>
+    <message>
+        <source>its image is not on its node</source>
+        <translation>su imagen no está en su nodo</translation>
+    </message>
+    <message>
+        <source>its image cannot be downloaded</source>
+        <translation>no se puede descargar su imagen</translation>
+    </message>
+    <message>
+        <source>it cannot start</source>
+        <translation>no puede arrancar</translation>
+    </message>
+</context>
+<context>
     <name>Warnings</name>
-    <message>
-        <source>one voting member alone tolerates no loss</source>
-        <translation>un único miembro con voto no tolera ninguna pérdida</translation>
-    </message>
-    <message>
-        <source>2 voting members tolerate no more losses than 1: none</source>
-        <translation>2 miembros con voto no toleran más pérdidas que 1: ninguna</translation>
-    </message>
-    <message>
-        <source>{voters} voting members tolerate no more losses than {fewer}: {losses}</source>
-        <translation>{voters} miembros con voto no toleran más pérdidas que {fewer}: {losses}</translation>
-    </message>
     <message>
         <source>without {machine} {left} of {voters} members answer, {needed} are needed: etcd stands still</source>
         <translation>sin {machine} responden {left} de {voters} miembros y hacen falta {needed}: etcd se detiene</translation>
@@ -8461,6 +11120,18 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>{down} of {voters} members are down: without {machine} {left} answer, {needed} are needed, and etcd stands still</source>
         <translation>{down} de {voters} miembros están caídos: sin {machine} responden {left}, hacen falta {needed} y etcd se detiene</translation>
+    </message>
+    <message>
+        <source>with only one member, etcd stops when that member fails</source>
+        <translation>con un solo miembro, etcd se para si ese miembro falla</translation>
+    </message>
+    <message>
+        <source>with 2 members, etcd stops when either of them fails</source>
+        <translation>con 2 miembros, etcd se para si falla cualquiera de los dos</translation>
+    </message>
+    <message>
+        <source>{voters} members are no safer than {fewer}: either way, etcd can lose only {losses}</source>
+        <translation>{voters} miembros no son más seguros que {fewer}: en ambos casos etcd solo puede perder {losses}</translation>
     </message>
 </context>
 <context>
@@ -8567,7 +11238,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>CPU requested</source>
-        <translation>CPU solicitada</translation>
+        <translation>CPU reservada</translation>
     </message>
     <message>
         <source>The scheduler reserves this much CPU on a node; 500m is half a core.</source>
@@ -8575,7 +11246,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>Memory requested</source>
-        <translation>Memoria solicitada</translation>
+        <translation>Memoria reservada</translation>
     </message>
     <message>
         <source>The scheduler reserves this much memory on a node, such as 256Mi or 2Gi.</source>
@@ -9328,10 +11999,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Subir las revisiones en %1</translation>
     </message>
     <message>
-        <source>Start scheduler, controller manager and kubelets anew</source>
-        <translation>Arrancar de nuevo el scheduler, el controller manager y los kubelets</translation>
-    </message>
-    <message>
         <source>Add a machine to etcd</source>
         <translation>Añadir una máquina a etcd</translation>
     </message>
@@ -9470,10 +12137,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>It will not come back (out-of-service taint)</source>
         <translation>No volverá (taint out-of-service)</translation>
-    </message>
-    <message>
-        <source>Who is not started anew remembers revisions, and watches from there. When they are raised, its watches end and it lists again; when they are not, it hears nothing until the old number is reached, and misses what changed.</source>
-        <translation>Quien no arranca de nuevo recuerda revisiones y vigila desde ahí. Si se suben, sus watches terminan y vuelve a listar; si no, no oye nada hasta llegar al número antiguo, y se pierde lo que cambió.</translation>
     </message>
     <message>
         <source>Send them away</source>
@@ -9646,6 +12309,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Expose…</source>
         <translation>Exponer (expose)…</translation>
+    </message>
+    <message>
+        <source>Restart the Scheduler, the Controller Manager and the kubelets</source>
+        <translation>Reiniciar el Scheduler, el Controller Manager y los kubelets</translation>
+    </message>
+    <message>
+        <source>A part that is not restarted waits for changes after the last revision number that it saw. The snapshot has lower numbers, so that part misses changes. Raising the revisions makes it read everything again.</source>
+        <translation>Una parte que no se reinicia espera cambios posteriores al último número de revisión que vio. El snapshot tiene números más bajos, así que esa parte se pierde cambios. Subir las revisiones la obliga a leerlo todo de nuevo.</translation>
     </message>
 </context>
 <context>
@@ -10055,6 +12726,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>No such word.</source>
         <translation>No hay tal palabra.</translation>
     </message>
+    <message>
+        <source>In the glossary: %1</source>
+        <translation>En el glosario: %1</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::ImportReview</name>
@@ -10411,10 +13086,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Timeline</source>
         <translation>Línea de tiempo</translation>
-    </message>
-    <message>
-        <source>Five lanes when there is room</source>
-        <translation>Cinco carriles cuando hay sitio</translation>
     </message>
     <message>
         <source>One lane</source>
@@ -10860,6 +13531,22 @@ GPL-3.0-or-later</translation>
         <source>in the cluster</source>
         <translation>en el clúster</translation>
     </message>
+    <message>
+        <source>Running cluster with a blog and its database</source>
+        <translation>Clúster en marcha con un blog y su base de datos</translation>
+    </message>
+    <message>
+        <source>Blog</source>
+        <translation>Blog</translation>
+    </message>
+    <message>
+        <source>Terminal and panels at the side</source>
+        <translation>Terminal y paneles al lado</translation>
+    </message>
+    <message>
+        <source>Show or hide the ReplicaSets</source>
+        <translation>Mostrar u ocultar los ReplicaSets</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::PictureSaver</name>
@@ -11041,12 +13728,32 @@ GPL-3.0-or-later</translation>
         <source>The shell did not start.</source>
         <translation>El shell no arrancó.</translation>
     </message>
+    <message>
+        <source>kubectl talks to the cluster in this window.</source>
+        <translation>kubectl habla con el clúster de esta ventana.</translation>
+    </message>
+    <message>
+        <source>Try: %1</source>
+        <translation>Prueba: %1</translation>
+    </message>
+    <message>
+        <source>Tab completes. Alt+1 to Alt+4 change the picture.</source>
+        <translation>Tab completa. De Alt+1 a Alt+4 cambian la vista.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::SignsSheet</name>
     <message>
         <source>All signs</source>
         <translation>Todos los signos</translation>
+    </message>
+    <message>
+        <source>Search a sign</source>
+        <translation>Busca un signo</translation>
+    </message>
+    <message>
+        <source>No sign has such a name.</source>
+        <translation>Ningún signo se llama así.</translation>
     </message>
 </context>
 <context>
@@ -11106,6 +13813,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>median %1 ms · p99 %2 ms</source>
         <translation>mediana %1 ms · p99 %2 ms</translation>
+    </message>
+    <message>
+        <source>1 pod running</source>
+        <translation>1 pod en marcha</translation>
     </message>
 </context>
 <context>
@@ -11263,6 +13974,17 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::ActionRow</name>
+    <message>
+        <source>Edit</source>
+        <translation>Editar</translation>
+    </message>
+    <message>
+        <source>More…</source>
+        <translation>Más…</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::BoardControls</name>
     <message>
         <source>Group by</source>
@@ -11291,17 +14013,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Lay everything out again (Ctrl+L)</source>
         <translation>Volver a colocarlo todo (Ctrl+L)</translation>
-    </message>
-</context>
-<context>
-    <name>maqueta::views::BottomDock</name>
-    <message>
-        <source>Close</source>
-        <translation>Cerrar</translation>
-    </message>
-    <message>
-        <source>Panels</source>
-        <translation>Paneles</translation>
     </message>
 </context>
 <context>
@@ -11447,12 +14158,99 @@ GPL-3.0-or-later</translation>
         <source>99 of 100 take</source>
         <translation>99 de 100 tardan</translation>
     </message>
+    <message>
+        <source>requested</source>
+        <translation>solicitado</translation>
+    </message>
+    <message>
+        <source>used</source>
+        <translation>en uso</translation>
+    </message>
+    <message>
+        <source>CPU, thousandths of a core</source>
+        <translation>CPU, milésimas de núcleo</translation>
+    </message>
+    <message>
+        <source>CPU, cores</source>
+        <translation>CPU, núcleos</translation>
+    </message>
+    <message>
+        <source>Memory, MiB</source>
+        <translation>Memoria, MiB</translation>
+    </message>
+    <message>
+        <source>Memory, GiB</source>
+        <translation>Memoria, GiB</translation>
+    </message>
+    <message>
+        <source>Replicas of the autoscaler %1</source>
+        <translation>Réplicas del autoescalador %1</translation>
+    </message>
+    <message>
+        <source>current</source>
+        <translation>actuales</translation>
+    </message>
+    <message>
+        <source>wanted</source>
+        <translation>deseadas</translation>
+    </message>
+    <message>
+        <source>min.</source>
+        <translation>mín.</translation>
+    </message>
+    <message>
+        <source>max.</source>
+        <translation>máx.</translation>
+    </message>
+    <message>
+        <source>What the autoscaler measures, %</source>
+        <translation>Lo que mide el autoescalador, %</translation>
+    </message>
+    <message>
+        <source>aim</source>
+        <translation>objetivo</translation>
+    </message>
+    <message>
+        <source>Pods and messages</source>
+        <translation>Pods y mensajes</translation>
+    </message>
+    <message>
+        <source>CPU and memory</source>
+        <translation>CPU y memoria</translation>
+    </message>
+    <message>
+        <source>The whole cluster. Select a part to see its own.</source>
+        <translation>Todo el clúster. Selecciona una parte para ver lo suyo.</translation>
+    </message>
+    <message>
+        <source>%1. Pods are too many for a chart each.</source>
+        <translation>%1. Hay demasiados pods para una gráfica de cada uno.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::ChipList</name>
     <message>
         <source>A click lights what carries %1.</source>
         <translation>Un clic ilumina lo que lleva %1.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::Dock</name>
+    <message>
+        <source>Move below</source>
+        <translation>Mover abajo</translation>
+    </message>
+    <message>
+        <source>Move to the side</source>
+        <translation>Mover al lado</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Cerrar</translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation>Paneles</translation>
     </message>
 </context>
 <context>
@@ -11525,6 +14323,80 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::FactPage</name>
+    <message>
+        <source>Missing</source>
+        <translation>Falta</translation>
+    </message>
+    <message>
+        <source>Inside, in the order in which they start</source>
+        <translation>Por dentro, en el orden en que arrancan</translation>
+    </message>
+    <message>
+        <source>The machine</source>
+        <translation>La máquina</translation>
+    </message>
+    <message>
+        <source>Not simulated</source>
+        <translation>No se simula</translation>
+    </message>
+    <message>
+        <source>There are none.</source>
+        <translation>No hay ninguno.</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>y %1 más</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::FleetTool</name>
+    <message>
+        <source>Group by</source>
+        <translation>Agrupar</translation>
+    </message>
+    <message>
+        <source>Choose the labels that sort the nodes into columns and rows</source>
+        <translation>Elige las etiquetas que ordenan los nodos en columnas y filas</translation>
+    </message>
+    <message>
+        <source>Columns</source>
+        <translation>Columnas</translation>
+    </message>
+    <message>
+        <source>zone</source>
+        <translation>zona</translation>
+    </message>
+    <message>
+        <source>Rows</source>
+        <translation>Filas</translation>
+    </message>
+    <message>
+        <source>pool</source>
+        <translation>grupo de nodos</translation>
+    </message>
+    <message>
+        <source>A click switches %1 on.</source>
+        <translation>Un clic enciende %1.</translation>
+    </message>
+    <message>
+        <source>A click cuts the power of %1.</source>
+        <translation>Un clic corta la corriente de %1.</translation>
+    </message>
+    <message>
+        <source>A double click shows its nodes.</source>
+        <translation>Un doble clic muestra sus nodos.</translation>
+    </message>
+    <message>
+        <source>Switch %1 on</source>
+        <translation>Encender %1</translation>
+    </message>
+    <message>
+        <source>Cut the power of %1</source>
+        <translation>Cortar la corriente de %1</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::Inspector</name>
     <message>
         <source>Overview</source>
@@ -11559,24 +14431,16 @@ GPL-3.0-or-later</translation>
         <translation>Se mueven juntas y se pueden alinear.</translation>
     </message>
     <message>
-        <source>Not simulated</source>
-        <translation>No se simula</translation>
+        <source>Logs</source>
+        <translation>Logs</translation>
     </message>
     <message>
-        <source>Missing</source>
-        <translation>Falta</translation>
+        <source>What belongs to it</source>
+        <translation>Lo que le pertenece</translation>
     </message>
     <message>
-        <source>Edit</source>
-        <translation>Editar</translation>
-    </message>
-    <message>
-        <source>Opens its form and its YAML</source>
-        <translation>Abre su formulario y su YAML</translation>
-    </message>
-    <message>
-        <source>Click a part of the cluster: what it is, why it is so and its events stand here then.</source>
-        <translation>Haz clic en una parte del clúster: aquí verás qué es, por qué está así y sus eventos.</translation>
+        <source>Click a part of the cluster to see what it is, how it is doing and what has happened to it.</source>
+        <translation>Haz clic en una parte del clúster para ver qué es, cómo está y qué le ha pasado.</translation>
     </message>
 </context>
 <context>
@@ -11603,6 +14467,33 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Hide the lessons</source>
         <translation>Ocultar las lecciones</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::LogsPage</name>
+    <message>
+        <source>Container</source>
+        <translation>Contenedor</translation>
+    </message>
+    <message>
+        <source>The run before</source>
+        <translation>La ejecución anterior</translation>
+    </message>
+    <message>
+        <source>No program runs in a model, so these lines are the model&apos;s own.</source>
+        <translation>En un modelo no corre ningún programa: estas líneas las escribe el modelo.</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Logs</translation>
+    </message>
+    <message>
+        <source>It has no earlier run.</source>
+        <translation>No tiene ninguna ejecución anterior.</translation>
+    </message>
+    <message>
+        <source>It has not started, or its node does not answer.</source>
+        <translation>No ha arrancado, o su nodo no responde.</translation>
     </message>
 </context>
 <context>
@@ -11925,8 +14816,8 @@ GPL-3.0-or-later</translation>
         <translation>Terminal</translation>
     </message>
     <message>
-        <source>This prompt stands in for kubectl. &quot;help&quot; lists its commands.</source>
-        <translation>Esta línea de órdenes sustituye a kubectl. &quot;help&quot; enumera sus órdenes.</translation>
+        <source>This prompt stands in for kubectl. &quot;help&quot; lists its commands; Tab completes.</source>
+        <translation>Esta línea de órdenes sustituye a kubectl. «help» enumera sus órdenes; Tab completa.</translation>
     </message>
 </context>
 <context>
@@ -11946,6 +14837,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>%1 goes another way from here</source>
         <translation>%1 sigue otro camino desde aquí</translation>
+    </message>
+    <message>
+        <source>The ticks are %1 s apart. They crowd where little happened.</source>
+        <translation>Entre dos marcas pasan %1 s. Se juntan donde ocurrió poco.</translation>
     </message>
 </context>
 <context>
@@ -12240,6 +15135,33 @@ GPL-3.0-or-later</translation>
     <message>
         <source>A field applies on Enter or when you leave it. Esc takes the typing back.</source>
         <translation>Un campo se aplica con Intro o al salir de él. Esc deshace lo escrito.</translation>
+    </message>
+</context>
+<context>
+    <name>views</name>
+    <message>
+        <source>Belongs to</source>
+        <translation>Pertenece a</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nodo</translation>
+    </message>
+    <message>
+        <source>Tolerations</source>
+        <translation>Tolerancias</translation>
+    </message>
+    <message>
+        <source>Nodes with such a taint: %1</source>
+        <translation>Nodos con ese taint: %1</translation>
+    </message>
+    <message>
+        <source>It may stay on such a node for %1 s.</source>
+        <translation>Puede seguir %1 s en un nodo así.</translation>
+    </message>
+    <message>
+        <source>No node has such a taint now.</source>
+        <translation>Ahora ningún nodo tiene ese taint.</translation>
     </message>
 </context>
 </TS>

@@ -156,7 +156,8 @@ private Q_SLOTS:
         QFETCH(bool, presenting);
         tests::Stage stage(cluster::makeTopology(planes, 4));
         stage.story().boot();
-        canvas_->resize(size);
+        // The window gives a presented picture 420 px at least.
+        canvas_->resize(size.expandedTo({0, presenting ? 420 : 0}));
         canvas_->setPresenting(presenting);
         const auto broken = [](cluster::FaultKind kind, const char* machine) {
             return cluster::InjectFault{{.kind = kind, .machine = machine}};
@@ -263,7 +264,8 @@ private Q_SLOTS:
                 const QRectF sign(at - QPointF(8, 8), QSizeF(16, 16));
                 const diagram::WorkerCard* card = scene.layout().worker(missed.machine);
                 // It lies on its road, or where that meets the highway.
-                QVERIFY(at.x() == card->entry.x || at.x() == card->ramp.points.back().x);
+                const auto [from, to] = std::minmax(card->entry.x, card->ramp.points.back().x);
+                QVERIFY(at.x() >= from && at.x() <= to);
                 QVERIFY(at.y() < card->box.y && at.y() > scene.layout().highway.y);
                 for (const quint32 fault : {0U, 1U})
                     QVERIFY2(

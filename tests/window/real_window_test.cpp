@@ -147,7 +147,7 @@ private Q_SLOTS:
             window_->canvas()->boxOf({.kind = Kind::Machine, .machine = "worker-1"});
         pointTo(global({card.x() + 22, card.y() + 24}));
         QTRY_COMPARE_WITH_TIMEOUT(tipShown(), "A click cuts the power of worker-1.", 10'000);
-        pointTo(window_->canvas()->viewport()->mapToGlobal(QPoint(20, 300)));
+        pointTo(window_->canvas()->viewport()->mapToGlobal(QPoint(4, 4)));
         QTRY_VERIFY(!QToolTip::isVisible());
     }
 

@@ -35,13 +35,15 @@ CanvasScene::Fit CanvasScene::fitInto(QSizeF room, double largest) {
     Look look = look_;
     look.scale = layout_.fit.scale;
     setLook(look);
-    // What a person has put beyond the room makes the picture smaller. A cluster that is too large
-    // for it keeps its size, and the view scrolls.
+    // What a person has put beyond the room makes the picture smaller, as far as cards keep their
+    // words. What is still too large for a window scrolls.
     QRectF all = extent();
     const diagram::LayoutOptions& given = frame_.options();
     if (given.onPaper || !given.positions.empty() || !given.notes.empty()) {
         look.scale =
             std::min({look.scale, room.width() / all.width(), room.height() / all.height()});
+        if (look.stock)
+            look.scale = std::max(look.scale, look.smallestText() / diagram::largestCardWords);
         setLook(look);
         all = extent();
     }

@@ -302,21 +302,6 @@ QString clockText(sim::Time at) {
         .arg(s % 60, 2, 10, QLatin1Char('0'));
 }
 
-QString tokenName(cluster::TransitKind kind) {
-    using cluster::TransitKind;
-    switch (kind) {
-    case TransitKind::Request: return CanvasText::tr("request");
-    case TransitKind::Reply: return CanvasText::tr("reply");
-    case TransitKind::Heartbeat: return CanvasText::tr("heartbeat");
-    case TransitKind::Replication: return CanvasText::tr("replication");
-    case TransitKind::Vote: return CanvasText::tr("vote");
-    case TransitKind::Watch: return CanvasText::tr("watch");
-    case TransitKind::HealthCheck: return CanvasText::tr("health check");
-    case TransitKind::Reset: return CanvasText::tr("nobody here");
-    }
-    return {};
-}
-
 QString missedText(int heartbeats) {
     if (heartbeats == 1) return CanvasText::tr("a heartbeat is missing");
     return CanvasText::tr("%1 heartbeats are missing").arg(heartbeats);

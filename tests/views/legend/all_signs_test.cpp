@@ -87,7 +87,7 @@ private Q_SLOTS:
             const auto paint = [&](views::Drawing& d, QPointF at, double) {
                 views::drawMessage(d, at, {kind, 0.9 * 1.2});
             };
-            QVERIFY2(isExplained(paint), qPrintable(views::tokenName(kind)));
+            QVERIFY2(isExplained(paint), qPrintable(QString::number(number)));
         }
     }
 

@@ -2,6 +2,7 @@
 
 #include "application/graph.h"
 #include "views/canvas/items/application/worker_line.h"
+#include "views/style/as_is.h"
 #include "views/style/fonts.h"
 
 #include <QAbstractItemView>
@@ -95,11 +96,11 @@ void BoardControls::setState(const Frame& frame) {
 void BoardControls::retranslate() {
     groupLabel_->setText(tr("Group by"));
     group_->setAccessibleName(groupLabel_->text());
-    group_->setToolTip(groupLabel_->text()); // A narrow view has no labels.
+    group_->setToolTip(shownAsIs(groupLabel_->text())); // A narrow view has no labels.
     group_->setItemText(0, tr("namespace"));
     showLabel_->setText(tr("Show"));
     show_->setAccessibleName(tr("Show the namespace"));
-    show_->setToolTip(show_->accessibleName());
+    show_->setToolTip(shownAsIs(show_->accessibleName()));
     show_->setItemText(0, tr("all"));
     tidy_->setText(tr("Tidy up"));
     tidy_->setToolTip(tr("Lay everything out again (Ctrl+L)"));

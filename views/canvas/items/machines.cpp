@@ -197,7 +197,7 @@ void ControlPlaneItem::draw(Drawing& d) {
     const cluster::PodPicture* pod = selectedPodOf(canvas());
     const double from = std::max(nameX + w + 10, road + besideRoad), line = 1.5 * look.px(12);
     if (says.isEmpty() && !pod && detail == Detail::Full &&
-        d.fits(ip, address, right - from - line))
+        d.fits(ip, address, right - from - line - 4))
         right -= d.text({right, b.y() + 25}, ip, address) + 4;
     if (right - from >= line)
         drawTaints(d,
