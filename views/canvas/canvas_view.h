@@ -132,7 +132,6 @@ public Q_SLOTS:
     void zoomBy(double factor);
     void selectAll();
     // These concern the board of an application.
-    void beginWire();
     void showProblem(int step); // 1 shows the next one, and -1 the one before.
     void tidyUp();
     // An edit is about to be made elsewhere, and must not move the units that are there.

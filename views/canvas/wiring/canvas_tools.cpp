@@ -30,11 +30,6 @@ bool CanvasView::use(const DragItem& item) {
     return drops_->use(item);
 }
 
-void CanvasView::beginWire() {
-    setFocus();
-    wires_->beginAt(current());
-}
-
 void CanvasView::showProblem(int step) {
     remedies_->showProblem(step);
 }
