@@ -1634,10 +1634,6 @@
         <translation>Cada casilla es un nodo.</translation>
     </message>
     <message>
-        <source>One tile is one node, with its number of pods.</source>
-        <translation>Cada casilla es un nodo, con su número de pods.</translation>
-    </message>
-    <message>
         <source>Zoom in to see them.</source>
         <translation>Amplía para verlos.</translation>
     </message>

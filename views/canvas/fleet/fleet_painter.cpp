@@ -260,11 +260,6 @@ void FleetPainter::drawLegend() {
     const bool counted = std::ranges::any_of(fleet_.pools, bars);
     QStringList hints{counted ? CanvasText::tr("A bar stands for many nodes.")
                               : CanvasText::tr("One tile is one node.")};
-    const auto numbered = [&](const diagram::FleetPool& pool) {
-        return pool.tileW / unit_ >= countedTileWidth;
-    };
-    if (!counted && std::ranges::any_of(fleet_.pools, numbered))
-        hints.prepend(CanvasText::tr("One tile is one node, with its number of pods."));
     if (look_.stock) // Only a window can zoom.
         hints.prepend(hints.first() + ' ' +
                       (counted ? CanvasText::tr("Zoom in to see them.")

@@ -144,9 +144,9 @@ void drawTile(Drawing& d, const QRectF& box, const TileState& state, double head
 }
 
 void drawTilePods(Drawing& d, const QRectF& box, const TileState& state, double head) {
-    constexpr double lowest = 10, line = 15, forTaint = 12;
+    constexpr double lowest = 10, narrowest = 24, line = 15, forTaint = 12, nearlyEmpty = 0.15;
     const QRectF gauge = gaugeOfTile(box, head);
-    if (box.width() < countedTileWidth || gauge.height() < lowest) return;
+    if (state.load > nearlyEmpty || box.width() < narrowest || gauge.height() < lowest) return;
     // In a tall tile the number stands above all signs.
     const bool tall = gauge.height() >= 3.4 * line;
     const auto marks = std::ranges::count_if(tileMarks, [&](TileFlag mark) { return state.*mark; });
@@ -157,11 +157,6 @@ void drawTilePods(Drawing& d, const QRectF& box, const TileState& state, double 
                         gauge.width() - 2 - (state.tainted && !tall ? 2 * forTaint : 0));
     if (text.isEmpty()) return;
     const QPointF middle(gauge.center().x(), tall ? gauge.y() + line / 2 + 2 : gauge.center().y());
-    if (state.load > 0) { // The ink would be hard to read on the bar.
-        QRectF ground(0, 0, d.width(text, words) + 4, std::min(line, gauge.height()));
-        ground.moveCenter(middle);
-        d.box(ground, 3, d(Tone::Panel));
-    }
     d.text(middle + QPointF(0, 4.3), text, words);
 }
 

@@ -12,8 +12,7 @@ namespace maqueta::views {
 // urgent sign only.
 void drawTile(Drawing& d, const QRectF& box, const diagram::TileState& state, double head = 0);
 
-inline constexpr double countedTileWidth = 24; // A narrower tile has no room for a number.
-// Writes the number of its pods into a tile, where its signs leave room for that.
+// Writes the number of its pods into a tile that is nearly empty, where its signs leave room.
 void drawTilePods(Drawing& d, const QRectF& box, const diagram::TileState& state, double head);
 
 struct TileSign {
