@@ -172,7 +172,12 @@ void WorkerItem::drawNotes(Drawing& d, const diagram::WorkerCard& card) {
                           const cluster::Trouble& trouble, Tone tone) {
         if (where.empty() || (trouble.empty() && trouble.plain.empty())) return;
         const QRectF b = toQt(where);
-        d.box(b.adjusted(-4, 1, 4, -1), 4, d.look()(tone, 0.12));
+        // The tint is mixed here, because the window keeps only boxes that are opaque.
+        const QColor ground = d(machine().on ? Tone::Panel : Tone::DarkMachine), tint = d(tone);
+        const auto mix = [](int from, int to) { return from + (to - from) * 12 / 100; };
+        d.box(b.adjusted(-4, 1, 4, -1), 4,
+              {mix(ground.red(), tint.red()), mix(ground.green(), tint.green()),
+               mix(ground.blue(), tint.blue())});
         drawWhy(d, b, toQString(who), trouble);
     };
     const bool joins = !machine().registered;
