@@ -1,6 +1,8 @@
 // Cards of one size in rows.
 #pragma once
 
+#include "diagram/layout/room.h"
+
 #include <cstddef>
 
 namespace maqueta::diagram {
@@ -13,7 +15,7 @@ struct CardGrid {
     double cellH = 0;
     double rowGap = cardGap;
     double columnGap = cardGap;
-    bool cutsNames = false;
+    Fitting fitting = Fitting::Whole; // It says what the cards give up at this size.
 
     double width(std::size_t n) const {
         return static_cast<double>(n) * cellW + static_cast<double>(n - 1) * columnGap;

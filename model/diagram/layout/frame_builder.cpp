@@ -68,8 +68,7 @@ double FrameBuilder::lowest() const {
 }
 
 Fitting FrameBuilder::fitting() const {
-    if (bottom_ > lowest() + 0.5) return Fitting::TooHigh;
-    return cutsNames_ ? Fitting::CutsNames : Fitting::Whole;
+    return bottom_ > lowest() + 0.5 ? Fitting::TooHigh : cards_;
 }
 
 Band FrameBuilder::bandAt(double y) const {
@@ -137,7 +136,7 @@ Box FrameBuilder::placed(Box box, std::uint32_t machine) const {
 double FrameBuilder::placeCards(const Band& band) {
     const CardGrid grid = onPage() ? workerGridOnPage(picture, workers_, rows_, width_)
                                    : workerGridOf(contents(), rows_, band);
-    cutsNames_ = grid.cutsNames;
+    cards_ = grid.fitting;
     measured.pitch = {grid.cellW + grid.columnGap, grid.cellH + grid.rowGap};
     const double bottom = band.y + std::max(grid.height(workers_.size()), 40.0);
     if (measuring) return bottom;

@@ -93,7 +93,7 @@ private:
     WorkerRows rows_;
     double width_;
     double paperSigns_ = 0; // The signs below the workers need so much height.
-    bool cutsNames_ = false;
+    Fitting cards_ = Fitting::Whole;
     double bottom_ = 0; // The workers end here, unless somebody moved them.
 };
 

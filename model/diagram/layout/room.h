@@ -83,10 +83,11 @@ struct Stretch {
     }
 };
 
-enum class Fitting : std::uint8_t { TooHigh, CutsNames, Whole };
+enum class Fitting : std::uint8_t { TooHigh, CutsNames, SmallPods, Whole };
 
-// Returns the least folded picture that fits, at the largest scale that keeps its names whole.
-// Where none fits, it returns the lowest one whose words can still be read, and the view scrolls.
+// Returns the least folded picture that fits, at the largest scale that keeps its names whole and
+// its pods large. Where none fits, it returns the lowest one whose words can still be read, and the
+// view scrolls.
 Fit fitFor(const Room& room, const std::function<Fitting(const Fit&)>& tryOut);
 
 } // namespace maqueta::diagram

@@ -199,9 +199,10 @@ void ControlPlaneItem::draw(Drawing& d) {
     if (says.isEmpty() && !pod && detail == Detail::Full &&
         d.fits(ip, address, right - from - line - 4))
         right -= d.text({right, b.y() + 25}, ip, address) + 4;
+    const bool named = pod && right - from >= 6 * line; // Half of its key would tell nothing.
     if (right - from >= line)
         drawTaints(d,
-                   QRectF(QPointF(pod ? from : right - line, power.y() - line / 2),
+                   QRectF(QPointF(named ? from : right - line, power.y() - line / 2),
                           QPointF(right, power.y() + line / 2)),
                    diagram::ownTaintsOf(m), pod);
     drawSwitch(d, power);

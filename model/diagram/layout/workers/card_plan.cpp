@@ -206,9 +206,12 @@ double CardPlan::usefulHeight() const {
     return std::max(wholeHeight(), std::isinf(large) ? rows : large);
 }
 
+bool CardPlan::holdsLargePods(double height) const {
+    return heightOfLarge(std::max(usualPod, leastRadius())) <= height + 0.01;
+}
+
 bool CardPlan::holds(double height) const {
-    const double large = heightOfLarge(std::max(usualPod, leastRadius()));
-    return std::min(large, heightOfRows(rowsOf(0))) <= height + 0.01;
+    return holdsLargePods(height) || heightOfRows(rowsOf(0)) <= height + 0.01;
 }
 
 bool CardPlan::placeLarge(std::span<WorkerCard* const> cards) const {

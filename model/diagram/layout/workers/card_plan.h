@@ -23,6 +23,7 @@ public:
     double usefulHeight() const; // A higher card would show nothing more.
     // Returns whether cards of that height name all their workloads at this fold.
     bool holds(double height) const;
+    bool holdsLargePods(double height) const;
     // The cards stand in the order of the contents.
     void fill(std::span<WorkerCard* const> cards) const;
 

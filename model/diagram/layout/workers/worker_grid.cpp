@@ -86,10 +86,15 @@ CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band
     // The lowest card still has its name and one line.
     const double least = band.fold == Fold::Least ? 3.2 * band.words : best->cellH;
     best->cellH = std::max(least, std::min(share, useful));
-    best->cutsNames = best->cellH < planFor(contents, extra, best->cellW, band).wholeHeight() ||
-                      longestRowOf(contents) + edges > best->cellW / band.words;
+    const CardPlan plan = planFor(contents, extra, best->cellW, band);
+    bool cuts = best->cellH < plan.wholeHeight() ||
+                longestRowOf(contents) + edges > best->cellW / band.words;
     for (const CardContent& card : contents.cards)
-        best->cutsNames |= nameAt + (card.name + edges) * band.words > best->cellW;
+        cuts = cuts || nameAt + (card.name + edges) * band.words > best->cellW;
+    if (cuts)
+        best->fitting = Fitting::CutsNames;
+    else if (!plan.holdsLargePods(best->cellH))
+        best->fitting = Fitting::SmallPods;
     return *best;
 }
 
