@@ -202,7 +202,7 @@ private Q_SLOTS:
 
     // The others step aside while it is dragged, and all of it is in sight.
     void theGhostOfAMachineStandsWhereItsCardWill() {
-        const QRectF before = canvas_->seen();
+        const QRectF before = canvas_->boxOf(machine("worker-4"));
         Drag drag(surface(), "worker");
         QVERIFY(drag.over({600, 60}));
         const auto all = words();
@@ -210,15 +210,15 @@ private Q_SLOTS:
         QVERIFY(ghost);
         QVERIFY(QRectF(surface()->rect()).contains(ghost->ink));
         const QPointF at = canvas_->mapToScene(ghost->ink.center().toPoint());
-        const QRectF wider = canvas_->seen();
-        QVERIFY(wider != before);
+        const QRectF during = canvas_->seen();
+        QVERIFY(canvas_->boxOf(machine("worker-4")) != before);
         // It comes: the picture stays as it is, and the card is where its ghost was.
         QVERIFY(drag.drop({600, 60}));
-        QCOMPARE(canvas_->seen(), wider);
+        QCOMPARE(canvas_->seen(), during);
         stage_->act(cluster::AddMachine{stage_->here().picture->another(cluster::Role::Worker)});
         stage_->run(sim::seconds(1));
         canvas_->setFrame(stage_->here());
-        QCOMPARE(canvas_->seen(), wider);
+        QCOMPARE(canvas_->seen(), during);
         QVERIFY(canvas_->boxOf(machine("worker-5")).contains(at));
         QVERIFY(!wordsThatSay(words(), "new worker"));
     }

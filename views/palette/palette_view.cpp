@@ -196,7 +196,7 @@ void PaletteView::fill() {
     setAccessibleName(tr("Palette"));
     list_->setAccessibleName(tr("Palette"));
     fold_->setText(showsNames() ? QStringLiteral("«") : QStringLiteral("»"));
-    fold_->setToolTip(showsNames() ? tr("Icons only") : tr("Names in the palette"));
+    fold_->setToolTip(shownAsIs(showsNames() ? tr("Icons only") : tr("Names in the palette")));
     fold_->setAccessibleName(fold_->toolTip());
     list_->clear();
     foldedRows_ = 0;

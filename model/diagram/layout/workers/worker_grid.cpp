@@ -140,7 +140,7 @@ WorkerCard workerCardAt(const cluster::Picture& picture, std::uint32_t machine, 
     // The ear does without its word where that would take the room of the name.
     const double word = std::max(earInside, 4.2 * band.words + 27);
     const double name = titleWidth(hostOf(picture.machines[machine].spec.name), 12, band.words);
-    const bool named = nameAt + name + word <= box.w;
+    const bool named = nameAt + name + band.words + word <= box.w;
     card.ear = {box.right() - (band.onPaper ? earInside : named ? word : 22), box.y + cardEdge};
     return card;
 }
