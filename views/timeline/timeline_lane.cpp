@@ -302,10 +302,11 @@ bool TimelineLane::event(QEvent* event) {
                            this);
     } else if (state_.film) {
         const sim::Duration step = rulerTicks(*state_.film, scale(), state_.shown).step;
-        QToolTip::showText(help->globalPos(),
-                           tr("The ticks are %1 s apart. They crowd where little happened.")
-                               .arg(QLocale().toString(step.seconds())),
-                           this);
+        QToolTip::showText(
+            help->globalPos(),
+            shownAsIs(tr("The ticks are %1 s apart. They crowd where little happened.")
+                          .arg(QLocale().toString(step.seconds()))),
+            this);
     }
     return true;
 }
