@@ -103,11 +103,11 @@ Point Tray::placeOf(std::size_t nth) const {
 }
 
 double sizeTray(const WaitingPods& waiting, const Band& band, Tray& tray) {
-    constexpr double leastWidth = 28;
+    constexpr double narrowestTray = 28;
     const double words = band.words, edges = 2 * trayInset + trayCount * words;
     double width = edges + trayTitle * words;
     for (const StuckPods& each : waiting.stuck) width += stuckWidth(each, words);
-    width = std::min(band.width, std::max(width, leastWidth * words));
+    width = std::min(band.width, std::max(width, narrowestTray * words));
     const std::size_t most = band.onPaper ? mostStuckGroups : band.fold < Fold::Line ? 3 : 2;
     const std::size_t lines = waiting.stuck.empty() && band.fold != Fold::None
                                   ? 0

@@ -35,13 +35,13 @@ double longestRowOf(const CardContents& contents) {
 
 // Nothing limits such a picture, so its cards are as wide as their names.
 CardGrid gridWithoutRoom(const CardContents& contents, WorkerRows rows, const Band& band) {
-    constexpr double usual = 260, widest = 520, widestRow = 1900, edges = 28, secondPodRow = 94;
+    constexpr double usual = 260, widest = 520, widestGrid = 1900, edges = 28, secondPodRow = 94;
     const std::size_t n = contents.cards.size();
     double width = std::max(usual, longestRowOf(contents) * band.words + edges);
     for (const CardContent& card : contents.cards)
         width = std::max(width, nameAt + card.name * band.words + 12 + earInside);
     CardGrid grid{.columns = n > 16 ? 6U : 4U, .cellW = std::min(width, widest)};
-    if (n == 5 || n == 6) grid.columns = grid.width(n) <= widestRow ? n : 3;
+    if (n == 5 || n == 6) grid.columns = grid.width(n) <= widestGrid ? n : 3;
     const CardPlan plan = planFor(contents, rows, grid.cellW, band);
     grid.cellH = plan.leastHeight();
     if (rows.secondPodRow && n <= grid.columns)
