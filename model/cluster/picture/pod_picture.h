@@ -74,7 +74,7 @@ struct PodPicture {
     bool onlyRunning = false; // its containers run, but the API has no such pod any more
     std::string reason;       // ImagePullBackOff, Unschedulable, ...
     std::string message;
-    // Of a pod without a node: what the store has in its way, such as a claim without a volume.
+    // This keeps a pod without a node waiting, such as a claim without a volume.
     base::Sentence obstacle;
     std::int32_t restarts = 0;
     std::int64_t cpuMilli = 0; // requested

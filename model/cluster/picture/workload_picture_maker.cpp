@@ -27,7 +27,7 @@ std::int32_t toInt32(std::int64_t number) {
     return static_cast<std::int32_t>(number);
 }
 
-// Of a list of numbers it returns the last one.
+// It returns the last number when the annotation has a list.
 std::int64_t numberIn(const api::Object& object, std::string_view note) {
     const api::Text* found = object.meta.annotations.find(note);
     const std::string text = found ? found->str() : std::string();

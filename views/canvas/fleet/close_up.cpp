@@ -36,7 +36,7 @@ void CloseUp::place() {
     }
     mirror();
     const double k = magnified_, words = inner_.look().px(diagram::smallWords);
-    // Of all subjects, this one alone has nothing but its workers when it is empty.
+    // An empty Traffic layout has nothing but workers, so it can hold the cards.
     diagram::Layout cards;
     cards.subject = diagram::TrafficLayout{};
     cards.fit = {.scale = inner_.look().scale, .words = words};

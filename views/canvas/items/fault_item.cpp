@@ -43,7 +43,7 @@ void FaultItem::draw(Drawing& d) {
     const auto& faults = canvas().picture().faults;
     if (part().fault >= faults.size()) return;
     const cluster::FaultPicture& fault = faults[part().fault];
-    // Of a process with its name, where that has room; the tip says it whole.
+    // The badge names its process where that has room. The tip always does.
     drawBadge(d, box(), {words(fault, canvas().picture()), faultName(fault)}, tone(fault),
               hovered());
 }

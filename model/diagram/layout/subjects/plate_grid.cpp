@@ -55,7 +55,7 @@ public:
         return y - grid_.at.y - grid_.rowGap;
     }
 
-    // Of equally low grids the best cuts least, has fewest holes, and has most cells of one size.
+    // This ranks grids of equal height. Cut names, holes and unequal cells count against one.
     double blemishes() const {
         double sum = 0;
         for (const PlateBlock& block : blocks_) {
