@@ -68,6 +68,7 @@ CanvasView::CanvasView(QWidget* parent)
     connect(&awaited_, &QTimer::timeout, this, [this] { endDrag(); });
     setFrameShape(QFrame::NoFrame);
     setViewportUpdateMode(QGraphicsView::FullViewportUpdate);
+    viewport()->setAttribute(Qt::WA_OpaquePaintEvent); // The scene's ground covers all of it.
     setRenderHints(QPainter::Antialiasing | QPainter::TextAntialiasing);
     setOptimizationFlags(QGraphicsView::DontSavePainterState |
                          QGraphicsView::DontAdjustForAntialiasing);

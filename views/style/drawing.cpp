@@ -14,7 +14,7 @@ constexpr double phases = 4;           // places of a kept shape within a pixel,
 constexpr double largestKept = 700000; // pixels: larger ones are drawn faster than they are kept
 
 // What kind of shape a key belongs to; shape() is given keys of other kinds by its callers.
-enum class Kept : qint64 { Box = -1, Fill = -2, Stroke = -3, Dot = -4 };
+enum class Kept : qint64 { Box = -1, Fill = -2, Stroke = -3, Dot = -4, Text = -5 };
 
 qint64 number(double x) {
     return std::llround(x * 256);
@@ -34,24 +34,16 @@ Stock::ShapeKey keyOf(Kept kind, const QPainterPath& path, const QColor& ink, do
     return key;
 }
 
-QFont fontOf(const Words& words, const Look& look) {
-    const double px = look.px(words.px);
-    return words.mono ? monoFont(px, words.weight) : textFont(px, words.weight);
-}
-
 Lettering letteringOf(const Look& look, const QString& text, const Words& words) {
-    const QFont font = fontOf(words, look);
-    const Stock::TextKey key{text, font.pixelSize(), words.weight, words.mono, words.widest};
+    const double px = look.px(words.px);
+    const Stock::TextKey key{text, qRound(px), words.weight, words.mono, words.widest};
     if (look.stock)
         if (const Lettering* kept = look.stock->lettering(key)) return *kept;
+    const QFont font = words.mono ? monoFont(px, words.weight) : textFont(px, words.weight);
     const QFontMetricsF metrics(font);
     // A control character has no glyph, and an SVG that holds one is no XML.
     const QString plain = QString::fromStdString(diagram::plainText(text.toStdString()));
-    Lettering made{.shown = plain,
-                   .width = metrics.horizontalAdvance(plain),
-                   .ascent = metrics.ascent(),
-                   .font = font,
-                   .shaped = {}};
+    Lettering made{.shown = plain, .width = metrics.horizontalAdvance(plain), .font = font};
     if (words.widest > 0 && made.width > words.widest) {
         // Names often differ at their ends, and a sentence tells most at its beginning.
         const auto where = plain.contains(' ') ? Qt::ElideRight : Qt::ElideMiddle;
@@ -59,10 +51,26 @@ Lettering letteringOf(const Look& look, const QString& text, const Words& words)
         made.width = metrics.horizontalAdvance(made.shown);
     }
     if (!look.stock) return made;
-    made.shaped.setTextFormat(Qt::PlainText);
-    made.shaped.setText(made.shown);
+    made.ink = metrics.tightBoundingRect(made.shown).adjusted(-1, -1, 1, 1);
     return look.stock->add(key, made);
 }
+
+// What fades has another colour in each frame. So it is kept solid, and laid on more thinly.
+class Faded {
+public:
+    Faded(QPainter& painter, const QColor& colour)
+        : solid(colour.rgb()), painter_(painter), before_(painter.opacity()) {
+        if (colour.alpha() < 255) painter.setOpacity(before_ * colour.alphaF());
+    }
+    ~Faded() { painter_.setOpacity(before_); }
+    Q_DISABLE_COPY_MOVE(Faded)
+
+    const QColor solid;
+
+private:
+    QPainter& painter_;
+    double before_;
+};
 
 QPen penOf(const QColor& ink, double width) {
     return QPen(ink, width, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin);
@@ -164,18 +172,25 @@ double Drawing::text(QPointF baseline, const QString& text, const Words& words) 
     double x = baseline.x();
     if (words.align == Qt::AlignRight) x -= w;
     if (words.align == Qt::AlignHCenter) x -= w / 2;
-    p_.setFont(letters.font);
-    p_.setPen(words.ink);
-    // Qt puts letters on whole pixels. The baseline is rounded here, so that prepared words stand
-    // at the same height as others.
+    // Qt puts letters on whole pixels. The baseline is rounded here, so that kept words stand at
+    // the same height as others.
     double y = baseline.y();
     const QTransform world = p_.worldTransform();
     if (p_.paintEngine()->type() == QPaintEngine::Raster && world.type() <= QTransform::TxScale)
         y = (std::floor(world.map(QPointF(x, y)).y() + 0.5) - world.dy()) / world.m22();
-    if (takesFromStock())
-        p_.drawStaticText(QPointF(x, y - letters.ascent), letters.shaped);
-    else
-        p_.drawText(QPointF(x, y), letters.shown);
+    const auto write = [&](QPainter& painter, QPointF at, const QColor& ink) {
+        painter.setFont(letters.font);
+        painter.setPen(ink);
+        painter.drawText(at, letters.shown);
+    };
+    if (takesFromStock()) {
+        constexpr double rounding = 1e-6; // It keeps the baseline within its row of pixels.
+        const Faded faded(p_, words.ink);
+        shape({qint64(Kept::Text), letters.number, number(faded.solid)}, {x, y + rounding},
+              letters.ink, [&](Drawing& d) { write(d.p_, {}, faded.solid); });
+    } else {
+        write(p_, {x, y}, words.ink);
+    }
     if (told_) {
         constexpr double capital = 0.76, deepest = 0.2; // of a letter's size
         const double px = letters.font.pixelSize();
@@ -194,10 +209,12 @@ double Drawing::text(QPointF baseline, const QString& text, const Words& words) 
 
 void Drawing::box(const QRectF& box, double radius, const QColor& fill, const QColor& border,
                   double width, Qt::PenStyle style) {
-    // A half transparent box is fading in or out and looks different in the next frame, so it is
-    // not kept.
-    const bool still = !fill.isValid() || fill.alpha() == 255;
-    if (!still) return boxAnew(box, radius, fill, border, width, style);
+    if (fill.isValid() && fill.alpha() < 255) {
+        if (border.isValid() || !takesFromStock())
+            return boxAnew(box, radius, fill, border, width, style);
+        const Faded faded(p_, fill);
+        return this->box(box, radius, faded.solid);
+    }
     const QRectF around(QPointF(), box.size());
     shape({qint64(Kept::Box), number(box.width()), number(box.height()), number(radius),
            number(fill), number(border), number(width), qint64(style)},

@@ -13,8 +13,9 @@ const Lettering* Stock::lettering(const TextKey& key) const {
     return at == texts_.cend() ? nullptr : &*at;
 }
 
-const Lettering& Stock::add(const TextKey& key, const Lettering& lettering) {
+const Lettering& Stock::add(const TextKey& key, Lettering lettering) {
     if (texts_.size() >= mostTexts) texts_.clear();
+    lettering.number = ++lastText_;
     return *texts_.insert(key, lettering);
 }
 

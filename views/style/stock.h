@@ -1,4 +1,5 @@
-// What a window draws in every frame, kept ready: words that are shaped, and shapes as pixels.
+// What a window draws in every frame, kept ready: words that are measured, and words and shapes as
+// pixels.
 //
 // Owned by whoever draws into a window over many frames, and lent to its Look. It never alters a
 // picture beyond an eighth of a pixel; without one everything is drawn anew, as vectors. Bounded:
@@ -9,17 +10,16 @@
 #include <QHash>
 #include <QList>
 #include <QPixmap>
-#include <QStaticText>
 
 namespace maqueta::views {
 
-// A text as it is drawn: cut where it is too long, and shaped.
+// A text as it is drawn: cut where it is too long, and measured.
 struct Lettering {
     QString shown;
     double width = 0;
-    double ascent = 0;
     QFont font;
-    QStaticText shaped;
+    QRectF ink = {};   // It lies around the beginning of the baseline.
+    qint64 number = 0; // The stock gives no two texts the same.
 };
 
 class Stock {
@@ -42,13 +42,14 @@ public:
 
     // Null when it is not there yet. Valid until something is added.
     const Lettering* lettering(const TextKey& key) const;
-    const Lettering& add(const TextKey& key, const Lettering& lettering);
+    const Lettering& add(const TextKey& key, Lettering lettering);
     const QPixmap* shape(const ShapeKey& key) const;
     const QPixmap& add(const ShapeKey& key, const QPixmap& shape);
 
 private:
     QHash<TextKey, Lettering> texts_;
     QHash<ShapeKey, QPixmap> shapes_;
+    qint64 lastText_ = 0;
     qint64 bytes_ = 0; // of the shapes
 };
 
