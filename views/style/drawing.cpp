@@ -10,7 +10,9 @@
 namespace maqueta::views {
 namespace {
 
-constexpr double phases = 4;           // places of a kept shape within a pixel, each way
+// A kept shape has so many places within a pixel, each way. Words have as many as Qt gives them,
+// or single letters would jump to the next pixel.
+constexpr double shapePhases = 4, textPhases = 64;
 constexpr double largestKept = 700000; // pixels: larger ones are drawn faster than they are kept
 
 // What kind of shape a key belongs to; shape() is given keys of other kinds by its callers.
@@ -129,13 +131,16 @@ void Drawing::shape(const Stock::ShapeKey& key, QPointF at, const QRectF& extent
     }
     // The whole pixels that the shape covers, and where its origin lies within a pixel.
     const QPointF origin = world.map(at) * pixelRatio;
-    const auto phase = [](double x) { return std::floor((x - std::floor(x)) * phases) / phases; };
+    const double phases = key.startsWith(qint64(Kept::Text)) ? textPhases : shapePhases;
+    const auto phase = [phases](double x) {
+        return std::floor((x - std::floor(x)) * phases) / phases;
+    };
     const QPointF within(phase(origin.x()), phase(origin.y()));
     const QPoint corner(static_cast<int>(std::floor(extent.left() * scale)) - 1,
                         static_cast<int>(std::floor(extent.top() * scale)) - 1);
     Stock::ShapeKey whole = key;
-    whole << number(scale) * 16 + qint64(within.x() * phases) * 4 + qint64(within.y() * phases)
-          << number(strength_) << number(look_.px(12)) * 2 + (look_.theme == Theme::Dark);
+    whole << number(scale) << number(within.x()) * 256 + number(within.y()) << number(strength_)
+          << number(look_.px(12)) * 2 + (look_.theme == Theme::Dark);
     const QPixmap* kept = look_.stock->shape(whole);
     if (!kept) {
         const QSize pixels(static_cast<int>(std::ceil(extent.right() * scale)) + 2 - corner.x(),
