@@ -57,6 +57,30 @@ Lettering letteringOf(const Look& look, const QString& text, const Words& words)
     return look.stock->add(key, made);
 }
 
+void write(QPainter& painter, QPointF at, const Lettering& letters, const QColor& ink) {
+    painter.setFont(letters.font);
+    painter.setPen(ink);
+    painter.drawText(at, letters.shown);
+}
+
+// Qt corrects the edges of letters only on an opaque ground. So they are written on the ground that
+// such ink usually has, and that picture says how much of the ink each pixel gets.
+void writeWithoutGround(QPainter& painter, const Lettering& letters, const QColor& ink) {
+    const bool dark = ink.lightnessF() < 0.5F;
+    QImage cover(painter.device()->width(), painter.device()->height(), QImage::Format_RGB32);
+    cover.fill(dark ? Qt::white : Qt::black);
+    QPainter onGround(&cover);
+    onGround.setWorldTransform(painter.worldTransform());
+    write(onGround, {}, letters, dark ? Qt::black : Qt::white);
+    onGround.end();
+    if (dark) cover.invertPixels();
+    QImage words(cover.size(), QImage::Format_ARGB32_Premultiplied);
+    words.fill(ink);
+    words.setAlphaChannel(cover);
+    painter.resetTransform();
+    painter.drawImage(0, 0, words);
+}
+
 // What fades has another colour in each frame. So it is kept solid, and laid on more thinly.
 class Faded {
 public:
@@ -183,18 +207,13 @@ double Drawing::text(QPointF baseline, const QString& text, const Words& words) 
     const QTransform world = p_.worldTransform();
     if (p_.paintEngine()->type() == QPaintEngine::Raster && world.type() <= QTransform::TxScale)
         y = (std::floor(world.map(QPointF(x, y)).y() + 0.5) - world.dy()) / world.m22();
-    const auto write = [&](QPainter& painter, QPointF at, const QColor& ink) {
-        painter.setFont(letters.font);
-        painter.setPen(ink);
-        painter.drawText(at, letters.shown);
-    };
     if (takesFromStock()) {
         constexpr double rounding = 1e-6; // It keeps the baseline within its row of pixels.
         const Faded faded(p_, words.ink);
         shape({qint64(Kept::Text), letters.number, number(faded.solid)}, {x, y + rounding},
-              letters.ink, [&](Drawing& d) { write(d.p_, {}, faded.solid); });
+              letters.ink, [&](Drawing& d) { writeWithoutGround(d.p_, letters, faded.solid); });
     } else {
-        write(p_, {x, y}, words.ink);
+        write(p_, {x, y}, letters, words.ink);
     }
     if (told_) {
         constexpr double capital = 0.76, deepest = 0.2; // of a letter's size
