@@ -13,7 +13,7 @@ build_packages="g++ cmake ninja-build ccache pkg-config
 # From Qt 6.7 on, the plugins that read our SVG icons have a package of their own.
 window_packages="fonts-inter fonts-jetbrains-mono qt6-translations-l10n qt6-svg-plugins|libqt6svg6(<<6.7)"
 lint_packages="clang clang-tidy clang-format shellcheck"
-test_packages="xvfb xauth x11-utils openbox xdotool imagemagick unzip"
+test_packages="xvfb xauth x11-utils openbox xdotool imagemagick unzip busybox"
 
 say() { printf '==> %s\n' "$*"; }
 

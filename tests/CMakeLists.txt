@@ -102,6 +102,8 @@ if(TARGET maqueta_controllers)
     set(kit_of_store conformance_kit)
 endif()
 
+# A script runs in an image.
+set(kit_of_shell maqueta_images)
 # Recordings are compressed.
 set(kit_of_api maqueta_manifest)
 # Lessons read their acts as documents do, and a run is compared through one.
@@ -113,7 +115,7 @@ if(TARGET maqueta_document)
     set(kit_of_document maqueta_storage)
 endif()
 
-foreach(layer base sim network store api scheduler controllers node)
+foreach(layer base sim network shell images store api scheduler controllers node)
     if(TARGET maqueta_${layer})
         maqueta_tests(${layer} test_base maqueta_${layer} ${kit_of_${layer}})
     endif()

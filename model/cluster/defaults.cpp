@@ -47,6 +47,8 @@ constexpr std::array settingTable{
     MAQUETA_SECONDS("kubelet.crashLastBackoff", kubelet.crashLastBackoff, "pkg/kubelet/kubelet.go"),
     MAQUETA_SECONDS("kubelet.pullFirstBackoff", kubelet.pullFirstBackoff, "pkg/kubelet/kubelet.go"),
     MAQUETA_SECONDS("kubelet.pullLastBackoff", kubelet.pullLastBackoff, "pkg/kubelet/kubelet.go"),
+    MAQUETA_NUMBER("kubelet.readsCommands", kubelet.readsCommands, "", 0, 1,
+                   "not Kubernetes': containers do what their command says"),
     MAQUETA_SECONDS("kubelet.initContainerRun", kubelet.initContainerRun,
                     "not Kubernetes': an init container has done its job after this, exit code 0"),
     MAQUETA_SECONDS("kubelet.jobContainerRun", kubelet.jobContainerRun,

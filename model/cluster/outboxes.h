@@ -2,6 +2,7 @@
 // finds the part and its outbox by process.
 #pragma once
 
+#include "cluster/containers/sandboxes.h"
 #include "cluster/machines/supervisor.h"
 #include "cluster/trace/reporter.h"
 #include "cluster/transport/carrier.h"
@@ -10,7 +11,7 @@ namespace maqueta::cluster {
 
 // For a part that is a client of the API: scheduler, controller manager, kubelet.
 template <class Base, class Note>
-class ClientPartOutbox final : public Base {
+class ClientPartOutbox : public Base {
 public:
     ClientPartOutbox(Step& step, network::ProcessId self) : step_(step), self_(self) {}
     sim::Time now() const override { return step_.localNow(self_); }
@@ -25,13 +26,22 @@ public:
     void repeats(const api::Repeat& repeat) override { step_.reporter().repeatBeat(self_, repeat); }
     void disconnect() override { step_.carrier().disconnect(self_); }
 
-private:
+protected:
     Step& step_;
     network::ProcessId self_;
 };
 using SchedulerOutbox = ClientPartOutbox<scheduler::Outbox, scheduler::Note>;
 using ControllersOutbox = ClientPartOutbox<controllers::Outbox, controllers::Note>;
-using KubeletOutbox = ClientPartOutbox<node::Outbox, node::Note>;
+
+class KubeletOutbox final : public ClientPartOutbox<node::Outbox, node::Note> {
+public:
+    using ClientPartOutbox::ClientPartOutbox;
+    shell::Host host() override { return step_.sandboxes().hostOn(machine()); }
+    void wakeSandbox(std::int32_t inside) override { step_.sandboxes().wake({machine(), inside}); }
+
+private:
+    network::MachineId machine() const { return step_.world().process(self_).machine; }
+};
 
 class PersonPartOutbox final : public PersonOutbox {
 public:

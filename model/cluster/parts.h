@@ -5,6 +5,7 @@
 #include "cluster/acts/hands.h"
 #include "cluster/etcd/etcd_operator.h"
 #include "cluster/outboxes.h"
+#include "node/kubelet.h"
 
 namespace maqueta::cluster {
 

@@ -19,6 +19,8 @@ class Hands;
 class EtcdOperator;
 class Reporter;
 class Visits;
+class Sandboxes;
+class Exchanges;
 
 class Step {
 public:
@@ -35,6 +37,8 @@ public:
     EtcdOperator etcdOperator();
     Reporter reporter();
     Visits visits();
+    Sandboxes sandboxes();
+    Exchanges exchanges();
 
     World& world() { return w_; }
     Observer& observer() { return observer_; }

@@ -3,10 +3,12 @@
 #include "api/system_objects.h"
 #include "base/hash.h"
 #include "base/recover.h"
+#include "cluster/containers/exchanges.h"
 #include "cluster/etcd/etcd_operator.h"
 #include "cluster/load/visits.h"
 #include "cluster/machines/supervisor.h"
 #include "cluster/transport/carrier.h"
+#include "node/kubelet.h"
 
 #include <algorithm>
 
@@ -217,6 +219,10 @@ void Step::handle(const sim::Event& event) {
     case Kind::VisitGoesOn: visits().goOn(static_cast<std::uint32_t>(event.payload)); break;
     case Kind::RequestTold: visits().tell(event.payload, event.epoch); break;
     case Kind::TrafficLook: visits().look(); break;
+    case Kind::SandboxWakes:
+        sandboxes().onWake({{event.target}, static_cast<std::int32_t>(event.payload)});
+        break;
+    case Kind::ExchangeGoesOn: exchanges().goOn(event.payload); break;
     case Kind::LoopCrash:
         if (alive()) supervisor().loopCrash(target);
         break;
@@ -277,6 +283,14 @@ store::Root World::storeRoot() const {
         if (root.revision > best.revision) best = root;
     }
     return best;
+}
+
+const node::Kubelet& World::kubelet(const Process& p) const {
+    return *kubelets_[p.index];
+}
+
+const ExchangeState& World::exchanges() const {
+    return *exchanges_;
 }
 
 const api::Client* World::clientOf(const Process& p) const {

@@ -24,12 +24,16 @@
 #include "cluster/transport/message.h"
 #include "controllers/controller_manager.h"
 #include "network/fabric.h"
-#include "node/kubelet.h"
+#include "node/runtime.h"
 #include "scheduler/scheduler.h"
 #include "sim/cow.h"
 #include "sim/event_queue.h"
 #include "sim/fingerprint.h"
 #include "store/member.h"
+
+namespace maqueta::node {
+class Kubelet;
+}
 
 namespace maqueta::cluster {
 
@@ -42,6 +46,7 @@ struct ShelfSnapshot {
     store::Snapshot content;
 };
 
+struct ExchangeState;
 struct SavedState;
 struct SavedMachine;
 
@@ -199,7 +204,10 @@ public:
     }
     // The client of a scheduler, a controller manager or the person; nullptr of others.
     const api::Client* clientOf(const Process& p) const;
-    const node::Kubelet& kubelet(const Process& p) const { return *kubelets_[p.index]; }
+    const node::Kubelet& kubelet(const Process& p) const;
+    // They hold the files of claims and of the machines' own folders.
+    const shell::Volumes& volumes() const { return volumes_; }
+    const ExchangeState& exchanges() const;
 
 private:
     // One step and those who do its work (step.h).
@@ -211,6 +219,8 @@ private:
     friend class EtcdOperator;
     friend class Reporter;
     friend class Visits;
+    friend class Sandboxes;
+    friend class Exchanges;
 
     enum class EventKind : std::uint16_t {
         Deliver,    // payload: slot of the envelope
@@ -228,6 +238,8 @@ private:
         VisitGoesOn,  // payload: slot of the visit
         RequestTold,  // payload: leg and question of the followed request
         TrafficLook,
+        SandboxWakes,   // The target is the machine, and the payload numbers the Inside.
+        ExchangeGoesOn, // The payload is the exchange's ticket.
     };
     // What one connection could not deliver on one hop: the sender's kernel sends it again.
     struct Stall {
@@ -287,6 +299,8 @@ private:
     sim::Cow<std::vector<CutNetwork>> cuts_;              // of the network
     sim::Cow<TrafficState> traffic_;                      // visitors, and the way of their requests
     sim::Slab<Visit, 64> visits_;
+    sim::Cow<ExchangeState> exchanges_;
+    shell::Volumes volumes_;
     // Timers of machines whose clock is or was wrong, by the event's seq: when they are due by that
     // clock. It may have changed its speed since they were set.
     sim::PersistentMap<std::uint64_t, sim::Time> localTimers_;

@@ -189,6 +189,26 @@ constexpr auto tableOfActs = std::tuple(
                     a.workload);
             io.need({"to", "as a program has it; of somebody outside as for visitors"}, a.to);
         }),
+    row<cluster::ExecInContainer>("exec", "runs a command in a container",
+                                  R"({"act": "exec", "pod": "web-0"})",
+                                  [](auto& io, auto& a) {
+                                      io.need({"pod", "its name"}, a.pod);
+                                  }),
+    row<cluster::WriteToContainer>("type", "gives input to a command",
+                                   R"({"act": "type", "pod": "web-0"})",
+                                   [](auto& io, auto& a) {
+                                       io.need({"pod", "its name"}, a.pod);
+                                   }),
+    row<cluster::ConnectToPod>("connect", "makes one connection",
+                               R"({"act": "connect", "pod": "web-0"})",
+                               [](auto& io, auto& a) {
+                                   io.need({"pod", "its name"}, a.pod);
+                               }),
+    row<cluster::PublishImage>("publish-image", "says that the registry has an image",
+                               R"({"act": "publish-image", "image": "nginx:1.91"})",
+                               [](auto& io, auto& a) {
+                                   io.need({"image", "it is spelled as in the pod"}, a.image);
+                               }),
     row<SaveSnapshot>(
         "save-snapshot", "puts a snapshot of etcd on the shelf", R"({"act": "save-snapshot"})",
         [](auto& io, auto& a) {

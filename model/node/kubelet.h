@@ -65,6 +65,13 @@ public:
     // Somebody changed the runtime by hand (crash, setUsage): the next relist will find it. Without
     // a running kubelet nobody notices until it starts.
     void onRuntimeChanged(std::string_view podUid, Runtime& runtime, Outbox& out);
+    // A pod's sandbox has told this, and the runtime has taken it.
+    void onSandbox(std::string_view podUid, const shell::Effect& effect, Runtime& runtime,
+                   Outbox& out);
+    // Gives a running container its files and variables where it has none yet, so that a command
+    // can run in it. Returns false when there is no such container.
+    bool openContainer(std::string_view podUid, std::string_view container, Runtime& runtime,
+                       Outbox& out);
     // The processes that run from files on its machine: at its start, and whenever one has started
     // or ended.
     void onStaticPods(std::vector<StaticPod> now, Runtime& runtime, Outbox& out);

@@ -61,6 +61,8 @@ struct KubeletOptions {
     sim::Duration leastGrace = sim::seconds(2);
     sim::Duration defaultGrace = sim::seconds(30); // core/v1/types.go
 
+    // Without this the model assumes what every container does, as it does for an unknown image.
+    bool readsCommands = true;
     // Programs do not run in a model. Where an image says nothing of its own (ImageTable), one that
     // is there to end does so by itself, with exit code 0: an init container after the first of
     // these, a container of a pod that is not to be restarted always after the second. All others,

@@ -42,6 +42,7 @@ std::string_view text(ExitReason reason) {
     case ExitReason::Error: return "Error";
     case ExitReason::OomKilled: return "OOMKilled";
     case ExitReason::Unknown: return "Unknown";
+    case ExitReason::StartError: return "StartError";
     }
     return "Unknown";
 }

@@ -9,6 +9,7 @@
 #include "api/meta.h"
 #include "api/metrics/pod_metrics.h"
 #include "network/address.h"
+#include "shell/sandbox.h"
 #include "sim/cow.h"
 #include "sim/time.h"
 
@@ -21,7 +22,7 @@ namespace maqueta::node {
 using api::Text;
 
 // How a container's last run ended (containerd's and the kubelet's words).
-enum class ExitReason : std::uint8_t { Completed, Error, OomKilled, Unknown };
+enum class ExitReason : std::uint8_t { Completed, Error, OomKilled, Unknown, StartError };
 std::string_view text(ExitReason reason);
 
 // When and how a program ends by itself.
@@ -41,6 +42,7 @@ struct Run {
     std::int32_t exitCode = 0;
     ExitReason reason = ExitReason::Completed;
     bool assumed = false; // it ends, or ended, because the model assumes that it does
+    bool read = false;    // Its command runs in the sandbox, and decides what it does.
 
     bool happened() const { return id != 0; }
     bool running(sim::Time at) const { return id != 0 && startedAt <= at && at < endsAt; }
@@ -86,6 +88,7 @@ struct PodRecord {
     bool hostNetwork = false;
     bool sandboxReady = false;
     std::int32_t sandboxAttempt = -1; // none yet
+    std::int32_t inside = -1;         // This numbers its Inside, once it needs one.
     sim::Time sandboxSince;
     sim::Time changedAt; // last change that the kubelet's relist finds
     std::vector<ContainerRecord> containers;
@@ -93,6 +96,13 @@ struct PodRecord {
     const ContainerRecord* find(std::string_view container) const;
     ContainerRecord* find(std::string_view container);
     bool anyRunning(sim::Time at) const;
+};
+
+// A pod gets files and processes when a command is read, or somebody looks into it.
+struct Inside {
+    Text uid;                              // It is empty while the place is free.
+    sim::Time wakeAt = sim::Time::never(); // Only the cluster's event of this moment counts.
+    shell::Sandbox sandbox;
 };
 
 struct StoredImage {
@@ -126,6 +136,14 @@ public:
 
     const PodRecord* find(std::string_view uid) const;
     const std::vector<sim::Cow<PodRecord>>& pods() const { return *pods_; }
+    // Returns nullptr for a pod without an inside.
+    const shell::Sandbox* sandboxOf(const PodRecord& pod) const {
+        return pod.inside < 0 ? nullptr : &insides()[static_cast<std::size_t>(pod.inside)].sandbox;
+    }
+    const std::vector<Inside>& insides() const { return *insides_; }
+    Inside& editInside(std::int32_t number) {
+        return insides_.write()[static_cast<std::size_t>(number)];
+    }
     const std::vector<StoredImage>& images() const { return *images_; }
     bool hasImage(std::string_view name) const;
     void addImage(StoredImage image);
@@ -154,6 +172,9 @@ public:
     void cutPower(sim::Time now);
     void powerOn() { ++boots_; }
 
+    // Records what a pod's sandbox has told. Returns whether the kubelet must hear of it.
+    bool take(std::string_view uid, const shell::Effect& effect, sim::Time now);
+
     // What all running containers take together.
     std::int32_t usedCpuMilli(sim::Time now) const;
     std::int64_t usedMemoryBytes(sim::Time now) const;
@@ -166,6 +187,7 @@ private:
 
     sim::Cow<std::vector<sim::Cow<PodRecord>>> pods_; // by uid
     sim::Cow<std::vector<StoredImage>> images_;       // in order of arrival
+    sim::Cow<std::vector<Inside>> insides_;
     Text cidr_;
     std::uint32_t firstIp_ = 0; // of the CIDR, the bridge's own and the broadcast left out
     std::uint32_t lastIp_ = 0;

@@ -38,6 +38,9 @@ public:
     }
 
     // node::Outbox
+    shell::Host host() override { return {now(), now(), volumes}; }
+    void wakeSandbox(std::int32_t) override {}
+    shell::Volumes volumes;
     sim::Time now() const override { return now_; }
     void setTimer(sim::Time t, std::uint64_t token) override {
         ++timers;

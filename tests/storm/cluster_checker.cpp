@@ -4,6 +4,7 @@
 #include "api/kinds/pod.h"
 #include "api/names.h"
 #include "api/walk.h"
+#include "node/kubelet.h"
 #include "traffic/rules.h"
 
 #include <map>

@@ -1,6 +1,7 @@
 #include "app/server/handler/world_backend.h"
 
 #include "cluster/transport/load_balancer.h"
+#include "node/kubelet.h"
 
 namespace maqueta::app {
 

@@ -198,6 +198,22 @@ base::Sentence sentenceOf(const Intervention& act) {
                     {{"object", a.pod.empty() ? a.workload : a.pod},
                      {"where", outside ? nameOfAim(a.to) : readCall(a.to).host}}};
             },
+            [](const ExecInContainer& a) {
+                return Sentence{MAQUETA_TEXT("Interventions", "run a command in {object}"),
+                                {{"object", a.pod}}};
+            },
+            [](const WriteToContainer& a) {
+                return Sentence{MAQUETA_TEXT("Interventions", "type in {object}"),
+                                {{"object", a.pod}}};
+            },
+            [](const ConnectToPod& a) {
+                return Sentence{MAQUETA_TEXT("Interventions", "connect to {object}"),
+                                {{"object", a.to.empty() ? a.pod : nameOfAim(a.to)}}};
+            },
+            [](const PublishImage& a) {
+                return Sentence{MAQUETA_TEXT("Interventions", "say that the image {image} exists"),
+                                {{"image", a.image}}};
+            },
             [&](const SaveSnapshot& a) {
                 return onMachine(
                     a.machine.empty()

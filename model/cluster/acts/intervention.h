@@ -7,6 +7,7 @@
 
 #include "base/json.h"
 #include "base/sentence.h"
+#include "cluster/acts/container_acts.h"
 #include "cluster/acts/edit_objects.h"
 #include "cluster/acts/fault.h"
 #include "cluster/topology.h"
@@ -271,7 +272,7 @@ using Intervention =
                  HealEverything, SetUsage, Misbehave, SetVisitors, SendRequest, SaveSnapshot,
                  LoadSnapshot, MoveLeader, RestoreSnapshot, ApplyObjects, ScaleObject, SetImage,
                  UndoRollout, DeleteObject, Cordon, Drain, ClientRequest, EditObjects,
-                 ChangeMachine>;
+                 ChangeMachine, ExecInContainer, WriteToContainer, ConnectToPod, PublishImage>;
 
 // "kubectl", "helm": the first word of its User-Agent.
 std::string clientName(const ClientRequest& act);

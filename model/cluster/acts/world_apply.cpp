@@ -1,6 +1,7 @@
 // Interventions: each checks first, and only then changes the world.
 #include "api/validation/name_rules.h"
 #include "base/recover.h"
+#include "cluster/containers/exchanges.h"
 #include "cluster/load/visits.h"
 #include "cluster/outboxes.h"
 #include "cluster/parts.h"
@@ -115,6 +116,10 @@ public:
             return {};
         });
     }
+    Status operator()(const ExecInContainer& act) { return step_.sandboxes().exec(act); }
+    Status operator()(const WriteToContainer& act) { return step_.sandboxes().write(act); }
+    Status operator()(const ConnectToPod& act) { return step_.exchanges().connect(act); }
+    Status operator()(const PublishImage&) { return {}; }
     Status operator()(const PullCable& act) { return cable(act.machine, false); }
     Status operator()(const PlugCable& act) { return cable(act.machine, true); }
     Status operator()(const CutNetwork& act) {

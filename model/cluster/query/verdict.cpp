@@ -2,6 +2,7 @@
 
 #include "api/kinds/pod.h"
 #include "cluster/world.h"
+#include "node/kubelet.h"
 #include "scheduler/explain/cluster_input.h"
 
 #include <algorithm>

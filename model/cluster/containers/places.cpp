@@ -1,0 +1,28 @@
+#include "cluster/containers/places.h"
+
+#include "api/kinds/pod.h"
+
+namespace maqueta::cluster {
+
+PodPlace findPod(const World& world, std::string_view ns, std::string_view name) {
+    PodPlace found;
+    const auto take = [&](network::MachineId machine, const node::PodRecord& record) {
+        found = {machine, &record, world.runtime(machine).sandboxOf(record)};
+    };
+    const store::Root root = world.storeRoot();
+    if (const auto* entry = root.table.find(api::keyOf(api::Kind::Pod, ns, name))) {
+        const auto& pod = api::objectAs<api::Pod>(*entry->value);
+        if (const network::MachineId machine = world.findMachine(pod.nodeName); machine.valid())
+            if (const node::PodRecord* record = world.runtime(machine).find(pod.meta.uid))
+                take(machine, *record);
+        return found;
+    }
+    for (std::uint32_t i = 0; i < world.machineCount(); ++i)
+        for (const auto& record : world.runtime({i}).pods())
+            if (record->name == name && record->ns == ns &&
+                (!found.record || record->sandboxSince > found.record->sandboxSince))
+                take({i}, *record);
+    return found;
+}
+
+} // namespace maqueta::cluster

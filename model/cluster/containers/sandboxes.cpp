@@ -1,0 +1,68 @@
+#include "cluster/containers/sandboxes.h"
+
+#include "cluster/containers/exchanges.h"
+#include "cluster/parts.h"
+
+namespace maqueta::cluster {
+
+shell::Host Sandboxes::hostOn(network::MachineId machine) {
+    return {now(), w_.localTime(machine), w_.volumes_};
+}
+
+node::Inside& Sandboxes::insideAt(SandboxPlace place) {
+    return w_.runtimes_.write(place.machine.value).write().editInside(place.inside);
+}
+
+shell::Sandbox& Sandboxes::edit(SandboxPlace place) {
+    return insideAt(place).sandbox;
+}
+
+void Sandboxes::plan(SandboxPlace place, node::Inside& inside, sim::Time at) {
+    if (at >= inside.wakeAt) return;
+    inside.wakeAt = at;
+    w_.queue_.push({.at = at,
+                    .target = place.machine.value,
+                    .kind = static_cast<std::uint16_t>(World::EventKind::SandboxWakes),
+                    .payload = static_cast<std::uint64_t>(place.inside)});
+}
+
+void Sandboxes::wake(SandboxPlace place) {
+    plan(place, insideAt(place), now());
+}
+
+void Sandboxes::onWake(SandboxPlace place) {
+    const std::vector<node::Inside>& all = w_.runtime(place.machine).insides();
+    const auto number = static_cast<std::size_t>(place.inside);
+    if (number >= all.size() || all[number].wakeAt > now()) return;
+    insideAt(place).wakeAt = sim::Time::never();
+    run(place);
+}
+
+void Sandboxes::run(SandboxPlace place) {
+    node::Inside& inside = insideAt(place);
+    if (inside.uid.empty() || !w_.machine(place.machine).on) return;
+    std::vector<shell::Effect> effects;
+    plan(place, inside, inside.sandbox.run(hostOn(place.machine), effects));
+    if (effects.empty()) return;
+    const base::Text uid = inside.uid;
+    for (const shell::Effect& effect : effects) handOn(place, uid, effect);
+}
+
+void Sandboxes::handOn(SandboxPlace place, const base::Text& uid, const shell::Effect& effect) {
+    if (const auto* dialed = std::get_if<shell::effect::Dialed>(&effect))
+        return step_.exchanges().dial(place, *dialed);
+    if (const auto* replied = std::get_if<shell::effect::Replied>(&effect))
+        return step_.exchanges().replied(place, *replied);
+    if (const auto* exited = std::get_if<shell::effect::Exited>(&effect))
+        w_.fingerprint_.add(static_cast<std::uint64_t>(exited->status));
+    if (!w_.runtimes_.write(place.machine.value)
+             .write()
+             .take(uid, effect, w_.localTime(place.machine)))
+        return;
+    supervisor().withKubelet(
+        place.machine, [&](node::Kubelet& kubelet, node::Runtime& runtime, KubeletOutbox& out) {
+            kubelet.onSandbox(uid, effect, runtime, out);
+        });
+}
+
+} // namespace maqueta::cluster

@@ -1,0 +1,35 @@
+// Sandboxes runs the insides of pods, and hands on what comes of it. They belong to their machine,
+// so they go on while its kubelet is down.
+#pragma once
+
+#include "cluster/containers/places.h"
+#include "cluster/step.h"
+
+namespace maqueta::cluster {
+
+class Sandboxes final : public StepPart {
+public:
+    using StepPart::StepPart;
+
+    shell::Host hostOn(network::MachineId machine);
+    // The reference holds until the next run. Whoever changes the sandbox calls wake() or run().
+    shell::Sandbox& edit(SandboxPlace place);
+    void wake(SandboxPlace place); // It runs in an event of its own, at this moment.
+    void run(SandboxPlace place);
+    void onWake(SandboxPlace place);
+
+    // These acts are in sandboxes_acts.cpp.
+    base::Status exec(const ExecInContainer& act);
+    base::Status write(const WriteToContainer& act);
+
+private:
+    node::Inside& insideAt(SandboxPlace place);
+    void plan(SandboxPlace place, node::Inside& inside, sim::Time at);
+    void handOn(SandboxPlace place, const base::Text& uid, const shell::Effect& effect);
+};
+
+inline Sandboxes Step::sandboxes() {
+    return Sandboxes(*this);
+}
+
+} // namespace maqueta::cluster

@@ -1,0 +1,38 @@
+// The catalogue holds what the model knows of well-known images: what they run, their files, and
+// which versions exist. It is data, and the same for every world.
+#pragma once
+
+#include "shell/net/http.h"
+#include "shell/process/environment.h"
+#include "shell/process/program.h"
+
+#include <optional>
+
+namespace maqueta::images {
+
+// The fields are those of an image's configuration in OCI.
+struct ImageConfig {
+    const shell::RootImage* root = nullptr;
+    bool known = false; // Otherwise it has every applet, and the model assumes what it runs.
+    shell::Words entrypoint = {};
+    shell::Words cmd = {};
+    shell::Environment environment = {};
+    std::string workingDir = "/";
+    std::string user = {}; // It is a name or "UID[:GID]". Without one, root runs it.
+    shell::Signal stopSignal = shell::Signal::Term;
+};
+
+// Takes a reference as a pod has it: "nginx", "docker.io/library/nginx:1.27-alpine".
+ImageConfig configOf(std::string_view reference);
+// Returns what every image has that the catalogue lacks.
+ImageConfig unknownImage();
+bool isKnown(std::string_view reference);
+
+// Returns why the catalogue holds that no registry has this image, in one sentence for an event.
+// It is empty for an image that exists or may exist.
+std::string whyNotPublished(std::string_view reference);
+
+// A program that the model assumes answers every request with this page.
+shell::http::Response standInPage(std::string_view pod, std::string_view image);
+
+} // namespace maqueta::images

@@ -1,0 +1,249 @@
+#include "shell/files/file_system.h"
+
+#include "shell/files/node.h"
+#include "shell/limits.h"
+
+namespace maqueta::shell {
+namespace {
+
+constexpr std::uint16_t setGidBit = 02000;
+constexpr std::uint16_t stickyBit = 01000;
+constexpr std::int64_t folderBytes = 4096;
+
+} // namespace
+
+Expected<Stat> FileSystem::stat(std::string_view path, Links links) const {
+    const Expected<Node> node = existing(path, links);
+    if (!node) return node.error;
+    const auto size = static_cast<std::int64_t>(node->is(FileType::Device) ? 0 : node->size());
+    return Stat{*node->attributes, node->is(FileType::Directory) ? folderBytes : size};
+}
+
+Errno FileSystem::access(std::string_view path, Access wanted) const {
+    const Expected<Node> node = existing(path, Links::Follow);
+    if (!node) return node.error;
+    if (wanted == Access::Write && isReadOnly(node->mount) && !node->is(FileType::Device))
+        return Errno::ReadOnly;
+    return allows(*node->attributes, wanted) ? Errno::None : Errno::Denied;
+}
+
+Expected<std::string> FileSystem::read(std::string_view path, std::size_t from,
+                                       std::size_t most) const {
+    const Expected<Node> node = existing(path, Links::Follow);
+    if (!node) return node.error;
+    if (!allows(*node->attributes, Access::Read)) return Errno::Denied;
+    if (node->is(FileType::Directory)) return Errno::IsDirectory;
+    return node->is(FileType::Device) ? std::string() : node->content(from, most);
+}
+
+Expected<std::string> FileSystem::contentOf(std::string_view path, FileType type,
+                                            Links links) const {
+    const Expected<Node> node = existing(path, links);
+    if (!node) return node.error;
+    if (!node->is(type)) return Errno::Invalid;
+    return node->content();
+}
+
+Expected<std::vector<std::string>> FileSystem::list(std::string_view path) const {
+    const Expected<Node> node = existing(path, Links::Follow);
+    if (!node) return node.error;
+    if (!node->is(FileType::Directory)) return Errno::NotDirectory;
+    if (!allows(*node->attributes, Access::Read)) return Errno::Denied;
+    return namesIn(*node);
+}
+
+Expected<std::string> FileSystem::realPath(std::string_view path) const {
+    const Expected<Node> node = resolve(path, Links::Follow);
+    if (!node) return node.error;
+    return node->path;
+}
+
+std::string FileSystem::plainPath(std::string_view path) const {
+    const std::string whole = absolutePath(p_.workingDir, path.substr(0, limits::pathBytes));
+    std::string_view known = whole;
+    while (known != "/" && !realPath(known)) known = folderOf(known);
+    return absolutePath(*realPath(known), "./" + whole.substr(known.size()));
+}
+
+std::vector<DiskUse> FileSystem::disks() const {
+    std::vector<DiskUse> all{{"/", p_.changed.bytes(), p_.changed.capacity(), p_.readOnlyRoot}};
+    for (const Mount& mount : p_.mounts) {
+        const Tree& tree = treeOf(&mount);
+        all.push_back({mount.path, tree.bytes(), tree.capacity(), mount.readOnly});
+    }
+    return all;
+}
+
+bool FileSystem::isReadOnly(const Mount* mount) const {
+    return mount ? mount->readOnly : p_.readOnlyRoot;
+}
+
+Tree& FileSystem::editTree(const Mount* mount) {
+    ++p_.marks.writes;
+    return mount ? (mount->outside ? p_.outside : p_.ofPod).write(mount->volume) : p_.changed;
+}
+
+Errno FileSystem::store(const Node& node, File file) {
+    Tree& tree = editTree(node.mount);
+    // The folders of a subPath exist as soon as something is in them.
+    const bool fits = node.mount && node.key() != "/"
+                          ? tree.putWithFolders(node.key(), std::move(file))
+                          : tree.put(node.key(), std::move(file));
+    return fits ? Errno::None : Errno::NoSpace;
+}
+
+void FileSystem::drop(const Node& node) {
+    if (node.ofImage)
+        editTree(node.mount).put(node.key(), {{FileType::Whiteout}});
+    else
+        editTree(node.mount).erase(node.key());
+}
+
+// Making, removing and renaming change the folder, so its rights decide.
+Errno FileSystem::mayChangeEntry(const Node& node) const {
+    if (node.isMountPoint() || node.path == "/") return Errno::Busy;
+    if (isReadOnly(node.mount)) return Errno::ReadOnly;
+    const Node folder = nodeAt(std::string(folderOf(node.path)));
+    if (!allows(*folder.attributes, Access::Write)) return Errno::Denied;
+    const bool foreign = node.attributes && p_.user.uid != 0 &&
+                         node.attributes->uid != p_.user.uid &&
+                         folder.attributes->uid != p_.user.uid;
+    return foreign && folder.attributes->mode & stickyBit ? Errno::NotPermitted : Errno::None;
+}
+
+Errno FileSystem::create(const Node& node, FileType type, std::uint16_t mode,
+                         std::string_view content) {
+    if (node.attributes) return Errno::Exists;
+    if (const Errno why = mayChangeEntry(node); why != Errno::None) return why;
+    File file{{type, mode, p_.user.uid, p_.user.gid, p_.now}, Bytes(content)};
+    if (type != FileType::Link) file.mode = static_cast<std::uint16_t>(mode & ~p_.umask);
+    // That is how fsGroup reaches the files which a pod makes.
+    if (const Attributes folder = *nodeAt(std::string(folderOf(node.path))).attributes;
+        folder.mode & setGidBit) {
+        file.gid = folder.gid;
+        if (type == FileType::Directory) file.mode |= setGidBit;
+    }
+    return store(node, std::move(file));
+}
+
+Errno FileSystem::change(std::string_view path, std::string_view bytes, bool truncates) {
+    const Expected<Node> node = resolve(path, Links::Follow);
+    if (!node) return node.error;
+    if (node->is(FileType::Device)) return Errno::None;
+    if (node->is(FileType::Directory) || path.ends_with('/')) return Errno::IsDirectory;
+    Errno why = Errno::None;
+    if (!node->attributes)
+        why = create(*node, FileType::Regular, 0666, {});
+    else if (isReadOnly(node->mount))
+        why = Errno::ReadOnly;
+    else if (!allows(*node->attributes, Access::Write))
+        why = Errno::Denied;
+    else if (truncates || !node->file)
+        why = store(*node, truncates ? File{*node->attributes} : node->copy());
+    if (why != Errno::None) return why;
+    return editTree(node->mount).append(node->key(), bytes, p_.now) ? Errno::None : Errno::NoSpace;
+}
+
+Errno FileSystem::touch(std::string_view path) {
+    const Expected<Node> node = resolve(path, Links::Follow);
+    if (!node || !node->is(FileType::Directory)) return append(path, {});
+    if (const Errno why = access(path, Access::Write); why != Errno::None) return why;
+    File folder = node->copy();
+    folder.modified = p_.now;
+    return store(*node, std::move(folder));
+}
+
+Errno FileSystem::makeDirectory(std::string_view path, std::uint16_t mode) {
+    const Expected<Node> node = resolve(path, Links::Keep);
+    return node ? create(*node, FileType::Directory, mode, {}) : node.error;
+}
+
+Errno FileSystem::makeDirectories(std::string_view path) {
+    if (path.empty()) return Errno::NoEntry;
+    for (std::size_t end = 0; end != std::string_view::npos;) {
+        end = path.find('/', end + 1);
+        const std::string_view part = path.substr(0, end);
+        const Expected<Stat> found = stat(part);
+        if (found && found->type == FileType::Directory) continue;
+        if (found && end != std::string_view::npos) return Errno::NotDirectory;
+        if (const Errno why = makeDirectory(part); why != Errno::None) return why;
+    }
+    return Errno::None;
+}
+
+Errno FileSystem::makeLink(std::string_view target, std::string_view path) {
+    if (target.empty()) return Errno::NoEntry;
+    const Expected<Node> node = resolve(path, Links::Keep);
+    return node ? create(*node, FileType::Link, 0777, target) : node.error;
+}
+
+Errno FileSystem::remove(std::string_view path) {
+    const Expected<Node> node = existing(path, Links::Keep);
+    if (!node) return node.error;
+    if (const Errno why = mayChangeEntry(*node); why != Errno::None) return why;
+    if (node->is(FileType::Directory) && !namesIn(*node).empty()) return Errno::NotEmpty;
+    drop(*node);
+    return Errno::None;
+}
+
+Errno FileSystem::rename(std::string_view from, std::string_view to) {
+    const Expected<Node> source = existing(from, Links::Keep);
+    if (!source) return source.error;
+    const Expected<Node> target = resolve(to, Links::Keep);
+    if (!target) return target.error;
+    if (source->path == target->path) return Errno::None;
+    if (isWithin(target->path, source->path)) return Errno::Invalid;
+    for (const Node* node : {&*source, &*target})
+        if (const Errno why = mayChangeEntry(*node); why != Errno::None) return why;
+    const bool folder = source->is(FileType::Directory);
+    if (target->attributes && target->is(FileType::Directory) != folder)
+        return folder ? Errno::NotDirectory : Errno::IsDirectory;
+    if (target->attributes && folder && !namesIn(*target).empty()) return Errno::NotEmpty;
+    return moveEntry(source->path, target->path);
+}
+
+// A file leaves before it arrives, so a full disk can still rename.
+Errno FileSystem::moveEntry(const std::string& from, const std::string& to) {
+    const Node source = nodeAt(from);
+    if (source.isMountPoint()) return Errno::Busy;
+    if (to.size() > limits::pathBytes) return Errno::NameTooLong;
+    const File file = source.copy();
+    const bool folder = file.type == FileType::Directory;
+    const std::vector<std::string> names = folder ? namesIn(source) : std::vector<std::string>();
+    if (!folder) drop(source);
+    if (const Errno why = store(nodeAt(to), file); why != Errno::None) {
+        if (!folder) store(nodeAt(from), file);
+        return why;
+    }
+    for (const std::string& name : names)
+        if (const Errno why = moveEntry(pathIn(from, name), pathIn(to, name)); why != Errno::None)
+            return why;
+    if (folder) drop(nodeAt(from));
+    return Errno::None;
+}
+
+Errno FileSystem::setMode(std::string_view path, std::uint16_t mode) {
+    const Expected<Node> node = existing(path, Links::Follow);
+    if (!node) return node.error;
+    if (isReadOnly(node->mount)) return Errno::ReadOnly;
+    if (p_.user.uid != 0 && p_.user.uid != node->attributes->uid) return Errno::NotPermitted;
+    File file = node->copy();
+    file.mode = mode & 07777U;
+    return store(*node, std::move(file));
+}
+
+Errno FileSystem::setOwner(std::string_view path, std::optional<std::uint32_t> uid,
+                           std::optional<std::uint32_t> gid) {
+    const Expected<Node> node = existing(path, Links::Follow);
+    if (!node) return node.error;
+    if (isReadOnly(node->mount)) return Errno::ReadOnly;
+    File file = node->copy();
+    const bool ownChoice = p_.user.uid == file.uid && uid.value_or(file.uid) == file.uid &&
+                           (!gid || *gid == file.gid || p_.user.isIn(*gid));
+    if (p_.user.uid != 0 && !ownChoice) return Errno::NotPermitted;
+    file.uid = uid.value_or(file.uid);
+    file.gid = gid.value_or(file.gid);
+    return store(*node, std::move(file));
+}
+
+} // namespace maqueta::shell

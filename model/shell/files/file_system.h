@@ -1,0 +1,141 @@
+// A FileSystem shows one process its files: the image, what the container has changed, and the
+// mounts. It follows links and checks rights. It owns nothing and lives for one step.
+#pragma once
+
+#include "shell/errno.h"
+#include "shell/files/tree.h"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <optional>
+
+namespace maqueta::shell {
+
+struct User {
+    std::uint32_t uid = 0;
+    std::uint32_t gid = 0;
+    std::vector<std::uint32_t> groups = {}; // These come besides gid, as fsGroup does.
+
+    bool isIn(std::uint32_t group) const {
+        return group == gid || std::ranges::count(groups, group) > 0;
+    }
+};
+
+inline const User rootUser;
+
+// An image's files never change, so all containers and threads share them.
+struct ImageFile : Attributes {
+    std::string content = {};
+};
+using ImageFiles = std::map<std::string, ImageFile, std::less<>>; // Every folder has an entry.
+
+struct Mount {
+    std::string path; // It is absolute.
+    Text volume;
+    std::string subPath = {}; // It is a path in the volume, such as "/conf/app.ini", or empty.
+    bool readOnly = false;
+    bool outside = false; // The volume outlives the pod, as that of a claim does.
+};
+
+struct Stat : Attributes {
+    std::int64_t size = 0;
+};
+
+enum class Access : std::uint8_t { Execute = 1, Write = 2, Read = 4 };
+enum class Links : bool { Keep, Follow };
+
+struct DiskUse {
+    std::string mountPoint;
+    std::int64_t used = 0;
+    std::int64_t capacity = 0;
+    bool readOnly = false;
+};
+
+// Joins the two, and removes "." and ".." without a look at any file.
+std::string absolutePath(std::string_view folder, std::string_view path);
+std::string pathIn(std::string_view folder, std::string_view name);
+bool isWithin(std::string_view path, std::string_view folder); // A folder is within itself.
+std::string_view baseName(std::string_view path);
+std::string_view folderOf(std::string_view path);
+
+class FileSystem {
+public:
+    struct Marks {
+        std::uint64_t writes = 0;
+        bool sawOutside = false;
+    };
+    struct Parts {
+        const ImageFiles& image;
+        Tree& changed;
+        const std::vector<Mount>& mounts;
+        Volumes& ofPod;
+        Volumes& outside;
+        const User& user;
+        std::string_view workingDir;
+        sim::Time now;
+        Marks& marks;
+        bool readOnlyRoot = false;
+        std::uint16_t umask = 022;
+    };
+    explicit FileSystem(const Parts& parts) : p_(parts) {}
+
+    // Paths may be relative to the working folder.
+    Expected<Stat> stat(std::string_view path, Links links = Links::Follow) const;
+    Errno access(std::string_view path, Access wanted) const;
+    Expected<std::string> read(std::string_view path, std::size_t from = 0,
+                               std::size_t most = std::string::npos) const;
+    // Returns the names in order, without "." and "..".
+    Expected<std::vector<std::string>> list(std::string_view path) const;
+    Expected<std::string> readLink(std::string_view path) const {
+        return contentOf(path, FileType::Link, Links::Keep);
+    }
+    // Only a descriptor reaches a device. read() finds it empty, and what write() gives it is lost.
+    Expected<std::string> deviceAt(std::string_view path) const {
+        return contentOf(path, FileType::Device, Links::Follow);
+    }
+    // The last name need not exist.
+    Expected<std::string> realPath(std::string_view path) const;
+    std::string plainPath(std::string_view path) const; // It follows links as far as they lead.
+    std::vector<DiskUse> disks() const;
+
+    // These make the file where it is missing. One that does not fit fills the disk.
+    Errno write(std::string_view path, std::string_view content) {
+        return change(path, content, true);
+    }
+    Errno append(std::string_view path, std::string_view more) { return change(path, more, false); }
+    Errno touch(std::string_view path);
+    Errno makeDirectory(std::string_view path, std::uint16_t mode = 0777);
+    Errno makeDirectories(std::string_view path); // It works as `mkdir -p` does.
+    Errno makeLink(std::string_view target, std::string_view path);
+    Errno remove(std::string_view path); // It takes a file, a link or an empty folder.
+    Errno rename(std::string_view from, std::string_view to); // It also crosses mounts.
+    Errno setMode(std::string_view path, std::uint16_t mode);
+    Errno setOwner(std::string_view path, std::optional<std::uint32_t> uid,
+                   std::optional<std::uint32_t> gid);
+
+private:
+    struct Node;
+    // These are in paths.cpp.
+    const Mount* mountOver(std::string_view path) const;
+    const Tree& treeOf(const Mount* mount) const;
+    Node nodeAt(std::string path) const;
+    Expected<Node> resolve(std::string_view path, Links links) const;
+    Expected<Node> existing(std::string_view path, Links links) const;
+    std::vector<std::string> namesIn(const Node& folder) const;
+    bool allows(const Attributes& file, Access wanted) const;
+
+    Expected<std::string> contentOf(std::string_view path, FileType type, Links links) const;
+    bool isReadOnly(const Mount* mount) const;
+    Tree& editTree(const Mount* mount);
+    Errno change(std::string_view path, std::string_view bytes, bool truncates);
+    Errno mayChangeEntry(const Node& node) const;
+    Errno create(const Node& node, FileType type, std::uint16_t mode, std::string_view content);
+    Errno store(const Node& node, File file);
+    Errno moveEntry(const std::string& from, const std::string& to);
+    void drop(const Node& node);
+
+    Parts p_;
+};
+
+} // namespace maqueta::shell

@@ -1,0 +1,80 @@
+#include "shell/files/tree.h"
+
+#include "shell/files/file_system.h"
+#include "shell/limits.h"
+
+#include <algorithm>
+
+namespace maqueta::shell {
+
+void Bytes::append(std::string_view more) {
+    while (!more.empty()) {
+        Rep& rep = rep_.write();
+        const std::size_t fits = std::min(more.size(), blockBytes - rep.tail.size());
+        rep.tail.append(more.substr(0, fits));
+        more.remove_prefix(fits);
+        if (rep.tail.size() < blockBytes) return;
+        // A file of zeros or of one repeated line then takes no memory.
+        const bool repeats = !rep.blocks.empty() && rep.blocks.back() == rep.tail;
+        rep.blocks.push_back(repeats ? rep.blocks.back() : Text(rep.tail));
+        rep.tail.clear();
+    }
+}
+
+std::string Bytes::read(std::size_t from, std::size_t most) const {
+    std::string content;
+    while (from < size() && content.size() < most) {
+        const std::size_t number = from / blockBytes;
+        const std::string_view block =
+            number < rep_->blocks.size() ? rep_->blocks[number].view() : rep_->tail;
+        const std::string_view part = block.substr(from % blockBytes, most - content.size());
+        content += part;
+        from += part.size();
+    }
+    return content;
+}
+
+Tree::Tree() : capacity_(limits::treeBytes) {}
+
+void Tree::setCapacity(std::int64_t bytes) {
+    capacity_ = std::clamp<std::int64_t>(bytes, 0, limits::treeBytes);
+}
+
+bool Tree::put(std::string_view path, File file) {
+    const File* old = find(path);
+    const std::int64_t more = static_cast<std::int64_t>(file.content.size()) -
+                              static_cast<std::int64_t>(old ? old->content.size() : 0);
+    // Removing a file of the image must work on a full disk, too.
+    const bool needsEntry = !old && file.type != FileType::Whiteout;
+    if ((more > 0 && bytes_ + more > capacity_) ||
+        (needsEntry && files_.size() >= limits::treeFiles))
+        return false;
+    files_.set(Text(path), std::move(file));
+    bytes_ += more;
+    return true;
+}
+
+bool Tree::putWithFolders(std::string_view path, File file) {
+    const File folder{{FileType::Directory, 0755, 0, 0, file.modified}};
+    for (std::string_view above = folderOf(path); above != "/" && !find(above);
+         above = folderOf(above))
+        if (!put(above, folder)) return false;
+    return put(path, std::move(file));
+}
+
+bool Tree::append(std::string_view path, std::string_view more, sim::Time now) {
+    const auto room = static_cast<std::size_t>(std::max<std::int64_t>(capacity_ - bytes_, 0));
+    const std::string_view fits = more.substr(0, room);
+    File& file = files_.write(Text(files_.keyOf(path)));
+    file.content.append(fits);
+    file.modified = now;
+    bytes_ += std::ssize(fits);
+    return fits.size() == more.size();
+}
+
+void Tree::erase(std::string_view path) {
+    if (const File* old = find(path)) bytes_ -= static_cast<std::int64_t>(old->content.size());
+    files_.erase(path);
+}
+
+} // namespace maqueta::shell

@@ -1,0 +1,31 @@
+#include "shell/process/environment.h"
+
+namespace maqueta::shell {
+
+const std::string* Environment::find(std::string_view name) const {
+    for (const auto& [its, value] : *variables_)
+        if (its == name) return &value;
+    return nullptr;
+}
+
+std::string_view Environment::value(std::string_view name) const {
+    const std::string* found = find(name);
+    return found ? std::string_view(*found) : std::string_view();
+}
+
+void Environment::set(std::string_view name, std::string value) {
+    Variables& all = variables_.write();
+    for (auto& [its, old] : all)
+        if (its == name) {
+            old = std::move(value);
+            return;
+        }
+    all.emplace_back(name, std::move(value));
+}
+
+void Environment::erase(std::string_view name) {
+    if (find(name))
+        std::erase_if(variables_.write(), [&](const auto& one) { return one.first == name; });
+}
+
+} // namespace maqueta::shell

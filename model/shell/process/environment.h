@@ -1,0 +1,29 @@
+// A process has these variables. Its children share them until one of them changes something.
+#pragma once
+
+#include "sim/cow.h"
+
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace maqueta::shell {
+
+using Words = std::vector<std::string>;
+
+class Environment {
+public:
+    using Variables = std::vector<std::pair<std::string, std::string>>;
+
+    const std::string* find(std::string_view name) const;
+    std::string_view value(std::string_view name) const; // It is empty when there is none.
+    void set(std::string_view name, std::string value);
+    void erase(std::string_view name);
+    const Variables& all() const { return *variables_; } // They keep the order in which they came.
+
+private:
+    sim::Cow<Variables> variables_;
+};
+
+} // namespace maqueta::shell

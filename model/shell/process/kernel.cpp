@@ -1,0 +1,188 @@
+#include "shell/process/kernel.h"
+
+#include <algorithm>
+
+namespace maqueta::shell {
+namespace {
+
+constexpr sim::Duration stepTime = sim::seconds(1) / limits::stepsPerSecond;
+constexpr sim::Duration busyPause = sim::seconds(1);
+constexpr sim::Duration measuringTime = sim::seconds(5);
+constexpr std::int32_t oneCore = 1000;
+
+} // namespace
+
+std::optional<std::size_t> SandboxState::indexOf(std::string_view container) const {
+    for (std::size_t i = 0; i < containers.size(); ++i)
+        if (containers[i].config->name == container) return i;
+    return std::nullopt;
+}
+
+SessionState* SandboxState::session(SessionNumber number) {
+    const auto found = std::ranges::find(sessions, number, &SessionState::number);
+    return found == sessions.end() ? nullptr : &*found;
+}
+
+SessionState* SandboxState::session(std::string_view id) {
+    for (SessionState& one : sessions)
+        if (one.id == id) return &one;
+    return nullptr;
+}
+
+bool SandboxState::seeEachOther(const Process& a, const Process& b) const {
+    return groups[a.container].pidSpace == groups[b.container].pidSpace;
+}
+
+void SandboxState::tellChange() {
+    if (std::exchange(watched, false)) effects.emplace_back(effect::Changed{});
+}
+
+FileSystem Kernel::filesOf(std::size_t container, const User& user, std::string_view workingDir,
+                           std::uint16_t umask) const {
+    ContainerState& its = state.containers[container];
+    return FileSystem({its.config->root->files, its.changed, its.config->mounts, state.volumes,
+                       host.volumes, user, workingDir, host.date, state.marks,
+                       its.config->readOnlyRoot, umask});
+}
+
+void Kernel::lookedOutside(const Process& process) {
+    if (SessionState* session = state.session(process.session)) session->lookedOutside = true;
+}
+
+void Kernel::earnSteps() {
+    const std::int64_t earned = (host.now - state.earnedUntil).ns / stepTime.ns;
+    state.earnedUntil = state.earnedUntil + stepTime * earned;
+    state.steps = std::clamp(state.steps + earned, -limits::savedSteps, limits::savedSteps);
+}
+
+bool Kernel::isDue(Process& process) const {
+    if (!process.lives()) return false;
+    if (process.status) return true;
+    if (process.fullPipe != notOpen) {
+        const OpenFile& end = state.open[static_cast<std::size_t>(process.fullPipe)];
+        if (end.kind == OpenFile::Kind::PipeToWrite && end.otherEnd != notOpen &&
+            state.open[static_cast<std::size_t>(end.otherEnd)].pipe.waiting().size() >
+                limits::pipeBytes)
+            return false;
+        process.fullPipe = notOpen;
+    }
+    return process.state == Process::State::Ready || process.until <= host.now ||
+           process.seenChanges != state.changes();
+}
+
+void Kernel::step(Process& process) {
+    if (process.status) return state.exit(process, *process.status);
+    --state.steps;
+    process.readsInput = false;
+    const std::uint64_t writes = state.marks.writes;
+    const bool byItsTimer = process.state == Process::State::Waiting && process.until <= host.now;
+    System system(*this, process);
+    Next next = process.program ? process.program->step(system) : Next::exit(process.run(system));
+    if (std::exchange(process.replaced, false)) next = Next::go();
+    replacedProgram = {};
+    if (std::exchange(state.marks.sawOutside, false)) lookedOutside(process);
+    if (state.marks.writes != writes || (byItsTimer && !process.sockets->ports.empty()))
+        state.tellChange();
+    if (SessionState* session =
+            std::exchange(metUnknown, false) ? state.session(process.session) : nullptr)
+        return assume(process, *session);
+    if (process.status || next.kind == Next::Kind::Exit)
+        return state.exit(process, process.status.value_or(next.status & 0xff));
+    process.state = next.kind == Next::Kind::Go ? Process::State::Ready : Process::State::Waiting;
+    process.until = next.until;
+    process.seenChanges = state.changes();
+}
+
+// The model cannot say how this command would go on, so it does not go on.
+void Kernel::assume(Process& process, SessionState& session) {
+    const std::size_t container = process.container;
+    for (Process& other : state.processes) {
+        if (other.session != session.number || other.state == Process::State::Gone) continue;
+        state.dismantle(other);
+        if (other.parent == 0 && session.ownOfContainer) assumeRunning(other);
+    }
+    if (!session.ownOfContainer) return state.endSession(session, 0);
+    session.output.add(host.now, Channel::Err,
+                       "[model] The model does not know " + session.unknown +
+                           ". It assumes that this container does its work.\n",
+                       limits::logBytes);
+    state.effects.emplace_back(
+        effect::Assumed{state.containers[container].config->name, session.unknown});
+}
+
+sim::Time Kernel::run() {
+    earnSteps();
+    for (std::size_t i = 0; i < state.groups.size(); ++i)
+        if (state.groups[i].killAt <= host.now) state.stopContainer(i, statusOf(Signal::Kill));
+    bool exhausted = false;
+    for (bool moved = true; moved;) {
+        moved = false;
+        // A round is never cut short, so no process starves beside one that is busy.
+        const bool hasSteps = state.steps > 0;
+        for (Process& process : state.processes) {
+            if (!isDue(process)) continue;
+            exhausted = !hasSteps;
+            if (exhausted && !process.status) continue;
+            step(process);
+            moved = true;
+        }
+        state.processes.remove_if([](const Process& p) { return p.state == Process::State::Gone; });
+    }
+    for (std::size_t i = 0; i < state.groups.size(); ++i) account(i, exhausted);
+    for (SessionState& session : state.sessions)
+        session.awaitsInput = std::ranges::any_of(state.processes, [&](const Process& p) {
+            return p.readsInput && p.session == session.number && p.lives();
+        });
+    return nextWake(exhausted);
+}
+
+// Tells what a container uses, and ends one that is beyond its memory.
+void Kernel::account(std::size_t container, bool exhausted) {
+    if (!state.containers[container].running) return;
+    ControlGroup& group = state.groups[container];
+    if (const sim::Duration passed = host.now - group.measuredFrom; passed >= measuringTime) {
+        group.computeMilli = static_cast<std::int32_t>(
+            std::min<std::int64_t>(group.computed.ns / (passed.ns / oneCore), oneCore));
+        group.computed = {};
+        group.measuredFrom = host.now;
+    }
+    std::int64_t cpu = group.computeMilli, memory = 0;
+    bool busy = false;
+    for (Process& process : state.processes) {
+        if (process.container != container || !process.lives()) continue;
+        busy = busy || (exhausted && isDue(process));
+        cpu += process.cpuMilli;
+        memory += process.memoryBytes;
+    }
+    if (busy) cpu = std::max<std::int64_t>(cpu, oneCore);
+    if (cpu == group.toldCpuMilli && memory == group.toldMemoryBytes) return;
+    const ContainerConfig& config = *state.containers[container].config;
+    if (config.memoryLimitBytes > 0 && memory > config.memoryLimitBytes) {
+        state.stopContainer(container, statusOf(Signal::Kill));
+        state.effects.emplace_back(effect::Exited{config.name, statusOf(Signal::Kill), true});
+        return;
+    }
+    cpu = std::min<std::int64_t>(cpu, config.cpuLimitMilli > 0 ? config.cpuLimitMilli : INT32_MAX);
+    if (cpu == group.toldCpuMilli && memory == group.toldMemoryBytes) return;
+    group.toldCpuMilli = static_cast<std::int32_t>(cpu);
+    group.toldMemoryBytes = memory;
+    state.effects.emplace_back(effect::Used{config.name, group.toldCpuMilli, memory});
+}
+
+sim::Time Kernel::nextWake(bool exhausted) const {
+    sim::Time next = sim::Time::never();
+    for (std::size_t i = 0; i < state.groups.size(); ++i) {
+        const ControlGroup& group = state.groups[i];
+        if (!state.containers[i].running) continue;
+        next = std::min(next, group.killAt);
+        if (group.computed.ns > 0 || group.computeMilli > 0)
+            next = std::min(next, group.measuredFrom + measuringTime);
+    }
+    if (exhausted) return std::min(next, host.now + busyPause + stepTime * -state.steps);
+    for (const Process& process : state.processes)
+        if (process.state == Process::State::Waiting && process.until > host.now)
+            next = std::min(next, process.until);
+    return next;
+}
+
+} // namespace maqueta::shell

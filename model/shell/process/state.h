@@ -1,0 +1,188 @@
+// These structs hold all that a sandbox consists of. Only the kernel's own files read them.
+#pragma once
+
+#include "shell/limits.h"
+#include "shell/process/system.h"
+#include "shell/sandbox.h"
+#include "sim/rng.h"
+
+#include <array>
+#include <list>
+
+namespace maqueta::shell {
+
+// It owns a program, and copies it with itself.
+class OwnedProgram {
+public:
+    OwnedProgram() = default;
+    OwnedProgram(std::unique_ptr<Program> program) : program_(std::move(program)) {}
+    OwnedProgram(const OwnedProgram& other) : program_(other ? other->clone() : nullptr) {}
+    OwnedProgram(OwnedProgram&&) noexcept = default;
+    OwnedProgram& operator=(const OwnedProgram& other) { return *this = OwnedProgram(other); }
+    OwnedProgram& operator=(OwnedProgram&&) noexcept = default;
+    ~OwnedProgram() = default;
+
+    explicit operator bool() const { return program_ != nullptr; }
+    Program* operator->() const { return program_.get(); }
+
+private:
+    std::unique_ptr<Program> program_;
+};
+
+// Bytes wait here for their reader.
+struct ByteQueue {
+    std::string bytes = {};
+    std::size_t taken = 0;
+
+    std::string_view waiting() const { return std::string_view(bytes).substr(taken); }
+    std::string take(std::size_t most);
+};
+
+using SessionNumber = std::uint32_t;
+using OpenNumber = std::int16_t;
+inline constexpr OpenNumber notOpen = -1;
+
+// Descriptors of several processes may name the same open file.
+struct OpenFile {
+    enum class Kind : std::uint8_t {
+        Null,
+        Zero,
+        Random,
+        FileToRead,
+        FileToWrite,
+        PipeToRead,
+        PipeToWrite,
+        SessionIn,
+        SessionOut,
+        SessionErr
+    } kind = Kind::Null;
+    std::int32_t users = 0; // Without any its place is free.
+    OpenNumber otherEnd = notOpen;
+    SessionNumber session = 0;
+    std::size_t container = 0; // The path leads through its files.
+    std::string path = {};
+    std::size_t offset = 0;
+    ByteQueue pipe = {};
+};
+
+struct SessionState : Session {
+    SessionNumber number = 0;
+    bool ownOfContainer = false;
+    bool ofPerson = false;
+    ByteQueue input = {};
+    bool inputEnded = false;
+    bool endsOneRead = false;
+};
+
+struct Listening {
+    std::uint16_t port = 0;
+    bool loopbackOnly = false;
+};
+
+// Few processes use the network, so the others do not carry this around.
+struct Sockets {
+    std::vector<Listening> ports;
+    std::vector<Incoming> backlog;
+    std::vector<Ticket> accepted;
+    std::map<Ticket, std::optional<DialResult>> dialed;
+};
+
+// A child starts with its parent's.
+struct Inherited {
+    std::size_t container = 0;
+    SessionNumber session = 0;
+    Environment environment = {};
+    sim::Cow<User> user = {};
+    Text workingDir = {};
+    std::uint16_t umask = 022;
+    bool background = false;
+};
+
+// Descriptors below this pass to children.
+inline constexpr int firstOwnDescriptor = 10;
+
+struct Process : Inherited {
+    Pid pid = 0;
+    Pid parent = 0; // A session's first process has none.
+    enum class State : std::uint8_t { Ready, Waiting, Zombie, Gone } state = State::Ready;
+    bool orphan = false;
+    bool readsInput = false;        // Its last step found its session's input empty.
+    bool replaced = false;          // It has called exec() in this step.
+    std::optional<int> status = {}; // It ends with this before its next step.
+    OpenNumber fullPipe = notOpen;
+    sim::Time until = sim::Time::never();
+    std::uint64_t seenChanges = 0;
+    int (*run)(System&) = nullptr;
+    OwnedProgram program = {};
+    Words args = {};
+    std::array<OpenNumber, limits::descriptors> descriptors = {};
+    sim::Time startedAt = {};
+    std::int32_t cpuMilli = 0;
+    std::int64_t memoryBytes = 0;
+    sim::Cow<Sockets> sockets = {};
+
+    bool lives() const { return state == State::Ready || state == State::Waiting; }
+};
+
+// The kernel keeps this beside each ContainerState.
+struct ControlGroup {
+    std::size_t pidSpace = 0; // The container of this index hands its process ids out.
+    Pid lastPid = 0;
+    sim::Time killAt = sim::Time::never();
+    // compute() has asked for `computed` since `measuredFrom`.
+    sim::Time freeAt = {};
+    sim::Time measuredFrom = {};
+    sim::Duration computed = {};
+    std::int32_t computeMilli = 0;
+    std::int32_t toldCpuMilli = 0;
+    std::int64_t toldMemoryBytes = 0;
+    // A loop asks for the same few programs. They are remembered until a file changes.
+    struct Found {
+        std::string name;
+        const Applet* applet = nullptr;
+    };
+    std::vector<Found> found = {};
+    std::string foundOnPath = {};
+    Text foundInDir = {};
+    std::uint32_t foundByUid = 0;
+    std::uint64_t foundAtWrites = 0;
+};
+
+struct SandboxState : base::RefCounted {
+    SandboxConfig config;
+    Volumes volumes;
+    std::vector<ContainerState> containers;
+    std::vector<ControlGroup> groups;
+    std::vector<SessionState> sessions;
+    std::list<Process> processes;
+    std::vector<OpenFile> open;
+    std::vector<Effect> effects; // The next run() hands them out.
+    sim::Rng rng = sim::Rng();
+    FileSystem::Marks marks;
+    std::uint64_t wakeUps = 0; // It counts all else for which a process may wait.
+    SessionNumber lastSession = 0;
+    Ticket lastTicket = 0;
+    std::int64_t steps = limits::savedSteps;
+    sim::Time earnedUntil;
+    bool watched = false;
+
+    std::uint64_t changes() const { return wakeUps + marks.writes; }
+    std::optional<std::size_t> indexOf(std::string_view container) const;
+    SessionState* session(SessionNumber number);
+    SessionState* session(std::string_view id);
+    bool seeEachOther(const Process& a, const Process& b) const;
+    void tellChange();
+
+    // These are in descriptors.cpp.
+    OpenNumber addOpenFile(OpenFile file);
+    void setDescriptor(Process& process, int descriptor, OpenNumber file);
+
+    // These are in signals.cpp.
+    void signal(Process& process, Signal signal);
+    void dismantle(Process& process); // It gives up all that it holds.
+    void exit(Process& process, int status);
+    void endSession(SessionState& session, int status);
+    void stopContainer(std::size_t container, int status);
+};
+
+} // namespace maqueta::shell

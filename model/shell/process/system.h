@@ -1,0 +1,148 @@
+// A program reaches everything through these system calls. They act on the pod's sandbox alone:
+// nothing here touches the computer on which the model runs. A System lives for one step.
+#pragma once
+
+#include "shell/process/environment.h"
+#include "shell/process/program.h"
+#include "shell/process/socket.h"
+
+#include <optional>
+
+namespace maqueta::shell {
+
+using Pid = std::int32_t;
+
+enum class OpenMode : std::uint8_t { Read, Truncate, Append };
+
+// Without bytes and before the end, the reader has to wait.
+struct Input {
+    std::string bytes = {};
+    bool ended = false; // Nothing follows these bytes.
+    Errno error = Errno::None;
+
+    bool waits() const { return bytes.empty() && !ended; }
+};
+
+struct Pipe {
+    int readEnd = -1;
+    int writeEnd = -1;
+};
+
+// A child has its parent's descriptors, and then these.
+struct Redirect {
+    int descriptor = 0;
+    int becomes = -1; // It is one of the parent's, or -1 to close the descriptor.
+};
+
+struct ProcessInfo {
+    Pid pid = 0;
+    Pid parent = 0;
+    std::uint32_t uid = 0;
+    Words args;
+    sim::Time startedAt;
+    bool runs = false; // Otherwise it sleeps.
+    std::int64_t memoryBytes = 0;
+};
+
+class Kernel;
+struct Process;
+
+class System {
+public:
+    System(Kernel& kernel, Process& process) : kernel_(kernel), self_(process) {}
+
+    // --- The process itself
+    const Words& args() const; // The first is the name by which it was called.
+    void setTitle(Words args); // ps shows them.
+    const Environment& environment() const;
+    Pid pid() const;
+    Pid parent() const;
+    const User& user() const;
+    void becomeUser(User user); // Only root can.
+    Userland userland() const;
+    std::string_view hostname() const;
+    std::string_view address() const; // It is the pod's.
+    std::string_view image() const;   // It is spelled as in the pod.
+    std::string_view workingDir() const;
+    Errno changeDir(std::string_view path);
+    std::uint16_t umask() const;
+    void setUmask(std::uint16_t mask);
+    sim::Time now() const;
+    sim::Time date() const; // The machine's clock shows it; see sim::unixSeconds().
+    std::uint64_t random();
+
+    // --- Files and descriptors
+    FileSystem files() const;
+    // Writing never waits. A process whose pipe is full gets no step until somebody has read, and
+    // one whose pipe has no reader gets SIGPIPE.
+    Errno write(int descriptor, std::string_view bytes);
+    void out(std::string_view bytes); // When it fails, the process says so and ends with 1.
+    void err(std::string_view bytes) { write(2, bytes); }
+    // Prints "NAME: what" as a line of errors, and returns the status.
+    int fail(std::string_view what, int status = 1);
+    Input read(int descriptor, std::size_t most = 16 << 10) {
+        return take(descriptor, most, false);
+    }
+    // Returns a whole line with its line feed, or what is left at the end.
+    Input readLine(int descriptor) { return take(descriptor, std::string::npos, true); }
+    bool isTerminal(int descriptor) const;
+    // New descriptors are 10 or higher, and children do not get them unless a Redirect says so.
+    Expected<int> open(std::string_view path, OpenMode mode);
+    Expected<int> openText(std::string text);
+    Expected<Pipe> pipe();
+    Expected<int> duplicate(int descriptor);
+    Errno redirect(Redirect change) { return redirect(self_, change); }
+    void close(int descriptor) { redirect({descriptor, -1}); }
+
+    // --- Other processes
+    // Returns where the program is, by PATH unless the name has a slash.
+    Expected<std::string> which(std::string_view name, std::string_view path) const;
+    // These find the program by the PATH of `environment`. Scripts run by their first line, or sh.
+    Expected<Pid> spawn(Words args, Environment environment,
+                        std::span<const Redirect> changes = {});
+    // On success the process is that program from its next step on, so return Next::go().
+    Errno exec(Words args, Environment environment);
+    // The child runs the given program with this process's arguments and variables.
+    Expected<Pid> fork(std::unique_ptr<Program> program, std::span<const Redirect> changes = {});
+    // Ctrl+C does not reach this child and those that it starts.
+    void sendToBackground(Pid child);
+    // Returns the child's status once, when it has ended. A signal gives statusOf() it.
+    std::optional<int> reap(Pid child);
+    Errno kill(Pid pid, Signal signal); // The signal 0 only looks.
+    std::vector<ProcessInfo> processes() const;
+
+    // --- The network
+    Ticket dial(Dial dial);
+    std::optional<DialResult> result(Ticket ticket); // It returns it once.
+    Errno listen(std::uint16_t port, bool loopbackOnly = false);
+    std::vector<std::uint16_t> openPorts() const; // They are those of the whole pod.
+    void stopListening(std::uint16_t port);
+    std::optional<Incoming> accept(); // It looks at all ports of this process.
+    // A process that ends without a reply resets the connection.
+    void reply(Ticket ticket, std::string bytes);
+
+    // --- What it costs, and what the model does not know
+    // The process takes this much from now on. Beyond the container's memory the kernel kills it.
+    void use(std::int32_t cpuMilli, std::int64_t memoryBytes);
+    // It has work for this much processor time. Returns when that is done, given the container's
+    // limit and the work that came before.
+    sim::Time compute(sim::Duration cpu);
+    // Each visit costs the container this much processor time; see cluster/load/visits.h.
+    void setCostOfVisit(sim::Duration cpu);
+    void charge(std::int64_t steps);
+    // The model does not know this: "awk", "ls --sort", "arrays". The command of a container, a
+    // probe or a hook is assumed to work from here on, and its processes stop. A person's command
+    // is told, and goes on. So return the status that this returns.
+    int unknown(std::string_view what);
+
+private:
+    Input take(int descriptor, std::size_t most, bool oneLine);
+    Errno redirect(Process& process, Redirect change);
+    Pid handDescriptorsTo(Process& child, std::span<const Redirect> changes);
+    Process* child(Pid pid) const;
+
+    Kernel& kernel_;
+    Process& self_;
+};
+
+} // namespace maqueta::shell

@@ -1,0 +1,287 @@
+#include "shell/sandbox.h"
+
+#include "shell/process/kernel.h"
+
+#include <algorithm>
+
+namespace maqueta::shell {
+namespace {
+
+// A command or a connection brings these steps along, so a busy pod still answers.
+constexpr std::int64_t stepsOfCommand = 2000;
+constexpr std::int64_t stepsOfProbe = 100;
+constexpr std::int64_t stepsOfClient = 10;
+constexpr std::size_t longestBacklog = 128;
+
+// Returns the index of the container, which is new or has stopped.
+std::size_t renew(SandboxState& state, ContainerState container) {
+    const std::size_t index =
+        state.indexOf(container.config->name).value_or(state.containers.size());
+    if (index == state.containers.size()) {
+        state.containers.emplace_back();
+        state.groups.emplace_back();
+    }
+    state.stopContainer(index, statusOf(Signal::Kill));
+    const ContainerConfig& config = *container.config;
+    const std::size_t space =
+        state.config.sharesProcesses ? 0 : state.indexOf(config.joins).value_or(index);
+    // Others that see its processes may still have ids from the run before.
+    const bool sharedIds = std::ranges::any_of(state.processes, [&](const Process& p) {
+        return p.lives() && state.groups[p.container].pidSpace == index;
+    });
+    state.groups[index] = {.pidSpace = space,
+                           .lastPid = sharedIds ? state.groups[index].lastPid : 0};
+    std::erase_if(state.sessions, [&](const SessionState& s) { return s.id == config.name; });
+    SessionState session{{.id = config.name, .container = config.name, .tty = config.tty}};
+    session.number = ++state.lastSession;
+    session.ownOfContainer = true;
+    session.ofPerson = config.opensStdin;
+    session.inputEnded = !config.opensStdin && !config.tty;
+    state.sessions.push_back(std::move(session));
+    state.containers[index] = std::move(container);
+    return index;
+}
+
+const Process* listenerOf(const SandboxState& state, std::uint16_t port, bool fromLoopback) {
+    for (const Process& process : state.processes)
+        for (const Listening& one : process.sockets->ports)
+            if (one.port == port && (fromLoopback || !one.loopbackOnly)) return &process;
+    return nullptr;
+}
+
+void signalForeground(SandboxState& state, SessionNumber session, Signal signal) {
+    for (Process& process : state.processes)
+        if (process.session == session && !process.background) state.signal(process, signal);
+}
+
+} // namespace
+
+Sandbox::Sandbox() = default;
+Sandbox::Sandbox(const Sandbox& other) = default;
+Sandbox::Sandbox(Sandbox&& other) noexcept = default;
+Sandbox& Sandbox::operator=(const Sandbox& other) = default;
+Sandbox& Sandbox::operator=(Sandbox&& other) noexcept = default;
+Sandbox::~Sandbox() = default;
+
+Sandbox::Sandbox(SandboxConfig config) {
+    edit().rng = sim::Rng(config.seed);
+    edit().config = std::move(config);
+}
+
+const SandboxState& Sandbox::read() const {
+    static thread_local const SandboxState empty;
+    return state_ ? *state_ : empty;
+}
+
+SandboxState& Sandbox::edit() {
+    if (!state_.unique()) state_ = base::Ref<SandboxState>(new SandboxState(read()));
+    return *state_;
+}
+
+const SandboxConfig& Sandbox::config() const {
+    return read().config;
+}
+void Sandbox::setAddress(std::string address) {
+    edit().config.address = std::move(address);
+}
+const Volumes& Sandbox::volumes() const {
+    return read().volumes;
+}
+const std::vector<ContainerState>& Sandbox::containers() const {
+    return read().containers;
+}
+void Sandbox::watch() {
+    if (!read().watched) edit().watched = true;
+}
+
+Volumes& Sandbox::editVolumes() {
+    SandboxState& state = edit();
+    ++state.marks.writes;
+    state.tellChange();
+    return state.volumes;
+}
+
+sim::Time Sandbox::run(const Host& host, std::vector<Effect>& effects) {
+    SandboxState& state = edit();
+    const sim::Time next = Kernel(state, host).run();
+    std::ranges::move(state.effects, std::back_inserter(effects));
+    state.effects.clear();
+    return next;
+}
+
+std::optional<std::string> Sandbox::start(ContainerConfig config, const Host& host, Tree changed) {
+    SandboxState& state = edit();
+    const Session* before = session(config.name);
+    const bool readOnly = std::exchange(config.readOnlyRoot, false);
+    const std::size_t index = renew(state, {sim::Cow<ContainerConfig>(std::move(config)),
+                                            std::move(changed), before ? before->output : Log()});
+    ContainerState& container = state.containers[index];
+    Kernel kernel(state, host);
+    FileSystem files = kernel.filesOf(index, rootUser);
+    // A mount below a link of the image, as /var/run is, lies where that leads.
+    const std::vector<Mount> given = std::exchange(container.config.write().mounts, {});
+    for (Mount mount : given) {
+        mount.path = files.plainPath(mount.path);
+        container.config.write().mounts.push_back(std::move(mount));
+    }
+    files.makeDirectories(container.config->workingDir);
+    container.config.write().readOnlyRoot = readOnly;
+    SessionState& own = state.sessions.back();
+    std::optional<std::string> error = kernel.startSession(own, index, container.config->command);
+    container.running = !error;
+    state.steps = std::max(state.steps, stepsOfCommand);
+    if (!error) return error;
+    own.startError = *error;
+    state.endSession(own, statusOf(Signal{}));
+    return error;
+}
+
+void Sandbox::restore(ContainerState container, Log log) {
+    container.running = false;
+    SandboxState& state = edit();
+    renew(state, std::move(container));
+    state.sessions.back().output = std::move(log);
+    state.endSession(state.sessions.back(), 0);
+}
+
+void Sandbox::terminate(std::string_view container) {
+    SandboxState& state = edit();
+    const SessionState* own = state.session(container);
+    for (Process& process : state.processes)
+        if (own && process.session == own->number && process.parent == 0)
+            state.signal(process, state.containers[process.container].config->stopSignal);
+    state.steps = std::max(state.steps, stepsOfCommand);
+}
+
+void Sandbox::killAt(std::string_view container, sim::Time at) {
+    if (const auto index = read().indexOf(container))
+        edit().groups[*index].killAt = std::min(read().groups[*index].killAt, at);
+}
+
+void Sandbox::killAll() {
+    SandboxState& state = edit();
+    for (std::size_t i = 0; i < state.containers.size(); ++i)
+        state.stopContainer(i, statusOf(Signal::Kill));
+    state.effects.clear();
+}
+
+const ContainerState* Sandbox::container(std::string_view name) const {
+    const auto index = read().indexOf(name);
+    return index ? &read().containers[*index] : nullptr;
+}
+
+std::optional<FileSystem> Sandbox::files(std::string_view container, const Host& host) {
+    const auto index = read().indexOf(container);
+    if (!index) return std::nullopt;
+    return Kernel(edit(), host).filesOf(*index, rootUser);
+}
+
+bool Sandbox::exec(const Text& id, std::string_view container, const Command& command,
+                   const Host& host) {
+    const auto index = read().indexOf(container);
+    if (!index || !read().containers[*index].running || session(id)) return false;
+    SandboxState& state = edit();
+    if (state.sessions.size() >= limits::sessions) {
+        const auto ended = std::ranges::find_if(
+            state.sessions, [](const SessionState& s) { return s.status && !s.ownOfContainer; });
+        if (ended == state.sessions.end()) return false;
+        state.sessions.erase(ended);
+    }
+    SessionState& session = state.sessions.emplace_back(
+        SessionState{{.id = id, .container = container, .tty = command.tty}});
+    session.number = ++state.lastSession;
+    session.ofPerson = command.of == Command::Of::Person;
+    session.inputEnded = !command.opensStdin;
+    state.steps =
+        session.ofPerson ? std::max(state.steps, stepsOfCommand) : state.steps + stepsOfProbe;
+    if (const auto error = Kernel(state, host).startSession(session, *index, command.args)) {
+        session.startError = *error;
+        state.endSession(session, statusOf(Signal{}));
+    }
+    return true;
+}
+
+const Session* Sandbox::session(std::string_view id) const {
+    for (const SessionState& one : read().sessions)
+        if (one.id == id) return &one;
+    return nullptr;
+}
+
+void Sandbox::type(std::string_view id, std::string_view bytes, sim::Time now) {
+    SandboxState& state = edit();
+    SessionState* session = state.session(id);
+    if (!session || session->inputEnded ||
+        session->input.waiting().size() + bytes.size() > limits::textBytes)
+        return;
+    session->input.bytes += bytes;
+    if (session->tty)
+        session->output.add(now, Channel::Echo, bytes,
+                            session->ownOfContainer ? limits::logBytes : limits::outputBytes);
+    constexpr std::int64_t handlings = 4; // The bytes are read, passed on and stored.
+    state.steps = std::max(state.steps,
+                           stepsOfCommand + handlings * std::ssize(bytes) / limits::bytesPerStep);
+    ++state.wakeUps;
+}
+
+void Sandbox::endInput(std::string_view id) {
+    SandboxState& state = edit();
+    if (SessionState* session = state.session(id))
+        (session->tty ? session->endsOneRead : session->inputEnded) = true;
+    ++state.wakeUps;
+}
+
+void Sandbox::interrupt(std::string_view id, sim::Time now) {
+    SandboxState& state = edit();
+    SessionState* session = state.session(id);
+    if (!session || !session->tty) return;
+    session->input = {};
+    session->output.add(now, Channel::Echo, "^C", limits::outputBytes);
+    signalForeground(state, session->number, Signal::Int);
+    state.steps = std::max(state.steps, stepsOfCommand);
+}
+
+void Sandbox::hangUp(std::string_view id) {
+    SandboxState& state = edit();
+    SessionState* session = state.session(id);
+    if (!session) return;
+    ++state.wakeUps;
+    if (session->ownOfContainer) {
+        if (container(id)->config->stdinOnce) session->inputEnded = true;
+        return;
+    }
+    if (session->tty) signalForeground(state, session->number, Signal::Hup);
+    // The runtime ends a probe or a hook for which nobody waits any more.
+    for (Process& process : state.processes)
+        if (!session->ofPerson && !session->status && process.session == session->number)
+            state.dismantle(process);
+    state.sessions.erase(state.sessions.begin() + (session - state.sessions.data()));
+}
+
+const ContainerState* Sandbox::listener(std::uint16_t port, bool fromLoopback) const {
+    const Process* process = listenerOf(read(), port, fromLoopback);
+    return process ? &read().containers[process->container] : nullptr;
+}
+
+bool Sandbox::deliver(Incoming incoming, bool fromLoopback) {
+    SandboxState& state = edit();
+    const Process* found = listenerOf(state, incoming.port, fromLoopback);
+    if (!found || found->sockets->backlog.size() >= longestBacklog) return false;
+    for (Process& process : state.processes)
+        if (&process == found)
+            process.sockets.write().backlog.push_back(std::exchange(incoming, {}));
+    state.steps += stepsOfClient;
+    ++state.wakeUps;
+    return true;
+}
+
+void Sandbox::answer(Ticket ticket, DialResult result) {
+    SandboxState& state = edit();
+    for (Process& process : state.processes) {
+        if (!process.sockets->dialed.contains(ticket)) continue;
+        process.sockets.write().dialed[ticket] = std::move(result);
+        ++state.wakeUps;
+        return;
+    }
+}
+
+} // namespace maqueta::shell

@@ -1,0 +1,185 @@
+// A sandbox is the inside of one pod, as a value: its containers with their files and processes,
+// its volumes and its ports.
+//
+// It is passive. What others do to it takes effect in the next run(), which tells what came of it.
+#pragma once
+
+#include "shell/process/environment.h"
+#include "shell/process/log.h"
+#include "shell/process/program.h"
+#include "shell/process/socket.h"
+
+#include <optional>
+#include <variant>
+
+namespace maqueta::shell {
+
+struct SandboxConfig {
+    std::string hostname;
+    std::string address;
+    bool sharesProcesses = false;
+    std::uint64_t seed = 0;
+};
+
+struct ContainerConfig {
+    Text name;
+    std::string image;
+    const RootImage* root = nullptr;
+    // Without a command the model assumes that something runs. Others can run beside it.
+    Words command = {};
+    Environment environment = {};
+    std::string workingDir = "/"; // It is made where it is missing.
+    User user = {};
+    std::vector<Mount> mounts = {};
+    bool readOnlyRoot = false;
+    bool opensStdin = false;
+    bool stdinOnce = false;
+    bool tty = false;
+    Signal stopSignal = Signal::Term;
+    std::int32_t cpuLimitMilli = 0; // 0 means that there is none.
+    std::int64_t memoryLimitBytes = 0;
+    Text joins = {}; // It sees the processes of this container, as `kubectl debug --target` asks.
+};
+
+struct Command {
+    // A person sees what the model does not know. The kubelet's commands then count as done.
+    enum class Of : std::uint8_t { Person, Kubelet } of = Of::Person;
+    Words args;
+    bool opensStdin = false;
+    bool tty = false;
+};
+
+// A session is one command with all that it starts: a container's own, or one that came later.
+struct Session {
+    Text id; // A container's own session has the container's name.
+    Text container;
+    bool tty = false;
+    Log output = {};
+    std::optional<int> status = {}; // It is set once the command has ended.
+    std::string startError = {};    // The runtime could not start it, and says this.
+    std::string unknown = {};       // It met this, which the model does not know.
+    bool awaitsInput = false;       // Only a person can make it go on.
+    // It asked the network, the clock or chance, or a volume that others may change. So it may end
+    // otherwise next time although nothing in the pod has changed.
+    bool lookedOutside = false;
+};
+
+namespace effect {
+struct Exited {
+    Text container;
+    int status = 0;
+    bool outOfMemory = false;
+};
+// The container's own command met something that the model does not know, and has stopped there.
+struct Assumed {
+    Text container;
+    std::string what;
+};
+// A command of the kubelet has ended.
+struct SessionEnded {
+    Text id;
+};
+struct Used {
+    Text container;
+    std::int32_t cpuMilli = 0; // Both are 0 when no program claims any.
+    std::int64_t memoryBytes = 0;
+};
+struct Dialed {
+    Ticket ticket = 0; // answer() takes it back.
+    Text container;
+    bool byPerson = false; // A person's command asked, so the request is followed on the canvas.
+    Dial dial;
+};
+struct Replied {
+    Ticket ticket = 0;                // deliver() gave it.
+    std::optional<std::string> bytes; // Without any the connection was reset.
+};
+// A file was written, a port opened or closed, or a program with a port has done something by
+// itself. It comes once after each watch().
+struct Changed {};
+} // namespace effect
+using Effect = std::variant<effect::Exited, effect::Assumed, effect::SessionEnded, effect::Used,
+                            effect::Dialed, effect::Replied, effect::Changed>;
+
+// A sandbox has this around it at one moment.
+struct Host {
+    sim::Time now;
+    sim::Time date; // The machine's clock shows it.
+    Volumes& volumes;
+};
+
+// This is what a container has, while it runs and after that.
+struct ContainerState {
+    sim::Cow<ContainerConfig> config;
+    Tree changed; // It lies over the image, and a new run begins without it.
+    Log previous; // The run before this one printed it.
+    bool running = false;
+    sim::Duration costOfVisit = {}; // 0 means the usual one.
+};
+
+struct SandboxState;
+
+class Sandbox {
+public:
+    Sandbox();
+    explicit Sandbox(SandboxConfig config);
+    Sandbox(const Sandbox& other);
+    Sandbox(Sandbox&& other) noexcept;
+    Sandbox& operator=(const Sandbox& other);
+    Sandbox& operator=(Sandbox&& other) noexcept;
+    ~Sandbox();
+
+    // Runs all that can run, adds what came of it to `effects`, and returns when it wants to run
+    // again. Its work is bounded by the steps that the pod has (limits.h).
+    sim::Time run(const Host& host, std::vector<Effect>& effects);
+
+    // --- The runtime's side
+    const SandboxConfig& config() const;
+    void setAddress(std::string address);
+    const Volumes& volumes() const;
+    Volumes& editVolumes(); // A volume that is missing when it is mounted is empty.
+    // Starts a container, anew if it ran before. Returns the runtime's words when it cannot.
+    // `changed` holds the files that it has from the start, beside those of its image.
+    std::optional<std::string> start(ContainerConfig config, const Host& host, Tree changed = {});
+    void terminate(std::string_view container); // It sends the image's stop signal to process 1.
+    // Ends all its processes at that moment, with no Exited. An earlier moment replaces a later
+    // one.
+    void killAt(std::string_view container, sim::Time at);
+    void killAll(); // It acts at once, and nobody is told: the power is gone.
+    const std::vector<ContainerState>& containers() const;
+    const ContainerState* container(std::string_view name) const;
+    // Takes over what a saved container had. It does not run.
+    void restore(ContainerState container, Log log);
+    // Shows the files as root sees them. It may change them, so look through a copy of the sandbox.
+    std::optional<FileSystem> files(std::string_view container, const Host& host);
+    void watch();
+
+    // --- Commands. An id has a slash, so that it is no container's name.
+    // Returns false when the container does not run, the id is in use, or there are too many. A
+    // program that cannot be started ends the session at once with a startError.
+    bool exec(const Text& id, std::string_view container, const Command& command, const Host& host);
+    // A session that has ended stays until hangUp(), or until room is needed for others.
+    const Session* session(std::string_view id) const;
+    void type(std::string_view id, std::string_view bytes, sim::Time now);
+    void endInput(std::string_view id); // On a terminal it ends one read, as Ctrl+D does.
+    void interrupt(std::string_view id, sim::Time now);
+    // The client has gone. A terminal's processes get SIGHUP, and the session is forgotten. A
+    // container's own session stays, and its input ends where it is open only once.
+    void hangUp(std::string_view id);
+
+    // --- The network
+    // Returns the container that listens there, or nullptr.
+    const ContainerState* listener(std::uint16_t port, bool fromLoopback = false) const;
+    // Returns false when nobody listens. Otherwise a Replied follows.
+    bool deliver(Incoming incoming, bool fromLoopback = false);
+    void answer(Ticket ticket, DialResult result);
+
+private:
+    const SandboxState& read() const;
+    SandboxState& edit();
+
+    // It is shared between copies until one of them changes.
+    base::Ref<SandboxState> state_;
+};
+
+} // namespace maqueta::shell
