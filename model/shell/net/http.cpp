@@ -1,0 +1,175 @@
+#include "shell/net/http.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace maqueta::shell::http {
+namespace {
+
+bool sameHeaderName(std::string_view one, std::string_view other) {
+    const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c + ('a' - 'A') : c; };
+    return std::ranges::equal(one, other, {}, lower, lower);
+}
+
+std::string_view withoutBlanks(std::string_view text) {
+    const size_t first = text.find_first_not_of(" \t\r");
+    if (first == text.npos) return {};
+    return text.substr(first, text.find_last_not_of(" \t\r") - first + 1);
+}
+
+// Takes what stands before the separator off the front, and the separator with it.
+std::string_view takeUntil(std::string_view& rest, char separator) {
+    const size_t end = std::min(rest.find(separator), rest.size());
+    const std::string_view taken = rest.substr(0, end);
+    rest.remove_prefix(std::min(end + 1, rest.size()));
+    return withoutBlanks(taken);
+}
+
+template <class Number>
+bool readsAs(std::string_view digits, Number& number, int base = 10) {
+    const char* end = digits.data() + digits.size();
+    const auto [stop, error] = std::from_chars(digits.data(), end, number, base);
+    return error == std::errc() && stop == end;
+}
+
+// People write messages with echo, so a line may end without a carriage return.
+void readAfterFirstLine(std::string_view rest, Headers& headers, std::string& body) {
+    for (auto line = takeUntil(rest, '\n'); !line.empty(); line = takeUntil(rest, '\n')) {
+        const std::string_view name = takeUntil(line, ':');
+        headers.emplace_back(name, withoutBlanks(line));
+    }
+    size_t length = 0;
+    body = readsAs(header(headers, "Content-Length"), length) ? rest.substr(0, length) : rest;
+}
+
+void addIfMissing(Headers& headers, std::string_view name, std::string value) {
+    if (header(headers, name).empty()) headers.emplace_back(name, std::move(value));
+}
+
+std::string spellHead(std::string firstLine, const Headers& headers) {
+    for (const auto& [name, value] : headers)
+        firstLine.append("\r\n").append(name).append(": ").append(value);
+    return firstLine.append("\r\n\r\n");
+}
+
+} // namespace
+
+std::string_view header(const Headers& headers, std::string_view name) {
+    for (const auto& [own, value] : headers)
+        if (sameHeaderName(own, name)) return value;
+    return {};
+}
+
+std::string Request::path() const {
+    const std::string_view coded = std::string_view(target).substr(0, target.find_first_of("?#"));
+    std::string plain;
+    for (size_t at = 0; at < coded.size(); ++at) {
+        unsigned char byte = 0;
+        if (coded[at] == '%' && at + 2 < coded.size() &&
+            readsAs(coded.substr(at + 1, 2), byte, 16)) {
+            plain += static_cast<char>(byte);
+            at += 2;
+        } else {
+            plain += coded[at];
+        }
+    }
+    return plain;
+}
+
+std::string_view reasonOf(int status) {
+    static constexpr std::pair<int, std::string_view> reasons[] = {
+        {100, "Continue"},
+        {101, "Switching Protocols"},
+        {200, "OK"},
+        {201, "Created"},
+        {202, "Accepted"},
+        {204, "No Content"},
+        {206, "Partial Content"},
+        {301, "Moved Permanently"},
+        {302, "Found"},
+        {303, "See Other"},
+        {304, "Not Modified"},
+        {307, "Temporary Redirect"},
+        {308, "Permanent Redirect"},
+        {400, "Bad Request"},
+        {401, "Unauthorized"},
+        {403, "Forbidden"},
+        {404, "Not Found"},
+        {405, "Method Not Allowed"},
+        {408, "Request Timeout"},
+        {409, "Conflict"},
+        {410, "Gone"},
+        {413, "Request Entity Too Large"},
+        {415, "Unsupported Media Type"},
+        {418, "I'm a teapot"},
+        {422, "Unprocessable Entity"},
+        {429, "Too Many Requests"},
+        {500, "Internal Server Error"},
+        {501, "Not Implemented"},
+        {502, "Bad Gateway"},
+        {503, "Service Unavailable"},
+        {504, "Gateway Timeout"}};
+    for (const auto& [code, reason] : reasons)
+        if (code == status) return reason;
+    return {};
+}
+
+std::string spell(const Request& request) {
+    Headers headers = request.headers;
+    if (!request.body.empty())
+        addIfMissing(headers, "Content-Length", std::to_string(request.body.size()));
+    return spellHead(request.method + " " + request.target + " HTTP/1.1", headers) + request.body;
+}
+
+std::string spell(const Response& response, bool withBody) {
+    Headers headers = response.headers;
+    addIfMissing(headers, "Content-Length", std::to_string(response.body.size()));
+    addIfMissing(headers, "Connection", "close");
+    const std::string head = spellHead(
+        ("HTTP/1.1 " + std::to_string(response.status) + " ").append(reasonOf(response.status)),
+        headers);
+    return withBody ? head + response.body : head;
+}
+
+std::optional<Request> readRequest(std::string_view bytes) {
+    std::string_view line = takeUntil(bytes, '\n');
+    Request request;
+    request.method = takeUntil(line, ' ');
+    request.target = takeUntil(line, ' ');
+    const bool capitals =
+        std::ranges::all_of(request.method, [](char c) { return c >= 'A' && c <= 'Z'; });
+    // The first HTTP named no version, and people still type "GET /" into nc.
+    if (!capitals || !request.target.starts_with('/') ||
+        !(line.empty() || line.starts_with("HTTP/")))
+        return std::nullopt;
+    readAfterFirstLine(bytes, request.headers, request.body);
+    return request;
+}
+
+std::optional<Response> readResponse(std::string_view bytes) {
+    std::string_view line = takeUntil(bytes, '\n');
+    Response response;
+    if (!takeUntil(line, ' ').starts_with("HTTP/") ||
+        !readsAs(takeUntil(line, ' '), response.status) || response.status < 100 ||
+        response.status > 999)
+        return std::nullopt;
+    readAfterFirstLine(bytes, response.headers, response.body);
+    return response;
+}
+
+std::string escapeHtml(std::string_view text) {
+    std::string safe;
+    for (const char c : text) {
+        switch (c) {
+        case '&': safe += "&amp;"; break;
+        case '<': safe += "&lt;"; break;
+        case '>': safe += "&gt;"; break;
+        case '"': safe += "&quot;"; break;
+        case '\'': safe += "&#39;"; break;
+        default: safe += c;
+        }
+    }
+    return safe;
+}
+
+} // namespace maqueta::shell::http
