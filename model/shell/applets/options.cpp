@@ -1,0 +1,123 @@
+#include "shell/applets/options.h"
+
+#include <charconv>
+
+namespace maqueta::shell {
+namespace {
+
+struct KnownOption {
+    std::string_view name;
+    bool needsValue = false;
+    bool allowsValue = false;
+};
+
+std::optional<KnownOption> optionCalled(std::string_view name, std::string_view known) {
+    while (!known.empty()) {
+        std::string_view names = known.substr(0, known.find(' '));
+        known.remove_prefix(std::min(names.size() + 1, known.size()));
+        const bool needs = names.ends_with(':'), allows = needs || names.ends_with('?');
+        names.remove_suffix(allows ? 1 : 0);
+        for (std::size_t from = 0; from < names.size();) {
+            const std::string_view one = names.substr(from, names.find('|', from) - from);
+            if (one == name) return KnownOption{names.substr(0, names.find('|')), needs, allows};
+            from += one.size() + 1;
+        }
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+Options::Options(System& system, std::string_view known, const Words& args) {
+    const bool operandEnds = known.starts_with('+');
+    known.remove_prefix(operandEnds ? 1 : 0);
+    bool ended = false;
+    for (std::size_t i = 1; i < args.size(); ++i) {
+        const std::string_view word = args[i];
+        if (ended || word.size() < 2 || word[0] != '-') {
+            operands.emplace_back(word);
+            ended = ended || operandEnds;
+            continue;
+        }
+        ended = word == "--";
+        const bool isLong = word[1] == '-';
+        for (std::string_view rest = word.substr(isLong ? 2 : 1); !rest.empty();) {
+            const std::string name(rest.substr(0, isLong ? rest.find('=') : 1));
+            rest.remove_prefix(name.size());
+            const std::optional<KnownOption> option = optionCalled(name, known);
+            if (!option || (isLong && !rest.empty() && !option->allowsValue)) {
+                status = system.unknown(std::string(baseName(args[0])) + ' ' +
+                                        (isLong ? std::string(word) : '-' + name));
+                return;
+            }
+            std::string_view its;
+            if (option->allowsValue && !rest.empty()) {
+                its = std::exchange(rest, {}).substr(isLong ? 1 : 0);
+            } else if (option->needsValue && ++i < args.size()) {
+                its = args[i];
+            } else if (option->needsValue) {
+                status = system.fail(isLong ? "option '--" + name + "' requires an argument"
+                                            : "option requires an argument -- '" + name + "'");
+                return;
+            }
+            given.emplace_back(option->name, its);
+        }
+    }
+}
+
+bool Options::has(std::string_view name) const {
+    return std::ranges::any_of(given, [&](const auto& one) { return one.first == name; });
+}
+
+std::string Options::value(std::string_view name, std::string_view otherwise) const {
+    for (const auto& [option, its] : given)
+        if (option == name) otherwise = its;
+    return std::string(otherwise);
+}
+
+Words Options::values(std::string_view name) const {
+    Words all;
+    for (const auto& [option, its] : given)
+        if (option == name) all.push_back(its);
+    return all;
+}
+
+char Options::lastOf(std::string_view letters) const {
+    char last = 0;
+    for (const auto& [option, its] : given)
+        if (option.size() == 1 && letters.find(option) != std::string_view::npos) last = option[0];
+    return last;
+}
+
+std::optional<std::int64_t> wholeNumber(std::string_view text, int radix) {
+    if (text.starts_with('+') && !text.starts_with("+-")) text.remove_prefix(1);
+    std::int64_t number = 0;
+    const char* const end = text.data() + text.size();
+    const auto [reached, error] = std::from_chars(text.data(), end, number, radix);
+    return error == std::errc() && reached == end ? std::optional(number) : std::nullopt;
+}
+
+std::optional<sim::Duration> lengthOfTime(std::string_view text) {
+    constexpr sim::Duration longest = sim::seconds(INT32_MAX);
+    if (text == "infinity" || text == "inf") return longest;
+    constexpr std::string_view suffixes = "smhd";
+    constexpr std::int64_t units[] = {1, 60, 3600, 86400};
+    const std::size_t suffix = text.empty() ? std::string_view::npos : suffixes.find(text.back());
+    const std::int64_t unit = suffix == std::string_view::npos ? 1 : units[suffix];
+    text.remove_suffix(suffix == std::string_view::npos ? 0 : 1);
+    if (text.empty() || text == ".") return std::nullopt;
+    std::int64_t whole = 0;
+    sim::Duration fraction, place = sim::seconds(1);
+    bool afterPoint = false;
+    for (const char c : text) {
+        if (c == '.' && !std::exchange(afterPoint, true)) continue;
+        if (c < '0' || c > '9') return std::nullopt;
+        if (afterPoint)
+            fraction = fraction + (place = place / 10) * (c - '0');
+        else
+            whole = std::min<std::int64_t>(whole * 10 + (c - '0'), INT32_MAX);
+    }
+    return std::min(sim::seconds(whole * unit) + fraction * unit, longest);
+}
+
+} // namespace maqueta::shell
