@@ -6,6 +6,7 @@
 #include "cluster/machines/supervisor.h"
 #include "cluster/trace/reporter.h"
 #include "cluster/transport/carrier.h"
+#include "node/outbox.h"
 
 namespace maqueta::cluster {
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cluster/step.h"
+#include "node/note.h"
 
 namespace maqueta::cluster {
 
