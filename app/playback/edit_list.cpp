@@ -11,11 +11,9 @@
 namespace maqueta::app {
 namespace {
 
-// Which command of a real client the act belongs to; empty when it is none's.
 std::string sessionOf(std::uint64_t number, const history::Journal& journal) {
     const history::Act* act = number == 0 ? nullptr : journal.act(number);
-    const auto* request = act ? std::get_if<cluster::ClientRequest>(&act->what) : nullptr;
-    return request ? request->session : std::string();
+    return act ? cluster::sessionOf(act->what) : std::string();
 }
 
 QString nameOfCanvasEdit(const Edit& edit) {
@@ -112,7 +110,10 @@ std::string EditList::nameOf(const Edit& edit, const history::Journal& journal) 
     const history::Act* act = journal.act(edit.act);
     if (!act) return {};
     const QString first = views::actText(act->what);
-    const int others = static_cast<int>(edit.more.size());
+    const int others = static_cast<int>(std::ranges::count_if(edit.more, [&](std::uint64_t number) {
+        const history::Act* further = journal.act(number);
+        return further && !cluster::continuesSession(further->what);
+    }));
     if (others == 0) return first.toStdString();
     return QCoreApplication::translate("Player", "%1, and %n more", nullptr, others)
         .arg(first)

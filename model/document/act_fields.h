@@ -4,6 +4,7 @@
 
 #include "base/base64.h"
 #include "base/fields.h"
+#include "base/utf8.h"
 #include "cluster/acts/intervention.h"
 #include "document/document.h"
 
@@ -23,6 +24,9 @@ struct Field {
     bool brief = false;         // written only where it is not its default
     std::string_view unit = {}; // of a number
 };
+
+// JSON holds only UTF-8, so other bytes stand in this field.
+inline constexpr Field base64Field{"base64", "it takes the place of a text that is no UTF-8"};
 
 // The values that a field may name, and their names.
 inline constexpr std::array namedProcesses{
@@ -66,6 +70,22 @@ inline std::string_view nameOf(cluster::SetVisitors::Curve curve) {
 inline void eachNamed(cluster::SetVisitors::Curve, auto&& f) {
     f(cluster::SetVisitors::Curve::Steady);
     f(cluster::SetVisitors::Curve::Day);
+}
+inline std::string_view nameOf(cluster::WriteToContainer::Then then) {
+    constexpr std::array names{"nothing", "end-input", "interrupt", "hang-up"};
+    return names.at(static_cast<std::size_t>(then));
+}
+inline void eachNamed(cluster::WriteToContainer::Then, auto&& f) {
+    using Then = cluster::WriteToContainer::Then;
+    for (const Then then : {Then::Nothing, Then::EndInput, Then::Interrupt, Then::HangUp}) f(then);
+}
+inline std::string_view nameOf(cluster::ConnectToPod::Way way) {
+    constexpr std::array names{"port-forward", "proxy", "outside"};
+    return names.at(static_cast<std::size_t>(way));
+}
+inline void eachNamed(cluster::ConnectToPod::Way, auto&& f) {
+    using Way = cluster::ConnectToPod::Way;
+    for (const Way way : {Way::PortForward, Way::Proxy, Way::Outside}) f(way);
 }
 inline void eachNamed(cluster::FaultKind, auto&& f) {
     for (const cluster::FaultInfo& row : cluster::allFaults()) f(row.kind);
@@ -148,6 +168,12 @@ public:
             return f_.fail(
                 base::Fields::about(MAQUETA_TEXT("Refusals", "{name} is not base64"), field.name));
         value = std::make_shared<const std::string>(*std::move(content));
+    }
+    void textOrBytes(const Field& field, std::string& value) {
+        if (!f_.has(base64Field.name)) return text(field, value);
+        auto content = std::make_shared<const std::string>();
+        bytes(base64Field, content);
+        value = *content;
     }
     void group(const Field& field, auto&& fields) {
         const base::Json* json = f_.find(field.name);
@@ -234,6 +260,11 @@ public:
     void bytes(const Field& field, const std::shared_ptr<const std::string>& value) {
         json_[field.name] = base::encodeBase64(*value);
     }
+    void textOrBytes(const Field& field, const std::string& value) {
+        if (base::invalidUtf8At(value) == value.npos && value.find('\0') == value.npos)
+            return text(field, value);
+        json_[base64Field.name] = base::encodeBase64(value);
+    }
     void group(const Field& field, auto&& fields) {
         base::Json inner = base::Json::object();
         FieldWriter writer(inner);
@@ -302,6 +333,10 @@ public:
     void json(const Field& field, const auto&) { add(field, "JSON", {}); }
     void bytes(const Field& field, const std::shared_ptr<const std::string>&) {
         add(field, "text in base64", {});
+    }
+    void textOrBytes(const Field& field, const std::string& value) {
+        text(field, value);
+        bytes(base64Field, {});
     }
     void group(const Field& field, auto&& fields) {
         add(field, "object", {}, true);

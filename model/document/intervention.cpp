@@ -189,26 +189,51 @@ constexpr auto tableOfActs = std::tuple(
                     a.workload);
             io.need({"to", "as a program has it; of somebody outside as for visitors"}, a.to);
         }),
-    row<cluster::ExecInContainer>("exec", "runs a command in a container",
-                                  R"({"act": "exec", "pod": "web-0"})",
-                                  [](auto& io, auto& a) {
-                                      io.need({"pod", "its name"}, a.pod);
-                                  }),
-    row<cluster::WriteToContainer>("type", "gives input to a command",
-                                   R"({"act": "type", "pod": "web-0"})",
-                                   [](auto& io, auto& a) {
-                                       io.need({"pod", "its name"}, a.pod);
-                                   }),
-    row<cluster::ConnectToPod>("connect", "makes one connection",
-                               R"({"act": "connect", "pod": "web-0"})",
-                               [](auto& io, auto& a) {
-                                   io.need({"pod", "its name"}, a.pod);
-                               }),
-    row<cluster::PublishImage>("publish-image", "says that the registry has an image",
-                               R"({"act": "publish-image", "image": "nginx:1.91"})",
-                               [](auto& io, auto& a) {
-                                   io.need({"image", "it is spelled as in the pod"}, a.image);
-                               }),
+    row<ExecInContainer>(
+        "exec", "runs a command in a container, as kubectl exec does",
+        R"({"act": "exec", "pod": "web-0", "command": ["ls", "/"]})",
+        [](auto& io, auto& a) {
+            io.text({"namespace", ofObject}, a.ns, "default");
+            io.need({"pod", "its name"}, a.pod);
+            io.text({"container", "the first unless given"}, a.container);
+            io.texts({"command", "the program and its arguments; without any it attaches"},
+                     a.command);
+            io.flag({"stdin", "the command waits for what is typed", true}, a.opensStdin, false);
+            io.flag({"tty", "it has a terminal", true}, a.tty, false);
+            io.text({"session", "the act \"type\" names the command by it", true}, a.session);
+        }),
+    row<WriteToContainer>(
+        "type", "gives input to a command in a container",
+        R"({"act": "type", "pod": "web-0", "session": "mine", "text": "ls\n"})",
+        [](auto& io, auto& a) {
+            io.text({"namespace", ofObject}, a.ns, "default");
+            io.need({"pod", "its name"}, a.pod);
+            io.text({"session", "that of the act \"exec\""}, a.session);
+            io.text({"attachedTo", "the input goes to this container's own command", true},
+                    a.attachedTo);
+            io.textOrBytes({"text", "what is typed", true}, a.bytes);
+            io.choice({"then", "what follows the text"}, a.then, WriteToContainer::Then::Nothing);
+        }),
+    row<ConnectToPod>(
+        "connect", "makes one connection from the person's computer",
+        R"({"act": "connect", "pod": "web-0", "port": 80, "text": "GET / HTTP/1.0\r\n\r\n"})",
+        [](auto& io, auto& a) {
+            io.choice({"way", "how it comes in"}, a.way, ConnectToPod::Way::PortForward);
+            io.text({"namespace", ofObject}, a.ns, "default");
+            io.text({"pod", "its name"}, a.pod);
+            io.text({"to", "from outside it is written as for visitors", true}, a.to);
+            io.number({"port", "0 means a Service's first one"}, a.port, 0, 0, UINT16_MAX);
+            io.textOrBytes({"text", "what is sent", true}, a.bytes);
+            io.text({"ticket", "the answer is kept under it", true}, a.ticket);
+            io.text({"session", "connections with the same one are undone together", true},
+                    a.session);
+            io.flag({"further", "it makes no mark of its own", true}, a.further, false);
+        }),
+    row<PublishImage>("publish-image", "says that the registry has an image",
+                      R"({"act": "publish-image", "image": "nginx:1.91"})",
+                      [](auto& io, auto& a) {
+                          io.need({"image", "it is spelled as in the pod"}, a.image);
+                      }),
     row<SaveSnapshot>(
         "save-snapshot", "puts a snapshot of etcd on the shelf", R"({"act": "save-snapshot"})",
         [](auto& io, auto& a) {

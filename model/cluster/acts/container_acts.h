@@ -44,6 +44,7 @@ struct ConnectToPod {
     std::string bytes = {};
     std::string ticket = {};  // resultOf() takes it.
     std::string session = {}; // Undo takes the connections of one session back together.
+    bool further = false; // An earlier connection of the session has made its mark in the trace.
     friend bool operator==(const ConnectToPod&, const ConnectToPod&) = default;
 };
 

@@ -2,6 +2,7 @@
 
 #include "api/http/route.h"
 #include "base/overloaded.h"
+#include "base/utf8.h"
 #include "cluster/acts/edit_summary.h"
 #include "cluster/load/visitors.h"
 
@@ -52,6 +53,21 @@ const char* patternOf(std::string_view method, std::string_view sub) {
     return MAQUETA_TEXT("Interventions", "{client}: change {object}");
 }
 
+// It names the program alone, because arguments may be long or hold a password.
+base::Sentence sentenceOfExec(const ExecInContainer& act) {
+    if (act.command.empty())
+        return {MAQUETA_TEXT("Interventions", "attach to {object}"), {{"object", act.pod}}};
+    constexpr std::size_t longestName = 24;
+    const std::string path =
+        act.command.front().substr(0, act.command.front().find_first_of(" =\n"));
+    const std::string program(base::utf8Prefix(path.substr(path.rfind('/') + 1), longestName));
+    const bool isShell = program == "sh" || program == "ash" || program == "bash";
+    if (isShell && act.opensStdin && act.command.size() == 1)
+        return {MAQUETA_TEXT("Interventions", "open a shell in {object}"), {{"object", act.pod}}};
+    return {MAQUETA_TEXT("Interventions", "run {program} in {object}"),
+            {{"program", program}, {"object", act.pod}}};
+}
+
 } // namespace
 
 std::string clientName(const ClientRequest& act) {
@@ -70,6 +86,22 @@ std::string_view text(ProcessKind kind) {
     case ProcessKind::Client: return "kubectl";
     }
     return {};
+}
+
+std::string sessionOf(const Intervention& act) {
+    return std::visit(
+        [](const auto& a) {
+            if constexpr (requires { a.session; })
+                return a.session;
+            else
+                return std::string();
+        },
+        act);
+}
+
+bool continuesSession(const Intervention& act) {
+    const auto* connection = std::get_if<ConnectToPod>(&act);
+    return connection ? connection->further : std::holds_alternative<WriteToContainer>(act);
 }
 
 bool isRequest(const Intervention& act) {
@@ -198,10 +230,7 @@ base::Sentence sentenceOf(const Intervention& act) {
                     {{"object", a.pod.empty() ? a.workload : a.pod},
                      {"where", outside ? nameOfAim(a.to) : readCall(a.to).host}}};
             },
-            [](const ExecInContainer& a) {
-                return Sentence{MAQUETA_TEXT("Interventions", "run a command in {object}"),
-                                {{"object", a.pod}}};
-            },
+            [](const ExecInContainer& a) { return sentenceOfExec(a); },
             [](const WriteToContainer& a) {
                 return Sentence{MAQUETA_TEXT("Interventions", "type in {object}"),
                                 {{"object", a.pod}}};

@@ -277,6 +277,11 @@ using Intervention =
 // "kubectl", "helm": the first word of its User-Agent.
 std::string clientName(const ClientRequest& act);
 
+// Undo takes the acts of one session back together. Most acts have none.
+std::string sessionOf(const Intervention& act);
+// Such an act has no beat, so a whole shell makes one mark on the timeline, and one caption.
+bool continuesSession(const Intervention& act);
+
 // Requests can fail and are shown with kubectl's prompt; the others with a hand.
 bool isRequest(const Intervention& act);
 // "cut the power of worker-4", "scale Deployment default/web to 5": for the event list and undo.

@@ -116,7 +116,7 @@ public:
             return {};
         });
     }
-    Status operator()(const ExecInContainer& act) { return step_.sandboxes().exec(act); }
+    Status operator()(const ExecInContainer& act) { return step_.sandboxes().exec(act, number_); }
     Status operator()(const WriteToContainer& act) { return step_.sandboxes().write(act); }
     Status operator()(const ConnectToPod& act) { return step_.exchanges().connect(act); }
     Status operator()(const PublishImage&) { return {}; }
@@ -307,7 +307,7 @@ Status carryOut(World& world, const Intervention& act, std::uint64_t number, Obs
         if (Status status = std::visit(Actor(trial, trialStep, number), act); !status)
             return status;
     }
-    Step real(world, observer, step.beat(std::move(b)));
+    Step real(world, observer, continuesSession(act) ? 0 : step.beat(std::move(b)));
     const Status status = std::visit(Actor(world, real, number), act);
     if (!isRequest(act)) real.reporter().watchWrites();
     return status;

@@ -19,7 +19,7 @@ public:
     void onWake(SandboxPlace place);
 
     // These acts are in sandboxes_acts.cpp.
-    base::Status exec(const ExecInContainer& act);
+    base::Status exec(const ExecInContainer& act, std::uint64_t number);
     base::Status write(const WriteToContainer& act);
 
 private:

@@ -1,0 +1,63 @@
+// A line editor stands between a person's keys and a command on a terminal. It echoes, edits and
+// remembers lines, so that only whole lines, Ctrl+C and Ctrl+D reach the command.
+//
+// It is no part of a world. Keys and echo are the bytes of an xterm. Whoever draws the line by
+// other means leaves the echo aside, and reads line() and cursor().
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace maqueta::base {
+
+class LineEditor {
+public:
+    struct Typed {
+        enum class Sends : std::uint8_t { Nothing, Line, Interrupt, EndInput };
+        Sends sends = Sends::Nothing;
+        std::string line = {}; // It ends with its line break.
+        std::string echo = {};
+    };
+    // It returns the whole words that begin so. A folder's name ends with a slash.
+    using Complete = std::function<std::vector<std::string>(std::string_view word, bool isCommand)>;
+
+    // Takes keys from the front of `keys`, up to the first one that sends something.
+    Typed take(std::string_view& keys, const Complete& complete = {});
+    // Returns what the terminal gets for a command's output. A half-typed line follows it again.
+    std::string show(std::string_view printed);
+    void setColumns(std::size_t columns);
+
+    const std::string& line() const { return line_; }
+    std::size_t cursor() const { return cursor_; } // It counts bytes.
+
+private:
+    void press(char key, Typed& typed, const Complete& complete);
+    void pressEscaped(std::string_view sequence, std::string& echo);
+    void send(Typed::Sends what, std::string_view mark, Typed& typed);
+    void recall(std::size_t entry, std::string& echo);
+    void completeWord(const Complete& complete, std::string& echo);
+    void replace(std::size_t from, std::size_t to, std::string_view text, std::string& echo);
+    void moveTo(std::size_t place, std::string& echo);
+    void drawFrom(std::size_t place, std::string& echo);
+    std::size_t cellOf(std::size_t place) const;
+    std::size_t before(std::size_t place) const;
+    std::size_t after(std::size_t place) const;
+    std::size_t wordBefore() const;
+    std::size_t wordAfter() const;
+
+    std::string prompt_; // The command has printed this since its last line break.
+    std::string line_;
+    std::size_t cursor_ = 0;
+    std::size_t columns_ = 80;
+    std::string unfinished_; // It holds the first bytes of an escape sequence or of a character.
+    bool afterReturn_ = false;
+    std::vector<std::string> history_;
+    std::size_t recalled_ = 0; // It is the size of the history while a fresh line is typed.
+    std::string fresh_;
+};
+
+} // namespace maqueta::base
