@@ -60,6 +60,7 @@ struct Options {
     int disruptionWorkers = 1;
     int resourceQuotaWorkers = 5;
     int volumeWorkers = 1;
+    int accountWorkers = 1; // cmd/kube-controller-manager/app/core.go
     NodeLifecycleOptions nodeLifecycle;
     HorizontalOptions horizontal;
     // pkg/controller/podgc: period, quarantine of an orphan; --terminated-pod-gc-threshold

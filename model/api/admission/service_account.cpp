@@ -35,7 +35,7 @@ std::optional<Failure> setServiceAccount(const MutableAttributes& attributes, Po
         if (name.empty()) name = "default";
         const Versioned account =
             source ? source->find(Kind::ServiceAccount, pod.meta.ns, name) : Versioned{};
-        // Every namespace has "default", though the model keeps no object for it.
+        // A pod need not wait for the controller that makes "default".
         if (source && !account && name != "default")
             return registering::forbid(pod, "error looking up service account " + pod.meta.ns +
                                                 "/" + std::string(name) + ": serviceaccount \"" +

@@ -1,6 +1,7 @@
 #include "api/registry/registry.h"
 
 #include "api/admission/chain.h"
+#include "api/authentication/namespace_objects.h"
 #include "api/codec/parts.h"
 #include "api/kinds/all.h"
 #include "api/registry/body.h"
@@ -8,6 +9,7 @@
 #include "api/registry/service_address.h"
 #include "api/registry/strategy.h"
 #include "api/validation/validation.h"
+#include "base/hash.h"
 
 namespace maqueta::api {
 
@@ -29,6 +31,14 @@ bool isRaw(const Object& object) {
     }
 }
 
+// What every namespace has draws nothing, so the names of pods do not depend on when it is made.
+std::string uidFor(const Object& object, const RequestContext& context) {
+    if (!authentication::isInEveryNamespace(object.kind, object.meta.name))
+        return newUid(*context.rng);
+    sim::Rng own(base::hashBytes(object.key(), static_cast<std::uint64_t>(context.now.ns)));
+    return newUid(own);
+}
+
 // From the decoded and defaulted object on; `tree` is what it was read from, or nullptr.
 Outcome create(const RequestContext& context, base::Ref<Object> object, base::Json* tree) {
     ObjectMeta& meta = object->meta;
@@ -39,7 +49,7 @@ Outcome create(const RequestContext& context, base::Ref<Object> object, base::Js
             {.operation = Verb::Create, .object = *object, .body = tree, .context = context}))
         return *failure;
     meta.creationTime = context.now;
-    meta.uid = newUid(*context.rng);
+    meta.uid = uidFor(*object, context);
     prepareNew(*object);
     if (context.customVersion) prepareNewCustom(*object, *context.customVersion);
     if (object->kind == Kind::Service)

@@ -4,11 +4,13 @@
 #include "api/serving/server.h"
 
 #include "api/admission/chain.h"
+#include "api/authentication/namespace_objects.h"
 #include "api/codec/codec.h"
 #include "api/discovery.h"
 #include "api/kinds/event.h"
 #include "api/kinds/kept.h"
 #include "api/managed_fields/managers.h"
+#include "api/patching/patch.h"
 #include "api/registry/limits.h"
 #include "api/registry/node_ports.h"
 #include "api/serving/deletion.h"
@@ -56,6 +58,14 @@ bool makesNew(const Operation& op) {
     const Request& request = *op.request;
     return isCreate(request) ||
            (isApply(request) && request.sub == Subresource::None && !op.before);
+}
+
+// `kubectl apply` of a new namespace with its own account `default` races the controller: it finds
+// none, and creates one. Real clusters leave the winner to chance. Here the manifest always wins.
+bool bringsItsOwn(const Operation& op) {
+    const Request& request = *op.request;
+    return isCreate(request) && request.json && authentication::isUntouched(*op.before.object) &&
+           !lastAppliedOf(request.json->value).is_null();
 }
 
 bool takesNodePort(const Operation& op) {
@@ -255,7 +265,7 @@ RequestContext ApiServer::context(const Operation& op, sim::Time now) {
 WritePlan ApiServer::plan(const Operation& op, sim::Time now) {
     const Request& request = *op.request;
     const bool create = isCreate(request);
-    if (makesNew(op) == static_cast<bool>(op.before)) {
+    if (makesNew(op) == static_cast<bool>(op.before) && !bringsItsOwn(op)) {
         const Text& name = create ? op.before->meta.name : request.name;
         return WritePlan::refuse(create ? alreadyExists(request, name) : notFound(request, name));
     }

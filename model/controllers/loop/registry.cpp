@@ -1,5 +1,6 @@
 #include "controllers/loop/registry.h"
 
+#include "controllers/account/accounts.h"
 #include "controllers/autoscaling/cluster_autoscaler.h"
 #include "controllers/autoscaling/horizontal.h"
 #include "controllers/batch/cron_job.h"
@@ -79,6 +80,10 @@ constexpr std::array<ControllerInfo, static_cast<std::size_t>(Component::Count)>
     {Component::AttachDetach, "attachdetach-controller", nullptr, onChangeForAttachments, nullptr,
      nullptr},
     {Component::CrdFinalizer, "crd-finalizer", nullptr, onChangeForDefinitions, nullptr, nullptr},
+    {Component::ServiceAccount, "service-account-controller", nullptr, onChangeForAccounts, nullptr,
+     nullptr},
+    {Component::RootCertificate, "root-ca-cert-publisher", nullptr, onChangeForRootCertificates,
+     nullptr, nullptr},
 }};
 
 constexpr std::array<LoopInfo, static_cast<std::size_t>(Loop::Count)> loopTable{{
@@ -137,6 +142,12 @@ constexpr std::array<LoopInfo, static_cast<std::size_t>(Loop::Count)> loopTable{
     {Loop::Attachment, Component::AttachDetach, &Options::volumeWorkers, reconcileAttachment, 0},
     {Loop::Definition, Component::CrdFinalizer, &Options::definitionWorkers, reconcileDefinition,
      0},
+    {Loop::DefaultAccount, Component::ServiceAccount, &Options::accountWorkers,
+     reconcileDefaultAccount, 0},
+    {Loop::TokenSecret, Component::ServiceAccount, &Options::accountWorkers, reconcileTokenSecret,
+     10},
+    {Loop::RootCertificate, Component::RootCertificate, &Options::accountWorkers,
+     reconcileRootCertificate, 0},
 }};
 
 } // namespace

@@ -45,6 +45,8 @@ enum class Component : std::uint8_t {
     ClusterAutoscaler,
     AttachDetach,
     CrdFinalizer,
+    ServiceAccount,
+    RootCertificate,
     Count
 };
 
@@ -85,6 +87,9 @@ enum class Loop : std::uint8_t {
     Attaching,
     Attachment,
     Definition,
+    DefaultAccount,
+    TokenSecret,
+    RootCertificate,
     Count
 };
 
