@@ -23,6 +23,8 @@ using base::Json;
 using base::refusal;
 using base::within;
 
+constexpr std::int64_t firstModelThatReadsCommands = 6;
+
 Json actToJson(const history::Act& act) {
     Json json = toJson(act.what);
     json["number"] = act.number;
@@ -219,7 +221,10 @@ base::Result<Document> fromJson(const Json& json, const std::string& file) {
     if (f.error()) return refuse(*f.error());
 
     Document d;
-    const bool ofThisModel = f.number("model", 0, 0, INT32_MAX) == cluster::modelNumber();
+    const std::int64_t model = f.number("model", 0, 0, INT32_MAX);
+    const bool ofThisModel = model == cluster::modelNumber();
+    // Their pods have run with any command and without a password, and must go on like that.
+    if (model < firstModelThatReadsCommands) d.settings.values["kubelet.readsCommands"] = 0;
     if (auto error = readTopology(f.find("topology"), d.topology)) return refuse(*error);
     if (auto error = readJournal(f.find("journal"), ofThisModel, d.journal)) return refuse(*error);
     const Json* seed = f.find("seed");

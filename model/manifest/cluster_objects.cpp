@@ -1,5 +1,6 @@
 #include "manifest/cluster_objects.h"
 
+#include "api/authentication/namespace_objects.h"
 #include "api/codec/codec.h"
 #include "api/codec/parts.h"
 #include "api/patching/patch.h"
@@ -137,6 +138,7 @@ void appendDocument(std::string& out, const std::string& text) {
 } // namespace
 
 bool isAskedFor(const api::Object& object) {
+    if (api::authentication::isUntouched(object)) return false;
     const std::string_view name = object.meta.name.view();
     switch (object.kind) {
     case Kind::Node:

@@ -1,5 +1,6 @@
 #include "application/finding/entry.h"
 
+#include "api/authentication/namespace_objects.h"
 #include "api/codec/parts.h"
 #include "api/kinds/network/networking.h"
 #include "api/kinds/network/service.h"
@@ -53,8 +54,8 @@ void addReference(Entry& entry, const char* kind, const std::string& source, con
     const Json& fields = valueAt(tree, source);
     if (textAt(fields, nameField).empty()) return;
     Reference reference{kind, writtenAt(tree, source + '/' + nameField)};
-    // Every namespace of a real cluster gets this one.
-    if (reference.name.text == "kube-root-ca.crt") return;
+    // Every namespace has this one, and nobody is shown it.
+    if (reference.name.text == api::authentication::rootCertificateMap) return;
     reference.origin = origin;
     reference.optional = api::codec::flagAt(fields, "optional");
     if (fields.contains("key")) reference.keys.push_back(writtenAt(tree, source + "/key"));
@@ -293,10 +294,10 @@ bool hasSign(const api::Object& object) {
     case Kind::Pod:
     case Kind::ReplicaSet: return !object.meta.controller();
     case Kind::Job: return !object.meta.controller() || object.meta.controller()->kind != "CronJob";
+    case Kind::ConfigMap: return !api::authentication::isUntouched(object);
     case Kind::Namespace:
     case Kind::Ingress:
     case Kind::Service:
-    case Kind::ConfigMap:
     case Kind::Secret:
     case Kind::PersistentVolumeClaim:
     case Kind::PersistentVolume:

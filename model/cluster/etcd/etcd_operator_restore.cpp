@@ -2,6 +2,7 @@
 // "Restoring an etcd cluster"): stop every API server, rebuild every member's data from the same
 // file, start etcd, then the API servers, then everybody who remembers something (scheduler,
 // controller manager, kubelets).
+#include "api/authentication/namespace_objects.h"
 #include "cluster/parts.h"
 #include "cluster/trace/beat_text.h"
 
@@ -17,9 +18,10 @@ const api::Object& objectOf(const store::KeyValue& kv) {
     return static_cast<const api::Object&>(*kv.value);
 }
 
-// Leases and Events change all the time and are no loss.
+// Leases and Events change all the time and are no loss, nor is what every namespace gets anew.
 bool matters(const api::Object& object) {
-    return object.kind != api::Kind::Lease && object.kind != api::Kind::Event;
+    return object.kind != api::Kind::Lease && object.kind != api::Kind::Event &&
+           !api::authentication::isUntouched(object);
 }
 
 // The same object, not another one of its name.

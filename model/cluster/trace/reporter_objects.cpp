@@ -1,4 +1,5 @@
 // The API server's notes become beats: what a write changed, when a person would name it.
+#include "api/authentication/namespace_objects.h"
 #include "cluster/picture/workload_picture_maker.h"
 #include "cluster/trace/beat_text.h"
 #include "cluster/trace/reporter.h"
@@ -145,7 +146,8 @@ Change deploymentChange(const api::Deployment* before, const api::Deployment& no
 bool isQuiet(const api::Object& object) {
     constexpr std::array quiet{api::Kind::Event, api::Kind::Lease, api::Kind::Endpoints,
                                api::Kind::EndpointSlice, api::Kind::ControllerRevision};
-    return std::find(quiet.begin(), quiet.end(), object.kind) != quiet.end();
+    return std::find(quiet.begin(), quiet.end(), object.kind) != quiet.end() ||
+           api::authentication::isUntouched(object);
 }
 
 Change jobChange(const api::Object& before, const api::Object& now) {
