@@ -45,6 +45,24 @@ Client::Client(ServedCluster& served, const QString& typed)
     , handler_(served, *this)
     , session_("prompt-" + std::to_string(served.history().journal().nextNumber())) {}
 
+void Client::print(const QString& text) {
+    if (!unfinished_.empty()) printPart("\n");
+    output_ << text;
+}
+
+void Client::printPart(std::string_view bytes) {
+    unfinished_ += bytes;
+    const std::size_t end = unfinished_.rfind('\n');
+    if (end == std::string::npos) return;
+    output_ << QString::fromStdString(unfinished_.substr(0, end));
+    unfinished_.erase(0, end + 1);
+}
+
+QStringList Client::takeOutput() {
+    if (!follows() && !unfinished_.empty()) printPart("\n");
+    return std::exchange(output_, {}) + std::exchange(errors_, {});
+}
+
 void Client::ask(HttpRequest request) {
     request.headers.emplace_back("User-Agent", "kubectl");
     request.headers.emplace_back("Kubectl-Session", session_);
@@ -83,6 +101,11 @@ void Client::follow(const QString& target, std::function<bool(const std::string&
                     const QString& errorAtEnd) {
     streams_[last_ + 1] = {std::move(take), errorAtEnd};
     ask({"GET", target.toStdString(), {}, {}});
+}
+
+void Client::converse(const QString& target, std::function<bool(const std::string&)> take) {
+    streams_[last_ + 1] = {std::move(take), {}};
+    ask({"GET", target.toStdString(), {{"Sec-WebSocket-Protocol", "v5.channel.k8s.io"}}, {}, true});
 }
 
 void Client::act(cluster::Intervention what) {

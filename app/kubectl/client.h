@@ -23,11 +23,12 @@ class Client final : private ResponseWriter {
 public:
     Client(ServedCluster& served, const QString& typed);
 
-    void print(const QString& text) { output_ << text; }
+    void print(const QString& text);
+    void printPart(std::string_view bytes); // A container has printed them, perhaps half a line.
     void fail(const QString& why) { errors_ << "error: " + why; }
     bool failed() const { return !errors_.isEmpty(); }
     // Errors come last, as kubectl prints them.
-    QStringList takeOutput() { return std::exchange(output_, {}) + std::exchange(errors_, {}); }
+    QStringList takeOutput();
 
     // A read is answered at once. It returns nothing when it is refused, and prints why.
     enum class IfMissing { Fail, Ignore };
@@ -41,6 +42,8 @@ public:
     // Hands each piece of an answer to `take` until that returns false, or the answer ends.
     void follow(const QString& target, std::function<bool(const std::string&)> take,
                 const QString& errorAtEnd = {});
+    // It does the same with the messages of a WebSocket.
+    void converse(const QString& target, std::function<bool(const std::string&)> take);
     // Asks for an act of the model that stands for many requests. The Prompt prints its answers.
     void act(cluster::Intervention what);
 
@@ -72,6 +75,7 @@ private:
     std::map<RequestNumber, QString> writes_; // Each has the line that tells its success.
     std::map<RequestNumber, Stream> streams_;
     QStringList output_, errors_;
+    std::string unfinished_; // This line has no line break yet.
 };
 
 } // namespace maqueta::app::kubectl

@@ -2,6 +2,7 @@
 #include "api/codec/parts.h"
 #include "app/kubectl/builder.h"
 #include "app/kubectl/commands.h"
+#include "app/server/kubelet/remote_command.h"
 
 #include <algorithm>
 
@@ -62,26 +63,19 @@ QString containerOf(Client& client, const Object& pod, const QString& wanted) {
     return names.value(0);
 }
 
-// Prints the WebSocket frames that app/server/kubelet/exec.cpp writes. Each begins with a channel.
-void printFrames(Client& client, std::string_view frames) {
-    constexpr std::size_t twoByteLength = 126;
-    constexpr char binary = '\x82', statusChannel = 3;
-    const auto byte = [&](std::size_t i) {
-        return std::size_t{static_cast<unsigned char>(frames[i])};
-    };
-    std::string text;
-    while (frames.starts_with(binary)) {
-        const std::size_t head = byte(1) == twoByteLength ? 4 : 2;
-        const std::size_t size = head == 4 ? byte(2) << 8 | byte(3) : byte(1);
-        const std::string_view bytes = frames.substr(head + 1, size - 1);
-        if (frames[head] != statusChannel)
-            text += bytes;
-        else if (const Json status = Json::parse(bytes); status.contains("details"))
-            text.append("command terminated with exit code ")
-                .append(at(status, "/details/causes/0/message").get<std::string>());
-        frames.remove_prefix(head + size);
+// Each message begins with its channel.
+bool printMessage(Client& client, std::string_view message) {
+    if (static_cast<CommandChannel>(message.front()) != CommandChannel::Status) {
+        client.printPart(message.substr(1));
+        return true;
     }
-    if (!text.empty()) client.print(QString::fromStdString(text).trimmed());
+    const Json status = Json::parse(message.substr(1));
+    if (status.contains("details"))
+        client.print("command terminated with exit code " +
+                     textOf(at(status, "/details/causes/0/message")));
+    else if (status.contains("message"))
+        client.fail(textOf(at(status, "/message")));
+    return false;
 }
 
 } // namespace
@@ -125,7 +119,7 @@ void logs(Client& client) {
         for (const char* flag : {"follow", "previous", "timestamps"})
             if (line.has(flag)) target += QString("&%1=true").arg(flag);
         client.follow(target, [&client](const std::string& lines) {
-            client.print(QString::fromStdString(lines).trimmed());
+            client.printPart(lines);
             return true;
         });
     }
@@ -144,9 +138,8 @@ void exec(Client& client) {
     if (container.isEmpty()) return;
     QString target = pod->path() + "/exec?stdout=true&stderr=true&container=" + escaped(container);
     for (const QString& word : args.mid(1)) target += "&command=" + escaped(word);
-    if (const auto frames = client.read(target, {{"Sec-WebSocket-Key", "prompt"},
-                                                 {"Sec-WebSocket-Protocol", "v5.channel.k8s.io"}}))
-        printFrames(client, *frames);
+    client.converse(
+        target, [&client](const std::string& message) { return printMessage(client, message); });
 }
 
 } // namespace maqueta::app::kubectl

@@ -36,6 +36,10 @@ public:
         if (staysOpen) open_.insert(number);
         changed_.notify_all();
     }
+    bool hear(RequestNumber number, std::string message) override {
+        message == "bye" ? writer_->end(number) : writer_->piece(number, "heard " + message);
+        return message != "flood";
+    }
     void forget(RequestNumber number) override {
         const std::lock_guard lock(mutex_);
         open_.erase(number);

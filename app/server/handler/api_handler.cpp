@@ -8,10 +8,11 @@
 #include "app/server/handler/resource_version_epoch.h"
 #include "app/server/handler/watches.h"
 #include "app/server/handler/world_backend.h"
-#include "app/server/kubelet/exec.h"
 #include "app/server/kubelet/logs.h"
+#include "app/server/kubelet/remote_commands.h"
 #include "base/recover.h"
 
+#include <algorithm>
 #include <chrono>
 #include <map>
 
@@ -39,7 +40,10 @@ std::int64_t ServedCluster::clientsNow() const {
 class ApiHandler::Work {
 public:
     Work(ServedCluster& cluster, ResponseWriter& writer)
-        : cluster_(cluster), writer_(writer), watches_(writer), logs_(writer) {}
+        : cluster_(cluster), writer_(writer), watches_(writer) {
+        streams_.push_back({{"log"}, std::make_unique<Logs>(cluster, writer)});
+        streams_.push_back({{"exec", "attach"}, std::make_unique<RemoteCommands>(cluster, writer)});
+    }
 
     void ask(RequestNumber number, const HttpRequest& http) {
         const WorldBackend backend(world());
@@ -65,15 +69,19 @@ public:
         writer_.respond(number, answerTo(asked, *answer, moment.shown));
     }
 
+    void hear(RequestNumber number, std::string_view message) {
+        for (const KubeletPage& page : streams_) page.streams->hear(number, message);
+    }
+
     void forget(RequestNumber number) {
         watches_.forget(number);
-        logs_.forget(number);
+        for (const KubeletPage& page : streams_) page.streams->forget(number);
         writes_.erase(number);
     }
 
     void movedOn() {
         answerWrites();
-        logs_.tell(world(), shown());
+        for (const KubeletPage& page : streams_) page.streams->tell(shown());
         if (watches_.empty()) return;
         const WorldBackend backend(world());
         std::string why;
@@ -84,17 +92,22 @@ public:
 
     void jumped() {
         answerWrites();
+        const std::string why = "the model has gone to another moment meanwhile";
         for (const auto& [number, write] : writes_)
-            writer_.respond(number, failureResponse(unavailable(
-                                        "the model has gone to another moment meanwhile")));
+            writer_.respond(number, failureResponse(unavailable(why)));
         writes_.clear();
-        endStreams();
+        endStreams(why);
         epoch_.next();
     }
 
-    void endStreams() {
+    void endStreams(const std::string& why) {
         watches_.endAll();
-        logs_.endAll();
+        for (const KubeletPage& page : streams_) page.streams->endAll(why);
+    }
+
+    // Clients whose streams have ended begin anew, and hear then what is wrong.
+    void goOnOrEnd(auto&& goOn) {
+        if (const auto thrown = base::recover(goOn)) endStreams(*thrown);
     }
 
     void answerOrFail(RequestNumber number, auto&& answer) {
@@ -102,9 +115,17 @@ public:
             writer_.respond(number, failureResponse(api::internalError(*thrown)));
     }
 
-    std::size_t waiting() const { return writes_.size(); }
+    std::size_t waiting() const {
+        std::size_t count = writes_.size();
+        for (const KubeletPage& page : streams_) count += page.streams->waiting();
+        return count;
+    }
 
 private:
+    struct KubeletPage {
+        std::vector<std::string_view> subresources;
+        std::unique_ptr<Streams> streams;
+    };
     struct Write {
         std::uint64_t act = 0;
         RequestInfo asked;
@@ -125,6 +146,7 @@ private:
             writer_.respond(number, failureResponse(why));
         };
         const api::Pod& pod = *asked.container.pod;
+        if (pod.nodeName.empty() && asked.route.sub == "log") return writer_.respond(number, {});
         if (pod.nodeName.empty())
             return refuse(
                 api::badRequest("pod " + pod.meta.name + " does not have a host assigned"));
@@ -134,8 +156,10 @@ private:
                  {},
                  "error dialing backend: dial tcp " + pod.status.hostIp + ":10250: i/o timeout",
                  {}});
-        if (asked.route.sub == "log") return logs_.begin(number, asked, world(), shown());
-        writer_.respond(number, execInPod(http, asked, cluster_));
+        for (const KubeletPage& page : streams_)
+            if (std::ranges::count(page.subresources, asked.route.sub) > 0)
+                return page.streams->begin(number, http, asked, shown());
+        writer_.respond(number, asked.page);
     }
 
     // A write is an act with its whole body, in the cluster's own time and versions.
@@ -214,7 +238,7 @@ private:
     ServedCluster& cluster_;
     ResponseWriter& writer_;
     Watches watches_;
-    Logs logs_;
+    std::vector<KubeletPage> streams_;
     ResourceVersionEpoch epoch_;
     UnstoredLeases leases_;
     std::map<RequestNumber, Write> writes_;
@@ -230,12 +254,14 @@ void ApiHandler::ask(RequestNumber number, HttpRequest request) {
     for (auto& [name, value] : request.headers) value = base::validUtf8(value);
     work_->answerOrFail(number, [&] { work_->ask(number, request); });
 }
+void ApiHandler::hear(RequestNumber number, std::string_view message) {
+    work_->goOnOrEnd([&] { work_->hear(number, message); });
+}
 void ApiHandler::forget(RequestNumber number) {
-    work_->forget(number);
+    work_->goOnOrEnd([&] { work_->forget(number); });
 }
 void ApiHandler::movedOn() {
-    // Clients whose watches have ended begin anew, and hear then what is wrong.
-    if (base::recover([&] { work_->movedOn(); })) work_->endStreams();
+    work_->goOnOrEnd([&] { work_->movedOn(); });
 }
 void ApiHandler::jumped() {
     work_->jumped();

@@ -48,6 +48,7 @@ public:
     ApiHandler& operator=(const ApiHandler&) = delete;
 
     void ask(RequestNumber number, HttpRequest request);
+    void hear(RequestNumber number, std::string_view message); // It came over a WebSocket.
     void forget(RequestNumber number);
 
     // The shown moment has run on: writes that were answered meanwhile get their answer, and
@@ -57,7 +58,7 @@ public:
     // writes that nobody will answer any more fail.
     void jumped();
 
-    // How many writes wait for the cluster. While there are any, the film has to run.
+    // So many writes and commands wait for the cluster. While there are any, the film has to run.
     std::size_t waiting() const;
 
 private:

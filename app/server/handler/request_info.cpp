@@ -87,9 +87,11 @@ bool leadsIntoContainers(const api::http::Route& route) {
 
 RequestInfo forKubelet(RequestInfo asked, const store::Table& objects) {
     const api::http::Route& route = asked.route;
-    asked.page = failureResponse(api::badRequest(
-        "no program runs in the containers of this model, so \"" + route.sub + "\" leads nowhere"));
-    if (route.plural != "pods" || (route.sub != "log" && route.sub != "exec")) return asked;
+    asked.page =
+        failureResponse(api::badRequest("\"" + route.sub + "\" leads nowhere in this model"));
+    if (route.plural != "pods" ||
+        (route.sub != "log" && route.sub != "exec" && route.sub != "attach"))
+        return asked;
     auto container = containerFor(asked.url, route, objects);
     if (const auto* failure = std::get_if<api::Failure>(&container))
         return page(failureResponse(*failure));
@@ -117,6 +119,10 @@ api::authorization::Attributes attributesOf(const HttpRequest& request, const ap
         return attributes;
     }
     attributes.verb = verbOf(request.method, url, *route);
+    // A WebSocket opens with a GET. Roles allow `create`, which kubectl's older protocol asks for.
+    if (request.asksForWebSocket &&
+        (route->sub == "exec" || route->sub == "attach" || route->sub == "portforward"))
+        attributes.verb = "create";
     attributes.group = route->group;
     attributes.resource = route->plural;
     attributes.subresource = route->sub;

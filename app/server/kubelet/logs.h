@@ -1,21 +1,23 @@
-// `kubectl logs`: what the model knows of a container. It started, worked on requests, and ended.
+// Logs answers `kubectl logs`. A log is what the container has printed. The model adds lines that
+// begin with "[model]" for the visitors' requests, and for the start and end of an assumed run.
 #pragma once
 
-#include "app/server/handler/request_info.h"
 #include "app/server/handler/world_backend.h"
+#include "app/server/kubelet/streams.h"
 
 #include <map>
 
 namespace maqueta::app {
 
-class Logs {
+class Logs final : public Streams {
 public:
     struct Line {
         sim::Time at;
-        std::string text;
+        std::string text; // It has no line break, and need not be UTF-8.
+        bool ends = true; // A line break follows.
     };
 
-    explicit Logs(ResponseWriter& writer) : writer_(writer) {}
+    using Streams::Streams;
 
     // Returns the lines of the container's present run or of the one before. A run that never was
     // has none.
@@ -23,24 +25,27 @@ public:
                                      const cluster::World& world);
 
     // With `follow` the answer goes on until the container ends.
-    void begin(RequestNumber number, const RequestInfo& asked, const cluster::World& world,
-               const ShownMoment& shown);
-    void tell(const cluster::World& world, const ShownMoment& shown);
-    void forget(RequestNumber number) { followers_.erase(number); }
-    void endAll();
+    void begin(RequestNumber number, const HttpRequest& http, const RequestInfo& asked,
+               const ShownMoment& shown) override;
+    void tell(const ShownMoment& shown) override;
+    void forget(RequestNumber number) override { followers_.erase(number); }
+    void endAll(const std::string& why) override;
 
 private:
     struct Reader {
         PodContainer of;
-        std::uint64_t run = 0; // of the container
-        sim::Time from;        // it has all earlier lines
-        bool timestamps = false;
+        std::uint64_t run = 0;
+        sim::Time from = {}; // It has all earlier lines of the model.
+        shell::Log::Offset offset = 0;
+        bool toldStart = false;
         bool over = false;
+        bool timestamps = false;
+        bool inLine = false; // What it got last has no line break yet.
+        std::size_t bytesLeft = SIZE_MAX;
     };
     static std::vector<Line> read(Reader& reader, const cluster::World& world);
-    static std::string spelled(const Line& line, const Reader& reader, const ShownMoment& shown);
+    static std::string spell(std::span<const Line> lines, Reader& reader, const ShownMoment& shown);
 
-    ResponseWriter& writer_;
     std::map<RequestNumber, Reader> followers_;
 };
 

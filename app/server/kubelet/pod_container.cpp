@@ -4,6 +4,13 @@
 
 namespace maqueta::app {
 
+const api::Container* PodContainer::spec() const {
+    for (const auto* list : {&pod->spec->containers, &pod->spec->initContainers})
+        for (const api::Container& each : *list)
+            if (each.name == name) return &each;
+    return nullptr;
+}
+
 std::variant<PodContainer, api::Failure> containerFor(const api::http::Url& url,
                                                       const api::http::Route& route,
                                                       const store::Table& objects) {
@@ -23,9 +30,7 @@ std::variant<PodContainer, api::Failure> containerFor(const api::http::Url& url,
         return api::badRequest("a container name must be specified for pod " + route.name +
                                ", choose one of: [" + names + "]");
     }
-    for (const auto* list : {&pod->spec->containers, &pod->spec->initContainers})
-        for (const api::Container& each : *list)
-            if (each.name == wanted) return PodContainer{pod, wanted};
+    if (PodContainer named{pod, wanted}; named.spec()) return named;
     return api::badRequest("container " + wanted + " is not valid for pod " + route.name);
 }
 

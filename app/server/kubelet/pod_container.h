@@ -12,6 +12,8 @@ namespace maqueta::app {
 struct PodContainer {
     base::Ref<const api::Pod> pod;
     std::string name;
+
+    const api::Container* spec() const; // Returns nullptr when the pod has no such container.
 };
 
 // The pod's only container, or the one that the URL names (pkg/registry/core/pod/strategy.go).

@@ -20,12 +20,13 @@ struct HttpRequest {
     std::string target; // path and query, as they came: "/api/v1/pods?limit=500"
     Headers headers;
     std::string body;
+    bool asksForWebSocket = false;
 };
 
 // The value of a request's header; empty when it is not there.
 std::string headerText(const HttpRequest& request, std::string_view name);
 
-// The body of such an answer is all that is said in the other protocol; then the connection ends.
+// Such an answer accepts a WebSocket. Each piece that follows is one message.
 inline constexpr int switchingProtocols = 101;
 
 struct HttpResponse {
@@ -44,6 +45,9 @@ class RequestHandler {
 public:
     virtual ~RequestHandler() = default;
     virtual void ask(RequestNumber number, HttpRequest request) = 0;
+    // A message has come over a WebSocket. Returns false when too many wait already, which ends
+    // the connection.
+    virtual bool hear(RequestNumber number, std::string message) = 0;
     // The client has gone, or has ended its watch: nobody waits for this answer any more.
     virtual void forget(RequestNumber number) = 0;
 };

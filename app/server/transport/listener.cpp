@@ -2,6 +2,7 @@
 #include "app/server/transport/listener.h"
 
 #include "app/server/transport/refusal.h"
+#include "app/server/transport/web_socket.h"
 #include "base/json.h"
 
 #include <boost/asio.hpp>
@@ -29,8 +30,6 @@ using Milliseconds = std::chrono::milliseconds;
 constexpr unsigned char tlsHandshake = 0x16; // the first byte of every TLS connection
 constexpr Milliseconds farewell{1'000};      // for a client to read the last answer and to go
 constexpr Milliseconds beforeNextTry{100};   // when there is no file descriptor left
-// kubectl drops what comes before it has opened its channels (kubernetes/kubernetes#131189).
-constexpr Milliseconds afterUpgrade{150};
 
 Refusal refusalOf(const error_code& error, const ListenerOptions& options) {
     if (error == http::error::body_limit)
@@ -105,7 +104,8 @@ private:
 
 // One client's connection: a request, its answer, the next request. It reads all the time, also
 // while an answer is under way, because only so it hears that the client has gone.
-class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
+class HttpConnection final : public WebSocket::Owner,
+                             public std::enable_shared_from_this<HttpConnection> {
 public:
     HttpConnection(ListenerSockets& sockets, Tcp::socket socket, asio::ssl::context& tls)
         : sockets_(sockets), stream_(std::move(socket), tls), deadline_(stream_.get_executor()) {}
@@ -121,13 +121,15 @@ public:
     }
 
     void respond(HttpResponse response) {
+        if (response.status == switchingProtocols) return upgrade(std::move(response.headers));
+        if (state_ == State::Upgraded) return close();
+        upgrade_.reset();
         http::response<http::empty_body> head;
         head.version(11);
         head.result(static_cast<unsigned>(response.status));
         head.set(http::field::content_type, inOneLine(std::move(response.contentType)));
         head.set(http::field::cache_control, "no-cache, private");
         for (auto& [name, value] : response.headers) head.insert(name, inOneLine(std::move(value)));
-        if (response.status == switchingProtocols) return upgrade(head, std::move(response.body));
         head.keep_alive(keepAlive_);
         goesOn_ = response.goesOn;
         if (goesOn_)
@@ -143,11 +145,17 @@ public:
         }
     }
     void piece(const std::string& bytes) {
+        if (const auto webSocket = webSocket_.lock()) return webSocket->send(bytes);
         if (!goesOn_ || headOnly_ || bytes.empty()) return;
         write(boost::beast::buffers_to_string(http::make_chunk(asio::buffer(bytes))));
         if (next_.size() > sockets_.options.mostWaitingBytes) close();
     }
     void end() {
+        if (const auto webSocket = webSocket_.lock()) {
+            sockets_.answered(std::exchange(number_, 0));
+            setDeadline(sockets_.options.bodyTime);
+            return webSocket->end();
+        }
         if (!goesOn_) return;
         goesOn_ = false;
         if (!headOnly_) write(boost::beast::buffers_to_string(http::make_chunk_last()));
@@ -158,15 +166,21 @@ public:
     void dismiss() {
         keepAlive_ = false;
         if (number_ != 0) sockets_.forget(number_);
-        if (goesOn_)
+        if (goesOn_ || state_ == State::Upgraded)
             end();
         else if (number_ != 0)
             respond(answerOf({503, "ServiceUnavailable", "the cluster is no longer served"}));
-        if (state_ != State::Leaving) return close();
+        if (state_ != State::Leaving && state_ != State::Upgraded) return close();
         setDeadline(farewell);
     }
 
-    void close() {
+    void heard(std::string message) override {
+        if (number_ != 0 && state_ == State::Upgraded &&
+            !sockets_.handler.hear(number_, std::move(message)))
+            close();
+    }
+
+    void close() override {
         if (state_ == State::Closed) return;
         state_ = State::Closed;
         deadline_.cancel();
@@ -177,7 +191,7 @@ public:
     }
 
 private:
-    enum class State { Reading, Answering, Leaving, Closed };
+    enum class State { Reading, Answering, Upgraded, Leaving, Closed };
 
     Tcp::socket& socket() { return stream_.next_layer(); }
 
@@ -186,17 +200,14 @@ private:
         text << head;
         write(std::move(text).str());
     }
-    void upgrade(const http::response_header<>& head, std::string conversation) {
-        writeHead(head);
-        keepAlive_ = false;
-        sockets_.answered(std::exchange(number_, 0));
-        deadline_.expires_after(afterUpgrade);
-        deadline_.async_wait(
-            [self = shared_from_this(), bytes = std::move(conversation)](const error_code& error) {
-                if (error) return;
-                self->write(bytes);
-                self->finishAnswer();
-            });
+    void upgrade(Headers headers) {
+        // A client that has not waited for its earlier answers would share the stream with them.
+        if (!upgrade_ || reading_ || writing_ || !input_.empty()) return close();
+        state_ = State::Upgraded;
+        const auto webSocket =
+            std::make_shared<WebSocket>(shared_from_this(), stream_, sockets_.options);
+        webSocket_ = webSocket;
+        webSocket->accept(*upgrade_, std::move(headers));
     }
 
     void greet() {
@@ -226,7 +237,8 @@ private:
 
     void read() {
         // A client that sends requests ahead of their answers waits when it sent too many.
-        if (reading_ || state_ == State::Closed || input_.size() > sockets_.options.mostHeadBytes)
+        if (reading_ || upgrade_ || state_ == State::Closed ||
+            input_.size() > sockets_.options.mostHeadBytes)
             return;
         reading_ = true;
         stream_.async_read_some(
@@ -306,6 +318,8 @@ private:
         for (const auto& field : message)
             if (field.name() != http::field::authorization) // it has done its work
                 request.headers.emplace_back(field.name_string(), field.value());
+        request.asksForWebSocket = boost::beast::websocket::is_upgrade(message);
+        if (request.asksForWebSocket) upgrade_.emplace(message.base());
         keepAlive_ = message.keep_alive();
         headOnly_ = message.method() == http::verb::head;
         state_ = State::Answering;
@@ -398,6 +412,8 @@ private:
     std::array<char, 16384> chunk_{};
     std::string input_; // read, and not yet understood
     std::optional<http::request_parser<http::string_body>> parser_;
+    std::optional<WebSocket::Request> upgrade_; // Meanwhile only a WebSocket may read.
+    std::weak_ptr<WebSocket> webSocket_;        // It lives as long as it reads or writes.
     std::string sending_, next_;
     bool checked_ = false;
     bool reading_ = false;

@@ -23,6 +23,8 @@ struct ListenerOptions {
     std::size_t mostBodyBytes = std::size_t{3} << 20;  // as kube-apiserver
     // Of a watch whose client does not read. It is cut off then, and lists anew.
     std::size_t mostWaitingBytes = std::size_t{16} << 20;
+    // A whole volume must fit, because a command prints it at once.
+    std::size_t mostWaitingMessageBytes = std::size_t{32} << 20;
     std::chrono::milliseconds headTime{10'000}; // for the TLS handshake, and for a request's head
     std::chrono::milliseconds bodyTime{30'000};
     std::chrono::milliseconds idleTime{90'000}; // between two requests, as kube-apiserver

@@ -8,20 +8,31 @@ void RequestQueue::ask(RequestNumber number, HttpRequest request) {
     put({number, std::move(request)});
 }
 
-void RequestQueue::forget(RequestNumber number) {
-    put({number, std::nullopt});
+bool RequestQueue::hear(RequestNumber number, std::string message) {
+    return put({.number = number, .message = std::move(message)});
 }
 
-void RequestQueue::put(Entry entry) {
+void RequestQueue::forget(RequestNumber number) {
+    put({number});
+}
+
+bool RequestQueue::put(Entry entry) {
+    constexpr std::size_t mostMessageBytes = 64 << 20;
     {
         const std::lock_guard lock(mutex_);
+        if (entry.message) {
+            if (messageBytes_ > mostMessageBytes) return false;
+            messageBytes_ += sizeof entry + entry.message->size();
+        }
         entries_.push_back(std::move(entry));
     }
     wake_();
+    return true;
 }
 
 std::deque<RequestQueue::Entry> RequestQueue::take() {
     const std::lock_guard lock(mutex_);
+    messageBytes_ = 0;
     return std::exchange(entries_, {});
 }
 
