@@ -1,39 +1,120 @@
 #include "images/catalogue.h"
 
-#include "shell/applets/table.h"
+#include "base/shell_words.h"
+#include "images/reference.h"
+#include "images/roots.h"
+#include "images/tags.h"
+#include "images/words.h"
+
+#include <array>
 
 namespace maqueta::images {
+namespace {
 
-ImageConfig unknownImage() {
-    static const shell::RootImage root = [] {
-        using shell::FileType;
-        shell::RootImage made;
-        for (const char* folder : {"/", "/bin", "/dev", "/etc", "/root", "/var"})
-            made.files[folder] = {{FileType::Directory, 0755}};
-        made.files["/tmp"] = {{FileType::Directory, 01777}};
-        made.files["/etc/passwd"] = {{}, "root:x:0:0:root:/root:/bin/sh\n"};
-        for (const std::string name : {"null", "zero", "urandom", "stdin", "stdout", "stderr"})
-            made.files["/dev/" + name] = {{FileType::Device, 0666}, name};
-        for (const shell::Applet& applet : shell::allApplets())
-            made.files[shell::pathIn("/bin", applet.name)] = {{FileType::Regular, 0755},
-                                                              shell::binaryOf(applet.name)};
-        return made;
+constexpr std::size_t variantCount = 3;
+
+// Each root is a static of its own, so that only those are built that a pod uses.
+template <std::size_t Number>
+const shell::RootImage& rootNumbered() {
+    static const shell::RootImage root =
+        buildRoot(repositories()[Number / variantCount], static_cast<Variant>(Number % variantCount));
+    return root;
+}
+
+template <std::size_t... Numbers>
+const shell::RootImage& rootAmong(std::size_t number, std::index_sequence<Numbers...> /*all*/) {
+    static constexpr std::array roots{&rootNumbered<Numbers>...};
+    return roots[number]();
+}
+
+const shell::RootImage& rootOf(const Repository& repository, Variant variant) {
+    const auto row = static_cast<std::size_t>(&repository - repositories().data());
+    return rootAmong(row * variantCount + static_cast<std::size_t>(variant),
+                     std::make_index_sequence<mostRepositories * variantCount>());
+}
+
+const Repository* rowNamed(std::string_view name) {
+    static const auto byName = [] {
+        std::map<std::string_view, const Repository*> rows;
+        for (const Repository& row : repositories())
+            for (const std::string_view one : wordsOf(row.names)) rows[one] = &row;
+        return rows;
     }();
+    const auto found = byName.find(name);
+    return found == byName.end() ? nullptr : found->second;
+}
+
+ImageConfig configWith(const shell::RootImage& root) {
     ImageConfig config{.root = &root};
     config.environment.set("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
     return config;
 }
-ImageConfig configOf(std::string_view) {
-    return unknownImage();
+
+} // namespace
+
+const Repository* repositoryOf(std::string_view reference) {
+    const Reference parts = splitReference(reference);
+    const Repository* row = rowNamed(repositoryName(parts));
+    return row && !isOtherProduct(parts.tag) ? row : nullptr;
 }
-bool isKnown(std::string_view) {
-    return false;
+
+std::string versionOf(std::string_view reference) {
+    const Repository* row = repositoryOf(reference);
+    if (!row) return {};
+    // Without a range, its tags do not number the program inside.
+    return versionIn(row->versions.lastMajor > 0 ? splitReference(reference).tag : "", row->versions);
 }
-std::string whyNotPublished(std::string_view) {
-    return {};
+
+ImageConfig unknownImage() {
+    static const shell::RootImage root = buildUnknownRoot();
+    return configWith(root);
 }
-shell::http::Response standInPage(std::string_view, std::string_view) {
-    return {};
+
+ImageConfig configOf(std::string_view reference) {
+    const Repository* row = repositoryOf(reference);
+    if (!row) return unknownImage();
+    ImageConfig config = configWith(rootOf(*row, variantIn(splitReference(reference).tag)));
+    config.known = true;
+    config.entrypoint = base::splitShellLine(row->entrypoint).words;
+    config.cmd = base::splitShellLine(row->cmd).words;
+    for (const std::string_view variable : wordsOf(row->variables)) {
+        const std::size_t sign = variable.find('=');
+        const std::string_view value = variable.substr(sign + 1);
+        config.environment.set(variable.substr(0, sign),
+                               value == "%v" ? versionOf(reference) : std::string(value));
+    }
+    config.workingDir = row->workingDir;
+    config.user = row->user;
+    config.stopSignal = row->stopSignal;
+    config.port = row->port;
+    return config;
+}
+
+bool isKnown(std::string_view reference) {
+    return repositoryOf(reference) != nullptr;
+}
+
+std::string whyNotPublished(std::string_view reference) {
+    const Reference parts = splitReference(reference);
+    if (isInMirror(parts)) return {};
+    const std::string name = repositoryName(parts);
+    const std::string opening = "The model's catalogue of images knows no ";
+    if (const Repository* row = rowNamed(name)) {
+        // A registry looks at the digest alone.
+        if (!parts.digest.empty() || mayExist(parts.tag, row->versions)) return {};
+        return opening + "tag \"" + std::string(parts.tag) + "\" of " + name + '.';
+    }
+    const std::string_view meant = officialNameMeantBy(name);
+    if (meant.empty()) return {};
+    return opening + "repository \"" + name + "\", but it knows \"" + std::string(meant) + "\".";
+}
+
+shell::http::Response standInPage(std::string_view pod, std::string_view image) {
+    const std::string name = shell::http::escapeHtml(pod);
+    return {.headers = {{"Content-Type", "text/html; charset=utf-8"}},
+            .body = "<!DOCTYPE html>\n<title>" + name + "</title>\n<h1>" + name +
+                    "</h1>\n<p>This pod runs " + shell::http::escapeHtml(image) +
+                    ". The model does not know its pages, and shows this one instead.</p>\n"};
 }
 
 } // namespace maqueta::images

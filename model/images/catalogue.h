@@ -20,6 +20,7 @@ struct ImageConfig {
     std::string workingDir = "/";
     std::string user = {}; // It is a name or "UID[:GID]". Without one, root runs it.
     shell::Signal stopSignal = shell::Signal::Term;
+    std::uint16_t port = 0; // Its own command listens there, unless it is told otherwise.
 };
 
 // Takes a reference as a pod has it: "nginx", "docker.io/library/nginx:1.27-alpine".
