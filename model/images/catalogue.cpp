@@ -16,8 +16,8 @@ constexpr std::size_t variantCount = 3;
 // Each root is a static of its own, so that only those are built that a pod uses.
 template <std::size_t Number>
 const shell::RootImage& rootNumbered() {
-    static const shell::RootImage root =
-        buildRoot(repositories()[Number / variantCount], static_cast<Variant>(Number % variantCount));
+    static const shell::RootImage root = buildRoot(repositories()[Number / variantCount],
+                                                   static_cast<Variant>(Number % variantCount));
     return root;
 }
 
@@ -62,7 +62,8 @@ std::string versionOf(std::string_view reference) {
     const Repository* row = repositoryOf(reference);
     if (!row) return {};
     // Without a range, its tags do not number the program inside.
-    return versionIn(row->versions.lastMajor > 0 ? splitReference(reference).tag : "", row->versions);
+    return versionIn(row->versions.lastMajor > 0 ? splitReference(reference).tag : "",
+                     row->versions);
 }
 
 ImageConfig unknownImage() {

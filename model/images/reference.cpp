@@ -57,7 +57,8 @@ std::string repositoryName(const Reference& reference) {
         return path.starts_with(officialFolder) ? path.substr(officialFolder.size()) : path;
     if (isInMirror(reference)) return std::string(officialName(reference.path));
     if (host == "k8s.gcr.io") return "registry.k8s.io/" + path;
-    if (!isAmong(host, "gcr.io us-docker.pkg.dev") || path.find('/') == path.npos) return std::string(host) + '/' + path;
+    if (!isAmong(host, "gcr.io us-docker.pkg.dev") || path.find('/') == path.npos)
+        return std::string(host) + '/' + path;
     // Google's projects are spelled with a hyphen or an underscore, and have moved twice.
     const std::size_t slash = path.find('/');
     std::string project = path.substr(0, slash);

@@ -14,9 +14,8 @@ constexpr std::string_view nginxPrograms =
     "/ docker-entrypoint.sh=nginx-entrypoint";
 // The full images of languages are made for building programs.
 constexpr std::string_view builderTools = "curl wget git make gcc openssl ps top free kill";
-constexpr std::string_view mysqlPrograms =
-    "mysql mysqladmin mysqldump openssl /usr/sbin/ mysqld "
-    "/usr/local/bin/ docker-entrypoint.sh=mysql-entrypoint";
+constexpr std::string_view mysqlPrograms = "mysql mysqladmin mysqldump openssl /usr/sbin/ mysqld "
+                                           "/usr/local/bin/ docker-entrypoint.sh=mysql-entrypoint";
 constexpr std::string_view phpPrograms =
     "curl openssl ps top free kill /usr/local/bin/ php apache2-foreground "
     "docker-php-entrypoint=php-entrypoint docker-entrypoint.sh=php-entrypoint";
@@ -32,7 +31,10 @@ constexpr Repository table[] = {
      .unlisted = Unlisted::Doubtful,
      .cmd = "/bin/sh",
      .programs = "curl"},
-    {.names = "alpine", .base = Base::Alpine, .versions = {"3.23.2", 2, 3, 35, 20}, .cmd = "/bin/sh"},
+    {.names = "alpine",
+     .base = Base::Alpine,
+     .versions = {"3.23.2", 2, 3, 35, 20},
+     .cmd = "/bin/sh"},
     {.names = "debian",
      .base = Base::Debian,
      .versions = {"13.2", 6, 17, 20, 0, {}, true},
@@ -328,9 +330,7 @@ constexpr Repository table[] = {
      .entrypoint = "/serve_hostname",
      .port = 9376,
      .programs = "/ serve_hostname"},
-    {.names = "registry.k8s.io/liveness",
-     .port = 8080,
-     .programs = "/ server=liveness"},
+    {.names = "registry.k8s.io/liveness", .port = 8080, .programs = "/ server=liveness"},
     {.names = "registry.k8s.io/e2e-test-images/agnhost gcr.io/kubernetes-e2e-test-images/agnhost",
      .base = Base::Alpine,
      .unlisted = Unlisted::Possible,

@@ -24,8 +24,8 @@ struct Versions {
     int lastMajor = 0; // With 0 every tag exists.
     int lastMinor = 0;
     int lastPatch = 0;
-    std::string_view words = {}; // Its tags may have these beside those that all repositories use.
-    bool anyWord = false;        // Its tags have code names that nobody knows yet.
+    std::string_view words = {};  // Its tags may have these beside those that all repositories use.
+    bool anyWord = false;         // Its tags have code names that nobody knows yet.
     std::string_view prefix = {}; // It stands before the numbers: "v".
 };
 

@@ -30,17 +30,21 @@ void addPrograms(ImageFiles& files, std::string_view list, std::string_view only
             continue;
         }
         const std::size_t sign = word.find('=');
-        const std::string path = std::string(only.empty() ? folder : only).append(word.substr(0, sign));
+        const std::string path =
+            std::string(only.empty() ? folder : only).append(word.substr(0, sign));
         addEntry(files, path, {{FileType::Regular, 0755}, shell::binaryOf(word.substr(sign + 1))});
     }
 }
 
 // The runtime gives these to every container.
 void addKernelFiles(ImageFiles& files) {
-    for (const char* folder : {"/", "/dev/pts", "/dev/shm", "/etc", "/sys"}) addFolder(files, folder);
+    for (const char* folder : {"/", "/dev/pts", "/dev/shm", "/etc", "/sys"})
+        addFolder(files, folder);
     files["/dev/shm"].mode = 01777;
-    for (const std::string name : {"null", "zero", "urandom", "random", "stdin", "stdout", "stderr", "tty"})
+    for (const std::string name : {"null", "zero", "urandom", "stdin", "stdout", "stderr"})
         files["/dev/" + name] = {{FileType::Device, 0666}, name};
+    files["/dev/random"] = files["/dev/urandom"];
+    files["/dev/tty"] = files["/dev/stdout"];
     // Scripts write there to reach the container's log.
     for (const std::string process : {"1", "self"}) {
         addLink(files, "/proc/" + process + "/fd/0", "/dev/stdin");
@@ -48,19 +52,23 @@ void addKernelFiles(ImageFiles& files) {
         addLink(files, "/proc/" + process + "/fd/2", "/dev/stderr");
     }
     addLink(files, "/dev/fd", "/proc/self/fd");
-    addFile(files, "/proc/meminfo",
-            "MemTotal:        8388608 kB\nMemFree:         6291456 kB\n"
-            "MemAvailable:    7340032 kB\nSwapTotal:             0 kB\nSwapFree:              0 kB\n");
+    addFile(
+        files, "/proc/meminfo",
+        "MemTotal:        8388608 kB\nMemFree:         6291456 kB\n"
+        "MemAvailable:    7340032 kB\nSwapTotal:             0 kB\nSwapFree:              0 kB\n");
     std::string processors;
     for (const char* number : {"0", "1", "2", "3"})
-        processors.append("processor\t: ").append(number).append("\nmodel name\t: Maqueta CPU\ncpu MHz\t\t: 2400.000\n\n");
+        processors.append("processor\t: ")
+            .append(number)
+            .append("\nmodel name\t: Maqueta CPU\ncpu MHz\t\t: 2400.000\n\n");
     addFile(files, "/proc/cpuinfo", processors);
     addFile(files, "/proc/version", "Linux version 6.8.0 (maqueta) #1 SMP\n");
 }
 
 void addRelease(ImageFiles& files, std::string_view name, std::string_view id) {
     const std::string quoted = '"' + std::string(name) + "\"\n";
-    addFile(files, "/etc/os-release", "PRETTY_NAME=" + quoted + "NAME=" + quoted + "ID=" + std::string(id) + '\n');
+    addFile(files, "/etc/os-release",
+            "PRETTY_NAME=" + quoted + "NAME=" + quoted + "ID=" + std::string(id) + '\n');
 }
 
 void addUsualFolders(ImageFiles& files, std::string_view more) {
@@ -143,7 +151,8 @@ void addAccountAndFolders(ImageFiles& files, const Repository& repository) {
     shell::Attributes owned{FileType::Directory, 0755};
     if (const auto parts = wordsOf(repository.account, ":"); !parts.empty()) {
         const std::string name(parts[0]), uid(parts[1]), gid(parts[2]);
-        files["/etc/passwd"].content += name + ":x:" + uid + ':' + gid + "::/home/" + name + ":/bin/sh\n";
+        files["/etc/passwd"].content +=
+            name + ":x:" + uid + ':' + gid + "::/home/" + name + ":/bin/sh\n";
         files["/etc/group"].content += name + ":x:" + gid + ":\n";
         owned.uid = static_cast<std::uint32_t>(numberIn(uid).value_or(0));
         owned.gid = static_cast<std::uint32_t>(numberIn(gid).value_or(0));

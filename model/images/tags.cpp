@@ -26,7 +26,8 @@ std::string_view numbersOf(std::string_view tag, const Versions& versions) {
 bool isInRange(std::string_view numbers, const Versions& versions) {
     const std::vector<std::string_view> parts = wordsOf(numbers, ".");
     const int highest[] = {versions.lastMajor, versions.lastMinor, versions.lastPatch};
-    if (parts.size() > std::size(highest) || std::ranges::count(numbers, '.') != std::ssize(parts) - 1)
+    if (parts.size() > std::size(highest) ||
+        std::ranges::count(numbers, '.') != std::ssize(parts) - 1)
         return false;
     const std::int64_t major = numberIn(parts.front()).value_or(-1);
     if (major >= firstDate) return true;
