@@ -69,6 +69,7 @@ struct Moment {
     std::optional<sim::Time> runBegins;
     bool recorded = false; // the displayed moment lies before it
     history::BeginReason beginReason{};
+    bool readsCommands = true;
     bool playing = false;
     bool rests = false; // it does not play, nor does a step of it run
     diagram::Pacing pacing = diagram::Pacing::Story;

@@ -11,6 +11,9 @@ namespace maqueta::app {
 namespace {
 
 constexpr double filmAheadMs = 4000;
+// A request travels for this long at most while a command waits, at this many times its pace.
+constexpr double hurriedLagMs = 1800;
+constexpr double hurriedRate = 6;
 constexpr sim::Duration lessonAhead = sim::minutes(20); // longer than any wait that one tells of
 constexpr sim::Duration longestBoot = sim::seconds(60);
 
@@ -99,6 +102,10 @@ bool Player::tick(double wallMs) {
         goByTheClock(wallMs);
         return true;
     }
+    if (hurried_) {
+        hurry(wallMs);
+        return true;
+    }
     if (!playing_ && !pauseAt_) {
         lookahead_.runAhead(history_, movie_ + filmAheadMs);
         return false;
@@ -140,6 +147,25 @@ void Player::goByTheClock(double wallMs) {
     lookahead_.show(movie_);
 }
 
+// A film that plays by the clock at full speed or more is quick enough as it is.
+void Player::setHurried(bool hurried) {
+    const bool quick = playing_ && pacing_ == diagram::Pacing::Clock && rate_ >= 1;
+    hurried_ = hurried && !quick ? std::optional(hurriedLagMs) : std::nullopt;
+}
+
+// A request takes milliseconds, so by the clock alone nobody would see it travel.
+void Player::hurry(double wallMs) {
+    const double next = movie_ + wallMs * hurriedRate;
+    lookahead_.runAhead(history_, next + filmAheadMs);
+    const sim::Time at = film().simulatedAt(next);
+    if (*hurried_ <= 0 || next > film().end() || (at - history_.now()).seconds() * 1000 >= wallMs)
+        return goByTheClock(wallMs);
+    *hurried_ -= wallMs;
+    movie_ = next;
+    lookahead_.show(movie_);
+    if (at > history_.now()) history_.advance(at);
+}
+
 bool Player::knowsWhatComes() const {
     return run_ || (lesson_ && !lesson_->over()) || movie_ < shown() ||
            history_.journal().forksAt(history_.now());
@@ -170,6 +196,7 @@ void Player::play() {
 void Player::pause() {
     cancelRun();
     playing_ = waitsForEdit_ = pausedByUndo_ = false;
+    hurried_.reset();
     pauseAt_.reset();
 }
 
@@ -177,6 +204,7 @@ void Player::setSpeed(diagram::Pacing pacing, double rate) {
     pacing_ = pacing;
     rate_ = rate;
     storyRate_.reset();
+    hurried_.reset();
     lookahead_.setPacing(pacing, rate);
     // What was filmed ahead had the old pace.
     reshootAfterShown();
@@ -290,6 +318,7 @@ bool Player::scrub(double movie, const std::atomic<bool>* stop) {
     movie_ = std::clamp(movie, 0.0, std::max(shown(), movie_));
     explored_ |= movie_ < shown();
     pauseAt_.reset();
+    hurried_.reset();
     const sim::Time at = std::max(film().simulatedAt(movie_), history_.begin());
     history_.seek(at, stop);
     return history_.now() == at;

@@ -82,6 +82,9 @@ public:
     // While a client waits for the cluster's answer, time passes as on its own clock, whatever the
     // pace of the film is, and also while the film stands still.
     void setAwaited(bool awaited) { awaited_ = awaited; }
+    // While a command of a shell waits, the film runs by itself and is soon as fast as the clock.
+    // That ends as soon as the person moves time or chooses a speed.
+    void setHurried(bool hurried);
     // The film goes to the API's answer at once. Where that takes longer than a moment, time passes
     // by the clock until it comes, or until the person pauses.
     Reply edit(cluster::EditObjects what);
@@ -141,6 +144,7 @@ private:
     // Time (player.cpp).
     void runOneBeatWhenPaused();
     void goByTheClock(double wallMs);
+    void hurry(double wallMs);
     void reshoot(double movie);
     void reshootAfterShown();
     const diagram::MovieMap& film() const { return lookahead_.film(); }
@@ -180,7 +184,8 @@ private:
     bool playing_ = false;
     bool awaited_ = false; // by a client
     bool waitsForEdit_ = false;
-    bool pausedByUndo_ = false; // Then the next edit plays on.
+    std::optional<double> hurried_; // For so many more milliseconds it may lag behind the clock.
+    bool pausedByUndo_ = false;     // Then the next edit plays on.
     AwaitedEdits awaitedEdits_;
     std::optional<double> storyRate_; // It comes back when the building ends.
     std::optional<double> pauseAt_;   // a step that runs

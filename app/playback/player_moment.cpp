@@ -101,7 +101,7 @@ std::shared_ptr<const Moment> Player::moment() {
     if (picture->now < closedRequest_) closedRequest_ = sim::Time::never();
     if (!picture->request.empty() && picture->request.front().began == closedRequest_)
         picture->request.clear();
-    const bool rests = !playing_ && !pauseAt_ && !run_;
+    const bool rests = !playing_ && !pauseAt_ && !run_ && !hurried_;
     const sim::Time trail = trailBegin();
     const auto& transits = history_.transits();
     auto from = transits.end();
@@ -126,7 +126,8 @@ std::shared_ptr<const Moment> Player::moment() {
     lists_.put(*out, history_, lookahead_, rests,
                [this](const diagram::Director::Told& one) { return captionOf(&one); });
     out->shown = shown();
-    out->playing = playing_;
+    out->playing = playing_ || hurried_;
+    out->readsCommands = history_.world().configuration().kubelet.readsCommands;
     out->rests = rests;
     out->pacing = pacing_;
     out->rate = rate_;

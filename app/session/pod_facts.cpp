@@ -3,7 +3,9 @@
 #include "api/codec/parts.h"
 #include "api/kinds/pod_rest.h"
 #include "app/server/kubelet/logs.h"
+#include "cluster/containers/places.h"
 #include "cluster/picture/pod_trouble.h"
+#include "images/catalogue.h"
 #include "views/canvas/words.h"
 #include "views/style/trace_words.h"
 
@@ -53,6 +55,7 @@ private:
                         ? views::sentenceText(cluster::plainFailure(root_, pod_, c, status))
                         : views::containerState(picture.state);
         const PodContainer of{base::Ref<const api::Pod>(&pod_), c.name.str()};
+        out.command = command(c);
         out.probes = probes(c, status, of);
         out.uses = uses(c);
         out.log = log(of, false);
@@ -61,10 +64,52 @@ private:
     }
 
     QStringList log(const PodContainer& of, bool previous) const {
+        constexpr std::size_t longestLine = 2000;
+        const std::vector<Logs::Line> all = Logs::linesOf(of, previous, world_);
         QStringList lines;
-        for (const Logs::Line& line : Logs::linesOf(of, previous, world_))
-            lines << views::clockText(line.at) + " [model] " + words(line.text);
+        for (auto line = all.end() -
+                         std::min<qsizetype>(std::ssize(all), views::ContainerFacts::mostLogLines);
+             line != all.end(); ++line)
+            lines << words(std::string_view(line->text).substr(0, longestLine))
+                             .remove('\r')
+                             .replace(QChar::ParagraphSeparator, ' ') +
+                         (line->text.size() > longestLine ? QStringLiteral("…") : QString());
         return lines;
+    }
+
+    // The words come from the manifest, because the running command may hold a Secret's value.
+    static QString commandOf(const api::Container& c) {
+        using namespace api::codec;
+        constexpr qsizetype longest = 100;
+        QStringList all;
+        for (const char* field : {"command", "args"})
+            for (const Json& word : at(valueOf(c.rest), field))
+                if (word.is_string()) all << words(word.get<std::string>());
+        const QString line = all.join(' ').simplified();
+        return line.size() > longest ? line.left(longest) + u'…' : line;
+    }
+
+    Entry command(const api::Container& c) const {
+        const QString works = tr("It assumes that the program works.");
+        if (!world_.configuration().kubelet.readsCommands)
+            return {tr("The model does not run its command."),
+                    works + ' ' + tr("The Cluster menu turns commands on for this document.")};
+        if (!images::isKnown(c.image))
+            return {tr("The model does not know this image."),
+                    tr("It assumes that the program works, and answers requests with a page "
+                       "that names the pod.")};
+        const cluster::PodPlace place = cluster::findPod(world_, pod_.meta.ns, pod_.meta.name);
+        const shell::Session* own = place.sandbox ? place.sandbox->session(c.name) : nullptr;
+        if (own && !own->unknown.empty())
+            return {tr("The model does not know %1.").arg(words(own->unknown)),
+                    tr("From there on it assumes that the container does its work.")};
+        const node::ContainerRecord* record = place.record ? place.record->find(c.name) : nullptr;
+        if (record && !record->current.read &&
+            record->current.running(world_.localTime(place.machine)))
+            return {tr("The model does not run its command."), works};
+        const QString line = commandOf(c);
+        if (line.isEmpty()) return {tr("The model runs the image's own command.")};
+        return {tr("The model runs its command:"), line};
     }
 
     static QString question(const base::JsonRef& json) {

@@ -3,6 +3,7 @@
 #include "app/input/built_in_files.h"
 #include "app/kubectl/prompt.h"
 #include "app/playback/player.h"
+#include "app/session/containers/container_desk.h"
 #include "app/session/embedded_server.h"
 #include "app/session/lesson_catalog.h"
 #include "application/editing/new_object.h"
@@ -34,7 +35,8 @@ std::vector<base::Json> objectsOfExample(const std::string& file) {
 
 } // namespace
 
-Session::Session(QObject* parent) : QObject(parent) {
+Session::Session(QObject* parent)
+    : QObject(parent), containers_(std::make_unique<ContainerDesk>()) {
     thread_ = std::thread([this] { run(); });
 }
 
@@ -111,6 +113,7 @@ void Session::guarded(const Command& command) {
     // The next frame must not do the same again.
     if (player_) player_->pause();
     inspected_ = {};
+    containers_->filesWish = {};
     if (prompt_) prompt_->interrupt();
     Q_EMIT refused(views::errorText(base::internalError(*thrown)));
 }
@@ -128,6 +131,7 @@ void Session::tick(double ms) {
 
 void Session::publish() {
     dirty_ = false;
+    tellScreens();
     auto moment = player_->moment();
     {
         const std::lock_guard lock(mutex_);
@@ -154,6 +158,7 @@ void Session::answer(const Reply& answer) {
 
 void Session::inspectAgain() {
     sinceInspection_ = 0;
+    tellFiles();
     if (!inspected_) return;
     const auto moment = latest();
     Inspection inspection = app::inspect(player_->history(), reasons_, inspected_,
@@ -181,6 +186,7 @@ void Session::take(std::unique_ptr<Player> player) {
     dropCopy(); // of what was left
     if (prompt_) prompt_->interrupt();
     prompt_.reset();
+    containers_->forget();
     if (server_) server_->clusterGoes();
     if (player_) tellEditAnswers(true);
     file_ = {};
@@ -415,6 +421,7 @@ void Session::languageChanged() {
     post([this] {
         if (!player_) return;
         player_->languageChanged();
+        containers_->forget();
         dirty_ = true;
         inspectAgain();
     });

@@ -7,6 +7,7 @@
 
 #include "app/playback/goal.h"
 #include "app/playback/moment.h"
+#include "app/session/containers/shell_screen.h"
 #include "app/session/inspection.h"
 #include "app/session/seen_file.h"
 #include "cluster/etcd/restore_cost.h"
@@ -17,6 +18,7 @@
 #include "views/canvas/drag/drop.h"
 #include "views/editor/edit_answer.h"
 #include "views/export/picture_export.h"
+#include "views/files/file_facts.h"
 
 #include <QObject>
 #include <QString>
@@ -30,6 +32,7 @@
 
 namespace maqueta::app {
 
+struct ContainerDesk;
 class EmbeddedServer;
 class Player;
 namespace kubectl {
@@ -109,6 +112,15 @@ public:
     // A line at the terminal's prompt; answered by printed(), then commandEnded().
     void command(const QString& line);
     void interruptCommand(); // It ends a command that follows the film.
+    // shellShown() tells the screen of a shell whenever it changes, until the shell is closed.
+    void openShell(const ShellWish& wish);
+    void typeInShell(const QString& id, const QByteArray& keys);
+    void resizeShell(const QString& id, int columns);
+    void closeShell(const QString& id);
+    // filesRead() answers, and again whenever they change.
+    void lookAtFiles(const views::FilesWish& wish);
+    // The run begins anew at the displayed moment, with kubelet.readsCommands on or off.
+    void setReadsCommands(bool reads);
     // Lets kubectl and other clients in; answered by serverOpened() or serverClosed().
     void openServer();
     void closeServer();
@@ -171,6 +183,8 @@ Q_SIGNALS:
     void told(const QString& what);
     void printed(const QString& text);
     void commandEnded();
+    void shellShown(const maqueta::app::ShellScreen& screen);
+    void filesRead(const maqueta::views::FileFacts& facts);
     void serverOpened(const QString& kubeconfig, const QString& exportLine);
     void serverClosed(const QString& why); // "" = as it was asked
     void inspected(const maqueta::app::Inspection& inspection);
@@ -192,6 +206,8 @@ private:
     void answer(const Reply& answer);
     void publish();
     void inspectAgain();
+    void tellScreens();
+    void tellFiles();
     void showAtOnce(); // It publishes the frame and the inspection without waiting for a tick.
     void tellEditAnswers(bool giveUp = false);
     void openPrepared(std::vector<base::Json> objects, const QString& title);
@@ -235,6 +251,7 @@ private:
 
     std::unique_ptr<EmbeddedServer> server_;  // for clients; null = closed
     std::unique_ptr<kubectl::Prompt> prompt_; // It reads the history of player_.
+    std::unique_ptr<ContainerDesk> containers_;
 
     std::thread thread_;
     std::jthread reading_; // manifests to be reviewed

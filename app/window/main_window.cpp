@@ -1,5 +1,6 @@
 #include "app/window/main_window.h"
 
+#include "app/window/containers/container_pages.h"
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
 
@@ -39,6 +40,7 @@ MainWindow::MainWindow(Preferences& preferences, const QString& file)
     pictures_ = new PictureSaver(session_, preferences_, canvas_, this);
     editing_ =
         new EditorConnections(session_, *acts_, {canvas_, caption_, inspector_, dock_}, this);
+    connectContainers();
     makeTopBar();
     connectSession();
     connectViews();
@@ -324,6 +326,7 @@ void MainWindow::changeEvent(QEvent* event) {
         registry_->retranslate(actionTable());
         top_->fit();
         makeLessonCards();
+        containers_->retranslate();
         setTitle();
         canvas_->setAccessibleName(tr("The cluster"));
         session_.languageChanged();

@@ -32,6 +32,8 @@
 
 namespace maqueta::app {
 
+class ContainerPages;
+
 class MainWindow : public QMainWindow {
     Q_OBJECT
 
@@ -62,6 +64,9 @@ private:
     void connectTime();
     void connectCanvas();
     void connectDock();
+    void connectContainers();
+    bool readsCommands() const;
+    void askAboutCommands();
     void makeTopBar();
     // Returns every fixed action of the window, in the language of this moment.
     std::vector<Action> actionTable();
@@ -135,6 +140,7 @@ private:
     views::QuestionBar* question_;
     views::FocusRing focusRing_;
     EditorConnections* editing_ = nullptr;
+    ContainerPages* containers_ = nullptr;
     RecoveryBar* recovery_ = nullptr;
     DocumentFiles* files_ = nullptr;
     PictureSaver* pictures_ = nullptr;

@@ -1,6 +1,7 @@
 // This file holds the table of the window's actions, and the providers of the entries that change.
 #include "app/desktop/menu_entry.h"
 #include "app/session/lesson_catalog.h"
+#include "app/window/containers/container_pages.h"
 #include "app/window/dialogs/keys_sheet.h"
 #include "app/window/dialogs/signs_sheet.h"
 #include "app/window/main_window.h"
@@ -271,6 +272,20 @@ std::vector<Action> MainWindow::actionTable() {
 
         submenu("cluster", "", tr("&Cluster")),
         provider("cluster", [this](QMenu& menu) { acts_->fillMenu(menu, {}, centreOfCanvas()); }),
+        separator("cluster"),
+        {.id = "openShell", .menu = "cluster", .text = tr("Open a shell in a pod"),
+         .keys = {Acts::shellKey},
+         .run = [this] { containers_->openShell(selected(), centreOfCanvas()); },
+         .keywords = "exec bash sh terminal"},
+        {.id = "podFiles", .menu = "cluster", .text = tr("Files of a pod"),
+         .run = [this] { containers_->openFiles(selected()); }, .keywords = "volume mount cp"},
+        {.id = "podLog", .menu = "cluster", .text = tr("Log of a pod"),
+         .keys = {ctrlShift | Qt::Key_L}, .run = [this] { containers_->openLog(selected()); },
+         .keywords = "logs"},
+        {.id = "readsCommands", .menu = "cluster",
+         .text = tr("Containers do what their command says"),
+         .run = [this] { askAboutCommands(); }, .checked = [this] { return readsCommands(); },
+         .keywords = "kubelet.readsCommands"},
         separator("cluster"),
         {"letClientsIn", "cluster", tr("Let kubectl in…"), {}, [this] { letClientsIn(); }},
         provider("cluster", [this](QMenu& menu) { fillSelected(menu); }),

@@ -133,9 +133,9 @@ void MainWindow::showSubject(cluster::Subject subject) {
 
 // Somebody who types commands looks at another subject, and types on.
 void MainWindow::showSubjectByKey(cluster::Subject subject) {
-    QWidget* typing = dock_->isOpen(DockPages::Page::Terminal) && dock_->isAncestorOf(focusWidget())
-                          ? focusWidget()
-                          : nullptr;
+    const bool types =
+        dock_->isOpen(DockPages::Page::Terminal) || qobject_cast<views::ShellView*>(focusWidget());
+    QWidget* typing = types && dock_->isAncestorOf(focusWidget()) ? focusWidget() : nullptr;
     showSubject(subject);
     if (typing) typing->setFocus();
 }

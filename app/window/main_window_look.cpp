@@ -1,4 +1,5 @@
 // This part of the window has to do with its look: theme, text size, motion, layout and presenting.
+#include "app/window/containers/container_pages.h"
 #include "app/window/main_window.h"
 #include "views/chrome/chrome.h"
 #include "views/style/fonts.h"
@@ -33,6 +34,7 @@ void MainWindow::applyTheme() {
     inspector_->setTheme(theme);
     lessons_->setTheme(theme);
     dock_->setTheme(theme);
+    containers_->setTheme(theme);
 }
 
 void MainWindow::applyMotion() {

@@ -331,7 +331,7 @@ SavedState stateIn(const Json& json, std::string_view stores) {
 }
 
 // In the order of BeginReason.
-constexpr std::array<std::string_view, 3> reasonNames{"model", "fingerprint", "secrets"};
+constexpr std::array<std::string_view, 4> reasonNames{"model", "fingerprint", "secrets", "setting"};
 
 history::BeginReason reasonNamed(const std::string& name) {
     const auto* found = std::find(reasonNames.begin(), reasonNames.end(), name);

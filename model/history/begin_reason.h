@@ -9,7 +9,8 @@ namespace maqueta::history {
 enum class BeginReason : std::uint8_t {
     OtherModel,
     OtherFingerprint, // the journal was replayed, and did not lead to the save point
-    WithoutSecrets    // placeholders stand for the values of Secrets, also in the journal
+    WithoutSecrets,   // placeholders stand for the values of Secrets, also in the journal
+    OtherSetting      // a person has changed a setting of the document there
 };
 
 } // namespace maqueta::history

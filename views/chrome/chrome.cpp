@@ -144,6 +144,12 @@ QFrame#popover QLabel#title { font-size: 14px; font-weight: 600; }
 QToolButton#chip { border: 1px solid @line2; border-radius: 9px; padding: 1px 3px; font-size: 12px;
     font-family: "JetBrains Mono"; }
 QToolButton#offer { border: 1px solid @line2; padding: 3px 8px; color: @ink; }
+QToolButton#closeTab { padding: 0; border-radius: 4px; }
+QWidget#shellNotice { background: @canvas; border-top: 1px solid @line; }
+QTreeView#files::item { padding: 2px 4px; border: 0; }
+QTreeView#files::item:selected, QTreeView#files::branch:selected { background: @hover;
+    color: @ink; }
+QPlainTextEdit#fileText { background: @canvas; border: 1px solid @line; border-radius: 7px; }
 QLabel#soft { color: @ink2; }
 QLabel#wrong { color: @fail; }
 QWidget#side { background: @panel; border-left: 1px solid @line; }

@@ -150,8 +150,33 @@ QToolButton* Dock::addPage(QWidget* page, Head head) {
     return opener;
 }
 
+void Dock::addPassingPage(QWidget* page) {
+    if (indexOf(page) >= 0) return;
+    pages_->addWidget(page);
+    auto* button = new QToolButton(tabs_);
+    button->setObjectName(QStringLiteral("closeTab"));
+    button->setText(QStringLiteral("×"));
+    button->setFocusPolicy(Qt::TabFocus);
+    connect(button, &QToolButton::clicked, this, [this, page] { Q_EMIT closeWanted(page); });
+    tabs_->setTabButton(tabs_->addTab(QString()), QTabBar::RightSide, button);
+}
+
+// With the last passing page the dock closes, because nobody has asked for the page before it.
+void Dock::removePage(QWidget* page) {
+    const int index = indexOf(page);
+    if (index < 0) return;
+    if (openPage() == page && pages_->count() == openers_.size() + 1) close();
+    if (openPage() == page) open(pages_->widget(index > openers_.size() ? index - 1 : index + 1));
+    pages_->removeWidget(page);
+    tabs_->removeTab(index);
+}
+
 void Dock::setName(const QWidget* page, const QString& name) {
-    tabs_->setTabText(indexOf(page), name);
+    const int index = indexOf(page);
+    if (index < 0) return;
+    tabs_->setTabText(index, name);
+    if (QWidget* button = tabs_->tabButton(index, QTabBar::RightSide))
+        button->setAccessibleName(tr("Close"));
     close_->setToolTip(tr("Close"));
     close_->setAccessibleName(tr("Close"));
     tabs_->setAccessibleName(tr("Panels"));
@@ -171,6 +196,8 @@ QWidget* Dock::openPage() const {
 void Dock::open(QWidget* page) {
     const int index = indexOf(page);
     if (index < 0 || openPage() == page) return;
+    // A terminal starts when it is seen, so the page before must not appear on the way.
+    pages_->setCurrentIndex(index);
     show();
     if (tabs_->currentIndex() != index) return tabs_->setCurrentIndex(index);
     mark();

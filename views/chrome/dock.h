@@ -23,6 +23,9 @@ public:
     enum class Head { Tabs, Own };
     // In the order of their tabs. The button belongs to the status bar that it is put into.
     QToolButton* addPage(QWidget* page, Head head = Head::Tabs);
+    // Its tab has an x, and the status bar has no button for it. It is added only once.
+    void addPassingPage(QWidget* page);
+    void removePage(QWidget* page); // The page stays a child of the dock.
     void setName(const QWidget* page, const QString& name);
     bool pageHasOwnHead() const { return heads_.value(pages_->currentIndex()) == Head::Own; }
 
@@ -43,6 +46,7 @@ public:
 
 Q_SIGNALS:
     void pageChanged();
+    void closeWanted(QWidget* passingPage);
     void dragged(int length);
     void besideWanted(bool beside);
 

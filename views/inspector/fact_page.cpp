@@ -145,7 +145,8 @@ private:
                         soft(containerRole(c.role)) + "<br>" + soft(facts.image) + "<br>" +
                         plain(facts.word + QStringLiteral(": ") + facts.plain);
         if (c.restarts > 0) inner += "<br>" + bold(QStringLiteral("↻ ") + restartsText(c.restarts));
-        const QString probes = entryRows(facts.probes, " ");
+        QString probes = facts.command.name.isEmpty() ? QString() : entryRows({facts.command}, " ");
+        probes += entryRows(facts.probes, " ");
         box(c.state == cluster::ContainerPicture::State::Failed,
             picture(QStringLiteral("%1/%2").arg(int(c.role)).arg(int(c.state))), inner,
             probes + entryRows(facts.uses, " "));

@@ -107,10 +107,13 @@ struct EntryList {
 };
 
 struct ContainerFacts {
+    static constexpr qsizetype mostLogLines = 1000; // A log has only its last ones.
+
     cluster::ContainerPicture container;
     QString image = {};
     QString word = {}; // Kubernetes calls its state so.
     QString plain = {};
+    Entry command = {}; // It says whether the model runs the command, or what it assumes.
     std::vector<Entry> probes = {};
     std::vector<Entry> uses = {}; // It mounts or reads these. A Secret has its name only.
     QStringList log = {};

@@ -132,6 +132,12 @@ void Inspector::setFacts(const Facts& facts) {
     showFacts(facts_, !same);
 }
 
+void Inspector::showLogs() {
+    logsWanted_ = true;
+    // The facts that are there may be those of another pod, and the page then stays for the next.
+    showCurrent();
+}
+
 void Inspector::setTheme(Theme theme) {
     overview_->setTheme(theme);
     lists_->setTheme(theme);
@@ -183,6 +189,8 @@ void Inspector::showFacts(const Facts& facts, bool withCauses) {
     for (const int page : {1, 2}) tabs_->setTabVisible(page, bool(facts.part));
     if (facts.containers.empty() && tabs_->currentWidget() == logs_) tabs_->setCurrentIndex(0);
     tabs_->setTabVisible(tabs_->indexOf(logs_), !facts.containers.empty());
+    if (!facts.containers.empty() && std::exchange(logsWanted_, false))
+        tabs_->setCurrentWidget(logs_);
 }
 
 } // namespace maqueta::views

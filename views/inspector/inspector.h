@@ -27,6 +27,7 @@ public:
     void setFacts(const Facts& facts);
     // None or several are selected: nobody in particular is told of.
     void setSelection(const QVector<Part>& parts);
+    void showLogs(); // It takes effect when the facts of a pod are there.
     void setTheme(Theme theme);
     // It fills the part's context menu, from which the buttons are made.
     void setMenuSource(ActionRow::Source source) { actions_->setSource(std::move(source)); }
@@ -54,6 +55,7 @@ private:
 
     Facts facts_;
     QVector<Part> several_;
+    bool logsWanted_ = false;
     QLabel* title_;
     QLabel* subtitle_;
     QToolButton* close_;

@@ -6,6 +6,7 @@
 #include "views/style/fonts.h"
 
 #include <QScrollBar>
+#include <QTextBlock>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -20,6 +21,7 @@ LogsPage::LogsPage(QWidget* parent)
     , command_(new QLabel(this)) {
     container_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     lines_->setReadOnly(true);
+    lines_->setUndoRedoEnabled(false);
     lines_->setFont(monoLetters());
     lines_->setMinimumHeight(40);
     lines_->document()->setDocumentMargin(0);
@@ -58,7 +60,6 @@ void LogsPage::show(const Facts& facts) {
     }
     container_->setAccessibleName(tr("Container"));
     previous_->setText(tr("The run before"));
-    lines_->setToolTip(tr("No program runs in a model, so these lines are the model's own."));
     lines_->setAccessibleName(tr("Logs"));
     showChosen();
 }
@@ -71,19 +72,42 @@ void LogsPage::showChosen() {
     if (part_.object.ns != QLatin1String("default")) command += " -n " + part_.object.ns;
     if (containers_.size() > 1) command += " -c " + QString::fromStdString(chosen.container.name);
     if (previous) command += QLatin1String(" --previous");
+    const QStringList& lines = previous ? chosen.previousLog : chosen.log;
+    if (lines.size() == ContainerFacts::mostLogLines)
+        command += QStringLiteral(" --tail=%1").arg(lines.size());
     command_->setText(shownAsIs(breakable(command)));
-    QString text = (previous ? chosen.previousLog : chosen.log).join('\n');
-    if (text.isEmpty())
-        text = previous ? tr("It has no earlier run.")
-                        : tr("It has not started, or its node does not answer.");
-    if (text == lines_->toPlainText()) return;
-    // The end stays in view, unless somebody reads further up.
+    const bool started = chosen.container.state != cluster::ContainerPicture::State::Waiting;
+    lines_->setPlaceholderText(previous  ? tr("It has no earlier run, or that printed nothing.")
+                               : started ? tr("It has printed nothing.")
+                                         : tr("It has not started, or its node does not answer."));
+    showLines(lines);
+}
+
+// Lines that stay are kept, so a full log is quick, and what somebody reads or has selected stays.
+void LogsPage::showLines(const QStringList& lines) {
+    if (lines == shown_) return;
+    qsizetype gone = 0;
+    while (shown_.size() - gone > lines.size() ||
+           !std::equal(shown_.cbegin() + gone, shown_.cend(), lines.cbegin()))
+        ++gone;
+    const qsizetype kept = shown_.size() - gone;
+    shown_ = lines;
     QScrollBar* bar = lines_->verticalScrollBar();
-    const int at = bar->value();
-    const bool follows = at == bar->maximum();
-    lines_->setPlainText(text);
-    if (follows) lines_->moveCursor(QTextCursor::End);
-    bar->setValue(follows ? bar->maximum() : at);
+    const bool follows = kept == 0 || bar->value() == bar->maximum();
+    if (kept == 0) {
+        lines_->setPlainText(lines.join('\n'));
+        lines_->moveCursor(QTextCursor::End);
+    } else {
+        const int at =
+            bar->value() - lines_->document()->findBlockByNumber(int(gone)).firstLineNumber();
+        QTextCursor cursor(lines_->document());
+        cursor.movePosition(QTextCursor::NextBlock, QTextCursor::KeepAnchor, int(gone));
+        cursor.removeSelectedText();
+        cursor.movePosition(QTextCursor::End);
+        if (kept < lines.size()) cursor.insertText('\n' + lines.mid(kept).join('\n'));
+        bar->setValue(at);
+    }
+    if (follows) bar->setValue(bar->maximum());
 }
 
 } // namespace maqueta::views

@@ -20,9 +20,11 @@ public:
 
 private:
     void showChosen();
+    void showLines(const QStringList& lines);
 
     Part part_;
     std::vector<ContainerFacts> containers_;
+    QStringList shown_;
     QComboBox* container_;
     QCheckBox* previous_;
     QPlainTextEdit* lines_;

@@ -107,6 +107,12 @@ void ShellView::take(const QByteArray& bytes) {
     if (hasFocus()) QGuiApplication::inputMethod()->update(Qt::ImCursorRectangle);
 }
 
+void ShellView::clear() {
+    screen_.clear();
+    selection_.reset();
+    follow(true);
+}
+
 QString ShellView::text() const {
     QString out;
     for (int row = 0; row < screen_.above() + screen_.rows(); ++row)

@@ -17,6 +17,7 @@ public:
     explicit ShellView(QWidget* parent = nullptr);
 
     void take(const QByteArray& bytes);
+    void clear();
     QSize cells() const;  // columns and rows that have room
     QString text() const; // all that is kept, for tests and for copying
     QString selectedText() const;

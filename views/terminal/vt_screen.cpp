@@ -130,6 +130,13 @@ void VtScreen::take(const QByteArray& bytes) {
     vterm_input_write(term_, bytes.constData(), static_cast<std::size_t>(bytes.size()));
 }
 
+void VtScreen::clear() {
+    take("\x18\x1b[?1049l"); // It ends an unfinished escape sequence, and leaves a pager's screen.
+    vterm_screen_reset(screen_, 1);
+    above_.clear();
+    mayReturn_ = 0;
+}
+
 void VtScreen::resize(int rows, int columns) {
     if (rows == rows_ && columns == columns_) return;
     rows_ = rows;

@@ -37,6 +37,7 @@ public:
     VtScreen& operator=(const VtScreen&) = delete;
 
     void take(const QByteArray& bytes);
+    void clear(); // The rows that have scrolled out go, too.
     void resize(int rows, int columns);
     // False when the terminal has no use for the key.
     bool press(const QKeyEvent& event);

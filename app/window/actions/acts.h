@@ -22,6 +22,8 @@ public:
     // The window's table binds this key, and the menu of a Deployment shows it.
     static constexpr QKeyCombination undoRolloutKey = Qt::CTRL | Qt::SHIFT | Qt::Key_U;
 
+    static constexpr QKeyCombination shellKey = Qt::CTRL | Qt::Key_T;
+
     // Adds what can be done with the part to the menu.
     void fillMenu(QMenu& menu, const views::Part& part, QPoint at);
     // A palette item or a file arrived at a part; pinned: its pods go to that node and no other.
@@ -61,6 +63,10 @@ Q_SIGNALS:
     void creating(maqueta::api::Kind kind);
     void editWanted(const maqueta::cluster::EditObjects& act);
     void formWanted(const maqueta::views::Part& part);
+    // The part is a pod, or has pods.
+    void shellWanted(const maqueta::views::Part& part, QPoint at);
+    void filesWanted(const maqueta::views::Part& part);
+    void logWanted(const maqueta::views::Part& part);
     void manifestsApplied();
     void refused(const QString& why);
     void openAsked(const QString& path);       // in the place of what is open
@@ -76,7 +82,10 @@ private:
                           const cluster::Picture& now, const cluster::MachinePicture& m);
     void fillProcessMenu(QMenu& menu, const views::Part& part);
     void fillPodMenu(QMenu& menu, const views::Part& part, QPoint at);
-    void fillWorkloadMenu(QMenu& menu, const views::Part& part, QPoint at);
+    void fillWorkloadMenu(QMenu& menu, const views::Part& part, QPoint at, bool belowPod = false);
+    void fillInsides(QMenu& menu, const views::Part& part, QPoint at);
+    // It offers "It exists" for each image of the part's pods that the catalogue holds to be none.
+    void fillImages(QMenu& menu, const views::Part& part);
     // What the programs of a pod or of a workload do wrong.
     void fillPrograms(QMenu& menu, const views::Part& part, QPoint at);
     void misbehave(const views::Part& part, cluster::Misbehave::How how);

@@ -3,12 +3,17 @@
 #include "api/system_objects.h"
 #include "app/window/actions/acts.h"
 #include "app/window/dialogs/popover.h"
+#include "cluster/picture/pod_trouble.h"
+#include "views/canvas/words.h"
 #include "views/chrome/chrome.h"
+#include "views/style/as_is.h"
 
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QMenu>
 #include <QSpinBox>
+
+#include <set>
 
 namespace maqueta::app {
 
@@ -44,6 +49,8 @@ void Acts::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
     const std::string ns = part.object.ns.toStdString();
     const std::string name = part.object.name.toStdString();
     addEditEntry(menu, part, kubectl(tr("Edit…")));
+    fillImages(menu, part);
+    fillInsides(menu, part, at);
     menu.addAction(kubectl(tr("Delete the pod")), this, [=, this] {
         act(cluster::DeleteObject{"Pod", ns, name, {}});
     });
@@ -60,10 +67,35 @@ void Acts::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
     }
     const Part owner = views::objectPart(pod->workloadKind, pod->ns, pod->workload);
     views::addHeading(menu, QStringLiteral("%1 %2").arg(owner.object.kind, owner.object.name));
-    fillWorkloadMenu(menu, owner, at);
+    fillWorkloadMenu(menu, owner, at, true);
 }
 
-void Acts::fillWorkloadMenu(QMenu& menu, const Part& part, QPoint at) {
+void Acts::fillInsides(QMenu& menu, const Part& part, QPoint at) {
+    menu.addAction(kubectl(tr("Open a shell") + QLatin1Char('\t') +
+                           QKeySequence(shellKey).toString(QKeySequence::NativeText)),
+                   this, [=, this] { Q_EMIT shellWanted(part, at); });
+    menu.addAction(kubectl(tr("Files")), this, [=, this] { Q_EMIT filesWanted(part); });
+    menu.addAction(kubectl(tr("Log")), this, [=, this] { Q_EMIT logWanted(part); });
+}
+
+void Acts::fillImages(QMenu& menu, const Part& part) {
+    const auto now = picture();
+    if (!now) return;
+    const std::string ns = part.object.ns.toStdString(), name = part.object.name.toStdString();
+    std::set<std::string> images;
+    for (const cluster::PodPicture& pod : now->pods)
+        if (pod.trouble && pod.ns == ns &&
+            (part.kind == Part::Kind::Pod ? pod.name : pod.workload) == name)
+            images.insert(cluster::unpublishedImageOf(*pod.trouble));
+    images.erase("");
+    for (const std::string& image : images) {
+        const QString text = tr("It exists: %1").arg(views::menuAsIs(views::toQString(image)));
+        menu.addAction(hands(text), this, [=, this] { act(cluster::PublishImage{image}); })
+            ->setPriority(QAction::HighPriority);
+    }
+}
+
+void Acts::fillWorkloadMenu(QMenu& menu, const Part& part, QPoint at, bool belowPod) {
     const QString& kind = part.object.kind;
     addEditEntry(menu, part, kubectl(tr("Edit…")));
     if (views::makesPods(part.object))
@@ -88,6 +120,10 @@ void Acts::fillWorkloadMenu(QMenu& menu, const Part& part, QPoint at) {
                        this, [=, this] { undoRollout(part); });
     // A custom object may own pods, too.
     if (views::makesPods(part.object) || part.object.apiKind() == api::Kind::Other) {
+        if (!belowPod) {
+            fillImages(menu, part);
+            fillInsides(menu, part, at);
+        }
         fillRequests(menu, part);
         fillPrograms(menu, part, at);
     }

@@ -152,8 +152,16 @@ QString DocumentFiles::whyRunBeginsLater(const Moment& moment) {
         return tr("The picture did not hold the values of Secrets: the run can be read up to %1, "
                   "and the cluster goes on from its saved state.")
             .arg(at);
+    case history::BeginReason::OtherSetting:
+        return tr("A setting was changed at %1: the run can be read up to there, and the cluster "
+                  "goes on from its saved state.")
+            .arg(at);
     case history::BeginReason::OtherModel: break;
     }
+    if (!moment.readsCommands)
+        return tr("An older Maqueta ran this: it can be read up to %1, and goes on from there. Its "
+                  "containers do not run their commands; the Cluster menu turns that on.")
+            .arg(at);
     return tr("Another version of Maqueta ran this: it can be read up to %1, and the "
               "cluster goes on from there.")
         .arg(at);

@@ -4,6 +4,7 @@
 #include "api/kinds/pod_rest.h"
 #include "api/printing/pod_row.h"
 #include "api/walk.h"
+#include "images/catalogue.h"
 #include "node/pod/needs.h"
 #include "scheduler/framework/registry.h"
 
@@ -18,6 +19,9 @@ using StateType = api::ContainerState::Type;
 constexpr sim::Duration volumePatience = sim::seconds(15);
 
 constexpr const char* startupFails = MAQUETA_TEXT("Trouble", "its startup probe fails");
+constexpr const char* cannotStart = MAQUETA_TEXT("Trouble", "it cannot start");
+constexpr const char* commandMissing = MAQUETA_TEXT("Trouble", "its command was not found");
+constexpr const char* commandDenied = MAQUETA_TEXT("Trouble", "its command may not be run");
 
 bool mentions(std::string_view text, std::string_view part) {
     return text.find(part) != text.npos;
@@ -30,6 +34,10 @@ base::Sentence missingObject(std::string_view kind, std::string_view name) {
 
 // The kubelet says `secret "db" not found` or `couldn't find key url in Secret shop/db`.
 base::Sentence plainLack(std::string_view message) {
+    if (mentions(message, "runAsNonRoot") || mentions(message, "non-root policy"))
+        return {MAQUETA_TEXT("Trouble", "it may not run as root")};
+    if (!mentions(message, "not found") && !mentions(message, "couldn't find"))
+        return {cannotStart};
     constexpr std::string_view opening = "couldn't find key ";
     if (message.starts_with(opening)) {
         message.remove_prefix(opening.size());
@@ -54,6 +62,14 @@ base::Sentence plainEnd(const api::Container& container, const api::ContainerSta
     if (end.reason == "Unknown" || end.reason == "ContainerStatusUnknown")
         return {MAQUETA_TEXT("Trouble", "it was lost when its node stopped")};
     if (end.exitCode == 0) return {MAQUETA_TEXT("Trouble", "its program keeps ending")};
+    if (end.reason == "StartError")
+        return {mentions(end.message, "permission denied") ? commandDenied
+                : mentions(end.message, "not found") || mentions(end.message, "no such file")
+                    ? commandMissing
+                    : cannotStart};
+    // A shell ends with these two codes when it cannot run a program.
+    if (end.exitCode == 127) return {commandMissing};
+    if (end.exitCode == 126) return {commandDenied};
     if (again) return {MAQUETA_TEXT("Trouble", "it keeps crashing")};
     return {MAQUETA_TEXT("Trouble", "it crashed with exit code {code}"),
             {{"code", std::to_string(end.exitCode)}}};
@@ -215,7 +231,8 @@ base::Sentence plainFailure(const store::Root& root, const api::Pod& pod,
                             const api::Container& container, const api::ContainerStatus& status) {
     const api::ContainerState& state = status.state;
     const bool ended = state.type == StateType::Terminated;
-    if (state.type != StateType::Waiting || state.reason == "CrashLoopBackOff") {
+    if (state.type != StateType::Waiting || state.reason == "CrashLoopBackOff" ||
+        (state.reason == "RunContainerError" && status.lastState.finishedAt)) {
         if (const std::string_view probe = fatalProbeOf(root, pod, status); !probe.empty())
             return {probe == "Startup" ? startupFails
                                        : MAQUETA_TEXT("Trouble", "its liveness probe fails")};
@@ -227,9 +244,20 @@ base::Sentence plainFailure(const store::Root& root, const api::Pod& pod,
         return {MAQUETA_TEXT("Trouble", "its image's name is not valid")};
     if (state.reason == "ErrImageNeverPull")
         return {MAQUETA_TEXT("Trouble", "its image is not on its node")};
-    if (state.reason == "ErrImagePull" || state.reason == "ImagePullBackOff")
+    if (state.reason == "PostStartHookError")
+        return {MAQUETA_TEXT("Trouble", "its postStart hook fails")};
+    if (state.reason != "ErrImagePull" && state.reason != "ImagePullBackOff") return {cannotStart};
+    if (images::whyNotPublished(container.image).empty())
         return {MAQUETA_TEXT("Trouble", "its image cannot be downloaded")};
-    return {MAQUETA_TEXT("Trouble", "it cannot start")};
+    return {MAQUETA_TEXT("Trouble", "its image does not seem to exist"),
+            {{"unpublished", container.image.str()}}};
+}
+
+std::string unpublishedImageOf(const Trouble& trouble) {
+    const base::Sentence& plain = trouble.plain;
+    for (const auto& [name, value] : (plain.parts.empty() ? plain : plain.parts[0].second).fields)
+        if (name == "unpublished") return value;
+    return {};
 }
 
 TimedTrouble ownTroubleOf(const store::Root& root, const api::Pod& pod, const PodPicture& known) {

@@ -31,6 +31,9 @@ bool waitsInVain(const api::ContainerStatus& status);
 std::string_view fatalProbeOf(const store::Root& root, const api::Pod& pod,
                               const api::ContainerStatus& status);
 
+// Returns the image when the trouble is that the catalogue holds it to be none, or else nothing.
+std::string unpublishedImageOf(const Trouble& trouble);
+
 // These plain words tell why a container that waits in vain, or has ended, does not run.
 base::Sentence plainFailure(const store::Root& root, const api::Pod& pod,
                             const api::Container& container, const api::ContainerStatus& status);

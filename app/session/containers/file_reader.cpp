@@ -1,0 +1,275 @@
+#include "app/session/containers/file_reader.h"
+
+#include "api/codec/parts.h"
+#include "api/kinds/pod_rest.h"
+#include "app/session/containers/container_look.h"
+#include "views/canvas/words.h"
+#include "views/style/texts.h"
+
+#include <QStringDecoder>
+
+#include <set>
+
+namespace maqueta::app {
+namespace {
+
+class FileReader {
+    Q_DECLARE_TR_FUNCTIONS(FileReader)
+
+    using Change = views::FileRow::Change;
+    static constexpr std::size_t mostShownBytes = 64 << 10;
+
+    struct Source {
+        QString name;
+        QString lifetime;
+        bool secret = false;
+        bool account = false;  // Of its files only the token is a secret.
+        bool writable = false; // Containers have written all that it holds.
+    };
+
+public:
+    explicit FileReader(const ContainerLook& look)
+        : look_(look), files_(*look.files()), state_(*look.state()) {
+        using namespace api::codec;
+        for (const shell::Mount& mount : state_.config->mounts)
+            if (mount.path.ends_with("/kubernetes.io/serviceaccount"))
+                mounts_[mount.path] = accountSource();
+        if (look.spec())
+            for (const Json& mount : at(valueOf(look.spec()->rest), "volumeMounts"))
+                mounts_.try_emplace(
+                    files_.plainPath(shell::absolutePath("/", textAt(mount, "mountPath"))),
+                    sourceOf(textAt(mount, "name")));
+        for (auto each = state_.changed.files().begin(); !each.atEnd(); ++each)
+            if (changeOf(each.key().str()) != Change::None)
+                for (std::string_view path = each.key(); path != "/";)
+                    aboveChanges_.emplace(path = shell::folderOf(path));
+        const auto passwd = files_.read("/etc/passwd", 0, mostShownBytes);
+        for (const QString& line : views::toQString(*passwd).split('\n'))
+            if (const QStringList fields = line.split(':'); fields.size() > 2)
+                users_.try_emplace(fields[2].toUInt(), fields[0]);
+    }
+
+    void addTo(views::FileFacts& facts, const views::FilesWish& wish) const {
+        for (const bool account : {false, true})
+            for (const auto& [path, source] : mounts_)
+                if (source.account == account && path != "/")
+                    facts.roots.push_back(row(path, path));
+        facts.roots.push_back(row("/", "/"));
+        facts.roots.back().source = tr("image %1").arg(views::toQString(state_.config->image));
+        for (const QString& folder : wish.openFolders)
+            facts.folders[folder] = rowsIn(folder.toStdString());
+        if (!wish.chosen.isEmpty()) addChosen(facts, wish);
+    }
+
+private:
+    Source accountSource() const {
+        return {.name = QStringLiteral("ServiceAccount"),
+                .lifetime = tr("With these files the pod tells the API who it is. The token ends "
+                               "with the pod."),
+                .account = true};
+    }
+
+    Source sourceOf(const api::Text& name) const {
+        using namespace api::codec;
+        const api::Pod& pod = *look_.pod();
+        const QString follows = tr("The kubelet copies it from the %1, and follows its changes "
+                                   "unless it is mounted with subPath.");
+        for (const api::Volume& volume : api::readRest(*pod.spec).volumes) {
+            if (volume.name != name) continue;
+            if (const auto claim = volume.claimIn(pod))
+                return {.name = tr("Claim %1").arg(views::toQString(*claim)),
+                        .lifetime =
+                            volume.ephemeral
+                                ? tr("This claim was made for the pod, and goes with it.")
+                                : tr("It lies on a claim's volume, so it outlives the pod."),
+                        .writable = true};
+            if (!volume.configMap.name.empty())
+                return {"ConfigMap " + views::toQString(volume.configMap.name),
+                        follows.arg("ConfigMap")};
+            if (!volume.secret.name.empty())
+                return {"Secret " + views::toQString(volume.secret.name), follows.arg("Secret"),
+                        true};
+        }
+        const QString called = ' ' + views::toQString(name);
+        for (const Json& volume : at(valueOf(pod.spec->rest), "volumes")) {
+            if (textAt(volume, "name") != name) continue;
+            if (volume.contains("hostPath"))
+                return {.name = "hostPath" + called,
+                        .lifetime = tr("It lies on the node. It outlives the pod, but a pod on "
+                                       "another node does not have it."),
+                        .writable = true};
+            const QString written = tr("The kubelet writes it from what the API holds.");
+            if (volume.contains("downwardAPI")) return {"downwardAPI" + called, written};
+            if (!volume.contains("projected")) {
+                for (const auto& field : volume.items())
+                    if (field.key() != "name" && field.key() != "emptyDir")
+                        return {.name = views::toQString(field.key()) + called,
+                                .lifetime = tr("It lies on a volume outside the container."),
+                                .writable = true};
+                continue;
+            }
+            const Json& sources = at(at(volume, "projected"), "sources");
+            return {"projected" + called, written,
+                    std::any_of(sources.begin(), sources.end(), [](const Json& one) {
+                        return one.contains("secret") || one.contains("serviceAccountToken");
+                    })};
+        }
+        return {.name = "emptyDir" + called,
+                .lifetime = tr("It lies in an emptyDir. It outlives a restart of the container, "
+                               "and goes with the pod."),
+                .writable = true};
+    }
+
+    // The map is in order, so the last that fits is the innermost.
+    const Source* sourceOver(const std::string& path) const {
+        const Source* found = nullptr;
+        for (const auto& [mountPoint, source] : mounts_)
+            if (shell::isWithin(path, mountPoint)) found = &source;
+        return found;
+    }
+
+    // The runtime gives every container these files, so they are no work of its own.
+    static bool isOfRuntime(std::string_view path) {
+        return path == "/etc/hosts" || path == "/etc/hostname" || path == "/etc/resolv.conf" ||
+               path == "/dev/termination-log";
+    }
+
+    Change changeOf(const std::string& path) const {
+        if (const Source* source = sourceOver(path))
+            return source->writable && !mounts_.contains(path) ? Change::Written : Change::None;
+        if (aboveChanges_.contains(path)) return Change::Inside;
+        const shell::File* file = state_.changed.find(path);
+        if (!file || (isOfRuntime(path) && file->modified <= look_.run().startedAt))
+            return Change::None;
+        if (file->type == shell::FileType::Whiteout) return Change::Removed;
+        // The runtime makes the working folder, and the folders above its own files.
+        const bool given = file->type == shell::FileType::Directory &&
+                           (state_.config->root->files.contains(path) ||
+                            shell::isWithin(state_.config->workingDir, path));
+        return given ? Change::None : Change::Written;
+    }
+
+    static QString modeOf(const shell::Attributes& file) {
+        QString mode(QLatin1Char("-dlc-"[static_cast<std::size_t>(file.type)]));
+        for (int bit = 8; bit >= 0; --bit)
+            mode += QLatin1Char((file.mode >> bit) & 1 ? "xwr"[bit % 3] : '-');
+        if (file.mode & 01000) mode.back() = QLatin1Char('t');
+        return mode;
+    }
+
+    static QString sizeOf(std::int64_t bytes) {
+        if (bytes < 1024) return QStringLiteral("%1 B").arg(bytes);
+        return views::shownLocale().formattedDataSize(bytes, 1);
+    }
+
+    views::FileRow row(const std::string& path, const std::string& name) const {
+        views::FileRow out{.name = views::toQString(name), .path = views::toQString(path)};
+        const std::string plain = plainFolderAnd(path);
+        out.change = changeOf(plain);
+        if (const auto mount = mounts_.find(plain); mount != mounts_.end())
+            out.source = mount->second.name;
+        const auto file = files_.stat(path, shell::Links::Keep);
+        if (!file) return out;
+        const auto target = files_.stat(path);
+        out.folder = target && target->type == shell::FileType::Directory;
+        if (target && target->type == shell::FileType::Regular) out.size = sizeOf(target->size);
+        const auto user = users_.find(file->uid);
+        out.owner = user != users_.end() ? user->second : QString::number(file->uid);
+        out.mode = modeOf(*file);
+        if (file->type == shell::FileType::Link)
+            out.linksTo = views::toQString(*files_.readLink(path));
+        return out;
+    }
+
+    // It follows the links on the way to the file, and not the file itself.
+    std::string plainFolderAnd(const std::string& path) const {
+        if (path == "/") return path;
+        return shell::pathIn(files_.plainPath(shell::folderOf(path)), shell::baseName(path));
+    }
+
+    std::vector<views::FileRow> rowsIn(const std::string& folder) const {
+        auto listed = files_.list(folder);
+        std::set<std::string> names(listed->begin(), listed->end());
+        const std::string plain = files_.plainPath(folder);
+        for (auto each = state_.changed.files().begin(); !each.atEnd(); ++each)
+            if (each.value().type == shell::FileType::Whiteout &&
+                shell::folderOf(each.key()) == plain)
+                names.emplace(shell::baseName(each.key()));
+        std::vector<views::FileRow> rows;
+        rows.reserve(names.size());
+        for (const std::string& name : names)
+            rows.push_back(row(shell::pathIn(folder, name), name));
+        std::stable_partition(rows.begin(), rows.end(), [](const auto& one) { return one.folder; });
+        return rows;
+    }
+
+    QString lifetimeOf(const std::string& path) const {
+        if (const Source* source = sourceOver(path)) return source->lifetime;
+        switch (changeOf(path)) {
+        case Change::Inside:
+            return tr("The container has changed something in it. That is lost when the container "
+                      "starts again.");
+        case Change::Written:
+            return tr("The container has written it. It is lost when the container starts again.");
+        case Change::Removed:
+            return tr("The container has removed it. It is back when the container starts again.");
+        case Change::None: break;
+        }
+        return state_.config->root->files.contains(path) && !isOfRuntime(path)
+                   ? tr("It comes from the image.")
+                   : tr("The node puts it there when the container starts.");
+    }
+
+    void addChosen(views::FileFacts& facts, const views::FilesWish& wish) const {
+        const std::string path = files_.plainPath(wish.chosen.toStdString());
+        facts.chosen = wish.chosen;
+        const auto file = files_.stat(path);
+        if (file || changeOf(path) == Change::Removed)
+            facts.lifetime = lifetimeOf(path);
+        else
+            facts.remark = tr("There is no such file at this moment.");
+        if (!file || file->type != shell::FileType::Regular) return;
+        const Source* source = sourceOver(path);
+        facts.hidden = !wish.revealed && source &&
+                       (source->secret || (source->account && shell::baseName(path) == "token"));
+        if (facts.hidden) return void(facts.remark = tr("Its value is a secret, so it is hidden."));
+        const std::string bytes = *files_.read(path, 0, mostShownBytes);
+        QStringDecoder decoder(QStringDecoder::Utf8);
+        const QString text = decoder(QByteArrayView(bytes.data(), std::ssize(bytes)));
+        if (bytes.empty())
+            facts.remark = tr("The file is empty.");
+        else if (bytes.starts_with(shell::binaryOf({})))
+            facts.remark = tr("This is a program, so it has no text to show.");
+        else if (decoder.hasError() || text.contains(QChar::Null))
+            facts.remark = tr("This is a binary file, so it has no text to show.");
+        else
+            facts.text = text;
+        if (!facts.text.isEmpty() && std::cmp_greater(file->size, mostShownBytes))
+            facts.remark = tr("Only the first %1 are shown.").arg(sizeOf(mostShownBytes));
+    }
+
+    const ContainerLook& look_;
+    const shell::FileSystem& files_;
+    const shell::ContainerState& state_;
+    std::map<std::string, Source> mounts_;
+    std::set<std::string> aboveChanges_;
+    std::map<std::uint32_t, QString> users_;
+};
+
+} // namespace
+
+views::FileFacts readFiles(const cluster::World& world, const views::FilesWish& wish) {
+    const ContainerLook look(world, wish.pod, wish.container);
+    views::FileFacts facts{.container = views::toQString(look.name())};
+    if (const api::Pod* pod = look.pod())
+        for (const auto* list : {&pod->spec->initContainers, &pod->spec->containers})
+            for (const api::Container& each : *list)
+                facts.containers << views::toQString(each.name);
+    if (look.files())
+        FileReader(look).addTo(facts, wish);
+    else
+        facts.notice = look.whyNotRunning();
+    return facts;
+}
+
+} // namespace maqueta::app

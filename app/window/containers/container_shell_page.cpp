@@ -1,0 +1,75 @@
+#include "app/window/containers/container_shell_page.h"
+
+#include "views/style/as_is.h"
+
+#include <QBoxLayout>
+#include <QUuid>
+
+namespace maqueta::app {
+
+ContainerShellPage::ContainerShellPage(Session& session, QWidget* parent)
+    : QWidget(parent)
+    , session_(session)
+    , view_(new views::ShellView(this))
+    , bar_(new QWidget(this))
+    , notice_(new QLabel(bar_))
+    , another_(new QToolButton(bar_)) {
+    setFocusProxy(view_);
+    bar_->setObjectName(QStringLiteral("shellNotice"));
+    bar_->setAttribute(Qt::WA_StyledBackground);
+    notice_->setWordWrap(true);
+    another_->setObjectName(QStringLiteral("offer"));
+    auto* row = new QHBoxLayout(bar_);
+    row->setContentsMargins(12, 6, 12, 6);
+    row->setSpacing(12);
+    row->addWidget(notice_, 1);
+    row->addWidget(another_);
+    auto* rows = new QVBoxLayout(this);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->setSpacing(0);
+    rows->addWidget(view_, 1);
+    rows->addWidget(bar_);
+    connect(another_, &QToolButton::clicked, this, &ContainerShellPage::anotherWanted);
+    connect(view_, &views::ShellView::answered, this, &ContainerShellPage::type);
+    connect(view_, &views::ShellView::resized, this,
+            [this](int columns) { session_.resizeShell(wish_.id, columns); });
+    connect(&session_, &Session::shellShown, this, &ContainerShellPage::showScreen);
+}
+
+void ContainerShellPage::open(const views::ObjectReference& pod, const QString& container) {
+    session_.closeShell(wish_.id);
+    wish_ = {QUuid::createUuid().toString(QUuid::Id128).left(12), pod, container};
+    showScreen({.id = wish_.id, .clears = true});
+    session_.openShell(wish_);
+    session_.resizeShell(wish_.id, view_->cells().width());
+    view_->setFocus();
+}
+
+void ContainerShellPage::showScreen(const ShellScreen& screen) {
+    if (screen.id != wish_.id) return;
+    {
+        // What a terminal answers to a file that is printed would be typed at each replay.
+        const QSignalBlocker quiet(view_);
+        if (screen.clears) view_->clear();
+        view_->take(screen.bytes + (screen.notice.isEmpty() ? "\x1b[?25h" : "\x1b[?25l"));
+    }
+    notice_->setText(views::shownAsIs(screen.notice));
+    another_->setText(tr("Open a new shell"));
+    bar_->setHidden(screen.notice.isEmpty());
+}
+
+// People who seldom use a terminal copy and paste with Ctrl+C and Ctrl+V.
+void ContainerShellPage::type(const QByteArray& keys) {
+    if (keys == "\x03" && !view_->selectedText().isEmpty()) {
+        view_->copy();
+        view_->take({}); // The selection goes, so the next Ctrl+C interrupts.
+    } else if (keys == "\x16") {
+        view_->paste();
+    } else if (bar_->isHidden()) {
+        session_.typeInShell(wish_.id, keys);
+    } else if (keys == "\r") {
+        Q_EMIT anotherWanted();
+    }
+}
+
+} // namespace maqueta::app

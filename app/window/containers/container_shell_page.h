@@ -1,0 +1,38 @@
+// The page is a terminal into one container. Its keys go to the session, which tells what the
+// screen shows. A bar below it says when the shell is over.
+#pragma once
+
+#include "app/session/session.h"
+#include "views/terminal/shell_view.h"
+
+#include <QLabel>
+#include <QToolButton>
+
+namespace maqueta::app {
+
+class ContainerShellPage : public QWidget {
+    Q_OBJECT
+
+public:
+    ContainerShellPage(Session& session, QWidget* parent);
+
+    // It ends the shell that it had, and opens one in that container.
+    void open(const views::ObjectReference& pod, const QString& container);
+    const ShellWish& wish() const { return wish_; }
+
+Q_SIGNALS:
+    void anotherWanted();
+
+private:
+    void showScreen(const ShellScreen& screen);
+    void type(const QByteArray& keys);
+
+    Session& session_;
+    ShellWish wish_;
+    views::ShellView* view_;
+    QWidget* bar_;
+    QLabel* notice_;
+    QToolButton* another_;
+};
+
+} // namespace maqueta::app

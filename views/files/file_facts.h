@@ -1,0 +1,52 @@
+// These plain structs hold what somebody wants to see of a container's files, and what is there.
+#pragma once
+
+#include "views/canvas/object_reference.h"
+
+#include <QMap>
+#include <QStringList>
+
+#include <vector>
+
+namespace maqueta::views {
+
+struct FilesWish {
+    ObjectReference pod = {}; // Without a name nobody looks.
+    QString container = {};   // Without a name it is the one that kubectl would take.
+    QStringList openFolders = {};
+    QString chosen = {};
+    bool revealed = false; // The person has asked to see the chosen file's secret.
+};
+
+struct FileRow {
+    enum class Change : quint8 { None, Inside, Written, Removed };
+
+    QString name = {}; // A mount that stands first in the tree has its whole path here.
+    QString path = {};
+    bool folder = false;
+    QString size = {};
+    QString owner = {};
+    QString mode = {};
+    QString linksTo = {};
+    QString source = {}; // Something is mounted here: "ConfigMap settings".
+    Change change = Change::None;
+    friend bool operator==(const FileRow&, const FileRow&) = default;
+};
+
+struct FileFacts {
+    QStringList containers = {};
+    QString container = {};
+    QString notice = {};             // It says why there are no files.
+    std::vector<FileRow> roots = {}; // The mounts come first, and then "/".
+    QMap<QString, std::vector<FileRow>> folders = {};
+
+    // These are about the chosen file.
+    QString chosen = {};
+    QString lifetime = {}; // It says where the file comes from, and how long it lives.
+    QString text = {};
+    QString remark = {}; // It says why there is no text, or that it was cut.
+    bool hidden = false;
+    friend bool operator==(const FileFacts&, const FileFacts&) = default;
+};
+
+} // namespace maqueta::views

@@ -1,0 +1,60 @@
+// The page shows the files of one container as a tree, and the text of the chosen one. It asks for
+// the folders that are open, and keeps them open while time moves.
+#pragma once
+
+#include "views/files/file_facts.h"
+#include "views/style/colours.h"
+
+#include <QComboBox>
+#include <QLabel>
+#include <QPlainTextEdit>
+#include <QSplitter>
+#include <QToolButton>
+#include <QTreeWidget>
+
+namespace maqueta::views {
+
+class FilesPage : public QWidget {
+    Q_OBJECT
+
+public:
+    explicit FilesPage(QWidget* parent = nullptr);
+
+    void setPod(const ObjectReference& pod);
+    const ObjectReference& pod() const { return wish_.pod; }
+    void setFacts(const FileFacts& facts);
+    void setTheme(Theme theme);
+
+Q_SIGNALS:
+    // A page that is out of sight wishes for nothing.
+    void wished(const maqueta::views::FilesWish& wish);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void changeEvent(QEvent* event) override;
+
+private:
+    QWidget* makeReader();
+    void retranslate();
+    void begin(const QString& container);
+    void ask();
+    void showFacts();
+    void fill(QTreeWidgetItem& parent, const std::vector<FileRow>& rows);
+    void dress(QTreeWidgetItem& item, const FileRow& row) const;
+
+    FilesWish wish_;
+    FileFacts facts_;
+    Theme theme_ = Theme::Light;
+    QSplitter* halves_;
+    QTreeWidget* tree_;
+    QComboBox* container_;
+    QLabel* title_;
+    QLabel* lifetime_;
+    QLabel* remark_;
+    QToolButton* reveal_;
+    QPlainTextEdit* text_;
+};
+
+} // namespace maqueta::views
