@@ -94,6 +94,11 @@ void Sandbox::watch() {
     if (!read().watched) edit().watched = true;
 }
 
+void Sandbox::doubt(const Text& volume) {
+    edit().doubted.insert(volume);
+    ++edit().wakeUps;
+}
+
 Volumes& Sandbox::editVolumes() {
     SandboxState& state = edit();
     ++state.marks.writes;
@@ -205,6 +210,15 @@ const Session* Sandbox::session(std::string_view id) const {
     for (const SessionState& one : read().sessions)
         if (one.id == id) return &one;
     return nullptr;
+}
+
+std::string Sandbox::workingDirOf(std::string_view id) const {
+    std::string folder = "/";
+    for (const SessionState& one : read().sessions)
+        for (const Process& process : read().processes)
+            if (one.id == id && process.session == one.number && !process.background)
+                folder = process.workingDir;
+    return folder;
 }
 
 void Sandbox::type(std::string_view id, std::string_view bytes, sim::Time now) {

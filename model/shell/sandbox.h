@@ -152,6 +152,9 @@ public:
     void restore(ContainerState container, Log log);
     // Shows the files as root sees them. It may change them, so look through a copy of the sandbox.
     std::optional<FileSystem> files(std::string_view container, const Host& host);
+    // A container that the model assumes may write to this volume. A command that misses a file
+    // there is then assumed, too, and does not fail.
+    void doubt(const Text& volume);
     void watch();
 
     // --- Commands. An id has a slash, so that it is no container's name.
@@ -160,6 +163,7 @@ public:
     bool exec(const Text& id, std::string_view container, const Command& command, const Host& host);
     // A session that has ended stays until hangUp(), or until room is needed for others.
     const Session* session(std::string_view id) const;
+    std::string workingDirOf(std::string_view id) const; // Its newest process stands there.
     void type(std::string_view id, std::string_view bytes, sim::Time now);
     void endInput(std::string_view id); // On a terminal it ends one read, as Ctrl+D does.
     void interrupt(std::string_view id, sim::Time now);

@@ -163,9 +163,9 @@ Errno FileSystem::makeDirectories(std::string_view path) {
     for (std::size_t end = 0; end != std::string_view::npos;) {
         end = path.find('/', end + 1);
         const std::string_view part = path.substr(0, end);
-        const Expected<Stat> found = stat(part);
-        if (found && found->type == FileType::Directory) continue;
-        if (found && end != std::string_view::npos) return Errno::NotDirectory;
+        const Expected<Node> found = resolve(part, Links::Follow);
+        if (found->is(FileType::Directory)) continue;
+        if (found->attributes && end != std::string_view::npos) return Errno::NotDirectory;
         if (const Errno why = makeDirectory(part); why != Errno::None) return why;
     }
     return Errno::None;

@@ -64,6 +64,7 @@ public:
     struct Marks {
         std::uint64_t writes = 0;
         bool sawOutside = false;
+        Text missedIn = {}; // Somebody has looked for a file that this volume lacks.
     };
     struct Parts {
         const ImageFiles& image;

@@ -139,8 +139,10 @@ Expected<FileSystem::Node> FileSystem::resolve(std::string_view path, Links link
 
 Expected<FileSystem::Node> FileSystem::existing(std::string_view path, Links links) const {
     Expected<Node> node = resolve(path, links);
-    if (node && !node->attributes) return Errno::NoEntry;
-    return node;
+    if (node ? node->attributes.has_value() : node.error != Errno::NoEntry) return node;
+    if (const Mount* mount = p_.mounts.empty() ? nullptr : mountOver(plainPath(path)))
+        p_.marks.missedIn = mount->volume;
+    return Errno::NoEntry;
 }
 
 std::vector<std::string> FileSystem::namesIn(const Node& folder) const {

@@ -94,8 +94,10 @@ Expected<std::string> Kernel::which(const Inherited& asker, std::string_view nam
 Expected<const Applet*> Kernel::findProgram(const Inherited& asker, Words& args,
                                             std::string_view path, bool byRuntime, int depth) {
     const RootImage& root = *state.containers[asker.container].config->root;
+    state.marks.missedIn = {};
     const Expected<std::string> file = which(asker, args.front(), path);
-    if (file.error == Errno::NoEntry && root.lacks && !root.lacks(args.front()))
+    if (file.error == Errno::NoEntry &&
+        (missedInDoubtedVolume() || (root.lacks && !root.lacks(args.front()))))
         return &unknownProgram;
     if (!file) return file.error;
     const Expected<std::string> head = filesOf(asker).read(*file, 0, firstLineBytes);

@@ -49,6 +49,10 @@ void Kernel::lookedOutside(const Process& process) {
     if (SessionState* session = state.session(process.session)) session->lookedOutside = true;
 }
 
+bool Kernel::missedInDoubtedVolume() const {
+    return !state.marks.missedIn.empty() && state.doubted.contains(state.marks.missedIn);
+}
+
 void Kernel::earnSteps() {
     const std::int64_t earned = (host.now - state.earnedUntil).ns / stepTime.ns;
     state.earnedUntil = state.earnedUntil + stepTime * earned;
@@ -76,10 +80,14 @@ void Kernel::step(Process& process) {
     process.readsInput = false;
     const std::uint64_t writes = state.marks.writes;
     const bool byItsTimer = process.state == Process::State::Waiting && process.until <= host.now;
+    state.marks.missedIn = {};
     System system(*this, process);
     Next next = process.program ? process.program->step(system) : Next::exit(process.run(system));
     if (std::exchange(process.replaced, false)) next = Next::go();
     replacedProgram = {};
+    if (missedInDoubtedVolume())
+        if (const SessionState* its = state.session(process.session); its && !its->ofPerson)
+            system.unknown("what another container writes to a shared volume");
     if (std::exchange(state.marks.sawOutside, false)) lookedOutside(process);
     if (state.marks.writes != writes || (byItsTimer && !process.sockets->ports.empty()))
         state.tellChange();
@@ -102,6 +110,8 @@ void Kernel::assume(Process& process, SessionState& session) {
         if (other.parent == 0 && session.ownOfContainer) assumeRunning(other);
     }
     if (!session.ownOfContainer) return state.endSession(session, 0);
+    for (const Mount& mount : state.containers[container].config->mounts)
+        if (!mount.readOnly) state.doubted.insert(mount.volume);
     session.output.add(host.now, Channel::Err,
                        "[model] The model does not know " + session.unknown +
                            ". It assumes that this container does its work.\n",

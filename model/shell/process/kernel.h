@@ -37,6 +37,7 @@ public:
     bool metUnknown = false;      // The command that has the step is assumed after it.
 
 private:
+    bool missedInDoubtedVolume() const;
     bool isDue(Process& process) const;
     void step(Process& process);
     void assume(Process& process, SessionState& session);

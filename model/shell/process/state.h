@@ -8,6 +8,7 @@
 
 #include <array>
 #include <list>
+#include <set>
 
 namespace maqueta::shell {
 
@@ -151,6 +152,7 @@ struct ControlGroup {
 struct SandboxState : base::RefCounted {
     SandboxConfig config;
     Volumes volumes;
+    std::set<Text> doubted;
     std::vector<ContainerState> containers;
     std::vector<ControlGroup> groups;
     std::vector<SessionState> sessions;

@@ -64,7 +64,7 @@ plant(api/serving/server_watch.cpp "changes.firstAfter(options.resourceVersion);
 plant(api/serving/server_watch.cpp "std::size_t i = changes.firstAfter(" "std::size_t i = (storm::planted == 19 && changes.firstAfter(options.resourceVersion) > 0 ? std::size_t(-1) : 0) + changes.firstAfter(")
 
 # 20: a server draws its uids from a few only.
-plant(api/registry/create.cpp "meta.uid = newUid(*context.rng)" "sim::Rng few(context.rng->below(1000)); meta.uid = newUid(storm::planted == 20 ? few : *context.rng)")
+plant(api/registry/create.cpp "return newUid(*context.rng);" "{ sim::Rng few(context.rng->below(1000)); return newUid(storm::planted == 20 ? few : *context.rng); }")
 
 # The copies are linked before the libraries. The linker takes a unit of a library only for a name that is still
 # missing, so an original must not share its unit with a file that is not copied. The few planted files of api and node
