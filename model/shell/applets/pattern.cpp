@@ -1,0 +1,111 @@
+#include "shell/applets/pattern.h"
+
+#include "shell/limits.h"
+
+#include <re2/re2.h>
+
+namespace maqueta::shell::tools {
+namespace {
+
+std::string literally(char c) {
+    return isAmong(c, "\\.+*?()|[]{}^$") ? std::string{'\\', c} : std::string{c};
+}
+
+// It takes what follows a "[". In POSIX a backslash is an ordinary member, and so is a first "]".
+std::string takeBracket(std::string_view& rest, bool ofGlob) {
+    std::string spelled = "[";
+    std::size_t i = 0;
+    if (rest.starts_with('^') || (ofGlob && rest.starts_with('!'))) spelled += '^', ++i;
+    for (const std::size_t first = i; i < rest.size() && (rest[i] != ']' || i == first); ++i) {
+        const std::string_view here = rest.substr(i, 12);
+        if (const std::size_t end = here.find(":]"); here.starts_with("[:") && end != nowhere) {
+            spelled += here.substr(0, end + 2);
+            i += end + 1;
+        } else {
+            spelled += literally(rest[i]);
+        }
+    }
+    if (i < rest.size()) spelled += ']';
+    rest.remove_prefix(std::min(i + 1, rest.size()));
+    return spelled;
+}
+
+} // namespace
+
+std::string translated(std::string_view expression, Syntax syntax) {
+    if (syntax == Syntax::Perl) return std::string(expression);
+    const bool basic = syntax == Syntax::Basic, glob = syntax == Syntax::Glob;
+    std::string spelled;
+    bool atStart = true; // Nothing precedes that could be repeated.
+    while (!expression.empty()) {
+        const bool escaped =
+            expression[0] == '\\' && expression.size() > 1 && syntax != Syntax::Fixed;
+        const char c = expression[escaped ? 1 : 0];
+        expression.remove_prefix(escaped ? 2 : 1);
+        const bool wasAtStart = std::exchange(atStart, false);
+        if (syntax == Syntax::Fixed) {
+            spelled += literally(c);
+        } else if (c == '[' && !escaped) {
+            spelled += takeBracket(expression, glob);
+        } else if (glob) {
+            spelled += escaped ? literally(c) : c == '*' ? ".*" : c == '?' ? "." : literally(c);
+        } else if (isAmong(c, "(){}|+?")) {
+            spelled += escaped == basic ? std::string{c} : literally(c);
+            if (c == '{' && escaped == basic && expression.starts_with(',')) spelled += '0';
+            atStart = escaped == basic && (c == '(' || c == '|');
+        } else if (escaped) {
+            spelled += c == '<' || c == '>'                ? "\\b"
+                       : isAmong(c, "wWsSbBntr123456789x") ? std::string{'\\', c}
+                                                           : literally(c);
+        } else {
+            const bool atEnd = expression.empty() || expression.starts_with("\\)") ||
+                               expression.starts_with("\\|");
+            const bool plain = (c == '*' && wasAtStart) ||
+                               (basic && ((c == '^' && !wasAtStart) || (c == '$' && !atEnd)));
+            spelled += plain ? literally(c) : std::string{c};
+            atStart = c == '^' && !plain;
+        }
+    }
+    return glob ? concat({"^", spelled, "$"}) : spelled;
+}
+
+Pattern::Pattern(System& system, const std::string& spelled, bool ignoresCase, bool longest) {
+    constexpr std::size_t longestExpression = 4096;
+    constexpr std::int64_t mostMemory = 256 << 10;
+    constexpr std::int64_t stepsToCompile = 20;
+    if (spelled.size() > longestExpression) return;
+    RE2::Options how(RE2::Latin1);
+    how.set_log_errors(false);
+    how.set_longest_match(longest);
+    how.set_case_sensitive(!ignoresCase);
+    how.set_dot_nl(true);
+    how.set_max_mem(mostMemory);
+    // The size of RE2's program differs between its versions, so the expression sets the price.
+    system.charge(stepsToCompile + std::ssize(spelled) / 4);
+    auto made = std::make_shared<const RE2>(spelled, how);
+    if (made->ok()) compiled_ = std::move(made);
+}
+
+void Pattern::pay(System& system, std::size_t bytes) const {
+    constexpr std::size_t usualExpression = 16;
+    system.charge(static_cast<std::int64_t>(bytes * compiled_->pattern().size() / usualExpression) /
+                  limits::bytesPerStep);
+}
+
+bool Pattern::matches(System& system, std::string_view text) const {
+    pay(system, text.size());
+    return RE2::PartialMatch({text.data(), text.size()}, *compiled_);
+}
+
+Pieces Pattern::find(System& system, std::string_view text, std::size_t from) const {
+    re2::StringPiece groups[10];
+    const int count = std::min(compiled_->NumberOfCapturingGroups() + 1, 10);
+    Pieces found;
+    if (compiled_->Match({text.data(), text.size()}, from, text.size(), RE2::UNANCHORED, groups,
+                         count))
+        for (int i = 0; i < count; ++i) found.emplace_back(groups[i].data(), groups[i].size());
+    pay(system, found.empty() ? text.size() - from : found[0].size());
+    return found;
+}
+
+} // namespace maqueta::shell::tools

@@ -1,0 +1,173 @@
+#include "shell/applets/words.h"
+
+#include "shell/limits.h"
+
+#include <charconv>
+
+namespace maqueta::shell::tools {
+
+std::string concat(std::initializer_list<std::string_view> parts) {
+    std::string all;
+    for (const std::string_view part : parts) all += part;
+    return all;
+}
+
+std::string joined(std::span<const std::string> words, std::string_view between) {
+    std::string all;
+    for (const std::string& word : words) all.append(&word == words.data() ? "" : between) += word;
+    return all;
+}
+
+Pieces split(std::string_view text, char separator) {
+    Pieces pieces;
+    for (std::size_t from = 0; from <= text.size(); from += pieces.back().size() + 1)
+        pieces.push_back(text.substr(from, text.find(separator, from) - from));
+    return pieces;
+}
+
+Pieces linesOf(std::string_view text) {
+    Pieces lines = split(text, '\n');
+    if (lines.back().empty()) lines.pop_back();
+    return lines;
+}
+
+Pieces wordsOf(std::string_view text) {
+    Pieces words;
+    for (std::size_t from = 0, to = 0; from < text.size(); from = ++to) {
+        while (to < text.size() && !isSpace(text[to])) ++to;
+        if (to > from) words.push_back(text.substr(from, to - from));
+    }
+    return words;
+}
+
+std::string padLeft(std::string_view text, std::size_t width, char fill) {
+    return std::string(width - std::min(width, text.size()), fill).append(text);
+}
+std::string padLeft(std::int64_t number, std::size_t width, char fill) {
+    return padLeft(std::to_string(number), width, fill);
+}
+std::string padRight(std::string_view text, std::size_t width) {
+    return std::string(text).append(width - std::min(width, text.size()), ' ');
+}
+
+std::string inRadix(std::uint64_t number, int radix, std::size_t width) {
+    char digits[64];
+    const char* const end = std::to_chars(digits, std::end(digits), number, radix).ptr;
+    return padLeft({digits, static_cast<std::size_t>(end - digits)}, width, '0');
+}
+
+char takeEscape(std::string_view& text) {
+    if (text.empty()) return '\\';
+    const std::size_t digits =
+        std::min(text.substr(0, 3).find_first_not_of("01234567"), text.substr(0, 3).size());
+    const std::size_t letter = std::string_view("abfnrtv").find(text[0]);
+    const char c = digits > 0          ? static_cast<char>(*wholeNumber(text.substr(0, digits), 8))
+                   : letter != nowhere ? "\a\b\f\n\r\t\v"[letter]
+                                       : text[0];
+    text.remove_prefix(std::max<std::size_t>(digits, 1));
+    return c;
+}
+
+std::string unescaped(std::string_view text) {
+    std::string plain;
+    while (!text.empty()) {
+        const char c = text[0];
+        text.remove_prefix(1);
+        plain += c == '\\' ? takeEscape(text) : c;
+    }
+    return plain;
+}
+
+std::optional<std::int64_t> sizeInBytes(std::string_view text) {
+    constexpr std::int64_t largest = 1LL << 50;
+    const std::size_t digits = std::min(text.find_first_not_of("0123456789"), text.size());
+    const std::optional<std::int64_t> number = wholeNumber(text.substr(0, digits));
+    if (!number) return std::nullopt;
+    std::int64_t size = std::min(*number, largest);
+    const std::string_view unit = text.substr(digits);
+    if (unit.empty() || unit == "c") return size;
+    if (unit == "b") return std::min(size * 512, largest);
+    const std::size_t power = std::string_view("KMGT").find(upperCase(unit[0]));
+    const std::string_view rest = unit.substr(1);
+    if (power == nowhere || (!rest.empty() && rest != "B" && rest != "iB")) return std::nullopt;
+    for (std::size_t i = 0; i <= power; ++i)
+        size = std::min(size * (rest == "B" ? 1000 : 1024), largest);
+    return size;
+}
+
+// GNU rounds up and shows tenths below 10. BusyBox rounds to the nearest tenth.
+std::string humanSize(const System& system, std::int64_t bytes) {
+    if (bytes < 1024) return std::to_string(bytes);
+    std::int64_t unit = 1024;
+    const char* suffix = "KMGTP";
+    for (; bytes / unit >= 1024 && suffix[1] != '\0'; ++suffix) unit *= 1024;
+    const std::int64_t tenths = (bytes * 10 + (isGnu(system) ? unit - 1 : unit / 2)) / unit;
+    if (isGnu(system) && tenths >= 100) return std::to_string((tenths + 9) / 10) + *suffix;
+    return std::to_string(tenths / 10) + '.' + std::to_string(tenths % 10) + *suffix;
+}
+
+std::string Wording::about(const System& system, std::string_view subject) const {
+    std::string said(isGnu(system) ? gnu : busybox);
+    const std::size_t place = said.find('%');
+    return place == nowhere ? said : said.replace(place, 1, subject);
+}
+
+int complain(System& system, Wording wording, std::string_view subject, Errno why) {
+    if (why == Errno::None) return 0;
+    return system.fail(concat({wording.about(system, subject), ": ", text(why)}));
+}
+
+int cannot(System& system, std::string_view verb, std::string_view path, Errno why) {
+    return complain(system, {"can't %", "cannot %"}, concat({verb, " '", path, "'"}), why);
+}
+
+int missingOperand(System& system) {
+    const std::string_view name = baseName(system.args().front());
+    if (isGnu(system))
+        return system.fail(
+            concat({"missing operand\nTry '", name, " --help' for more information."}));
+    system.err(concat({busyboxBanner, "\nUsage: ", name, " [OPTIONS] ARGS...\n"}));
+    return 1;
+}
+
+int invalidNumber(System& system, std::string_view number) {
+    return system.fail(Wording{"invalid number '%'", "invalid number: '%'"}.about(system, number));
+}
+
+Accounts::Accounts(System& system, std::string_view file) {
+    constexpr std::size_t mostRead = 16 << 10;
+    const std::string content = system.files().read(file, 0, mostRead).value;
+    system.charge(std::ssize(content) / limits::bytesPerStep);
+    for (const std::string_view line : linesOf(content)) {
+        const Pieces fields = split(line, ':');
+        const auto numberAt = [&](std::size_t i) {
+            return static_cast<std::uint32_t>(wholeNumber(fields[i]).value_or(0));
+        };
+        if (fields.size() > 3)
+            entries_.push_back({std::string(fields[0]), numberAt(2), numberAt(3)});
+    }
+}
+
+const Accounts::Entry* Accounts::find(std::uint32_t id) const {
+    const auto found = std::ranges::find(entries_, id, &Entry::id);
+    return found == entries_.end() ? nullptr : &*found;
+}
+
+const Accounts::Entry* Accounts::find(std::string_view name) const {
+    const auto found = std::ranges::find(entries_, name, &Entry::name);
+    return found == entries_.end() ? nullptr : &*found;
+}
+
+std::string Accounts::nameOf(std::uint32_t id) const {
+    const Entry* entry = find(id);
+    return entry ? entry->name : std::to_string(id);
+}
+
+std::optional<std::uint32_t> Accounts::idOf(std::string_view nameOrNumber) const {
+    if (const Entry* entry = find(nameOrNumber)) return entry->id;
+    const std::int64_t number = wholeNumber(nameOrNumber).value_or(-1);
+    if (number < 0 || number > UINT32_MAX) return std::nullopt;
+    return static_cast<std::uint32_t>(number);
+}
+
+} // namespace maqueta::shell::tools

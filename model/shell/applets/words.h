@@ -1,0 +1,88 @@
+// Tools share these ways to read and to write words, numbers, dates and complaints.
+#pragma once
+
+#include "shell/applets/options.h"
+
+namespace maqueta::shell::tools {
+
+inline constexpr std::size_t nowhere = std::string_view::npos;
+inline constexpr std::string_view busyboxBanner =
+    "BusyBox v1.36.1 (2023-05-18 22:34:17 UTC) multi-call binary.\n";
+
+using Pieces = std::vector<std::string_view>;
+
+constexpr bool isDigit(char c) {
+    return c >= '0' && c <= '9';
+}
+constexpr bool isSpace(char c) {
+    return c == ' ' || (c >= '\t' && c <= '\r');
+}
+constexpr char upperCase(char c) {
+    return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+}
+constexpr bool isAmong(char c, std::string_view these) {
+    return these.find(c) != nowhere;
+}
+
+std::string concat(std::initializer_list<std::string_view> parts);
+std::string joined(std::span<const std::string> words, std::string_view between = " ");
+Pieces split(std::string_view text, char separator);
+Pieces linesOf(std::string_view text); // They come without their line feeds.
+Pieces wordsOf(std::string_view text);
+std::string padLeft(std::string_view text, std::size_t width, char fill = ' ');
+std::string padLeft(std::int64_t number, std::size_t width, char fill = ' ');
+std::string padRight(std::string_view text, std::size_t width);
+std::string inRadix(std::uint64_t number, int radix, std::size_t width = 0);
+// It takes the escape that follows a backslash, such as "n" or "101", from the front of the text.
+char takeEscape(std::string_view& text);
+std::string unescaped(std::string_view text);
+
+// It reads "512", "4k", "10M" and "1GB". A size is never negative.
+std::optional<std::int64_t> sizeInBytes(std::string_view text);
+std::string humanSize(const System& system, std::int64_t bytes);
+// The format is that of strftime(), and the zone is UTC.
+std::string formatDate(std::int64_t unixSeconds, std::string_view format, std::int64_t nanos = 0);
+// It reads what `date -d` takes, and returns seconds since 1970.
+std::optional<std::int64_t> readDate(std::string_view text, std::int64_t now);
+
+inline bool isGnu(const System& system) {
+    return system.userland() == Userland::Gnu;
+}
+
+// The two userlands say the same thing in these words. A "%" stands for the subject.
+struct Wording {
+    std::string_view busybox = "%";
+    std::string_view gnu = "%";
+
+    std::string about(const System& system, std::string_view subject = {}) const;
+};
+// These print a line of errors and return 1. With Errno::None they print nothing and return 0.
+int complain(System& system, Wording wording, std::string_view subject, Errno why);
+// It says "can't remove 'x': ..." or "cannot remove 'x': ...".
+int cannot(System& system, std::string_view verb, std::string_view path, Errno why);
+int missingOperand(System& system);
+int invalidNumber(System& system, std::string_view number);
+
+// This is what /etc/passwd or /etc/group holds.
+class Accounts {
+public:
+    struct Entry {
+        std::string name;
+        std::uint32_t id = 0;
+        std::uint32_t group = 0; // Only a user has it.
+    };
+    static Accounts users(System& system) { return {system, "/etc/passwd"}; }
+    static Accounts groups(System& system) { return {system, "/etc/group"}; }
+
+    const Entry* find(std::uint32_t id) const;
+    const Entry* find(std::string_view name) const;
+    std::string nameOf(std::uint32_t id) const; // An id without a name is shown as its number.
+    std::optional<std::uint32_t> idOf(std::string_view nameOrNumber) const;
+
+private:
+    Accounts(System& system, std::string_view file);
+
+    std::vector<Entry> entries_;
+};
+
+} // namespace maqueta::shell::tools
