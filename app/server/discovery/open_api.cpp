@@ -3,9 +3,9 @@
 #include "api/codec/parts.h"
 #include "api/codec/versions.h"
 #include "api/discovery.h"
+#include "api/http/served_groups.h"
 #include "api/schema/schema.h"
 #include "api/walk.h"
-#include "app/server/discovery/served_groups.h"
 #include "app/server/handler/answer.h"
 
 #include <algorithm>
@@ -14,6 +14,9 @@
 namespace maqueta::app {
 namespace {
 
+using api::http::ServedGroup;
+using api::http::ServedResource;
+using api::http::ServedVersion;
 using api::schema::Field;
 using api::schema::Leaf;
 using api::schema::Shape;
@@ -227,7 +230,7 @@ std::optional<HttpResponse> openApiPage(const api::http::Url& url, std::string_v
     std::string wanted;
     for (std::size_t i = 2; i < path.size(); ++i) wanted += (i > 2 ? "/" : "") + path[i];
     Json list = Json::object();
-    for (const ServedGroup& group : servedGroups(definitions))
+    for (const ServedGroup& group : api::http::servedGroups(definitions))
         for (const ServedVersion& version : group.versions) {
             const std::string name = group.name.empty()
                                          ? "api/" + version.version

@@ -1,8 +1,8 @@
 #include "app/server/handler/api_handler.h"
 
+#include "api/http/dates.h"
 #include "api/serving/failures.h"
 #include "app/server/handler/component_page.h"
-#include "app/server/handler/dates.h"
 #include "app/server/handler/leases.h"
 #include "app/server/handler/request_info.h"
 #include "app/server/handler/resource_version_epoch.h"
@@ -168,13 +168,13 @@ private:
         act.method = http.method;
         act.path = http.target;
         act.contentType = http.method == "PATCH" ? headerText(http, "Content-Type") : "";
-        act.user = userOf(http).name;
+        act.user = asked.user;
         act.client = headerText(http, "User-Agent");
         act.session = headerText(http, "Kubectl-Session");
         if (asked.body) {
             base::Json body = asked.body->value;
             epoch_.take(body);
-            shiftDates(body, asked.resource.kind, sim::Duration{} - shown().ahead);
+            api::http::shiftDates(body, asked.resource.kind, sim::Duration{} - shown().ahead);
             act.body = std::make_shared<const base::Json>(std::move(body));
         }
         if (answeredLease(number, asked, act)) return;

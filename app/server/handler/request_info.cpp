@@ -1,10 +1,13 @@
 #include "app/server/handler/request_info.h"
 
+#include "api/authentication/tokens.h"
+#include "api/http/access.h"
+#include "api/http/discovery_pages.h"
+#include "api/http/reviews.h"
 #include "api/serving/failures.h"
-#include "app/server/discovery/discovery_pages.h"
 #include "app/server/discovery/open_api.h"
 #include "app/server/handler/body.h"
-#include "app/server/handler/reviews.h"
+#include "app/server/transport/account_key.h"
 
 namespace maqueta::app {
 namespace {
@@ -29,6 +32,26 @@ HttpResponse noSuchPage() {
     response.contentType = "text/plain; charset=utf-8";
     response.body = "404 page not found\n";
     return response;
+}
+
+HttpResponse responseOf(const api::http::Page& found) {
+    HttpResponse response = jsonResponse(200, found.content);
+    if (found.content.is_string()) response.body = found.content.get<std::string>();
+    response.contentType = found.type;
+    return response;
+}
+
+// Whoever came without the token of an account has shown the server's own, and is the
+// administrator.
+std::variant<api::authorization::UserInfo, api::Failure>
+userOf(const HttpRequest& http, const store::Table& objects, std::int64_t unixNow) {
+    api::authorization::UserInfo sender = api::authorization::administrator();
+    if (!http.accountToken.empty()) {
+        auto bearer = api::authentication::bearerOf(http.accountToken, objects, unixNow);
+        if (!bearer) return api::http::unauthorized();
+        sender = std::move(bearer->user);
+    }
+    return api::http::permittedUser(sender, http.method, http.target, http.headers, objects);
 }
 
 // With the empty details that the API server gives where it never came to an object.
@@ -69,7 +92,11 @@ std::optional<api::Failure> takeBody(const HttpRequest& http, RequestInfo& asked
 }
 
 HttpResponse reviewPage(const HttpRequest& http, const api::http::Route& route,
-                        const Review& about) {
+                        api::http::Review about) {
+    if (!http.accountKey.empty())
+        about.signature = [&](std::string_view token) {
+            return signatureOf(http.accountKey, token);
+        };
     if (http.method != "POST") return failureResponse(api::http::methodNotAllowed());
     auto body = readBody(http.body, headerText(http, "Content-Type"), reviewKind(route));
     if (const auto* failure = std::get_if<api::Failure>(&body)) return failureResponse(*failure);
@@ -100,64 +127,23 @@ RequestInfo forKubelet(RequestInfo asked, const store::Table& objects) {
     return asked;
 }
 
-std::string verbOf(const std::string& method, const api::http::Url& url,
-                   const api::http::Route& route) {
-    if (method == "POST") return "create";
-    if (method == "PUT") return "update";
-    if (method == "PATCH") return "patch";
-    if (method == "DELETE") return route.name.empty() ? "deletecollection" : "delete";
-    if (route.watch || url.flag("watch")) return "watch";
-    return route.name.empty() ? "list" : "get";
-}
-
-api::authorization::Attributes attributesOf(const HttpRequest& request, const api::http::Url& url,
-                                            const api::http::Route* route) {
-    api::authorization::Attributes attributes;
-    if (!route || route->plural.empty()) {
-        attributes.verb = api::lowerCase(request.method);
-        attributes.path = request.target.substr(0, request.target.find('?'));
-        return attributes;
-    }
-    attributes.verb = verbOf(request.method, url, *route);
-    // A WebSocket opens with a GET. Roles allow `create`, which kubectl's older protocol asks for.
-    if (request.asksForWebSocket &&
-        (route->sub == "exec" || route->sub == "attach" || route->sub == "portforward"))
-        attributes.verb = "create";
-    attributes.group = route->group;
-    attributes.resource = route->plural;
-    attributes.subresource = route->sub;
-    attributes.ns = route->plural == "namespaces" ? route->name : route->ns;
-    attributes.name = route->name;
-    return attributes;
-}
-
 } // namespace
-
-api::authorization::UserInfo userOf(const HttpRequest& request) {
-    const std::string* name = headerOf(request.headers, "Impersonate-User");
-    if (!name) return api::authorization::administrator();
-    std::vector<std::string> groups;
-    for (const auto& [header, value] : request.headers)
-        if (headerOf({{header, value}}, "Impersonate-Group")) groups.push_back(value);
-    auto user = api::authorization::UserInfo::named(*name, std::move(groups));
-    if (const std::string* uid = headerOf(request.headers, "Impersonate-Uid")) user.uid = *uid;
-    return user;
-}
 
 RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
                          std::int64_t unixNow) {
     RequestInfo asked;
     asked.url = api::http::parseUrl(http.target);
-    const auto accepted = acceptedBy(headerText(http, "Accept"));
+    const auto accepted = api::http::acceptedBy(headerText(http, "Accept"));
     if (!accepted) return page(failureResponse(notAcceptable()));
     const auto route = api::http::routeOf(asked.url);
-    const auto user = userOf(http);
-    const auto attributes = attributesOf(http, asked.url, route ? &*route : nullptr);
-    if (!api::authorization::authorize(objects, user, attributes))
-        return page(failureResponse(api::authorization::forbidden(user, attributes)));
+    const auto permitted = userOf(http, objects, unixNow);
+    if (const auto* failure = std::get_if<api::Failure>(&permitted))
+        return page(failureResponse(*failure));
+    const auto& user = std::get<api::authorization::UserInfo>(permitted);
+    asked.user = user.name;
     if (http.method == "GET" || http.method == "HEAD") {
         if (auto found = discoveryPage(asked.url, *accepted, objects))
-            return page(*std::move(found));
+            return page(responseOf(*found));
         if (auto found = openApiPage(asked.url, headerText(http, "Accept"), objects))
             return page(*std::move(found));
     }

@@ -2,7 +2,6 @@
 // Knows neither who asks nor when; the same for a whole cluster and for a test's small one.
 #pragma once
 
-#include "api/authorization/rbac.h"
 #include "api/http/request.h"
 #include "app/server/handler/answer.h"
 #include "app/server/kubelet/pod_container.h"
@@ -23,6 +22,7 @@ struct RequestInfo {
     } what = What::Page;
     HttpResponse page;
 
+    std::string user;
     api::http::Url url;
     api::http::Route route;
     api::http::Resource resource;
@@ -32,9 +32,6 @@ struct RequestInfo {
     AnswerStyle style;                 // without the moment
     std::vector<std::string> warnings; // for the answer's Warning headers
 };
-
-// Whoever has the server's token is the administrator. With --as they are somebody else.
-api::authorization::UserInfo userOf(const HttpRequest& request);
 
 // `objects`: the server's picture, for definitions of custom resources and for roles. `unixNow`: by
 // the client's clock.

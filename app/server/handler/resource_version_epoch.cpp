@@ -1,5 +1,7 @@
 #include "app/server/handler/resource_version_epoch.h"
 
+#include "api/http/answer.h"
+
 #include <charconv>
 
 namespace maqueta::app {
@@ -11,15 +13,6 @@ bool readVersion(std::string_view text, std::int64_t& version) {
 }
 
 } // namespace
-
-base::Text movedToken(std::string_view token, std::int64_t by) {
-    const std::size_t colon = token.find(':');
-    std::int64_t revision = 0;
-    if (colon == std::string_view::npos || !readVersion(token.substr(0, colon), revision))
-        return token;
-    // -1 goes on in whatever there is now.
-    return std::to_string(revision > 0 ? revision + by : revision).append(token.substr(colon));
-}
 
 bool ResourceVersionEpoch::take(std::int64_t& version) const {
     if (version <= 0) return true;
@@ -34,7 +27,7 @@ bool ResourceVersionEpoch::take(api::Request& request) const {
     std::int64_t revision = 0;
     if (!readVersion(token.substr(0, token.find(':')), revision)) return true;
     if (!take(revision)) return false;
-    request.list.continueToken = movedToken(token, -base_);
+    request.list.continueToken = api::http::movedToken(token, -base_);
     return take(request.resourceVersion);
 }
 

@@ -34,7 +34,4 @@ private:
     std::int64_t base_ = 0;
 };
 
-// A list's continuation ("REVISION:KEY") with another revision.
-base::Text movedToken(std::string_view token, std::int64_t by);
-
 } // namespace maqueta::app

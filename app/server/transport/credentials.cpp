@@ -129,8 +129,10 @@ base::Result<Credentials> makeCredentials() {
                                                     nullptr);
                 });
                 out.token = makeToken();
+                out.accountKey = makeToken();
             }
-    if (out.authority.empty() || out.certificate.empty() || out.key.empty() || out.token.empty()) {
+    if (out.authority.empty() || out.certificate.empty() || out.key.empty() || out.token.empty() ||
+        out.accountKey.empty()) {
         const char* reason = ERR_reason_error_string(ERR_get_error());
         return base::refusal({MAQUETA_TEXT("Refusals", "cannot make a certificate: {why}"),
                               {{"why", reason ? reason : "OpenSSL"}}});

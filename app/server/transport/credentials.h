@@ -11,9 +11,10 @@ namespace maqueta::app {
 
 struct Credentials {
     std::string authority; // PEM: the certificate that clients trust. Its key is forgotten at once
-    std::string certificate; // PEM: of the server, signed by that authority
-    std::string key;         // PEM: of the server
-    std::string token;       // what a client sends as "Authorization: Bearer ..."
+    std::string certificate;     // PEM: of the server, signed by that authority
+    std::string key;             // PEM: of the server
+    std::string token;           // what a client sends as "Authorization: Bearer ..."
+    std::string accountKey = {}; // It signs the tokens of accounts, and is written nowhere.
 };
 
 // An error when the system has no chance to give.

@@ -21,6 +21,9 @@ struct HttpRequest {
     Headers headers;
     std::string body;
     bool asksForWebSocket = false;
+    // The listener has checked its signature. It is empty when the administrator asks.
+    std::string accountToken = {};
+    std::string accountKey = {}; // The listener knows the tokens again that are signed with it.
 };
 
 // The value of a request's header; empty when it is not there.

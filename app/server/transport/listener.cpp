@@ -1,6 +1,7 @@
 // The only file that pays for compiling Boost.Beast and Asio.
 #include "app/server/transport/listener.h"
 
+#include "app/server/transport/account_key.h"
 #include "app/server/transport/refusal.h"
 #include "app/server/transport/web_socket.h"
 #include "base/json.h"
@@ -58,8 +59,12 @@ class HttpConnection;
 // Everything but thread_ is touched on that thread alone.
 class ListenerSockets {
 public:
-    ListenerSockets(const ListenerOptions& limits, std::string secret, RequestHandler& whoAnswers)
-        : options(limits), token(std::move(secret)), handler(whoAnswers) {}
+    ListenerSockets(const ListenerOptions& limits, const Credentials& credentials,
+                    RequestHandler& whoAnswers)
+        : options(limits)
+        , token(credentials.token)
+        , accountKey(credentials.accountKey)
+        , handler(whoAnswers) {}
 
     base::Status open(const Credentials& credentials);
     void begin() {
@@ -85,6 +90,7 @@ public:
 
     const ListenerOptions options;
     const std::string token;
+    const std::string accountKey;
     RequestHandler& handler;
 
 private:
@@ -269,6 +275,7 @@ private:
                 return refuse(refusalOf(error, sockets_.options));
             if (parser_->is_header_done() && !checked_) {
                 checked_ = true;
+                token_ = tokenIn(parser_->get());
                 if (const auto refusal = check(parser_->get())) return refuse(*refusal);
                 setDeadline(sockets_.options.bodyTime);
                 if (!parser_->is_done() &&
@@ -291,21 +298,24 @@ private:
                            "this cluster answers as 127.0.0.1 only, not as " + base::excerpt(host)};
         if (request.count(http::field::origin) != 0)
             return Refusal{403, "Forbidden", "this cluster does not answer web pages"};
-        if (!hasToken(request)) return Refusal{401, "Unauthorized", "Unauthorized"};
+        if (!isAdministrators(token_) && !isSigned(sockets_.accountKey, token_))
+            return Refusal{401, "Unauthorized", "Unauthorized"};
         if (!isMethodOfTheApi(std::string_view(request.method_string())))
             return Refusal{405, "MethodNotAllowed",
                            "the server does not allow this method on the requested resource"};
         return {};
     }
-    bool hasToken(const http::request<http::string_body>& request) const {
+    static std::string tokenIn(const http::request<http::string_body>& request) {
         constexpr std::string_view scheme = "Bearer ";
         const std::string given(request[http::field::authorization]);
+        const bool bearer = request.count(http::field::authorization) == 1 &&
+                            boost::beast::iequals(given.substr(0, scheme.size()), scheme);
+        return bearer ? given.substr(scheme.size()) : std::string();
+    }
+    bool isAdministrators(const std::string& token) const {
         // The time that it takes tells nothing about the token.
-        return request.count(http::field::authorization) == 1 &&
-               given.size() == scheme.size() + sockets_.token.size() &&
-               boost::beast::iequals(given.substr(0, scheme.size()), scheme) &&
-               CRYPTO_memcmp(given.data() + scheme.size(), sockets_.token.data(),
-                             sockets_.token.size()) == 0;
+        return token.size() == sockets_.token.size() &&
+               CRYPTO_memcmp(token.data(), sockets_.token.data(), token.size()) == 0;
     }
 
     void ask() {
@@ -318,6 +328,8 @@ private:
         for (const auto& field : message)
             if (field.name() != http::field::authorization) // it has done its work
                 request.headers.emplace_back(field.name_string(), field.value());
+        if (!isAdministrators(token_)) request.accountToken = token_;
+        request.accountKey = sockets_.accountKey;
         request.asksForWebSocket = boost::beast::websocket::is_upgrade(message);
         if (request.asksForWebSocket) upgrade_.emplace(message.base());
         keepAlive_ = message.keep_alive();
@@ -416,6 +428,7 @@ private:
     std::weak_ptr<WebSocket> webSocket_;        // It lives as long as it reads or writes.
     std::string sending_, next_;
     bool checked_ = false;
+    std::string token_; // It is taken from the head, because trailers can add fields later.
     bool reading_ = false;
     bool writing_ = false;
     bool draining_ = false;
@@ -503,7 +516,7 @@ Listener::Listener(std::unique_ptr<ListenerSockets> sockets) : sockets_(std::mov
 base::Result<std::unique_ptr<Listener>> Listener::open(const ListenerOptions& options,
                                                        const Credentials& credentials,
                                                        RequestHandler& handler) {
-    auto sockets = std::make_unique<ListenerSockets>(options, credentials.token, handler);
+    auto sockets = std::make_unique<ListenerSockets>(options, credentials, handler);
     if (base::Status opened = sockets->open(credentials); !opened) return opened.error();
     sockets->begin();
     return std::unique_ptr<Listener>(new Listener(std::move(sockets)));

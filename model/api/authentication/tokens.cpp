@@ -45,7 +45,7 @@ base::Json claimsIn(std::string_view token) {
 }
 
 std::string userNameOf(std::string_view ns, std::string_view account) {
-    return std::string("system:serviceaccount:").append(ns).append(":").append(account);
+    return std::string(authorization::accountPrefix).append(ns).append(":").append(account);
 }
 
 base::Json claimAbout(const Object& object) {
@@ -156,6 +156,15 @@ std::optional<Bearer> bearerOf(std::string_view token, const store::Table& objec
     }
     bearer.user = authorization::UserInfo::named(userNameOf(ns, account->meta.name), {});
     bearer.user.uid = account->meta.uid.str();
+    const auto tell = [&](const char* what, const std::string& value) {
+        bearer.user.extra.emplace_back(std::string("authentication.kubernetes.io/") + what, value);
+    };
+    if (claims.contains("jti")) tell("credential-id", "JTI=" + codec::textAt(claims, "jti"));
+    if (own.contains("node")) tell("node-name", codec::textAt(own["node"], "name").str());
+    if (own.contains("pod")) {
+        tell("pod-name", codec::textAt(own["pod"], "name").str());
+        tell("pod-uid", codec::textAt(own["pod"], "uid").str());
+    }
     return bearer;
 }
 

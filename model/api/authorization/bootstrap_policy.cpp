@@ -108,4 +108,8 @@ std::vector<PolicyRule> rulesOfEverybody() {
               "/readyz", "/version", "/version/"}}};
 }
 
+std::vector<PolicyRule> rulesOfStrangers() {
+    return {{{"get"}, {}, {}, {}, {"/healthz", "/livez", "/readyz", "/version", "/version/"}}};
+}
+
 } // namespace maqueta::api::authorization

@@ -10,5 +10,7 @@ namespace maqueta::api::authorization {
 std::vector<PolicyRule> bootstrapRole(std::string_view name);
 // Every user who is known may ask what they may do, and what the API has.
 std::vector<PolicyRule> rulesOfEverybody();
+// These hold without any token (system:public-info-viewer).
+std::vector<PolicyRule> rulesOfStrangers();
 
 } // namespace maqueta::api::authorization

@@ -10,7 +10,7 @@ namespace {
 
 constexpr const char* everybody = "system:authenticated";
 constexpr const char* masters = "system:masters";
-constexpr std::string_view accountPrefix = "system:serviceaccount:";
+constexpr const char* strangers = "system:unauthenticated";
 
 template <class T>
 bool has(const std::vector<T>& all, std::string_view wanted) {
@@ -87,8 +87,8 @@ UserInfo UserInfo::named(std::string name, std::vector<std::string> groups) {
         user.groups = {"system:serviceaccounts",
                        "system:serviceaccounts:" + rest.substr(0, rest.find(':'))};
     }
-    if (user.name != "system:anonymous" && !has(user.groups, everybody))
-        user.groups.emplace_back(everybody);
+    const char* widest = user.name == anonymous ? strangers : everybody;
+    if (!has(user.groups, widest)) user.groups.emplace_back(widest);
     return user;
 }
 
@@ -100,7 +100,10 @@ std::vector<PolicyRule> rulesFor(const store::Table& objects, const UserInfo& us
                                  std::string_view ns) {
     if (has(user.groups, masters)) return bootstrapRole("cluster-admin");
     std::vector<PolicyRule> rules;
-    if (has(user.groups, everybody)) rules = rulesOfEverybody();
+    if (has(user.groups, everybody))
+        rules = rulesOfEverybody();
+    else if (has(user.groups, strangers))
+        rules = rulesOfStrangers();
     addBindings(objects, Kind::ClusterRoleBinding, {}, user, rules);
     if (!ns.empty()) addBindings(objects, Kind::RoleBinding, ns, user, rules);
     return rules;

@@ -10,10 +10,14 @@
 
 namespace maqueta::api::authorization {
 
+inline constexpr std::string_view accountPrefix = "system:serviceaccount:";
+inline constexpr const char* anonymous = "system:anonymous";
+
 struct UserInfo {
     std::string name;
     std::string uid;
     std::vector<std::string> groups;
+    std::vector<std::pair<std::string, std::string>> extra = {}; // A token tells these.
 
     // Adds the groups that follow from the name: a service account has groups of its own.
     static UserInfo named(std::string name, std::vector<std::string> groups);

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace maqueta::app {
+namespace maqueta::api::http {
 
 struct Accepted {
     enum class Form { Plain, Table, Metadata, Discovery } form = Form::Plain;
@@ -16,4 +16,4 @@ struct Accepted {
 // Kubernetes' protobuf takes JSON, too: client-go reads what the answer says that it is.
 std::optional<Accepted> acceptedBy(std::string_view header);
 
-} // namespace maqueta::app
+} // namespace maqueta::api::http

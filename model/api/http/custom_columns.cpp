@@ -1,16 +1,16 @@
-#include "app/server/handler/custom_columns.h"
+#include "api/http/custom_columns.h"
 
 #include "api/codec/parts.h"
 #include "api/printing/print.h"
 
 #include <charconv>
 
-namespace maqueta::app {
+namespace maqueta::api::http {
 namespace {
 
-using api::codec::at;
-using api::codec::textAt;
 using base::Json;
+using codec::at;
+using codec::textAt;
 
 Json definition(std::string_view name, std::string_view type, std::string_view format,
                 std::int64_t priority) {
@@ -24,7 +24,7 @@ Json definition(std::string_view name, std::string_view type, std::string_view f
 std::string ageText(const Json& time, sim::Time now) {
     sim::Time then;
     if (!time.is_string() || !sim::parseRfc3339(time.get<std::string>(), then)) return "<unknown>";
-    return api::humanDuration(now - then);
+    return humanDuration(now - then);
 }
 
 // `0`, or `?(@.type=="Ready")`: what stands in the brackets of a path.
@@ -78,7 +78,7 @@ Json customColumnDefinitions(const Json& columns) {
     for (const Json& column : columns)
         list.push_back(definition(textAt(column, "name").view(), textAt(column, "type").view(),
                                   textAt(column, "format").view(),
-                                  api::codec::numberAt(column, "priority")));
+                                  codec::numberAt(column, "priority")));
     if (columns.empty()) list.push_back(definition("Age", "date", "", 0));
     return list;
 }
@@ -96,4 +96,4 @@ std::vector<Json> customCells(const Json& object, const Json& columns, sim::Time
     return cells;
 }
 
-} // namespace maqueta::app
+} // namespace maqueta::api::http

@@ -1,20 +1,17 @@
-#include "app/server/discovery/served_groups.h"
+#include "api/http/served_groups.h"
 
 #include "api/codec/parts.h"
 #include "api/discovery.h"
 #include "api/kind.h"
 #include "api/walk.h"
 #include "base/base64.h"
-
-#include <openssl/evp.h>
+#include "base/sha256.h"
 
 #include <algorithm>
 
-namespace maqueta::app {
+namespace maqueta::api::http {
 namespace {
 
-using api::Kind;
-using api::KindInfo;
 using Names = std::vector<std::string>;
 
 // In the order of Kubernetes' own list of groups (pkg/controlplane/apiserver, APIServices'
@@ -109,9 +106,7 @@ Names usualVerbs(bool collections) {
 std::string storageHash(const KindInfo& kind) {
     const std::string text =
         std::string(kind.group).append("/").append(kind.version).append("/").append(kind.name);
-    unsigned char hash[EVP_MAX_MD_SIZE];
-    EVP_Digest(text.data(), text.size(), hash, nullptr, EVP_sha256(), nullptr);
-    return base::encodeBase64(std::string_view(reinterpret_cast<const char*>(hash), 8));
+    return base::encodeBase64(base::sha256(text).substr(0, 8));
 }
 
 Names categoriesOf(const KindInfo& kind) {
@@ -157,7 +152,7 @@ public:
     void addKind(const KindInfo& kind, std::string_view group, std::string_view version) {
         ServedResource resource;
         resource.name = kind.plural;
-        resource.singular = api::lowerCase(kind.name);
+        resource.singular = lowerCase(kind.name);
         resource.kind = kind.name;
         resource.namespaced = kind.namespaced;
         resource.verbs = usualVerbs(kind.kind != Kind::Namespace);
@@ -166,30 +161,29 @@ public:
         resource.storageHash = storageHash(kind);
         const ServedResource whole = resource;
         add(group, version, std::move(resource));
-        if (kind.has(api::Trait::Status)) add(group, version, statusOf(whole));
+        if (kind.has(Trait::Status)) add(group, version, statusOf(whole));
     }
 
     void addCustom(const base::Json& definition) {
-        const auto custom = api::definedBy(definition);
+        const auto custom = definedBy(definition);
         if (!custom) return;
-        const base::Json& names = api::codec::at(api::codec::at(definition, "spec"), "names");
+        const base::Json& names = codec::at(codec::at(definition, "spec"), "names");
         ServedResource resource;
         resource.name = custom->plural;
-        resource.singular = api::codec::textAt(names, "singular").str();
-        if (resource.singular.empty()) resource.singular = api::lowerCase(custom->kind);
+        resource.singular = codec::textAt(names, "singular").str();
+        if (resource.singular.empty()) resource.singular = lowerCase(custom->kind);
         resource.kind = custom->kind;
         resource.namespaced = custom->namespaced;
         resource.verbs = usualVerbs(true);
-        for (const base::Text& name : api::codec::textsAt(names, "shortNames"))
+        for (const base::Text& name : codec::textsAt(names, "shortNames"))
             resource.shortNames.push_back(name.str());
-        for (const base::Text& name : api::codec::textsAt(names, "categories"))
+        for (const base::Text& name : codec::textsAt(names, "categories"))
             resource.categories.push_back(name.str());
-        for (const base::Json& version :
-             api::codec::at(api::codec::at(definition, "spec"), "versions")) {
-            if (!api::codec::flagAt(version, "served")) continue;
-            const std::string name = api::codec::textAt(version, "name").str();
+        for (const base::Json& version : codec::at(codec::at(definition, "spec"), "versions")) {
+            if (!codec::flagAt(version, "served")) continue;
+            const std::string name = codec::textAt(version, "name").str();
             add(custom->group, name, resource);
-            const base::Json& subresources = api::codec::at(version, "subresources");
+            const base::Json& subresources = codec::at(version, "subresources");
             if (subresources.is_object() && subresources.contains("status"))
                 add(custom->group, name, statusOf(resource));
         }
@@ -229,7 +223,7 @@ private:
 std::vector<ServedGroup> servedGroups(const store::Table& definitions) {
     Collector all;
     for (const std::string_view group : groupOrder) all.groupNamed(group);
-    for (const KindInfo& kind : api::allKinds()) {
+    for (const KindInfo& kind : allKinds()) {
         if (kind.kind == Kind::Other) continue;
         all.addKind(kind, kind.group, kind.version);
         if (kind.kind == Kind::Event) all.addKind(kind, "events.k8s.io", "v1");
@@ -239,8 +233,7 @@ std::vector<ServedGroup> servedGroups(const store::Table& definitions) {
         ServedResource resource;
         resource.name = extra.name;
         const bool whole = extra.name.find('/') == std::string_view::npos;
-        if (whole && extra.group != "metrics.k8s.io")
-            resource.singular = api::lowerCase(extra.kind);
+        if (whole && extra.group != "metrics.k8s.io") resource.singular = lowerCase(extra.kind);
         resource.kind = extra.kind;
         resource.namespaced = extra.namespaced;
         resource.verbs = wordsOf(extra.verbs);
@@ -249,11 +242,10 @@ std::vector<ServedGroup> servedGroups(const store::Table& definitions) {
         if (extra.name == "componentstatuses") resource.shortNames = {"cs"};
         all.add(extra.group, extra.version, std::move(resource));
     }
-    api::forEach(definitions, Kind::CustomResourceDefinition, {},
-                 [&](const api::Versioned& definition) {
-                     if (definition->rest) all.addCustom(definition->rest->value);
-                 });
+    forEach(definitions, Kind::CustomResourceDefinition, {}, [&](const Versioned& definition) {
+        if (definition->rest) all.addCustom(definition->rest->value);
+    });
     return all.take();
 }
 
-} // namespace maqueta::app
+} // namespace maqueta::api::http

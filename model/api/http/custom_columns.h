@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace maqueta::app {
+namespace maqueta::api::http {
 
 // `columns` is the list of the definition; without one an object has its name and its age.
 base::Json customColumnDefinitions(const base::Json& columns);
@@ -19,4 +19,4 @@ std::vector<base::Json> customCells(const base::Json& object, const base::Json& 
 // `.status.conditions[?(@.type=="Ready")].status`. Null when there is none.
 base::Json valueAtPath(const base::Json& tree, std::string_view path);
 
-} // namespace maqueta::app
+} // namespace maqueta::api::http

@@ -1,8 +1,8 @@
-#include "app/server/handler/accept.h"
+#include "api/http/accept.h"
 
 #include <vector>
 
-namespace maqueta::app {
+namespace maqueta::api::http {
 namespace {
 
 std::vector<std::string_view> splitAt(std::string_view text, char separator) {
@@ -61,4 +61,4 @@ std::optional<Accepted> acceptedBy(std::string_view header) {
     return std::nullopt;
 }
 
-} // namespace maqueta::app
+} // namespace maqueta::api::http

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace maqueta::app {
+namespace maqueta::api::http {
 
 struct ServedResource {
     std::string name; // "pods", "pods/status"
@@ -35,4 +35,4 @@ struct ServedGroup {
 // Core first, then in Kubernetes' order, custom ones last.
 std::vector<ServedGroup> servedGroups(const store::Table& definitions);
 
-} // namespace maqueta::app
+} // namespace maqueta::api::http

@@ -1,11 +1,10 @@
-#include "app/server/discovery/discovery_pages.h"
+#include "api/http/discovery_pages.h"
 
-#include "app/server/discovery/served_groups.h"
-#include "app/server/handler/answer.h"
+#include "api/http/served_groups.h"
 
 #include <algorithm>
 
-namespace maqueta::app {
+namespace maqueta::api::http {
 namespace {
 
 using base::Json;
@@ -100,7 +99,7 @@ Json discoveredResources(const ServedGroup& group, const ServedVersion& version)
     return list;
 }
 
-HttpResponse discoveryList(const std::vector<ServedGroup>& groups, bool core) {
+Page discoveryList(const std::vector<ServedGroup>& groups, bool core) {
     Json items = Json::array();
     for (const ServedGroup& group : groups) {
         if (group.name.empty() != core) continue;
@@ -112,12 +111,11 @@ HttpResponse discoveryList(const std::vector<ServedGroup>& groups, bool core) {
                                         {"freshness", "Current"}});
         items.push_back(std::move(item));
     }
-    HttpResponse response = jsonResponse(200, {{"kind", "APIGroupDiscoveryList"},
-                                               {"apiVersion", discoveryVersion},
-                                               {"metadata", Json::object()},
-                                               {"items", std::move(items)}});
-    response.contentType = discoveryType;
-    return response;
+    return {{{"kind", "APIGroupDiscoveryList"},
+             {"apiVersion", discoveryVersion},
+             {"metadata", Json::object()},
+             {"items", std::move(items)}},
+            discoveryType};
 }
 
 Json coreVersions() {
@@ -126,22 +124,16 @@ Json coreVersions() {
             {"serverAddressByClientCIDRs", Json::array()}};
 }
 
-HttpResponse textPage(std::string text) {
-    HttpResponse response;
-    response.contentType = "text/plain";
-    response.body = std::move(text);
-    return response;
-}
-
 } // namespace
 
-std::optional<HttpResponse> discoveryPage(const api::http::Url& url, const Accepted& accepted,
-                                          const store::Table& definitions) {
+std::optional<Page> discoveryPage(const Url& url, const Accepted& accepted,
+                                  const store::Table& definitions) {
     const std::vector<std::string>& path = url.path;
-    if (path.empty()) return jsonResponse(200, {{"paths", {"/api", "/apis", "/version"}}});
+    if (path.empty()) return Page{Json{{"paths", {"/api", "/apis", "/version"}}}};
     const std::string& first = path[0];
-    if (first == "version") return jsonResponse(200, versionPage());
-    if (first == "healthz" || first == "livez" || first == "readyz") return textPage("ok");
+    if (first == "version") return Page{versionPage()};
+    if (first == "healthz" || first == "livez" || first == "readyz")
+        return Page{"ok", "text/plain"};
     const bool core = first == "api";
     if (!core && first != "apis") return std::nullopt;
     const std::size_t depth = core ? path.size() + 1 : path.size();
@@ -149,17 +141,16 @@ std::optional<HttpResponse> discoveryPage(const api::http::Url& url, const Accep
     const std::vector<ServedGroup> groups = servedGroups(definitions);
     if (path.size() == 1) {
         if (accepted.form == Accepted::Form::Discovery) return discoveryList(groups, core);
-        return jsonResponse(200, core ? coreVersions() : groupsPage(groups));
+        return Page{core ? coreVersions() : groupsPage(groups)};
     }
     const std::string name = core ? "" : path[1];
     const auto group = std::find_if(groups.begin(), groups.end(),
                                     [&](const ServedGroup& g) { return g.name == name; });
     if (group == groups.end()) return std::nullopt;
-    if (depth == 2) return jsonResponse(200, groupPage(*group, true));
+    if (depth == 2) return Page{groupPage(*group, true)};
     for (const ServedVersion& version : group->versions)
-        if (version.version == path.back())
-            return jsonResponse(200, resourcesPage(*group, version));
+        if (version.version == path.back()) return Page{resourcesPage(*group, version)};
     return std::nullopt;
 }
 
-} // namespace maqueta::app
+} // namespace maqueta::api::http

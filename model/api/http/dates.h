@@ -5,12 +5,12 @@
 #include "base/json.h"
 #include "sim/time.h"
 
-namespace maqueta::app {
+namespace maqueta::api::http {
 
 // Moves every time in an object that many nanoseconds; whole seconds, so that what was printed
 // without a fraction stays so.
-void shiftDates(base::Json& tree, const api::schema::Struct& type, sim::Duration by);
+void shiftDates(base::Json& tree, const schema::Struct& type, sim::Duration by);
 // Of an object of that kind; of custom resources only the metadata are known.
-void shiftDates(base::Json& object, api::Kind kind, sim::Duration by);
+void shiftDates(base::Json& object, Kind kind, sim::Duration by);
 
-} // namespace maqueta::app
+} // namespace maqueta::api::http

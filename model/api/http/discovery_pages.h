@@ -2,18 +2,23 @@
 // form (a page for each group) and in the new one (one page with everything).
 #pragma once
 
+#include "api/http/accept.h"
 #include "api/http/url.h"
-#include "app/server/handler/accept.h"
-#include "app/server/transport/http.h"
+#include "base/json.h"
 #include "store/value.h"
 
 #include <optional>
 
-namespace maqueta::app {
+namespace maqueta::api::http {
+
+struct Page {
+    base::Json content; // A string is plain text.
+    std::string type = "application/json";
+};
 
 // The answer to a GET that is about no object; nothing when the URL is no such page.
 // `definitions`: of custom resources.
-std::optional<HttpResponse> discoveryPage(const api::http::Url& url, const Accepted& accepted,
-                                          const store::Table& definitions);
+std::optional<Page> discoveryPage(const Url& url, const Accepted& accepted,
+                                  const store::Table& definitions);
 
-} // namespace maqueta::app
+} // namespace maqueta::api::http

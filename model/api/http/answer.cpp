@@ -1,0 +1,225 @@
+#include "api/http/answer.h"
+
+#include "api/codec/codec.h"
+#include "api/codec/versions.h"
+#include "api/http/custom_columns.h"
+#include "api/http/dates.h"
+#include "api/http/request.h"
+#include "api/kinds/pod.h"
+#include "api/printing/print.h"
+#include "api/registry/registry.h"
+#include "api/serving/operation.h"
+#include "api/validation/field_error.h"
+#include "api/walk.h"
+
+#include <charconv>
+
+namespace maqueta::api::http {
+namespace {
+
+using base::Json;
+using Form = Accepted::Form;
+
+constexpr const char* metaVersion = "meta.k8s.io/v1";
+
+std::int64_t printedVersion(std::int64_t version, const AnswerStyle& style) {
+    return version == 0 ? 0 : version + style.shown.versions;
+}
+
+std::string versionText(std::int64_t version, const AnswerStyle& style) {
+    return std::to_string(printedVersion(version, style));
+}
+
+Json metadataJson(const Versioned& object, const AnswerStyle& style) {
+    Json metadata =
+        encodeForApi(*object.object, printedVersion(object.resourceVersion, style))["metadata"];
+    Json partial = {{"kind", "PartialObjectMetadata"},
+                    {"apiVersion", metaVersion},
+                    {"metadata", std::move(metadata)}};
+    shiftDates(partial, Kind::Other, style.shown.ahead);
+    return partial;
+}
+
+const Json& customColumnsOf(const Resource& resource) {
+    static const Json none;
+    return resource.columns ? resource.columns->value : none;
+}
+
+Json columnDefinitions(const Resource& resource) {
+    if (resource.kind == Kind::Other) return customColumnDefinitions(customColumnsOf(resource));
+    Json columns = Json::array();
+    for (const Column& column : columnsOf(resource.kind))
+        columns.push_back({{"name", column.name},
+                           {"type", column.type},
+                           {"format", column.name == "Name" ? "name" : ""},
+                           {"description", ""},
+                           {"priority", column.priority}});
+    return columns;
+}
+
+// printersinternal: of a pod that has ended, kubectl may leave the row out.
+Json endOf(const Object& object) {
+    const auto* pod = objectCast<Pod>(&object);
+    if (!pod) return {};
+    const bool failed = pod->status.phase == PodPhase::Failed;
+    if (!failed && pod->status.phase != PodPhase::Succeeded) return {};
+    return Json::array(
+        {{{"type", "Completed"},
+          {"status", "True"},
+          {"reason", failed ? "Failed" : "Succeeded"},
+          {"message", failed ? "The pod failed." : "The pod has completed successfully."}}});
+}
+
+Json rowOf(const Versioned& object, const Resource& resource, const AnswerStyle& style) {
+    Json row = {
+        {"cells", resource.kind == Kind::Other
+                      ? customCells(encode(object), customColumnsOf(resource), style.shown.now)
+                      : cellsOf(*object.object, style.shown.now)},
+        {"object", nullptr}};
+    if (Json end = endOf(*object.object); !end.is_null()) row["conditions"] = std::move(end);
+    if (style.includeObject == "Object")
+        row["object"] = objectJson(object, resource.apiVersion, style);
+    else if (style.includeObject != "None")
+        row["object"] = metadataJson(object, style);
+    return row;
+}
+
+Json listMetadata(const Response& response, const AnswerStyle& style) {
+    Json metadata = {{"resourceVersion", versionText(response.resourceVersion, style)}};
+    if (!response.continueToken.empty())
+        metadata["continue"] =
+            printedContinue(movedToken(response.continueToken, style.shown.versions));
+    if (response.remainingItems > 0) metadata["remainingItemCount"] = response.remainingItems;
+    return metadata;
+}
+
+template <class F>
+void forEachItem(const Response& response, const Request& request, F&& f) {
+    for (const Versioned& item : response.items) f(item);
+    if (response.filtered) return;
+    forEachKey(response.root.table, storagePrefix(request),
+               [&](const base::Text&, const store::KeyValue& entry) {
+                   f(Versioned{ObjectRef(static_cast<const Object*>(entry.value.get())),
+                               entry.modRevision});
+               });
+}
+
+Json tableOf(Json metadata, const Resource& resource, bool withColumns) {
+    return {{"kind", "Table"},
+            {"apiVersion", metaVersion},
+            {"metadata", std::move(metadata)},
+            {"columnDefinitions", withColumns ? columnDefinitions(resource) : Json()},
+            {"rows", Json::array()}};
+}
+
+Json listJson(const Response& response, const Request& request, const Resource& resource,
+              const AnswerStyle& style) {
+    if (style.accepted.form == Form::Table) {
+        Json table = tableOf(listMetadata(response, style), resource, true);
+        forEachItem(response, request, [&](const Versioned& item) {
+            table["rows"].push_back(rowOf(item, resource, style));
+        });
+        return table;
+    }
+    const bool partial = style.accepted.form == Form::Metadata;
+    Json items = Json::array();
+    forEachItem(response, request, [&](const Versioned& item) {
+        items.push_back(partial ? metadataJson(item, style)
+                                : objectJson(item, resource.apiVersion, style));
+        // Of the built-in kinds, what an item is stands in the list alone.
+        if (partial || resource.kind == Kind::Other) return;
+        items.back().erase("kind");
+        items.back().erase("apiVersion");
+    });
+    return {{"kind", partial ? "PartialObjectMetadataList" : resource.kindName + "List"},
+            {"apiVersion", partial ? metaVersion : resource.apiVersion},
+            {"metadata", listMetadata(response, style)},
+            {"items", std::move(items)}};
+}
+
+Json successJson(int code) {
+    Json status = {{"kind", "Status"},
+                   {"apiVersion", "v1"},
+                   {"metadata", Json::object()},
+                   {"status", "Success"}};
+    if (code != 0) status["code"] = code;
+    return status;
+}
+
+// Store.ReturnDeletedObject of the kind's registry (pkg/registry/*/storage).
+bool returnsDeleted(Kind kind) {
+    switch (kind) {
+    case Kind::Namespace:
+    case Kind::PersistentVolume:
+    case Kind::PersistentVolumeClaim:
+    case Kind::Pod:
+    case Kind::PodTemplate:
+    case Kind::ResourceQuota:
+    case Kind::Service:
+    case Kind::ServiceAccount: return true;
+    default: return false;
+    }
+}
+
+Json deletedJson(const Object& object, const Resource& resource) {
+    Json status = successJson(0);
+    Json details = {{"name", object.meta.name.view()}, {"kind", resource.plural}};
+    if (const std::size_t slash = resource.apiVersion.find('/'); slash != std::string::npos)
+        details["group"] = resource.apiVersion.substr(0, slash);
+    if (!object.meta.uid.empty()) details["uid"] = object.meta.uid.view();
+    status["details"] = std::move(details);
+    return status;
+}
+
+} // namespace
+
+Text movedToken(std::string_view token, std::int64_t by) {
+    std::int64_t revision = 0;
+    const char* last = token.data() + token.size();
+    const auto [end, error] = std::from_chars(token.data(), last, revision);
+    if (error != std::errc() || end == last || *end != ':') return token;
+    // -1 goes on in whatever there is now.
+    return std::to_string(revision > 0 ? revision + by : revision).append(end, last);
+}
+
+Json objectJson(const Versioned& object, const std::string& apiVersion, const AnswerStyle& style) {
+    Json tree = encodeForApi(*object.object, printedVersion(object.resourceVersion, style));
+    shiftDates(tree, object->kind, style.shown.ahead);
+    codec::convertFromStored(object->kind, apiVersion, tree);
+    return tree;
+}
+
+Json styledObject(const Versioned& object, const Resource& resource, const AnswerStyle& style) {
+    if (style.accepted.form == Form::Metadata) return metadataJson(object, style);
+    if (style.accepted.form != Form::Table) return objectJson(object, resource.apiVersion, style);
+    Json table =
+        tableOf({{"resourceVersion", versionText(object.resourceVersion, style)}}, resource, true);
+    table["rows"].push_back(rowOf(object, resource, style));
+    return table;
+}
+
+Json answerBody(const Response& response, const Request& request, const Resource& resource,
+                const AnswerStyle& style) {
+    if (!response.ok()) {
+        Json status = statusJson(response.failure);
+        if (!response.continueToken.empty())
+            status["metadata"]["continue"] =
+                printedContinue(movedToken(response.continueToken, style.shown.versions));
+        return status;
+    }
+    if (request.verb == Verb::List || request.verb == Verb::DeleteCollection)
+        return listJson(response, request, resource, style);
+    if (request.sub == Subresource::Scale) {
+        const Versioned& object = response.object;
+        Json scale = scaleOf({object.object, printedVersion(object.resourceVersion, style)});
+        shiftDates(scale, Kind::Other, style.shown.ahead);
+        return scale;
+    }
+    if (request.sub == Subresource::Binding || request.sub == Subresource::Eviction)
+        return successJson(201);
+    if (request.verb == Verb::Delete && response.gone && !returnsDeleted(resource.kind))
+        return deletedJson(*response.object.object, resource);
+    return styledObject(response.object, resource, style);
+}
+
+} // namespace maqueta::api::http

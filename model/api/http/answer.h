@@ -1,0 +1,38 @@
+// What the model's API answers, as JSON for clients: objects, lists, tables, refusals.
+#pragma once
+
+#include "api/http/accept.h"
+#include "api/http/route.h"
+#include "api/protocol.h"
+
+#include <string>
+
+namespace maqueta::api::http {
+
+// The moment that is shown, and how it looks to clients.
+struct ShownMoment {
+    sim::Time now;             // that ages are counted to
+    sim::Duration ahead;       // how far the clients' clocks are ahead of the cluster's
+    std::int64_t versions = 0; // is added to every resourceVersion
+};
+
+// What the answer's form depends on, besides what the model says.
+struct AnswerStyle {
+    Accepted accepted;
+    std::string includeObject; // of a Table's rows: "None", "Metadata", "Object"; empty = Metadata
+    ShownMoment shown;
+};
+
+base::Json objectJson(const Versioned& object, const std::string& apiVersion,
+                      const AnswerStyle& style);
+// One object as the client wants it.
+base::Json styledObject(const Versioned& object, const Resource& resource,
+                        const AnswerStyle& style);
+// The whole answer to a request: the status line's code and the body.
+base::Json answerBody(const Response& response, const Request& request, const Resource& resource,
+                      const AnswerStyle& style);
+
+// Returns a list's continuation ("REVISION:KEY") with another revision.
+Text movedToken(std::string_view token, std::int64_t by);
+
+} // namespace maqueta::api::http
