@@ -18,7 +18,8 @@ find app model views tests \( -name '*.cpp' -o -name '*.h' \) -exec clang-format
 configure tidy
 # What Qt's moc writes is included by the sources.
 find build/tidy -name AutogenInfo.json -exec cmake -E cmake_autogen {} Debug \;
-say "clang-tidy"
+tidy=$(command -v clang-tidy-22 || command -v clang-tidy)
+say "$tidy"
 units=$(sed -n 's/^ *"file": "\(.*\)".*/\1/p' build/tidy/compile_commands.json | sort -ru |
     grep -vE '/(planted|planted_[a-z]*\.dir|\.rcc|embedded|[a-z_]*_autogen)/')
 # Most of the time goes into headers. The layers of the model have a namespace each, so they are read as one unit.
@@ -26,7 +27,7 @@ layers=/build/tidy/CMakeFiles/
 model=$PWD${layers}maqueta_base.dir/Unity/model.cxx
 printf '%s\n' "$units" | grep -F $layers | sed 's/.*/#include "&"/' >"$model"
 printf '%s\n' "$model" "$units" | awk -v layers=$layers 'NR == 1 || !index($0, layers)' |
-    GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs -n 1 -P 2 clang-tidy --quiet -p build/tidy 2>build/tidy/counts.log ||
+    GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs -n 1 -P 2 "$tidy" --quiet -p build/tidy 2>build/tidy/counts.log ||
     found=1
 
 [ "$found" -eq 0 ] || die "the findings are above"

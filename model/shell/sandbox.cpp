@@ -81,6 +81,9 @@ SandboxState& Sandbox::edit() {
 const SandboxConfig& Sandbox::config() const {
     return read().config;
 }
+std::uint64_t Sandbox::digest() const {
+    return base::mix(read().written, read().marks.writes);
+}
 void Sandbox::setAddress(std::string address) {
     edit().config.address = std::move(address);
 }

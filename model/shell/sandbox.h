@@ -133,6 +133,8 @@ public:
     // again. Its work is bounded by the steps that the pod has (limits.h).
     sim::Time run(const Host& host, std::vector<Effect>& effects);
 
+    std::uint64_t digest() const; // It sums up all that its programs have written.
+
     // --- The runtime's side
     const SandboxConfig& config() const;
     void setAddress(std::string address);

@@ -43,6 +43,7 @@ void Sandboxes::run(SandboxPlace place) {
     if (inside.uid.empty() || !w_.machine(place.machine).on) return;
     std::vector<shell::Effect> effects;
     plan(place, inside, inside.sandbox.run(hostOn(place.machine), effects));
+    w_.fingerprint_.add(inside.sandbox.digest());
     if (effects.empty()) return;
     const base::Text uid = inside.uid;
     for (const shell::Effect& effect : effects) handOn(place, uid, effect);

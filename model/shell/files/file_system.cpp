@@ -69,7 +69,7 @@ std::vector<DiskUse> FileSystem::disks() const {
     std::vector<DiskUse> all{{"/", p_.changed.bytes(), p_.changed.capacity(), p_.readOnlyRoot}};
     for (const Mount& mount : p_.mounts) {
         const Tree& tree = treeOf(&mount);
-        all.push_back({mount.path, tree.bytes(), tree.capacity(), mount.readOnly});
+        all.push_back({mount.path, tree.bytes(), tree.capacity(), mount.readOnly, mount.outside});
     }
     return all;
 }
@@ -222,24 +222,37 @@ Errno FileSystem::moveEntry(const std::string& from, const std::string& to) {
     return Errno::None;
 }
 
-Errno FileSystem::setMode(std::string_view path, std::uint16_t mode) {
-    const Expected<Node> node = existing(path, Links::Follow);
-    if (!node) return node.error;
+Expected<FileSystem::Node> FileSystem::owned(std::string_view path) const {
+    Expected<Node> node = existing(path, Links::Follow);
+    if (!node) return node;
     if (isReadOnly(node->mount)) return Errno::ReadOnly;
     if (p_.user.uid != 0 && p_.user.uid != node->attributes->uid) return Errno::NotPermitted;
+    return node;
+}
+
+Errno FileSystem::setMode(std::string_view path, std::uint16_t mode) {
+    const Expected<Node> node = owned(path);
+    if (!node) return node.error;
     File file = node->copy();
     file.mode = mode & 07777U;
     return store(*node, std::move(file));
 }
 
+Errno FileSystem::setModified(std::string_view path, sim::Time when) {
+    const Expected<Node> node = owned(path);
+    if (!node) return node.error;
+    File file = node->copy();
+    file.modified = when;
+    return store(*node, std::move(file));
+}
+
 Errno FileSystem::setOwner(std::string_view path, std::optional<std::uint32_t> uid,
                            std::optional<std::uint32_t> gid) {
-    const Expected<Node> node = existing(path, Links::Follow);
+    const Expected<Node> node = owned(path);
     if (!node) return node.error;
-    if (isReadOnly(node->mount)) return Errno::ReadOnly;
     File file = node->copy();
-    const bool ownChoice = p_.user.uid == file.uid && uid.value_or(file.uid) == file.uid &&
-                           (!gid || *gid == file.gid || p_.user.isIn(*gid));
+    const bool ownChoice =
+        uid.value_or(file.uid) == file.uid && (!gid || *gid == file.gid || p_.user.isIn(*gid));
     if (p_.user.uid != 0 && !ownChoice) return Errno::NotPermitted;
     file.uid = uid.value_or(file.uid);
     file.gid = gid.value_or(file.gid);

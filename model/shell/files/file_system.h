@@ -50,6 +50,7 @@ struct DiskUse {
     std::int64_t used = 0;
     std::int64_t capacity = 0;
     bool readOnly = false;
+    bool outside = false;
 };
 
 // Joins the two, and removes "." and ".." without a look at any file.
@@ -112,6 +113,7 @@ public:
     Errno remove(std::string_view path); // It takes a file, a link or an empty folder.
     Errno rename(std::string_view from, std::string_view to); // It also crosses mounts.
     Errno setMode(std::string_view path, std::uint16_t mode);
+    Errno setModified(std::string_view path, sim::Time when);
     Errno setOwner(std::string_view path, std::optional<std::uint32_t> uid,
                    std::optional<std::uint32_t> gid);
 
@@ -130,6 +132,7 @@ private:
     bool isReadOnly(const Mount* mount) const;
     Tree& editTree(const Mount* mount);
     Errno change(std::string_view path, std::string_view bytes, bool truncates);
+    Expected<Node> owned(std::string_view path) const; // The user may change its attributes.
     Errno mayChangeEntry(const Node& node) const;
     Errno create(const Node& node, FileType type, std::uint16_t mode, std::string_view content);
     Errno store(const Node& node, File file);

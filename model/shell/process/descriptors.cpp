@@ -122,6 +122,7 @@ Errno System::write(int descriptor, std::string_view bytes) {
     if (number == notOpen) return Errno::BadDescriptor;
     const OpenFile& file = openAt(state, number);
     charge(std::ssize(bytes) / limits::bytesPerStep);
+    state.written = base::hashBytes(bytes, state.written);
     switch (file.kind) {
     case OpenKind::Null:
     case OpenKind::Zero:

@@ -162,6 +162,7 @@ struct SandboxState : base::RefCounted {
     sim::Rng rng = sim::Rng();
     FileSystem::Marks marks;
     std::uint64_t wakeUps = 0; // It counts all else for which a process may wait.
+    std::uint64_t written = 0; // It is a hash of all that went to descriptors.
     SessionNumber lastSession = 0;
     Ticket lastTicket = 0;
     std::int64_t steps = limits::savedSteps;
