@@ -29,7 +29,7 @@ struct Rule {
     bool exact = false;
     std::size_t written = 0; // It counts them, so "/a/" goes before "/a"
     const api::IngressBackend* backend = nullptr;
-    Text ns;
+    const api::Object* ingress = nullptr;
     friend bool operator<(const Rule& a, const Rule& b) {
         return std::tuple(a.host, a.length, a.exact, a.written) <
                std::tuple(b.host, b.length, b.exact, b.written);
@@ -116,7 +116,7 @@ HttpBackend backendFor(const store::Table& objects, const Rules& rules, std::str
     api::forEachObject(objects, api::Kind::Ingress, {}, [&](const api::Object& object) {
         const api::Ingress& ingress = api::readIngress(object);
         if (ingress.defaultBackend && !byDefault.backend)
-            byDefault = {0, 0, false, 0, &*ingress.defaultBackend, object.meta.ns};
+            byDefault = {0, 0, false, 0, &*ingress.defaultBackend, &object};
         for (const api::IngressRule& given : ingress.rules) {
             const int fits = hostFits(given.host, host);
             if (fits < 0) continue;
@@ -126,13 +126,18 @@ HttpBackend backendFor(const store::Table& objects, const Rules& rules, std::str
                 if (exact ? !(wanted == path) : !prefixFits(wanted, path)) continue;
                 const Rule rule{fits,         withoutSlash(wanted).size(),
                                 exact,        wanted.view().size(),
-                                &one.backend, object.meta.ns};
+                                &one.backend, &object};
                 if (!best.backend || best < rule) best = rule;
             }
         }
     });
     if (!best.backend) best = byDefault;
-    return best.backend ? withPortNumber(rules, best.ns, *best.backend) : HttpBackend{};
+    if (!best.backend) return {};
+    const api::ObjectMeta& meta = best.ingress->meta;
+    HttpBackend found = withPortNumber(rules, meta.ns, *best.backend);
+    if (const Text* target = meta.annotations.find("nginx.ingress.kubernetes.io/rewrite-target"))
+        found.rewrite = *target;
+    return found;
 }
 
 } // namespace maqueta::traffic

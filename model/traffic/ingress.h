@@ -13,6 +13,7 @@ struct HttpBackend {
     Text ns;
     Text service; // When it is empty, the controller answers 404.
     std::int32_t port = 0;
+    Text rewrite = {}; // The controller asks for this path instead.
 };
 
 // This is one path of an Ingress, with the number of its port looked up.

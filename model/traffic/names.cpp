@@ -176,12 +176,15 @@ Resolver resolverOf(const api::Pod& pod) {
         out.searches = {pod.meta.ns.str() + ".svc." + domain, "svc." + domain, domain};
     } else {
         out.dots = 1;
+        out.server = nodeDnsAddress;
     }
     if (!spec.dnsConfig) return out;
     const api::PodDnsConfig& own = *spec.dnsConfig;
     // Only the first server counts, because it always answers.
-    if (policy == "None")
-        out.asksCluster = !own.nameservers.empty() && own.nameservers.front() == dnsAddress.text();
+    if (policy == "None") {
+        out.server = own.nameservers.empty() ? Ip() : network::readIp(own.nameservers.front());
+        out.asksCluster = out.server == dnsAddress;
+    }
     for (const Text& search : own.searches) out.searches.push_back(search.str());
     for (const api::PodDnsConfigOption& option : own.options)
         if (const std::string_view value = option.value; option.name == "ndots")

@@ -93,9 +93,16 @@ private:
         const api::Pod* pod = dataplane_.podOnNode(node, {port, protocol_});
         if (!pod) return fail(Fate::NobodyListens);
         route_.fate = Fate::Served;
-        keep({pod, address, port});
+        keep({pod, address, portBehind(*pod, port)});
         route_.among = 1;
         return std::move(route_);
+    }
+
+    std::int32_t portBehind(const api::Pod& pod, std::int32_t hostPort) const {
+        for (const api::Container& container : pod.spec->containers)
+            for (const api::ContainerPort& its : container.ports)
+                if (its.hostPort == hostPort && its.protocol == protocol_) return its.containerPort;
+        return hostPort;
     }
 
     Route toAddress(Ip to, std::int32_t port) {

@@ -1,8 +1,10 @@
-// Exchanges carries the connections of programs and people over the model's network.
+// Exchanges carries the connections of programs and people over the model's network. Each travels
+// as a visit (cluster/load/visits.h), so both meet the same rules.
 #pragma once
 
 #include "cluster/containers/exchange.h"
 #include "cluster/containers/sandboxes.h"
+#include "shell/net/http.h"
 
 namespace maqueta::cluster {
 
@@ -14,7 +16,49 @@ public:
     void replied(SandboxPlace at, const shell::effect::Replied& replied);
     base::Status connect(const ConnectToPod& act);
     void goOn(shell::Ticket ticket);
+    // A person has typed something, so the next requests are followed on the canvas.
+    void expectPerson();
+
+    // Visits calls these for a visit that carries an exchange.
+    void atServer(Visit&& visit, const node::PodRecord& record,
+                  const node::ContainerRecord& server);
+    void beyondPods(Visit&& visit);
+    void lost(const Visit& visit);
+    void ended(const Visit& visit, VisitEnd how, sim::Time at);
+
+private:
+    using Fate = shell::DialResult::Fate;
+
+    ExchangeState& state() const { return w_.exchanges_.write(); }
+    Exchange* find(shell::Ticket ticket) const; // It is nullptr once the exchange is over.
+    Visit open(Exchange exchange);
+    void plan(shell::Ticket ticket, sim::Time at);
+    void finish(shell::Ticket ticket, Fate fate, sim::Time at);
+    void handOver(shell::Ticket ticket);
+    void sweep();
+    bool isThere(const ExchangeEnd& end) const;
+
+    // These are in exchanges_clients.cpp.
+    void follow(Visit& visit, const ServingPod& pod);
+    bool lookUp(Visit& visit, const ServingPod& pod, sim::Time& at);
+    void ping(shell::Ticket ticket, const ServingPod& pod, network::Ip to, sim::Time at);
+    void fromApiServer(Visit&& visit, network::Ip to, std::int32_t port);
+    void fromOutside(Visit&& visit, const ConnectToPod& act);
+
+    // These are in exchanges_servers.cpp.
+    bool overLoopback(shell::Ticket ticket, network::MachineId machine,
+                      const node::PodRecord& record);
+    bool deliver(shell::Ticket ticket, network::MachineId machine, const node::PodRecord& record,
+                 std::uint16_t port, bool fromLoopback);
+    // Returns where the controller passes the request on to, or answers it and returns nothing.
+    std::string passIngress(Exchange& exchange) const;
+
+    // This is in api_calls.cpp. It answers with replied(), at once or later.
+    void askApi(shell::Ticket ticket, const Exchange& exchange);
 };
+
+// Returns the page with which nginx tells of an error.
+std::string gatewayError(int status);
 
 inline Exchanges Step::exchanges() {
     return Exchanges(*this);

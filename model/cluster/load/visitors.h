@@ -104,7 +104,7 @@ struct VisitedPod {
 };
 
 struct Visit {
-    enum class Stage : std::uint8_t { Arrives, Works, GivesUp } stage = Stage::Arrives;
+    enum class Stage : std::uint8_t { Arrives, Works, GivesUp, Leaves } stage = Stage::Arrives;
     static constexpr std::uint16_t nobody = 0xFFFF; // it is one that somebody follows
     std::uint16_t group = nobody;
     std::uint16_t followed = 0; // It numbers followed requests; others have 0.
@@ -116,6 +116,8 @@ struct Visit {
     base::Text passesTo;           // An Ingress controller passes it on to this address and port.
     base::Text serviceNs, service; // It asked this Service last.
     bool blamed = false;           // The flow log knows where it was lost.
+    bool seeksServer = false;      // Nobody has got the bytes of its exchange yet.
+    std::uint64_t exchange = 0;    // It carries this connection (cluster/containers/exchange.h).
 };
 
 // The kube-proxy of this node hears of no changes: it does not run, or cannot be reached. The rules
@@ -128,9 +130,11 @@ struct StaleNode {
 // This holds what visits cost a pod.
 struct PodWork {
     network::MachineId machine;
-    sim::Time freeAt;        // It has done all its work then.
-    std::int64_t lately = 0; // It got this many requests since it was last charged.
-    std::int32_t before = 0; // It used this many millicores without visits.
+    sim::Time freeAt;         // It has done all its work then.
+    std::int64_t lately = 0;  // It got this many requests since it was last charged.
+    sim::Duration spent;      // They took this much processor time.
+    std::int32_t charged = 0; // The container's use holds this many millicores for visits.
+    base::Text container;     // It is charged for them.
 };
 
 // `kubectl logs` shows a pod's requests from here. A line is added whenever the pod is charged.

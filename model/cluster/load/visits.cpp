@@ -2,6 +2,7 @@
 
 #include "api/kinds/pod.h"
 #include "api/names.h"
+#include "cluster/containers/exchanges.h"
 #include "cluster/load/day_curve.h"
 #include "cluster/load/world_dataplane.h"
 #include "traffic/ingress.h"
@@ -74,22 +75,22 @@ void Visits::arrive(std::uint32_t index, std::uint16_t life) {
     visit.began = now();
     group.all.sent += visit.stands;
     group.countsAt(now()).sent += visit.stands;
-    enter(std::move(visit), group.wish);
+    enter(std::move(visit), group.wish.to);
 }
 
 // A visit comes from outside, by one of the nodes.
-void Visits::enter(Visit&& visit, const SetVisitors& wish) {
+void Visits::enter(Visit&& visit, std::string_view to, std::int32_t port) {
     visit.entry = entryNode();
-    if (visit.followed != 0) beginLeg(visit, nullptr, visit.entry, nameOfAim(wish.to));
+    if (visit.followed != 0) beginLeg(visit, nullptr, visit.entry, nameOfAim(to));
     if (!visit.entry.valid()) {
         noteFlow(visit, 0, {}, FlowEnd::NodeLost);
         return giveUp(std::move(visit));
     }
     const network::MachineId entry = visit.entry;
-    const auto destination = destinationOf(wish, entry);
+    const auto destination = destinationOf(to, entry, port);
     tellDoor(visit, destination ? destination->service : nullptr);
     if (!destination) {
-        noteFlow(visit, 0, nameOfAim(wish.to), FlowEnd::NoName);
+        noteFlow(visit, 0, nameOfAim(to), FlowEnd::NoName);
         return end(visit, VisitEnd::Refused, now());
     }
     visit.passesTo = destination->passesTo;
@@ -128,14 +129,14 @@ network::MachineId Visits::entryNode() {
     return nodes.empty() ? network::MachineId() : nodes[state().rng.below(nodes.size())];
 }
 
-std::optional<Visits::Destination> Visits::destinationOf(const SetVisitors& wish,
-                                                         network::MachineId entry) const {
+std::optional<Visits::Destination>
+Visits::destinationOf(std::string_view to, network::MachineId entry, std::int32_t port) const {
     const traffic::Rules& rules = w_.traffic_->known->rules;
-    const VisitAim destination = *readAim(wish.to);
+    const VisitAim destination = *readAim(to);
     switch (destination.kind) {
     case VisitAim::Kind::Service:
         if (const traffic::Service* service = rules.find(destination.first, destination.second))
-            return destinationAt(*service, entry, 0);
+            return destinationAt(*service, entry, port);
         return std::nullopt;
     case VisitAim::Kind::Ingress: {
         const auto backend =
@@ -146,11 +147,7 @@ std::optional<Visits::Destination> Visits::destinationOf(const SetVisitors& wish
         const traffic::Service* controller = rules.find(ingress.ns, ingress.service);
         if (!controller) return destinationAt(*service, entry, backend.port);
         std::optional<Destination> way = destinationAt(*controller, entry, 0);
-        if (way)
-            way->passesTo =
-                (service->address.valid() ? service->address.text()
-                                          : service->name.str() + "." + service->ns.str()) +
-                ":" + std::to_string(backend.port);
+        if (way) way->passesTo = callTo(*service, backend.port);
         return way;
     }
     case VisitAim::Kind::Name: {
@@ -159,15 +156,15 @@ std::optional<Visits::Destination> Visits::destinationOf(const SetVisitors& wish
         const network::Ip ip = network::readIp(found.records.front());
         const traffic::Service* named = rules.at(ip);
         if (named && named->address == ip && !named->endpoints.empty())
-            return destinationAt(*named, entry, 0);
+            return destinationAt(*named, entry, port);
         named = nullptr;
         rules.forEachService([&](const traffic::Service& service) {
             if (named || !service.headless()) return;
             for (const traffic::Endpoint& e : service.endpoints)
                 if (e.address == ip) named = &service;
         });
-        if (named) return destinationAt(*named, entry, 0);
-        return Destination{ip, 80, false, nullptr};
+        if (named) return destinationAt(*named, entry, port);
+        return Destination{ip, port > 0 ? port : 80, false, nullptr};
     }
     }
     return std::nullopt;
@@ -202,6 +199,7 @@ void Visits::wait(Visit&& visit, Visit::Stage stage, sim::Time at) {
 }
 
 void Visits::giveUp(Visit&& visit) {
+    if (visit.exchange != 0) step_.exchanges().lost(visit);
     const sim::Time at = visit.began + visitTimeout;
     wait(std::move(visit), Visit::Stage::GivesUp, at);
 }
@@ -212,12 +210,16 @@ void Visits::goOn(std::uint32_t slot) {
     case Visit::Stage::GivesUp: return end(visit, VisitEnd::TimedOut, now());
     case Visit::Stage::Arrives: return atPod(std::move(visit));
     case Visit::Stage::Works: return worked(std::move(visit));
+    case Visit::Stage::Leaves: return step_.exchanges().beyondPods(std::move(visit));
     }
 }
 
 void Visits::end(const Visit& visit, VisitEnd how, sim::Time at) {
-    if (how == VisitEnd::Answered && at > visit.began + visitTimeout) how = VisitEnd::TimedOut;
+    // A program has its own patience.
+    if (how == VisitEnd::Answered && visit.exchange == 0 && at > visit.began + visitTimeout)
+        how = VisitEnd::TimedOut;
     tellEnd(visit, how, at);
+    if (visit.exchange != 0) step_.exchanges().ended(visit, how, at);
     if (visit.group == Visit::nobody) return;
     VisitorGroup& group = state().groups[visit.group];
     for (VisitCounts* counts : {&group.all, &group.countsAt(now())})
@@ -387,20 +389,20 @@ void Visits::charge() {
     std::map<base::Text, PodWork>& all = state().work;
     for (auto it = all.begin(); it != all.end();) {
         PodWork& work = it->second;
-        const auto used =
-            static_cast<std::int32_t>(cpuPerAnswer.ns * work.lately * 1000 / passed.ns);
+        const auto used = static_cast<std::int32_t>(work.spent.ns * 1000 / passed.ns);
         const node::PodRecord* record = w_.runtimes_[work.machine.value]->find(it->first);
-        const bool runs = record && !record->containers.empty() && w_.machine(work.machine).on;
-        if (runs) {
-            const node::ContainerRecord c = record->containers.front();
-            if (c.cpuMilli != work.before + used)
-                w_.runtimes_.write(work.machine.value)
-                    .write()
-                    .setUsage(it->first, c.name, work.before + used, c.memoryBytes,
-                              w_.localTime(work.machine));
-        }
+        const node::ContainerRecord* server = record ? record->find(work.container) : nullptr;
+        const bool runs = server && w_.machine(work.machine).on;
+        if (runs && work.charged != used)
+            w_.runtimes_.write(work.machine.value)
+                .write()
+                .setUsage(it->first, work.container,
+                          std::max(server->cpuMilli - work.charged, 0) + used, server->memoryBytes,
+                          w_.localTime(work.machine));
+        work.charged = used;
         const bool over = !runs || (used == 0 && work.freeAt < now());
         work.lately = 0;
+        work.spent = {};
         it = over ? all.erase(it) : std::next(it);
     }
 }

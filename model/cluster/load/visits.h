@@ -12,6 +12,14 @@ namespace maqueta::cluster {
 inline constexpr sim::Duration visitTimeout = sim::seconds(5); // It covers the whole answer.
 inline constexpr sim::Duration cpuPerAnswer = sim::milliseconds(5);
 
+traffic::Port tcpPort(std::int32_t number);
+traffic::Client clientOf(const ServingPod& pod);
+// Returns what a program would call to reach that port, as readCall() takes it.
+std::string callTo(const traffic::Service& service, std::int32_t port);
+bool isApiService(std::string_view ns, std::string_view name);
+// Returns how much longer than usual the pod's answers take.
+sim::Duration latenessOf(const node::PodRecord& record, sim::Time now);
+
 class Visits final : public StepPart {
 public:
     using StepPart::StepPart;
@@ -25,6 +33,8 @@ public:
     void look(); // Once a second it reads the rules, silent nodes and what pods used.
 
 private:
+    friend class Exchanges; // The connections of programs travel as visits.
+
     struct Destination {
         network::Ip address;
         std::int32_t port = 0;
@@ -47,12 +57,14 @@ private:
         const api::Pod* server = nullptr; // This pod of the cluster's DNS was asked.
     };
     void begin();
-    void enter(Visit&& visit, const SetVisitors& wish);
+    void followAnew(Visit& visit);
+    // The port 0 means a Service's first one.
+    void enter(Visit&& visit, std::string_view to, std::int32_t port = 0);
     void planArrival(std::uint32_t group);
     std::int64_t standsFor() const;
     network::MachineId entryNode();
-    std::optional<Destination> destinationOf(const SetVisitors& wish,
-                                             network::MachineId entry) const;
+    std::optional<Destination> destinationOf(std::string_view to, network::MachineId entry,
+                                             std::int32_t port) const;
     std::optional<Destination> destinationAt(const traffic::Service& service,
                                              network::MachineId entry, std::int32_t port) const;
     // Routes one connection of this client.
@@ -61,6 +73,8 @@ private:
     // Sends it from a machine to a pod at the destination. The moment may lie ahead.
     void send(Visit&& visit, const traffic::Client& client, network::MachineId from,
               const Destination& destination, sim::Time at);
+    void leave(Visit&& visit, const traffic::Client& client, network::MachineId from,
+               const traffic::End& end, sim::Time at);
     void atPod(Visit&& visit);
     void worked(Visit&& visit);
     void ask(Visit&& visit, const ServingPod& pod, network::MachineId from, const CallAim& call);
@@ -75,7 +89,8 @@ private:
     bool reaches(network::MachineId from, network::MachineId to) const;
     // Returns when a packet that is sent then arrives, or nothing when it is lost.
     std::optional<sim::Time> carry(network::MachineId from, network::MachineId to, sim::Time at);
-    std::optional<sim::Time> workOff(const Visit& visit, const node::PodRecord& record);
+    std::optional<sim::Time> workOff(const Visit& visit, const node::PodRecord& record,
+                                     const node::ContainerRecord& server);
     void readRules();
     void lookAtNodes();
     bool proxyRuns(network::MachineId machine) const;

@@ -36,9 +36,8 @@ base::Status Visits::follow(const SendRequest& wish) {
         if (base::Status known = checkAim(wish.to); !known) return known;
         begin();
         readRules();
-        state().request.clear();
-        visit.followed = ++state().followed;
-        enter(std::move(visit), {.to = wish.to});
+        followAnew(visit);
+        enter(std::move(visit), wish.to);
         return {};
     }
     const auto pods = hands().runningPods(wish.ns, wish.pod, wish.workload);
@@ -50,11 +49,16 @@ base::Status Visits::follow(const SendRequest& wish) {
     const api::Pod* pod = WorldDataplane(w_).podNamed(record.ns, record.name);
     if (!pod || pod->meta.uid != record.uid)
         return hands().refuseTarget(wish.ns, wish.pod, wish.workload);
-    state().request.clear();
-    visit.followed = ++state().followed;
+    followAnew(visit);
     visit.entry = from;
     ask(std::move(visit), ServingPod(*pod, from), from, readCall(wish.to));
     return {};
+}
+
+void Visits::followAnew(Visit& visit) {
+    state().request.clear();
+    if (++state().followed == 0) ++state().followed;
+    visit.followed = state().followed;
 }
 
 RequestLeg* Visits::legOf(const Visit& visit) const {
@@ -214,6 +218,11 @@ void Visits::tellWhich(const Visit& visit, const traffic::Route& way, const traf
                     {MAQUETA_TEXT("Interventions", "the one at {address}, which has gone"),
                      {{"address", leg->toAddress},
                       {"count", numberText(static_cast<std::int64_t>(way.among))}}},
+                    at);
+    if (!chosen->pod && isApiService(leg->serviceNs, leg->service))
+        return plan(visit, Question::Which, true,
+                    {MAQUETA_TEXT("Interventions", "the API server at {address}"),
+                     {{"how", "api"}, {"address", leg->toAddress}}},
                     at);
     if (!chosen->pod)
         return plan(visit, Question::Which, true,

@@ -1,8 +1,10 @@
 // This file moves one visit from node to node, and from pod to pod.
 #include "api/kinds/pod.h"
 #include "base/hash.h"
+#include "cluster/containers/exchanges.h"
 #include "cluster/load/visits.h"
 #include "cluster/load/world_dataplane.h"
+#include "traffic/internet.h"
 
 #include <algorithm>
 
@@ -13,21 +15,50 @@ constexpr std::size_t messageBytes = 800;
 constexpr std::uint32_t mostPods = 12; // A chain of calls is at most this long.
 constexpr std::size_t usualPods = 4;
 
-traffic::Port tcpPort(std::int32_t number) {
-    static const base::Text tcp = base::Text::constant("TCP");
-    return {number, tcp};
-}
-
 traffic::Port dnsPort() {
     static const base::Text udp = base::Text::constant("UDP");
     return {53, udp};
+}
+
+// The model keeps no endpoints for the Service of the API, so its end is found here.
+std::optional<traffic::End> endAtApi(const World& world, const traffic::Client& client) {
+    constexpr std::int32_t securePort = 6443;
+    const network::ProcessId server = world.anyApiServer();
+    if (!server.valid()) return std::nullopt;
+    const network::Ip address = world.machine(world.process(server).machine).ip;
+    const bool allowed = WorldDataplane(world).policies().mayCall(
+        {client.pod, client.address}, {nullptr, address}, tcpPort(securePort));
+    return traffic::End{nullptr, address, securePort,
+                        allowed ? traffic::Fate::Served : traffic::Fate::EgressForbidden};
+}
+
+} // namespace
+
+traffic::Port tcpPort(std::int32_t number) {
+    static const base::Text tcp = base::Text::constant("TCP");
+    return {number, tcp};
 }
 
 traffic::Client clientOf(const ServingPod& pod) {
     return {pod.object.get(), pod.object->nodeName, pod.address};
 }
 
-} // namespace
+std::string callTo(const traffic::Service& service, std::int32_t port) {
+    return (service.address.valid() ? service.address.text()
+                                    : service.name.str() + "." + service.ns.str()) +
+           ":" + std::to_string(port);
+}
+
+bool isApiService(std::string_view ns, std::string_view name) {
+    return ns == "default" && name == "kubernetes";
+}
+
+sim::Duration latenessOf(const node::PodRecord& record, sim::Time now) {
+    sim::Duration late;
+    for (const node::ContainerRecord& c : record.containers)
+        if (c.silence.covers(now)) late = std::max(late, c.silence.late);
+    return late;
+}
 
 bool Visits::reaches(network::MachineId from, network::MachineId to) const {
     return w_.machine(to).on && w_.machine(from).on &&
@@ -54,10 +85,13 @@ traffic::Route Visits::routeOf(const traffic::Client& client, network::Ip to,
 
 void Visits::send(Visit&& visit, const traffic::Client& client, network::MachineId from,
                   const Destination& destination, sim::Time at) {
-    const traffic::Route way = routeOf(client, destination.address, tcpPort(destination.port));
+    traffic::Route way = routeOf(client, destination.address, tcpPort(destination.port));
     const traffic::Service* service = way.service ? way.service : destination.service;
     visit.serviceNs = service ? service->ns : base::Text();
     visit.service = service ? service->name : base::Text();
+    const bool toApi = visit.seeksServer && way.fate == traffic::Fate::NoEndpoints &&
+                       isApiService(visit.serviceNs, visit.service);
+    if (toApi) way.drawn = endAtApi(w_, client);
     if (!way.drawn) {
         tellWhich(visit, way, nullptr, at);
         const bool empty =
@@ -74,6 +108,9 @@ void Visits::send(Visit&& visit, const traffic::Client& client, network::Machine
     }
     const traffic::End& chosen = *way.drawn;
     tellWhich(visit, way, &chosen, at);
+    if (visit.seeksServer && !chosen.pod && chosen.fate == traffic::Fate::Served &&
+        (toApi || traffic::isPublic(chosen.address)))
+        return leave(std::move(visit), client, from, chosen, at);
     ServingPodRef pod = servingPod(chosen);
     const network::MachineId machine = pod ? pod->machine : network::MachineId();
     const bool forbidden = chosen.fate == traffic::Fate::EgressForbidden ||
@@ -92,6 +129,20 @@ void Visits::send(Visit&& visit, const traffic::Client& client, network::Machine
     visit.pods.reserve(usualPods);
     visit.pods.push_back({machine, std::move(pod), chosen.port, 0, visit.leg});
     wait(std::move(visit), Visit::Stage::Arrives, *arrives);
+}
+
+// A program's connection may end at an API server or on the internet.
+void Visits::leave(Visit&& visit, const traffic::Client& client, network::MachineId from,
+                   const traffic::End& end, sim::Time at) {
+    const bool far = traffic::isPublic(end.address);
+    const network::MachineId machine = far ? from : w_.process(w_.anyApiServer()).machine;
+    const auto arrives = !far               ? carry(from, machine, at)
+                         : w_.plugged(from) ? std::optional(at + traffic::internetRoundTrip)
+                                            : std::nullopt;
+    tellAllowed(visit, client, end, at);
+    if (arrives) return wait(std::move(visit), Visit::Stage::Leaves, *arrives);
+    tellLost(visit, machine);
+    giveUp(std::move(visit));
 }
 
 ServingPodRef Visits::servingPod(const traffic::End& end) const {
@@ -126,36 +177,47 @@ void Visits::atPod(Visit&& visit) {
         return giveUp(std::move(visit));
     }
     const node::PodRecord* record = w_.runtime(pod.machine).find(pod.pod->object->meta.uid);
-    if (!refresh(pod) ||
-        !WorldDataplane(w_).listens(*pod.pod->object, pod.machine, record, tcpPort(pod.port))) {
+    const node::ContainerRecord* server =
+        refresh(pod)
+            ? WorldDataplane(w_).listener(*pod.pod->object, pod.machine, record, tcpPort(pod.port))
+            : nullptr;
+    if (!server) {
         note(FlowEnd::Lost);
         return end(visit, VisitEnd::Refused, now());
     }
-    const std::optional<sim::Time> done = workOff(visit, *record);
+    if (visit.seeksServer) return step_.exchanges().atServer(std::move(visit), *record, *server);
+    const std::optional<sim::Time> done = workOff(visit, *record, *server);
     note(done && *done <= visit.began + visitTimeout ? FlowEnd::Served : FlowEnd::Lost);
     if (!done) return giveUp(std::move(visit));
     wait(std::move(visit), Visit::Stage::Works, *done);
 }
 
 // An answer takes processor time. What more visitors ask of a pod than its limit allows waits.
-std::optional<sim::Time> Visits::workOff(const Visit& visit, const node::PodRecord& record) {
+std::optional<sim::Time> Visits::workOff(const Visit& visit, const node::PodRecord& record,
+                                         const node::ContainerRecord& server) {
     const VisitedPod& pod = visit.pods.back();
-    const auto [found, isNew] = state().work.try_emplace(record.uid);
-    PodWork& work = found->second;
+    PodWork& work = state().work[record.uid];
     // Those who would give up before their turn cost nothing: so a pod uses no more than its limit,
     // and recovers as soon as fewer come.
     if (work.freeAt > visit.began + visitTimeout) return std::nullopt;
-    if (isNew && !record.containers.empty()) work.before = record.containers.front().cpuMilli;
+    const shell::Sandbox* inside = w_.runtime(pod.machine).sandboxOf(record);
+    const shell::ContainerState* program = inside ? inside->container(server.name) : nullptr;
+    const sim::Duration cost =
+        program && program->costOfVisit.ns > 0 ? program->costOfVisit : cpuPerAnswer;
+    if (work.container.empty())
+        work.container =
+            w_.kubeletOptions().readsCommands ? server.name : record.containers.front().name;
     const std::int64_t limit =
         pod.pod->cpuLimit > 0 ? pod.pod->cpuLimit : w_.machine(pod.machine).spec.cpuMilli;
+    // A visit that stands for many could take a costly program far beyond its limit.
+    const sim::Duration spent = std::min(
+        cost * visit.stands, std::max(cpuPerAnswer * visit.stands, visitTimeout * limit / 1000));
     work.machine = pod.machine;
-    work.freeAt = std::max(now(), work.freeAt) + cpuPerAnswer * visit.stands * 1000 / limit;
+    work.freeAt = std::max(now(), work.freeAt) + spent * 1000 / limit;
     work.lately += visit.stands;
-    sim::Duration late;
-    for (const node::ContainerRecord& c : record.containers)
-        if (c.silence.covers(now())) late = std::max(late, c.silence.late);
-    const sim::Duration alone = cpuPerAnswer * 1000 / std::min<std::int64_t>(limit, 1000);
-    return std::max(now() + alone, work.freeAt) + late;
+    work.spent = work.spent + spent;
+    const sim::Duration alone = cost * 1000 / std::min<std::int64_t>(limit, 1000);
+    return std::max(now() + alone, work.freeAt) + latenessOf(record, now());
 }
 
 // The pod has done its own part, or has an answer from one that it called.
@@ -236,9 +298,9 @@ bool Visits::reachDns(const ServingPod& pod, network::MachineId from, NameAnswer
     out.at = back.value_or(out.at);
     if (!back)
         out.trouble = NameTrouble::Silent;
-    else if (!WorldDataplane(w_).listens(*server.pod, machine,
-                                         w_.runtime(machine).find(server.pod->meta.uid),
-                                         {server.port, dnsPort().protocol}))
+    else if (!WorldDataplane(w_).listener(*server.pod, machine,
+                                          w_.runtime(machine).find(server.pod->meta.uid),
+                                          {server.port, dnsPort().protocol}))
         out.trouble = NameTrouble::NoServer;
     return out.trouble == NameTrouble::None;
 }
@@ -254,7 +316,8 @@ std::vector<network::Ip> Visits::addressesOf(const ServingPod& pod, std::string_
                           traffic::RecordType::A)
              .records)
         addresses.push_back(network::readIp(record));
-    if (pod.usualResolver) names.emplace(host, addresses);
+    constexpr std::size_t mostNames = 256; // A script may ask for ever new ones.
+    if (pod.usualResolver && names.size() < mostNames) names.emplace(host, addresses);
     return addresses;
 }
 

@@ -9,8 +9,8 @@
 namespace maqueta::cluster {
 namespace {
 
-// A container listens on the ports that it declares, and on those that it probes. One that declares
-// none, as those of `kubectl create deployment`, listens on the port of its image.
+// An assumed container listens on the ports that it declares, and on those that it probes. One that
+// declares none, as those of `kubectl create deployment`, listens on the port of its image.
 bool opens(const api::Container& container, const traffic::Port& port) {
     for (const api::ContainerPort& its : container.ports)
         if (its.containerPort == port.number && its.protocol == port.protocol) return true;
@@ -79,8 +79,10 @@ const api::Pod* WorldDataplane::podOnNode(std::string_view node, const traffic::
             const bool given = std::any_of(c.ports.begin(), c.ports.end(), [&](const auto& its) {
                 return its.hostPort == port.number && its.protocol == port.protocol;
             });
-            if (given || (pod->spec->hostNetwork && opens(c, port))) return pod;
+            if (given) return pod;
         }
+        if (pod->spec->hostNetwork && listener(*pod, machine, &*record, port, Dialled::Node))
+            return pod;
     }
     return nullptr;
 }
@@ -88,23 +90,45 @@ const api::Pod* WorldDataplane::podOnNode(std::string_view node, const traffic::
 bool WorldDataplane::listens(const api::Pod& pod, const traffic::Port& port) const {
     const network::MachineId machine = w_.findMachine(pod.nodeName);
     if (!machine.valid() || !w_.machine(machine).on) return true;
-    return listens(pod, machine, w_.runtime(machine).find(pod.meta.uid), port);
+    return listener(pod, machine, w_.runtime(machine).find(pod.meta.uid), port) != nullptr;
 }
 
-bool WorldDataplane::listens(const api::Pod& pod, network::MachineId machine,
-                             const node::PodRecord* record, const traffic::Port& port) const {
-    if (!record) return false;
+const node::ContainerRecord* WorldDataplane::listener(const api::Pod& pod,
+                                                      network::MachineId machine,
+                                                      const node::PodRecord* record,
+                                                      const traffic::Port& port,
+                                                      Dialled dialled) const {
+    if (!record) return nullptr;
     const sim::Time now = w_.localTime(machine);
-    for (const api::Container& c : pod.spec->containers) {
-        const node::ContainerRecord* its = record->find(c.name);
-        if (!its || !its->current.running(now) || !opens(c, port)) continue;
-        // From SIGTERM on it takes no new connections.
-        if (!its->current.assumed && its->current.endsAt != sim::Time::never() &&
-            now + w_.kubeletOptions().images.find(c.image).stopTime >= its->current.endsAt)
-            continue;
-        return !its->silence.covers(now) || its->silence.late > sim::Duration{};
+    const auto unlessSilent = [&](const node::ContainerRecord* its) {
+        return its && (!its->silence.covers(now) || its->silence.late > sim::Duration{}) ? its
+                                                                                         : nullptr;
+    };
+    // Programs of the model speak TCP alone, so other ports count as they are declared.
+    const bool tcp = port.protocol == "TCP";
+    if (const shell::Sandbox* inside = tcp ? w_.runtime(machine).sandboxOf(*record) : nullptr)
+        if (const shell::ContainerState* real = inside->listener(
+                static_cast<std::uint16_t>(port.number), dialled == Dialled::Loopback))
+            return unlessSilent(record->find(real->config->name));
+    // Otherwise kube-proxy, which declares nothing, would have every port of its node.
+    const bool guesses =
+        tcp && port.number != 0 && w_.kubeletOptions().readsCommands && dialled != Dialled::Node;
+    const node::ContainerRecord* mayListen = nullptr;
+    for (const auto* containers : {&pod.spec->containers, &pod.spec->initContainers}) {
+        for (const api::Container& c : *containers) {
+            if (containers != &pod.spec->containers && !(guesses && c.restartPolicy == "Always"))
+                continue;
+            const node::ContainerRecord* its = record->find(c.name);
+            if (!its || !its->current.running(now) || (its->current.read && tcp)) continue;
+            // From SIGTERM on it takes no new connections.
+            if (!its->current.assumed && its->current.endsAt != sim::Time::never() &&
+                now + w_.kubeletOptions().images.find(c.image).stopTime >= its->current.endsAt)
+                continue;
+            if (opens(c, port)) return unlessSilent(its);
+            if (guesses && c.ports.empty() && !mayListen) mayListen = its;
+        }
     }
-    return false;
+    return unlessSilent(mayListen);
 }
 
 } // namespace maqueta::cluster

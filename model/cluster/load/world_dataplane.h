@@ -18,9 +18,12 @@ public:
     // A pod on a machine that is off counts as listening, because what is sent there is lost on the
     // way.
     bool listens(const api::Pod& pod, const traffic::Port& port) const override;
-    // This serves a caller that has looked the pod up in the runtime of its machine.
-    bool listens(const api::Pod& pod, network::MachineId machine, const node::PodRecord* record,
-                 const traffic::Port& port) const;
+    // Returns the container that takes the connection, or nullptr. The caller has looked the pod up
+    // in the runtime of its machine.
+    enum class Dialled : std::uint8_t { Pod, Loopback, Node };
+    const node::ContainerRecord* listener(const api::Pod& pod, network::MachineId machine,
+                                          const node::PodRecord* record, const traffic::Port& port,
+                                          Dialled dialled = Dialled::Pod) const;
     const api::Pod* podNamed(std::string_view ns, std::string_view name) const;
 
 private:

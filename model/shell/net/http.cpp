@@ -60,6 +60,15 @@ std::string_view header(const Headers& headers, std::string_view name) {
     return {};
 }
 
+void setHeader(Headers& headers, std::string_view name, std::string value) {
+    const auto found = std::ranges::find_if(
+        headers, [&](const auto& one) { return sameHeaderName(one.first, name); });
+    if (found == headers.end())
+        headers.emplace_back(name, std::move(value));
+    else
+        found->second = std::move(value);
+}
+
 std::string Request::path() const {
     const std::string_view coded = std::string_view(target).substr(0, target.find_first_of("?#"));
     std::string plain;

@@ -12,6 +12,10 @@ namespace maqueta::shell::http {
 using Headers = std::vector<std::pair<std::string, std::string>>;
 // Returns its value, whatever the case of its name. It is empty when there is none.
 std::string_view header(const Headers& headers, std::string_view name);
+void setHeader(Headers& headers, std::string_view name, std::string value);
+
+// The page that stands in for the internet names this as its Server.
+inline constexpr std::string_view internetServer = "model of the internet";
 
 struct Request {
     std::string method = "GET";

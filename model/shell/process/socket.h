@@ -16,12 +16,17 @@ struct Dial {
     enum class Kind : std::uint8_t {
         Exchange,
         Connect, // It only looks whether somebody listens.
-        LookUp   // It only asks DNS. `bytes` may name a type of record: "SRV".
+        // It only asks DNS. With a type of record in `bytes`, such as "SRV", it wants the records.
+        // With a port it announces a connection to the address that it gets.
+        LookUp,
+        Ping
     } kind = Kind::Exchange;
     std::string host; // It is a name or an address, as the program has it.
     std::uint16_t port = 0;
     std::string bytes = {};
     bool tls = false;
+    sim::Duration patience = sim::seconds(127); // It waits so long for the connection to open.
+    std::string nameServer = {};                // A LookUp asks this one instead of the pod's.
 };
 
 struct DialResult {
@@ -29,16 +34,15 @@ struct DialResult {
         Answered,
         Refused,
         Reset,
-        TimedOut, // Nothing came for as long as Linux tries. Programs have their own, shorter
-                  // limit.
+        TimedOut, // Nothing came back within the Dial's patience.
         NoSuchName,
         NoNameServer
     } fate = Fate::Answered;
     std::string address = {}; // The host stands for it.
     std::string bytes = {};
     std::string nameServer = {};
-    std::string name = {}; // DNS knew this name, which may end in a search domain.
-    std::vector<std::string> records = {};
+    std::string name = {};                 // DNS knew this name, which may end in a search domain.
+    std::vector<std::string> records = {}; // Each is "NAME TYPE VALUE".
 };
 
 // A program that listens gets this.

@@ -1,0 +1,264 @@
+// This file sends an exchange on its way: from a program in a pod, or from a person's computer.
+#include "cluster/acts/hands.h"
+#include "cluster/containers/exchanges.h"
+#include "cluster/load/visits.h"
+#include "cluster/load/world_dataplane.h"
+#include "traffic/internet.h"
+
+namespace maqueta::cluster {
+namespace {
+
+using DialKind = shell::Dial::Kind;
+
+constexpr int mostFollowedInRow = 3;
+constexpr sim::Duration endOfRow = sim::seconds(10);
+constexpr sim::Duration resolverPatience = sim::seconds(5);
+constexpr sim::Duration patienceOfPerson = sim::seconds(30);
+
+bool isLoopback(std::string_view host) {
+    return host == "localhost" || host == "::1" || host == "0.0.0.0" ||
+           (host.starts_with("127.") && network::readIp(host).valid());
+}
+
+// Asks as a program does, and follows an ExternalName out to the internet.
+void readRecords(const traffic::Rules& rules, const traffic::Resolver& resolver, std::string name,
+                 std::string_view type, shell::DialResult& result) {
+    using traffic::RecordType;
+    using Outcome = traffic::DnsAnswer::Outcome;
+    constexpr int mostCnames = 8;
+    const auto note = [&](std::string_view kind, const std::string& value) {
+        result.records.push_back((name + ' ').append(kind) + ' ' + value);
+    };
+    const RecordType wanted = type == "A"     ? RecordType::A
+                              : type == "SRV" ? RecordType::Srv
+                              : type == "PTR" ? RecordType::Ptr
+                                              : RecordType::Cname;
+    for (int turn = 0; turn < mostCnames; ++turn) {
+        const auto ask = [&](RecordType kind) {
+            return traffic::resolve(rules, resolver, turn == 0 ? name : name + '.', kind);
+        };
+        const traffic::DnsAnswer alias = ask(RecordType::Cname);
+        if (alias.outcome == Outcome::Found) {
+            name = alias.name;
+            if (turn == 0) result.name = name;
+            note("CNAME", alias.records.front());
+            if (type == "CNAME") return;
+            name = alias.records.front();
+            continue;
+        }
+        const traffic::DnsAnswer answer = ask(wanted);
+        const network::Ip far = traffic::addressOnInternet(rules, name);
+        if (answer.outcome == Outcome::NoName && !far.valid()) return;
+        if (answer.outcome != Outcome::NoName) name = answer.name;
+        if (name.ends_with('.')) name.pop_back();
+        if (turn == 0) result.name = name;
+        for (const std::string& record : answer.records) note(type, record);
+        if (answer.outcome == Outcome::NoName && type == "A") note(type, far.text());
+        return;
+    }
+}
+
+} // namespace
+
+void Exchanges::expectPerson() {
+    if (w_.exchanges_->followedInRow > 0) state().followedInRow = 0;
+}
+
+void Exchanges::dial(SandboxPlace from, const shell::effect::Dialed& dialed) {
+    const node::Runtime& runtime = w_.runtime(from.machine);
+    const base::Text uid = runtime.insides()[static_cast<std::size_t>(from.inside)].uid;
+    const node::PodRecord* record = runtime.find(uid);
+    if (!record) return;
+    const shell::Dial& dial = dialed.dial;
+    Visit visit = open({.client = {from, uid}, .clientTicket = dialed.ticket, .dial = dial});
+    const shell::Ticket ticket = visit.exchange;
+    const bool local = dial.kind != DialKind::LookUp && isLoopback(dial.host);
+    if (local && overLoopback(ticket, from.machine, *record)) return;
+    if (local && !record->hostNetwork) return finish(ticket, Fate::Refused, now());
+
+    Visits visits = step_.visits();
+    const auto known = [&] {
+        const api::Pod* pod = WorldDataplane(w_).podNamed(record->ns, record->name);
+        return pod && pod->meta.uid == uid ? pod : nullptr;
+    };
+    visits.begin();
+    if (now() > state().lastByPerson + endOfRow) expectPerson();
+    if (dialed.byPerson) state().lastByPerson = now();
+    const bool watched = dialed.byPerson && state().followedInRow < mostFollowedInRow;
+    if (watched || !known()) visits.readRules();
+    base::Ref<const api::Pod> object(known());
+    if (!object) { // The API has forgotten the pod, and it still runs.
+        const base::Ref<api::Pod> bare(new api::Pod);
+        bare->meta.ns = record->ns;
+        bare->meta.name = record->name;
+        bare->nodeName = w_.machine(from.machine).spec.name;
+        object = bare;
+    }
+    ServingPod pod(*object, from.machine);
+    pod.address = record->hostNetwork ? w_.machine(from.machine).ip : record->ip;
+    find(ticket)->from = pod.address.text();
+    if (local) find(ticket)->dial.host = pod.address.text();
+    if (watched && dial.port != 0) follow(visit, pod);
+
+    sim::Time at = now();
+    if (!lookUp(visit, pod, at)) return;
+    const std::string address = find(ticket)->result.address;
+    if (dial.kind == DialKind::LookUp) {
+        if (visit.followed != 0) state().lookedUp = {uid, address, visit.followed};
+        return finish(ticket, Fate::Answered, at);
+    }
+    if (visit.followed != 0) ++state().followedInRow;
+    const network::Ip to = network::readIp(address);
+    if (dial.kind == DialKind::Ping) return ping(ticket, pod, to, at);
+    visits.send(std::move(visit), clientOf(pod), from.machine, {to, dial.port}, at);
+}
+
+void Exchanges::follow(Visit& visit, const ServingPod& pod) {
+    const Exchange& exchange = *find(visit.exchange);
+    const ExchangeState::LookedUp& before = state().lookedUp;
+    if (before.uid == exchange.client.uid && before.address == exchange.dial.host &&
+        before.followed == w_.traffic_->followed) {
+        visit.followed = before.followed;
+        visit.leg = 0;
+    } else {
+        step_.visits().followAnew(visit);
+        step_.visits().beginLeg(visit, pod.object.get(), pod.machine, exchange.dial.host);
+    }
+    state().lookedUp = {};
+}
+
+// Returns whether the exchange goes on, and from when. Its result then has the address.
+bool Exchanges::lookUp(Visit& visit, const ServingPod& pod, sim::Time& at) {
+    using Trouble = Visits::NameAnswer::Trouble;
+    Visits visits = step_.visits();
+    Exchange& exchange = *find(visit.exchange);
+    const shell::Dial& dial = exchange.dial;
+    shell::DialResult& result = exchange.result;
+    const bool wantsRecords = dial.kind == DialKind::LookUp && !dial.bytes.empty();
+    const network::Ip chosen = network::readIp(dial.nameServer);
+    const bool asksOutside = chosen == traffic::nodeDnsAddress || traffic::isPublic(chosen);
+    Visits::NameAnswer name{.at = now()};
+    if (!chosen.valid())
+        name = visits.resolve(pod, pod.machine, dial.host);
+    else if (!asksOutside)
+        visits.reachDns(pod, pod.machine, name);
+    const bool answers = name.trouble == Trouble::None || name.trouble == Trouble::Unknown;
+    if (wantsRecords || (answers && name.addresses.empty())) {
+        traffic::Resolver resolver = traffic::resolverOf(*pod.object);
+        if (chosen.valid()) resolver.asksCluster = !asksOutside;
+        result.nameServer = (chosen.valid() ? chosen : resolver.server).text();
+        if (answers)
+            readRecords(w_.traffic_->known->rules, resolver, dial.host,
+                        wantsRecords ? std::string_view(dial.bytes) : "A", result);
+    }
+    if (name.addresses.empty() && !result.records.empty()) {
+        const std::string& last = result.records.back();
+        if (const auto far = network::readIp(last.substr(last.rfind(' ') + 1)); far.valid())
+            name.addresses = {far};
+    }
+    if (!name.addresses.empty()) {
+        name.trouble = Trouble::None;
+        std::swap(name.addresses.front(),
+                  name.addresses[visits.state().rng.below(name.addresses.size())]);
+        result.address = name.addresses.front().text();
+    }
+    visits.tellWhere(visit, name, dial.host);
+    at = name.at;
+    if (wantsRecords ? !result.name.empty() : !name.addresses.empty()) return true;
+    if (visit.followed != 0) ++state().followedInRow;
+    visits.tellEnd(visit, name.trouble == Trouble::Silent ? VisitEnd::TimedOut : VisitEnd::Refused,
+                   name.trouble == Trouble::Silent ? now() + resolverPatience : at);
+    finish(visit.exchange, answers ? Fate::NoSuchName : Fate::NoNameServer,
+           answers ? at : now() + resolverPatience);
+    return false;
+}
+
+// kube-proxy has rules for ports alone, so a Service's address does not answer. A policy that
+// isolates a pod drops a ping, as Calico's and Cilium's do.
+void Exchanges::ping(shell::Ticket ticket, const ServingPod& pod, network::Ip to, sim::Time at) {
+    Visits visits = step_.visits();
+    const traffic::Port icmp{0, "ICMP"};
+    const traffic::Route way = visits.routeOf(clientOf(pod), to, icmp);
+    const WorldDataplane dataplane(w_);
+    const bool passes = way.drawn ? way.drawn->fate == traffic::Fate::Served
+                                  : dataplane.policies().mayCall({pod.object.get(), pod.address},
+                                                                 {nullptr, to}, icmp);
+    const network::MachineId machine = w_.findMachine(
+        way.drawn && way.drawn->pod ? way.drawn->pod->nodeName : dataplane.nodeAt(to));
+    std::optional<sim::Time> back;
+    if (passes && machine.valid()) {
+        if (const auto there = visits.carry(pod.machine, machine, at))
+            back = visits.carry(machine, pod.machine, *there);
+    } else if (passes && !way.service && traffic::isPublic(to) && w_.plugged(pod.machine)) {
+        back = at + traffic::internetRoundTrip;
+    }
+    finish(ticket, back ? Fate::Answered : Fate::TimedOut,
+           back.value_or(now() + find(ticket)->dial.patience));
+}
+
+base::Status Exchanges::connect(const ConnectToPod& act) {
+    using Way = ConnectToPod::Way;
+    const bool toPod = act.way == Way::PortForward || (act.way == Way::Proxy && act.to.empty());
+    const PodPlace place = toPod ? findPod(w_, act.ns, act.pod) : PodPlace();
+    if (toPod && !place.record) return hands().refuseTarget(act.ns, act.pod, {});
+    if (!toPod)
+        if (base::Status known = checkAim(act.to); !known) return known;
+    const auto port = static_cast<std::uint16_t>(std::clamp<std::int32_t>(act.port, 0, UINT16_MAX));
+    Visit visit = open(
+        {.personTicket = act.ticket,
+         .dial = {.host = act.to, .port = port, .bytes = act.bytes, .patience = patienceOfPerson}});
+    const shell::Ticket ticket = visit.exchange;
+    if (act.way == Way::PortForward) {
+        if (!w_.machine(place.machine).on)
+            finish(ticket, Fate::TimedOut, now() + patienceOfPerson);
+        else if (!overLoopback(ticket, place.machine, *place.record))
+            finish(ticket, Fate::Refused, now());
+        return {};
+    }
+    step_.visits().begin();
+    step_.visits().readRules();
+    if (act.way == Way::Outside) {
+        fromOutside(std::move(visit), act);
+    } else if (toPod) {
+        fromApiServer(std::move(visit),
+                      place.record->hostNetwork ? w_.machine(place.machine).ip : place.record->ip,
+                      port != 0 ? port : 80);
+    } else if (const auto service = step_.visits().destinationOf(act.to, {0}, port)) {
+        fromApiServer(std::move(visit), service->address, service->port);
+    } else {
+        finish(ticket, Fate::NoSuchName, now());
+    }
+    return {};
+}
+
+void Exchanges::fromApiServer(Visit&& visit, network::Ip to, std::int32_t port) {
+    const network::ProcessId server = w_.anyApiServer();
+    if (!server.valid() || !to.valid()) return finish(visit.exchange, Fate::Refused, now());
+    const network::MachineId from = visit.entry = w_.process(server).machine;
+    const World::Machine& machine = w_.machine(from);
+    find(visit.exchange)->from = machine.ip.text();
+    find(visit.exchange)->result.address = to.text();
+    step_.visits().send(std::move(visit), {nullptr, machine.spec.name, machine.ip}, from,
+                        {to, port}, now());
+}
+
+void Exchanges::fromOutside(Visit&& visit, const ConnectToPod& act) {
+    Exchange& exchange = *find(visit.exchange);
+    std::optional<shell::http::Request> request = shell::http::readRequest(act.bytes);
+    // A browser asks for the icon by itself, and that would push the page off the canvas.
+    if (!request || request->target != "/favicon.ico") step_.visits().followAnew(visit);
+    std::string to = act.to;
+    if (const VisitAim aim = *readAim(to); aim.kind == VisitAim::Kind::Ingress && request) {
+        // The browser has dialled 127.0.0.1, and means the host of the Ingress.
+        shell::http::setHeader(request->headers, "Host", aim.first);
+        exchange.dial.bytes = shell::http::spell(*request);
+        to = "ingress/" + aim.first + request->path();
+        Exchange passed = exchange;
+        const bool answered = passIngress(passed).empty();
+        if (answered || w_.traffic_->known->ingress.service.empty()) exchange = std::move(passed);
+        if (answered) finish(visit.exchange, Fate::Answered, now());
+    }
+    step_.visits().enter(std::move(visit), to, exchange.dial.port);
+}
+
+} // namespace maqueta::cluster

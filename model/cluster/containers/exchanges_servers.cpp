@@ -1,0 +1,198 @@
+// This file says who answers an exchange at its end: a program, a page that stands in for one, an
+// Ingress controller, the API, or the internet.
+#include "cluster/containers/exchanges.h"
+#include "cluster/load/visits.h"
+#include "cluster/load/world_dataplane.h"
+#include "images/catalogue.h"
+
+namespace maqueta::cluster {
+namespace {
+
+constexpr sim::Duration loopbackTime = sim::microseconds(50);
+
+// What is not HTTP gets no bytes back.
+std::string answerTo(std::string_view bytes, const shell::http::Response& page) {
+    const auto request = shell::http::readRequest(bytes);
+    return request ? shell::http::spell(page, request->method != "HEAD") : std::string();
+}
+
+shell::http::Response pageOfInternet(std::string_view host) {
+    return {200,
+            {{"Content-Type", "text/html"}, {"Server", std::string(shell::http::internetServer)}},
+            "<!DOCTYPE html>\n<html>\n<head><title>" + shell::http::escapeHtml(host) +
+                "</title></head>\n<body>\n<p>Your request has left the cluster. The model has no "
+                "internet, so this page stands in for the real one.</p>\n</body>\n</html>\n"};
+}
+
+std::string_view hostOf(const shell::http::Request& request) {
+    const std::string_view host = shell::http::header(request.headers, "Host");
+    return host.substr(0, host.find(':'));
+}
+
+bool servesIngresses(const traffic::Known& known, const VisitedPod& visited) {
+    const traffic::Service* service = known.rules.find(known.ingress.ns, known.ingress.service);
+    if (!service) return false;
+    for (const traffic::ServicePort& port : service->ports)
+        for (const traffic::Backend& backend : port.backends)
+            if (backend.port == visited.port &&
+                service->endpoints[backend.endpoint].target == visited.pod->target)
+                return true;
+    return false;
+}
+
+// The model's paths capture nothing, so "$1" and its like stand for no text.
+std::string withoutCaptures(std::string path) {
+    for (std::size_t at = 0; (at = path.find('$', at)) != path.npos;) path.erase(at, 2);
+    return path.starts_with('/') ? path : '/' + path;
+}
+
+} // namespace
+
+std::string gatewayError(int status) {
+    const std::string title = std::to_string(status) + ' ' +
+                              std::string(status == 503 ? "Service Temporarily Unavailable"
+                                                        : shell::http::reasonOf(status));
+    return shell::http::spell(shell::http::Response{
+        status,
+        {{"Content-Type", "text/html"}},
+        "<html>\r\n<head><title>" + title + "</title></head>\r\n<body>\r\n<center><h1>" + title +
+            "</h1></center>\r\n<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n"});
+}
+
+// Returns false when nobody listens.
+bool Exchanges::overLoopback(shell::Ticket ticket, network::MachineId machine,
+                             const node::PodRecord& record) {
+    Exchange& exchange = *find(ticket);
+    const shell::Dial& dial = exchange.dial;
+    exchange.result.address = exchange.from = "127.0.0.1";
+    if (dial.kind != shell::Dial::Kind::Ping) {
+        const store::Root root = w_.storeRoot();
+        const auto* entry = root.table.find(api::keyOf(api::Kind::Pod, record.ns, record.name));
+        const api::Pod forgotten;
+        const node::ContainerRecord* server = WorldDataplane(w_).listener(
+            entry ? api::objectAs<api::Pod>(*entry->value) : forgotten, machine, &record,
+            tcpPort(dial.port), WorldDataplane::Dialled::Loopback);
+        if (!server) return false;
+        if (deliver(ticket, machine, record, dial.port, true)) return true;
+        exchange.result.bytes =
+            answerTo(dial.bytes, images::standInPage(record.name, server->image));
+    }
+    const bool waits = dial.kind == shell::Dial::Kind::Exchange;
+    finish(ticket, Fate::Answered,
+           now() + loopbackTime + (waits ? latenessOf(record, now()) : sim::Duration()));
+    return true;
+}
+
+// Returns false when there is nothing to deliver, or no program has the port.
+bool Exchanges::deliver(shell::Ticket ticket, network::MachineId machine,
+                        const node::PodRecord& record, std::uint16_t port, bool fromLoopback) {
+    Exchange& exchange = *find(ticket);
+    const shell::Sandbox* inside = w_.runtime(machine).sandboxOf(record);
+    if (exchange.dial.kind != shell::Dial::Kind::Exchange || !inside ||
+        !inside->listener(port, fromLoopback))
+        return false;
+    exchange.server = {{machine, record.inside}, record.uid};
+    const SandboxPlace place = exchange.server;
+    if (step_.sandboxes().edit(place).deliver(
+            {ticket, exchange.from, port, std::move(exchange.dial.bytes)}, fromLoopback))
+        step_.sandboxes().wake(place);
+    else // Too many wait for it already.
+        replied(place, {ticket, std::nullopt});
+    return true;
+}
+
+void Exchanges::atServer(Visit&& visit, const node::PodRecord& record,
+                         const node::ContainerRecord& server) {
+    Visits visits = step_.visits();
+    const shell::Ticket ticket = visit.exchange;
+    Exchange* exchange = find(ticket);
+    if (!exchange) return;
+    const VisitedPod pod = visit.pods.back();
+    visit.seeksServer = false;
+    if (exchange->dial.kind == shell::Dial::Kind::Connect) return visits.answer(std::move(visit));
+    // A visitor's address is lost on the way in, as kube-proxy masquerades it.
+    if (exchange->from.empty()) exchange->from = w_.machine(visit.entry).ip.text();
+    if (!exchange->toIngress && servesIngresses(*w_.traffic_->known, pod)) {
+        visit.passesTo = passIngress(*exchange);
+        if (visit.passesTo.empty()) return visits.answer(std::move(visit));
+        exchange->from = pod.pod->address.text();
+        exchange->asksOthers = visit.seeksServer = true;
+        return visits.worked(std::move(visit));
+    }
+    exchange->waiting = visit;
+    if (deliver(ticket, pod.machine, record, static_cast<std::uint16_t>(pod.port), false)) return;
+    exchange->waiting.reset();
+    exchange->asksOthers = exchange->asksOthers || !pod.pod->calls.empty();
+    exchange->result.bytes =
+        answerTo(exchange->dial.bytes, images::standInPage(record.name, server.image));
+    if (const std::optional<sim::Time> done = visits.workOff(visit, record, server))
+        return visits.wait(std::move(visit), Visit::Stage::Works, *done);
+    visits.giveUp(std::move(visit));
+}
+
+void Exchanges::beyondPods(Visit&& visit) {
+    const shell::Ticket ticket = visit.exchange;
+    Exchange* exchange = find(ticket);
+    if (!exchange) return;
+    const bool toApi = isApiService(visit.serviceNs, visit.service);
+    visit.seeksServer = false;
+    exchange->waiting = std::move(visit);
+    const shell::Dial& dial = exchange->dial;
+    if (toApi && dial.kind == shell::Dial::Kind::Exchange) return askApi(ticket, *exchange);
+    const auto request = shell::http::readRequest(dial.bytes);
+    replied({}, {ticket, answerTo(dial.bytes, pageOfInternet(request ? hostOf(*request) : ""))});
+}
+
+void Exchanges::replied(SandboxPlace at, const shell::effect::Replied& replied) {
+    Exchange* exchange = find(replied.ticket);
+    if (!exchange) return;
+    const base::Text uid = std::exchange(exchange->server, {}).uid;
+    const node::PodRecord* record = uid.empty() ? nullptr : w_.runtime(at.machine).find(uid);
+    const sim::Time done = now() + (record ? latenessOf(*record, now()) : sim::Duration());
+    exchange->result.bytes = replied.bytes.value_or("");
+    if (!exchange->waiting)
+        return finish(replied.ticket, replied.bytes ? Fate::Answered : Fate::Reset,
+                      done + loopbackTime);
+    Visits visits = step_.visits();
+    Visit visit = *std::exchange(exchange->waiting, std::nullopt);
+    if (!replied.bytes) return visits.end(visit, VisitEnd::Refused, now());
+    if (uid.empty()) {
+        visits.tellAnswer(visit, now());
+        return visits.end(visit, VisitEnd::Answered, now());
+    }
+    exchange->asksOthers = exchange->asksOthers || !visit.pods.back().pod->calls.empty();
+    visits.wait(std::move(visit), Visit::Stage::Works, done);
+}
+
+std::string Exchanges::passIngress(Exchange& exchange) const {
+    exchange.toIngress = true;
+    const auto refuse = [&](int status) {
+        exchange.result.bytes = gatewayError(status);
+        return std::string();
+    };
+    std::optional<shell::http::Request> request = shell::http::readRequest(exchange.dial.bytes);
+    if (!request) return refuse(400);
+    const traffic::Rules& rules = w_.traffic_->known->rules;
+    const std::string host(hostOf(*request));
+    const traffic::HttpBackend backend =
+        traffic::backendFor(w_.traffic_->objects, rules, host, request->path());
+    if (backend.service.empty()) return refuse(404);
+    const traffic::Service* service = rules.find(backend.ns, backend.service);
+    const traffic::ServicePort* port = service ? service->port(backend.port, "TCP") : nullptr;
+    const auto ready = [&](const traffic::Backend& one) {
+        return service->endpoints[one.endpoint].ready;
+    };
+    if (!port || std::ranges::none_of(port->backends, ready)) return refuse(503);
+    if (std::string& target = request->target; !backend.rewrite.empty())
+        target.replace(0, target.find('?'), withoutCaptures(backend.rewrite.str()));
+    if (!exchange.from.empty())
+        for (const char* name : {"X-Real-IP", "X-Forwarded-For"})
+            shell::http::setHeader(request->headers, name, exchange.from);
+    shell::http::setHeader(request->headers, "X-Forwarded-Host", host);
+    shell::http::setHeader(request->headers, "X-Forwarded-Proto",
+                           exchange.dial.tls ? "https" : "http");
+    exchange.dial.bytes = shell::http::spell(*request);
+    return callTo(*service, backend.port);
+}
+
+} // namespace maqueta::cluster

@@ -1,0 +1,255 @@
+// These programs ask for a name: nslookup, dig and host ask DNS alone, and getent asks as any
+// program does.
+#include "shell/applets/options.h"
+#include "shell/applets/words.h"
+#include "shell/net/call.h"
+#include "shell/net/programs.h"
+
+namespace maqueta::shell::net {
+namespace {
+
+struct DnsRecord {
+    std::string name, type, value;
+
+    // Returns the value as a zone file has it.
+    std::string data() const {
+        return type == "A" ? value : (type == "SRV" ? "0 100 " : "") + value + '.';
+    }
+};
+
+std::string inCapitals(std::string word) {
+    std::ranges::transform(word, word.begin(), tools::upperCase);
+    return word;
+}
+
+bool isRecordType(const std::string& word) {
+    constexpr std::string_view types[] = {"A",  "AAAA", "ANY", "CNAME", "MX",
+                                          "NS", "PTR",  "SOA", "SRV",   "TXT"};
+    return std::ranges::count(types, inCapitals(word)) > 0;
+}
+
+std::string reverseName(std::string_view address) {
+    std::string name = "in-addr.arpa.";
+    for (const std::string_view part : tools::split(address, '.'))
+        name.insert(0, std::string(part) + '.');
+    return name;
+}
+
+class NameTool final : public Copyable<NameTool> {
+public:
+    Next step(System& system) override {
+        if (name_.empty())
+            if (const std::optional<int> status = begin(system)) return Next::exit(*status);
+        if (call_.advance(system) != Call::Progress::Ended) return call_.wait();
+        for (const std::string& line : call_.result.records) {
+            const std::size_t type = line.find(' ') + 1, value = line.find(' ', type) + 1;
+            records_.push_back({line.substr(0, type - 1), line.substr(type, value - type - 1),
+                                line.substr(value)});
+        }
+        if (tool_ == "getent") return Next::exit(getent(system));
+        // The documentation of Kubernetes keeps to this old version, which words it all otherwise.
+        if (tool_ == "nslookup" && system.image().find("busybox:1.28") != std::string_view::npos)
+            return Next::exit(oldNslookup(system));
+        if (call_.result.fate == DialResult::Fate::NoNameServer) {
+            system.out(";; connection timed out; no servers could be reached\n\n");
+            return Next::exit(tool_ == "dig" ? 9 : 1);
+        }
+        return Next::exit(tool_ == "dig"    ? dig(system)
+                          : tool_ == "host" ? host(system)
+                                            : nslookup(system));
+    }
+
+private:
+    // Returns a status when the program ends here.
+    std::optional<int> begin(System& system) {
+        tool_ = baseName(system.args()[0]);
+        if (const std::optional<int> status =
+                tool_ == "getent" ? readDatabase(system) : readWords(system))
+            return status;
+        if (name_.empty()) return system.unknown(tool_ + " without a name");
+        if (isAddress(name_) && (tool_ != "dig" || type_ == "PTR")) type_ = "PTR";
+        if (type_ == "ANY") type_ = "A";
+        const bool searches = tool_ != "dig" || has("+search") || name_.ends_with('.');
+        asked_ = type_ == "PTR" && isAddress(name_) ? reverseName(name_)
+                 : searches                         ? name_
+                                                    : name_ + '.';
+        call_ = Call(
+            {.kind = Dial::Kind::LookUp, .host = asked_, .bytes = type_, .nameServer = server_});
+        return std::nullopt;
+    }
+
+    std::optional<int> readDatabase(System& system) {
+        constexpr int notFound = 2;
+        const Words& args = system.args();
+        const std::string database = args.size() > 1 ? args[1] : "",
+                          key = args.size() > 2 ? args[2] : "";
+        if (database == "passwd" || database == "group") {
+            const std::string file = '\n' + *system.files().read("/etc/" + database);
+            std::size_t at = file.find('\n' + key + ':');
+            if (wholeNumber(key) && (at = file.find(":x:" + key + ':')) != file.npos)
+                at = file.rfind('\n', at);
+            if (!key.empty() && at == file.npos) return notFound;
+            system.out(key.empty() ? file.substr(1)
+                                   : file.substr(at + 1, file.find('\n', at + 1) - at));
+            return 0;
+        }
+        if (database != "hosts" && !database.starts_with("ahosts"))
+            return system.unknown("getent " + database);
+        name_ = key;
+        const Words line = key.empty() ? Words() : lineInHosts(system, key);
+        if (line.empty()) return std::nullopt;
+        std::string out = tools::padRight(line[0], 15);
+        for (std::size_t i = 1; i < line.size(); ++i) out += ' ' + line[i];
+        system.out(out + '\n');
+        return 0;
+    }
+
+    std::optional<int> readWords(System& system) {
+        const Words& args = system.args();
+        for (std::size_t i = 1; i < args.size(); ++i) {
+            const std::string& word = args[i];
+            const std::string option = word.substr(0, word.find('='));
+            if (option == "-type" || option == "-query" || option == "-q" ||
+                option == "-querytype" || option == "-t") {
+                type_ = inCapitals(option != word      ? word.substr(option.size() + 1)
+                                   : ++i < args.size() ? args[i]
+                                                       : "A");
+            } else if (word == "-x") {
+                type_ = "PTR";
+            } else if (word.starts_with('+') || word == "-4" || option == "-timeout" ||
+                       option == "-retry" || word == "-debug") {
+                flags_.push_back(word);
+            } else if (word.starts_with('-')) {
+                return system.unknown(tool_ + ' ' + word);
+            } else if (tool_ == "dig" && isRecordType(word)) {
+                type_ = inCapitals(word);
+            } else if (word.starts_with('@') || (!name_.empty() && tool_ != "dig")) {
+                server_ = word.substr(word.starts_with('@') ? 1 : 0);
+            } else if (name_.empty()) {
+                name_ = word;
+            }
+        }
+        if (!isRecordType(type_)) return system.fail("invalid query type \"" + type_ + '"');
+        return std::nullopt;
+    }
+
+    bool has(std::string_view flag) const { return std::ranges::count(flags_, flag) > 0; }
+    std::string missing() const {
+        return asked_.ends_with('.') && !name_.ends_with('.') ? asked_.substr(0, asked_.size() - 1)
+                                                              : name_;
+    }
+
+    int getent(System& system) const {
+        int status = 2;
+        for (const DnsRecord& record : records_) {
+            if (record.type == "CNAME") continue;
+            system.out(record.type == "A"
+                           ? tools::padRight(record.value, 15) + ' ' + record.name + '\n'
+                           : tools::padRight(name_, 15) + ' ' + record.value + '\n');
+            status = 0;
+        }
+        return status;
+    }
+
+    int oldNslookup(System& system) const {
+        const std::string& server = call_.result.nameServer;
+        const bool ofCluster =
+            server == "10.96.0.10" && call_.result.fate != DialResult::Fate::NoNameServer;
+        system.out("Server:    " + server + "\nAddress 1: " + server +
+                   (ofCluster ? " kube-dns.kube-system.svc.cluster.local" : "") + "\n\n");
+        std::string out;
+        int count = 0;
+        for (const DnsRecord& record : records_) {
+            if (record.type == "CNAME") continue;
+            out += "Address " + std::to_string(++count) + ": " +
+                   (record.type == "PTR"   ? name_ + ' ' + record.value
+                    : records_.size() == 1 ? record.value + ' ' + record.name
+                                           : record.value) +
+                   '\n';
+        }
+        if (count == 0) return system.fail("can't resolve '" + name_ + "'");
+        system.out("Name:      " + name_ + '\n' + out);
+        return 0;
+    }
+
+    int nslookup(System& system) const {
+        // An image that has dig has the nslookup of BIND, too.
+        const bool bind =
+            system.userland() == Userland::Gnu || system.which("dig", "/usr/bin:/bin");
+        const std::string& server = call_.result.nameServer;
+        std::string out =
+            "Server:\t\t" + server + "\nAddress:\t" + server + (bind ? '#' : ':') + "53\n\n";
+        for (const DnsRecord& record : records_) {
+            const std::string data = record.data();
+            out += record.type == "A" ? "Name:\t" + record.name + "\nAddress: " + data
+                                      : record.name + '\t' +
+                                            (record.type == "SRV"   ? "service"
+                                             : record.type == "PTR" ? "name"
+                                                                    : "canonical name") +
+                                            " = " + data.substr(0, data.size() - (bind ? 0 : 1));
+            out += '\n';
+        }
+        if (!call_.answered())
+            out += "** server can't find " + missing() + ": NXDOMAIN\n";
+        else if (records_.empty())
+            out += "*** Can't find " + name_ + ": No answer\n";
+        system.out(out + '\n');
+        return call_.answered() ? 0 : 1;
+    }
+
+    int host(System& system) const {
+        for (const DnsRecord& record : records_)
+            system.out(record.name +
+                       (record.type == "A"     ? " has address "
+                        : record.type == "SRV" ? " has SRV record "
+                        : record.type == "PTR" ? " domain name pointer "
+                                               : " is an alias for ") +
+                       record.data() + '\n');
+        if (!call_.answered())
+            system.out("Host " + missing() + " not found: 3(NXDOMAIN)\n");
+        else if (records_.empty())
+            system.out(call_.result.name + " has no " + type_ + " record\n");
+        return call_.answered() ? 0 : 1;
+    }
+
+    int dig(System& system) const {
+        std::string answers, line;
+        for (const DnsRecord& record : records_)
+            answers += (has("+short") ? "" : record.name + ".\t30\tIN\t" + record.type + '\t') +
+                       record.data() + '\n';
+        if (has("+short") || has("+noall")) {
+            system.out(has("+short") || has("+answer") ? answers : "");
+            return 0;
+        }
+        for (std::size_t i = 1; i < system.args().size(); ++i) line += ' ' + system.args()[i];
+        const std::string& server = call_.result.nameServer;
+        system.out("\n; <<>> DiG 9.18 <<>>" + line +
+                   "\n;; global options: +cmd\n;; Got answer:\n"
+                   ";; ->>HEADER<<- opcode: QUERY, status: " +
+                   (call_.answered() ? "NOERROR" : "NXDOMAIN") +
+                   ", id: " + std::to_string(system.random() % UINT16_MAX) +
+                   "\n;; flags: qr aa rd; QUERY: 1, ANSWER: " + std::to_string(records_.size()) +
+                   ", AUTHORITY: 0, ADDITIONAL: 0\n\n;; QUESTION SECTION:\n;" +
+                   (call_.answered() ? call_.result.name + '.' : asked_) + "\tIN\t" + type_ +
+                   "\n\n" + (answers.empty() ? "" : ";; ANSWER SECTION:\n" + answers + '\n') +
+                   ";; Query time: 0 msec\n;; SERVER: " + server + "#53(" + server + ") (UDP)\n\n");
+        return 0;
+    }
+
+    std::string tool_;
+    std::string name_;  // The person wrote this.
+    std::string asked_; // DNS gets this.
+    std::string type_ = "A";
+    std::string server_;
+    Words flags_;
+    Call call_;
+    std::vector<DnsRecord> records_;
+};
+
+} // namespace
+
+std::unique_ptr<Program> nameTool() {
+    return started<NameTool>();
+}
+
+} // namespace maqueta::shell::net

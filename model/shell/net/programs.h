@@ -1,0 +1,18 @@
+// The files of this folder make these programs, and rows.cpp gives them their names.
+#pragma once
+
+#include "shell/process/program.h"
+
+namespace maqueta::shell::net {
+
+std::unique_ptr<Program> wget();
+std::unique_ptr<Program> curl();
+std::unique_ptr<Program> netcat();   // It is also telnet.
+std::unique_ptr<Program> nameTool(); // It is nslookup, dig, host or getent.
+std::unique_ptr<Program> ping();
+std::unique_ptr<Program> httpd();
+int netstat(System& system); // It is also ss.
+int ip(System& system);
+int ifconfig(System& system);
+
+} // namespace maqueta::shell::net
