@@ -31,9 +31,11 @@ bool isRaw(const Object& object) {
     }
 }
 
-// What every namespace has draws nothing, so the names of pods do not depend on when it is made.
+// What every namespace has draws nothing, nor do the endpoints of the API. So the names of pods do
+// not depend on when these are made.
 std::string uidFor(const Object& object, const RequestContext& context) {
-    if (!authentication::isInEveryNamespace(object.kind, object.meta.name))
+    const bool ofApi = object.kind == Kind::Endpoints && object.meta.name == "kubernetes";
+    if (!ofApi && !authentication::isInEveryNamespace(object.kind, object.meta.name))
         return newUid(*context.rng);
     sim::Rng own(base::hashBytes(object.key(), static_cast<std::uint64_t>(context.now.ns)));
     return newUid(own);

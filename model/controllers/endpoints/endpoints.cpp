@@ -18,6 +18,9 @@ using api::Pod;
 using api::Versioned;
 using base::Json;
 
+constexpr const char* apiServerPrefix = "kube-apiserver-";
+constexpr const char* skipMirrorLabel = "endpointslice.kubernetes.io/skip-mirror";
+
 // Only what an endpoint shows of its pod. A pod without an address has no endpoint.
 bool mattersToServices(const Versioned& before, const Versioned& now) {
     const auto hasAddress = [](const Versioned& pod) {
@@ -109,12 +112,32 @@ Json endpointsContent(const Seen& seen, const api::Object& service) {
     return content;
 }
 
+bool isServiceOfApi(const Key& key) {
+    return key.ns == "default" && key.name == "kubernetes";
+}
+
+// Real API servers enter themselves (pkg/controlplane/reconcilers). Their mirror pods tell the
+// same.
+Json apiEndpointsContent(const Seen& seen) {
+    Json addresses = Json::array();
+    seen.forEachWithPrefix(Kind::Pod, api::names::systemNamespace, apiServerPrefix,
+                           [&](const api::Object& object) {
+                               const Pod& pod = api::objectAs<Pod>(object);
+                               if (pod.ready())
+                                   addresses.push_back({{"ip", pod.status.podIp.view()}});
+                           });
+    if (addresses.empty()) return Json::object();
+    const Json port = {{"name", "https"}, {"port", 6443}, {"protocol", "TCP"}};
+    return {{"subsets", Json::array({{{"addresses", addresses}, {"ports", Json::array({port})}}})}};
+}
+
 // Creates the Endpoints of a Service, or changes those that are there.
 Outcome putEndpoints(Sync& sync, const api::Object& service, const Versioned& there) {
     // The content has an address for each pod, so it is not built again when the answer has come.
     Json content;
     if (sync.live()) {
-        content = endpointsContent(sync.seen(), service);
+        content = isServiceOfApi(sync.key()) ? apiEndpointsContent(sync.seen())
+                                             : endpointsContent(sync.seen(), service);
         if (there && (there->rest ? content == there->rest->value : content.empty()))
             return Outcome::Done;
     }
@@ -126,6 +149,7 @@ Outcome putEndpoints(Sync& sync, const api::Object& service, const Versioned& th
         wanted->meta.ns = service.meta.ns;
         wanted->meta.name = service.meta.name;
         wanted->meta.labels = service.meta.labels;
+        if (isServiceOfApi(sync.key())) wanted->meta.labels = {{skipMirrorLabel, "true"}};
         return createRequest(wanted);
     });
     if (!answer) return Outcome::Waiting;
@@ -143,7 +167,7 @@ Json mirrored(const api::EndpointAddress& address, bool ready) {
 
 bool mirrors(const Versioned& endpoints, const Versioned& service) {
     if (!endpoints || !service || !api::readService(*service.object).selector.empty()) return false;
-    const Text* skip = endpoints->meta.labels.find("endpointslice.kubernetes.io/skip-mirror");
+    const Text* skip = endpoints->meta.labels.find(skipMirrorLabel);
     return (!skip || *skip != "true") &&
            !endpoints->meta.annotations.contains("control-plane.alpha.kubernetes.io/leader");
 }
@@ -152,6 +176,10 @@ bool mirrors(const Versioned& endpoints, const Versioned& service) {
 
 void onChangeForEndpoints(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     onChangeForServices(step, Loop::Endpoints, kind, before, now);
+    if (kind != Kind::Pod) return;
+    const api::ObjectMeta& meta = (now ? now : before)->meta;
+    if (meta.name.view().starts_with(apiServerPrefix))
+        step.add(Loop::Endpoints, {"default", "kubernetes"});
 }
 
 void onChangeForSlices(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
@@ -175,7 +203,8 @@ Outcome reconcileEndpoints(Sync& sync) {
         if (!answer) return Outcome::Waiting;
         return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
     }
-    if (api::readService(*service.object).selector.empty()) return Outcome::Done;
+    if (api::readService(*service.object).selector.empty() && !isServiceOfApi(key))
+        return Outcome::Done;
     return putEndpoints(sync, *service.object, there);
 }
 

@@ -1,0 +1,21 @@
+// A pod that dials the Service `kubernetes` is answered by an API server of the model.
+#pragma once
+
+#include "cluster/world.h"
+
+namespace maqueta::cluster {
+
+// The Service leads to the first server that is ready. When none is, it leads to any.
+inline network::ProcessId readyApiServer(const World& world) {
+    for (std::uint32_t i = 0; i < world.machineCount(); ++i) {
+        const World::Machine& machine = world.machine({i});
+        if (machine.spec.role != Role::ControlPlane || !machine.exists || !world.plugged({i}))
+            continue;
+        const network::ProcessId id = world.findProcess({i}, ProcessKind::ApiServer);
+        const World::Process& server = world.process(id);
+        if (server.running && !server.paused && world.apiServer(server).ready()) return id;
+    }
+    return world.anyApiServer();
+}
+
+} // namespace maqueta::cluster
