@@ -160,12 +160,16 @@ void Visits::tellWhere(const Visit& visit, const NameAnswer& name, std::string_v
         leg->dnsNode = name.server->nodeName.str();
     }
     if (!name.addresses.empty()) leg->address = name.addresses.front().text();
+    const bool ofService =
+        !name.addresses.empty() && w_.traffic_->known->rules.at(name.addresses.front());
     switch (name.trouble) {
     case NameTrouble::None:
         return plan(visit, Question::Where, true,
                     {name.asked ? MAQUETA_TEXT("Interventions", "DNS says {address}")
                                 : MAQUETA_TEXT("Interventions", "{address} is an address already"),
-                     {{"how", name.asked ? "name" : "address"}}},
+                     {{"how", !ofService   ? "direct"
+                              : name.asked ? "name"
+                                           : "address"}}},
                     at);
     case NameTrouble::Unknown:
         return plan(visit, Question::Where, false,
@@ -222,7 +226,7 @@ void Visits::tellWhich(const Visit& visit, const traffic::Route& way, const traf
     if (!chosen->pod && isApiService(leg->serviceNs, leg->service))
         return plan(visit, Question::Which, true,
                     {MAQUETA_TEXT("Interventions", "the API server at {address}"),
-                     {{"how", "api"}, {"address", leg->toAddress}}},
+                     {{"address", leg->toAddress}}},
                     at);
     if (!chosen->pod)
         return plan(visit, Question::Which, true,
@@ -240,11 +244,13 @@ void Visits::tellWhich(const Visit& visit, const traffic::Route& way, const traf
     const auto all = static_cast<std::int64_t>(way.among);
     base::SentenceFields facts = {
         {"pod", leg->toPod}, {"to", leg->toNode}, {"count", numberText(all)}};
-    if (!way.service || way.service->headless())
+    if (!way.service || way.service->headless()) {
+        facts.emplace_back("how", "direct");
         return plan(visit, Question::Which, true,
                     {MAQUETA_TEXT("Interventions", "the address is that of {pod} itself"),
                      std::move(facts)},
                     at);
+    }
     plan(visit, Question::Which, true,
          {all == 1 ? MAQUETA_TEXT("Interventions", "the one on {to}, no other is ready")
                    : MAQUETA_TEXT("Interventions", "the one on {to}, of {count} that are ready"),

@@ -142,6 +142,14 @@ bool answersBadly(const Beat& b) {
 inline bool fromOutside(const Beat& b) {
     return answersWell<1>(b) && b.get(field::how) == "outside";
 }
+template <int question>
+bool passesNoService(const Beat& b) {
+    return answersWell<question>(b) && b.get(field::how) == "direct";
+}
+template <int question>
+bool endsAtNoPod(const Beat& b) {
+    return answersWell<question>(b) && b.get(field::workload).empty();
+}
 inline bool isFenced(const Beat& b) {
     return answersWell<3>(b) && !b.get(field::policy).empty();
 }
