@@ -25,6 +25,7 @@ public:
     void beyondPods(Visit&& visit);
     void lost(const Visit& visit);
     void ended(const Visit& visit, VisitEnd how, sim::Time at);
+    void apiAnswered(const api::ReplyMessage& reply); // This is in api_calls.cpp.
 
 private:
     using Fate = shell::DialResult::Fate;

@@ -253,10 +253,10 @@ void Exchanges::fromOutside(Visit&& visit, const ConnectToPod& act) {
         shell::http::setHeader(request->headers, "Host", aim.first);
         exchange.dial.bytes = shell::http::spell(*request);
         to = "ingress/" + aim.first + request->path();
-        Exchange passed = exchange;
-        const bool answered = passIngress(passed).empty();
-        if (answered || w_.traffic_->known->ingress.service.empty()) exchange = std::move(passed);
-        if (answered) finish(visit.exchange, Fate::Answered, now());
+        const bool meetsController = !w_.traffic_->known->ingress.service.empty() &&
+                                     step_.visits().destinationOf(to, {0}, 0);
+        if (!meetsController && passIngress(exchange).empty())
+            finish(visit.exchange, Fate::Answered, now());
     }
     step_.visits().enter(std::move(visit), to, exchange.dial.port);
 }
