@@ -2,7 +2,7 @@
 // finds the part and its outbox by process.
 #pragma once
 
-#include "cluster/containers/sandboxes.h"
+#include "cluster/containers/exchanges.h"
 #include "cluster/machines/supervisor.h"
 #include "cluster/trace/reporter.h"
 #include "cluster/transport/carrier.h"
@@ -71,6 +71,9 @@ public:
     sim::Time now() const override { return step_.localNow(self_); }
     void sendToClient(network::ProcessId client, api::ToClient message,
                       sim::Duration after) override {
+        // The server is its own client when it works for a pod (containers/api_calls.cpp).
+        if (client == self_)
+            return step_.exchanges().apiAnswered(std::get<api::ReplyMessage>(message));
         std::visit(
             [&](auto& m) {
                 step_.carrier().sendAsServer(self_, client, Body(std::move(m)), after);

@@ -135,8 +135,9 @@ private Q_SLOTS:
         Json json = Json::parse(*platform::readFile(tests::documentPath("diverging.maqueta")));
         QCOMPARE(json["version"].get<int>(), 2);
         json["model"] = cluster::modelNumber();
+        json["settings"]["kubelet.readsCommands"] = 0; // Its database has no password.
         document::Document document = readBack(json);
-        auto replayed = document::replay(document, {});
+        auto replayed = document::replay(document, tests::configurationOf(document));
         QVERIFY(replayed->diverged);
         replayed->history.advance(document.cursor + sim::seconds(1));
         QCOMPARE(tests::shown(replayed->history).dump(), tests::expectedOf("class").dump());

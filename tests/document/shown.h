@@ -2,6 +2,7 @@
 // has it.
 #pragma once
 
+#include "cluster/defaults.h"
 #include "document/replay.h"
 #include "manifest/cluster_objects.h"
 #include "test_program.h"
@@ -22,10 +23,16 @@ inline base::Json expectedOf(const std::string& name) {
     return base::Json::parse(file.readAll().toStdString());
 }
 
-inline history::History opened(const document::Document& document,
-                               const cluster::Configuration& configuration = {}) {
-    document::Document copy = document;
-    return document::replay(copy, configuration)->history;
+inline cluster::Configuration configurationOf(const document::Document& document) {
+    return *cluster::configured(document.settings.values);
+}
+
+inline history::History opened(document::Document document,
+                               const cluster::Configuration& configuration) {
+    return document::replay(document, configuration)->history;
+}
+inline history::History opened(const document::Document& document) {
+    return opened(document, configurationOf(document));
 }
 
 inline base::Json shown(const history::History& history) {

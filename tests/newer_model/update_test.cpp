@@ -26,7 +26,7 @@ private Q_SLOTS:
         QVERIFY2(document.ok(), document ? "" : document.error().text().c_str());
         QVERIFY(document->journal.begin());
 
-        cluster::Configuration changed;
+        cluster::Configuration changed = tests::configurationOf(*document);
         changed.machines.diskSync = sim::milliseconds(4);
         changed.machines.bootOthers = sim::milliseconds(1800);
         history::History history = tests::opened(*document, changed);
@@ -53,7 +53,7 @@ private Q_SLOTS:
         // It is saved again and opened again before it goes on.
         auto again = document::fromText(document::toText(document::kept(*document, history)), "");
         QVERIFY(again.ok());
-        auto replayed = document::replay(*again, {});
+        auto replayed = document::replay(*again, tests::configurationOf(*again));
         QVERIFY(!replayed->diverged);
         // Processes start anew, and that must not disturb what runs.
         for (const sim::Duration after : {sim::seconds(1), sim::seconds(20), sim::seconds(45)})
@@ -62,6 +62,27 @@ private Q_SLOTS:
                 QCOMPARE(tests::shownLike(expected, *run).dump(), expected.dump());
             }
         QVERIFY(history.refusedActs().empty());
+    }
+
+    // Model 5 saved a database without a password, a command that fails, and a version of nginx
+    // that does not exist.
+    void podsOfAModelThatReadNoCommandsGoOn() {
+        auto document = app::loadDocument(tests::documentPath("assumed.maqueta"));
+        for (int saved = 0; saved < 2; ++saved) {
+            QVERIFY2(document.ok(), document ? "" : document.error().text().c_str());
+            history::History history = tests::opened(*document);
+            history.advance(history.now() + sim::seconds(30));
+            for (const auto& pod : history.world().picture().pods)
+                QVERIFY(history.act(cluster::DeleteObject{"Pod", pod.ns, pod.name, {}}).ok());
+            history.advance(history.now() + sim::minutes(2));
+            QCOMPARE(tests::shown(history)["deployments"].dump(),
+                     R"({"default/web":[1,1],"school/db":[1,1],"school/idle":[1,1]})");
+            for (const auto& pod : history.world().picture().pods) QCOMPARE(pod.restarts, 0);
+            const store::Root root = history.world().storeRoot();
+            QVERIFY(root.table.find(api::keyOf(api::Kind::ServiceAccount, "school", "default")));
+            QCOMPARE(manifest::objectsToApply(root).size(), 4U);
+            document = document::fromText(document::toText(document::kept(*document, history)), "");
+        }
     }
 
     void aSnapshotOfFormat1IsRestored() {

@@ -1,4 +1,5 @@
 // What a real client meets at the handler, before a cluster that runs.
+#include "app/server/transport/account_key.h"
 #include "server/handler_stage.h"
 #include "test_program.h"
 
@@ -177,6 +178,47 @@ private Q_SLOTS:
         QCOMPARE(stage.ask("POST", bindings, binding).status, 201);
         QCOMPARE(stage.ask("GET", maps, {}, bob).status, 200);
         QCOMPARE(stage.ask("POST", maps, configMap("b", "1"), bob).status, 403);
+    }
+
+    void aTokenIsItsAccountUntilItExpiresOrTheAccountGoes() {
+        HandlerStage stage;
+        const std::string accounts = "/api/v1/namespaces/default/serviceaccounts";
+        QCOMPARE(stage.ask("POST", accounts, {{"metadata", {{"name", "clerk"}}}}).status, 201);
+        const auto post = [&](const std::string& target, const Json& spec) {
+            return Json::parse(stage.ask("POST", target, {{"spec", spec}}).body)["status"];
+        };
+        const auto review = [&](const std::string& token) {
+            return post("/apis/authentication.k8s.io/v1/tokenreviews", {{"token", token}});
+        };
+        const std::string token = post(accounts + "/clerk/token", Json::object())["token"];
+        const std::string foreign =
+            post(accounts + "/clerk/token", {{"audiences", {"vault"}}})["token"];
+        QVERIFY(app::isSigned(stage.accountKey, token));
+        const Json user = review(token)["user"];
+        QCOMPARE(dumped(user["username"]), dumped("system:serviceaccount:default:clerk"));
+        QVERIFY(!review(token + "x").contains("authenticated"));
+
+        stage.accountToken = token;
+        QCOMPARE(dumped(post("/apis/authentication.k8s.io/v1/selfsubjectreviews", {})["userInfo"]),
+                 dumped(user));
+        QCOMPARE(stage.ask("GET", maps).status, 403);
+        QCOMPARE(stage
+                     .ask("GET", maps, {},
+                          {{"Impersonate-User", "a"}, {"Impersonate-Group", "system:masters"}})
+                     .status,
+                 403);
+        stage.now += 3600;
+        QCOMPARE(stage.ask("GET", "/api").status, 401);
+        stage.now -= 3600;
+        stage.accountToken = foreign;
+        QCOMPARE(stage.ask("GET", "/api").status, 401);
+
+        stage.accountToken = {};
+        QCOMPARE(stage.ask("DELETE", accounts + "/clerk").status, 200);
+        QCOMPARE(stage.ask("POST", accounts, {{"metadata", {{"name", "clerk"}}}}).status, 201);
+        QVERIFY(!review(token).contains("authenticated"));
+        stage.accountToken = token;
+        QCOMPARE(stage.ask("GET", "/api").status, 401);
     }
 
     void customResourcesFitTheirDefinition() {

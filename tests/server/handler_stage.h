@@ -17,6 +17,9 @@ public:
 
     // --- the client
 
+    std::string accountToken; // The administrator asks while it is empty.
+    std::string accountKey = "key";
+
     // Sends a request and runs the cluster until it is answered.
     app::HttpResponse ask(const std::string& method, const std::string& target,
                           const base::Json& body = {}, app::Headers headers = {}) {
@@ -34,7 +37,8 @@ public:
                                  std::string body, app::Headers headers = {}) {
         headers.emplace_back("User-Agent", "kubectl/v1.32.4 (linux/amd64)");
         headers.emplace_back("Content-Type", "application/json");
-        handler_.ask(++last_, {method, target, std::move(headers), std::move(body)});
+        handler_.ask(++last_, {method, target, std::move(headers), std::move(body), false,
+                               accountToken, accountKey});
         return last_;
     }
     base::Json json(const std::string& target, app::Headers headers = {}) {
