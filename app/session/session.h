@@ -183,6 +183,7 @@ Q_SIGNALS:
     void told(const QString& what);
     void printed(const QString& text);
     void commandEnded();
+    void lineWanted(const QString& sign); // A shell in a container gets the next command line.
     void shellShown(const maqueta::app::ShellScreen& screen);
     void filesRead(const maqueta::views::FileFacts& facts);
     void serverOpened(const QString& kubeconfig, const QString& exportLine);

@@ -53,8 +53,9 @@ constexpr TermSource termSources[] = {
       "as files.")},
     {"Container", MAQUETA_TEXT("Glossary", "one running program"),
      MAQUETA_TEXT("Glossary",
-      "A program that runs apart from all others, with the files of its image. In this model no "
-      "real program runs: a container only starts, answers and ends like one.")},
+      "A program that runs apart from all others, with the files of its image. This model runs "
+      "the commands of well-known images in a small shell of its own, and assumes that others "
+      "work. Nothing runs on your computer.")},
     {"Container runtime", MAQUETA_TEXT("Glossary", "starts the containers"),
      MAQUETA_TEXT("Glossary",
       "The program on each node, such as containerd, that starts and stops containers when the "
@@ -122,6 +123,10 @@ constexpr TermSource termSources[] = {
      MAQUETA_TEXT("Glossary",
       "A pod is ended because its node is drained, is short of memory or has been silent too "
       "long. It does not move: its workload creates another.")},
+    {"Exit code", MAQUETA_TEXT("Glossary", "how a program ended"),
+     MAQUETA_TEXT("Glossary",
+      "A program ends with a number. 0 means success, 127 that a command was not found, and 137 "
+      "that it was killed.")},
     {"External etcd", MAQUETA_TEXT("Glossary", "etcd machine"),
      MAQUETA_TEXT("Glossary",
       "A machine that holds a copy of etcd and nothing else. The API servers ask it over the "
@@ -389,6 +394,10 @@ constexpr TermSource termSources[] = {
      MAQUETA_TEXT("Glossary",
       "The name under which a pod talks to the API server. Every namespace has one that is "
       "called default.")},
+    {"Shell", MAQUETA_TEXT("Glossary", "a command line in a container"),
+     MAQUETA_TEXT("Glossary",
+      "A program that runs the commands that you type, such as sh or bash. Open one from a pod's "
+      "menu, or with kubectl exec -it.")},
     {"Sidecar", MAQUETA_TEXT("Glossary", "a helper container"),
      MAQUETA_TEXT("Glossary",
       "A container that runs beside the main one for the pod's whole life, for example to pass "
@@ -401,6 +410,10 @@ constexpr TermSource termSources[] = {
      MAQUETA_TEXT("Glossary",
       "You write what you want into an object's spec. Kubernetes writes what is really there "
       "into its status, and works to make the two match.")},
+    {"StartError", MAQUETA_TEXT("Glossary", "the command cannot be started"),
+     MAQUETA_TEXT("Glossary",
+      "The container's command could not even begin, usually because its image has no such "
+      "program. The kubelet calls this RunContainerError.")},
     {"Startup probe", MAQUETA_TEXT("Glossary", "has it started yet?"),
      MAQUETA_TEXT("Glossary",
       "A check for programs that start slowly. The other two probes wait until it has passed.")},
