@@ -243,7 +243,8 @@ base::Status checkAnswers(const history::History& history, const HeadlessPlan& p
 }
 
 base::Result<std::vector<Checked>> runPlan(history::History& history, const HeadlessPlan& plan,
-                                           sim::Duration length) {
+                                           sim::Duration length,
+                                           std::vector<RanCommand>* commands) {
     const sim::Time end = history.now() + length;
     ScriptRun script(history, plan.script);
     if (!plan.objects.empty()) {
@@ -259,6 +260,7 @@ base::Result<std::vector<Checked>> runPlan(history::History& history, const Head
             return status.error();
     }
     if (base::Status status = script.runTo(end); !status) return status.error();
+    if (commands) *commands = script.commands();
     return script.checked();
 }
 

@@ -53,9 +53,10 @@ void tellOtherCourse(const history::History& history);
 void tellBrokenRules(const cluster::World& world);
 // Runs for that long. The manifests are applied as soon as every machine's node is Ready (after 60
 // s at the latest), acts of the script at their time. The first refused act ends the run with its
-// reason. Returns what became of the script's expectations.
+// reason. Returns what became of the script's expectations, and puts its commands into `commands`.
 base::Result<std::vector<Checked>> runPlan(history::History& history, const HeadlessPlan& plan,
-                                           sim::Duration length);
+                                           sim::Duration length,
+                                           std::vector<RanCommand>* commands = nullptr);
 // A line on standard error for each that failed; the exit status.
 int complainOfChecks(const std::vector<Checked>& checks, const std::string& script);
 

@@ -83,13 +83,15 @@ int runCommand(const std::vector<std::string>& words) {
     history::History history = beginHistory(*plan).value();
     tellReview(plan->review, history.world());
     const sim::Time from = history.now();
-    const auto checks = runPlan(history, *plan, *length);
+    std::vector<RanCommand> commands;
+    const auto checks = runPlan(history, *plan, *length, &commands);
     if (!checks) return complain(checks.error(), workFailed);
     const std::chrono::duration<double> wall = std::chrono::steady_clock::now() - began;
     const base::Json result = summaryOf(history, {.seed = plan->document.seed,
                                                   .length = *length,
                                                   .wallSeconds = wall.count(),
-                                                  .checks = *checks});
+                                                  .checks = *checks,
+                                                  .commands = commands});
     if (format == "json")
         printJson(result);
     else

@@ -1,5 +1,7 @@
 #include "app/cli/script_run.h"
 
+#include "cluster/containers/sessions.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -24,7 +26,14 @@ base::Status ScriptRun::runTo(sim::Time until) {
 }
 
 base::Status ScriptRun::act(const ScriptEntry& entry, const cluster::Intervention& what) {
+    const std::uint64_t number = history_.journal().nextNumber();
     base::Status status = history_.act(what);
+    if (const auto* exec = std::get_if<cluster::ExecInContainer>(&what);
+        status && exec && !exec->command.empty()) {
+        commands_.push_back({entry.line, *exec});
+        if (exec->session.empty()) commands_.back().act.session = cluster::sessionOfAct(number);
+    }
+    takeOutputs();
     if (status) return status;
     return base::Error{.message = "act " + std::to_string(entry.number) + " of the script, " +
                                   cluster::describe(what) +
@@ -58,6 +67,21 @@ void ScriptRun::advance(sim::Time until) {
         lookAgain();
     }
     history_.advance(until);
+    takeOutputs();
+}
+
+// The output goes with its pod, so it is kept before each act.
+void ScriptRun::takeOutputs() {
+    for (RanCommand& command : commands_) {
+        if (command.status) continue;
+        const auto* sandbox =
+            cluster::findPod(history_.world(), command.act.ns, command.act.pod).sandbox;
+        const auto* session =
+            sandbox ? sandbox->session(cluster::sessionIdOf(command.act.session)) : nullptr;
+        if (!session) continue;
+        command.output = session->output.text() + session->startError;
+        command.status = session->status;
+    }
 }
 
 // Most answers change only with the store or with a beat, so they are not asked after each event.

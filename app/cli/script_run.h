@@ -16,6 +16,14 @@ struct Checked {
     std::string message; // what was expected; when it failed also what was, and why
 };
 
+// An act `exec` of the script has printed this so far.
+struct RanCommand {
+    int line = 0;
+    cluster::ExecInContainer act;
+    std::string output = {};
+    std::optional<int> status = {}; // It is missing while the command runs.
+};
+
 class ScriptRun {
 public:
     // Times count from the history's moment. Both must live as long as this does.
@@ -25,6 +33,7 @@ public:
     base::Status runTo(sim::Time until);
     // Every expectation that is judged by now, as they stand in the script.
     std::vector<Checked> checked() const;
+    const std::vector<RanCommand>& commands() const { return commands_; }
 
 private:
     // An expectation that may still become true.
@@ -37,12 +46,14 @@ private:
     void judge(std::size_t entry);
     void advance(sim::Time until);
     void lookAgain();
+    void takeOutputs();
 
     history::History& history_;
     const Script& script_;
     sim::Time begin_;
     std::size_t next_ = 0;
     std::vector<Open> open_;
+    std::vector<RanCommand> commands_;
     std::pair<std::int64_t, std::size_t> seen_; // the store's revision and the beats, at that look
     struct Judged {
         std::size_t number;

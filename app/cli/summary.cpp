@@ -3,6 +3,7 @@
 #include "api/system_objects.h"
 #include "api/treatment.h"
 #include "app/console/output.h"
+#include "base/utf8.h"
 #include "manifest/cluster_objects.h"
 
 #include <algorithm>
@@ -187,6 +188,11 @@ Json summaryOf(const history::History& history, const RunFacts& run) {
                 {"undrained", undrained},
                 {"visitors", visitors},
                 {"expectations", expectations}};
+    for (const RanCommand& c : run.commands)
+        out["commands"].push_back({{"line", c.line},
+                                   {"pod", c.act.ns + "/" + c.act.pod},
+                                   {"output", base::validUtf8(c.output)},
+                                   {"exit_code", c.status ? Json(*c.status) : Json()}});
     people.putInto(out);
     system.putInto(out["system"]);
     return out;
@@ -280,6 +286,14 @@ void printSummary(const Json& summary) {
     for (const auto& [kind, count] : s["kept_kinds"].items())
         print(stdout, "  %d of kind %s: %s\n", count.get<int>(), kind.c_str(),
               api::remarkOnKind(api::findKindByWord(kind)).text().c_str());
+    for (const Json& c : s.value("commands", Json::array())) {
+        const std::string output = c["output"].get<std::string>();
+        const std::string end =
+            c["exit_code"].is_null() ? "has not ended" : "ends with " + c["exit_code"].dump();
+        print(stdout, "\nThe command of line %d in %s %s\n%s%s", c["line"].get<int>(),
+              c["pod"].get<std::string>().c_str(), end.c_str(), output.c_str(),
+              output.empty() || output.ends_with('\n') ? "" : "\n");
+    }
 }
 
 } // namespace maqueta::app

@@ -14,6 +14,7 @@ struct RunFacts {
     sim::Duration length;
     double wallSeconds = 0;
     const std::vector<Checked>& checks;
+    const std::vector<RanCommand>& commands;
 };
 
 base::Json summaryOf(const history::History& history, const RunFacts& run);

@@ -150,7 +150,7 @@ void uncordon(Client& client) {
 void drain(Client& client) {
     for (const Object& node : nodesOf(client, Builder::Fetch::Names))
         client.act(cluster::Drain{.node = node.name.toStdString(),
-                                  .timeoutSeconds = client.line.timeoutSeconds(),
+                                  .timeoutSeconds = client.line.seconds("timeout"),
                                   .force = client.line.has("force")});
 }
 

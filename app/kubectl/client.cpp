@@ -1,5 +1,6 @@
 #include "app/kubectl/client.h"
 
+#include "app/server/kubelet/remote_command.h"
 #include "views/style/trace_words.h"
 
 #include <QUrl>
@@ -52,6 +53,7 @@ void Client::print(const QString& text) {
 
 void Client::printPart(std::string_view bytes) {
     unfinished_ += bytes;
+    std::erase(unfinished_, '\r');
     const std::size_t end = unfinished_.rfind('\n');
     if (end == std::string::npos) return;
     output_ << QString::fromStdString(unfinished_.substr(0, end));
@@ -103,9 +105,46 @@ void Client::follow(const QString& target, std::function<bool(const std::string&
     ask({"GET", target.toStdString(), {}, {}});
 }
 
-void Client::converse(const QString& target, std::function<bool(const std::string&)> take) {
-    streams_[last_ + 1] = {std::move(take), {}};
-    ask({"GET", target.toStdString(), {{"Sec-WebSocket-Protocol", "v5.channel.k8s.io"}}, {}, true});
+void Client::converse(const QString& target, bool terminal, const char* command) {
+    conversation_ = last_ + 1;
+    terminal_ = terminal;
+    streams_[conversation_] = {[this](const std::string& bytes) { return printMessage(bytes); },
+                               {}};
+    ask({.method = "GET",
+         .target = target.toStdString() + "&stdout=true" +
+                   (terminal ? "&stdin=true&tty=true" : "&stderr=true"),
+         .headers = {{"Sec-WebSocket-Protocol", "v5.channel.k8s.io"}, {"Kubectl-Command", command}},
+         .body = {},
+         .asksForWebSocket = true});
+}
+
+bool Client::printMessage(std::string_view message) {
+    if (static_cast<CommandChannel>(message.front()) != CommandChannel::Status) {
+        if (!std::exchange(awaitsEcho_, false)) printPart(message.substr(1));
+        return true;
+    }
+    const Json status = Json::parse(message.substr(1));
+    if (status.contains("details"))
+        print("command terminated with exit code " +
+              textOf(at(status, "/details/causes/0/message")));
+    else if (status.contains("message"))
+        fail(textOf(at(status, "/message")));
+    return false;
+}
+
+void Client::type(const QString& typed) {
+    const bool isKey = typed == "\x03" || typed == "\x04";
+    awaitsEcho_ = !isKey;
+    handler_.hear(conversation_, static_cast<char>(CommandChannel::In) + typed.toStdString() +
+                                     (isKey ? "" : "\n"));
+}
+
+bool Client::takeStep() {
+    if (!step_ || !streams_.empty() || waits()) return false;
+    auto step = std::exchange(step_, {}); // It may name the next one.
+    if (step()) return true;
+    step_ = std::move(step);
+    return false;
 }
 
 void Client::act(cluster::Intervention what) {
@@ -115,9 +154,9 @@ void Client::act(cluster::Intervention what) {
 
 void Client::movedOn() {
     handler_.movedOn();
-    if (writes()) return; // The answers are printed in the order of the requests.
+    if (waits()) return; // The answers are printed in the order of the requests.
     for (const auto& [number, done] : std::exchange(writes_, {}))
-        if (accept(responses_[number])) print(done);
+        if (accept(responses_[number]) && !done.isEmpty()) print(done);
 }
 
 void Client::respond(RequestNumber number, HttpResponse response) {

@@ -42,15 +42,27 @@ public:
     // Hands each piece of an answer to `take` until that returns false, or the answer ends.
     void follow(const QString& target, std::function<bool(const std::string&)> take,
                 const QString& errorAtEnd = {});
-    // It does the same with the messages of a WebSocket.
-    void converse(const QString& target, std::function<bool(const std::string&)> take);
+    // Runs `exec` or `attach`, and prints what comes. `command` is the header Kubectl-Command.
+    void converse(const QString& target, bool terminal, const char* command);
+    // The step is tried whenever all requests are answered, until it returns true.
+    void then(std::function<bool()> step) { step_ = std::move(step); }
     // Asks for an act of the model that stands for many requests. The Prompt prints its answers.
     void act(cluster::Intervention what);
 
     // The cluster has run on, so answers may have come.
     void movedOn();
-    bool writes() const { return handler_.waiting() > 0; }
-    bool follows() const { return !streams_.empty(); }
+    bool takeStep(); // Returns whether there was one, and it is done.
+    bool waits() const { return handler_.waiting() > 0; }
+    bool follows() const { return !streams_.empty() || step_; }
+
+    // These are about a command in a container.
+    bool converses() const { return streams_.contains(conversation_); }
+    bool hasTerminal() const { return converses() && terminal_; }
+    bool awaitsLine() const { return hasTerminal() && !waits(); }
+    QString takeSign() { return QString::fromStdString(std::exchange(unfinished_, {})); }
+    void type(const QString& typed); // It may be Ctrl+C or Ctrl+D instead.
+    void hangUp() { handler_.forget(conversation_); }
+
     // This is for what the model says beyond the API. Objects are read by requests.
     const cluster::World& world() const { return cluster_.world(); }
 
@@ -62,6 +74,7 @@ private:
         QString errorAtEnd;
     };
     void ask(HttpRequest request);
+    bool printMessage(std::string_view message);
     bool accept(const HttpResponse& response);
     void respond(RequestNumber number, HttpResponse response) override;
     void piece(RequestNumber number, std::string bytes) override;
@@ -74,6 +87,10 @@ private:
     std::map<RequestNumber, HttpResponse> responses_;
     std::map<RequestNumber, QString> writes_; // Each has the line that tells its success.
     std::map<RequestNumber, Stream> streams_;
+    std::function<bool()> step_;
+    RequestNumber conversation_ = 0;
+    bool terminal_ = false;
+    bool awaitsEcho_ = false; // The person sees the typed line already.
     QStringList output_, errors_;
     std::string unfinished_; // This line has no line break yet.
 };

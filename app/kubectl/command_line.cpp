@@ -11,7 +11,8 @@ namespace {
 // These are the flags that kubectl knows, as NAME[/SHORTHAND]. "=" marks one that takes a text, and
 // "#" one that takes a number. commands.cpp says which of them a command carries out.
 constexpr const char* knownFlags =
-    "all all-containers all-namespaces/A as= cascade chunk-size# cluster= cluster-ip= command "
+    "all all-containers all-namespaces/A as= attach cascade chunk-size# cluster= cluster-ip= "
+    "command "
     "container/c= containers context= current-replicas# delete-emptydir-data disable-eviction "
     "dry-run env= external-ip= field-manager= field-selector= filename/f= follow force "
     "force-conflicts grace-period# ignore-daemonsets ignore-not-found image= help/h "
@@ -71,6 +72,8 @@ CommandLine::CommandLine(const QString& line) {
         }
         const QString name = flag.captured(1), mark = flag.captured(2);
         QString given = word.mid(written.size() + (isLong ? 2 : 1));
+        if (!isLong && mark.isEmpty() && !given.isEmpty() && !given.startsWith('='))
+            words.prepend('-' + std::exchange(given, {})); // Several stand together in "-it".
         if (given.startsWith('='))
             given.remove(0, 1);
         else if (given.isEmpty() && !mark.isEmpty() && words.isEmpty())
@@ -84,7 +87,7 @@ CommandLine::CommandLine(const QString& line) {
             flags[name] << given;
         const QString invalid = "invalid argument \"%1\" for \"--%2\" flag";
         if (mark == "#" && !number(qPrintable(name))) fail(invalid.arg(given, name));
-        if (name == "timeout" && !secondsOf(given))
+        if ((name == "timeout" || name == "since") && !secondsOf(given))
             fail(invalid.arg(given, name) + ": time: invalid duration");
     }
 }
@@ -95,9 +98,9 @@ std::optional<std::int64_t> CommandLine::number(const char* flag) const {
     return ok ? std::optional<std::int64_t>(n) : std::nullopt;
 }
 
-std::optional<std::int64_t> CommandLine::timeoutSeconds() const {
-    const auto seconds = secondsOf(value("timeout"));
-    return seconds == 0 ? std::nullopt : seconds;
+std::optional<std::int64_t> CommandLine::seconds(const char* flag) const {
+    const auto given = secondsOf(value(flag));
+    return given == 0 ? std::nullopt : given;
 }
 
 } // namespace maqueta::app::kubectl

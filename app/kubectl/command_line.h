@@ -15,7 +15,7 @@ struct CommandLine {
     QString value(const char* flag) const { return has(flag) ? flags[flag].last() : QString(); }
     // These return nothing for a flag that is absent. A malformed value has set `error`.
     std::optional<std::int64_t> number(const char* flag) const;
-    std::optional<std::int64_t> timeoutSeconds() const; // A timeout of 0 counts as none.
+    std::optional<std::int64_t> seconds(const char* flag) const; // A time of 0 counts as none.
     QString ns() const { return value("namespace").isEmpty() ? "default" : value("namespace"); }
 
     QStringList args;                 // A command gets them without its own name.

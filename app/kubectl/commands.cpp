@@ -11,7 +11,8 @@ void help(Client& client) {
         "get KIND [NAME...] [-n NAMESPACE | -A] [-l LABELS] [-o wide|yaml|json|name]\n"
         "describe KIND [NAME...], top nodes|pods [NAME] [--containers]\n"
         "logs POD | KIND/NAME | -l LABELS [-c CONTAINER] [--tail=N] [-p] [-f]\n"
-        "create deployment NAME --image=IMAGE [--replicas=N], run NAME --image=IMAGE\n"
+        "create deployment NAME --image=IMAGE [--replicas=N] [-- COMMAND...]\n"
+        "run NAME --image=IMAGE [-it] [--rm] [--restart=Never] [-- COMMAND...]\n"
         "expose KIND/NAME [--port=N] [--target-port=N] [--protocol=UDP] [--type=TYPE] "
         "[--name=NAME]\n"
         "apply -f FILE, delete KIND NAME... | KIND -l LABELS | KIND --all | -f FILE\n"
@@ -19,7 +20,7 @@ void help(Client& client) {
         "label KIND/NAME KEY=VALUE... KEY-... [--overwrite]\n"
         "rollout status KIND/NAME [--timeout=2m], rollout undo deployment/NAME [--to-revision=N]\n"
         "cordon NODE, uncordon NODE, drain NODE [--timeout=2m] [--force]\n"
-        "exec KIND/NAME -- curl http://SERVICE:PORT\n"
+        "exec POD | KIND/NAME [-c CONTAINER] [-it] -- COMMAND..., attach POD [-it]\n"
         "help, clear. Tab completes a command; Ctrl+C ends one that follows the film."));
 }
 
@@ -27,10 +28,11 @@ constexpr Command commands[] = {
     {"get", get, "output selector all-namespaces ignore-not-found no-headers show-labels", anyKind},
     {"describe", describe, "selector", anyKind},
     {"top", top, "selector all-namespaces no-headers containers", anyKind},
-    {"logs", logs, "selector container tail follow previous timestamps", "pods"},
-    {"exec", exec, "container", "pods"},
+    {"logs", logs, "selector container tail follow previous timestamps since", "pods"},
+    {"exec", exec, "container stdin tty", "pods"},
+    {"attach", attach, "container stdin tty", "pods"},
     {"create", create, "image port replicas"},
-    {"run", run, "image port"},
+    {"run", run, "image port command env labels restart stdin tty attach rm"},
     {"expose", expose, "port target-port protocol type name", anyKind},
     {"apply", apply, "filename"},
     {"delete", remove, "filename selector all all-namespaces grace-period force now", anyKind},

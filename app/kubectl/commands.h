@@ -37,6 +37,9 @@ void describe(Client& client);
 void top(Client& client);
 void logs(Client& client);
 void exec(Client& client);
+void attach(Client& client);
+// It is the part of `run -i` that follows the creation of the pod with this path.
+void attachWhenStarted(Client& client, const QString& path);
 void create(Client& client);
 void run(Client& client);
 void expose(Client& client);

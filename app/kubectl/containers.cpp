@@ -1,8 +1,7 @@
-// These commands reach into a container: logs and exec.
+// These commands reach into a container: logs, exec and attach.
 #include "api/codec/parts.h"
 #include "app/kubectl/builder.h"
 #include "app/kubectl/commands.h"
-#include "app/server/kubelet/remote_command.h"
 
 #include <algorithm>
 
@@ -63,19 +62,32 @@ QString containerOf(Client& client, const Object& pod, const QString& wanted) {
     return names.value(0);
 }
 
-// Each message begins with its channel.
-bool printMessage(Client& client, std::string_view message) {
-    if (static_cast<CommandChannel>(message.front()) != CommandChannel::Status) {
-        client.printPart(message.substr(1));
-        return true;
-    }
-    const Json status = Json::parse(message.substr(1));
-    if (status.contains("details"))
-        client.print("command terminated with exit code " +
-                     textOf(at(status, "/details/causes/0/message")));
-    else if (status.contains("message"))
-        client.fail(textOf(at(status, "/message")));
-    return false;
+// Returns the beginning of the URL for the pod and the container that the line names.
+QString targetOf(Client& client, const char* subresource) {
+    Builder builder(client);
+    std::size_t among = 1;
+    const auto pod = podOf(client, builder, "attach to", among);
+    const QString container =
+        pod ? containerOf(client, *pod, client.line.value("container")) : QString();
+    if (container.isEmpty()) return {};
+    return pod->path() + '/' + subresource + "?container=" + escaped(container);
+}
+
+// Returns true when it has told how the pod of `run` has ended, or nobody waits for that.
+bool toldEndOfRun(Client& client, const QString& path) {
+    const auto pod = client.get(path);
+    if (!pod) return true;
+    const Json& ended = at(*pod, "/status/containerStatuses/0/state/terminated");
+    const QString name = textOf(at(*pod, "/metadata/name"));
+    const bool awaited = at(*pod, "/spec/restartPolicy") == "Never" && !client.failed();
+    if (awaited && ended.is_null()) return false;
+    if (awaited && at(ended, "/exitCode") != 0)
+        client.print(QString("pod %1/%2 terminated (%3)")
+                         .arg(client.line.ns(), name, textOf(at(ended, "/reason"))));
+    if (client.line.has("rm"))
+        client.write("DELETE", path, {{"propagationPolicy", "Background"}},
+                     QString("pod \"%1\" deleted").arg(name));
+    return true;
 }
 
 } // namespace
@@ -116,6 +128,8 @@ void logs(Client& client) {
         if (container.isEmpty()) return;
         QString target = pod.path() + "/log?container=" + escaped(container);
         if (tail >= 0) target += "&tailLines=" + QString::number(tail);
+        if (const auto since = line.seconds("since"))
+            target += "&sinceSeconds=" + QString::number(*since);
         for (const char* flag : {"follow", "previous", "timestamps"})
             if (line.has(flag)) target += QString("&%1=true").arg(flag);
         client.follow(target, [&client](const std::string& lines) {
@@ -130,16 +144,34 @@ void exec(Client& client) {
     if (args.isEmpty()) return client.fail("pod or type/name must be specified");
     if (args.size() < 2)
         return client.fail("you must specify at least one command for the container");
-    Builder builder(client);
-    std::size_t among = 1;
-    const auto pod = podOf(client, builder, "attach to", among);
-    if (!pod) return;
-    const QString container = containerOf(client, *pod, client.line.value("container"));
-    if (container.isEmpty()) return;
-    QString target = pod->path() + "/exec?stdout=true&stderr=true&container=" + escaped(container);
+    QString target = targetOf(client, "exec");
+    if (target.isEmpty()) return;
     for (const QString& word : args.mid(1)) target += "&command=" + escaped(word);
-    client.converse(
-        target, [&client](const std::string& message) { return printMessage(client, message); });
+    client.converse(target, client.line.has("stdin"), "kubectl exec");
+}
+
+void attach(Client& client) {
+    if (client.line.args.isEmpty())
+        return client.fail("at least 1 argument is required for attach");
+    if (const QString target = targetOf(client, "attach"); !target.isEmpty())
+        client.converse(target, client.line.has("stdin"), "kubectl attach");
+}
+
+void attachWhenStarted(Client& client, const QString& path) {
+    client.then([&client, path] {
+        const auto pod = client.failed() ? std::nullopt : client.get(path);
+        if (!pod) return true;
+        const Json& status = at(*pod, "/status/containerStatuses/0");
+        const QString reason = textOf(at(status, "/state/waiting/reason"));
+        if (status.is_null() || reason == "ContainerCreating") return false;
+        if (!reason.isEmpty() && at(status, "/lastState").empty())
+            client.fail("the container cannot start: " + reason);
+        else
+            client.converse(path + "/attach?container=" + escaped(textOf(at(status, "/name"))),
+                            client.line.has("stdin"), "kubectl run");
+        client.then([&client, path] { return toldEndOfRun(client, path); });
+        return true;
+    });
 }
 
 } // namespace maqueta::app::kubectl

@@ -23,6 +23,18 @@ std::string containerNameOf(const QString& image) {
     return out;
 }
 
+void describeContainer(Json& container, const CommandLine& line, const QStringList& words,
+                       bool areCommand) {
+    if (const auto port = line.number("port")) container["ports"][0]["containerPort"] = *port;
+    for (const QString& word : words)
+        container[areCommand ? "command" : "args"].push_back(word.toStdString());
+    for (const QString& pair : line.flags.value("env"))
+        container["env"].push_back(Json{{"name", pair.section('=', 0, 0).toStdString()},
+                                        {"value", pair.section('=', 1).toStdString()}});
+    if (line.has("stdin")) container["stdin"] = container["stdinOnce"] = true;
+    if (line.has("tty")) container["tty"] = true;
+}
+
 // Posts the pod of `run`, or the Deployment of `create deployment`.
 void createWorkload(Client& client, const QStringList& args, bool bare) {
     const CommandLine& line = client.line;
@@ -30,17 +42,17 @@ void createWorkload(Client& client, const QStringList& args, bool bare) {
     if (args.value(0).isEmpty()) return client.fail("NAME is required");
     if (images.isEmpty() || images.contains(QString()))
         return client.fail("required flag(s) \"image\" not set");
-    if (args.size() > 1)
-        return client.fail(unsupported(
-            args.mid(1).join(' '), Kubectl::tr("no program runs in the containers of this model")));
     const std::string name = args[0].toStdString();
-    const Json labels = {{bare ? "run" : "app", name}};
+    Json labels = {{bare ? "run" : "app", name}};
+    if (line.has("labels")) labels = Json::object();
+    for (const QString& pair : line.value("labels").split(',', Qt::SkipEmptyParts))
+        labels[pair.section('=', 0, 0).toStdString()] = pair.section('=', 1).toStdString();
     Json spec;
     for (const QString& image : bare ? QStringList(images.last()) : images)
         spec["containers"].push_back(
             Json{{"name", bare ? name : containerNameOf(image)}, {"image", image.toStdString()}});
-    if (const auto port = line.number("port"))
-        spec["containers"][0]["ports"][0]["containerPort"] = *port;
+    describeContainer(spec["containers"][0], line, args.mid(1), !bare || line.has("command"));
+    if (line.has("restart")) spec["restartPolicy"] = line.value("restart").toStdString();
     Json object = {{"apiVersion", bare ? "v1" : "apps/v1"},
                    {"kind", bare ? "Pod" : "Deployment"},
                    {"metadata", {{"name", name}, {"labels", labels}}},
@@ -51,8 +63,15 @@ void createWorkload(Client& client, const QStringList& args, bool bare) {
                           {"template", {{"metadata", {{"labels", labels}}}, {"spec", spec}}}};
     const QString path =
         bare ? "/api/v1/namespaces/%1/pods" : "/apis/apps/v1/namespaces/%1/deployments";
+    const bool attaches = line.has("stdin") || line.has("attach");
+    if (line.has("tty") && !line.has("stdin"))
+        return client.fail("-i/--stdin is required for containers with -t/--tty=true");
+    if (line.has("rm") && !attaches)
+        return client.fail("--rm should only be used for attached containers");
     client.write("POST", path.arg(escaped(line.ns())), object,
-                 (bare ? "pod/" : "deployment.apps/") + args[0] + " created");
+                 attaches ? QString()
+                          : (bare ? "pod/" : "deployment.apps/") + args[0] + " created");
+    if (attaches) attachWhenStarted(client, path.arg(escaped(line.ns())) + '/' + escaped(args[0]));
 }
 
 // Returns the object's own ports as those of a Service, changed as the flags say

@@ -36,12 +36,17 @@ QString outcomeOf(const cluster::Beat& beat, const QString& drainedNode) {
 } // namespace
 
 void Prompt::enter(const QString& line) {
-    interrupt();
     const std::uint64_t before = lastAct_;
-    runCommand(client_.emplace(static_cast<ServedCluster&>(*this), line));
-    if (lastAct_ != before) awaitAnswers();
-    client_->movedOn();
-    if (client_->follows())
+    if (std::exchange(wantsLine_, false)) {
+        interrupted_ = false;
+        if (followed_->jumped(history_)) return movedOn();
+        client_->type(line);
+    } else {
+        interrupt();
+        runCommand(client_.emplace(static_cast<ServedCluster&>(*this), line));
+    }
+    goOn(before);
+    if (client_->follows() && !client_->awaitsLine() && !std::exchange(toldOfFilm_, true))
         client_->print(Kubectl::tr("(It goes on only while the film plays. Ctrl+C ends it.)"));
     flush();
 }
@@ -52,8 +57,16 @@ void Prompt::movedOn() {
         host_.print(Kubectl::tr("The film has gone to another moment."));
         return interrupt();
     }
-    client_->movedOn();
+    goOn(lastAct_);
     flush();
+}
+
+// An answer may let the command take its next step, and that may be another act.
+void Prompt::goOn(std::uint64_t actBefore) {
+    do {
+        if (std::exchange(actBefore, lastAct_) != lastAct_) awaitAnswers();
+        client_->movedOn();
+    } while (client_->takeStep());
 }
 
 void Prompt::flush() {
@@ -61,12 +74,27 @@ void Prompt::flush() {
         host_.print(lines.join('\n'));
     if (!client_->follows()) return interrupt();
     followed_.emplace(history_);
+    if (client_->awaitsLine() && !std::exchange(wantsLine_, true))
+        host_.lineWanted(client_->takeSign());
+}
+
+void Prompt::pressCtrlC() {
+    if (!followed_ || followed_->jumped(history_)) return interrupt();
+    if (client_->hasTerminal() && !std::exchange(interrupted_, true)) {
+        const std::uint64_t before = lastAct_;
+        client_->type(QStringLiteral("\x03"));
+        goOn(before);
+        return flush();
+    }
+    client_->hangUp();
+    interrupt();
 }
 
 void Prompt::interrupt() {
     if (!client_) return;
     client_.reset();
     followed_.reset();
+    wantsLine_ = interrupted_ = toldOfFilm_ = false;
     answers_.clear();
     awaited_.clear();
     host_.commandEnded();
@@ -103,14 +131,18 @@ base::Status Prompt::act(cluster::Intervention what) {
     return status;
 }
 
+// A command in a container gets only as much time as the film skips before the next line.
 void Prompt::awaitAnswers() {
-    const auto waits = [this] { return client_->writes() || !awaited_.empty(); };
+    const auto waits = [this] { return client_->waits() || !awaited_.empty(); };
+    const bool inContainer = client_->converses();
     ahead_ = history_.world();
-    while (waits() && ahead_->now() < history_.now() + longestAnswer) {
+    while (waits() &&
+           ahead_->now() < history_.now() + (inContainer ? longestCatchUp : longestAnswer)) {
         ahead_->runUntil(ahead_->now() + listenEvery, *this);
         client_->movedOn();
     }
-    if (waits()) client_->print(Kubectl::tr("It goes on: the events tell how it ends."));
+    if (waits() && !inContainer)
+        client_->print(Kubectl::tr("It goes on: the events tell how it ends."));
 }
 
 const api::Response* Prompt::answerTo(std::uint64_t number) const {

@@ -18,6 +18,8 @@ public:
         std::function<base::Status(cluster::Intervention, sim::Time)> act;
         std::function<void(const QString&)> print;
         std::function<void()> commandEnded;
+        // A shell in a container gets the next line, which is typed behind this sign.
+        std::function<void(const QString&)> lineWanted;
     };
     // The history must outlive the prompt.
     Prompt(const history::History& shown, Host host) : history_(shown), host_(std::move(host)) {}
@@ -25,7 +27,10 @@ public:
     void enter(const QString& line);
     // Lets a command that follows the film, such as `logs -f`, print what has happened meanwhile.
     void movedOn();
-    // Ends such a command, as Ctrl+C does.
+    // Ctrl+C goes to a container's terminal first. Pressed again, or without one, it ends the
+    // command.
+    void pressCtrlC();
+    // Ends the command without any act, so a shell stays behind in its container.
     void interrupt();
 
 private:
@@ -38,6 +43,7 @@ private:
 
     void onAnswer(std::uint64_t number, const api::ResponseRef& answer) override;
     void onBeat(const cluster::Beat& beat) override;
+    void goOn(std::uint64_t actBefore);
     void awaitAnswers();
     void flush();
 
@@ -50,6 +56,9 @@ private:
     const history::History& history_;
     Host host_;
     std::optional<Client> client_; // It exists while a command runs.
+    bool wantsLine_ = false;
+    bool interrupted_ = false;
+    bool toldOfFilm_ = false;
     std::optional<JumpDetector> followed_;
     std::optional<cluster::World> ahead_; // This copy has run on to the last answer.
     std::uint64_t lastAct_ = 0;

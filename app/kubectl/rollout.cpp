@@ -104,10 +104,10 @@ void rolloutStatus(Client& client) {
                                resource.qualified(resource.kind));
         client.follow(resource.path(object.ns) + "?watch=true&fieldSelector=metadata.name%3D" +
                           object.name +
-                          "&timeoutSeconds=" + QString::number(line.timeoutSeconds().value_or(0)),
+                          "&timeoutSeconds=" + QString::number(line.seconds("timeout").value_or(0)),
                       tell,
-                      line.timeoutSeconds() ? "timed out waiting for the condition"
-                                            : "watch closed before the rollout has ended");
+                      line.seconds("timeout") ? "timed out waiting for the condition"
+                                              : "watch closed before the rollout has ended");
     }
 }
 

@@ -9,8 +9,10 @@ struct Unsupported {
     const char* instead;
 };
 constexpr Unsupported unsupportedCommands[] = {
-    {"attach,cp,debug,port-forward",
-     QT_TRANSLATE_NOOP("Kubectl", "no program runs in the containers of this model")},
+    {"cp", QT_TRANSLATE_NOOP("Kubectl", "\"exec POD -- cat FILE\" prints a file")},
+    {"debug", QT_TRANSLATE_NOOP("Kubectl", "\"exec -it POD -- sh\" opens a shell in a pod")},
+    {"port-forward",
+     QT_TRANSLATE_NOOP("Kubectl", "\"Open in my browser\" leads to a Service or an Ingress")},
     {"annotate,edit,patch,replace,rollout pause,rollout resume,set env,set resources,"
      "set selector,set serviceaccount,set subject",
      QT_TRANSLATE_NOOP("Kubectl", "change the manifest and apply it: apply -f FILE")},

@@ -21,14 +21,18 @@ void Session::command(const QString& line) {
                 player_->history(),
                 kubectl::Prompt::Host{perform,
                                       [this](const QString& text) { Q_EMIT printed(text); },
-                                      [this] { Q_EMIT commandEnded(); }});
+                                      [this] { Q_EMIT commandEnded(); },
+                                      [this](const QString& sign) {
+                                          Q_EMIT printed(sign);
+                                          Q_EMIT commandEnded();
+                                      }});
         prompt_->enter(line);
     });
 }
 
 void Session::interruptCommand() {
     post([this] {
-        if (prompt_) prompt_->interrupt();
+        if (prompt_) prompt_->pressCtrlC();
     });
 }
 

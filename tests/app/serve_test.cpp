@@ -249,25 +249,27 @@ private Q_SLOTS:
         const auto exec = [&](const char* line) {
             return type(QString("exec deploy/web -- ") + line);
         };
-        QTRY_VERIFY(exec("curl -s http://web").out.startsWith("200 OK: web-"));
+        QTRY_VERIFY(exec("curl -s http://web").out.contains("Welcome to nginx!"));
         QCOMPARE(exec("curl web -so /dev/null -w %{http_code}").out, "200");
-        QVERIFY(exec("sh -c \"wget -qO- -T 2 'web:80'\"").out.startsWith("200 OK"));
         const Ending unknown = exec("curl nosuch");
         QCOMPARE(unknown.status, 6);
         QVERIFY(unknown.errors.contains("Could not resolve host: nosuch"));
-        const QString address = type("get service web -o jsonpath={.spec.clusterIP}").out;
-        QVERIFY(
-            exec("nslookup web")
-                .out.endsWith("Name:\tweb.default.svc.cluster.local\nAddress: " + address + "\n"));
-        QVERIFY(exec("nslookup kubernetes.default").out.endsWith("Address: 10.96.0.1\n"));
-        QCOMPARE(exec("nslookup nosuch").status, 1);
-        QCOMPARE(exec("ls").status, 127);
+        QVERIFY(exec("nosuch").errors.contains("executable file not found in $PATH"));
+        QVERIFY(type("logs deploy/web --tail=1").out.contains("\"GET / HTTP/1.1\" 200"));
 
-        QVERIFY(type("logs deploy/web").out.startsWith("[model] nginx starts on worker-"));
-        QTRY_VERIFY(type("logs deploy/web --tail=1").out.startsWith("[model] got "));
-        QCOMPARE(type("create job once --image=busybox").status, 0);
-        QTRY_VERIFY_WITH_TIMEOUT(type("logs job/once").status == 0, 30'000);
-        QVERIFY(type("logs -f job/once").out.endsWith("ends with exit code 0 (Completed)\n"));
+        const Ending once = type("run once --rm -i --restart=Never --image=busybox -- "
+                                 "sh -c \"wget -qO- web | grep '<title>'; exit 3\"");
+        QCOMPARE(once.status, 3);
+        QVERIFY2(once.out.count("Welcome to nginx!") == 1, qPrintable(once.out + once.errors));
+
+        QByteArray bytes;
+        for (int i = 0; i < 300'000; ++i) bytes += static_cast<char>(i * 7 / 3);
+        QFile sent(folder_.filePath("sent")), back(folder_.filePath("back"));
+        QVERIFY(sent.open(QIODevice::WriteOnly) && sent.write(bytes) > 0 && sent.flush());
+        const QString there = type("get pods -l app=web -o name").out.trimmed().mid(4) + ":/tmp/f";
+        QCOMPARE(kubectl({"cp", "sent", there}).status, 0);
+        QCOMPARE(kubectl({"cp", there, "back"}).status, 0);
+        QVERIFY(back.open(QIODevice::ReadOnly) && back.readAll() == bytes);
     }
 
     void helmInstallsUpgradesAndRollsBack() {

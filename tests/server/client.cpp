@@ -88,11 +88,35 @@ std::string Client::readAnswer() {
     const std::size_t at = out.find(length);
     const std::size_t size =
         at == std::string::npos ? 0 : std::stoul(out.substr(at + length.size()));
-    while (seen_.size() < size && readMore()) {
+    return out + readBytes(size);
+}
+
+std::string Client::readBytes(std::size_t count) {
+    while (seen_.size() < count && readMore()) {
     }
-    out += seen_.substr(0, size);
-    seen_.erase(0, size);
+    std::string out = seen_.substr(0, count);
+    seen_.erase(0, count);
     return out;
+}
+
+bool Client::sendMessage(std::string_view message) {
+    constexpr std::size_t twoByteLength = 126;
+    std::string frame = {'\x82', static_cast<char>(0x80 | std::min(message.size(), twoByteLength))};
+    if (message.size() >= twoByteLength)
+        frame += {static_cast<char>(message.size() >> 8), static_cast<char>(message.size())};
+    return send(frame.append(4, '\0').append(message)); // A mask of zeros changes nothing.
+}
+
+std::string Client::readMessage() {
+    const std::string head = readBytes(2);
+    if (head.size() < 2 || head[0] == '\x88') return "closed";
+    std::size_t size = static_cast<unsigned char>(head[1]);
+    if (size >= 126) {
+        const std::string digits = readBytes(size == 126 ? 2 : 8);
+        size = 0;
+        for (const char digit : digits) size = size << 8 | static_cast<unsigned char>(digit);
+    }
+    return readBytes(size);
 }
 
 } // namespace maqueta::tests

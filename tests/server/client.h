@@ -30,8 +30,12 @@ public:
     std::string readUntil(std::string_view text);
     // One answer with a Content-Length: its status line, headers and body.
     std::string readAnswer();
+    // These two speak the frames of a WebSocket. A frame that closes it reads as "closed".
+    bool sendMessage(std::string_view message);
+    std::string readMessage();
 
 private:
+    std::string readBytes(std::size_t count);
     bool readMore();
 
     SSL_CTX* context_;

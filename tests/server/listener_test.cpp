@@ -2,6 +2,9 @@
 // not, and that a client that goes away is noticed.
 #include "test_program.h"
 
+#include "api/authentication/tokens.h"
+#include "api/kinds/pod.h"
+#include "app/server/transport/account_key.h"
 #include "app/server/transport/listener.h"
 #include "server/client.h"
 
@@ -16,8 +19,8 @@ using maqueta::tests::Client;
 
 namespace {
 
-// Notes what it is asked, and answers GET /watch with a stream, /silent never, and all else at
-// once.
+// Notes what it is asked, and answers GET /watch with a stream, /talk with a WebSocket, /silent
+// never, and all else at once.
 class Repeater final : public RequestHandler {
 public:
     void answerTo(Listener& listener) { writer_ = &listener; }
@@ -26,7 +29,8 @@ public:
         HttpResponse answer{.headers = {{"Warning", "one\r\nX-Injected: two"}}, .body = {}};
         answer.body =
             request.method + " " + request.target + " " + std::to_string(request.body.size());
-        answer.goesOn = request.target == "/watch";
+        answer.goesOn = request.target == "/watch" || request.target == "/talk";
+        if (request.target == "/talk") answer.status = switchingProtocols;
         if (answer.goesOn) answer.body.clear(); // as of a watch that has nothing to tell yet
         const bool silent = request.target == "/silent";
         const bool staysOpen = answer.goesOn || silent;
@@ -107,6 +111,14 @@ class ListenerTest : public QObject {
         return filled("GET " + path +
                       " HTTP/1.1\r\nHost: {host}\r\nAuthorization: Bearer {token}\r\n\r\n");
     }
+    std::string upgrade(const std::string& path, const std::string& more = {}) const {
+        std::string request = get(path);
+        return request.insert(request.size() - 2,
+                              "Connection: Upgrade\r\nUpgrade: websocket\r\n"
+                              "Sec-WebSocket-Version: 13\r\n"
+                              "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n" +
+                                  more);
+    }
 
 private Q_SLOTS:
     void cleanup() { listener_.reset(); }
@@ -134,6 +146,71 @@ private Q_SLOTS:
         QCOMPARE(request.body, body);
         QVERIFY(headerOf(request.headers, "Host"));
         QVERIFY2(!headerOf(request.headers, "Authorization"), "the token goes no further");
+    }
+
+    void aWebSocketCarriesMessagesBothWays() {
+        open({.mostBodyBytes = 40'000});
+        const std::string large(32'000, '\xff');
+        // The handler ends it, the handler has no room, or a message is too large.
+        for (const std::string& last : {std::string("bye"), std::string("flood"), large + large}) {
+            Client client(listener_->port(), credentials_);
+            QVERIFY(client.beginTls());
+            // A refused upgrade leaves the connection as it was.
+            client.send(upgrade("/other"));
+            QVERIFY(client.readAnswer().ends_with("GET /other 0"));
+            client.send(upgrade("/talk"));
+            const std::string head = client.readUntil("\r\n\r\n");
+            QVERIFY2(head.starts_with("HTTP/1.1 101 ") &&
+                         head.find("s3pPLMBiTxaQ9kYGzzhZRbK+xOo=") != head.npos &&
+                         head.find("\r\nX-Injected") == head.npos,
+                     head.c_str());
+            client.sendMessage("one");
+            client.sendMessage(large);
+            QCOMPARE(client.readMessage(), std::string("heard one"));
+            QVERIFY(client.readMessage() == "heard " + large);
+            client.sendMessage(last);
+            QCOMPARE(client.readMessage(), std::string("closed"));
+        }
+    }
+
+    void aWebSocketIsCheckedAndForgottenAsAnyRequest() {
+        open();
+        std::string stranger = upgrade("/talk");
+        stranger.replace(stranger.find(credentials_.token), 1, "?");
+        for (const std::string& request : {upgrade("/talk", "Origin: null\r\n"), stranger}) {
+            Client client(listener_->port(), credentials_);
+            QVERIFY(client.beginTls() && client.send(request));
+            QVERIFY(client.readAnswer().starts_with("HTTP/1.1 40"));
+        }
+        QVERIFY(repeater_->requests().empty());
+        Client stays(listener_->port(), credentials_);
+        QVERIFY(stays.beginTls() && stays.send(upgrade("/talk")));
+        {
+            Client goes(listener_->port(), credentials_);
+            QVERIFY(goes.beginTls() && goes.send(upgrade("/talk")));
+            repeater_->waitForOpen(2);
+        }
+        repeater_->waitForOpen(1);
+        stays.readUntil("\r\n\r\n");
+        listener_.reset();
+        QCOMPARE(stays.readMessage(), std::string("closed"));
+    }
+
+    void onlyTokensThatThisServerSignedAreLetIn() {
+        open();
+        const std::string ofPod =
+            maqueta::api::authentication::accountFiles(maqueta::api::Pod(), nullptr).token;
+        const std::string own = ofPod + signatureOf(credentials_.accountKey, ofPod);
+        const std::string earlier = ofPod + signatureOf(makeCredentials()->accountKey, ofPod);
+        for (const std::string& token : {ofPod, earlier, own + "x", "x" + own, own}) {
+            Client client(listener_->port(), credentials_);
+            QVERIFY(client.beginTls());
+            client.send(filled("GET /api HTTP/1.1\r\nHost: {host}\r\nAuthorization: Bearer " +
+                               token + "\r\n\r\n"));
+            QCOMPARE(client.readAnswer().substr(9, 3), token == own ? "200" : "401");
+        }
+        listener_.reset();
+        QCOMPARE(repeater_->requests().at(0).accountToken, own);
     }
 
     void aBodyMayBeAnnouncedAndComeInChunks() {

@@ -100,16 +100,33 @@ private Q_SLOTS:
         QVERIFY(said("get leases -n kube-system").contains("kube-scheduler"));
     }
 
-    void curlIsAnActAndNslookupIsNone() {
-        const auto sent =
-            std::get<cluster::SendRequest>(act("exec deploy/web -- curl db:5432 -m 2"));
-        QVERIFY(sent.pod.starts_with("web-") && sent.to == "http://db:5432");
-        QVERIFY(std::get<cluster::SendRequest>(
-                    act("exec deploy/web -- sh -c 'curl \"db:5432\"'")) == sent);
-        QVERIFY(acts("exec deploy/web -- sh -c 'curl db | wc'").empty());
-        QVERIFY(acts("exec deploy/web -- nslookup db").empty());
-        QVERIFY(said("exec deploy/web -- ls").endsWith("exit code 127"));
-        QVERIFY(said("exec deploy/web -- nslookup db").endsWith("exit code 1"));
+    void execAnswersWhileTheFilmIsPaused() {
+        const auto ran = std::get<cluster::ExecInContainer>(act("exec deploy/web -- ls -l /"));
+        QVERIFY(ran.pod.starts_with("web-") && ran.command.size() == 3 && !ran.opensStdin);
+        Story story = postOffice();
+        PromptStage prompt(story);
+        const QString exec = "exec -n post deploy/mail -c side -- ";
+        QCOMPARE(prompt.type(exec + "sh -c 'echo \" a\"; echo -n b >&2; exit 3'"),
+                 QString(" a\nb\ncommand terminated with exit code 3"));
+        QVERIFY(!prompt.running());
+        QVERIFY(prompt.type(exec + "sh -c 'sleep 9; echo late'").contains("the film plays"));
+        QCOMPARE(prompt.play(sim::seconds(10)), QString("late"));
+        QVERIFY(!prompt.running());
+    }
+
+    void aTemporaryPodHasAShell() {
+        Story story = booted_;
+        PromptStage prompt(story);
+        prompt.type("run visit --rm -it --restart=Never --image=busybox -- sh");
+        QCOMPARE(prompt.play(sim::seconds(30)), QString("/ # "));
+        QCOMPARE(prompt.answer("cd /tmp; echo $((6 * 7))"), QString("42\n/tmp # "));
+        QCOMPARE(prompt.answer("sleep 100"), QString());
+        prompt.interrupt();
+        QCOMPARE(prompt.play(sim::seconds(1)), QString("^C\n/tmp # "));
+        QString last = prompt.answer("exit 4");
+        last += prompt.play(sim::seconds(30));
+        QCOMPARE(last, QString("pod default/visit terminated (Error)\npod \"visit\" deleted"));
+        QVERIFY(!prompt.running());
     }
 
     void oneSomeAndNone() {
@@ -433,8 +450,8 @@ private Q_SLOTS:
             QVERIFY2(made.contains(part), qPrintable(made));
         QCOMPARE(prompt.type("expose node worker-1"), QString("error: cannot expose a Node"));
         story.run(sim::seconds(5));
-        const QString answer = prompt.type("exec -n post deploy/mail -c side -- curl mail:25");
-        QVERIFY2(answer.startsWith("200 OK: mail-"), qPrintable(answer));
+        const QString answer = prompt.type("exec -n post deploy/mail -c side -- curl -s mail:25");
+        QVERIFY2(answer.contains("mail-") && answer.contains("smtp:v1"), qPrintable(answer));
     }
 
     void rolloutStatusFollowsTheFilm() {

@@ -11,16 +11,21 @@ class PromptStage {
 public:
     explicit PromptStage(Story& story)
         : story_(story)
-        , prompt_(story.history(), {[this](cluster::Intervention what, sim::Time at) {
-                                        story_.history().advance(at);
-                                        return story_.history().act(std::move(what));
-                                    },
-                                    [this](const QString& text) { printed_ << text; },
-                                    [this] { running_ = false; }}) {}
+        , prompt_(story.history(),
+                  {[this](cluster::Intervention what, sim::Time at) {
+                       story_.history().advance(at);
+                       return story_.history().act(std::move(what));
+                   },
+                   [this](const QString& text) { printed_ << text; }, [this] { running_ = false; },
+                   [this](const QString& sign) { printed_ << sign; }}) {}
 
     // Returns what the line prints at once. The story's clock stands, as in a paused film.
     QString type(const QString& line) {
         prompt_.interrupt();
+        return answer(line);
+    }
+    // A shell that waits for a line gets it. Its next sign counts as printed.
+    QString answer(const QString& line) {
         running_ = true;
         prompt_.enter(line);
         return std::exchange(printed_, {}).join('\n');
@@ -35,7 +40,7 @@ public:
             longest);
         return std::exchange(printed_, {}).join('\n');
     }
-    void interrupt() { prompt_.interrupt(); }
+    void interrupt() { prompt_.pressCtrlC(); }
     bool running() const { return running_; }
 
 private:

@@ -13,7 +13,6 @@ namespace {
 
 constexpr int mostLines = 2000;
 constexpr qsizetype mostListed = 100;
-const QLatin1String promptSign("$ ");
 
 } // namespace
 
@@ -46,6 +45,10 @@ bool TerminalPage::event(QEvent* event) {
     if (event->type() == QEvent::ShortcutOverride) {
         const auto* key = static_cast<QKeyEvent*>(event);
         if (key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo)) return false;
+        if (commandSign_ && key->modifiers() == Qt::ControlModifier && key->key() == Qt::Key_D) {
+            event->accept();
+            return true;
+        }
     }
     return QPlainTextEdit::event(event);
 }
@@ -76,7 +79,7 @@ void TerminalPage::append(const QString& text) {
 }
 
 void TerminalPage::prompt() {
-    append(promptSign);
+    append(sign());
     setTextCursor(typedAt());
     horizontalScrollBar()->setValue(0);
 }
@@ -84,12 +87,12 @@ void TerminalPage::prompt() {
 // The prompt and what is typed are the last line.
 QTextCursor TerminalPage::typedAt() const {
     QTextCursor begin(document());
-    begin.setPosition(document()->lastBlock().position() + int(promptSign.size()));
+    begin.setPosition(document()->lastBlock().position() + int(sign().size()));
     return begin;
 }
 
 QString TerminalPage::typed() const {
-    return waiting_ ? QString() : document()->lastBlock().text().mid(promptSign.size());
+    return waiting_ ? QString() : document()->lastBlock().text().mid(sign().size());
 }
 
 QString TerminalPage::output() const {
@@ -118,8 +121,16 @@ void TerminalPage::print(const QString& text) {
 }
 
 void TerminalPage::endCommand() {
-    if (!waiting_) return;
-    waiting_ = false;
+    if (waiting_ || commandSign_) promptWith(std::nullopt);
+}
+
+void TerminalPage::askLine(const QString& sign) {
+    promptWith(sign);
+}
+
+void TerminalPage::promptWith(std::optional<QString> commandSign) {
+    if (!std::exchange(waiting_, false)) append(QStringLiteral("\n"));
+    commandSign_ = std::move(commandSign);
     prompt();
     type(std::exchange(ahead_, {}));
 }
@@ -139,7 +150,7 @@ void TerminalPage::type(const QString& text) {
 }
 
 void TerminalPage::enter() {
-    const QString line = typed().trimmed();
+    const QString line = commandSign_ ? typed() : typed().trimmed();
     if (!line.isEmpty() && (entered_.isEmpty() || entered_.constLast() != line))
         entered_.append(line);
     at_ = entered_.size();
@@ -147,8 +158,12 @@ void TerminalPage::enter() {
         clear();
         return prompt();
     }
+    submit(line);
+}
+
+void TerminalPage::submit(const QString& line) {
     append(QStringLiteral("\n"));
-    if (line.isEmpty()) return prompt();
+    if (line.isEmpty() && !commandSign_) return prompt();
     waiting_ = true;
     Q_EMIT entered(line);
 }
@@ -157,7 +172,8 @@ void TerminalPage::enter() {
 // none.
 bool TerminalPage::complete() {
     const QString line = typed();
-    const QStringList fitting = line.isEmpty() || !completer_ ? QStringList() : completer_(line);
+    const QStringList fitting =
+        line.isEmpty() || !completer_ || commandSign_ ? QStringList() : completer_(line);
     if (fitting.isEmpty()) return false;
     const QString begun = line.section(QLatin1Char(' '), -1);
     QString common = fitting.first() + QLatin1Char(' ');
@@ -211,6 +227,11 @@ void TerminalPage::keyPressEvent(QKeyEvent* event) {
     if (waiting_ && event->matches(QKeySequence::Copy) && !textCursor().hasSelection()) {
         ahead_.clear();
         return Q_EMIT interrupted();
+    }
+    if (commandSign_ && !waiting_ && event->modifiers() == Qt::ControlModifier) {
+        if (event->key() == Qt::Key_C && !textCursor().hasSelection())
+            return submit(QStringLiteral("\x03"));
+        if (event->key() == Qt::Key_D && typed().isEmpty()) return submit(QStringLiteral("\x04"));
     }
     const bool copies =
         event->matches(QKeySequence::Copy) || event->matches(QKeySequence::SelectAll);

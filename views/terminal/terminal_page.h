@@ -7,6 +7,7 @@
 #include <QTextCursor>
 
 #include <functional>
+#include <optional>
 
 namespace maqueta::views {
 
@@ -18,6 +19,9 @@ public:
 
     void print(const QString& text);
     void endCommand();
+    // The command reads a line behind a sign of its own. Ctrl+C and Ctrl+D are entered as their
+    // control characters then.
+    void askLine(const QString& sign);
     // It returns the words that may take the place of a line's last word, for Tab.
     using Completer = std::function<QStringList(const QString& line)>;
     void setCompleter(Completer completer) { completer_ = std::move(completer); }
@@ -40,7 +44,10 @@ protected:
 
 private:
     void retranslate();
+    QString sign() const { return commandSign_.value_or(QStringLiteral("$ ")); }
     void prompt();
+    void promptWith(std::optional<QString> commandSign);
+    void submit(const QString& line);
     void append(const QString& text);
     void type(const QString& text); // a line's end enters what stands there
     void enter();
@@ -53,6 +60,7 @@ private:
 
     bool waiting_ = false; // for the end of a command
     QString ahead_;        // typed while it ran
+    std::optional<QString> commandSign_;
     QString greeting_;
     Completer completer_;
     QStringList entered_;

@@ -201,7 +201,8 @@ void RemoteCommand::passOutput(bool withEcho) {
     if (const shell::Log* log = attached() ? found.printed : session ? &session->output : nullptr) {
         std::string bytes;
         CommandChannel channel = CommandChannel::Out;
-        for (const shell::Printed& printed : log->since(std::exchange(offset_, log->end()))) {
+        for (const shell::Printed& printed :
+             log->since(std::exchange(offset_, std::max(offset_, log->end())))) {
             if (printed.channel == shell::Channel::Echo && !withEcho) continue;
             const CommandChannel next =
                 printed.channel == shell::Channel::Err ? CommandChannel::Err : CommandChannel::Out;

@@ -1,5 +1,6 @@
 // People run commands in containers, and type into them. Each act runs the sandbox at once, so a
 // command that waits for nothing has answered although the clock stands.
+#include "cluster/containers/exchanges.h"
 #include "cluster/containers/sandboxes.h"
 #include "cluster/containers/sessions.h"
 #include "cluster/parts.h"
@@ -52,6 +53,7 @@ base::Status Sandboxes::exec(const ExecInContainer& act, std::uint64_t number) {
     if (!sandbox.exec(id, name, {.args = act.command, .opensStdin = act.opensStdin, .tty = act.tty},
                       hostOn(pod.machine)))
         return aboutPod(MAQUETA_TEXT("Refusals", "too many commands run in the pod {pod}"), act);
+    step_.exchanges().expectPerson();
     run(place);
     return {};
 }
@@ -71,6 +73,7 @@ base::Status Sandboxes::write(const WriteToContainer& act) {
     case WriteToContainer::Then::Interrupt: sandbox.interrupt(id, now()); break;
     case WriteToContainer::Then::HangUp: sandbox.hangUp(id); break;
     }
+    step_.exchanges().expectPerson();
     run(place);
     return {};
 }

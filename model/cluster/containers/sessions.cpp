@@ -26,7 +26,7 @@ std::vector<std::string> completionsOf(const World& world, const PodPlace& pod,
     const std::string_view begin = word.substr(typedFolder.size());
     std::set<std::string> names;
     const auto offer = [&](std::string_view folder) {
-        const std::string path = shell::absolutePath(config.workingDir, folder);
+        const std::string path = shell::absolutePath(pod.sandbox->workingDirOf(session), folder);
         const auto listed = files->list(path);
         if (!listed) return;
         for (const std::string& name : *listed) {
