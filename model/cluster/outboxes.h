@@ -38,6 +38,7 @@ class KubeletOutbox final : public ClientPartOutbox<node::Outbox, node::Note> {
 public:
     using ClientPartOutbox::ClientPartOutbox;
     shell::Host host() override { return step_.sandboxes().hostOn(machine()); }
+    store::Table objects() override { return step_.world().storeRoot().table; }
     void wakeSandbox(std::int32_t inside) override { step_.sandboxes().wake({machine(), inside}); }
 
 private:
@@ -90,7 +91,11 @@ public:
     void setTimer(sim::Time at, std::uint64_t token) override {
         step_.supervisor().setTimer(self_, at, token);
     }
-    void record(api::Note note) override { step_.reporter().note(self_, note); }
+    void record(api::Note note) override {
+        step_.reporter().note(self_, note);
+        if (const auto* written = std::get_if<api::ObjectWritten>(&note))
+            step_.sandboxes().onWritten(*written);
+    }
 
 private:
     Step& step_;

@@ -1,5 +1,8 @@
 #include "node/images.h"
 
+#include "images/catalogue.h"
+#include "node/pod/words.h"
+
 #include <algorithm>
 #include <array>
 #include <string>
@@ -123,9 +126,23 @@ std::int32_t exposedPort(std::string_view name) {
 }
 
 bool ImageTable::exists(std::string_view name) const {
+    if (isPublished(name)) return true;
     const Image& image = find(name);
     if (!image.exists) return false;
     return &image != &*other_ || !saysItIsMissing(name);
+}
+
+std::string ImageTable::doubtOf(std::string_view name) const {
+    if (isPublished(name) || &find(name) != &*other_) return {};
+    return images::whyNotPublished(name);
+}
+
+bool ImageTable::isPublished(std::string_view name) const {
+    return !published_->empty() && std::ranges::count(*published_, Text(fullImageName(name))) > 0;
+}
+
+void ImageTable::publish(std::string_view name) {
+    if (!isPublished(name)) published_.write().emplace_back(fullImageName(name));
 }
 
 void ImageTable::set(Image image) {

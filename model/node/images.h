@@ -46,12 +46,19 @@ public:
     void set(Image image);
     // The named image, or other().
     const Image& find(std::string_view name) const;
-    // Whether the registry has it: the table says so, or else its name does.
+    // Whether the registry has it: a person or the table says so, or else its name does.
     bool exists(std::string_view name) const;
+    // Returns why the catalogue doubts the image. It is empty where a person or the table knows it.
+    std::string doubtOf(std::string_view name) const;
+    void publish(std::string_view name);
+    const std::vector<Text>& published() const { return *published_; }
     const std::vector<Image>& named() const { return *images_; }
 
 private:
-    sim::Cow<std::vector<Image>> images_; // by name
+    bool isPublished(std::string_view name) const;
+
+    sim::Cow<std::vector<Text>> published_; // It holds full names.
+    sim::Cow<std::vector<Image>> images_;   // by name
     sim::Cow<Image> other_;
 };
 

@@ -1,5 +1,6 @@
 #include "node/kubelet.h"
 
+#include "node/inside/worker.h"
 #include "node/pod/status.h"
 #include "node/tokens.h"
 
@@ -112,7 +113,10 @@ void Kubelet::onTimer(std::uint64_t token, Runtime& runtime, Outbox& out) {
 
 void Kubelet::onRuntimeChanged(std::string_view podUid, Runtime& runtime, Outbox& out) {
     Work s{runtime, out, out.now()};
-    if (PodEntry* entry = findByUid(podUid)) advance(entry->number, s);
+    if (PodEntry* entry = findByUid(podUid)) {
+        InsideWorker(*this, entry->state.write(), s).hearRuntime();
+        advance(entry->number, s);
+    }
     checkMemory(s);
 }
 
@@ -149,6 +153,9 @@ void Kubelet::onPod(const api::Versioned& before, const api::Versioned& now, Wor
     const bool sooner = !heard && p.stage == PodStage::Terminating &&
                         p.object().meta.deletionGraceSeconds != now->meta.deletionGraceSeconds;
     const bool spec = !heard && !p.object().spec.shares(now.as<api::Pod>().spec);
+    const bool marks = !heard && p.stage == PodStage::Syncing &&
+                       (p.pod->meta.labels != now->meta.labels ||
+                        p.pod->meta.annotations != now->meta.annotations);
     p.pod = now;
     if (heard) {
         s.out.record(PodSeen{{now->meta.ns, now->meta.name, now->meta.uid}});
@@ -162,8 +169,12 @@ void Kubelet::onPod(const api::Versioned& before, const api::Versioned& now, Wor
             p.reportAt = tickFrom(s.now, options_->statusRetry);
     }
     if (sooner) stopContainers(p, s);
-    if (spec && p.stage == PodStage::Syncing) p.retryAt = s.now;
-    if (ending || sooner || spec || p.reportAt < sim::Time::never() ||
+    if (spec && p.stage == PodStage::Syncing) {
+        p.containers.resize(std::max(p.containers.size(), countWithEphemeral(*p.object().spec)));
+        p.retryAt = s.now;
+    }
+    if (marks) InsideWorker(*this, p, s).planRefresh(s.now);
+    if (ending || sooner || spec || p.insideDueAt() <= s.now || p.reportAt < sim::Time::never() ||
         (p.stage == PodStage::Terminated && now->meta.terminating()))
         advance(entry->number, s);
 }

@@ -68,6 +68,8 @@ public:
     // A pod's sandbox has told this, and the runtime has taken it.
     void onSandbox(std::string_view podUid, const shell::Effect& effect, Runtime& runtime,
                    Outbox& out);
+    // A ConfigMap or a Secret was written. The files that show it follow after a while.
+    void onConfigWritten(const api::Object& object, Runtime& runtime, Outbox& out);
     // Gives a running container its files and variables where it has none yet, so that a command
     // can run in it. Returns false when there is no such container.
     bool openContainer(std::string_view podUid, std::string_view container, Runtime& runtime,
@@ -92,7 +94,8 @@ public:
     const PullJob* pulling() const { return puller_.running(); }
 
 private:
-    struct Hearing; // api::Sink of one step
+    struct Hearing;     // api::Sink of one step
+    class InsideWorker; // inside/worker.h
     // What a step works with.
     struct Work {
         Runtime& runtime;
@@ -149,16 +152,16 @@ private:
     void countIfRunning(PodState& p, Work& s);
 
     void watchProbes(PodState& p, const PodRecord* record, sim::Time passBefore, Work& s);
-    void restartFailing(PodState& p, std::size_t index, Work& s);
 
     // pod/mounts.cpp: what a pod needs from the API before it can start
     bool hasMounts(std::uint32_t number, PodState& p, Work& s);
     void askForNeeds(std::uint32_t number, PodState& p, std::size_t first, Work& s);
     void onNeedReply(std::uint64_t cookie, const api::Response& response, Work& s);
-    bool lacksVariable(PodState& p, std::size_t index, Work& s);
+    bool lacksConfig(PodState& p, std::size_t index, Work& s);
 
     // pod/containers.cpp: images and the start of containers
     bool startNext(std::uint32_t number, PodState& p, Work& s);
+    bool killChanged(PodState& p, std::size_t index, Work& s);
     bool crashBackoff(PodState& p, std::size_t index, Work& s);
     bool invalidName(PodState& p, std::size_t index, Work& s);
     bool needImage(std::uint32_t number, PodState& p, std::size_t index, Work& s);

@@ -75,6 +75,7 @@ struct ContainerEnded {
     Text reason;          // Completed, Error, OOMKilled
     bool init = false;    // an init container
     bool assumed = false; // the model assumes that such a program ends, see KubeletOptions
+    Text unknown = {};    // Its command was read until it met this.
 };
 // The kubelet will not try again before `until`; reason CrashLoopBackOff or ImagePullBackOff.
 struct BackOffStarted {

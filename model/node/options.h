@@ -50,6 +50,10 @@ struct KubeletOptions {
     sim::Duration attachCheck = sim::seconds(2);  // the model's own: while a volume is not attached
     sim::Duration statusRetry = sim::seconds(10); // status manager's syncPeriod
 
+    // Files follow their ConfigMaps, Secrets and labels at the pod's next periodic sync, which
+    // comes this often, +0-50 % (defaults.go: syncFrequency).
+    sim::Duration syncFrequency = sim::minutes(1);
+
     // Back-off of restarts and of pulls (pkg/kubelet/kubelet.go: backOffPeriod,
     // maxContainerBackOff, imageBackOffPeriod).
     sim::Duration crashFirstBackoff = sim::seconds(10);
@@ -63,7 +67,7 @@ struct KubeletOptions {
 
     // Without this the model assumes what every container does, as it does for an unknown image.
     bool readsCommands = true;
-    // Programs do not run in a model. Where an image says nothing of its own (ImageTable), one that
+    // Where the image of an assumed container says nothing of its own (ImageTable), a program that
     // is there to end does so by itself, with exit code 0: an init container after the first of
     // these, a container of a pod that is not to be restarted always after the second. All others,
     // sidecars too, run until they are stopped.

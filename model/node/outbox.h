@@ -12,6 +12,8 @@ public:
     virtual void record(Note note) = 0;
     // A sandbox of this machine has this around it now.
     virtual shell::Host host() = 0;
+    // The kubelet reads what containers see of the API from here, instead of keeping watches.
+    virtual store::Table objects() = 0;
     // The sandbox of this Inside has something to do. It runs after this step.
     virtual void wakeSandbox(std::int32_t inside) = 0;
 };

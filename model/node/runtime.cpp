@@ -30,6 +30,10 @@ bool parseCidr(std::string_view text, std::uint32_t& base, std::uint32_t& size) 
     return true;
 }
 
+std::int32_t boundedCpu(std::int64_t milli) {
+    return static_cast<std::int32_t>(std::clamp<std::int64_t>(milli, 0, INT32_MAX));
+}
+
 bool uidBefore(const sim::Cow<PodRecord>& a, std::string_view uid) {
     return a->uid < uid;
 }
@@ -66,7 +70,10 @@ Runtime::Runtime(Records records)
     : images_(std::move(records.images)), boots_(records.boots), nextId_(records.nextId) {
     std::sort(records.pods.begin(), records.pods.end(),
               [](const PodRecord& a, const PodRecord& b) { return a.uid < b.uid; });
-    for (PodRecord& pod : records.pods) pods_.write().emplace_back(std::move(pod));
+    for (PodRecord& pod : records.pods) {
+        pod.inside = -1; // addInside() gives it one.
+        pods_.write().emplace_back(std::move(pod));
+    }
     if (!setPodCidr(records.podCidr)) return; // it had none yet
     if (records.nextIp >= firstIp_ && records.nextIp <= lastIp_) nextIp_ = records.nextIp;
 }
@@ -102,6 +109,13 @@ PodRecord* Runtime::edit(std::string_view uid) {
     if (!find(uid)) return nullptr;
     auto& pods = pods_.write();
     return &std::lower_bound(pods.begin(), pods.end(), uid, uidBefore)->write();
+}
+
+ContainerRecord* Runtime::editRunning(std::string_view uid, std::string_view container,
+                                      sim::Time now) {
+    PodRecord* pod = edit(uid);
+    ContainerRecord* record = pod ? pod->find(container) : nullptr;
+    return record && record->current.running(now) ? record : nullptr;
 }
 
 bool Runtime::hasImage(std::string_view name) const {
@@ -163,6 +177,7 @@ void Runtime::startContainer(std::string_view uid, const ContainerRecord& contai
         const ContainerRecord old = *record;
         *record = container;
         record->last = old.current;
+        if (!old.notes->message.empty()) record->notes.write().lastMessage = old.notes->message;
         record->attempt = old.attempt + (old.current.happened() ? 1 : 0);
     }
     record->sandboxAttempt = pod->sandboxAttempt;
@@ -171,15 +186,15 @@ void Runtime::startContainer(std::string_view uid, const ContainerRecord& contai
                        .endsAt = end.at,
                        .exitCode = end.exitCode,
                        .reason = end.exitCode == 0 ? ExitReason::Completed : ExitReason::Error,
-                       .assumed = end.assumed};
+                       .assumed = end.assumed,
+                       .read = end.read};
     pod->changedAt = now;
 }
 
 void Runtime::stopContainer(std::string_view uid, std::string_view container, sim::Time now,
                             sim::Duration stopTime, std::int32_t exitCode, sim::Duration grace) {
-    PodRecord* pod = edit(uid);
-    ContainerRecord* record = pod ? pod->find(container) : nullptr;
-    if (!record || !record->current.running(now)) return;
+    ContainerRecord* record = editRunning(uid, container, now);
+    if (!record) return;
     const bool killed = stopTime > grace;
     const sim::Time end = now + std::min(stopTime, grace);
     if (record->current.endsAt <= end) return; // it ends by itself, or was told so before
@@ -199,42 +214,69 @@ void Runtime::stopSandbox(std::string_view uid, sim::Time now) {
 }
 
 void Runtime::removePod(std::string_view uid) {
-    if (!find(uid)) return;
+    const PodRecord* pod = find(uid);
+    if (!pod) return;
+    if (pod->inside >= 0) editInside(pod->inside) = {};
     auto& pods = pods_.write();
     pods.erase(std::lower_bound(pods.begin(), pods.end(), uid, uidBefore));
 }
 
 bool Runtime::crash(std::string_view uid, std::string_view container, std::int32_t exitCode,
                     ExitReason reason, sim::Time now) {
-    PodRecord* pod = edit(uid);
-    ContainerRecord* record = pod ? pod->find(container) : nullptr;
-    if (!record || !record->current.running(now)) return false;
+    ContainerRecord* record = editRunning(uid, container, now);
+    if (!record) return false;
     record->current.endsAt = now;
     record->current.assumed = false;
     record->current.exitCode = exitCode;
     record->current.reason = reason;
-    pod->changedAt = now;
+    PodRecord& pod = *edit(uid);
+    pod.changedAt = now;
+    if (pod.inside >= 0) editInside(pod.inside).sandbox.killAt(container, {});
     return true;
 }
 
 bool Runtime::setUsage(std::string_view uid, std::string_view container, std::int32_t cpuMilli,
                        std::int64_t memoryBytes, sim::Time now) {
-    PodRecord* pod = edit(uid);
-    ContainerRecord* record = pod ? pod->find(container) : nullptr;
-    if (!record || !record->current.running(now)) return false;
-    record->cpuMilli = cpuMilli;
+    ContainerRecord* record = editRunning(uid, container, now);
+    if (!record) return false;
+    record->cpuMilli = boundedCpu(std::int64_t{cpuMilli} + record->visitsCpuMilli);
     record->memoryBytes = memoryBytes;
     if (record->memoryLimitBytes > 0 && memoryBytes > record->memoryLimitBytes)
         crash(uid, container, killedExitCode, ExitReason::OomKilled, now);
     return true;
 }
 
+void Runtime::setVisitsUse(std::string_view uid, std::string_view container,
+                           std::int32_t cpuMilli) {
+    PodRecord* pod = edit(uid);
+    ContainerRecord* record = pod ? pod->find(container) : nullptr;
+    if (!record) return;
+    record->cpuMilli = boundedCpu(std::int64_t{record->cpuMilli} + cpuMilli -
+                                  std::exchange(record->visitsCpuMilli, cpuMilli));
+}
+
+// What a person has set stays, and what the programs claim moves it.
+bool Runtime::takeUse(std::string_view uid, const shell::effect::Used& used, sim::Time now) {
+    ContainerRecord* record = editRunning(uid, used.container, now);
+    if (!record) return false;
+    ContainerNotes& notes = record->notes.write();
+    // A program that states its memory states its processor time, too, and may use next to none.
+    const Use use = used.memoryBytes > 0
+                        ? Use{std::max(used.cpuMilli, 1), used.memoryBytes}
+                        : Use{std::max(used.cpuMilli, notes.idle.cpuMilli), notes.idle.memoryBytes};
+    const Use before = std::exchange(notes.programs, use);
+    const std::int64_t own = record->cpuMilli - record->visitsCpuMilli;
+    setUsage(uid, used.container, boundedCpu(own + use.cpuMilli - before.cpuMilli),
+             std::max<std::int64_t>(record->memoryBytes + use.memoryBytes - before.memoryBytes, 0),
+             now);
+    return use.memoryBytes > before.memoryBytes;
+}
+
 bool Runtime::setAnswering(std::string_view uid, std::string_view container, Answers answers,
                            sim::Time now) {
     constexpr sim::Duration lateAnswer = sim::seconds(5); // a probe waits for 1 s unless it says so
-    PodRecord* pod = edit(uid);
-    ContainerRecord* record = pod ? pod->find(container) : nullptr;
-    if (!record || !record->current.running(now)) return false;
+    ContainerRecord* record = editRunning(uid, container, now);
+    if (!record) return false;
     const sim::Duration late = answers == Answers::Late ? lateAnswer : sim::Duration{};
     const bool silent = record->silence.covers(now);
     if (answers == Answers::Well ? !silent : silent && record->silence.late == late) return true;
@@ -242,7 +284,7 @@ bool Runtime::setAnswering(std::string_view uid, std::string_view container, Ans
         record->silence.to = now;
     else
         record->silence = {now, sim::Time::never(), late};
-    pod->changedAt = now;
+    edit(uid)->changedAt = now;
     return true;
 }
 
@@ -251,6 +293,7 @@ void Runtime::cutPower(sim::Time now) {
         PodRecord& pod = slot.write();
         pod.sandboxReady = false;
         pod.changedAt = now;
+        if (pod.inside >= 0) editInside(pod.inside).sandbox.killAll();
         for (ContainerRecord& c : pod.containers)
             if (c.current.running(now)) {
                 c.current.endsAt = now;

@@ -30,6 +30,7 @@ struct ProgramEnd {
     sim::Time at = sim::Time::never();
     std::int32_t exitCode = 0;
     bool assumed = false; // the model says so, because it does not know the program
+    bool read = false;    // Its command decides.
 };
 
 inline constexpr std::int32_t killedExitCode = 137; // 128 + SIGKILL
@@ -62,6 +63,23 @@ struct Silence {
     friend bool operator==(const Silence&, const Silence&) = default;
 };
 
+struct Use {
+    std::int32_t cpuMilli = 0;
+    std::int64_t memoryBytes = 0;
+};
+
+// A container has these once it has run in a sandbox.
+struct ContainerNotes {
+    Text unknown; // The current run met this, and is assumed from there on: "the program java".
+    Text message, lastMessage; // The current run and the last one left these when they ended.
+    std::vector<Text> secretVariables; // Their values come from a Secret.
+    bool messageFromLog = false;       // The log stands in for the message of a failure.
+    // A run that comes to be assumed goes on for so long. Without a value it does not end.
+    std::optional<sim::Duration> assumedRun;
+    Use idle;     // It uses this while its programs claim nothing.
+    Use programs; // They account for this part of its use.
+};
+
 struct ContainerRecord {
     Text name;
     Text image;
@@ -71,9 +89,11 @@ struct ContainerRecord {
     Run last; // the one before, as the kubelet keeps one dead container
     // What it takes of the machine while it runs.
     std::int32_t cpuMilli = 0;
+    std::int32_t visitsCpuMilli = 0; // Visitors cause this part of cpuMilli.
     std::int64_t memoryBytes = 0;
     std::int64_t memoryLimitBytes = 0; // 0 = none; beyond it the kernel ends the container
     Silence silence;                   // the last one; a new run answers
+    sim::Cow<ContainerNotes> notes;
 };
 
 // A pod's place on the machine: its network sandbox and the containers in it.
@@ -104,6 +124,9 @@ struct Inside {
     sim::Time wakeAt = sim::Time::never(); // Only the cluster's event of this moment counts.
     shell::Sandbox sandbox;
 };
+
+// The kubelet's own connections to a sandbox have this bit in their tickets.
+inline constexpr shell::Ticket kubeletTicket = shell::Ticket{1} << 63;
 
 struct StoredImage {
     Text name;
@@ -144,6 +167,8 @@ public:
     Inside& editInside(std::int32_t number) {
         return insides_.write()[static_cast<std::size_t>(number)];
     }
+    // Gives a pod that the runtime has, and that has no Inside, this one. Returns its number.
+    std::int32_t addInside(std::string_view uid, shell::Sandbox sandbox);
     const std::vector<StoredImage>& images() const { return *images_; }
     bool hasImage(std::string_view name) const;
     void addImage(StoredImage image);
@@ -157,15 +182,26 @@ public:
     // SIGTERM now, SIGKILL after the grace: it ends after stopTime with the code, or is killed.
     void stopContainer(std::string_view uid, std::string_view container, sim::Time now,
                        sim::Duration stopTime, std::int32_t exitCode, sim::Duration grace);
+    // The container has a record.
+    ContainerNotes& editNotes(std::string_view uid, std::string_view container) {
+        return edit(uid)->find(container)->notes.write();
+    }
+    // Records that the container, which has just been started, could not run its program.
+    void failStart(std::string_view uid, std::string_view container, std::string_view why,
+                   sim::Time now);
+    // Lets the container's processes end when its record says so. The caller wakes the sandbox.
+    void planKill(std::string_view uid, std::string_view container, const shell::Host& host);
     // Ends the sandbox and frees its address; records stay until removePod.
     void stopSandbox(std::string_view uid, sim::Time now);
     void removePod(std::string_view uid);
 
-    // Hands on the hardware. False when there is no such running container.
+    // Hands on the hardware. False when there is no such running container. The caller wakes the
+    // pod's sandbox, in which processes may have to end.
     bool crash(std::string_view uid, std::string_view container, std::int32_t exitCode,
                ExitReason reason, sim::Time now);
     bool setUsage(std::string_view uid, std::string_view container, std::int32_t cpuMilli,
                   std::int64_t memoryBytes, sim::Time now);
+    void setVisitsUse(std::string_view uid, std::string_view container, std::int32_t cpuMilli);
     bool setAnswering(std::string_view uid, std::string_view container, Answers answers,
                       sim::Time now);
     // The power goes: whatever ran has ended, nobody saw how. Images and records stay.
@@ -173,7 +209,7 @@ public:
     void powerOn() { ++boots_; }
 
     // Records what a pod's sandbox has told. Returns whether the kubelet must hear of it.
-    bool take(std::string_view uid, const shell::Effect& effect, sim::Time now);
+    bool take(std::string_view uid, const shell::Effect& effect, const shell::Host& host);
 
     // What all running containers take together.
     std::int32_t usedCpuMilli(sim::Time now) const;
@@ -183,6 +219,12 @@ public:
 
 private:
     PodRecord* edit(std::string_view uid);
+    // Returns nullptr when the container does not run.
+    ContainerRecord* editRunning(std::string_view uid, std::string_view container, sim::Time now);
+    bool takeExit(std::string_view uid, const shell::effect::Exited& exited, sim::Time now);
+    bool takeAssumed(std::string_view uid, const shell::effect::Assumed& assumed,
+                     const shell::Host& host);
+    bool takeUse(std::string_view uid, const shell::effect::Used& used, sim::Time now);
     bool takeAddress(network::Ip& ip);
 
     sim::Cow<std::vector<sim::Cow<PodRecord>>> pods_; // by uid

@@ -39,7 +39,12 @@ public:
 
     // node::Outbox
     shell::Host host() override { return {now(), now(), volumes}; }
-    void wakeSandbox(std::int32_t) override {}
+    store::Table objects() override {
+        store::Table table;
+        for (const auto& [key, value] : objects_) table.set(key, {value.object});
+        return table;
+    }
+    void wakeSandbox(std::int32_t inside) override { planRun(inside, now_); }
     shell::Volumes volumes;
     sim::Time now() const override { return now_; }
     void setTimer(sim::Time t, std::uint64_t token) override {
@@ -63,9 +68,11 @@ public:
     void startKubelet() {
         ++life_;
         watches_.clear();
+        kubeletRuns_ = true;
         kubelet.start(runtime, *this);
     }
     void crashKubelet() {
+        kubeletRuns_ = false;
         ++life_;
         watches_.clear();
     }
@@ -242,6 +249,21 @@ private:
     void plan(sim::Time t, std::function<void()> what) {
         queue_.emplace(std::pair{t, ++seq_}, std::move(what));
     }
+    void planRun(std::int32_t number, sim::Time t) {
+        if (t >= runtime.editInside(number).wakeAt) return;
+        runtime.editInside(number).wakeAt = t;
+        plan(t, [this, number] {
+            node::Inside& inside = runtime.editInside(number);
+            if (inside.wakeAt > now_) return;
+            inside.wakeAt = sim::Time::never();
+            const Text uid = inside.uid;
+            std::vector<shell::Effect> effects;
+            planRun(number, inside.sandbox.run(host(), effects));
+            for (const shell::Effect& effect : effects)
+                if (runtime.take(uid, effect, host()) && kubeletRuns_)
+                    kubelet.onSandbox(uid, effect, runtime, *this);
+        });
+    }
     static bool selected(const api::WatchOptions& o, const api::Object& object) {
         return object.kind == o.kind && selected(o.fieldSelector, object);
     }
@@ -355,6 +377,7 @@ private:
     std::uint64_t seq_ = 0;
     std::map<std::pair<sim::Time, std::uint64_t>, std::function<void()>> queue_;
     int life_ = 0;
+    bool kubeletRuns_ = false;
     std::int64_t revision_ = 0;
     int uids_ = 0;
     std::map<std::string, api::Versioned> objects_;

@@ -102,4 +102,28 @@ const PodSpecRest& readRest(const PodSpec& spec) {
     return codec::readCached<PodSpecRest>(spec.rest);
 }
 
+namespace {
+
+constexpr const char* ephemeralStatusesField = "ephemeralContainerStatuses";
+
+struct PodStatusRest {
+    sim::Cow<std::vector<ContainerStatus>> ephemeral;
+};
+template <class A>
+void fields(A& a, PodStatusRest& s) {
+    a(ephemeralStatusesField, s.ephemeral);
+}
+
+} // namespace
+
+const sim::Cow<std::vector<ContainerStatus>>& ephemeralStatusesOf(const PodStatus& status) {
+    return codec::readCached<PodStatusRest>(status.rest).ephemeral;
+}
+
+void setEphemeralStatuses(PodStatus& status, const std::vector<ContainerStatus>& statuses) {
+    base::Json rest = codec::treeOf(status.rest);
+    rest[ephemeralStatusesField] = codec::treeOf(statuses);
+    status.rest = base::shareJson(std::move(rest));
+}
+
 } // namespace maqueta::api

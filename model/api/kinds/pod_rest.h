@@ -16,37 +16,61 @@ bool read(const base::Json& json, IntOrString& out);
 
 // --- containers
 
+struct HttpHeader {
+    Text name, value;
+};
+template <class A>
+void fields(A& a, HttpHeader& h) {
+    a("name", h.name);
+    a("value", h.value);
+}
+
 struct HttpGetAction {
     Text path;
     IntOrString port;
+    Text host, scheme;
+    std::vector<HttpHeader> httpHeaders;
 };
 template <class A>
 void fields(A& a, HttpGetAction& h) {
     a("path", h.path);
     a("port", h.port);
+    a("host", h.host);
+    a("scheme", h.scheme);
+    a("httpHeaders", h.httpHeaders);
 }
 
 struct TcpSocketAction {
     IntOrString port;
+    Text host;
 };
 template <class A>
 void fields(A& a, TcpSocketAction& t) {
     a("port", t.port);
+    a("host", t.host);
 }
 
-// The defaults are those of pkg/apis/core/v1/defaults.go.
-struct Probe {
+// A probe or a hook does one of these things.
+struct Handler {
+    std::vector<Text> command;
     std::optional<HttpGetAction> httpGet;
-    std::optional<TcpSocketAction> tcpSocket;
+    std::optional<TcpSocketAction> tcpSocket; // Only a probe can open a socket.
+    std::int64_t sleepSeconds = 0;            // Only a hook can sleep.
+};
+
+// The defaults are those of pkg/apis/core/v1/defaults.go.
+struct Probe : Handler {
     std::int32_t grpcPort = 0;
     std::int32_t initialDelaySeconds = 0;
     std::int32_t timeoutSeconds = 1;
     std::int32_t periodSeconds = 10;
     std::int32_t successThreshold = 1;
     std::int32_t failureThreshold = 3;
+    std::optional<std::int64_t> terminationGracePeriodSeconds;
 };
 template <class A>
 void fields(A& a, Probe& p) {
+    a("exec.command", p.command);
     a("httpGet", p.httpGet);
     a("tcpSocket", p.tcpSocket);
     a("grpc.port", p.grpcPort);
@@ -55,17 +79,43 @@ void fields(A& a, Probe& p) {
     a("periodSeconds", p.periodSeconds);
     a("successThreshold", p.successThreshold);
     a("failureThreshold", p.failureThreshold);
+    a("terminationGracePeriodSeconds", p.terminationGracePeriodSeconds);
 }
 const Probe& readProbe(const base::JsonRef& probe);
 
-struct LifecycleHandler {
-    std::vector<Text> command;
-    std::int64_t sleepSeconds = 0;
+struct LifecycleHandler : Handler {
+    bool empty() const { return command.empty() && !httpGet && sleepSeconds == 0; }
 };
 template <class A>
 void fields(A& a, LifecycleHandler& h) {
     a("exec.command", h.command);
+    a("httpGet", h.httpGet);
     a("sleep.seconds", h.sleepSeconds);
+}
+
+struct KeyToPath {
+    Text key, path;
+    std::optional<std::int32_t> mode;
+};
+template <class A>
+void fields(A& a, KeyToPath& k) {
+    a("key", k.key);
+    a("path", k.path);
+    a("mode", k.mode);
+}
+
+// The downward API gives a field of the pod, or a resource of one of its containers.
+struct DownwardSource {
+    Text fieldPath;
+    Text containerName, resource;
+    base::Quantity divisor;
+};
+template <class A>
+void fields(A& a, DownwardSource& d) {
+    a("fieldRef.fieldPath", d.fieldPath);
+    a("resourceFieldRef.containerName", d.containerName);
+    a("resourceFieldRef.resource", d.resource);
+    a("resourceFieldRef.divisor", d.divisor);
 }
 
 // A reference to a ConfigMap or a Secret is absent when its name is empty.
@@ -73,6 +123,7 @@ struct ConfigReference {
     Text name;
     Text key; // Only a variable of `env` names a key.
     bool optional = false;
+    std::vector<KeyToPath> items; // Only a volume has them. Without any it shows every key.
 };
 template <class A>
 void fields(A& a, ConfigReference& r) {
@@ -82,29 +133,67 @@ void fields(A& a, ConfigReference& r) {
 
 struct EnvFromSource {
     ConfigReference configMapRef, secretRef;
+    Text prefix;
 };
 template <class A>
 void fields(A& a, EnvFromSource& e) {
     a("configMapRef", e.configMapRef);
     a("secretRef", e.secretRef);
+    a("prefix", e.prefix);
 }
 
 struct EnvVar {
+    Text name, value;
     ConfigReference configMapKeyRef, secretKeyRef;
+    DownwardSource downward;
 };
 template <class A>
 void fields(A& a, EnvVar& e) {
+    a("name", e.name);
+    a("value", e.value);
+    a("valueFrom", e.downward);
     a("valueFrom.configMapKeyRef", e.configMapKeyRef);
     a("valueFrom.configMapKeyRef.key", e.configMapKeyRef.key);
     a("valueFrom.secretKeyRef", e.secretKeyRef);
     a("valueFrom.secretKeyRef.key", e.secretKeyRef.key);
 }
 
+struct VolumeMount {
+    Text name, mountPath, subPath, subPathExpr;
+    bool readOnly = false;
+};
+template <class A>
+void fields(A& a, VolumeMount& m) {
+    a("name", m.name);
+    a("mountPath", m.mountPath);
+    a("subPath", m.subPath);
+    a("subPathExpr", m.subPathExpr);
+    a("readOnly", m.readOnly);
+}
+
+// A container's own values go before those of its pod.
+struct RunAs {
+    std::optional<std::int64_t> user, group;
+    base::JsonRef nonRoot; // It is true, false or absent.
+};
+template <class A>
+void fields(A& a, RunAs& r) {
+    a("runAsUser", r.user);
+    a("runAsGroup", r.group);
+    a("runAsNonRoot", r.nonRoot);
+}
+
 struct ContainerRest {
-    std::vector<Text> command, args; // Only the cluster autoscaler reads them, for its own flags.
+    std::vector<Text> command, args;
+    Text workingDir;
     std::vector<EnvFromSource> envFrom;
     std::vector<EnvVar> env;
+    std::vector<VolumeMount> volumeMounts;
     LifecycleHandler postStart, preStop;
+    RunAs runAs;
+    bool readOnlyRootFilesystem = false;
+    bool opensStdin = false, stdinOnce = false, tty = false;
+    Text terminationMessagePath, terminationMessagePolicy;
 };
 template <class A>
 void fields(A& a, ContainerRest& c) {
@@ -114,8 +203,29 @@ void fields(A& a, ContainerRest& c) {
     a("env", c.env);
     a("lifecycle.postStart", c.postStart);
     a("lifecycle.preStop", c.preStop);
+    a("workingDir", c.workingDir);
+    a("volumeMounts", c.volumeMounts);
+    a("securityContext", c.runAs);
+    a("securityContext.readOnlyRootFilesystem", c.readOnlyRootFilesystem);
+    a("stdin", c.opensStdin);
+    a("stdinOnce", c.stdinOnce);
+    a("tty", c.tty);
+    a("terminationMessagePath", c.terminationMessagePath);
+    a("terminationMessagePolicy", c.terminationMessagePolicy);
 }
 const ContainerRest& readRest(const Container& container);
+
+struct EphemeralContainer : Container {
+    Text targetContainerName;
+};
+template <class A>
+void fields(A& a, EphemeralContainer& c) {
+    a("name", c.name);
+    a("image", c.image);
+    a("imagePullPolicy", c.imagePullPolicy);
+    a("targetContainerName", c.targetContainerName);
+    a.rest("", c.rest);
+}
 
 // --- volumes
 
@@ -160,27 +270,60 @@ void fields(A& a, EphemeralVolumeSource& e) {
     a("volumeClaimTemplate.spec", e.spec);
 }
 
+struct DownwardFile : DownwardSource {
+    Text path;
+    std::optional<std::int32_t> mode;
+};
+template <class A>
+void fields(A& a, DownwardFile& f) {
+    fields(a, static_cast<DownwardSource&>(f));
+    a("path", f.path);
+    a("mode", f.mode);
+}
+
+// The kubelet makes files of these.
 struct VolumeProjection {
     ConfigReference configMap, secret;
+    std::vector<DownwardFile> downward;
+    Text tokenPath, tokenAudience;
 };
 template <class A>
 void fields(A& a, VolumeProjection& p) {
     a("configMap", p.configMap);
+    a("configMap.items", p.configMap.items);
     a("secret", p.secret);
+    a("secret.items", p.secret.items);
+    a("downwardAPI.items", p.downward);
+    a("serviceAccountToken.path", p.tokenPath);
+    a("serviceAccountToken.audience", p.tokenAudience);
+}
+
+struct HostPath {
+    Text path, type; // The path is empty for a volume of another sort.
+};
+template <class A>
+void fields(A& a, HostPath& h) {
+    a("path", h.path);
+    a("type", h.type);
 }
 
 struct ClaimVolumeSource {
     Text claimName;
+    bool readOnly = false;
 };
 template <class A>
 void fields(A& a, ClaimVolumeSource& c) {
     a("claimName", c.claimName);
+    a("readOnly", c.readOnly);
 }
 
-struct Volume {
+struct Volume : VolumeProjection {
     Text name;
-    ConfigReference configMap, secret;
     std::vector<VolumeProjection> projected;
+    std::int32_t defaultMode = 0644;
+    Text medium;              // An emptyDir has this,
+    base::Quantity sizeLimit; // and this.
+    HostPath hostPath;
     std::optional<ClaimVolumeSource> persistentVolumeClaim;
     std::optional<EphemeralVolumeSource> ephemeral;
     DiskSource disk;
@@ -194,7 +337,16 @@ void fields(A& a, Volume& v) {
     a("configMap", v.configMap);
     a("secret.secretName", v.secret.name);
     a("secret.optional", v.secret.optional);
+    a("configMap.items", v.configMap.items);
+    a("secret.items", v.secret.items);
+    a("downwardAPI.items", v.downward);
     a("projected.sources", v.projected);
+    for (const char* mode : {"configMap.defaultMode", "secret.defaultMode",
+                             "downwardAPI.defaultMode", "projected.defaultMode"})
+        a(mode, v.defaultMode);
+    a("emptyDir.medium", v.medium);
+    a("emptyDir.sizeLimit", v.sizeLimit);
+    a("hostPath", v.hostPath);
     a("persistentVolumeClaim", v.persistentVolumeClaim);
     a("ephemeral", v.ephemeral);
     fields(a, v.disk);
@@ -289,6 +441,16 @@ void fields(A& a, PodDnsConfig& c) {
     a("options", c.options);
 }
 
+struct HostAlias {
+    Text ip;
+    std::vector<Text> hostnames;
+};
+template <class A>
+void fields(A& a, HostAlias& h) {
+    a("ip", h.ip);
+    a("hostnames", h.hostnames);
+}
+
 // --- the pod
 
 struct PodSpecRest {
@@ -299,6 +461,14 @@ struct PodSpecRest {
     Text hostname, subdomain;
     Text dnsPolicy;
     std::optional<PodDnsConfig> dnsConfig;
+    std::vector<HostAlias> hostAliases;
+    bool setHostnameAsFqdn = false;
+    bool enableServiceLinks = true;
+    bool shareProcessNamespace = false;
+    RunAs runAs;
+    std::optional<std::int64_t> fsGroup;
+    std::vector<std::int64_t> supplementalGroups;
+    std::vector<EphemeralContainer> ephemeralContainers;
 };
 template <class A>
 void fields(A& a, PodSpecRest& s) {
@@ -311,7 +481,19 @@ void fields(A& a, PodSpecRest& s) {
     a("subdomain", s.subdomain);
     a("dnsPolicy", s.dnsPolicy);
     a("dnsConfig", s.dnsConfig);
+    a("hostAliases", s.hostAliases);
+    a("setHostnameAsFQDN", s.setHostnameAsFqdn);
+    a("enableServiceLinks", s.enableServiceLinks);
+    a("shareProcessNamespace", s.shareProcessNamespace);
+    a("securityContext", s.runAs);
+    a("securityContext.fsGroup", s.fsGroup);
+    a("securityContext.supplementalGroups", s.supplementalGroups);
+    a("ephemeralContainers", s.ephemeralContainers);
 }
 const PodSpecRest& readRest(const PodSpec& spec);
+
+// Few pods have ephemeral containers, so the status keeps theirs as JSON.
+const sim::Cow<std::vector<ContainerStatus>>& ephemeralStatusesOf(const PodStatus& status);
+void setEphemeralStatuses(PodStatus& status, const std::vector<ContainerStatus>& statuses);
 
 } // namespace maqueta::api

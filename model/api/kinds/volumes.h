@@ -19,6 +19,7 @@ namespace maqueta::api {
 namespace names {
 inline constexpr std::string_view bindCompleted = "pv.kubernetes.io/bind-completed";
 inline constexpr std::string_view boundByController = "pv.kubernetes.io/bound-by-controller";
+inline constexpr std::string_view provisionedBy = "pv.kubernetes.io/provisioned-by";
 inline constexpr std::string_view selectedNode = "volume.kubernetes.io/selected-node";
 inline constexpr std::string_view noProvisioner = "kubernetes.io/no-provisioner";
 // Of the default StorageClass.
@@ -91,6 +92,7 @@ struct PersistentVolumeSpec {
     std::optional<std::vector<NodeSelectorTerm>> nodeAffinity;
     std::optional<CsiVolumeSource> csi;
     DiskSource disk;
+    HostPath hostPath; // A local volume has its path here, too.
 };
 template <class A>
 void fields(A& a, PersistentVolumeSpec& s) {
@@ -102,6 +104,8 @@ void fields(A& a, PersistentVolumeSpec& s) {
     a("claimRef", s.claimRef);
     a("nodeAffinity.required.nodeSelectorTerms", s.nodeAffinity);
     a("csi", s.csi);
+    a("hostPath", s.hostPath);
+    a("local.path", s.hostPath.path);
     fields(a, s.disk);
 }
 

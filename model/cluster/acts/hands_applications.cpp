@@ -46,7 +46,9 @@ bool Hands::changeContainer(
         if (name.empty() && c.current.running(now) && (container.empty() || c.name == container))
             name = c.name;
     if (name.empty()) return false;
+    const std::int32_t inside = record->inside;
     change(w_.runtimes_.write(i).write(), name, now);
+    if (inside >= 0) step_.sandboxes().wake({pod.machine, inside});
     supervisor().withKubelet(pod.machine, [&](auto& kubelet, auto& runtime, auto& out) {
         kubelet.onRuntimeChanged(pod.uid, runtime, out);
     });

@@ -119,7 +119,7 @@ public:
     Status operator()(const ExecInContainer& act) { return step_.sandboxes().exec(act, number_); }
     Status operator()(const WriteToContainer& act) { return step_.sandboxes().write(act); }
     Status operator()(const ConnectToPod& act) { return step_.exchanges().connect(act); }
-    Status operator()(const PublishImage&) { return {}; }
+    Status operator()(const PublishImage& act) { return step_.sandboxes().publish(act); }
     Status operator()(const PullCable& act) { return cable(act.machine, false); }
     Status operator()(const PlugCable& act) { return cable(act.machine, true); }
     Status operator()(const CutNetwork& act) {

@@ -2,6 +2,7 @@
 
 #include "cluster/containers/exchanges.h"
 #include "cluster/parts.h"
+#include "node/inside/volume_names.h"
 
 namespace maqueta::cluster {
 
@@ -52,18 +53,40 @@ void Sandboxes::run(SandboxPlace place) {
 void Sandboxes::handOn(SandboxPlace place, const base::Text& uid, const shell::Effect& effect) {
     if (const auto* dialed = std::get_if<shell::effect::Dialed>(&effect))
         return step_.exchanges().dial(place, *dialed);
-    if (const auto* replied = std::get_if<shell::effect::Replied>(&effect))
+    if (const auto* replied = std::get_if<shell::effect::Replied>(&effect);
+        replied && !(replied->ticket & node::kubeletTicket))
         return step_.exchanges().replied(place, *replied);
     if (const auto* exited = std::get_if<shell::effect::Exited>(&effect))
         w_.fingerprint_.add(static_cast<std::uint64_t>(exited->status));
-    if (!w_.runtimes_.write(place.machine.value)
-             .write()
-             .take(uid, effect, w_.localTime(place.machine)))
+    if (!w_.runtimes_.write(place.machine.value).write().take(uid, effect, hostOn(place.machine)))
         return;
     supervisor().withKubelet(
         place.machine, [&](node::Kubelet& kubelet, node::Runtime& runtime, KubeletOutbox& out) {
             kubelet.onSandbox(uid, effect, runtime, out);
         });
+}
+
+void Sandboxes::onWritten(const api::ObjectWritten& written) {
+    const api::Object& object = *written.now.object;
+    if (object.kind == api::Kind::PersistentVolume && written.deleted)
+        w_.volumes_.erase(node::persistentVolumeName(object.meta.uid));
+    if (object.kind != api::Kind::ConfigMap && object.kind != api::Kind::Secret) return;
+    for (std::uint32_t i = 0; i < w_.machineCount(); ++i)
+        if (!w_.runtime({i}).insides().empty())
+            supervisor().withKubelet({i}, [&](auto& kubelet, auto& runtime, auto& out) {
+                kubelet.onConfigWritten(object, runtime, out);
+            });
+}
+
+base::Status Sandboxes::publish(const PublishImage& act) {
+    if (!node::referenceError(act.image).empty())
+        return base::refusal(
+            {MAQUETA_TEXT("Refusals", "\"{image}\" cannot name an image"), {{"image", act.image}}});
+    node::ImageTable& images = w_.kubeletOptions_.write().images;
+    images.publish(act.image);
+    for (std::size_t i = 0; i < w_.kubelets_.size(); ++i)
+        w_.kubelets_.write(i).write().setImages(images);
+    return {};
 }
 
 } // namespace maqueta::cluster

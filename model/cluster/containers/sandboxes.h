@@ -17,6 +17,9 @@ public:
     void wake(SandboxPlace place); // It runs in an event of its own, at this moment.
     void run(SandboxPlace place);
     void onWake(SandboxPlace place);
+    // Files follow their ConfigMaps and Secrets, and go with their PersistentVolume.
+    void onWritten(const api::ObjectWritten& written);
+    base::Status publish(const PublishImage& act);
 
     // These acts are in sandboxes_acts.cpp.
     base::Status exec(const ExecInContainer& act, std::uint64_t number);

@@ -3,6 +3,7 @@
 #include "node/kubelet.h"
 
 #include "api/names.h"
+#include "node/inside/worker.h"
 #include "node/pod/hooks.h"
 #include "node/pod/status.h"
 #include "node/pod/words.h"
@@ -33,8 +34,9 @@ PodName nameOf(const PodState& p) {
 bool Kubelet::startNext(std::uint32_t number, PodState& p, Work& s) {
     if (p.plan == 0) return false;
     const auto index = static_cast<std::size_t>(std::countr_zero(p.plan));
-    p.plan &= p.plan - 1;
     p.container = static_cast<std::uint8_t>(index);
+    if (killChanged(p, index, s)) return true;
+    p.plan &= p.plan - 1;
     if (!crashBackoff(p, index, s) && !needImage(number, p, index, s)) beginStart(p, s);
     return true;
 }
@@ -46,6 +48,16 @@ void Kubelet::fail(PodState& p, std::size_t index, std::string_view reason, std:
     p.failed = true;
 }
 
+// Whether the container still runs with another image. The pass then waits for its end.
+bool Kubelet::killChanged(PodState& p, std::size_t index, Work& s) {
+    const api::Container& c = containerAt(*p.object().spec, index);
+    const ContainerRecord* r = s.runtime.find(p.uid)->find(c.name);
+    if (!r || !r->current.running(s.now)) return false;
+    InsideWorker(*this, p, s)
+        .killAndWait(c, "Container " + c.name + " definition changed, will be restarted");
+    return true;
+}
+
 // Whether the container must wait before it is started again.
 bool Kubelet::crashBackoff(PodState& p, std::size_t index, Work& s) {
     const PodRecord* record = s.runtime.find(p.uid);
@@ -54,6 +66,10 @@ bool Kubelet::crashBackoff(PodState& p, std::size_t index, Work& s) {
     if (!r || r->sandboxAttempt != record->sandboxAttempt || !r->current.ended(s.now)) return false;
     const sim::Time endedAt = r->current.endsAt;
     Trouble& trouble = p.containers[index].trouble.write();
+    if (options_->readsCommands && r->image != c.image) {
+        trouble.crashBackoff = {};
+        return false;
+    }
     const sim::Duration backoff = trouble.crashBackoff;
     const bool expired = endedAt - trouble.crashUpdatedAt > options_->crashLastBackoff * 2;
     if (backoff > sim::Duration{} && !expired && s.now - endedAt < backoff) {
@@ -108,6 +124,9 @@ bool Kubelet::needImage(std::uint32_t number, PodState& p, std::size_t index, Wo
         fail(p, index, "ErrImageNeverPull", message);
         return true;
     }
+    if (const Text& failed = p.containers[index].trouble->pulledImage;
+        options_->readsCommands && !failed.empty() && failed != c.image)
+        p.containers[index].trouble.write().pullBackoff = {};
     const Trouble& trouble = *p.containers[index].trouble;
     const sim::Time until = trouble.pullUpdatedAt + trouble.pullBackoff;
     if (trouble.pullBackoff > sim::Duration{} && s.now < until) {
@@ -175,33 +194,36 @@ void Kubelet::pulled(PodState& p, const PullJob& job, Work& s) {
 void Kubelet::pullFailed(PodState& p, const PullJob& job, Work& s) {
     const api::Container& c = containerAt(*p.object().spec, job.container);
     const std::string full = fullImageName(job.image);
+    const std::string doubt = options_->readsCommands ? options_->images.doubtOf(job.image) : "";
     const std::string message =
         "rpc error: code = NotFound desc = failed to pull and unpack image " + inQuotes(full) +
-        ": failed to resolve reference " + inQuotes(full) + ": " + full + ": not found";
+        ": failed to resolve reference " + inQuotes(full) + ": " + full + ": not found" +
+        (doubt.empty() ? "" : ". [model] " + doubt);
     podEvent(p, &c, "Warning", "Failed",
              "Failed to pull image " + inQuotes(job.image) + ": " + message, s);
     podEvent(p, &c, "Warning", "Failed", "Error: ErrImagePull", s);
     s.out.record(ImagePullFailed{nameOf(p), job.image, "ErrImagePull", message});
     Trouble& trouble = p.containers[job.container].trouble.write();
     trouble.pullError = message;
+    trouble.pulledImage = job.image;
     nextBackoff(trouble.pullBackoff, trouble.pullUpdatedAt, s.now, s.now,
                 options_->pullFirstBackoff, options_->pullLastBackoff);
     fail(p, job.container, "ErrImagePull", message);
 }
 
 void Kubelet::beginStart(PodState& p, Work& s) {
-    if (lacksVariable(p, p.container, s)) return;
+    if (lacksConfig(p, p.container, s)) return;
     const api::Container& c = containerAt(*p.object().spec, p.container);
     p.operation = PodOperation::Start;
     p.operationEndsAt = s.now + jittered(options_->containerStart, options_->runtimeJitterPercent) +
-                        postStartTime(c);
+                        (isRead(c, *options_) ? sim::Duration() : postStartTime(c));
 }
 
 ProgramEnd Kubelet::programEnd(const api::PodSpec& spec, std::size_t index, sim::Time now) const {
     const api::Container& c = containerAt(spec, index);
     const Image& image = options_->images.find(c.image);
     if (image.runsFor) return {.at = now + *image.runsFor, .exitCode = image.exitCode};
-    if (isSidecar(c)) return {};
+    if (isSidecar(c) || isEphemeral(spec, index)) return {};
     const bool job = spec.restartPolicy == "OnFailure" || spec.restartPolicy == "Never";
     if (isInit(spec, index)) return {.at = now + options_->initContainerRun, .assumed = true};
     if (job) return {.at = now + options_->jobContainerRun, .assumed = true};
@@ -224,17 +246,22 @@ void Kubelet::started(PodState& p, Work& s) {
                                options_->bareMemoryBytes);
     if (record.memoryLimitBytes > 0)
         record.memoryBytes = std::min(record.memoryBytes, record.memoryLimitBytes);
-    s.runtime.startContainer(p.uid, record, programEnd(*p.object().spec, p.container, s.now),
-                             s.now);
+    InsideWorker inside(*this, p, s);
+    const std::optional<std::string> error = inside.start(p.container, std::move(record));
     if (!p.containers[p.container].trouble->reason.empty()) {
         Trouble& trouble = p.containers[p.container].trouble.write();
         trouble.reason = {};
         trouble.message = {};
     }
     podEvent(p, &c, "Normal", "Created", "Created container: " + c.name, s);
+    if (error) {
+        podEvent(p, &c, "Warning", "Failed", "Error: " + *error, s);
+        return fail(p, p.container, "RunContainerError", *error);
+    }
     podEvent(p, &c, "Normal", "Started", "Started container " + c.name, s);
     s.out.record(ContainerStarted{nameOf(p), c.name, s.runtime.find(p.uid)->find(c.name)->attempt});
     checkMemory(s);
+    inside.beginPostStart(c);
 }
 
 } // namespace maqueta::node

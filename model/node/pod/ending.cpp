@@ -2,7 +2,7 @@
 // SyncTerminatingPod, SyncTerminatedPod; pkg/kubelet/status/status_manager.go).
 #include "node/kubelet.h"
 
-#include "node/pod/hooks.h"
+#include "node/inside/worker.h"
 #include "node/pod/status.h"
 #include "node/tokens.h"
 
@@ -23,9 +23,8 @@ base::Ref<api::Request> podRequest(api::Verb verb, const api::Pod& pod) {
 }
 
 const api::Container* named(const api::PodSpec& spec, const Text& name) {
-    for (std::size_t i = 0; i < containerCount(spec); ++i)
-        if (containerAt(spec, i).name == name) return &containerAt(spec, i);
-    return nullptr;
+    const auto index = indexOfContainer(spec, name);
+    return index ? &containerAt(spec, *index) : nullptr;
 }
 
 } // namespace
@@ -35,7 +34,7 @@ void Kubelet::beginEnding(std::uint32_t number, PodState& p, Work& s) {
     p.inPass = false;
     p.plan = 0;
     p.retryAt = sim::Time::never();
-    if (p.pod) p.containers.resize(containerCount(*p.object().spec));
+    if (p.pod) p.containers.resize(countWithEphemeral(*p.object().spec));
     const PodRecord* record = s.runtime.find(p.uid);
     if (record && record->anyRunning(s.now)) {
         s.out.record(PodStopping{{record->ns, record->name, record->uid}, s.now + graceOf(p)});
@@ -62,9 +61,11 @@ sim::Duration Kubelet::graceOf(const PodState& p) const {
 
 // Sends SIGTERM to all containers after their preStop hooks, and SIGKILL after the grace period; to
 // sidecars once the others have ended, the last one first. When asked again, the grace period can
-// only become shorter.
+// only become shorter. A container whose command is read ends at the latest then, so this is asked
+// again whenever one has ended.
 void Kubelet::stopContainers(PodState& p, Work& s) {
-    const sim::Duration grace = graceOf(p);
+    InsideWorker inside(*this, p, s);
+    const sim::Duration grace = inside.graceLeft();
     const PodRecord* record = s.runtime.find(p.uid);
     sim::Time last = s.now;
     bool anything = record && record->sandboxReady;
@@ -79,12 +80,8 @@ void Kubelet::stopContainers(PodState& p, Work& s) {
             const bool sidecar = c && isSidecar(*c);
             if (sidecar != sidecars) continue;
             if (sidecars) wait = last - s.now;
-            const Image& image = options_->images.find(record->find(name)->image);
-            const sim::Duration hook = c ? preStopTime(*c) : sim::Duration();
-            s.runtime.stopContainer(p.uid, name, s.now, wait + hook + image.stopTime,
-                                    image.stopExitCode, grace);
+            last = std::max(last, inside.stop(name, c, wait, grace));
             record = s.runtime.find(p.uid);
-            last = std::max(last, record->find(name)->current.endsAt);
             anything = true;
         }
     };
@@ -132,7 +129,8 @@ void Kubelet::refreshStatus(std::uint32_t number, PodState& p, Work& s) {
     if (!p.pod || p.gone) return;
     const bool ending = p.stage == PodStage::Terminating || p.stage == PodStage::Terminated;
     const PodRecord* record = s.runtime.find(p.uid);
-    api::PodStatus status = makePodStatus(p, record, hostIp_, s.now, ending);
+    api::PodStatus status =
+        makePodStatus(p, record, hostIp_, s.now, ending, options_->readsCommands);
     // The scheduler gives the room away as soon as it hears that the pod has ended. The next pod
     // must not be rejected because the sandbox of this one is still being stopped.
     const bool over =
@@ -221,11 +219,11 @@ void Kubelet::podEvent(const PodState& p, const api::Container* container, std::
     about.apiVersion = api::eventWord("v1");
     about.resourceVersion = std::to_string(p.pod.resourceVersion);
     if (container) {
-        const auto& inits = pod.spec->initContainers;
-        const bool init = std::any_of(inits.begin(), inits.end(),
-                                      [&](const api::Container& c) { return &c == container; });
-        about.fieldPath =
-            (init ? "spec.initContainers{" : "spec.containers{") + container->name.str() + "}";
+        const std::size_t index = indexOfContainer(*pod.spec, container->name).value_or(0);
+        const char* list = isInit(*pod.spec, index)        ? "spec.initContainers{"
+                           : isEphemeral(*pod.spec, index) ? "spec.ephemeralContainers{"
+                                                           : "spec.containers{";
+        about.fieldPath = list + container->name.str() + "}";
     }
     events_.record(about, type, reason, message, config_->name, tokenOf(Cookie::Event), client_,
                    s.out);

@@ -1,5 +1,5 @@
-// How long the hooks of a container's lifecycle take (pkg/kubelet/lifecycle/handlers.go). The model
-// knows one thing that a hook can do: sleep. Every other one is done at once.
+// How long the hooks of an assumed container take (pkg/kubelet/lifecycle/handlers.go). The model
+// knows one thing that such a hook can do: sleep. Every other one is done at once.
 #pragma once
 
 #include "api/kinds/pod.h"

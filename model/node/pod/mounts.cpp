@@ -2,6 +2,7 @@
 #include "node/kubelet.h"
 
 #include "api/kinds/attachments.h"
+#include "node/inside/worker.h"
 #include "node/pod/status.h"
 #include "node/tokens.h"
 
@@ -35,7 +36,7 @@ bool Kubelet::hasMounts(std::uint32_t number, PodState& p, Work& s) {
     bool missing = false;
     needs.met = true;
     for (const Need& need : needs.all) {
-        const std::string lack = needs.lackOf(need);
+        const std::string lack = lackOf(need, needs.find(need.kind, need.name));
         if (lack.empty()) continue;
         needs.met = false;
         if (need.volume.empty()) continue;
@@ -79,19 +80,17 @@ void Kubelet::onNeedReply(std::uint64_t cookie, const api::Response& response, W
     advance(number, s);
 }
 
-// Whether a variable of the container has no value.
-bool Kubelet::lacksVariable(PodState& p, std::size_t index, Work& s) {
-    if (p.needs->all.empty() || p.needs->met) return false;
-    for (const Need& need : p.needs->all) {
-        if (!need.volume.empty() || need.container != index) continue;
-        const std::string lack = p.needs->lackOf(need);
-        if (lack.empty()) continue;
-        podEvent(p, &containerAt(*p.object().spec, index), "Warning", "Failed", "Error: " + lack,
-                 s);
-        fail(p, index, "CreateContainerConfigError", lack);
-        return true;
-    }
-    return false;
+// Whether a variable of the container has no value, or its user is not allowed.
+bool Kubelet::lacksConfig(PodState& p, std::size_t index, Work& s) {
+    std::string lack;
+    for (const Need& need : p.needs->all)
+        if (lack.empty() && !p.needs->met && need.volume.empty() && need.container == index)
+            lack = lackOf(need, p.needs->find(need.kind, need.name));
+    if (lack.empty()) lack = InsideWorker(*this, p, s).configError(index);
+    if (lack.empty()) return false;
+    podEvent(p, &containerAt(*p.object().spec, index), "Warning", "Failed", "Error: " + lack, s);
+    fail(p, index, "CreateContainerConfigError", lack);
+    return true;
 }
 
 } // namespace maqueta::node

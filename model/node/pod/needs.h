@@ -36,11 +36,14 @@ struct Needs {
 
     // The object that was found. One that nobody has asked for yet is added to `found`.
     const api::Object* want(api::Kind kind, const Text& name);
-    // "configmap "settings" not found"; empty = it is there.
-    std::string lackOf(const Need& need) const;
+    const api::Object* find(api::Kind kind, const Text& name) const;
 };
 
-// What is optional is left out, and what every namespace has.
-std::vector<Need> needsOf(const api::PodSpec& spec);
+// Returns "configmap "settings" not found" or the like, and nothing when the object will do.
+std::string lackOf(const Need& need, const api::Object* object);
+
+// What is optional is left out, and what every namespace has. The keys that a volume names count
+// only where containers have files.
+std::vector<Need> needsOf(const api::PodSpec& spec, bool withFiles);
 
 } // namespace maqueta::node

@@ -45,14 +45,14 @@ private:
     sim::Duration period_;
 };
 
+} // namespace
+
 // A late answer is one where the probe waits long enough. A socket opens at once.
-bool fails(const base::JsonRef& probe, const Silence& silence) {
+bool failsIn(const base::JsonRef& probe, const Silence& silence) {
     if (silence.late == sim::Duration{}) return true;
     const api::Probe& its = api::readProbe(probe);
     return !its.tcpSocket && silence.late > sim::seconds(its.timeoutSeconds);
 }
-
-} // namespace
 
 ProbeTimes probeTimes(const api::Container& container, const Image& image, const Run& run,
                       const Silence& silence, sim::Time seen, sim::Time ticks) {
@@ -61,7 +61,7 @@ ProbeTimes probeTimes(const api::Container& container, const Image& image, const
         return Probing(probe, run.startedAt, ticks);
     };
     const auto silenceFor = [&](const base::JsonRef& probe) {
-        return fails(probe, silence) ? silence : Silence();
+        return failsIn(probe, silence) ? silence : Silence();
     };
     // The first success from `from` on, be it after the silence.
     const auto success = [&](const base::JsonRef& probe, sim::Time from) {
@@ -99,29 +99,34 @@ ProbeTimes probeTimes(const api::Container& container, const Image& image, const
     return times;
 }
 
-std::string probeFailure(const base::JsonRef& probe, const api::Container& container,
+std::int32_t portOf(const api::IntOrString& port, const api::Container& container) {
+    for (const api::ContainerPort& declared : container.ports)
+        if (!port.strVal.empty() && declared.name == port.strVal) return declared.containerPort;
+    return port.intVal;
+}
+
+std::string targetOf(const api::HttpGetAction& get) {
+    return (get.path.view().starts_with('/') ? "" : "/") + get.path.str();
+}
+
+std::string httpFailure(const api::HttpGetAction& get, const std::string& address,
+                        std::string_view why) {
+    return (get.scheme == "HTTPS" ? "Get \"https://" : "Get \"http://") + address + targetOf(get) +
+           "\": " + std::string(why);
+}
+
+std::string probeFailure(const api::Handler& handler, const api::Container& container,
                          const std::string& ip, bool late) {
-    const auto address = [&](const api::IntOrString& target) {
-        std::int32_t port = target.intVal;
-        for (const api::ContainerPort& declared : container.ports)
-            if (!target.strVal.empty() && declared.name == target.strVal)
-                port = declared.containerPort;
-        return ip + ":" + std::to_string(port);
-    };
-    const auto refused = [](const std::string& where) {
-        return "dial tcp " + where + ": connect: connection refused";
-    };
-    const api::Probe& its = api::readProbe(probe);
-    if (its.httpGet) {
-        const std::string where = address(its.httpGet->port);
-        std::string path = its.httpGet->path.str();
-        if (!path.starts_with('/')) path.insert(0, "/");
-        const std::string what = "Get \"http://" + where + path + "\": ";
-        return what + (late ? "context deadline exceeded (Client.Timeout exceeded while awaiting "
-                              "headers)"
-                            : refused(where));
-    }
-    return its.tcpSocket ? refused(address(its.tcpSocket->port)) : std::string();
+    if (!handler.httpGet && !handler.tcpSocket) return {};
+    const api::IntOrString& port =
+        handler.httpGet ? handler.httpGet->port : handler.tcpSocket->port;
+    const std::string address = ip + ":" + std::to_string(portOf(port, container));
+    std::string refused = "dial tcp " + address + ": connect: connection refused";
+    if (!handler.httpGet) return refused;
+    return httpFailure(
+        *handler.httpGet, address,
+        late ? "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
+             : refused);
 }
 
 } // namespace maqueta::node

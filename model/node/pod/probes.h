@@ -1,9 +1,9 @@
-// When a container's probes succeed and fail: computed from its start, and from when its program
-// does not answer, instead of probing. A probe whose result is the same as before changes nothing
-// (pkg/kubelet/prober/worker.go).
+// When an assumed container's probes succeed and fail: computed from its start, and from when its
+// program does not answer, instead of probing. A probe whose result is the same as before changes
+// nothing (pkg/kubelet/prober/worker.go).
 #pragma once
 
-#include "api/kinds/pod.h"
+#include "api/kinds/pod_rest.h"
 #include "node/images.h"
 #include "node/runtime.h"
 #include "sim/time.h"
@@ -30,8 +30,15 @@ struct ProbeTimes {
 ProbeTimes probeTimes(const api::Container& container, const Image& image, const Run& run,
                       const Silence& silence, sim::Time seen, sim::Time ticks);
 
+bool failsIn(const base::JsonRef& probe, const Silence& silence);
+
+// Returns 0 for a name that the container does not declare.
+std::int32_t portOf(const api::IntOrString& port, const api::Container& container);
+std::string targetOf(const api::HttpGetAction& get);
+std::string httpFailure(const api::HttpGetAction& get, const std::string& address,
+                        std::string_view why);
 // "Get "http://10.244.1.2:80/": dial tcp 10.244.1.2:80: connect: connection refused"
-std::string probeFailure(const base::JsonRef& probe, const api::Container& container,
+std::string probeFailure(const api::Handler& handler, const api::Container& container,
                          const std::string& ip, bool late);
 
 } // namespace maqueta::node

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "api/kinds/pod.h"
+#include "node/inside/work.h"
 #include "node/pod/admission.h"
 #include "node/pod/needs.h"
 #include "node/pod/probes.h"
@@ -26,6 +27,7 @@ struct Trouble {
     sim::Duration pullBackoff;
     sim::Time pullUpdatedAt;
     Text pullError;
+    Text pulledImage; // The back-off of pulls is that of this image.
 };
 
 struct ContainerWork {
@@ -43,7 +45,15 @@ enum class PodStage : std::uint8_t {
 };
 
 // What takes time at present.
-enum class PodOperation : std::uint8_t { None, Sandbox, Pull, Start, Stop };
+enum class PodOperation : std::uint8_t {
+    None,
+    Sandbox,
+    Pull,
+    Start,
+    PostStart,
+    Kill, // One container is being stopped.
+    Stop  // All are.
+};
 
 struct PodState {
     api::Versioned pod;      // as last heard; empty: containers found without an object
@@ -77,9 +87,11 @@ struct PodState {
     Amounts asks;
     Text reason; // with `settled`
     Text message;
-    std::vector<ContainerWork> containers; // init containers first
+    std::vector<ContainerWork> containers; // containerAt() numbers them.
     sim::Cow<Needs> needs;
+    sim::Cow<InsideWork> inside;
 
+    sim::Time insideDueAt() const { return inside.identity() ? inside->dueAt : sim::Time::never(); }
     const api::Pod& object() const { return pod.as<api::Pod>(); }
 };
 

@@ -1,5 +1,6 @@
 #include "node/pod/status.h"
 
+#include "api/kinds/pod_rest.h"
 #include "api/names.h"
 #include "base/hash.h"
 
@@ -18,7 +19,8 @@ using api::PodPhase;
 
 const Text& constantText(ExitReason reason) {
     static const Text texts[] = {Text::constant("Completed"), Text::constant("Error"),
-                                 Text::constant("OOMKilled"), Text::constant("Unknown")};
+                                 Text::constant("OOMKilled"), Text::constant("Unknown"),
+                                 Text::constant("StartError")};
     return texts[static_cast<std::size_t>(reason)];
 }
 
@@ -33,16 +35,14 @@ Text containerId(const Text& podUid, const Run& run) {
     return Text(buffer);
 }
 
-ContainerState terminated(const Run& run) {
-    static const Text assumedEnd = Text::constant(
-        "Programs do not run in a model: one that is there to end does so by itself");
+ContainerState terminated(const Run& run, const Text& message) {
     ContainerState state;
     state.type = ContainerState::Type::Terminated;
     state.reason = constantText(run.reason);
     state.exitCode = run.exitCode;
     state.startedAt = run.startedAt;
     state.finishedAt = run.endsAt;
-    if (run.assumed) state.message = assumedEnd;
+    state.message = message;
     return state;
 }
 
@@ -69,19 +69,22 @@ ContainerState notLocated() {
 
 class Maker {
 public:
-    Maker(const PodState& state, const PodRecord* record, sim::Time now, bool ending)
+    Maker(const PodState& state, const PodRecord* record, sim::Time now, bool ending,
+          bool readsCommands)
         : state_(state)
         , pod_(state.object())
         , spec_(*pod_.spec)
         , record_(record)
         , now_(now)
-        , ending_(ending) {}
+        , ending_(ending)
+        , readsCommands_(readsCommands) {}
 
     ContainerStatus container(std::size_t index) const;
     PodPhase phase(const api::PodStatus& status) const;
     void conditions(api::PodStatus& status) const;
 
 private:
+    ContainerState endOf(const Run& run, const ContainerRecord& record) const;
     Condition initialized(const api::PodStatus& status) const;
     Condition containersReady(const api::PodStatus& status) const;
     bool regularStarted(const api::PodStatus& status) const;
@@ -92,7 +95,18 @@ private:
     const PodRecord* record_;
     sim::Time now_;
     bool ending_;
+    bool readsCommands_;
 };
+
+ContainerState Maker::endOf(const Run& run, const ContainerRecord& record) const {
+    static const Text noneRuns = Text::constant(
+        "Programs do not run in a model: one that is there to end does so by itself");
+    static const Text notKnown = Text::constant(
+        "The model does not know this program, and assumes that it ends well after a while");
+    if (run.assumed) return terminated(run, readsCommands_ ? notKnown : noneRuns);
+    return terminated(run,
+                      &run == &record.current ? record.notes->message : record.notes->lastMessage);
+}
 
 ContainerStatus Maker::container(std::size_t index) const {
     static const Text creating = Text::constant("ContainerCreating");
@@ -118,16 +132,17 @@ ContainerStatus Maker::container(std::size_t index) const {
     const bool newest = run == &record->current;
     status.restartCount = std::max(record->attempt - (newest ? 0 : 1), 0);
     status.containerId = containerId(pod_.meta.uid, *run);
-    if (newest && record->last.happened()) status.lastState = terminated(record->last);
+    if (newest && record->last.happened()) status.lastState = endOf(record->last, *record);
     if (run->running(state_.seenAt) && !(ending_ && run->ended(now_))) {
         status.state.type = ContainerState::Type::Running;
         status.state.startedAt = run->startedAt;
-        const bool probed = work && work->runId == run->id;
+        if (readsCommands_) status.image = record->image;
+        const bool probed = work && work->runId == run->id && !isEphemeral(spec_, index);
         status.started = probed && work->probes.startedAt <= now_;
         status.ready = probed && work->probes.isReady(now_);
         return status;
     }
-    status.state = terminated(*run);
+    status.state = endOf(*run, *record);
     status.ready = isInit(spec_, index) && !isSidecar(c) && run->exitCode == 0;
     if (!ending_ && work && !trouble.empty() && startsAgain(spec_, index, run->exitCode)) {
         status.lastState = status.state;
@@ -271,12 +286,27 @@ void Maker::conditions(api::PodStatus& status) const {
 
 } // namespace
 
+std::size_t countWithEphemeral(const api::PodSpec& spec) {
+    return containerCount(spec) + api::readRest(spec).ephemeralContainers.size();
+}
+
 const api::Container& containerAt(const api::PodSpec& spec, std::size_t index) {
-    return isInit(spec, index) ? spec.initContainers[index]
-                               : spec.containers[index - spec.initContainers.size()];
+    if (isInit(spec, index)) return spec.initContainers[index];
+    if (!isEphemeral(spec, index)) return spec.containers[index - spec.initContainers.size()];
+    // A restored store can take an ephemeral container away again.
+    thread_local const api::Container gone;
+    if (index >= countWithEphemeral(spec)) return gone;
+    return api::readRest(spec).ephemeralContainers[index - containerCount(spec)];
+}
+
+std::optional<std::size_t> indexOfContainer(const api::PodSpec& spec, std::string_view name) {
+    for (std::size_t i = 0; i < countWithEphemeral(spec); ++i)
+        if (containerAt(spec, i).name == name) return i;
+    return std::nullopt;
 }
 
 bool startsAgain(const api::PodSpec& spec, std::size_t index, std::int32_t exitCode) {
+    if (isEphemeral(spec, index)) return false;
     const api::Container& c = containerAt(spec, index);
     if (isInit(spec, index) && !isSidecar(c)) return exitCode != 0 && spec.restartPolicy != "Never";
     if (isSidecar(c) || spec.restartPolicy == "Always" || spec.restartPolicy.empty()) return true;
@@ -325,10 +355,10 @@ bool sameCondition(const Condition& a, const Condition& b) {
 } // namespace
 
 api::PodStatus makePodStatus(const PodState& state, const PodRecord* record, const Text& hostIp,
-                             sim::Time now, bool ending) {
+                             sim::Time now, bool ending, bool readsCommands) {
     const api::Pod& pod = state.object();
     const api::PodSpec& spec = *pod.spec;
-    const Maker maker(state, record, now, ending);
+    const Maker maker(state, record, now, ending, readsCommands);
     api::PodStatus status;
     status.qosClass = pod.status.qosClass;
     status.nominatedNodeName = pod.status.nominatedNodeName;
@@ -345,6 +375,10 @@ api::PodStatus makePodStatus(const PodState& state, const PodRecord* record, con
         (isInit(spec, i) ? init : regular).push_back(maker.container(i));
     if (!init.empty()) status.initContainerStatuses.write() = std::move(init);
     status.containerStatuses.write() = std::move(regular);
+    std::vector<ContainerStatus> ephemeral;
+    for (std::size_t i = containerCount(spec); i < state.containers.size(); ++i)
+        if (i < countWithEphemeral(spec)) ephemeral.push_back(maker.container(i));
+    if (!ephemeral.empty()) api::setEphemeralStatuses(status, ephemeral);
     status.phase = state.settled ? PodPhase::Failed : maker.phase(status);
     if (ending && state.stage == PodStage::Terminated && status.phase != PodPhase::Succeeded)
         status.phase = PodPhase::Failed;
@@ -376,7 +410,9 @@ bool sameStatus(const api::PodStatus& a, const api::PodStatus& b) {
            std::equal(a.conditions->begin(), a.conditions->end(), b.conditions->begin(),
                       b.conditions->end(), sameCondition) &&
            sameContainers(a.containerStatuses, b.containerStatuses) &&
-           sameContainers(a.initContainerStatuses, b.initContainerStatuses);
+           sameContainers(a.initContainerStatuses, b.initContainerStatuses) &&
+           (a.rest == b.rest ||
+            sameContainers(api::ephemeralStatusesOf(a), api::ephemeralStatusesOf(b)));
 }
 
 } // namespace maqueta::node

@@ -17,7 +17,13 @@ inline bool isSidecar(const api::Container& container) {
 inline std::size_t containerCount(const api::PodSpec& spec) {
     return spec.initContainers.size() + spec.containers.size();
 }
+// Ephemeral containers come last.
+std::size_t countWithEphemeral(const api::PodSpec& spec);
+inline bool isEphemeral(const api::PodSpec& spec, std::size_t index) {
+    return index >= containerCount(spec);
+}
 const api::Container& containerAt(const api::PodSpec& spec, std::size_t index);
+std::optional<std::size_t> indexOfContainer(const api::PodSpec& spec, std::string_view name);
 inline bool isInit(const api::PodSpec& spec, std::size_t index) {
     return index < spec.initContainers.size();
 }
@@ -28,7 +34,7 @@ const Run* visibleRun(const ContainerRecord* record, sim::Time seen);
 
 // `ending`: the pod will not be started any more, whatever its restart policy.
 api::PodStatus makePodStatus(const PodState& state, const PodRecord* record, const Text& hostIp,
-                             sim::Time now, bool ending);
+                             sim::Time now, bool ending, bool readsCommands);
 // Equal except for the times of transitions.
 bool sameStatus(const api::PodStatus& a, const api::PodStatus& b);
 

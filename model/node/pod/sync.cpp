@@ -7,7 +7,7 @@
 #include "node/kubelet.h"
 
 #include "api/kinds/volumes.h"
-#include "node/pod/hooks.h"
+#include "node/inside/worker.h"
 #include "node/pod/probes.h"
 #include "node/pod/status.h"
 #include "node/tokens.h"
@@ -33,6 +33,12 @@ const ContainerRecord* inSandbox(const PodRecord& pod, const api::Container& con
                : nullptr;
 }
 
+// A pod that must end does not wait for these.
+bool mayLastLong(PodOperation operation) {
+    return operation == PodOperation::Pull || operation == PodOperation::PostStart ||
+           operation == PodOperation::Kill;
+}
+
 } // namespace
 
 bool Kubelet::mustEnd(const PodState& p) {
@@ -42,7 +48,8 @@ bool Kubelet::mustEnd(const PodState& p) {
 void Kubelet::advance(std::uint32_t number, Work& s) {
     while (PodState* p = find(number)) {
         if (p->reportAt <= s.now) reportAgain(number, *p, s);
-        if (p->operation == PodOperation::Pull && mustEnd(*p)) {
+        if (p->insideDueAt() <= s.now) InsideWorker(*this, *p, s).tend();
+        if (mayLastLong(p->operation) && mustEnd(*p)) {
             puller_.forget(number);
             p->operation = PodOperation::None;
         }
@@ -78,7 +85,7 @@ void Kubelet::advance(std::uint32_t number, Work& s) {
 }
 
 void Kubelet::wake(std::uint32_t number, PodState& p, sim::Time at, Work& s) {
-    at = std::min(at, p.reportAt);
+    at = std::min({at, p.reportAt, p.insideDueAt()});
     if (at >= p.wakeAt) return;
     p.wakeAt = at;
     s.out.setTimer(at, tokenOf(Token::Pod, number));
@@ -89,8 +96,8 @@ bool Kubelet::admit(std::uint32_t number, PodState& p, Work& s) {
     if (!registered_) return false;
     const api::Pod& pod = p.object();
     const PodRecord* record = s.runtime.find(p.uid);
-    p.containers.resize(containerCount(*pod.spec));
-    if (std::vector<Need> needs = needsOf(*pod.spec); !needs.empty())
+    p.containers.resize(countWithEphemeral(*pod.spec));
+    if (std::vector<Need> needs = needsOf(*pod.spec, options_->readsCommands); !needs.empty())
         p.needs.write().all = std::move(needs);
     if (std::vector<Text> claims = api::claimsOf(pod); !claims.empty() && !record)
         p.needs.write().claims = std::move(claims);
@@ -118,7 +125,10 @@ bool Kubelet::admit(std::uint32_t number, PodState& p, Work& s) {
         return true;
     }
     count(p, true);
-    if (!record) s.out.record(PodAdmitted{name});
+    if (record)
+        InsideWorker(*this, p, s).adopt();
+    else
+        s.out.record(PodAdmitted{name});
     return true;
 }
 
@@ -219,8 +229,14 @@ void Kubelet::lookAtContainers(PodState& p, const PodRecord* record, sim::Time s
                                         run.exitCode,
                                         text(run.reason),
                                         isInit(*pod.spec, i),
-                                        run.assumed});
+                                        run.assumed,
+                                        r->notes->unknown});
         ContainerWork& work = p.containers[i];
+        if (run.read) {
+            if (work.runId != run.id && run.running(p.seenAt))
+                InsideWorker(*this, p, s).beginProbes(i);
+            continue;
+        }
         if ((work.runId == run.id && work.silence == r->silence) || !run.running(p.seenAt))
             continue;
         const sim::Time seen = std::max(relistFrom(run.startedAt), startedAt_);
@@ -238,14 +254,16 @@ void Kubelet::watchProbes(PodState& p, const PodRecord* record, sim::Time passBe
         const api::Container& c = containerAt(*p.object().spec, i);
         const ProbeTimes& probes = p.containers[i].probes;
         const ContainerRecord* r = record->find(c.name);
-        if (!r || !r->current.running(s.now) || r->current.id != p.containers[i].runId) continue;
+        if (!r || !r->current.running(s.now) || r->current.id != p.containers[i].runId ||
+            r->current.read)
+            continue;
         const auto isNew = [&](sim::Time t) { return t > passBefore && t <= p.passAt; };
         const auto tell = [&](const char* name, const base::JsonRef& probe) {
-            podEvent(
-                p, &c, "Warning", "Unhealthy",
-                std::string(name) + " probe failed: " +
-                    probeFailure(probe, c, record->ip.text(), r->silence.late > sim::Duration{}),
-                s);
+            podEvent(p, &c, "Warning", "Unhealthy",
+                     std::string(name) + " probe failed: " +
+                         probeFailure(api::readProbe(probe), c, record->ip.text(),
+                                      r->silence.late > sim::Duration{}),
+                     s);
             s.out.record(ProbeFailed{{record->ns, record->name, record->uid}, c.name, name});
         };
         if (isNew(probes.unreadyAt) && probes.readyAgainAt > p.passAt)
@@ -253,20 +271,9 @@ void Kubelet::watchProbes(PodState& p, const PodRecord* record, sim::Time passBe
         if (!isNew(probes.deadAt)) continue;
         const bool started = probes.startedAt <= p.passAt;
         tell(started ? "Liveness" : "Startup", started ? c.livenessProbe : c.startupProbe);
-        podEvent(p, &c, "Normal", "Killing",
-                 "Container " + c.name + " failed " + (started ? "liveness" : "startup") +
-                     " probe, will be restarted",
-                 s);
-        restartFailing(p, i, s);
+        InsideWorker(*this, p, s).giveUp(c, started ? ProbeKind::Liveness : ProbeKind::Startup);
         record = s.runtime.find(p.uid);
     }
-}
-
-void Kubelet::restartFailing(PodState& p, std::size_t index, Work& s) {
-    const api::Container& c = containerAt(*p.object().spec, index);
-    const Image& image = options_->images.find(c.image);
-    s.runtime.stopContainer(p.uid, c.name, s.now, preStopTime(c) + image.stopTime,
-                            image.stopExitCode, graceOf(p));
 }
 
 // Which containers this pass has to start. The next init container waits for the one before.
@@ -277,13 +284,19 @@ void Kubelet::planPass(PodState& p, const PodRecord* record) const {
         std::any_of(spec.containers.begin(), spec.containers.end(),
                     [&](const api::Container& c) { return inSandbox(*record, c); });
     const auto plan = [&](std::size_t i) { p.plan |= bit(i); };
+    const auto changed = [&](const ContainerRecord& r, const api::Container& c) {
+        return options_->readsCommands && r.image != c.image && r.current.running(p.passAt);
+    };
+    for (std::size_t i = containerCount(spec); i < countWithEphemeral(spec); ++i)
+        if (!record->find(containerAt(spec, i).name)) plan(i);
     for (std::size_t i = 0; i < inits; ++i) {
         const api::Container& c = spec.initContainers[i];
         const bool sidecar = isSidecar(c);
         if (initialized && !sidecar) continue;
         const ContainerRecord* r = inSandbox(*record, c);
         const bool ended = r && r->current.ended(p.seenAt);
-        if (!r || (ended && startsAgain(spec, i, r->current.exitCode))) {
+        if (!r || (ended && startsAgain(spec, i, r->current.exitCode)) ||
+            (sidecar && changed(*r, c))) {
             plan(i);
             if (!initialized) return;
         } else if (!initialized) {
@@ -293,7 +306,8 @@ void Kubelet::planPass(PodState& p, const PodRecord* record) const {
     }
     for (std::size_t i = inits; i < containerCount(spec); ++i) {
         const ContainerRecord* r = inSandbox(*record, containerAt(spec, i));
-        if (!r || (r->current.ended(p.seenAt) && startsAgain(spec, i, r->current.exitCode)))
+        if (!r || (r->current.ended(p.seenAt) && startsAgain(spec, i, r->current.exitCode)) ||
+            changed(*r, containerAt(spec, i)))
             plan(i);
     }
 }

@@ -1,5 +1,7 @@
 #include "node/pod/words.h"
 
+#include "api/codec/parts.h"
+
 namespace maqueta::node {
 
 std::string goDuration(sim::Duration d) {
@@ -27,6 +29,14 @@ std::string podText(const api::Pod& pod) {
 
 std::string inQuotes(std::string_view text) {
     return std::string("\"").append(text).append("\"");
+}
+
+std::string goQuoted(const std::string& text) {
+    return base::Json(text).dump(-1, ' ', false, base::Json::error_handler_t::replace);
+}
+
+std::string validUtf8(const std::string& bytes) {
+    return base::Json::parse(goQuoted(bytes)).get<std::string>();
 }
 
 std::string fullImageName(std::string_view image) {

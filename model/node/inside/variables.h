@@ -1,0 +1,37 @@
+// The kubelet gives a container these variables (pkg/kubelet/kubelet_pods.go,
+// makeEnvironmentVariables; pkg/kubelet/envvars).
+#pragma once
+
+#include "node/inside/sources.h"
+#include "shell/process/environment.h"
+
+namespace maqueta::node {
+
+class Variables {
+public:
+    // Only the Services that were there at `startedAt` give variables.
+    Variables(const Sources& sources, const api::Container& container, Sources::Age age,
+              sim::Time startedAt);
+
+    // Replaces each $(NAME) that has a value. "$$" stands for one dollar sign.
+    std::string expand(std::string_view text);
+    void addTo(shell::Environment& environment) const;
+    std::vector<Text> secretNames() const; // The values of these come from a Secret.
+
+private:
+    struct Value {
+        std::string text;
+        bool secret = false;
+    };
+    Value expanded(std::string_view text);
+    void set(const std::string& name, Value value);
+    void addService(const api::Object& service);
+    void addServices(const Sources& sources, sim::Time startedAt);
+    void addOwn(const Sources& sources, const api::Container& container, Sources::Age age);
+
+    std::map<std::string, Value, std::less<>> values_;
+    std::vector<std::string> order_;
+    std::size_t expandedBytes_ = 0;
+};
+
+} // namespace maqueta::node

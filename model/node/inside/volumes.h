@@ -1,0 +1,40 @@
+// PodVolumes sets up a pod's volumes, and says how a container mounts them (pkg/volume;
+// pkg/kubelet/kubelet_pods.go, makeMounts). It lives for one step.
+#pragma once
+
+#include "node/inside/variables.h"
+#include "shell/sandbox.h"
+
+namespace maqueta::node {
+
+std::string hostnameOf(const api::Pod& pod);
+
+// The kubelet evicts a pod whose emptyDir outgrows its limit. One in memory is full instead.
+bool isMeasured(const api::Volume& volume);
+
+class PodVolumes {
+public:
+    PodVolumes(const Sources& sources, shell::Sandbox& sandbox, shell::Volumes& outside)
+        : sources_(sources), sandbox_(sandbox), outside_(outside) {}
+
+    // Lets the files that show ConfigMaps, Secrets and the downward API follow them.
+    void refresh();
+    // Makes what the container mounts where that is missing.
+    std::vector<shell::Mount> mountsOf(const api::Container& container, Variables& variables);
+
+private:
+    void refresh(const api::Volume& volume);
+    shell::Mount projected(const api::Volume& volume, const Text& container, std::string subPath);
+    shell::Mount claimed(const Text& claim);
+    shell::Mount onMachine(const api::HostPath& hostPath);
+    shell::Mount scratch(const api::Volume& volume);
+    shell::Tree emptyTree() const;
+    void make(const shell::Mount& mount, shell::FileType type);
+    std::vector<shell::Mount> kubeletMounts(const api::Container& container);
+
+    const Sources& sources_;
+    shell::Sandbox& sandbox_;
+    shell::Volumes& outside_;
+};
+
+} // namespace maqueta::node
