@@ -59,6 +59,7 @@ public:
     bool converses() const { return streams_.contains(conversation_); }
     bool hasTerminal() const { return converses() && terminal_; }
     bool awaitsLine() const { return hasTerminal() && !waits(); }
+    bool needsClock() const { return converses() ? waits() : step_ != nullptr; }
     QString takeSign() { return QString::fromStdString(std::exchange(unfinished_, {})); }
     void type(const QString& typed); // It may be Ctrl+C or Ctrl+D instead.
     void hangUp() { handler_.forget(conversation_); }

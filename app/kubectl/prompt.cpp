@@ -46,7 +46,7 @@ void Prompt::enter(const QString& line) {
         runCommand(client_.emplace(static_cast<ServedCluster&>(*this), line));
     }
     goOn(before);
-    if (client_->follows() && !client_->awaitsLine() && !std::exchange(toldOfFilm_, true))
+    if (client_->follows() && !client_->awaitsLine() && !needsClock())
         client_->print(Kubectl::tr("(It goes on only while the film plays. Ctrl+C ends it.)"));
     flush();
 }
@@ -94,7 +94,7 @@ void Prompt::interrupt() {
     if (!client_) return;
     client_.reset();
     followed_.reset();
-    wantsLine_ = interrupted_ = toldOfFilm_ = false;
+    wantsLine_ = interrupted_ = false;
     answers_.clear();
     awaited_.clear();
     host_.commandEnded();

@@ -32,6 +32,8 @@ public:
     void pressCtrlC();
     // Ends the command without any act, so a shell stays behind in its container.
     void interrupt();
+    // A container is starting for the command, or works for it.
+    bool needsClock() const { return client_ && client_->needsClock(); }
 
 private:
     const history::History& history() const override { return history_; }
@@ -58,7 +60,6 @@ private:
     std::optional<Client> client_; // It exists while a command runs.
     bool wantsLine_ = false;
     bool interrupted_ = false;
-    bool toldOfFilm_ = false;
     std::optional<JumpDetector> followed_;
     std::optional<cluster::World> ahead_; // This copy has run on to the last answer.
     std::uint64_t lastAct_ = 0;

@@ -22,11 +22,9 @@ void Session::command(const QString& line) {
                 kubectl::Prompt::Host{perform,
                                       [this](const QString& text) { Q_EMIT printed(text); },
                                       [this] { Q_EMIT commandEnded(); },
-                                      [this](const QString& sign) {
-                                          Q_EMIT printed(sign);
-                                          Q_EMIT commandEnded();
-                                      }});
+                                      [this](const QString& sign) { Q_EMIT lineWanted(sign); }});
         prompt_->enter(line);
+        if (prompt_->needsClock()) player_->setHurried(true);
     });
 }
 

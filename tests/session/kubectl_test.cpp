@@ -109,7 +109,7 @@ private Q_SLOTS:
         QCOMPARE(prompt.type(exec + "sh -c 'echo \" a\"; echo -n b >&2; exit 3'"),
                  QString(" a\nb\ncommand terminated with exit code 3"));
         QVERIFY(!prompt.running());
-        QVERIFY(prompt.type(exec + "sh -c 'sleep 9; echo late'").contains("the film plays"));
+        QCOMPARE(prompt.type(exec + "sh -c 'sleep 9; echo late'"), QString());
         QCOMPARE(prompt.play(sim::seconds(10)), QString("late"));
         QVERIFY(!prompt.running());
     }

@@ -62,6 +62,7 @@ DockPages::DockPages(Session& session, QWidget* parent)
     connect(terminal_, &views::TerminalPage::interrupted, &session, &Session::interruptCommand);
     connect(&session, &Session::printed, terminal_, &views::TerminalPage::print);
     connect(&session, &Session::commandEnded, terminal_, &views::TerminalPage::endCommand);
+    connect(&session, &Session::lineWanted, terminal_, &views::TerminalPage::askLine);
 }
 
 QWidget* DockPages::widgetOf(Page page) const {
