@@ -1,5 +1,6 @@
 // This file sends an exchange on its way: from a program in a pod, or from a person's computer.
 #include "cluster/acts/hands.h"
+#include "cluster/containers/api_calls.h"
 #include "cluster/containers/exchanges.h"
 #include "cluster/load/visits.h"
 #include "cluster/load/world_dataplane.h"
@@ -232,7 +233,7 @@ base::Status Exchanges::connect(const ConnectToPod& act) {
 }
 
 void Exchanges::fromApiServer(Visit&& visit, network::Ip to, std::int32_t port) {
-    const network::ProcessId server = w_.anyApiServer();
+    const network::ProcessId server = readyApiServer(w_);
     if (!server.valid() || !to.valid()) return finish(visit.exchange, Fate::Refused, now());
     const network::MachineId from = visit.entry = w_.process(server).machine;
     const World::Machine& machine = w_.machine(from);

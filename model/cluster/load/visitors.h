@@ -130,11 +130,10 @@ struct StaleNode {
 // This holds what visits cost a pod.
 struct PodWork {
     network::MachineId machine;
-    sim::Time freeAt;         // It has done all its work then.
-    std::int64_t lately = 0;  // It got this many requests since it was last charged.
-    sim::Duration spent;      // They took this much processor time.
-    std::int32_t charged = 0; // The container's use holds this many millicores for visits.
-    base::Text container;     // It is charged for them.
+    sim::Time freeAt;        // It has done all its work then.
+    std::int64_t lately = 0; // It got this many requests since it was last charged.
+    sim::Duration spent;     // They took this much processor time.
+    base::Text container;    // It is charged for them.
 };
 
 // `kubectl logs` shows a pod's requests from here. A line is added whenever the pod is charged.

@@ -393,13 +393,10 @@ void Visits::charge() {
         const node::PodRecord* record = w_.runtimes_[work.machine.value]->find(it->first);
         const node::ContainerRecord* server = record ? record->find(work.container) : nullptr;
         const bool runs = server && w_.machine(work.machine).on;
-        if (runs && work.charged != used)
+        if (runs && server->visitsCpuMilli != used)
             w_.runtimes_.write(work.machine.value)
                 .write()
-                .setUsage(it->first, work.container,
-                          std::max(server->cpuMilli - work.charged, 0) + used, server->memoryBytes,
-                          w_.localTime(work.machine));
-        work.charged = used;
+                .setVisitsUse(it->first, work.container, used);
         const bool over = !runs || (used == 0 && work.freeAt < now());
         work.lately = 0;
         work.spent = {};

@@ -1,6 +1,7 @@
 // This file moves one visit from node to node, and from pod to pod.
 #include "api/kinds/pod.h"
 #include "base/hash.h"
+#include "cluster/containers/api_calls.h"
 #include "cluster/containers/exchanges.h"
 #include "cluster/load/visits.h"
 #include "cluster/load/world_dataplane.h"
@@ -23,7 +24,7 @@ traffic::Port dnsPort() {
 // The model keeps no endpoints for the Service of the API, so its end is found here.
 std::optional<traffic::End> endAtApi(const World& world, const traffic::Client& client) {
     constexpr std::int32_t securePort = 6443;
-    const network::ProcessId server = world.anyApiServer();
+    const network::ProcessId server = readyApiServer(world);
     if (!server.valid()) return std::nullopt;
     const network::Ip address = world.machine(world.process(server).machine).ip;
     const bool allowed = WorldDataplane(world).policies().mayCall(
@@ -135,7 +136,7 @@ void Visits::send(Visit&& visit, const traffic::Client& client, network::Machine
 void Visits::leave(Visit&& visit, const traffic::Client& client, network::MachineId from,
                    const traffic::End& end, sim::Time at) {
     const bool far = traffic::isPublic(end.address);
-    const network::MachineId machine = far ? from : w_.process(w_.anyApiServer()).machine;
+    const network::MachineId machine = far ? from : w_.process(readyApiServer(w_)).machine;
     const auto arrives = !far               ? carry(from, machine, at)
                          : w_.plugged(from) ? std::optional(at + traffic::internetRoundTrip)
                                             : std::nullopt;
