@@ -279,6 +279,10 @@ const ContainerState* Sandbox::listener(std::uint16_t port, bool fromLoopback) c
     return process ? &read().containers[process->container] : nullptr;
 }
 
+std::vector<std::uint16_t> Sandbox::openPorts() const {
+    return read().openPorts(false);
+}
+
 bool Sandbox::deliver(Incoming incoming, bool fromLoopback) {
     SandboxState& state = edit();
     const Process* found = listenerOf(state, incoming.port, fromLoopback);

@@ -176,6 +176,7 @@ public:
     // --- The network
     // Returns the container that listens there, or nullptr.
     const ContainerState* listener(std::uint16_t port, bool fromLoopback = false) const;
+    std::vector<std::uint16_t> openPorts() const; // Other pods can reach these.
     // Returns false when nobody listens. Otherwise a Replied follows.
     bool deliver(Incoming incoming, bool fromLoopback = false);
     void answer(Ticket ticket, DialResult result);

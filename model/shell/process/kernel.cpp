@@ -33,6 +33,14 @@ bool SandboxState::seeEachOther(const Process& a, const Process& b) const {
     return groups[a.container].pidSpace == groups[b.container].pidSpace;
 }
 
+std::vector<std::uint16_t> SandboxState::openPorts(bool withLoopback) const {
+    std::vector<std::uint16_t> ports;
+    for (const Process& process : processes)
+        for (const Listening& one : process.sockets->ports)
+            if (withLoopback || !one.loopbackOnly) ports.push_back(one.port);
+    return ports;
+}
+
 void SandboxState::tellChange() {
     if (std::exchange(watched, false)) effects.emplace_back(effect::Changed{});
 }

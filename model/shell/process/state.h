@@ -174,6 +174,7 @@ struct SandboxState : base::RefCounted {
     SessionState* session(SessionNumber number);
     SessionState* session(std::string_view id);
     bool seeEachOther(const Process& a, const Process& b) const;
+    std::vector<std::uint16_t> openPorts(bool withLoopback) const;
     void tellChange();
 
     // These are in descriptors.cpp.

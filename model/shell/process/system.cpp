@@ -170,10 +170,7 @@ std::vector<ProcessInfo> System::processes() const {
 }
 
 std::vector<std::uint16_t> System::openPorts() const {
-    std::vector<std::uint16_t> ports;
-    for (const Process& other : kernel_.state.processes)
-        for (const Listening& one : other.sockets->ports) ports.push_back(one.port);
-    return ports;
+    return kernel_.state.openPorts(true);
 }
 
 Ticket System::dial(Dial dial) {
