@@ -52,10 +52,12 @@ void forgetUnasked(Json& spec, const std::optional<Json>& asked,
         if (!asked || !asked->contains(field)) spec.erase(field);
 }
 
-// Admission names the account, and mounts its token in every container.
+// Admission names the account, copies its imagePullSecrets, and mounts its token in every
+// container.
 void forgetAccount(Json& spec, const std::optional<Json>& asked) {
     if (api::codec::at(spec, "serviceAccountName") == "default")
         forgetUnasked(spec, asked, {"serviceAccountName"});
+    if (asked) forgetUnasked(spec, asked, {"imagePullSecrets"});
     const auto forgetToken = [](Json& owner, const char* member) {
         if (!api::codec::at(owner, member).is_array()) return;
         std::erase_if(owner[member].get_ref<Json::array_t&>(), [](const Json& one) {

@@ -92,6 +92,10 @@ imagePullSecrets: [{name: registry}]
             manifest::objectsToApply(story.world().storeRoot());
         QCOMPARE(exported.size(), 2U);
         QVERIFY(exported[1].contains("imagePullSecrets"));
+        apply(story, "{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: shop}, spec: "
+                     "{containers: [{name: a, image: a}]}}");
+        QVERIFY(stored(story, Kind::Pod, "shop", "a")["spec"]["imagePullSecrets"] ==
+                exported[1]["imagePullSecrets"]);
     }
 
     void aPodAsksTheApiAsItsAccount() {

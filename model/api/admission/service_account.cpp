@@ -1,4 +1,4 @@
-// ServiceAccount gives a new pod its account and the volume with the account's token
+// ServiceAccount gives a new pod its account, the volume with its token, and its imagePullSecrets
 // (plugin/pkg/admission/serviceaccount).
 #include "api/admission/plugins.h"
 #include "api/codec/parts.h"
@@ -31,6 +31,7 @@ std::optional<Failure> setServiceAccount(const MutableAttributes& attributes, Po
     const base::Json& named = fieldOf(pod.spec->rest, "serviceAccountName");
     std::string_view name;
     if (named.is_string()) name = named.get_ref<const std::string&>();
+    base::JsonRef ofAccount;
     if (!mirror) {
         if (name.empty()) name = "default";
         const Versioned account =
@@ -42,12 +43,16 @@ std::optional<Failure> setServiceAccount(const MutableAttributes& attributes, Po
                                                 std::string(name) + "\" not found");
         if (pod.tokenVolume.empty() && shouldAutomount(*pod.spec, account))
             pod.tokenVolume = volume;
+        if (account) ofAccount = account->rest;
     }
     // `name` stays valid: the chain holds the spec as it came in while it edits a copy.
-    edits.add(mirror, [name](PodSpec&, base::Json& rest) {
+    const base::Json& secrets = fieldOf(ofAccount, "imagePullSecrets");
+    const std::uint64_t input = secrets.empty() ? mirror : base::hashBytes(base::jsonText(secrets));
+    edits.add(input, [name, secrets](PodSpec&, base::Json& rest) {
         if (name.empty()) return;
         rest["serviceAccountName"] = name;
         rest["serviceAccount"] = name;
+        if (!secrets.empty()) rest.emplace("imagePullSecrets", secrets);
     });
     return std::nullopt;
 }
