@@ -55,7 +55,7 @@ bool readQuestion(std::vector<std::string> labels, Question& q) {
 std::string fullName(const Service& service, std::string_view host = {}) {
     std::string name = host.empty() ? std::string() : std::string(host) + '.';
     return name + service.name.str() + '.' + service.ns.str() + ".svc." +
-           std::string(clusterDomain);
+           std::string(api::clusterDomain);
 }
 
 DnsAnswer found(std::vector<std::string> records) {
@@ -129,7 +129,8 @@ DnsAnswer lookUpAfter(const Rules& rules, std::string_view asked, RecordType typ
     const std::string name = lower(asked);
     std::vector<std::string> labels = labelsOf(name);
     if (name.ends_with(".in-addr.arpa")) return lookUpReverse(rules, labels, type);
-    if (name != clusterDomain && !name.ends_with('.' + std::string(clusterDomain))) return {};
+    if (name != api::clusterDomain && !name.ends_with('.' + std::string(api::clusterDomain)))
+        return {};
     labels.resize(labels.size() - 2); // "cluster", "local"
     if (labels.empty()) return {Outcome::NoData, {}, {}};
     const std::string branch = labels.back();
@@ -165,28 +166,14 @@ bool hasUsualResolver(const api::Pod& pod) {
 }
 
 Resolver resolverOf(const api::Pod& pod) {
-    const api::PodSpecRest& spec = api::readRest(*pod.spec);
-    const Text& policy = spec.dnsPolicy;
-    const bool ofCluster = policy == "ClusterFirstWithHostNet" ||
-                           ((policy.empty() || policy == "ClusterFirst") && !pod.spec->hostNetwork);
+    const api::PodDnsConfig config = api::dnsConfigOf(pod);
     Resolver out;
-    out.asksCluster = ofCluster;
-    if (ofCluster) {
-        const std::string domain(clusterDomain);
-        out.searches = {pod.meta.ns.str() + ".svc." + domain, "svc." + domain, domain};
-    } else {
-        out.dots = 1;
-        out.server = nodeDnsAddress;
-    }
-    if (!spec.dnsConfig) return out;
-    const api::PodDnsConfig& own = *spec.dnsConfig;
     // Only the first server counts, because it always answers.
-    if (policy == "None") {
-        out.server = own.nameservers.empty() ? Ip() : network::readIp(own.nameservers.front());
-        out.asksCluster = out.server == dnsAddress;
-    }
-    for (const Text& search : own.searches) out.searches.push_back(search.str());
-    for (const api::PodDnsConfigOption& option : own.options)
+    out.server = config.nameservers.empty() ? Ip() : network::readIp(config.nameservers.front());
+    out.asksCluster = out.server == api::dnsAddress;
+    out.dots = 1;
+    for (const Text& search : config.searches) out.searches.push_back(search.str());
+    for (const api::PodDnsConfigOption& option : config.options)
         if (const std::string_view value = option.value; option.name == "ndots")
             std::from_chars(value.data(), value.data() + value.size(), out.dots);
     return out;

@@ -3,6 +3,7 @@
 // a pod is told, with its search list.
 #pragma once
 
+#include "api/kinds/network/pod_dns.h"
 #include "api/kinds/pod.h"
 #include "traffic/rules.h"
 
@@ -10,10 +11,6 @@
 #include <vector>
 
 namespace maqueta::traffic {
-
-inline constexpr std::string_view clusterDomain = "cluster.local";
-inline constexpr Ip dnsAddress = network::ip(10, 96, 0, 10);   // as kubeadm gives it
-inline constexpr Ip nodeDnsAddress = network::ip(10, 0, 0, 1); // The machines themselves ask it.
 
 enum class RecordType : std::uint8_t { A, Srv, Cname, Ptr };
 
@@ -35,7 +32,7 @@ DnsAnswer lookUp(const Rules& rules, std::string_view name, RecordType type);
 // This is a pod's /etc/resolv.conf.
 struct Resolver {
     bool asksCluster = true; // Another server does not know the cluster's names.
-    Ip server = dnsAddress;
+    Ip server = api::dnsAddress;
     std::vector<std::string> searches;
     int dots = 5; // a name with as many is tried as it stands first
 };

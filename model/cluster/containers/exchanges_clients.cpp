@@ -137,7 +137,7 @@ bool Exchanges::lookUp(Visit& visit, const ServingPod& pod, sim::Time& at) {
     shell::DialResult& result = exchange.result;
     const bool wantsRecords = dial.kind == DialKind::LookUp && !dial.bytes.empty();
     const network::Ip chosen = network::readIp(dial.nameServer);
-    const bool asksOutside = chosen == traffic::nodeDnsAddress || traffic::isPublic(chosen);
+    const bool asksOutside = chosen == api::machinesDnsAddress || traffic::isPublic(chosen);
     Visits::NameAnswer name{.at = now()};
     if (!chosen.valid())
         name = visits.resolve(pod, pod.machine, dial.host);

@@ -283,7 +283,7 @@ Visits::NameAnswer Visits::resolve(const ServingPod& pod, network::MachineId fro
 bool Visits::reachDns(const ServingPod& pod, network::MachineId from, NameAnswer& out) {
     using NameTrouble = NameAnswer::Trouble;
     constexpr sim::Duration lookUpTime = sim::microseconds(100);
-    const traffic::Route way = routeOf(clientOf(pod), traffic::dnsAddress, dnsPort());
+    const traffic::Route way = routeOf(clientOf(pod), api::dnsAddress, dnsPort());
     if (!way.drawn) {
         out.trouble = NameTrouble::NoServer;
         return false;

@@ -2,6 +2,7 @@
 
 #include "api/kinds/pod_rest.h"
 #include "cluster/load/visitors.h"
+#include "images/catalogue.h"
 #include "node/images.h"
 
 #include <algorithm>
@@ -125,7 +126,9 @@ const node::ContainerRecord* WorldDataplane::listener(const api::Pod& pod,
                 now + w_.kubeletOptions().images.find(c.image).stopTime >= its->current.endsAt)
                 continue;
             if (opens(c, port)) return unlessSilent(its);
-            if (guesses && c.ports.empty() && !mayListen) mayListen = its;
+            if (guesses && !mayListen &&
+                (c.ports.empty() || images::configOf(c.image).port == port.number))
+                mayListen = its;
         }
     }
     return unlessSilent(mayListen);
