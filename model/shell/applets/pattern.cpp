@@ -73,6 +73,7 @@ Pattern::Pattern(System& system, const std::string& spelled, bool ignoresCase, b
     constexpr std::size_t longestExpression = 4096;
     constexpr std::int64_t mostMemory = 256 << 10;
     constexpr std::int64_t stepsToCompile = 20;
+    constexpr std::int64_t mostRepeats = 1000;
     if (spelled.size() > longestExpression) return;
     RE2::Options how(RE2::Latin1);
     how.set_log_errors(false);
@@ -81,30 +82,48 @@ Pattern::Pattern(System& system, const std::string& spelled, bool ignoresCase, b
     how.set_dot_nl(true);
     how.set_max_mem(mostMemory);
     // The size of RE2's program differs between its versions, so the expression sets the price.
-    system.charge(stepsToCompile + std::ssize(spelled) / 4);
+    weight_ = std::ssize(spelled) + 1;
+    for (const std::string_view part : split(spelled, '}')) {
+        const auto times = wholeNumber(part.substr(part.find_last_of("{,") + 1)).value_or(0);
+        weight_ += std::clamp<std::int64_t>(times, 0, mostRepeats);
+    }
+    system.charge(stepsToCompile + weight_ / 4);
     auto made = std::make_shared<const RE2>(spelled, how);
     if (made->ok()) compiled_ = std::move(made);
 }
 
-void Pattern::pay(System& system, std::size_t bytes) const {
-    constexpr std::size_t usualExpression = 16;
-    system.charge(static_cast<std::int64_t>(bytes * compiled_->pattern().size() / usualExpression) /
-                  limits::bytesPerStep);
+bool Pattern::affords(System& system, std::size_t bytes, std::int64_t& spent) const {
+    constexpr std::int64_t usualWeight = 32;
+    constexpr std::int64_t mostWork = 1 << 30;
+    const std::int64_t work = static_cast<std::int64_t>(bytes) * weight_;
+    system.charge(work / usualWeight / limits::bytesPerStep);
+    if ((spent += work) > mostWork) system.unknown("so long a search");
+    return spent <= mostWork;
 }
 
 bool Pattern::matches(System& system, std::string_view text) const {
-    pay(system, text.size());
-    return RE2::PartialMatch({text.data(), text.size()}, *compiled_);
+    std::int64_t spent = 0;
+    return affords(system, text.size(), spent) &&
+           RE2::PartialMatch({text.data(), text.size()}, *compiled_);
 }
 
-Pieces Pattern::find(System& system, std::string_view text, std::size_t from) const {
+std::vector<Pieces> Pattern::find(System& system, std::string_view text, std::size_t most) const {
     re2::StringPiece groups[10];
     const int count = std::min(compiled_->NumberOfCapturingGroups() + 1, 10);
-    Pieces found;
-    if (compiled_->Match({text.data(), text.size()}, from, text.size(), RE2::UNANCHORED, groups,
-                         count))
-        for (int i = 0; i < count; ++i) found.emplace_back(groups[i].data(), groups[i].size());
-    pay(system, found.empty() ? text.size() - from : found[0].size());
+    std::vector<Pieces> found;
+    std::int64_t spent = 0;
+    for (std::size_t from = 0, lastEnd = nowhere;
+         from <= text.size() && found.size() < most && affords(system, text.size() - from, spent) &&
+         compiled_->Match({text.data(), text.size()}, from, text.size(), RE2::UNANCHORED, groups,
+                          count);) {
+        const std::size_t end = groups[0].data() - text.data() + groups[0].size();
+        from = end + (groups[0].empty() ? 1 : 0);
+        // An empty match does not count right behind another.
+        if (std::exchange(lastEnd, end) == end) continue;
+        Pieces& match = found.emplace_back();
+        for (int i = 0; i < count; ++i) match.emplace_back(groups[i].data(), groups[i].size());
+    }
+    system.charge(std::ssize(found) / 4);
     return found;
 }
 

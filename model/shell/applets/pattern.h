@@ -23,13 +23,15 @@ public:
 
     // It is false when the expression is wrong or beyond RE2, as references back are.
     explicit operator bool() const { return compiled_ != nullptr; }
+    // A search that would take too long is System::unknown(), and finds nothing more.
     bool matches(System& system, std::string_view text) const;
-    // Returns the first match that begins at `from` or later, and then its groups, or nothing.
-    Pieces find(System& system, std::string_view text, std::size_t from = 0) const;
+    // Returns the matches from left to right. Each has the whole match, and then its groups.
+    std::vector<Pieces> find(System& system, std::string_view text, std::size_t most = 1) const;
 
 private:
-    void pay(System& system, std::size_t bytes) const;
+    bool affords(System& system, std::size_t bytes, std::int64_t& spent) const;
 
+    std::int64_t weight_ = 0;                  // The work for each byte grows with it.
     std::shared_ptr<const re2::RE2> compiled_; // It never changes, so copies share it.
 };
 

@@ -5,6 +5,8 @@
 namespace maqueta::shell::tools {
 namespace {
 
+constexpr std::size_t perPiece = 16; // A tool that cuts text needs so much for each piece.
+
 class Gatherer final : public Cloned<Gatherer, Filter> {
 public:
     using Use = int (*)(System&, const Options&, const Sources&);
@@ -15,7 +17,7 @@ private:
     void opened(System& /*system*/) override { sources_.push_back({name_}); }
     void take(System& system, std::string_view bytes) override {
         sources_.back().bytes += bytes;
-        holds(system, held_ += bytes.size());
+        holds(system, held_ += roomFor(bytes));
     }
     Next finish(System& system) override {
         return Next::exit(std::max(status_, use_(system, options_, sources_)));
@@ -111,7 +113,7 @@ void Filter::take(System& system, std::string_view bytes) {
         holds(system, out_.size());
     }
     system.charge(lines / linesPerStep);
-    holds(system, partial_.append(bytes).size());
+    holds(system, partial_.append(bytes).size() * perPiece);
 }
 
 void Filter::failed(System& system, Errno why) {
@@ -129,6 +131,10 @@ void Filter::holds(System& system, std::size_t bytes) {
     if (bytes > limits::textBytes && !quits_) quit(system.unknown("so much text at once"));
 }
 
+std::size_t roomFor(std::string_view text) {
+    return text.size() + perPiece * std::ranges::count_if(text, isSpace);
+}
+
 Started gathering(std::string_view known, Gatherer::Use use, Wording cannotOpen, int failure) {
     return std::make_unique<Gatherer>(known, use, cannotOpen, failure);
 }
@@ -136,6 +142,18 @@ Started gathering(std::string_view known, Gatherer::Use use, Wording cannotOpen,
 Started forEachOperand(std::string_view known, OperandTool::Treat treat, Besides besides,
                        std::string_view otherwise) {
     return std::make_unique<OperandTool>(known, treat, besides, otherwise);
+}
+
+void Child::start(System& system, const Words& args) {
+    const Expected<Pid> made = system.spawn(args, system.environment());
+    pid = *made;
+    if (!made) status = cannotRun(system, args.front(), made.error);
+}
+
+bool Child::runs(System& system) {
+    if (const std::optional<int> ended = pid != 0 ? system.reap(pid) : std::nullopt)
+        status = *ended, pid = 0;
+    return pid != 0;
 }
 
 int cannotRun(System& system, std::string_view program, Errno why) {

@@ -84,6 +84,8 @@ struct Source {
 };
 using Sources = std::vector<Source>;
 
+// Returns the room that the text takes when it is cut into lines or words.
+std::size_t roomFor(std::string_view text);
 // The tool gets all of its files at once.
 Started gathering(std::string_view known, int (*use)(System&, const Options&, const Sources&),
                   Wording cannotOpen = {}, int failure = 1);
@@ -95,6 +97,16 @@ Started forEachOperand(std::string_view known,
                        int (*treat)(System&, const Options&, const std::string&),
                        Besides besides = Besides::None, std::string_view otherwise = {});
 
+// A tool runs one other program at a time through this.
+class Child {
+public:
+    // When the program cannot be started, it says why, and that is the status.
+    void start(System& system, const Words& args);
+    bool runs(System& system);
+
+    Pid pid = 0;
+    int status = 0;
+};
 // It says why a program could not be started, and returns 126 or 127.
 int cannotRun(System& system, std::string_view program, Errno why);
 

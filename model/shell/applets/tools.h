@@ -14,4 +14,15 @@ Started sleep(), usleep(), env();
 int date(System&), printenv(System&), hostname(System&), id(System&), whoami(System&),
     uname(System&);
 
+// text/sed.cpp, text/order.cpp, text/numbers.cpp, text/bytes.cpp and text/diff.cpp have these.
+Started sed(), sort(), shuf(), tac(), seq(), yes(), base64(), checksum(), od(), hexdump(), dd(),
+    diff(), cmp();
+int expr(System&);
+// files/facts.cpp, files/find.cpp and files/tar.cpp have these.
+Started stat(), readlink(), realpath(), dirname(), du(), which(), find(), tar();
+int basename(System&), df(System&), mount(System&), mktemp(System&), sync(System&);
+// system/processes.cpp and system/runners.cpp have these.
+int ps(System&), pgrep(System&), pidof(System&), clear(System&);
+Started xargs(), timeout(), nohup(), watch(), time(), busybox();
+
 } // namespace maqueta::shell::tools

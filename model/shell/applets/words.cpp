@@ -18,6 +18,16 @@ std::string joined(std::span<const std::string> words, std::string_view between)
     return all;
 }
 
+std::string withReplaced(std::string_view text, std::string_view mark, std::string_view by) {
+    std::string made;
+    for (std::size_t place = 0; !mark.empty() && made.size() < limits::pipeBytes &&
+                                (place = text.find(mark)) != nowhere;) {
+        made.append(text.substr(0, place)) += by;
+        text.remove_prefix(place + mark.size());
+    }
+    return made.append(text);
+}
+
 Pieces split(std::string_view text, char separator) {
     Pieces pieces;
     for (std::size_t from = 0; from <= text.size(); from += pieces.back().size() + 1)
@@ -78,6 +88,24 @@ std::string unescaped(std::string_view text) {
     return plain;
 }
 
+double takeDecimal(std::string_view& text) {
+    std::size_t i = std::min(text.find_first_not_of(" \t"), text.size());
+    const bool negative = text.substr(i).starts_with('-');
+    double digits = 0, scale = 1;
+    bool afterPoint = false;
+    for (i += negative; i < text.size(); ++i) {
+        if (text[i] == '.' && !std::exchange(afterPoint, true)) continue;
+        if (!isDigit(text[i])) break;
+        // The bounds keep the number finite.
+        if (digits > 1e300 || scale > 1e300) continue;
+        digits *= 10;
+        digits += text[i] - '0';
+        scale *= afterPoint ? 10 : 1;
+    }
+    text.remove_prefix(i);
+    return (negative ? -digits : digits) / scale;
+}
+
 std::optional<std::int64_t> sizeInBytes(std::string_view text) {
     constexpr std::int64_t largest = 1LL << 50;
     const std::size_t digits = std::min(text.find_first_not_of("0123456789"), text.size());
@@ -104,6 +132,16 @@ std::string humanSize(const System& system, std::int64_t bytes) {
     const std::int64_t tenths = (bytes * 10 + (isGnu(system) ? unit - 1 : unit / 2)) / unit;
     if (isGnu(system) && tenths >= 100) return std::to_string((tenths + 9) / 10) + *suffix;
     return std::to_string(tenths / 10) + '.' + std::to_string(tenths % 10) + *suffix;
+}
+
+std::optional<Signal> signalCalled(std::string_view name) {
+    const Pieces names =
+        wordsOf("0 HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM");
+    if (name.starts_with("SIG")) name.remove_prefix(3);
+    const auto named = std::ranges::find(names, name);
+    const auto number =
+        named != names.end() ? named - names.begin() : wholeNumber(name).value_or(-1);
+    return number < 0 || number > 64 ? std::nullopt : std::optional(static_cast<Signal>(number));
 }
 
 std::string Wording::about(const System& system, std::string_view subject) const {

@@ -26,6 +26,8 @@ constexpr bool isAmong(char c, std::string_view these) {
 
 std::string concat(std::initializer_list<std::string_view> parts);
 std::string joined(std::span<const std::string> words, std::string_view between = " ");
+// It stops replacing when the result has grown large.
+std::string withReplaced(std::string_view text, std::string_view mark, std::string_view by);
 Pieces split(std::string_view text, char separator);
 Pieces linesOf(std::string_view text); // They come without their line feeds.
 Pieces wordsOf(std::string_view text);
@@ -37,6 +39,8 @@ std::string inRadix(std::uint64_t number, int radix, std::size_t width = 0);
 char takeEscape(std::string_view& text);
 std::string unescaped(std::string_view text);
 
+// It reads the decimal number at the front, as sort and awk do, and takes it off the text.
+double takeDecimal(std::string_view& text);
 // It reads "512", "4k", "10M" and "1GB". A size is never negative.
 std::optional<std::int64_t> sizeInBytes(std::string_view text);
 std::string humanSize(const System& system, std::int64_t bytes);
@@ -44,6 +48,9 @@ std::string humanSize(const System& system, std::int64_t bytes);
 std::string formatDate(std::int64_t unixSeconds, std::string_view format, std::int64_t nanos = 0);
 // It reads what `date -d` takes, and returns seconds since 1970.
 std::optional<std::int64_t> readDate(std::string_view text, std::int64_t now);
+
+// It reads "9", "HUP" and "SIGHUP".
+std::optional<Signal> signalCalled(std::string_view name);
 
 inline bool isGnu(const System& system) {
     return system.userland() == Userland::Gnu;

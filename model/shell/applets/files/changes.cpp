@@ -47,7 +47,13 @@ int invalidMode(System& system, std::string_view mode) {
 int touchOne(System& system, const Options& options, const std::string& path) {
     FileSystem files = system.files();
     if (options.has("c") && !files.stat(path)) return 0;
-    return complain(system, {"%", "cannot touch '%'"}, path, files.touch(path));
+    const auto when =
+        readDate(options.value("d", "now"), options.has("d") ? sim::unixSeconds(system.date()) : 0);
+    if (!when) return system.unknown("the date " + options.value("d"));
+    Errno why = files.touch(path);
+    if (why == Errno::None && options.has("d"))
+        why = files.setModified(path, sim::fromUnixSeconds(*when));
+    return complain(system, {"%", "cannot touch '%'"}, path, why);
 }
 
 int makeFolder(System& system, const Options& options, const std::string& path) {
@@ -144,6 +150,7 @@ int copyEntry(System& system, const Options& options, const Found& from, const s
         if (!existed) files.setMode(to, files.stat(from.path)->mode & ~system.umask() & 0777);
     }
     if (keeps) {
+        files.setModified(to, from.stat.modified);
         files.setMode(to, files.stat(from.path)->mode);
         files.setOwner(to, from.stat.uid, from.stat.gid);
     }
@@ -264,7 +271,10 @@ int resizeOne(System& system, const Options& options, const std::string& path) {
     const std::string given = options.value(allocates ? "l" : "s");
     const std::optional<std::int64_t> size = sizeInBytes(given);
     if (!size) return system.unknown("the size " + given);
-    if (*size > limits::treeBytes) return system.unknown("so large a file");
+    if (*size > limits::treeBytes)
+        return allocates
+                   ? complain(system, {"fallocate '%'", "fallocate failed"}, path, Errno::NoSpace)
+                   : system.unknown("files with holes");
     FileSystem files = system.files();
     if (options.has("c") && !files.stat(path)) return 0;
     std::string bytes = files.read(path).value;
@@ -277,7 +287,7 @@ int resizeOne(System& system, const Options& options, const std::string& path) {
 } // namespace
 
 Started touch() {
-    return forEachOperand("c|no-create a m", touchOne);
+    return forEachOperand("c|no-create a m d|date:", touchOne);
 }
 Started mkdir() {
     return forEachOperand("p|parents m|mode: v|verbose", makeFolder);

@@ -144,7 +144,7 @@ private:
             if (file.name == "-") continue;
             if (look(system, file)) return Next::go();
             // A change in the pod wakes the process, but one that another pod makes does not.
-            polls = polls || diskOf(system.files(), file.name).mountPoint != "/";
+            polls = polls || diskOf(system.files(), file.name).outside;
         }
         return Next::wait(polls ? system.now() + sim::seconds(1) : sim::Time::never());
     }

@@ -139,12 +139,8 @@ private:
             owed_ = after_;
             return show(number_, ':', text);
         }
-        for (std::size_t from = 0; from < text.size();) {
-            const Pieces match = pattern_.find(system, text, from);
-            if (match.empty()) break;
+        for (const Pieces& match : pattern_.find(system, text, nowhere))
             if (!match[1].empty()) show(number_, ':', match[1]);
-            from = match[1].data() - text.data() + std::max<std::size_t>(match[1].size(), 1);
-        }
     }
 
     void closed(System& /*system*/) override {

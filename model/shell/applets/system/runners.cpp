@@ -1,0 +1,249 @@
+// These tools run other programs.
+#include "shell/applets/table.h"
+#include "shell/applets/tools.h"
+#include "shell/limits.h"
+
+namespace maqueta::shell::tools {
+namespace {
+
+constexpr std::string_view clearScreen = "\033[H\033[J";
+
+Next become(System& system, const Words& args) {
+    const Errno why = system.exec(args, system.environment());
+    return why == Errno::None ? Next::go() : Next::exit(cannotRun(system, args[0], why));
+}
+
+class Xargs final : public Cloned<Xargs, Filter> {
+public:
+    Xargs() : Cloned("+0|null n|max-args: I: r|no-run-if-empty t|verbose P|max-procs:") {}
+
+private:
+    Early begin(System& system) override {
+        constexpr std::int64_t usualMost = 5000;
+        command_ = std::exchange(options_.operands, {});
+        if (command_.empty()) command_ = {"echo"};
+        most_ = options_.has("I")   ? 1
+                : options_.has("n") ? wholeNumber(options_.value("n")).value_or(0)
+                                    : usualMost;
+        return most_ > 0 ? Early() : Early(invalidNumber(system, options_.value("n")));
+    }
+
+    void take(System& system, std::string_view bytes) override {
+        const bool byNull = options_.has("0"), byLine = options_.has("I");
+        for (const char c : bytes) {
+            const bool plain =
+                std::exchange(escaped_, false) || (byNull ? c != '\0' : quote_ && c != quote_);
+            if (!plain && (byNull || c == '\n' || (isSpace(c) && !(byLine && inItem_)))) {
+                inItem_ = false;
+                continue;
+            }
+            if (!std::exchange(inItem_, true)) items_.emplace_back();
+            if (!plain && c == '\\')
+                escaped_ = true;
+            else if (!plain && isAmong(c, "'\""))
+                quote_ = quote_ ? '\0' : c;
+            else
+                items_.back() += c;
+        }
+        holds(system, (held_ += bytes.size()) + 32 * items_.size());
+    }
+
+    Next finish(System& system) override {
+        if (child_.runs(system)) return Next::wait();
+        if (child_.status == 255)
+            return Next::exit(system.fail(command_[0] + ": exited with status 255; aborting", 124));
+        if (child_.status != 0) status_ = 123;
+        if (done_ == items_.size() && (std::exchange(ran_, true) || options_.lastOf("rI")))
+            return Next::exit(status_);
+        Words args = command_;
+        if (options_.has("I")) {
+            std::size_t size = 0;
+            for (std::string& word : args) {
+                word = withReplaced(word, options_.value("I"), items_[done_]);
+                if ((size += word.size()) > limits::textBytes)
+                    return Next::exit(system.unknown("so long a command"));
+            }
+            system.charge(static_cast<std::int64_t>(size) / limits::bytesPerStep);
+            ++done_;
+        } else {
+            for (std::int64_t i = 0; i < most_ && done_ < items_.size(); ++i)
+                args.push_back(items_[done_++]);
+        }
+        if (options_.has("t")) system.err(joined(args) + '\n');
+        ran_ = true;
+        child_.start(system, args);
+        return child_.pid == 0 ? Next::exit(child_.status) : Next::go();
+    }
+
+    Words command_, items_;
+    std::int64_t most_ = 0;
+    std::size_t done_ = 0, held_ = 0;
+    char quote_ = 0;
+    bool escaped_ = false, inItem_ = false, ran_ = false;
+    Child child_;
+};
+
+class Timeout final : public Cloned<Timeout, Tool> {
+public:
+    Timeout() : Cloned("+s|signal: k|kill-after: preserve-status foreground") {}
+    bool catches(Signal signal) override {
+        if (signal != Signal::Term && signal != Signal::Int && signal != Signal::Hup) return false;
+        passedOn_ = signal;
+        return true;
+    }
+
+private:
+    Early begin(System& system) override {
+        const Words& words = options_.operands;
+        if (words.size() < 2) return missingOperand(system);
+        const std::optional<sim::Duration> length = lengthOfTime(words[0]);
+        if (!length) return invalidNumber(system, words[0]);
+        const std::optional<Signal> named = signalCalled(options_.value("s", "TERM"));
+        if (!named) return system.fail("unknown signal '" + options_.value("s") + "'");
+        signal_ = *named;
+        if (length->ns > 0) due_ = system.now() + *length;
+        child_.start(system, {words.begin() + 1, words.end()});
+        return {};
+    }
+
+    Next work(System& system) override {
+        if (!child_.runs(system)) {
+            const bool tells = expired_ && isGnu(system) && !options_.has("preserve-status") &&
+                               child_.status != statusOf(Signal::Kill);
+            return Next::exit(tells ? 124 : child_.status);
+        }
+        if (const auto signal = std::exchange(passedOn_, {})) system.kill(child_.pid, *signal);
+        if (system.now() < due_) return Next::wait(due_);
+        system.kill(child_.pid, expired_ ? Signal::Kill : signal_);
+        const std::optional<sim::Duration> grace = lengthOfTime(options_.value("k"));
+        due_ = grace && !expired_ ? system.now() + *grace : sim::Time::never();
+        expired_ = true;
+        return Next::go();
+    }
+
+    Child child_;
+    Signal signal_ = Signal::Term;
+    std::optional<Signal> passedOn_;
+    sim::Time due_ = sim::Time::never();
+    bool expired_ = false;
+};
+
+class Watch final : public Cloned<Watch, Tool> {
+public:
+    Watch() : Cloned("+n|interval: t|no-title d|differences") {}
+
+private:
+    Next work(System& system) override {
+        if (child_.runs(system)) return Next::wait();
+        const std::optional<sim::Duration> given = lengthOfTime(options_.value("n", "2"));
+        if (!given || options_.operands.empty()) return Next::exit(missingOperand(system));
+        const sim::Duration pause = std::max(*given, sim::milliseconds(100));
+        if (!due_) due_ = system.now() + pause;
+        if (system.now() < *due_) return Next::wait(*due_);
+        due_.reset();
+        const std::string command = joined(options_.operands);
+        const std::int64_t tenths = pause.ns / sim::milliseconds(100).ns;
+        const std::string title = concat({"Every ", std::to_string(tenths / 10), ".",
+                                          std::to_string(tenths % 10), "s: ", command});
+        system.out(clearScreen);
+        if (!options_.has("t"))
+            system.out(padRight(title, 59) +
+                       formatDate(sim::unixSeconds(system.date()), " %F %T\n\n"));
+        child_.start(system, {"sh", "-c", command});
+        return Next::go();
+    }
+
+    Child child_;
+    sim::MaybeTime due_ = sim::Time{}; // It is empty while the command runs.
+};
+
+class Stopwatch final : public Cloned<Stopwatch, Tool> {
+public:
+    Stopwatch() : Cloned("+") {}
+
+private:
+    Early begin(System& system) override {
+        if (options_.operands.empty()) return missingOperand(system);
+        began_ = system.now();
+        child_.start(system, options_.operands);
+        return {};
+    }
+    Next work(System& system) override {
+        if (child_.runs(system)) return Next::wait();
+        const std::int64_t millis = (system.now() - began_).ns / 1'000'000;
+        const auto shown = [&](std::int64_t length) {
+            return concat({std::to_string(length / 60'000), isGnu(system) ? "m" : "m ",
+                           std::to_string(length / 1000 % 60), ".",
+                           padLeft(length % 1000, 3, '0').substr(0, isGnu(system) ? 3 : 2), "s\n"});
+        };
+        system.err(concat({isGnu(system) ? "\n" : "", "real\t", shown(millis), "user\t", shown(0),
+                           "sys\t", shown(0)}));
+        return Next::exit(child_.status);
+    }
+
+    Child child_;
+    sim::Time began_;
+};
+
+class Nohup final : public Cloned<Nohup, Tool> {
+public:
+    Nohup() : Cloned("+") {}
+
+private:
+    Next work(System& system) override {
+        if (options_.operands.empty()) return Next::exit(missingOperand(system));
+        if (const auto file = system.isTerminal(1) ? system.open("nohup.out", OpenMode::Append)
+                                                   : Errno::Invalid) {
+            system.fail(Wording{"appending output to nohup.out",
+                                "ignoring input and appending output to 'nohup.out'"}
+                            .about(system));
+            system.redirect({1, *file});
+        }
+        if (system.isTerminal(2)) system.redirect({2, 1});
+        return become(system, options_.operands);
+    }
+};
+
+class Busybox final : public Copyable<Busybox> {
+public:
+    Next step(System& system) override {
+        const Words& args = system.args();
+        if (args.size() > 1 && !args[1].starts_with('-'))
+            return become(system, {args.begin() + 1, args.end()});
+        const Options options(system, "list help");
+        if (!options) return Next::exit(options.status);
+        if (!options.has("list"))
+            system.out(concat({busyboxBanner, "\nCurrently defined functions:\n"}));
+        for (const Applet& applet : allApplets())
+            if (system.which(applet.name, system.environment().value("PATH")))
+                system.out(concat({options.has("list") ? "" : "\t", applet.name, "\n"}));
+        return Next::exit(0);
+    }
+};
+
+} // namespace
+
+Started xargs() {
+    return started<Xargs>();
+}
+Started timeout() {
+    return started<Timeout>();
+}
+Started watch() {
+    return started<Watch>();
+}
+Started time() {
+    return started<Stopwatch>();
+}
+Started nohup() {
+    return started<Nohup>();
+}
+Started busybox() {
+    return started<Busybox>();
+}
+int clear(System& system) {
+    system.out(clearScreen);
+    return 0;
+}
+
+} // namespace maqueta::shell::tools

@@ -1,0 +1,234 @@
+// These tools treat their input as bytes: they encode, sum, show and copy it.
+#include "base/base64.h"
+#include "shell/applets/tools.h"
+#include "shell/limits.h"
+
+#include <array>
+#include <bit>
+#include <cmath>
+
+namespace maqueta::shell::tools {
+namespace {
+
+int codeBase64(System& system, const Options& options, const Sources& sources) {
+    const std::int64_t width = wholeNumber(options.value("w", "76")).value_or(-1);
+    if (width < 0) return invalidNumber(system, options.value("w"));
+    if (sources.empty()) return 1;
+    if (options.has("d")) {
+        const std::optional<std::string> plain = base::decodeBase64(sources[0].bytes);
+        if (!plain) return system.fail(Wording{"truncated input", "invalid input"}.about(system));
+        system.out(*plain);
+        return 0;
+    }
+    const std::string code = base::encodeBase64(sources[0].bytes);
+    std::string lines;
+    for (std::size_t from = 0; width > 0 && from < code.size(); from += width)
+        lines.append(code, from, width) += '\n';
+    system.out(width > 0 ? lines : code);
+    return 0;
+}
+
+// RFC 1321 defines it.
+std::string md5Of(std::string bytes) {
+    using Word = std::uint32_t;
+    constexpr int turns[4][4] = {{7, 12, 17, 22}, {5, 9, 14, 20}, {4, 11, 16, 23}, {6, 10, 15, 21}};
+    const auto append = [](std::string& to, std::uint64_t number, int size) {
+        for (int i = 0; i < size; ++i) to += static_cast<char>(number >> 8 * i);
+    };
+    std::array<Word, 64> added{};
+    for (Word i = 0; i < 64; ++i)
+        added[i] = static_cast<Word>(std::ldexp(std::fabs(std::sin(i + 1.0)), 32));
+    const std::uint64_t bits = 8ULL * bytes.size();
+    bytes += '\x80';
+    bytes.resize((bytes.size() + 8 + 63) / 64 * 64 - 8);
+    append(bytes, bits, 8);
+    std::array<Word, 4> state{0x67452301, 0xefcdab89, 0x98badcfe, 0x10325476};
+    for (std::size_t from = 0; from < bytes.size(); from += 64) {
+        std::array<Word, 16> block{};
+        for (std::size_t i = 0; i < 64; ++i)
+            block[i / 4] |= static_cast<Word>(bytes[from + i] & 0xff) << i % 4 * 8;
+        std::array<Word, 4> v = state;
+        for (Word i = 0; i < 64; ++i) {
+            const auto [a, b, c, d] = v;
+            const Word mixed[] = {(b & c) | (~b & d), (d & b) | (~d & c), b ^ c ^ d, c ^ (b | ~d)};
+            const Word taken[] = {i, 5 * i + 1, 3 * i + 5, 7 * i};
+            const Word sum = a + mixed[i / 16] + added[i] + block[taken[i / 16] % 16];
+            v = {d, b + std::rotl(sum, turns[i / 16][i % 4]), b, c};
+        }
+        for (std::size_t i = 0; i < v.size(); ++i) state[i] += v[i];
+    }
+    std::string sum;
+    for (const Word word : state) append(sum, word, 4);
+    return sum;
+}
+
+int printSums(System& system, const Options& /*options*/, const Sources& sources) {
+    for (const Source& one : sources) {
+        std::string hex;
+        for (const char c : md5Of(one.bytes)) hex += inRadix(c & 0xff, 16, 2);
+        system.out(concat({hex, "  ", one.name, "\n"}));
+    }
+    return 0;
+}
+
+// It prints rows of 16 bytes, and a star for those that repeat.
+int dump(System& system, const Options& options, const Sources& sources,
+         const std::function<std::string(std::size_t, std::string_view)>& rowOf) {
+    constexpr std::size_t perRow = 16;
+    std::string bytes, out;
+    for (const Source& source : sources) bytes += source.bytes;
+    if (bytes.size() > limits::textBytes / 8) return system.unknown("so long a dump");
+    bool starred = false;
+    for (std::size_t from = 0; from < bytes.size(); from += perRow) {
+        const std::string row = bytes.substr(from, perRow);
+        const bool repeats =
+            from > 0 && !options.has("v") && row == bytes.substr(from - perRow, perRow);
+        if (!repeats || !starred) out += (repeats ? "*" : rowOf(from, row)) + '\n';
+        starred = repeats;
+    }
+    const std::string end = rowOf(bytes.size(), {});
+    system.out(out + end + (end.empty() ? "" : "\n"));
+    return 0;
+}
+
+int dumpAsOd(System& system, const Options& options, const Sources& sources) {
+    const std::string type = options.value("t", options.has("c") ? "c" : "");
+    if ((type != "c" && type != "x1") || options.value("A", "n") != "n")
+        return system.unknown(joined(system.args()));
+    return dump(system, options, sources, [&](std::size_t offset, std::string_view bytes) {
+        constexpr std::string_view named("\0\a\b\f\n\r\t\v", 8);
+        std::string row = options.has("A") ? "" : inRadix(offset, 8, 7);
+        for (const char c : bytes)
+            row += type == "x1"
+                       ? ' ' + inRadix(c & 0xff, 16, 2)
+                       : padLeft(isAmong(c, named) ? std::string{'\\', "0abfnrtv"[named.find(c)]}
+                                 : c >= ' ' && c <= '~' ? std::string{c}
+                                                        : inRadix(c & 0xff, 8, 3),
+                                 4);
+        return row;
+    });
+}
+
+int dumpAsHex(System& system, const Options& options, const Sources& sources) {
+    if (!options.has("C")) return system.unknown("hexdump without -C");
+    return dump(system, options, sources, [](std::size_t offset, std::string_view bytes) {
+        std::string row = inRadix(offset, 16, 8), plain;
+        if (bytes.empty()) return offset > 0 ? row : "";
+        for (const char c : bytes) {
+            row += (plain.size() % 8 == 0 ? "  " : " ") + inRadix(c & 0xff, 16, 2);
+            plain += c >= ' ' && c <= '~' ? c : '.';
+        }
+        return concat({padRight(row, 60), "|", plain, "|"});
+    });
+}
+
+class Dd final : public Cloned<Dd, Tool> {
+public:
+    Dd() : Cloned("") {}
+
+private:
+    Early begin(System& system) override {
+        std::optional<std::int64_t> count;
+        std::int64_t skipped = 0;
+        for (const std::string& word : options_.operands) {
+            const std::string key = word.substr(0, word.find('=')),
+                              value = word.substr(word.find('=') + 1);
+            const std::optional<std::int64_t> size = sizeInBytes(value);
+            if (key == "if" || key == "of")
+                (key == "if" ? source_ : target_) = value;
+            else if (size > 0 && key == "bs")
+                block_ = *size;
+            else if (size && key == "count")
+                count = size;
+            else if (size && key == "skip")
+                skipped = *size;
+            else if (word == "status=none")
+                quiet_ = true;
+            else if (key != "status" && word != "conv=fsync" && word != "oflag=direct" &&
+                     word != "oflag=dsync" && word != "iflag=fullblock")
+                return system.unknown("dd " + word);
+        }
+        const auto inBytes = [&](std::int64_t blocks) {
+            return std::min(blocks, INT64_MAX / block_) * block_;
+        };
+        wanted_ = count ? inBytes(*count) : INT64_MAX;
+        toSkip_ = inBytes(skipped);
+        for (const bool reads : {true, false}) {
+            const std::string& name = reads ? source_ : target_;
+            if (name.empty()) continue;
+            const Expected<int> file =
+                system.open(name, reads ? OpenMode::Read : OpenMode::Truncate);
+            if (complain(system, {"can't open '%'", "failed to open '%'"}, name, file.error))
+                return 1;
+            (reads ? from_ : to_) = *file;
+        }
+        // Courses take memory with a large block.
+        if (block_ > 1 << 20) system.use(0, block_);
+        if (count && source_ == "/dev/zero" && target_ == "/dev/null") copied_ = wanted_;
+        began_ = system.now();
+        return {};
+    }
+
+    Next work(System& system) override {
+        if (copied_ == wanted_) return report(system, 0);
+        const auto most = static_cast<std::size_t>(
+            std::min<std::int64_t>(toSkip_ > 0 ? toSkip_ : wanted_ - copied_, limits::pipeBytes));
+        const Input input =
+            source_ == "/dev/zero" ? Input{std::string(most, '\0')} : system.read(from_, most);
+        if (input.waits()) return Next::wait();
+        if (complain(system, {"%", "error reading '%'"}, source_, input.error))
+            return report(system, 1);
+        if (toSkip_ > 0) {
+            toSkip_ -= std::ssize(input.bytes);
+            system.charge(std::ssize(input.bytes) / limits::bytesPerStep);
+        } else {
+            const Errno why = system.write(to_, input.bytes);
+            if (why == Errno::BrokenPipe) return Next::exit(1);
+            if (complain(system, {"error writing '%'", "error writing '%'"}, target_, why))
+                return report(system, 1);
+            copied_ += std::ssize(input.bytes);
+        }
+        return input.ended ? report(system, 0) : Next::go();
+    }
+
+    Next report(System& system, int status) const {
+        if (quiet_) return Next::exit(status);
+        // The model's disks take no time, so the figures are those of a quick one.
+        const std::int64_t micros = (system.now() - began_).ns / 1000 + copied_ / 1000 + 50;
+        const std::string records =
+            std::to_string(copied_ / block_) + (copied_ % block_ ? "+1" : "+0");
+        const std::string rate = humanSize(system, copied_ / micros * 1'000'000);
+        system.err(
+            concat({records, " records in\n", records, " records out\n", std::to_string(copied_),
+                    " bytes (", humanSize(system, copied_), "B) copied, ",
+                    std::to_string(micros / 1'000'000), ".", padLeft(micros % 1'000'000, 6, '0'),
+                    isGnu(system) ? " s, " : " seconds, ", rate, "B/s\n"}));
+        return Next::exit(status);
+    }
+
+    std::string source_, target_;
+    int from_ = 0, to_ = 1;
+    std::int64_t block_ = 512, wanted_ = 0, toSkip_ = 0, copied_ = 0;
+    bool quiet_ = false;
+    sim::Time began_;
+};
+
+} // namespace
+
+Started base64() {
+    return gathering("d|decode w|wrap:", codeBase64);
+}
+Started checksum() {
+    return gathering("", printSums, {"can't open '%'", "%"});
+}
+Started od() {
+    return gathering("A: c t: v", dumpAsOd);
+}
+Started hexdump() {
+    return gathering("C v", dumpAsHex);
+}
+Started dd() {
+    return started<Dd>();
+}
+
+} // namespace maqueta::shell::tools

@@ -1,0 +1,181 @@
+// These tools put lines into another order.
+#include "shell/applets/tools.h"
+
+namespace maqueta::shell::tools {
+namespace {
+
+Pieces allLines(System& system, const Sources& sources) {
+    Pieces all;
+    for (const Source& source : sources)
+        for (const std::string_view line : linesOf(source.bytes)) all.push_back(line);
+    system.charge(std::ssize(all) / 8);
+    return all;
+}
+
+std::string withFeeds(const Pieces& lines) {
+    std::string all;
+    for (const std::string_view line : lines) all.append(line) += '\n';
+    return all;
+}
+
+struct SortKey {
+    std::int64_t first = 1, last = INT64_MAX; // Fields count from 1.
+    std::string flags = {};
+
+    std::string_view of(std::string_view line, std::string_view separator) const {
+        const auto endOfField = [&](std::int64_t count) {
+            std::size_t end = 0;
+            for (std::int64_t i = 0; i < count && end < line.size(); ++i)
+                end = separator.empty()
+                          ? line.find_first_of(" \t", line.find_first_not_of(" \t", end))
+                          : line.find(separator[0], end + (i > 0));
+            return std::min(end, line.size());
+        };
+        std::size_t start = endOfField(first - 1) + (first > 1 && !separator.empty());
+        if (isAmong('b', flags)) start = line.find_first_not_of(" \t", start);
+        const std::size_t end = last == INT64_MAX ? line.size() : endOfField(last);
+        return start < end ? line.substr(start, end - start) : "";
+    }
+
+    double numberIn(std::string_view text) const {
+        double number = takeDecimal(text);
+        if (!text.empty() && isAmong('h', flags))
+            for (auto power = std::string_view("KMGT").find(upperCase(text[0])) + 1; power > 0;
+                 --power)
+                number *= 1024;
+        return number;
+    }
+
+    int compare(std::string_view a, std::string_view b) const {
+        const auto sign = [](const auto& x, const auto& y) { return x < y ? -1 : y < x ? 1 : 0; };
+        const auto folded = [](std::string_view text) {
+            std::string upper(text);
+            for (char& c : upper) c = upperCase(c);
+            return upper;
+        };
+        const int order = flags.find_first_of("nh") != nowhere ? sign(numberIn(a), numberIn(b))
+                          : isAmong('f', flags)                ? sign(folded(a), folded(b))
+                                                               : sign(a, b);
+        return isAmong('r', flags) ? -order : order;
+    }
+};
+
+int sortLines(System& system, const Options& options, const Sources& sources) {
+    constexpr std::size_t mostKeys = 8;
+    std::string flags;
+    for (const char flag : std::string_view("nhrfb"))
+        if (options.has({&flag, 1})) flags += flag;
+    std::vector<SortKey> keys;
+    for (const std::string& given : options.values("k")) {
+        SortKey& key = keys.emplace_back();
+        std::string places;
+        for (const char c : given) (isAmong(c, "nhrfb") ? key.flags : places) += c;
+        const Pieces ends = split(places, ',');
+        key.first = wholeNumber(ends[0]).value_or(0);
+        if (ends.size() > 1) key.last = wholeNumber(ends[1]).value_or(0);
+        if (key.flags.empty()) key.flags = flags;
+        if (key.first < 1 || key.last < 1 || keys.size() > mostKeys || key.flags.size() > mostKeys)
+            return system.unknown("sort -k " + given);
+    }
+    if (keys.empty()) keys.push_back({.flags = flags});
+    if (!options.lastOf("us")) keys.push_back({.flags = options.has("r") ? "r" : ""});
+    const std::string separator = options.value("t");
+    const auto compare = [&](std::string_view a, std::string_view b) {
+        for (const SortKey& key : keys)
+            if (const int order = key.compare(key.of(a, separator), key.of(b, separator)))
+                return order;
+        return 0;
+    };
+    Pieces lines = allLines(system, sources);
+    // Each comparison reads both lines, so one long line among many others would cost too much.
+    std::size_t longest = 0;
+    for (const std::string_view line : lines) longest = std::max(longest, line.size());
+    if (longest * lines.size() > std::size_t{1} << 28) return system.unknown("so much to sort");
+    std::stable_sort(lines.begin(), lines.end(), [&](auto a, auto b) { return compare(a, b) < 0; });
+    if (options.has("u"))
+        lines.erase(
+            std::unique(lines.begin(), lines.end(), [&](auto a, auto b) { return !compare(a, b); }),
+            lines.end());
+    const std::string file = options.value("o");
+    if (!file.empty())
+        return cannot(system, "open", file, system.files().write(file, withFeeds(lines)));
+    system.out(withFeeds(lines));
+    return 0;
+}
+
+class Shuf final : public Cloned<Shuf, Filter> {
+public:
+    Shuf() : Cloned("n|head-count: i|input-range: e|echo") {}
+
+private:
+    Early begin(System& system) override {
+        constexpr std::int64_t mostNumbers = 100'000;
+        most_ = options_.has("n") ? wholeNumber(options_.value("n")).value_or(-1) : INT64_MAX;
+        if (most_ < 0) return invalidNumber(system, options_.value("n"));
+        if (options_.has("e")) {
+            lines_ = options_.operands;
+            return finish(system).status;
+        }
+        if (!options_.has("i")) return {};
+        const std::string range = options_.value("i");
+        const Pieces ends = split(range, '-');
+        const auto low = wholeNumber(ends.front()), high = wholeNumber(ends.back());
+        if (ends.size() != 2 || !low || !high || *high < *low || *high == INT64_MAX)
+            return system.fail("bad range '" + range + "'");
+        const std::int64_t count = *high - *low + 1;
+        if (std::min(count, most_) > mostNumbers) return system.unknown("so many numbers");
+        // Only the places that were swapped are kept, so the range may be of any size.
+        std::map<std::int64_t, std::int64_t> swapped;
+        const auto at = [&](std::int64_t i) -> auto& {
+            return swapped.try_emplace(i, i).first->second;
+        };
+        for (std::int64_t i = 0; i < std::min(count, most_); ++i) {
+            std::swap(at(i), at(i + static_cast<std::int64_t>(system.random() % (count - i))));
+            print(std::to_string(*low + at(i)));
+        }
+        system.charge(std::ssize(swapped) / 8);
+        system.out(out_);
+        return 0;
+    }
+    void line(System& system, std::string_view text) override {
+        holds(system, held_ += roomFor(lines_.emplace_back(text) + '\n'));
+    }
+    Next finish(System& system) override {
+        std::string all;
+        for (std::size_t i = 0; i < lines_.size() && std::cmp_less(i, most_); ++i) {
+            std::swap(lines_[i], lines_[i + system.random() % (lines_.size() - i)]);
+            all.append(lines_[i]) += '\n';
+        }
+        system.out(all);
+        return Next::exit(status_);
+    }
+
+    std::int64_t most_ = 0;
+    Words lines_;
+    std::size_t held_ = 0;
+};
+
+} // namespace
+
+Started sort() {
+    return gathering("n|numeric-sort h|human-numeric-sort r|reverse f|ignore-case b u|unique "
+                     "s|stable k|key: t|field-separator: o|output:",
+                     sortLines, {"%", "cannot read: %"}, 2);
+}
+Started shuf() {
+    return started<Shuf>();
+}
+Started tac() {
+    return gathering("", [](System& system, const Options&, const Sources& sources) {
+        for (const Source& source : sources) {
+            Pieces lines = linesOf(source.bytes);
+            std::ranges::reverse(lines);
+            std::string all = withFeeds(lines);
+            if (!all.empty() && !source.bytes.ends_with('\n')) all.erase(lines[0].size(), 1);
+            system.out(all);
+        }
+        return 0;
+    });
+}
+
+} // namespace maqueta::shell::tools

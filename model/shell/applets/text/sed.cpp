@@ -1,0 +1,395 @@
+#include "shell/applets/pattern.h"
+#include "shell/applets/tools.h"
+#include "shell/limits.h"
+
+namespace maqueta::shell::tools {
+namespace {
+
+struct SedAddress {
+    enum class Kind : std::uint8_t { None, Line, Last, Match, Further } kind = Kind::None;
+    std::int64_t line = 0;
+    Pattern pattern;
+};
+
+struct SedCommand {
+    SedAddress from, to;
+    bool negated = false;
+    char letter = 0;
+    std::string text;     // It is what the command inserts, its label, or its replacement.
+    std::string replaced; // The command y replaces these characters.
+    Pattern pattern;
+    std::size_t number = 0; // It is the occurrence, the status, or the command to go to.
+    bool global = false, prints = false;
+    std::int64_t since = 0; // Its range began on this line and is still open.
+};
+
+// It cannot tell a wrong script from one that it does not know, so it only says whether it read it.
+class SedReader {
+public:
+    SedReader(System& system, std::string_view script, Syntax syntax)
+        : system_(system), rest_(script), syntax_(syntax) {}
+
+    bool read(std::vector<SedCommand>& commands) {
+        constexpr std::size_t mostCommands = 200;
+        std::vector<std::size_t> blocks;
+        while (!skip(" \t\n;").empty()) {
+            if (commands.size() == mostCommands) return false;
+            SedCommand& command = commands.emplace_back();
+            if (!address(command.from) || (takes(',') && !address(command.to))) return false;
+            skip(" ");
+            command.negated = takes('!');
+            if (skip(" ").empty()) return false;
+            command.letter = next();
+            if (command.letter == '{') blocks.push_back(commands.size() - 1);
+            if (command.letter == '}') {
+                if (blocks.empty()) return false;
+                commands[blocks.back()].number = commands.size();
+                blocks.pop_back();
+            }
+            if (!operands(command)) return false;
+        }
+        for (SedCommand& jump : commands) {
+            if (!isAmong(jump.letter, "btT")) continue;
+            const auto label = std::ranges::find_if(commands, [&](const SedCommand& one) {
+                return one.letter == ':' && one.text == jump.text;
+            });
+            if (label == commands.end() && !jump.text.empty()) return false;
+            jump.number = label - commands.begin();
+        }
+        return blocks.empty();
+    }
+
+private:
+    std::string_view cutAt(std::size_t length) {
+        const std::string_view front = rest_.substr(0, length);
+        rest_.remove_prefix(front.size());
+        return front;
+    }
+    std::string_view skip(std::string_view these) {
+        cutAt(rest_.find_first_not_of(these));
+        return rest_;
+    }
+    char next() { return rest_.empty() ? '\n' : cutAt(1)[0]; }
+    bool takes(char c) { return rest_.starts_with(c) && next() == c; }
+    std::int64_t number() {
+        return wholeNumber(cutAt(rest_.find_first_not_of("0123456789"))).value_or(0);
+    }
+
+    bool until(char end, std::string& text, bool hasBrackets = false) {
+        while (!rest_.empty() && rest_[0] != end) {
+            const std::size_t close = hasBrackets && rest_[0] == '[' ? rest_.find(']', 2) : nowhere;
+            if (rest_.starts_with(std::string{'\\', end}) && end != '&') next();
+            text += cutAt(close != nowhere ? close + 1 : rest_[0] == '\\' ? 2 : 1);
+        }
+        return takes(end);
+    }
+
+    // An empty expression stands for the one before it.
+    bool compile(const std::string& expression, bool ignoresCase, Pattern& pattern) {
+        if (!expression.empty())
+            last_ = Pattern(system_, translated(expression, syntax_), ignoresCase);
+        return static_cast<bool>(pattern = last_);
+    }
+
+    bool address(SedAddress& made) {
+        using enum SedAddress::Kind;
+        if (takes('$')) {
+            made.kind = Last;
+        } else if (takes('\\') || rest_.starts_with('/')) {
+            made.kind = Match;
+            std::string expression;
+            return until(next(), expression, true) && compile(expression, takes('I'), made.pattern);
+        } else if (const bool further = takes('+'); !rest_.empty() && isDigit(rest_[0])) {
+            made.kind = further ? Further : Line;
+            return (made.line = number()) > 0;
+        }
+        return true;
+    }
+
+    bool operands(SedCommand& command) {
+        const char letter = command.letter;
+        if (letter == '{') return true;
+        if (letter == '#') {
+            cutAt(rest_.find('\n'));
+        } else if (isAmong(letter, "aic")) {
+            skip(" ");
+            if (takes('\\')) takes('\n');
+            until('\n', command.text);
+            command.text = unescaped(command.text) + '\n';
+            return true;
+        } else if (isAmong(letter, ":btT")) {
+            skip(" ");
+            command.text = cutAt(rest_.find_first_of("; \n"));
+        } else if (letter == 'q') {
+            skip(" ");
+            command.number = number();
+        } else if (letter == 's' || letter == 'y') {
+            if (!replacement(command)) return false;
+        } else if (!isAmong(letter, "}=dDpPnNhHgGx")) {
+            return false;
+        }
+        return skip(" ").empty() || isAmong(rest_[0], ";\n}#");
+    }
+
+    bool replacement(SedCommand& command) {
+        const char end = next();
+        std::string from;
+        if (!until(end, from, command.letter == 's') || !until(end, command.text)) return false;
+        if (command.letter == 'y') {
+            command.replaced = unescaped(from);
+            command.text = unescaped(command.text);
+            return command.replaced.size() == command.text.size() && from.size() < 1024;
+        }
+        for (std::size_t i = 0; i + 1 < command.text.size(); ++i)
+            if (command.text[i] == '\\' && isAmong(command.text[++i], "ULEulx")) return false;
+        bool ignoresCase = false;
+        command.number = 1;
+        for (;;) {
+            if (takes('g'))
+                command.global = true;
+            else if (takes('p'))
+                command.prints = true;
+            else if (takes('i') || takes('I'))
+                ignoresCase = true;
+            else if (const std::int64_t occurrence = number())
+                command.number = occurrence;
+            else
+                return compile(from, ignoresCase, command.pattern);
+        }
+    }
+
+    System& system_;
+    std::string_view rest_;
+    Syntax syntax_;
+    Pattern last_;
+};
+
+class Sed final : public Cloned<Sed, Filter> {
+public:
+    Sed()
+        : Cloned("n|quiet|silent e|expression: E|r|regexp-extended i|in-place? u|unbuffered",
+                 {"%", "can't read %"}) {}
+
+private:
+    Early begin(System& system) override {
+        constexpr std::size_t longestScript = 16 << 10;
+        std::string script = joined(options_.values("e"), "\n");
+        if (Words& operands = options_.operands; !options_.has("e")) {
+            if (operands.empty()) return missingOperand(system);
+            script = operands.front();
+            operands.erase(operands.begin());
+        }
+        const Syntax syntax = options_.has("E") ? Syntax::Extended : Syntax::Basic;
+        if (script.size() > longestScript || !SedReader(system, script, syntax).read(commands_))
+            return system.unknown("the sed script " + script);
+        inPlace_ = options_.has("i") && !options_.operands.empty();
+        for (const SedCommand& one : commands_)
+            looksAhead_ |=
+                one.from.kind == SedAddress::Kind::Last || one.to.kind == SedAddress::Kind::Last;
+        return {};
+    }
+
+    void take(System& system, std::string_view bytes) override {
+        work_ = 0;
+        Filter::take(system, bytes);
+    }
+
+    // A line waits for the next one only where the script asks which is the last.
+    void line(System& system, std::string_view text) override {
+        if (ahead_) cycle(system, *ahead_, false);
+        if (looksAhead_) ahead_ = text;
+        bare_ = lacksFeed_;
+        if (!looksAhead_) cycle(system, text, false);
+    }
+
+    void endInput(System& system) {
+        if (const auto last = std::exchange(ahead_, {})) cycle(system, *last, true);
+        if (std::exchange(awaits_, 0) == 'N') endCycle(true);
+    }
+
+    void closed(System& system) override {
+        if (!inPlace_) return;
+        endInput(system);
+        FileSystem files = system.files();
+        const Expected<Stat> old = files.stat(name_);
+        const std::string suffix = options_.value("i");
+        // The real one puts another file in its place, so it needs the right to write the folder.
+        Errno why = suffix.empty() ? files.remove(name_) : files.rename(name_, name_ + suffix);
+        if (why == Errno::None) why = files.write(name_, edited_);
+        if (why == Errno::None) files.setMode(name_, old->mode);
+        if (why == Errno::None) files.setOwner(name_, old->uid, old->gid);
+        if (complain(system, {"can't create temp file '%XXXXXX'", "couldn't edit %"}, name_, why))
+            status_ = isGnu(system) ? 4 : 1;
+        system.charge(std::ssize(edited_) / limits::bytesPerStep);
+        edited_.clear();
+        number_ = 0;
+        owesFeed_ = ended_ = false;
+    }
+
+    void failed(System& system, Errno why) override {
+        Filter::failed(system, why);
+        status_ = isGnu(system) ? 2 : 1;
+    }
+
+    Next finish(System& system) override {
+        endInput(system);
+        return Next::exit(status_);
+    }
+
+    void emit(std::string_view text, bool ofInput = false) {
+        std::string& to = inPlace_ ? edited_ : out_;
+        if (text.empty() && !ofInput) return;
+        if (std::exchange(owesFeed_, ofInput && bare_)) to += '\n';
+        to.append(text).append(ofInput && !bare_, '\n');
+    }
+
+    void endCycle(bool prints) {
+        if (prints && !options_.has("n")) emit(space_, true);
+        emit(std::exchange(appended_, {}));
+        at_ = 0;
+    }
+
+    bool isAt(System& system, const SedAddress& address, bool last) const {
+        using enum SedAddress::Kind;
+        if (address.kind == Match) return address.pattern.matches(system, space_);
+        return address.kind == Line ? number_ == address.line : address.kind == None || last;
+    }
+
+    bool selects(System& system, SedCommand& command, bool last) const {
+        using enum SedAddress::Kind;
+        const SedAddress& to = command.to;
+        if (command.since > 0 && to.kind == Line && number_ > to.line) command.since = 0;
+        const bool begins = command.since == 0;
+        if (begins && !isAt(system, command.from, last)) return false;
+        if (begins) command.since = number_;
+        if (to.kind == Line      ? number_ >= to.line
+            : to.kind == Further ? number_ - command.since >= to.line
+                                 : (to.kind != Match || !begins) && isAt(system, to, last))
+            command.since = 0;
+        return true;
+    }
+
+    void substitute(System& system, const SedCommand& command) {
+        const auto matches =
+            command.pattern.find(system, space_, command.global ? nowhere : command.number);
+        if (matches.size() < command.number) return;
+        std::string made;
+        std::size_t copied = 0;
+        for (const Pieces& match : std::span(matches).subspan(command.number - 1)) {
+            const std::size_t start = match[0].data() - space_.data();
+            made.append(space_, copied, start - copied);
+            copied = start + match[0].size();
+            work_ += 1 + std::ssize(command.text) / limits::bytesPerStep;
+            for (std::string_view rest = command.text; !rest.empty();) {
+                if (made.size() > limits::textBytes || work_ > mostWork) break;
+                const bool escaped = rest[0] == '\\' && rest.size() > 1;
+                const char c = rest[escaped];
+                rest.remove_prefix(escaped ? 2 : 1);
+                if (const std::size_t group = escaped ? c - '0' : 0;
+                    escaped ? isDigit(c) : c == '&')
+                    made += group < match.size() ? match[group] : "";
+                else
+                    made += escaped && c == 'n' ? '\n' : escaped && c == 't' ? '\t' : c;
+            }
+        }
+        space_ = made.append(space_, copied);
+        replacedAny_ = true;
+        if (command.prints) emit(space_, true);
+    }
+
+    void cycle(System& system, std::string_view text, bool last) {
+        if (ended_) return;
+        ++number_;
+        if (awaits_ == 0) replacedAny_ = false;
+        (std::exchange(awaits_, 0) == 'N' ? space_ += '\n' : space_.erase()) += text;
+        while (at_ < commands_.size()) {
+            const std::size_t held = space_.size() + hold_.size();
+            const std::int64_t cost = 1 + static_cast<std::int64_t>(held) / limits::bytesPerStep;
+            system.charge((work_ + cost) / 8 - work_ / 8);
+            if ((work_ += cost) > mostWork ||
+                held + edited_.size() + appended_.size() + out_.size() > limits::textBytes) {
+                ended_ = true;
+                return quit(system.unknown("so much work for sed"));
+            }
+            SedCommand& command = commands_[at_++];
+            if (selects(system, command, last) == command.negated) {
+                if (command.letter == '{') at_ = command.number;
+            } else if (!goesOn(system, command)) {
+                return;
+            }
+        }
+        endCycle(true);
+    }
+
+    // It runs a command, and returns false when the script needs another line.
+    bool goesOn(System& system, const SedCommand& command) {
+        switch (command.letter) {
+        case 's': substitute(system, command); break;
+        case 'y':
+            for (char& c : space_)
+                if (const std::size_t i = command.replaced.find(c); i != nowhere)
+                    c = command.text[i];
+            break;
+        case 'p': emit(space_, true); break;
+        case 'P': emit(space_.substr(0, space_.find('\n')) + '\n'); break;
+        case '=': emit(std::to_string(number_) + '\n'); break;
+        case 'a': appended_ += command.text; break;
+        case 'i': emit(command.text); break;
+        case 'h': hold_ = space_; break;
+        case 'H': (hold_ += '\n') += space_; break;
+        case 'g': space_ = hold_; break;
+        case 'G': (space_ += '\n') += hold_; break;
+        case 'x': space_.swap(hold_); break;
+        case 'b': at_ = command.number; break;
+        case 't':
+        case 'T':
+            if (std::exchange(replacedAny_, false) == (command.letter == 't')) at_ = command.number;
+            break;
+        case 'c':
+            if (command.since == 0) emit(command.text);
+            [[fallthrough]];
+        case 'd': endCycle(false); return false;
+        case 'D': {
+            const std::size_t feed = space_.find('\n');
+            space_.erase(0, feed + 1);
+            endCycle(false);
+            return feed != nowhere;
+        }
+        case 'n':
+            if (!options_.has("n")) emit(space_, true);
+            [[fallthrough]];
+        case 'N':
+            emit(std::exchange(appended_, {}));
+            awaits_ = command.letter;
+            return false;
+        case 'q':
+            endCycle(true);
+            ended_ = true;
+            status_ = static_cast<int>(command.number & 0xff);
+            if (!inPlace_) quit(status_);
+            return false;
+        default: break;
+        }
+        return true;
+    }
+
+    static constexpr std::int64_t mostWork = 500'000; // It holds for one piece of input.
+
+    std::vector<SedCommand> commands_;
+    bool inPlace_ = false, looksAhead_ = false;
+    std::optional<std::string> ahead_;
+    std::string space_, hold_, appended_, edited_;
+    std::size_t at_ = 0;
+    char awaits_ = 0; // The command n or N waits for a line.
+    std::int64_t number_ = 0, work_ = 0;
+    bool bare_ = false; // The line came without a line feed, so it gets one only if more follows.
+    bool owesFeed_ = false, replacedAny_ = false, ended_ = false;
+};
+
+} // namespace
+
+Started sed() {
+    return started<Sed>();
+}
+
+} // namespace maqueta::shell::tools
