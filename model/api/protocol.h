@@ -18,7 +18,15 @@ namespace maqueta::api {
 
 enum class Verb : std::uint8_t { Get, List, Create, Update, Patch, Delete, DeleteCollection };
 std::string_view text(Verb verb); // "get", as audit logs spell it
-enum class Subresource : std::uint8_t { None, Status, Binding, Scale, Eviction, Finalize };
+enum class Subresource : std::uint8_t {
+    None,
+    Status,
+    Binding,
+    Scale,
+    Eviction,
+    Finalize,
+    EphemeralContainers
+};
 std::string_view text(Subresource sub);
 // Apply: server-side apply, whose patch is what its manager wants of the object.
 enum class PatchType : std::uint8_t { Json, Merge, StrategicMerge, Apply };

@@ -91,11 +91,6 @@ bool provisions(const Json& value) {
 bool limitsFiles(const Json& value) {
     return value.is_object() && value.contains("ephemeral-storage");
 }
-// A hook that does something else than wait.
-bool works(const Json& value) {
-    return value.is_object() && !value.contains("sleep") &&
-           value.dump().find("sleep ") == std::string::npos;
-}
 bool isForeignMetric(const Json& value) {
     return value != "Resource" && value != "ContainerResource";
 }
@@ -111,22 +106,17 @@ bool isVolume(const Json& value) {
     return value.is_object();
 }
 
-constexpr char noHook[] =
-    MAQUETA_TEXT("Treatment", "what the hook does is taken to be done at once; only a sleep takes "
-                              "its time");
 constexpr char noVolume[] = MAQUETA_TEXT(
     "Treatment", "there is no {kind} \"{name}\": the pod does not start until there is one");
 constexpr char noVariable[] = MAQUETA_TEXT(
     "Treatment", "there is no {kind} \"{name}\": the container does not start until there is one");
 constexpr char noServer[] =
-    MAQUETA_TEXT("Treatment", "the pod starts without this volume: no storage is mounted");
+    MAQUETA_TEXT("Treatment", "no storage is mounted: the pod finds an empty folder there");
 
 constexpr FieldTreatment fieldTable[] = {
-    {"Lifecycle", "postStart preStop", noHook, Kind::Other, works},
     {"ResourceRequirements", "limits",
-     MAQUETA_TEXT("Treatment", "no container writes files: the limit of ephemeral-storage is never "
-                               "reached"),
-     Kind::Other, limitsFiles},
+     MAQUETA_TEXT("Treatment", "no pod is evicted for its use of ephemeral-storage"), Kind::Other,
+     limitsFiles},
     {"PodSpec", "readinessGates",
      MAQUETA_TEXT("Treatment", "the pod is Ready without these conditions")},
     {"PodSpec", "resourceClaims",
@@ -164,10 +154,6 @@ constexpr FieldTreatment fieldTable[] = {
     {"JobSpec", "managedBy",
      MAQUETA_TEXT("Treatment", "the Job controller runs this Job all the same"), Kind::Other,
      isForeignManager},
-    {"PodSpec", "ephemeralContainers", MAQUETA_TEXT("Treatment", "these containers do not run")},
-    {"PodSpec", "hostAliases", MAQUETA_TEXT("Treatment", "the pod does not know these names")},
-    {"Probe", "terminationGracePeriodSeconds",
-     MAQUETA_TEXT("Treatment", "the container gets the grace period of its pod")},
     {"ServiceSpec", "externalIPs loadBalancerIP",
      MAQUETA_TEXT("Treatment", "the Service is not reached at this address")},
     {"ServiceSpec", "loadBalancerSourceRanges",
@@ -178,9 +164,7 @@ constexpr FieldTreatment fieldTable[] = {
      MAQUETA_TEXT("Treatment", "no connection is encrypted, and no certificate is needed")},
     {"IngressBackend", "resource", MAQUETA_TEXT("Treatment", "only a Service can be a backend")},
     {"PersistentVolumeClaimSpec", "dataSource dataSourceRef",
-     MAQUETA_TEXT(
-         "Treatment",
-         "volumes hold no data: nothing is copied, and the claim does not wait for its source")},
+     MAQUETA_TEXT("Treatment", "nothing is copied, and the claim does not wait for its source")},
 
     // The rows from here on give no remark. Only defaulting, validation or the registry reads
     // these.
@@ -191,7 +175,7 @@ constexpr FieldTreatment fieldTable[] = {
     // Another row, or the kind that is named, has the remark.
     {"MetricSpec", "object pods external"},
     {"MetricTarget", "value"},
-    {"LifecycleHandler", "httpGet tcpSocket"},
+    {"LifecycleHandler", "tcpSocket"},
     {"IngressSpec", "ingressClassName"},
     {"ResourceRequirements", "claims"},
     {"PodSpec", "os"},
@@ -202,31 +186,30 @@ constexpr FieldTreatment fieldTable[] = {
     {"LeaseSpec", "strategy preferredHolder"},
     {"PersistentVolumeSpec", "volumeAttributesClassName"},
     {"PersistentVolumeClaimSpec", "volumeAttributesClassName"},
-    // No program runs in a container, and no registry asks for a password.
-    {"PodSpec", "securityContext hostPID hostIPC hostUsers shareProcessNamespace setHostnameAsFQDN "
-                "enableServiceLinks imagePullSecrets"},
-    {"Container", "workingDir securityContext stdin stdinOnce tty volumeMounts volumeDevices "
-                  "terminationMessagePath terminationMessagePolicy"},
-    {"EnvVar", "name value"},
-    {"EnvVarSource", "fieldRef resourceFieldRef"},
-    {"EnvFromSource", "prefix"},
-    {"Probe", "exec"},
-    {"HTTPGetAction", "host scheme httpHeaders"},
-    {"TCPSocketAction", "host"},
+    // A container has a user and files, and no other part of Linux. No registry asks for a
+    // password.
+    {"PodSpec", "hostPID hostIPC hostUsers imagePullSecrets"},
+    {"PodSecurityContext",
+     "seLinuxOptions seLinuxChangePolicy windowsOptions sysctls seccompProfile "
+     "appArmorProfile fsGroupChangePolicy supplementalGroupsPolicy"},
+    {"SecurityContext", "capabilities privileged seLinuxOptions windowsOptions procMount "
+                        "allowPrivilegeEscalation seccompProfile appArmorProfile"},
+    {"Container", "volumeDevices"},
+    {"VolumeMount", "recursiveReadOnly mountPropagation"},
+    {"ObjectFieldSelector", "apiVersion"},
+    {"ServiceAccountTokenProjection", "expirationSeconds"},
     {"GRPCAction", "service"},
-    // Volumes hold no files, and no driver talks to a storage system.
-    {"Volume", "emptyDir hostPath downwardAPI image gitRepo glusterfs flexVolume cephfs flocker fc "
-               "azureFile vsphereVolume quobyte photonPersistentDisk scaleIO storageos"},
+    // Validation refuses all but the first of these.
+    {"EphemeralContainer", "volumeDevices ports resources resizePolicy restartPolicy livenessProbe "
+                           "readinessProbe startupProbe"},
+    // No driver talks to a storage system, so such a volume begins as an empty folder.
+    {"Volume", "image gitRepo glusterfs flexVolume cephfs flocker fc azureFile vsphereVolume "
+               "quobyte photonPersistentDisk scaleIO storageos"},
     {"PersistentVolumeSpec",
-     "mountOptions hostPath local nfs iscsi rbd glusterfs flexVolume cephfs flocker fc azureFile "
-     "vsphereVolume quobyte photonPersistentDisk scaleIO storageos"},
-    {"SecretVolumeSource", "items defaultMode"},
-    {"ConfigMapVolumeSource", "items defaultMode"},
-    {"ProjectedVolumeSource", "defaultMode"},
-    {"VolumeProjection", "downwardAPI serviceAccountToken clusterTrustBundle"},
-    {"SecretProjection", "items"},
-    {"ConfigMapProjection", "items"},
-    {"PersistentVolumeClaimVolumeSource", "readOnly"},
+     "mountOptions nfs iscsi rbd glusterfs flexVolume cephfs flocker fc "
+     "azureFile vsphereVolume quobyte photonPersistentDisk scaleIO storageos"},
+    {"LocalVolumeSource", "fsType"},
+    {"VolumeProjection", "clusterTrustBundle"},
     {"VolumeResourceRequirements", "limits"},
     {"CSIPersistentVolumeSource",
      "readOnly fsType volumeAttributes controllerPublishSecretRef controllerExpandSecretRef "

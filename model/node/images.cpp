@@ -1,6 +1,7 @@
 #include "node/images.h"
 
 #include "images/catalogue.h"
+#include "images/reference.h"
 #include "node/pod/words.h"
 
 #include <algorithm>
@@ -15,34 +16,6 @@ bool isLower(char c) {
 }
 bool isWordCharacter(char c) {
     return isLower(c) || (c >= 'A' && c <= 'Z') || c == '_';
-}
-
-struct Reference {
-    std::string_view path; // without the registry's host
-    std::string_view tag;
-    std::string_view digest;
-    bool tagged = false;
-};
-
-// "registry.example:5000/team/web:v1@sha256:..." in its parts.
-Reference split(std::string_view name) {
-    Reference out;
-    if (const std::size_t at = name.find('@'); at != name.npos) {
-        out.digest = name.substr(at + 1);
-        name = name.substr(0, at);
-    }
-    if (const std::size_t colon = name.rfind(':');
-        colon != name.npos && name.find('/', colon) == name.npos) {
-        out.tagged = true;
-        out.tag = name.substr(colon + 1);
-        name = name.substr(0, colon);
-    }
-    const std::size_t slash = name.find('/');
-    const std::string_view first = name.substr(0, slash);
-    const bool host =
-        slash != name.npos && (first.find_first_of(".:") != first.npos || first == "localhost");
-    out.path = host ? name.substr(slash + 1) : name;
-    return out;
 }
 
 // Lower-case letters and digits, with single separators between them ('.', '_', "__", hyphens).
@@ -95,7 +68,7 @@ bool standsAlone(std::string_view text, std::string_view word) {
 
 std::string_view referenceError(std::string_view name) {
     constexpr std::string_view malformed = "invalid reference format";
-    const Reference reference = split(name);
+    const images::Reference reference = images::splitReference(name);
     if (reference.tagged && !isTag(reference.tag)) return malformed;
     if (name.find('@') != name.npos && reference.digest.find(':') == name.npos) return malformed;
     if (isPath(reference.path)) return {};
@@ -107,7 +80,7 @@ std::string_view referenceError(std::string_view name) {
 }
 
 bool saysItIsMissing(std::string_view name) {
-    const Reference reference = split(name);
+    const images::Reference reference = images::splitReference(name);
     const std::string_view repository = reference.path.substr(reference.path.rfind('/') + 1);
     return std::any_of(wordsForMissing.begin(), wordsForMissing.end(), [&](std::string_view word) {
         return repository == word || standsAlone(reference.tag, word);
@@ -119,7 +92,7 @@ std::int32_t exposedPort(std::string_view name) {
         {"nginx", 80},     {"httpd", 80},    {"caddy", 80},       {"wordpress", 80},
         {"tomcat", 8080},  {"redis", 6379},  {"postgres", 5432},  {"mysql", 3306},
         {"mariadb", 3306}, {"mongo", 27017}, {"memcached", 11211}};
-    const std::string_view path = split(name).path;
+    const std::string_view path = images::splitReference(name).path;
     for (const auto& [repository, port] : ports)
         if (repository == path.substr(path.rfind('/') + 1)) return port;
     return 0;

@@ -147,6 +147,7 @@ FieldIds fieldsRead() {
     addReader<CsiNode>(ids, structOf(Kind::CSINode));
     addReader<PodSpecRest>(ids, &schema::structNamed("PodSpec"));
     addReader<ContainerRest>(ids, &schema::structNamed("Container"));
+    addReader<ContainerRest>(ids, &schema::structNamed("EphemeralContainer"));
     addReader<Probe>(ids, &schema::structNamed("Probe"));
     for (const FieldTreatment& row : readByHand) ids.merge(idsOf(row));
     return ids;

@@ -98,27 +98,18 @@ private Q_SLOTS:
     }
 
     void fieldsAreFoundWhereverTheyStand() {
-        const Json hook = {{"preStop", {{"exec", {{"command", {"leave"}}}}}}};
         const Json limits = {{"limits", {{"ephemeral-storage", "1Gi"}}}};
         const Json spec = {{"initContainers", oneContainer({{"resources", limits}})},
-                           {"containers", oneContainer({{"lifecycle", hook}})}};
+                           {"containers", oneContainer({{"resources", limits}})}};
         QCOMPARE(fieldsOf(remarksOn(podWith(spec))),
-                 QStringList({"spec.containers[0].lifecycle.preStop",
+                 QStringList({"spec.containers[0].resources.limits",
                               "spec.initContainers[0].resources.limits"}));
         const Json deployment = {{"apiVersion", "apps/v1"},
                                  {"kind", "Deployment"},
                                  {"metadata", {{"name", "web"}}},
                                  {"spec", {{"template", {{"spec", spec}}}}}};
         QCOMPARE(fieldsOf(remarksOn(deployment)).constFirst(),
-                 QString("spec.template.spec.containers[0].lifecycle.preStop"));
-    }
-
-    void aHookThatOnlyWaitsNeedsNoRemark() {
-        for (const Json& hook : {Json{{"sleep", {{"seconds", 5}}}},
-                                 Json{{"exec", {{"command", {"sh", "-c", "sleep 5"}}}}}})
-            QVERIFY(remarksOn(podWith({{"containers",
-                                        oneContainer({{"lifecycle", {{"preStop", hook}}}})}}))
-                        .empty());
+                 QString("spec.template.spec.containers[0].resources.limits"));
     }
 
     void onlyWhatIsMissingIsMissed() {

@@ -235,6 +235,8 @@ bool readSubresource(const std::string& sub, Request& request) {
         request.sub = Subresource::Binding;
     else if (sub == "eviction" && kind == Kind::Pod)
         request.sub = Subresource::Eviction;
+    else if (sub == "ephemeralcontainers" && kind == Kind::Pod)
+        request.sub = Subresource::EphemeralContainers;
     else if (sub == "finalize" && kind == Kind::Namespace)
         request.sub = Subresource::Finalize;
     else

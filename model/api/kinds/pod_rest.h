@@ -298,6 +298,16 @@ void fields(A& a, VolumeProjection& p) {
     a("serviceAccountToken.audience", p.tokenAudience);
 }
 
+struct EmptyDir {
+    Text medium;
+    base::Quantity sizeLimit;
+};
+template <class A>
+void fields(A& a, EmptyDir& e) {
+    a("medium", e.medium);
+    a("sizeLimit", e.sizeLimit);
+}
+
 struct HostPath {
     Text path, type; // The path is empty for a volume of another sort.
 };
@@ -321,8 +331,7 @@ struct Volume : VolumeProjection {
     Text name;
     std::vector<VolumeProjection> projected;
     std::int32_t defaultMode = 0644;
-    Text medium;              // An emptyDir has this,
-    base::Quantity sizeLimit; // and this.
+    std::optional<EmptyDir> emptyDir;
     HostPath hostPath;
     std::optional<ClaimVolumeSource> persistentVolumeClaim;
     std::optional<EphemeralVolumeSource> ephemeral;
@@ -344,8 +353,7 @@ void fields(A& a, Volume& v) {
     for (const char* mode : {"configMap.defaultMode", "secret.defaultMode",
                              "downwardAPI.defaultMode", "projected.defaultMode"})
         a(mode, v.defaultMode);
-    a("emptyDir.medium", v.medium);
-    a("emptyDir.sizeLimit", v.sizeLimit);
+    a("emptyDir", v.emptyDir);
     a("hostPath", v.hostPath);
     a("persistentVolumeClaim", v.persistentVolumeClaim);
     a("ephemeral", v.ephemeral);

@@ -81,8 +81,9 @@ Outcome settle(const RequestContext& context, const Versioned& current, base::Re
     if (now->kind == Kind::Service && sub == Subresource::None && context.rng)
         if (auto failure = giveAddress(*now, &before, context.source, *context.rng))
             return *failure;
-    const FieldErrors errors = sub == Subresource::Status
-                                   ? validateStatusUpdate(before, *now)
+    const FieldErrors errors = sub == Subresource::Status ? validateStatusUpdate(before, *now)
+                               : sub == Subresource::EphemeralContainers && tree
+                                   ? validateEphemeralUpdate(*treeBefore, *tree)
                                    : validateUpdate(before, *now, treeBefore, tree);
     if (!errors.empty()) return refuseInvalid(*now, errors);
     if (auto failure = admission::validate({Verb::Update, sub, *now, &before, nullptr, context}))
@@ -94,10 +95,26 @@ Outcome settle(const RequestContext& context, const Versioned& current, base::Re
     return ObjectRef(now);
 }
 
+// The subresource ephemeralcontainers takes only these from a body (pkg/registry/core/pod/
+// strategy.go, dropNonEphemeralContainerUpdates).
+Json withEphemeralContainers(Json stored, const Json& body) {
+    const auto take = [&](const char* part, const char* field) {
+        if (const Json& value = codec::at(codec::at(body, part), field); value.is_null())
+            stored[part].erase(field);
+        else
+            stored[part][field] = value;
+    };
+    take("spec", "ephemeralContainers");
+    for (const char* field : {"name", "uid", "resourceVersion"}) take("metadata", field);
+    return stored;
+}
+
 // From a body as a tree on: a PUT, or what a patch made.
 Outcome updateFromTree(const RequestContext& context, const Versioned& current, Kind kind,
                        Json& tree, Subresource sub, bool patched) {
     const Json treeBefore = storedTree(current);
+    if (sub == Subresource::EphemeralContainers && kind == Kind::Pod)
+        tree = withEphemeralContainers(treeBefore, tree);
     base::Ref<Object> now = codec::fromTree(kind, tree)->copy();
     if (now->kind == Kind::Other)
         static_cast<Kept&>(*now).plural = objectAs<Kept>(*current.object).plural;

@@ -40,7 +40,9 @@ std::optional<Failure> discover(const store::Table& table, RequestRef& request) 
 
 // What no server has a URL for: a subresource of a kind without it.
 std::optional<Failure> unserved(const Request& request) {
-    const bool ofPods = request.sub == Subresource::Binding || request.sub == Subresource::Eviction;
+    const bool ofPods = request.sub == Subresource::Binding ||
+                        request.sub == Subresource::Eviction ||
+                        request.sub == Subresource::EphemeralContainers;
     const bool ofNamespaces = request.sub == Subresource::Finalize;
     if ((ofPods && request.kind != Kind::Pod) || (ofNamespaces && request.kind != Kind::Namespace))
         return noSuchResource();

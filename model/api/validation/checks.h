@@ -96,6 +96,7 @@ void checkVolumes(Checks& checks, const Path& path, const Json& volumes,
                   std::vector<std::string>& names);
 void checkContainers(Checks& checks, const Path& path, const Json& spec,
                      const std::vector<std::string>& volumes);
+void checkEphemeralContainers(Checks& checks, const Json& specBefore, const Json& spec);
 void checkScheduling(Checks& checks, const Path& path, const Json& spec);
 void checkAffinity(Checks& checks, const Path& path, const Json& affinity);
 void checkTolerations(Checks& checks, const Path& path, const Json& tolerations);

@@ -277,4 +277,37 @@ void checkContainers(Checks& checks, const Path& path, const Json& spec,
     checkInit(checks, path.child("initContainers"), at(spec, "initContainers"), volumes, names);
 }
 
+void checkEphemeralContainers(Checks& checks, const Json& specBefore, const Json& spec) {
+    const Path path("spec.ephemeralContainers");
+    std::vector<std::string> volumes, targets;
+    for (const Json& volume : at(spec, "volumes")) volumes.push_back(textAt(volume, "name").str());
+    for (const char* list : {"containers", "initContainers"})
+        for (const Json& one : at(spec, list)) targets.push_back(textAt(one, "name").str());
+    std::vector<std::string> names = targets;
+    const Json& all = at(spec, "ephemeralContainers");
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        const Path one = path.index(i);
+        checkCommon(checks, one, all[i], volumes);
+        const std::string name = textAt(all[i], "name").str();
+        if (contains(names, name)) checks.duplicate(one.child("name"), goQuoted(name));
+        names.push_back(name);
+        const std::string target = textAt(all[i], "targetContainerName").str();
+        if (!target.empty() && !contains(targets, target))
+            checks.notFound(one.child("targetContainerName"), goQuoted(target));
+        for (const char* field : {"ports", "resources", "resizePolicy", "restartPolicy",
+                                  "lifecycle", "livenessProbe", "readinessProbe", "startupProbe"})
+            if (!at(all[i], field).empty())
+                checks.forbidden(one.child(field), "cannot be set for an Ephemeral Container");
+    }
+    for (const Json& old : at(specBefore, "ephemeralContainers")) {
+        const Text name = textAt(old, "name");
+        const auto kept = std::find_if(
+            all.begin(), all.end(), [&](const Json& one) { return textAt(one, "name") == name; });
+        if (kept == all.end() || *kept != old)
+            checks.forbidden(path, "existing ephemeral containers " + goQuoted(name) +
+                                       " may not be " +
+                                       (kept == all.end() ? "removed\n" : "changed\n"));
+    }
+}
+
 } // namespace maqueta::api::validation

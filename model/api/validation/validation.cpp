@@ -27,6 +27,12 @@ FieldErrors validateUpdate(const Object& before, const Object& now, const Json* 
     return checks.take();
 }
 
+FieldErrors validateEphemeralUpdate(const Json& treeBefore, const Json& tree) {
+    Checks checks;
+    checkEphemeralContainers(checks, codec::at(treeBefore, "spec"), codec::at(tree, "spec"));
+    return checks.take();
+}
+
 FieldErrors validateStatusUpdate(const Object& before, const Object& now) {
     Checks checks;
     checkMetaUpdate(checks, before.meta, now.meta);

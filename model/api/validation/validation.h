@@ -19,5 +19,7 @@ FieldErrors validateUpdate(const Object& before, const Object& now,
                            const base::Json* treeBefore = nullptr,
                            const base::Json* tree = nullptr);
 FieldErrors validateStatusUpdate(const Object& before, const Object& now);
+// A pod may gain ephemeral containers, and keeps those that it has as they are.
+FieldErrors validateEphemeralUpdate(const base::Json& treeBefore, const base::Json& tree);
 
 } // namespace maqueta::api

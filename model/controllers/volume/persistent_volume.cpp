@@ -207,8 +207,7 @@ Outcome release(Sync& sync, const Versioned& object, const PersistentVolume& vol
         if (written.outcome != Outcome::Done) return written.outcome;
     }
     // A driver outside deletes volumes of CSI; of other sorts Kubernetes itself deletes few.
-    const bool outside =
-        volume.csi || object->meta.annotations.contains("pv.kubernetes.io/provisioned-by");
+    const bool outside = volume.csi || object->meta.annotations.contains(api::names::provisionedBy);
     if (volume.persistentVolumeReclaimPolicy != "Delete" || outside || volume.phase != "Released")
         return Outcome::Done;
     const std::string why = "error getting deleter volume plugin for volume \"" + volume.name +

@@ -12,8 +12,6 @@ using api::Kind;
 using api::Versioned;
 using base::Json;
 
-constexpr const char* provisionedBy = "pv.kubernetes.io/provisioned-by";
-
 bool isInstalled(const Seen& seen, const Text& provisioner) {
     return provisioner == api::names::localProvisioner ||
            seen.find(Kind::CSIDriver, {}, provisioner);
@@ -44,7 +42,8 @@ Json volumeFor(const Seen& seen, const Versioned& object, const api::PersistentV
     Json volume = {
         {"apiVersion", "v1"},
         {"kind", "PersistentVolume"},
-        {"metadata", {{"name", name}, {"annotations", {{provisionedBy, its.provisioner.view()}}}}},
+        {"metadata",
+         {{"name", name}, {"annotations", {{api::names::provisionedBy, its.provisioner.view()}}}}},
         {"spec",
          {{"capacity", {{"storage", claim.request.text()}}},
           {"accessModes", accessModes},
@@ -86,7 +85,7 @@ void onChangeForProvisioner(Step& step, Kind kind, const Versioned&, const Versi
         });
     if (kind == Kind::PersistentVolumeClaim)
         step.add(Loop::Provisioning, {now->meta.ns, now->meta.name});
-    if (kind == Kind::PersistentVolume && now->meta.annotations.contains(provisionedBy))
+    if (kind == Kind::PersistentVolume && now->meta.annotations.contains(api::names::provisionedBy))
         step.add(Loop::Reclaiming, {{}, now->meta.name});
 }
 
@@ -132,7 +131,7 @@ Outcome reconcileReclaiming(Sync& sync) {
     const Versioned object = sync.seen().find(Kind::PersistentVolume, {}, sync.key().name);
     if (!object || object->meta.terminating()) return Outcome::Done;
     const api::PersistentVolume volume = api::readVolume(*object.object);
-    const Text* by = object->meta.annotations.find(provisionedBy);
+    const Text* by = object->meta.annotations.find(api::names::provisionedBy);
     if (!by || !isInstalled(sync.seen(), *by) || volume.phase != "Released" ||
         volume.persistentVolumeReclaimPolicy != "Delete")
         return Outcome::Done;

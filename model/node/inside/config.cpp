@@ -96,6 +96,13 @@ bool isRead(const api::Container& container, const KubeletOptions& options) {
            images::isKnown(container.image);
 }
 
+bool lacksCommand(const api::Container& container, const KubeletOptions& options) {
+    const api::ContainerRest& rest = api::readRest(container);
+    if (!rest.command.empty() || !rest.args.empty() || !isRead(container, options)) return false;
+    const images::ImageConfig image = images::configOf(container.image);
+    return image.entrypoint.empty() && image.cmd.empty();
+}
+
 // The words are those of pkg/kubelet/kuberuntime/security_context_others.go.
 std::string rootRefusal(const api::Pod& pod, const api::Container& container) {
     const api::RunAs runAs = runAsOf(pod, container);

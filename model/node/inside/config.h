@@ -13,6 +13,9 @@ bool isRead(const api::Container& container, const KubeletOptions& options);
 // Returns why runAsNonRoot refuses the container, or nothing.
 std::string rootRefusal(const api::Pod& pod, const api::Container& container);
 
+// Whether neither the container nor its image says what to run.
+bool lacksCommand(const api::Container& container, const KubeletOptions& options);
+
 // Returns all but the mounts. `image` is the one that the runtime has started.
 shell::ContainerConfig containerConfigOf(const api::Pod& pod, const api::Container& container,
                                          const Text& image, Variables& variables);

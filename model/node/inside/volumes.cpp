@@ -4,6 +4,7 @@
 #include "api/kinds/volumes.h"
 #include "node/inside/projection.h"
 #include "node/inside/volume_names.h"
+#include "node/pod/status.h"
 
 #include <algorithm>
 
@@ -18,6 +19,29 @@ constexpr std::string_view accountFolder = "/var/run/secrets/kubernetes.io/servi
 std::string belowRoot(std::string_view path) {
     std::string plain = shell::absolutePath("/", path);
     return plain == "/" ? std::string() : plain;
+}
+
+// A real machine has files there that the model's lacks.
+bool holdsSystemFiles(std::string_view path) {
+    constexpr std::string_view folders[] = {"/bin",
+                                            "/boot",
+                                            "/dev",
+                                            "/etc",
+                                            "/lib",
+                                            "/opt/cni",
+                                            "/proc",
+                                            "/run",
+                                            "/sbin",
+                                            "/sys",
+                                            "/usr",
+                                            "/var/lib/containerd",
+                                            "/var/lib/docker",
+                                            "/var/lib/kubelet",
+                                            "/var/log",
+                                            "/var/run"};
+    return path.empty() || std::ranges::any_of(folders, [&](std::string_view folder) {
+               return shell::isWithin(path, folder) || shell::isWithin(folder, path);
+           });
 }
 
 Text nameInSandbox(const api::Volume& volume) {
@@ -87,7 +111,8 @@ std::string hostnameOf(const api::Pod& pod) {
 }
 
 bool isMeasured(const api::Volume& volume) {
-    return volume.sizeLimit.sign() > 0 && volume.medium.empty();
+    return volume.emptyDir && volume.emptyDir->sizeLimit.sign() > 0 &&
+           volume.emptyDir->medium.empty();
 }
 
 void PodVolumes::refresh() {
@@ -140,6 +165,7 @@ shell::Mount PodVolumes::onMachine(const api::HostPath& hostPath) {
                        .outside = true};
     const bool folder = hostPath.type.empty() || hostPath.type.view().starts_with("Directory");
     make(mount, folder ? FileType::Directory : FileType::Regular);
+    if (holdsSystemFiles(mount.subPath)) sandbox_.doubt(mount.volume);
     return mount;
 }
 
@@ -163,9 +189,25 @@ shell::Mount PodVolumes::claimed(const Text& claim) {
 shell::Mount PodVolumes::scratch(const api::Volume& volume) {
     shell::Mount mount{.path = {}, .volume = nameInSandbox(volume)};
     make(mount, FileType::Directory);
-    if (volume.sizeLimit.sign() > 0 && !isMeasured(volume))
-        sandbox_.editVolumes().write(mount.volume).setCapacity(volume.sizeLimit.value());
+    if (!volume.emptyDir)
+        sandbox_.doubt(mount.volume); // The real storage may have had files.
+    else if (volume.emptyDir->sizeLimit.sign() > 0 && !isMeasured(volume))
+        sandbox_.editVolumes().write(mount.volume).setCapacity(volume.emptyDir->sizeLimit.value());
     return mount;
+}
+
+shell::Mount PodVolumes::writable(const api::Volume& volume) {
+    if (!volume.hostPath.path.empty()) return onMachine(volume.hostPath);
+    const std::optional<Text> claim = volume.claimIn(sources_.pod);
+    shell::Mount mount = claim ? claimed(*claim) : shell::Mount();
+    return mount.volume.empty() ? scratch(volume) : mount;
+}
+
+void PodVolumes::doubtWhatIsWrittenBy(const api::Container& container) {
+    for (const api::VolumeMount& wanted : api::readRest(container).volumeMounts)
+        for (const api::Volume& volume : api::readRest(*sources_.pod.spec).volumes)
+            if (volume.name == wanted.name && !wanted.readOnly && !isProjected(volume))
+                sandbox_.doubt(writable(volume).volume);
 }
 
 std::vector<shell::Mount> PodVolumes::kubeletMounts(const api::Container& container) {
@@ -196,7 +238,8 @@ std::vector<shell::Mount> PodVolumes::mountsOf(const api::Container& container,
     const std::vector<api::Volume>& volumes = api::readRest(*pod.spec).volumes;
     // Of two mounts at one path the later one counts.
     std::vector<shell::Mount> mounts = kubeletMounts(container);
-    if (!pod.tokenVolume.empty()) {
+    if (!pod.tokenVolume.empty() &&
+        !isEphemeral(*pod.spec, indexOfContainer(*pod.spec, container.name).value_or(0))) {
         mounts.push_back(projected(tokenVolumeOf(pod), container.name, {}));
         mounts.back().path = accountFolder;
     }
@@ -210,9 +253,7 @@ std::vector<shell::Mount> PodVolumes::mountsOf(const api::Container& container,
         if (isProjected(*volume)) {
             mount = projected(*volume, container.name, subPath);
         } else {
-            if (const std::optional<Text> claim = volume->claimIn(pod)) mount = claimed(*claim);
-            if (!volume->hostPath.path.empty()) mount = onMachine(volume->hostPath);
-            if (mount.volume.empty()) mount = scratch(*volume);
+            mount = writable(*volume);
             mount.subPath += subPath;
             mount.readOnly = wanted.readOnly || (volume->persistentVolumeClaim &&
                                                  volume->persistentVolumeClaim->readOnly);

@@ -21,10 +21,13 @@ public:
     void refresh();
     // Makes what the container mounts where that is missing.
     std::vector<shell::Mount> mountsOf(const api::Container& container, Variables& variables);
+    // An assumed container may have written files that others will miss.
+    void doubtWhatIsWrittenBy(const api::Container& container);
 
 private:
     void refresh(const api::Volume& volume);
     shell::Mount projected(const api::Volume& volume, const Text& container, std::string subPath);
+    shell::Mount writable(const api::Volume& volume);
     shell::Mount claimed(const Text& claim);
     shell::Mount onMachine(const api::HostPath& hostPath);
     shell::Mount scratch(const api::Volume& volume);

@@ -214,10 +214,11 @@ void Kubelet::InsideWorker::measure() {
     sandbox().watch();
     for (const api::Volume& volume : api::readRest(*p_.object().spec).volumes) {
         const shell::Tree* files = sandbox().volumes().find(scratchVolumes + volume.name);
-        if (!isMeasured(volume) || !files || files->bytes() <= volume.sizeLimit.value()) continue;
+        if (!isMeasured(volume) || !files || files->bytes() <= volume.emptyDir->sizeLimit.value())
+            continue;
         const std::string message = "Usage of EmptyDir volume " + inQuotes(volume.name) +
-                                    " exceeds the limit " + inQuotes(volume.sizeLimit.text()) +
-                                    ". ";
+                                    " exceeds the limit " +
+                                    inQuotes(volume.emptyDir->sizeLimit.text()) + ". ";
         k_.podEvent(p_, nullptr, "Warning", "Evicted", message, s_);
         s_.out.record(PodEvicted{{record().ns, record().name, p_.uid}, message});
         return k_.settle(p_, "Evicted", message);

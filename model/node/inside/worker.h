@@ -14,7 +14,7 @@ public:
 
     // --- worker_start.cpp
     // Returns why the container cannot be created, or nothing.
-    std::string configError(std::size_t index);
+    std::string configError(std::size_t index) const;
     // Starts a run of the container. Returns the runtime's words when its program cannot start.
     std::optional<std::string> start(std::size_t index, ContainerRecord made);
     // The pass waits for the hook.

@@ -21,7 +21,7 @@ Sources Kubelet::InsideWorker::sources() const {
             s_.now};
 }
 
-std::string Kubelet::InsideWorker::configError(std::size_t index) {
+std::string Kubelet::InsideWorker::configError(std::size_t index) const {
     if (!k_.options_->readsCommands) return {};
     const api::Container& container = containerAt(*p_.object().spec, index);
     // A container that starts again reads its variables again.
@@ -93,6 +93,10 @@ void Kubelet::InsideWorker::open() {
     if (std::ranges::any_of(api::readRest(*pod.spec).volumes, isMeasured)) sandbox().watch();
     for (std::size_t i = 0; i < countWithEphemeral(*pod.spec); ++i) {
         const api::Container& container = containerAt(*pod.spec, i);
+        if (!isRead(container, *k_.options_) && !api::readRest(container).volumeMounts.empty()) {
+            const Sources from = sources();
+            PodVolumes(from, sandbox(), s_.out.host().volumes).doubtWhatIsWrittenBy(container);
+        }
         const ContainerRecord* its = record().find(container.name);
         const shell::ContainerState* old =
             s_.runtime.sandboxOf(record())->container(container.name);

@@ -80,16 +80,20 @@ void Kubelet::onNeedReply(std::uint64_t cookie, const api::Response& response, W
     advance(number, s);
 }
 
-// Whether a variable of the container has no value, or its user is not allowed.
+// Whether a variable of the container has no value, its user is not allowed, or it has no command.
 bool Kubelet::lacksConfig(PodState& p, std::size_t index, Work& s) {
     std::string lack;
     for (const Need& need : p.needs->all)
         if (lack.empty() && !p.needs->met && need.volume.empty() && need.container == index)
             lack = lackOf(need, p.needs->find(need.kind, need.name));
     if (lack.empty()) lack = InsideWorker(*this, p, s).configError(index);
+    const api::Container& c = containerAt(*p.object().spec, index);
+    const char* reason = lack.empty() ? "CreateContainerError" : "CreateContainerConfigError";
+    if (lack.empty() && lacksCommand(c, *options_))
+        lack = "failed to generate container spec: failed to generate spec: no command specified";
     if (lack.empty()) return false;
-    podEvent(p, &containerAt(*p.object().spec, index), "Warning", "Failed", "Error: " + lack, s);
-    fail(p, index, "CreateContainerConfigError", lack);
+    podEvent(p, &c, "Warning", "Failed", "Error: " + lack, s);
+    fail(p, index, reason, lack);
     return true;
 }
 
