@@ -66,6 +66,20 @@ std::string versionOf(std::string_view reference) {
                      row->versions);
 }
 
+std::vector<std::string_view> passwordsOf(std::string_view reference) {
+    const Repository* row = repositoryOf(reference);
+    if (!row) return {};
+    // PostgreSQL's image has asked for one since 2020, so a tag that was fixed before may not.
+    if (row->names == "postgres") {
+        const std::string_view tag = splitReference(reference).tag;
+        const std::vector<std::string_view> numbers = wordsOf(tag.substr(0, tag.find('-')), ".");
+        const std::int64_t major =
+            numbers.empty() ? INT32_MAX : numberIn(numbers[0]).value_or(INT32_MAX);
+        if (major < 13 && std::ssize(numbers) > (major < 10 ? 2 : 1)) return {};
+    }
+    return wordsOf(row->passwords);
+}
+
 ImageConfig unknownImage() {
     static const shell::RootImage root = buildUnknownRoot();
     return configWith(root);

@@ -9,7 +9,7 @@ using shell::Signal;
 
 constexpr Versions nginxVersions{"1.29.4", 1, 1, 42, 20, "mainline perl otel"};
 constexpr std::string_view nginxCmd = "nginx -g 'daemon off;'";
-constexpr std::string_view nginxPrograms =
+constexpr std::string_view nginxImagePrograms =
     "curl envsubst gettext njs openssl /usr/sbin/ nginx nginx-debug=nginx update-ca-certificates "
     "/ docker-entrypoint.sh=nginx-entrypoint";
 // The full images of languages are made for building programs.
@@ -17,7 +17,7 @@ constexpr std::string_view builderTools = "curl wget git make gcc openssl ps top
 constexpr std::string_view mysqlPrograms = "mysql mysqladmin mysqldump openssl /usr/sbin/ mysqld "
                                            "/usr/local/bin/ docker-entrypoint.sh=mysql-entrypoint";
 constexpr std::string_view phpPrograms =
-    "curl openssl ps top free kill /usr/local/bin/ php apache2-foreground "
+    "curl openssl ps top free kill /usr/local/bin/ php apache2-foreground=apache "
     "docker-php-entrypoint=php-entrypoint docker-entrypoint.sh=php-entrypoint";
 
 constexpr Repository table[] = {
@@ -132,7 +132,7 @@ constexpr Repository table[] = {
      .variables = "NGINX_VERSION=%v",
      .stopSignal = Signal::Quit,
      .port = 80,
-     .programs = nginxPrograms,
+     .programs = nginxImagePrograms,
      .account = "nginx:101:101",
      .folders = "/var/cache/nginx",
      .addFiles = addNginxFiles},
@@ -146,7 +146,7 @@ constexpr Repository table[] = {
      .user = "101",
      .stopSignal = Signal::Quit,
      .port = 8080,
-     .programs = nginxPrograms,
+     .programs = nginxImagePrograms,
      .account = "nginx:101:101",
      .folders = "/var/cache/nginx/ /etc/nginx/conf.d/",
      .addFiles = addUnprivilegedNginxFiles},
@@ -169,7 +169,7 @@ constexpr Repository table[] = {
      .workingDir = "/usr/local/apache2",
      .stopSignal = Signal::Winch,
      .port = 80,
-     .programs = "/usr/local/bin/ httpd-foreground "
+     .programs = "/usr/local/bin/ httpd-foreground=apache "
                  "/usr/local/apache2/bin/ ab apachectl htpasswd httpd=apache",
      .folders = "/usr/local/apache2/logs",
      .addFiles = addApacheFiles},

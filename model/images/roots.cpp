@@ -45,13 +45,6 @@ void addKernelFiles(ImageFiles& files) {
         files["/dev/" + name] = {{FileType::Device, 0666}, name};
     files["/dev/random"] = files["/dev/urandom"];
     files["/dev/tty"] = files["/dev/stdout"];
-    // Scripts write there to reach the container's log.
-    for (const std::string process : {"1", "self"}) {
-        addLink(files, "/proc/" + process + "/fd/0", "/dev/stdin");
-        addLink(files, "/proc/" + process + "/fd/1", "/dev/stdout");
-        addLink(files, "/proc/" + process + "/fd/2", "/dev/stderr");
-    }
-    addLink(files, "/dev/fd", "/proc/self/fd");
     addFile(
         files, "/proc/meminfo",
         "MemTotal:        8388608 kB\nMemFree:         6291456 kB\n"

@@ -1,11 +1,28 @@
 // The images of the catalogue bring these programs and files with them.
 #pragma once
 
-#include "shell/process/program.h"
+#include "shell/process/system.h"
 
 namespace maqueta::images {
 
+// Returns all rows. The files of this folder hold the parts.
 std::span<const shell::Applet> imagePrograms();
+std::span<const shell::Applet> nginxPrograms();
+std::span<const shell::Applet> apachePrograms();
+std::span<const shell::Applet> samplePrograms();
+std::span<const shell::Applet> databasePrograms();
+std::span<const shell::Applet> redisPrograms();
+std::span<const shell::Applet> stressPrograms();
+std::span<const shell::Applet> languagePrograms();
+std::span<const shell::Applet> jobPrograms();
+
+// It does nothing until it is asked to stop.
+std::unique_ptr<shell::Program> pauseStarted();
+
+// Returns the command that an entrypoint was given. Options alone are meant for `program`.
+shell::Words commandFor(const shell::System& system, std::string_view program);
+// An image's entrypoint ends with this, as a script ends with `exec "$@"`.
+int becomeCommand(shell::System& system, const shell::Words& command);
 
 void addNginxFiles(shell::ImageFiles& files);
 void addUnprivilegedNginxFiles(shell::ImageFiles& files);

@@ -1,0 +1,292 @@
+#include "images/programs/nginx_config.h"
+
+#include "images/words.h"
+
+namespace maqueta::images {
+namespace {
+
+constexpr int deepestConfig = 12;
+constexpr std::size_t mostDirectives = 4000;
+constexpr std::size_t longestConfig = 256 << 10;
+constexpr std::size_t many = 99;
+
+struct DirectiveRule {
+    std::string_view names;
+    std::string_view within; // These blocks may hold it.
+    std::size_t fewest = 1;
+    std::size_t most = 1;
+    bool opensBlock = false;
+    bool matters = true;
+};
+
+constexpr std::string_view anyBlock = "main events http server location upstream";
+constexpr std::string_view webBlocks = "http server location";
+constexpr DirectiveRule directiveRules[] = {
+    {"events http", "main", 0, 0, true},
+    {"server", "http", 0, 0, true},
+    {"server", "upstream", 1, many},
+    {"upstream", "http", 1, 1, true},
+    {"location", "server location", 1, 2, true},
+    {"pid daemon", "main"},
+    {"user", "main", 1, 2},
+    {"include", anyBlock},
+    {"error_log", anyBlock, 1, 2},
+    {"log_format", "http", 2, many},
+    {"listen server_name", "server", 1, many},
+    {"return", "server location", 1, 2},
+    {"try_files", "server location", 2, many},
+    {"alias proxy_pass", "location"},
+    {"stub_status", "server location", 0, 1},
+    {"root default_type autoindex server_tokens client_body_temp_path", webBlocks},
+    {"index access_log", webBlocks, 1, many},
+    {"error_page", webBlocks, 2, many},
+    {"add_header proxy_set_header", webBlocks, 2, 3},
+    {"types", webBlocks, 0, 0, true, false},
+    {"worker_processes worker_rlimit_nofile worker_connections multi_accept sendfile tcp_nopush "
+     "tcp_nodelay gzip gzip_vary gzip_comp_level gzip_min_length charset client_max_body_size "
+     "client_body_timeout send_timeout types_hash_max_size server_names_hash_bucket_size "
+     "keepalive keepalive_requests log_not_found proxy_http_version proxy_buffering "
+     "proxy_buffer_size proxy_connect_timeout proxy_read_timeout proxy_send_timeout "
+     "proxy_temp_path fastcgi_temp_path uwsgi_temp_path scgi_temp_path ssl_prefer_server_ciphers "
+     "use etag",
+     anyBlock, 1, 1, false, false},
+    {"keepalive_timeout gzip_types gzip_proxied gzip_disable expires proxy_buffers proxy_redirect "
+     "proxy_cache_bypass resolver ssl_protocols",
+     anyBlock, 1, many, false, false},
+};
+
+constexpr std::string_view knownVariables =
+    "remote_addr remote_user time_local time_iso8601 request request_method request_uri uri args "
+    "query_string is_args status body_bytes_sent request_time host hostname server_addr "
+    "server_port server_protocol scheme nginx_version proxy_add_x_forwarded_for";
+
+class ConfigReader {
+public:
+    ConfigReader(System& system, std::string_view path)
+        : system_(system), folder_(shell::folderOf(path)) {}
+
+    void readFile(const std::string& path, Directive& into, int depth) {
+        const shell::Expected<std::string> text = system_.files().read(path, 0, longestConfig + 1);
+        if (!text) return refuse("open() \"" + path + "\" failed (" + numbered(text.error) + ')');
+        if (text->size() > longestConfig) return lack("so long a configuration");
+        readText(*text, path, into, depth);
+    }
+
+    void readText(std::string_view text, std::string_view file, Directive& into, int depth) {
+        system_.charge(std::ssize(text) / 256);
+        const Place outer = std::exchange(place_, {text, file});
+        readBlock(into, depth, false);
+        place_ = outer;
+    }
+
+    bool stopped() const { return !config.error.empty() || !config.unknown.empty(); }
+
+    NginxConfig config{{"main"}};
+
+private:
+    struct Place {
+        std::string_view rest = {};
+        std::string_view file = {};
+        int line = 1;
+    };
+
+    void refuse(std::string why) {
+        if (stopped()) return;
+        if (!place_.file.empty())
+            why.append(" in ").append(place_.file).append(':' + std::to_string(place_.line));
+        config.error = std::move(why);
+    }
+    void lack(std::string_view what) {
+        if (!stopped()) config.unknown = std::string(what) + " of nginx";
+    }
+
+    char take() {
+        const char c = place_.rest.front();
+        place_.rest.remove_prefix(1);
+        place_.line += c == '\n' ? 1 : 0;
+        return c;
+    }
+
+    std::string readWord() {
+        std::string_view& rest = place_.rest;
+        const char quote = rest.front() == '"' || rest.front() == '\'' ? take() : '\0';
+        std::string word;
+        while (!rest.empty()) {
+            const bool ends = std::string_view(" \t\r\n;").find(rest.front()) != rest.npos ||
+                              (rest.front() == '{' && !word.ends_with('$'));
+            if (!quote && ends) break;
+            const char c = take();
+            if (quote && c == quote) break;
+            const std::size_t code = c == '\\' && !rest.empty()
+                                         ? std::string_view("nrt\"'\\").find(rest.front())
+                                         : rest.npos;
+            word += code == rest.npos ? c : "\n\r\t\"'\\"[code];
+            if (code != rest.npos) take();
+        }
+        return word;
+    }
+
+    // Returns the sign that ends the words, or 0 at the end of the file.
+    char readWords(Words& words) {
+        while (!place_.rest.empty()) {
+            const char c = place_.rest.front();
+            if (c == ';' || c == '{' || c == '}') return take();
+            if (c == '#')
+                place_.rest.remove_prefix(std::min(place_.rest.find('\n'), place_.rest.size()));
+            else if (c == ' ' || c == '\t' || c == '\r' || c == '\n')
+                take();
+            else
+                words.push_back(readWord());
+        }
+        return 0;
+    }
+
+    void readBlock(Directive& into, int depth, bool closes) {
+        if (depth > deepestConfig) return lack("so deep a configuration");
+        while (!stopped()) {
+            Words words;
+            const char end = readWords(words);
+            if (words.empty() && end == (closes ? '}' : '\0')) return;
+            if (end == '\0')
+                return refuse(words.empty() ? R"(unexpected end of file, expecting "}")"
+                                            : R"(unexpected end of file, expecting ";" or "}")");
+            if (words.empty() || end == '}')
+                return refuse(std::string("unexpected \"") + end + '"');
+            if (++count_ > mostDirectives) return lack("so long a configuration");
+            if (into.name != "types")
+                add({words.front(), {words.begin() + 1, words.end()}}, end == '{', into, depth);
+        }
+    }
+
+    const DirectiveRule* ruleFor(const std::string& name, std::string_view block) {
+        bool known = false;
+        for (const DirectiveRule& rule : directiveRules) {
+            if (!isAmong(name, rule.names)) continue;
+            if (isAmong(block, rule.within)) return &rule;
+            known = true;
+        }
+        if (known)
+            refuse('"' + name + "\" directive is not allowed here");
+        else if (!mistypedFrom(name, "server location listen server_name index return proxy_pass")
+                      .empty())
+            refuse("unknown directive \"" + name + '"');
+        else
+            lack("the directive " + name);
+        return nullptr;
+    }
+
+    void add(Directive made, bool opensBlock, Directive& into, int depth) {
+        const DirectiveRule* rule = ruleFor(made.name, into.name);
+        if (!rule) return;
+        const std::string quoted = '"' + made.name + '"';
+        if (opensBlock != rule->opensBlock)
+            return refuse("directive " + quoted +
+                          (opensBlock ? R"( is not terminated by ";")" : R"( has no opening "{")"));
+        if (made.args.size() < rule->fewest || made.args.size() > rule->most)
+            return refuse("invalid number of arguments in " + quoted + " directive");
+        if (made.name == "include") return include(made.args[0], into, depth);
+        if (rule->matters) check(made, into);
+        if (opensBlock) readBlock(made, depth + 1, true);
+        if (rule->matters) into.block.push_back(std::move(made));
+    }
+
+    void check(const Directive& made, const Directive& into) {
+        for (const std::string& arg : made.args)
+            withVariables(arg, [&](std::string_view name) {
+                if (!isAmong(name, knownVariables) && !name.starts_with("http_"))
+                    lack("the variable $" + std::string(name));
+                return std::nullopt;
+            });
+        const std::string_view first = made.args.empty() ? std::string_view() : made.args[0];
+        if (made.name == "location" &&
+            (first.starts_with('~') || first.starts_with('@') || into.name == "location"))
+            lack("such a location");
+        if (made.name == "autoindex" && first == "on") lack("the directive autoindex");
+        if (made.name == "proxy_pass" &&
+            (!first.starts_with("http://") || first.find('$') != first.npos ||
+             !addressIn(first.substr(7))))
+            lack("such a proxy_pass");
+        if (made.name == "server" && into.name == "upstream" && !addressIn(first))
+            lack("such an upstream");
+        if (made.name != "listen") return;
+        if (!addressIn(first)) lack("such a listen");
+        for (const std::string& arg : std::span(made.args).subspan(1)) {
+            if (isAmong(arg, "server_name root index location return"))
+                refuse("invalid parameter \"" + arg + '"');
+            else if (!isAmong(arg, "default_server default reuseport ipv6only=on ipv6only=off"))
+                lack("the parameter " + arg);
+        }
+    }
+
+    void include(const std::string& pattern, Directive& into, int depth) {
+        const std::string path = shell::absolutePath(folder_, pattern);
+        const std::size_t star = path.find('*');
+        if (star == path.npos) return readFile(path, into, depth + 1);
+        const std::string_view folder = shell::folderOf(path);
+        const std::string_view ending = std::string_view(path).substr(star + 1);
+        if (ending.find_first_of("/*") != ending.npos) return lack("such an include");
+        for (const std::string& name : system_.files().list(folder).value) {
+            const std::string file = shell::pathIn(folder, name);
+            if (!stopped() && !name.starts_with('.') && file.starts_with(path.substr(0, star)) &&
+                file.ends_with(ending))
+                readFile(file, into, depth + 1);
+        }
+    }
+
+    System& system_;
+    std::string folder_;
+    Place place_;
+    std::size_t count_ = 0;
+};
+
+} // namespace
+
+const Directive* Directive::find(std::string_view wanted) const {
+    const auto found = std::ranges::find(block, wanted, &Directive::name);
+    return found == block.end() ? nullptr : &*found;
+}
+
+NginxConfig readNginxConfig(System& system, const std::string& path, std::string_view more) {
+    ConfigReader reader(system, path);
+    reader.readText(more, {}, reader.config.main, 0);
+    reader.readFile(path, reader.config.main, 0);
+    if (!reader.stopped() && !reader.config.main.find("events"))
+        reader.config.error = "no \"events\" section in configuration";
+    return std::move(reader.config);
+}
+
+std::string
+withVariables(std::string_view text,
+              const std::function<std::optional<std::string>(std::string_view)>& valueOf) {
+    constexpr std::string_view letters =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_";
+    std::string out;
+    for (std::size_t sign = text.find('$'); sign != text.npos && out.size() < longestConfig;
+         sign = text.find('$')) {
+        out += text.substr(0, sign);
+        text.remove_prefix(sign);
+        const std::size_t from = text.starts_with("${") ? 2 : 1;
+        const std::size_t to = std::min(text.find_first_not_of(letters, from), text.size());
+        const std::size_t end = std::min(to + from - 1, text.size());
+        const auto value = to > from ? valueOf(text.substr(from, to - from)) : std::nullopt;
+        out += value ? std::string_view(*value) : text.substr(0, end);
+        text.remove_prefix(end);
+    }
+    return out.append(text);
+}
+
+std::optional<Address> addressIn(std::string_view text) {
+    if (const std::optional<std::uint16_t> port = shell::portNumber(text))
+        return Address{"*", *port};
+    const std::size_t slash = text.find('/');
+    Address address{std::string(text.substr(0, slash)), 80};
+    if (slash != text.npos) address.path = text.substr(slash);
+    const std::size_t colon = address.host.rfind(':');
+    if (colon != text.npos && !address.host.ends_with(']')) {
+        address.port = shell::portNumber(address.host.substr(colon + 1)).value_or(0);
+        address.host.resize(colon);
+    }
+    return address.port == 0 || address.host.empty() ? std::nullopt : std::optional(address);
+}
+
+} // namespace maqueta::images

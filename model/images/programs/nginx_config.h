@@ -1,0 +1,42 @@
+// This reads the configuration of nginx, as far as the model can follow it.
+#pragma once
+
+#include "images/programs/server.h"
+
+#include <functional>
+
+namespace maqueta::images {
+
+struct Directive {
+    std::string name;
+    Words args = {};
+    std::vector<Directive> block = {};
+
+    // Returns the first of that name in the block, or nullptr.
+    const Directive* find(std::string_view wanted) const;
+};
+
+struct NginxConfig {
+    Directive main; // It lacks the directives that change nothing in the model.
+    // At most one of these is set: the words with which nginx refuses it, or what the model lacks.
+    std::string error = {};
+    std::string unknown = {};
+};
+
+// `more` holds the directives of the option -g.
+NginxConfig readNginxConfig(System& system, const std::string& path, std::string_view more);
+
+// Replaces $name and ${name}. Those for which `valueOf` returns nothing stay as they are.
+std::string
+withVariables(std::string_view text,
+              const std::function<std::optional<std::string>(std::string_view)>& valueOf);
+
+struct Address {
+    std::string host;
+    std::uint16_t port = 0;
+    std::optional<std::string> path = {};
+};
+// It reads "80", "127.0.0.1:80", "web" and "web:8080/api/". Without a port it is 80.
+std::optional<Address> addressIn(std::string_view text);
+
+} // namespace maqueta::images

@@ -1,0 +1,114 @@
+#include "images/programs/server.h"
+
+#include "images/repository.h"
+#include "images/words.h"
+#include "shell/applets/words.h"
+
+namespace maqueta::images {
+
+std::string filledIn(System& system, std::string_view pattern) {
+    const sim::Time date = pattern.find('%') == pattern.npos ? sim::Time{} : system.date();
+    std::string text = shell::tools::formatDate(
+        sim::unixSeconds(date), pattern, std::max<std::int64_t>(date.ns, 0) % sim::seconds(1).ns);
+    const auto fill = [&](std::string_view name, const auto& value) {
+        for (std::size_t at = text.find(name); at != text.npos; at = text.find(name, at)) {
+            const std::string with(value());
+            text.replace(at, name.size(), with);
+            at += with.size();
+        }
+    };
+    fill("{pid}", [&] { return std::to_string(system.pid()); });
+    fill("{version}", [&] { return versionOf(system.image()); });
+    fill("{host}", [&] { return system.hostname(); });
+    return text;
+}
+
+shell::Options goFlags(System& system, std::string_view known, Words args) {
+    for (std::string& word : args)
+        if (word.size() > 1 && word[0] == '-' && word[1] != '-') word.insert(0, "-");
+    return {system, known, args};
+}
+
+bool hasEnded(System& system, shell::Call& call) {
+    using Progress = shell::Call::Progress;
+    const Progress progress = call.advance(system);
+    return (progress == Progress::Resolved ? call.advance(system) : progress) == Progress::Ended;
+}
+
+std::string numbered(shell::Errno error) {
+    using shell::Errno;
+    constexpr std::pair<Errno, int> numbers[] = {
+        {Errno::NoEntry, 2},       {Errno::NoProcess, 3},    {Errno::Denied, 13},
+        {Errno::NotDirectory, 20}, {Errno::IsDirectory, 21}, {Errno::NoSpace, 28},
+        {Errno::ReadOnly, 30},     {Errno::AddressInUse, 98}};
+    const auto* found = std::ranges::find(numbers, error, &std::pair<Errno, int>::first);
+    return (std::to_string(found == std::end(numbers) ? 1 : found->second) + ": ")
+        .append(text(error));
+}
+
+bool isAtLeast(const System& system, int major, int minor) {
+    const std::string version = versionOf(system.image());
+    std::vector<std::string_view> parts = wordsOf(version, ".");
+    parts.resize(2);
+    return std::pair(numberIn(parts[0]).value_or(0), numberIn(parts[1]).value_or(0)) >=
+           std::pair<std::int64_t, std::int64_t>(major, minor);
+}
+
+Next Server::step(System& system) {
+    if (stoppedBy_) return Next::exit(stop(system, *stoppedBy_));
+    if (!listens_) {
+        if (const std::optional<Next> next = prepare(system)) return *next;
+        listens_ = openPorts(system);
+        if (listens_) announce(system);
+    }
+    const sim::Time until = status_ ? sim::Time::never() : tend(system);
+    if (status_) return Next::exit(*status_);
+    const std::optional<Incoming> incoming = system.accept();
+    if (!incoming) return Next::wait(until);
+    // A client that only opens the connection has asked for nothing.
+    if (incoming->bytes.empty())
+        system.reply(incoming->ticket, {});
+    else
+        serve(system, *incoming);
+    return Next::go();
+}
+
+bool Server::catches(Signal signal) {
+    const bool stops = signal == Signal::Term || signal == Signal::Int || signal == Signal::Quit;
+    if (stops) stoppedBy_ = signal;
+    return stops;
+}
+
+bool Server::openPorts(System& system) {
+    for (const Port& port : ports_) {
+        if (system.listen(port.number, port.loopbackOnly) == shell::Errno::None) continue;
+        status_ = giveUp(system, port.number);
+        return false;
+    }
+    return true;
+}
+
+void respond(System& system, shell::Ticket ticket, const http::Request& request,
+             http::Response response) {
+    const bool namesServer = !response.headers.empty() && response.headers[0].first == "Server";
+    if (http::header(response.headers, "Date").empty())
+        response.headers.emplace(response.headers.begin() + (namesServer ? 1 : 0), "Date",
+                                 filledIn(system, "%a, %d %b %Y %H:%M:%S GMT"));
+    system.reply(ticket, http::spell(response, request.method != "HEAD"));
+}
+
+Next Chooser::step(System& system) {
+    if (!chosen_) chosen_ = choose_(system);
+    if (chosen_) return chosen_->step(system);
+    const std::span<const std::string> args = system.args();
+    return Next::exit(
+        system.unknown(shell::tools::joined(args.first(std::min<std::size_t>(args.size(), 2)))));
+}
+
+Next IdleWorker::step(System& system) {
+    system.setTitle({title_});
+    system.becomeUser({uid_, uid_});
+    return Next::wait();
+}
+
+} // namespace maqueta::images

@@ -1,0 +1,112 @@
+// Every server of the catalogue has this life: it prepares, listens, answers, and stops on a
+// signal.
+#pragma once
+
+#include "shell/applets/options.h"
+#include "shell/net/call.h"
+#include "shell/net/http.h"
+
+namespace maqueta::images {
+
+using shell::Incoming;
+using shell::Next;
+using shell::Signal;
+using shell::System;
+using shell::Words;
+namespace http = shell::http;
+
+inline constexpr std::int64_t mebibyte = 1 << 20;
+
+// In a pattern, {host}, {pid} and {version} stand for those, and %Y and the like for parts of the
+// date. So nothing that a person wrote belongs in one.
+std::string filledIn(System& system, std::string_view pattern);
+// Programs in Go take one hyphen or two before a long name.
+shell::Options goFlags(System& system, std::string_view known, Words args);
+// Returns whether the call has ended.
+bool hasEnded(System& system, shell::Call& call);
+std::string numbered(shell::Errno error); // It is "13: Permission denied".
+// Tells whether the image's version is this one or a later one.
+bool isAtLeast(const System& system, int major, int minor = 0);
+
+class Server : public shell::Program {
+public:
+    Next step(System& system) final;
+    bool catches(Signal signal) override;
+
+protected:
+    struct Port {
+        std::uint16_t number = 0;
+        bool loopbackOnly = false;
+    };
+
+    // It names the ports, and is called at every step until it returns nothing.
+    virtual std::optional<Next> prepare(System& system) = 0;
+    virtual void announce(System& /*system*/) {} // It listens from this moment on.
+    // Another process has this port. Returns the exit status.
+    virtual int giveUp(System& system, std::uint16_t port) = 0;
+    virtual void serve(System& system, const Incoming& incoming) = 0;
+    // It does what else there is to do, and returns when it wants its next step.
+    virtual sim::Time tend(System& /*system*/) { return sim::Time::never(); }
+    virtual int stop(System& /*system*/, Signal /*signal*/) { return 0; }
+
+    // When one is taken it returns false, and the server ends.
+    bool openPorts(System& system);
+
+    std::vector<Port> ports_;
+
+private:
+    std::optional<Signal> stoppedBy_;
+    std::optional<int> status_;
+    bool listens_ = false;
+};
+
+template <class Self, class Base = Server>
+class Cloned : public Base {
+public:
+    using Base::Base;
+    std::unique_ptr<shell::Program> clone() const override {
+        return std::make_unique<Self>(static_cast<const Self&>(*this));
+    }
+};
+
+// A server that speaks HTTP answers through this. It adds the date, and leaves out the body for
+// HEAD.
+void respond(System& system, shell::Ticket ticket, const http::Request& request,
+             http::Response response);
+
+// A Chooser looks at its arguments, and goes on as the program that they ask for.
+class Chooser final : public shell::Copyable<Chooser> {
+public:
+    using Choice = std::unique_ptr<shell::Program> (*)(System& system); // Null means unknown.
+
+    template <Choice Choose>
+    static std::unique_ptr<shell::Program> started() {
+        return std::make_unique<Chooser>(Choose);
+    }
+    explicit Chooser(Choice choose) : choose_(choose) {}
+    Chooser(const Chooser& other)
+        : Copyable(other)
+        , choose_(other.choose_)
+        , chosen_(other.chosen_ ? other.chosen_->clone() : nullptr) {}
+    Chooser& operator=(const Chooser&) = delete;
+
+    Next step(System& system) override;
+    bool catches(Signal signal) override { return chosen_ && chosen_->catches(signal); }
+
+private:
+    Choice choose_;
+    std::unique_ptr<shell::Program> chosen_;
+};
+
+// A worker of a server only stands in the list of processes.
+class IdleWorker final : public shell::Copyable<IdleWorker> {
+public:
+    IdleWorker(std::string title, std::uint32_t uid) : title_(std::move(title)), uid_(uid) {}
+    Next step(System& system) override;
+
+private:
+    std::string title_;
+    std::uint32_t uid_;
+};
+
+} // namespace maqueta::images
