@@ -1,0 +1,106 @@
+// The shell runs these commands itself. A builtin throws a Failure for what it reports as an error.
+#pragma once
+
+#include "shell/sh/interpreter.h"
+
+namespace maqueta::shell::sh {
+
+struct Call {
+    System& system;
+    const Words& args; // They are gone once the builtin has pushed a frame.
+    Dialect dialect;
+    Interpreter* shell = nullptr; // Some builtins are programs, too, and have none then.
+
+    bool bash() const { return dialect == Dialect::Bash; }
+    // Returns the status, which is 1 when the bytes could not be written.
+    int print(std::string_view bytes);
+    // Reports an error after which the builtin goes on, and returns 1.
+    int warn(std::string_view message);
+    // It is the same, for the builtins that ash takes from BusyBox's programs.
+    int warnAsProgram(std::string_view message);
+};
+
+// It holds the options of a builtin. In `accepted` a colon follows each letter that has a value.
+class Flags {
+public:
+    Flags(const Call& call, std::string_view accepted);
+
+    bool has(char letter) const { return given_.contains(letter); }
+    std::optional<std::string> value(char letter) const;
+
+    std::span<const std::string> operands;
+
+private:
+    std::map<char, std::string> given_;
+};
+
+struct Builtin {
+    std::string_view name;
+    int (*run)(Call& call) = nullptr; // Without one the model does not know it.
+    Dialect since = Dialect::Dash;    // Ash has all that dash has, and bash all that ash has.
+    bool special = false;
+};
+
+const Builtin* findBuiltin(std::string_view name, Dialect dialect);
+
+// It takes blanks around the number, and a sign.
+std::optional<std::int64_t> integerIn(std::string_view digits);
+// It throws the shell's error for anything else than a number from 0 on.
+int countIn(const Call& call, const std::string& digits);
+
+// --- control.cpp
+int runTrue(Call& call);
+int runFalse(Call& call);
+int runBreak(Call& call);
+int runReturn(Call& call);
+int runExit(Call& call);
+int runEval(Call& call);
+int runDot(Call& call);
+int runExec(Call& call);
+int runType(Call& call);
+int runAlias(Call& call);
+int runUnalias(Call& call);
+std::string scriptAt(Interpreter& shell, const std::string& path, std::string_view builtin);
+
+// --- declarations.cpp
+int runDeclare(Call& call);
+int runUnset(Call& call);
+int runSet(Call& call);
+int runShopt(Call& call);
+int runShift(Call& call);
+int runLet(Call& call);
+// Takes the options of `set` or of a shell that starts. Returns where the operands begin.
+std::size_t readSettings(Interpreter& shell, const Words& args, bool starts);
+std::string lettersOf(const Settings& settings);
+
+// --- reading.cpp
+int runRead(Call& call);
+int runMapfile(Call& call);
+int runGetopts(Call& call);
+
+// --- process.cpp
+int runCd(Call& call);
+int runPwd(Call& call);
+int runUmask(Call& call);
+int runUlimit(Call& call);
+int runTrap(Call& call);
+int runKill(Call& call);
+int runWait(Call& call);
+int runJobs(Call& call);
+struct Account {
+    std::string name;
+    std::string home = {};
+};
+// Without a name it is the process's own.
+Account accountOf(System& system, std::string_view name);
+
+// --- printing.cpp
+int runEcho(Call& call);
+int runPrintf(Call& call);
+
+// --- test.cpp
+int runTest(Call& call);
+// Returns the status of =~, and the match with its groups.
+int searchRegex(const std::string& subject, const std::string& regex, Words& groups, Meter& meter);
+
+} // namespace maqueta::shell::sh

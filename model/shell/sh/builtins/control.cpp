@@ -1,0 +1,184 @@
+// These builtins decide what runs next, or tell what a name would run.
+#include "shell/sh/builtins/builtins.h"
+#include "shell/sh/syntax/escapes.h"
+
+namespace maqueta::shell::sh {
+namespace {
+
+int statusIn(const Call& call, int usual) {
+    if (call.args.size() < 2) return usual;
+    const std::optional<std::int64_t> any = call.bash() ? integerIn(call.args[1]) : std::nullopt;
+    return any ? static_cast<int>(*any & 0xFF) : countIn(call, call.args[1]);
+}
+
+struct Meaning {
+    std::string_view kind = {}; // It is empty when the name means nothing.
+    std::string brief = {};
+    std::string sentence = {};
+};
+
+Meaning meaningOf(Interpreter& shell, const std::string& name, bool onlyFiles) {
+    const Context& context = shell.context;
+    if (!onlyFiles) {
+        if (isKeyword(name, context.dialect)) return {"keyword", name, "a shell keyword"};
+        if (const auto alias = context.aliases->find(name); alias != context.aliases->end())
+            return {"alias", "alias " + name + '=' + singleQuoted(alias->second, context.dialect),
+                    shell.bash() ? "aliased to `" + alias->second + '\'' : "an alias for " + alias->second};
+        if (context.functions->contains(name))
+            return {"function", name, shell.dash() ? "a shell function" : "a function"};
+        if (const Builtin* builtin = findBuiltin(name, context.dialect))
+            return {"builtin", name, builtin->special && !shell.bash() ? "a special shell builtin" : "a shell builtin"};
+    }
+    const Expected<std::string> path = shell.system.which(name, context.variables.value("PATH").value_or(""));
+    return path ? Meaning{"file", *path, *path} : Meaning{};
+}
+
+} // namespace
+
+int runTrue(Call& /*call*/) {
+    return 0;
+}
+
+int runFalse(Call& /*call*/) {
+    return 1;
+}
+
+int runBreak(Call& call) {
+    const int count = call.args.size() > 1 ? countIn(call, call.args[1]) : 1;
+    if (count == 0) throw Failure{call.bash() ? "0: loop count out of range" : "Illegal number: 0"};
+    call.shell->leaveLoops(count, call.args[0] == "continue");
+    return 0;
+}
+
+int runReturn(Call& call) {
+    if (call.bash() && call.shell->context.returnable == 0)
+        throw Failure{"can only `return' from a function or sourced script"};
+    const int status = statusIn(call, call.shell->context.status);
+    call.shell->leaveFunction();
+    return call.dialect == Dialect::Dash ? status : status & 0xFF;
+}
+
+int runExit(Call& call) {
+    Interpreter& shell = *call.shell;
+    if (shell.bash() && shell.context.settings.interactive) call.system.err("exit\n");
+    int status = 2;
+    if (shell.bash() && call.args.size() > 1 && !integerIn(call.args[1]))
+        call.warn(call.args[1] + ": numeric argument required");
+    else
+        status = statusIn(call, shell.statusBeforeTrap()) & 0xFF;
+    shell.exit(status);
+    return status;
+}
+
+int runEval(Call& call) {
+    std::string script;
+    for (std::size_t i = 1; i < call.args.size(); ++i) script.append(i > 1 ? " " : "").append(call.args[i]);
+    call.shell->read(Source::Of::Eval, std::move(script), call.shell->context.line);
+    return call.shell->context.status;
+}
+
+std::string scriptAt(Interpreter& shell, const std::string& path, std::string_view builtin) {
+    const Expected<int> file = shell.system.open(path, OpenMode::Read);
+    Input input{.error = file.error};
+    std::string script;
+    while (file && !input.ended && script.size() <= bounds::scriptBytes) {
+        input = shell.system.read(*file);
+        if (input.waits()) break;
+        script += input.bytes;
+    }
+    if (file) shell.system.close(*file);
+    if (input.error == Errno::None && !input.ended) throw Unknown{"a script that is so long, or comes through a pipe"};
+    if (input.error == Errno::None && script.starts_with("\177ELF")) throw Failure{path + ": cannot execute binary file", 126};
+    if (input.error == Errno::None) return script;
+    const std::string why(text(input.error));
+    if (shell.bash()) throw Failure{path + ": " + why, builtin.empty() ? 127 : 1};
+    if (shell.ash()) throw Failure{"can't open '" + path + "': " + why};
+    throw Failure{"cannot open " + path + ": " + (input.error == Errno::NoEntry ? "No such file" : why)};
+}
+
+int runDot(Call& call) {
+    Interpreter& shell = *call.shell;
+    if (call.args.size() < 2) return 2;
+    std::string path = call.args[1];
+    const std::string_view folders = shell.context.variables.value("PATH").value_or("");
+    for (std::size_t from = 0; from < folders.size() && !isOneOf('/', path);) {
+        const std::string_view folder = folders.substr(from, folders.find(':', from) - from);
+        from += folder.size() + 1;
+        shell.meter.spend(256);
+        const Expected<Stat> found = call.system.files().stat(pathIn(folder, path));
+        if (found && found->type == FileType::Regular) path = pathIn(folder, path);
+    }
+    if (shell.dash() && !isOneOf('/', path)) throw Failure{path + ": not found"};
+    std::string script = scriptAt(shell, path, call.args[0]);
+    const bool hasArguments = call.args.size() > 2 && !shell.dash();
+    shell.becomeCaller(hasArguments ? std::optional(Words(call.args.begin() + 2, call.args.end())) : std::nullopt);
+    shell.context.file = path;
+    shell.read(Source::Of::Dot, std::move(script), 1);
+    return shell.context.status;
+}
+
+int runExec(Call& call) {
+    Interpreter& shell = *call.shell;
+    const Flags flags(call, call.dialect == Dialect::Dash ? "" : "a:");
+    if (flags.operands.empty()) {
+        shell.keepRedirections();
+        return 0;
+    }
+    shell.work.fields = Words(flags.operands.begin(), flags.operands.end());
+    if (!shell.runProgram(Interpreter::Start::Exec)) shell.exit(shell.context.status);
+    return shell.context.status;
+}
+
+// It also is `hash`, and `command` with -v or -V.
+int runType(Call& call) {
+    const bool type = call.args[0] == "type", hash = call.args[0] == "hash";
+    const Flags flags(call, hash ? "r" : !type ? "pvV" : call.bash() ? "tpP" : "p");
+    int status = 0;
+    for (const std::string& name : flags.operands) {
+        const bool path = type && (flags.has('p') || flags.has('P'));
+        const Meaning meaning = meaningOf(*call.shell, name, flags.has('P'));
+        const bool brief = flags.has('v') || flags.has('t') || path;
+        if (meaning.kind.empty()) {
+            status = call.bash() || hash ? 1 : 127;
+            if (!brief) call.bash() || hash ? call.warn(name + ": not found") : call.print(name + ": not found\n");
+        } else if (!hash && !(path && call.bash() && meaning.kind != "file")) {
+            call.print((flags.has('t') ? std::string(meaning.kind) : brief ? meaning.brief : (name + " is ").append(meaning.sentence)) + '\n');
+        }
+    }
+    return status;
+}
+
+int runAlias(Call& call) {
+    sim::Cow<Aliases>& aliases = call.shell->context.aliases;
+    const auto show = [&](const Aliases::value_type& alias) {
+        return call.print((call.bash() ? "alias " : "") + alias.first + '=' + singleQuoted(alias.second, call.dialect) + '\n');
+    };
+    int status = 0;
+    if (call.args.size() == 1) std::ranges::for_each(*aliases, show);
+    for (const std::string& word : std::span(call.args).subspan(1)) {
+        if (const std::size_t equals = word.find('=', 1); equals != std::string::npos) {
+            std::size_t bytes = word.size();
+            for (const auto& [name, value] : *aliases) bytes += name.size() + value.size() + bounds::bytesPerItem;
+            call.shell->meter.spend(bytes);
+            keepWithin(bytes, bounds::scriptBytes);
+            aliases.write()[word.substr(0, equals)] = word.substr(equals + 1);
+        } else if (const auto found = aliases->find(word); found != aliases->end()) {
+            show(*found);
+        } else {
+            status = call.warn(word + ": not found");
+        }
+    }
+    return status;
+}
+
+int runUnalias(Call& call) {
+    const Flags flags(call, "a");
+    Aliases& aliases = call.shell->context.aliases.write();
+    if (flags.has('a')) aliases.clear();
+    int status = 0;
+    for (const std::string& name : flags.operands)
+        if (aliases.erase(name) == 0) status = call.warn(name + ": not found");
+    return status;
+}
+
+} // namespace maqueta::shell::sh

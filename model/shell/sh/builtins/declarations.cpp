@@ -1,0 +1,220 @@
+// These builtins change variables, arguments and settings.
+#include "shell/sh/builtins/builtins.h"
+#include "shell/sh/syntax/escapes.h"
+
+#include <array>
+
+namespace maqueta::shell::sh {
+namespace {
+
+struct SettingRow {
+    std::string_view name;
+    char letter = 0;
+    bool Settings::*setting = nullptr; // Without one it changes nothing that the model has.
+    bool inDash = true;
+};
+constexpr std::array<SettingRow, 14> settingRows{{
+    {"errexit", 'e', &Settings::errexit},
+    {"noglob", 'f', &Settings::noglob},
+    {"ignoreeof", 'I'},
+    {"monitor", 'm'},
+    {"noexec", 'n', &Settings::noexec},
+    {"xtrace", 'x', &Settings::xtrace},
+    {"verbose", 'v', &Settings::verbose},
+    {"noclobber", 'C', &Settings::noclobber},
+    {"allexport", 'a', &Settings::allexport},
+    {"notify", 'b'},
+    {"nounset", 'u', &Settings::nounset},
+    {"errtrace", 'E', &Settings::errtrace, false},
+    {"vi"},
+    {"pipefail", 0, &Settings::pipefail, false},
+}};
+
+void listSettings(Interpreter& shell, bool asCommands) {
+    std::string all;
+    for (const SettingRow& row : settingRows) {
+        const bool on = row.setting && shell.context.settings.*row.setting;
+        if (asCommands)
+            all.append(on ? "set -o " : "set +o ").append(row.name) += '\n';
+        else
+            all.append(row.name).append(16 - row.name.size(), ' ').append(on ? "on\n" : "off\n");
+    }
+    shell.system.write(1, all);
+}
+
+// The option is a letter, or the name that follows -o.
+void changeSetting(Interpreter& shell, char letter, std::string_view name, bool on) {
+    for (const SettingRow& row : settingRows) {
+        if ((letter == 'o' ? row.name != name : row.letter != letter) || (shell.dash() && !row.inDash)) continue;
+        if (row.setting) shell.context.settings.*row.setting = on;
+        return;
+    }
+    const std::string option = letter == 'o' ? "-o " + std::string(name) : std::string{'-', letter};
+    if (!shell.bash()) throw Failure{(shell.ash() ? "illegal option " : "Illegal option ") + option, shell.ash() && letter == 'o' ? 1 : 2};
+    if (!isOneOf(letter, "hHTp") && !isListed(name, " posix history histexpand hashall functrace emacs "))
+        throw Unknown{"set " + option};
+}
+
+std::string declarationOf(const Call& call, const Variable& variable) {
+    if (!call.bash())
+        return (call.args[0] + ' ' + variable.name).append(variable.value ? '=' + singleQuoted(*variable.value, call.dialect) : "") + '\n';
+    if (!variable.others->empty()) throw Unknown{"declare -p of an array"};
+    std::string line = std::string("declare -") + (variable.integer ? "i" : "") + (variable.readOnly ? "r" : "") + (variable.exported ? "x" : "");
+    line.append(line.ends_with('-') ? "- " : " ").append(variable.name);
+    if (!variable.value) return line + '\n';
+    line += "=\"";
+    for (const char c : variable.value->view()) line.append(isOneOf(c, "\"$`\\") ? "\\" : "") += c;
+    return line + "\"\n";
+}
+
+[[noreturn]] void refuseName(const Call& call, const std::string& name) {
+    if (call.bash()) throw Failure{'`' + name + "': not a valid identifier", 1};
+    throw Failure{name + ": bad variable name"};
+}
+
+} // namespace
+
+std::string lettersOf(const Settings& settings) {
+    std::string letters;
+    for (const SettingRow& row : settingRows)
+        if (row.letter && row.setting && settings.*row.setting) letters.insert(0, 1, row.letter);
+    return letters.append(settings.fromArgument ? "c" : "").append(settings.fromStdin ? "s" : "").append(settings.interactive ? "i" : "");
+}
+
+std::size_t readSettings(Interpreter& shell, const Words& args, bool starts) {
+    Settings& settings = shell.context.settings;
+    std::size_t at = 1;
+    while (at < args.size() && isOneOf(args[at][0], "-+")) {
+        const std::string& word = args[at++];
+        if (word == "--" || word == "-") break;
+        if (starts && word.starts_with("--")) {
+            if (!isListed(word, " --login --noprofile --norc --posix --noediting ")) throw Unknown{args[0] + ' ' += word};
+            continue;
+        }
+        for (const char letter : std::string_view(word).substr(1)) {
+            if (starts && isOneOf(letter, "csil")) {
+                settings.fromArgument = settings.fromArgument || letter == 'c';
+                settings.fromStdin = settings.fromStdin || letter == 's';
+                settings.interactive = settings.interactive || letter == 'i';
+            } else if (letter == 'o' && at == args.size()) {
+                listSettings(shell, word[0] == '+');
+            } else {
+                changeSetting(shell, letter, letter == 'o' ? std::string_view(args[at++]) : "", word[0] == '-');
+            }
+        }
+    }
+    return at;
+}
+
+int runSet(Call& call) {
+    Context& context = call.shell->context;
+    if (call.args.size() == 1) {
+        std::string all;
+        for (const Variable& one : context.variables.all())
+            if (one.value)
+                all.append(one.name).append("=").append(call.bash() ? quotedIfNeeded(*one.value, call.dialect) : singleQuoted(*one.value, call.dialect)) += '\n';
+        return call.print(all);
+    }
+    try {
+        const std::size_t at = readSettings(*call.shell, call.args, false);
+        if (at < call.args.size() || call.args.back() == "--")
+            context.positional = sim::Cow<Words>(Words(call.args.begin() + static_cast<std::ptrdiff_t>(at), call.args.end()));
+    } catch (const Failure& failure) {
+        // Ash outlives a name that it does not know, so scripts can try `set -o`.
+        if (failure.status != 1) throw;
+        return call.warn(failure.message);
+    }
+    return 0;
+}
+
+int runShopt(Call& call) {
+    const Flags flags(call, "suq");
+    if (!flags.has('s') && !flags.has('u')) throw Unknown{"shopt"};
+    Settings& settings = call.shell->context.settings;
+    for (const std::string& name : flags.operands) {
+        bool* const setting = name == "nullglob" ? &settings.nullglob
+                              : name == "inherit_errexit" ? &settings.inheritErrexit
+                              : name == "expand_aliases" ? &settings.expandAliases : nullptr;
+        if (setting)
+            *setting = flags.has('s');
+        else if (flags.has('s') && !isListed(name, " extglob checkwinsize histappend "))
+            throw Unknown{"shopt -s " + name};
+    }
+    return 0;
+}
+
+int runShift(Call& call) {
+    const int count = call.args.size() > 1 ? countIn(call, call.args[1]) : 1;
+    Words& positional = call.shell->context.positional.write();
+    if (count > std::ssize(positional) && call.dialect == Dialect::Dash) throw Failure{"can't shift that many"};
+    if (count > std::ssize(positional)) return 1;
+    call.shell->meter.spend(positional.size());
+    positional.erase(positional.begin(), positional.begin() + count);
+    return 0;
+}
+
+// It is `export`, `readonly`, `local` and `declare`.
+int runDeclare(Call& call) {
+    Interpreter& shell = *call.shell;
+    Variables& variables = shell.context.variables;
+    const std::string& as = call.args[0];
+    const Flags flags(call, as == "export" ? "pn" : call.bash() ? "pairxg" : "p");
+    const bool exports = as == "export" || flags.has('x'), locks = as == "readonly" || flags.has('r');
+    if (as == "local" && shell.context.function.empty())
+        throw Failure{call.bash() ? "can only be used in a function" : "not in a function", call.bash() ? 1 : 2};
+    const bool local = as != "export" && as != "readonly" && !flags.has('g') && !shell.context.function.empty();
+    if (flags.operands.empty() || (flags.has('p') && call.bash())) {
+        std::string all;
+        for (const Variable& one : variables.all())
+            if (flags.operands.empty() ? as != "local" && (!exports || one.exported) && (!locks || one.readOnly)
+                                       : std::ranges::count(flags.operands, one.name.view()) > 0)
+                all += declarationOf(call, one);
+        return all.empty() && !flags.operands.empty() ? call.warn(flags.operands[0] + ": not found") : call.print(all);
+    }
+    for (const std::string& word : flags.operands) {
+        const std::size_t length = nameLength(word), equals = word.find('=');
+        const std::string name = word.substr(0, length);
+        const bool appends = call.bash() && equals == length + 1 && word[length] == '+';
+        if (length == 0 || (length != std::min(equals, word.size()) && !appends))
+            refuseName(call, call.bash() ? word : word.substr(0, equals));
+        if (local && equals != std::string::npos) shell.requireWritable(name);
+        if (local && variables.makeLocal(name) && !shell.dash()) variables.clear(name);
+        if (flags.has('i')) variables.setMark(name, &Variable::integer);
+        if (equals != std::string::npos) shell.assign(name, std::string_view(word).substr(equals + 1), 0, appends);
+        if (exports) variables.setMark(name, &Variable::exported, !flags.has('n'));
+        if (locks) variables.setMark(name, &Variable::readOnly);
+        shell.meter.spend(variables.count());
+    }
+    return 0;
+}
+
+int runUnset(Call& call) {
+    Interpreter& shell = *call.shell;
+    const Flags flags(call, "fv");
+    for (const std::string& word : flags.operands) {
+        const std::string name = word.substr(0, nameLength(word));
+        shell.meter.spend(shell.context.variables.count());
+        if (flags.has('f') || (call.bash() && !flags.has('v') && !shell.context.variables.value(word)))
+            shell.context.functions.write().erase(word);
+        if (flags.has('f')) continue;
+        shell.requireWritable(name);
+        if (call.bash() && word[name.size()] == '[' && word.ends_with(']')) {
+            const std::int64_t index = shell.evaluate(word.substr(name.size() + 1, word.size() - name.size() - 2));
+            shell.context.variables.set(name, std::nullopt, shell.fromFront(name, index));
+        } else if (isName(word)) {
+            shell.context.variables.unset(name);
+        } else if (!call.bash()) {
+            refuseName(call, word);
+        }
+    }
+    return 0;
+}
+
+int runLet(Call& call) {
+    if (call.args.size() < 2) throw Failure{"expression expected", call.bash() ? 1 : 2};
+    std::int64_t value = 0;
+    for (const std::string& expression : std::span(call.args).subspan(1)) value = call.shell->evaluate(expression);
+    return value != 0 ? 0 : 1;
+}
+
+} // namespace maqueta::shell::sh

@@ -1,0 +1,248 @@
+// These builtins concern the shell's process: its folder, its signals and its jobs.
+#include "shell/sh/builtins/builtins.h"
+#include "shell/sh/syntax/escapes.h"
+
+#include <array>
+
+namespace maqueta::shell::sh {
+namespace {
+
+constexpr std::array<std::string_view, 32> signalNames{
+    "EXIT", "HUP", "INT", "QUIT", "ILL", "TRAP", "ABRT", "BUS", "FPE", "KILL", "USR1", "SEGV", "USR2", "PIPE", "ALRM", "TERM",
+    "STKFLT", "CHLD", "CONT", "STOP", "TSTP", "TTIN", "TTOU", "URG", "XCPU", "XFSZ", "VTALRM", "PROF", "WINCH", "POLL", "PWR", "SYS"};
+
+std::optional<int> signalIn(std::string name, bool takesPrefix = true) {
+    if (const auto number = isNumber(name) ? integerIn(name) : std::nullopt)
+        return *number < errorTrap ? std::optional(static_cast<int>(*number)) : std::nullopt;
+    for (char& c : name) c = c >= 'a' && c <= 'z' ? static_cast<char>(c ^ ' ') : c;
+    if (takesPrefix && name.starts_with("SIG")) name.erase(0, 3);
+    const auto* const found = std::ranges::find(signalNames, name);
+    return found == signalNames.end() ? std::nullopt : std::optional(static_cast<int>(found - signalNames.begin()));
+}
+
+std::string nameOfSignal(int number) {
+    return number == errorTrap ? "ERR" : number < std::ssize(signalNames) ? std::string(signalNames[number]) : std::to_string(number);
+}
+
+// The word is a process's number, or %1, %% or the like.
+const Job* jobNamed(const Call& call, const std::string& word) {
+    const std::vector<Job>& jobs = *call.shell->state.jobs;
+    const bool byNumber = word.starts_with('%');
+    const std::int64_t wanted = byNumber ? integerIn(word.substr(1)).value_or(0) : countIn(call, word);
+    int skipped = word == "%-" ? 1 : 0;
+    for (auto job = jobs.rbegin(); job != jobs.rend(); ++job) {
+        if (job->number == 0) continue;
+        if (!byNumber ? job->pids.back() == wanted
+            : isListed(word, " % %% %+ %- ") ? skipped-- == 0
+            : wanted > 0 ? job->number == wanted : job->command.view().starts_with(word.substr(1)))
+            return &*job;
+    }
+    if (byNumber) throw Failure{word + ": no such job", call.bash() ? 1 : 2};
+    return nullptr;
+}
+
+int listSignals(Call& call) {
+    if (call.args.size() > 2) {
+        const std::optional<std::int64_t> status = integerIn(call.args[2]);
+        const std::optional<int> number = signalIn(status ? std::to_string(*status & 127) : call.args[2]);
+        if (!number) return call.warnAsProgram("unknown signal '" + call.args[2] + '\'');
+        return call.print((status ? nameOfSignal(*number) : std::to_string(*number)) + '\n');
+    }
+    std::string all;
+    for (int number = 1; number < std::ssize(signalNames); ++number)
+        all.append(number < 10 ? " " : "").append(std::to_string(number)).append(call.bash() ? ") SIG" : ") ").append(signalNames[number]) += '\n';
+    return call.print(all);
+}
+
+} // namespace
+
+Account accountOf(System& system, std::string_view name) {
+    constexpr std::size_t mostBytes = 16 << 10, homeField = 5;
+    const std::string all = *system.files().read("/etc/passwd", 0, mostBytes);
+    system.charge(1 + std::ssize(all) / 256);
+    Words fields{""};
+    for (const char c : all + '\n') {
+        if (c != '\n') {
+            c == ':' ? void(fields.emplace_back()) : fields.back().push_back(c);
+            continue;
+        }
+        if (fields.size() > homeField && (name.empty() ? fields[2] == std::to_string(system.user().uid) : fields[0] == name))
+            return {fields[0], fields[homeField]};
+        fields = {""};
+    }
+    return {system.user().uid == 0 ? "root" : "I have no name!"};
+}
+
+int runCd(Call& call) {
+    Interpreter& shell = *call.shell;
+    const Flags flags(call, "LP");
+    if (call.bash() && flags.operands.size() > 1) throw Failure{"too many arguments", 1};
+    const bool back = !flags.operands.empty() && flags.operands[0] == "-";
+    const auto remembered = shell.lookUp(back ? "OLDPWD" : "HOME");
+    if (call.bash() && !remembered && (back || flags.operands.empty())) throw Failure{back ? "OLDPWD not set" : "HOME not set", 1};
+    const std::string wanted(back || flags.operands.empty() ? remembered.value_or("") : flags.operands[0]);
+    const std::string old = shell.context.folder.str();
+    const std::string path = flags.has('P') ? wanted : absolutePath(old, wanted);
+    shell.meter.spend(1024);
+    if (const Errno why = call.system.changeDir(path); why != Errno::None) {
+        if (call.bash()) throw Failure{(wanted + ": ").append(text(why)), 1};
+        throw Failure{"can't cd to " + wanted + (shell.ash() ? std::string(": ").append(text(why)) : "")};
+    }
+    shell.context.folder = flags.has('P') ? call.system.workingDir() : path;
+    shell.assign("OLDPWD", old);
+    shell.assign("PWD", shell.context.folder);
+    for (const char* name : {"OLDPWD", "PWD"}) shell.context.variables.setMark(name, &Variable::exported);
+    return back ? call.print(shell.context.folder + "\n") : 0;
+}
+
+int runPwd(Call& call) {
+    const bool physical = Flags(call, "LP").has('P') || !call.shell;
+    return call.print(std::string(physical ? call.system.workingDir() : call.shell->context.folder.view()) + '\n');
+}
+
+int runUmask(Call& call) {
+    const Flags flags(call, "S");
+    const unsigned mask = call.system.umask();
+    if (flags.operands.empty()) {
+        std::string shown = flags.has('S') ? "" : "0";
+        for (int who = 0; who < 3; ++who) {
+            const unsigned bits = (mask >> (6 - 3 * who)) & 7U;
+            if (!flags.has('S')) {
+                shown += static_cast<char>('0' + bits);
+                continue;
+            }
+            shown.append(who == 0 ? "u=" : who == 1 ? ",g=" : ",o=");
+            for (int right = 0; right < 3; ++right)
+                if ((bits & (4U >> right)) == 0) shown += "rwx"[right];
+        }
+        return call.print(shown + '\n');
+    }
+    const std::string& mode = flags.operands[0];
+    if (!isDigit(mode[0])) throw Unknown{"umask with letters"};
+    unsigned wanted = 0;
+    for (const char digit : mode) {
+        if (digitValue(digit) >= 8) throw Failure{"illegal mode: " + mode, call.bash() ? 1 : 2};
+        wanted = wanted * 8 + static_cast<unsigned>(digitValue(digit));
+    }
+    call.system.setUmask(static_cast<std::uint16_t>(wanted));
+    return 0;
+}
+
+// Scripts raise their limits before they start a server, which changes nothing in the model.
+int runUlimit(Call& call) {
+    if (call.args.size() > 1 && !call.args.back().starts_with('-')) return 0;
+    if (call.args.back().ends_with('a')) throw Unknown{"ulimit -a"};
+    return call.print(call.args.back().ends_with('n') ? "1048576\n" : call.args.back() == "-s" ? "8192\n" : "unlimited\n");
+}
+
+int runTrap(Call& call) {
+    auto& traps = call.shell->context.traps;
+    const Flags flags(call, call.bash() ? "p" : "");
+    if (flags.operands.empty() || flags.has('p')) {
+        std::string all;
+        for (const auto& [number, action] : *traps)
+            all.append("trap -- ").append(singleQuoted(action, call.dialect))
+                .append(call.bash() && number != exitTrap && number != errorTrap ? " SIG" : " ").append(nameOfSignal(number)) += '\n';
+        return call.print(all);
+    }
+    const bool hasAction = flags.operands.size() > 1 && !isNumber(flags.operands[0]);
+    const std::string& action = flags.operands[0];
+    keepWithin(action.size(), bounds::scriptBytes);
+    int status = 0;
+    for (const std::string& name : flags.operands.subspan(hasAction ? 1 : 0)) {
+        if (call.bash() && (name == "DEBUG" || name == "RETURN")) throw Unknown{"trap " + name};
+        const bool dash = call.dialect == Dialect::Dash;
+        const std::optional<int> number = name == "ERR" && !dash ? errorTrap : signalIn(name, !dash);
+        call.shell->meter.spend(action.size());
+        if (!number && dash) {
+            call.system.err("trap: " + name + ": bad trap\n");
+            return 1;
+        }
+        if (!number)
+            status = call.warn(name + ": invalid signal specification");
+        else if (hasAction && action != "-")
+            traps.write()[*number] = action;
+        else
+            traps.write().erase(*number);
+    }
+    return status;
+}
+
+int runKill(Call& call) {
+    const Words& args = call.args;
+    if (args.size() > 1 && args[1] == "-l") return listSignals(call);
+    std::size_t at = 1;
+    std::string name = "TERM";
+    if (args.size() > 1 && args[1].starts_with('-') && args[1] != "--") {
+        name = args[at++].substr(1);
+        if ((name == "s" || name == "n") && at < args.size()) name = args[at++];
+    }
+    if (at < args.size() && args[at] == "--") ++at;
+    const std::optional<int> number = signalIn(name);
+    if (!number) return call.warnAsProgram(call.bash() ? name + ": invalid signal specification" : "bad signal name '" + name + '\'');
+    if (at == args.size()) return call.warnAsProgram("you need to specify whom to kill");
+    if (call.shell) call.shell->endStep(); // The signal may have ended the shell itself.
+    int status = 0;
+    for (const std::string& word : std::span(args).subspan(at)) {
+        const std::optional<std::int64_t> given = integerIn(word);
+        if (given && *given <= 0) throw Unknown{"kill of a group of processes"};
+        std::vector<Pid> pids;
+        if (given && *given <= INT32_MAX)
+            pids = {static_cast<Pid>(*given)};
+        else if (call.shell && word.starts_with('%'))
+            pids = jobNamed(call, word)->pids;
+        else
+            status = call.warnAsProgram(call.bash() ? word + ": arguments must be process or job IDs" : "invalid number '" + word + '\'');
+        call.system.charge(1);
+        for (const Pid pid : pids) {
+            const Errno why = call.system.kill(pid, static_cast<Signal>(*number));
+            if (why == Errno::None || pids.size() > 1) continue;
+            const std::string who = std::to_string(pid);
+            status = call.warnAsProgram(pick<std::string>(call.dialect, "can't kill pid " + who + ": ", "", '(' + who + ") - ").append(text(why)));
+        }
+    }
+    return status;
+}
+
+int runWait(Call& call) {
+    Interpreter& shell = *call.shell;
+    const Flags flags(call, shell.dash() ? "" : "n");
+    const std::vector<Job>& jobs = *shell.state.jobs;
+    const auto runs = [](const Job& job) { return job.number > 0 && !job.ended(); };
+    constexpr int noSuchChild = 127;
+    bool waits = false;
+    int status = 0;
+    if (flags.has('n')) {
+        const auto ended = std::ranges::find_if(jobs, &Job::ended);
+        waits = ended == jobs.end() && std::ranges::any_of(jobs, runs);
+        status = ended == jobs.end() ? noSuchChild : ended->status;
+        if (const auto place = ended - jobs.begin(); ended != jobs.end())
+            shell.state.jobs.write().erase(shell.state.jobs.write().begin() + place);
+    } else if (flags.operands.empty()) {
+        waits = std::ranges::any_of(jobs, runs);
+        if (!waits && !shell.context.settings.interactive) std::erase_if(shell.state.jobs.write(), std::mem_fn(&Job::ended));
+    } else {
+        for (const std::string& word : flags.operands) {
+            const Job* job = jobNamed(call, word);
+            shell.meter.spend(jobs.size());
+            waits = waits || (job && !job->ended());
+            status = job ? job->status : noSuchChild;
+        }
+    }
+    if (!waits) return status;
+    if (const std::optional<int> signal = shell.pendingSignal()) return statusOf(static_cast<Signal>(*signal));
+    shell.block();
+    return shell.context.status;
+}
+
+int runJobs(Call& call) {
+    const Flags flags(call, "lpr");
+    std::string all;
+    for (const Job& job : *call.shell->state.jobs)
+        if (job.number > 0 && !(job.ended() && (flags.has('r') || flags.has('p'))))
+            all += flags.has('p') ? std::to_string(job.pids[0]) + '\n' : call.shell->describe(job);
+    if (!flags.has('p')) std::erase_if(call.shell->state.jobs.write(), std::mem_fn(&Job::ended));
+    return call.print(all);
+}
+
+} // namespace maqueta::shell::sh

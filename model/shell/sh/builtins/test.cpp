@@ -1,0 +1,165 @@
+// This file holds test and [, and the [[ of ash, which is a command like any other.
+#include "shell/sh/builtins/builtins.h"
+#include "shell/sh/pattern.h"
+
+#include <re2/re2.h>
+
+namespace maqueta::shell::sh {
+namespace {
+
+class Test {
+public:
+    Test(Call& call, std::span<const std::string> words) : call_(call), words_(words), doubled_(call.args[0] == "[[") {}
+
+    // With few words their number decides what they mean, as POSIX says.
+    bool whole() {
+        const std::size_t count = words_.size();
+        if (count < 2) return count == 1 && !words_[0].empty();
+        if (count == 3 && isBinary(words_[1])) return binary();
+        if (count <= 4 && skip("!")) return !whole();
+        if (count > 2 && count <= 4 && words_[0] == "(" && words_.back() == ")") {
+            words_ = words_.subspan(1, count - 2);
+            return whole();
+        }
+        if (call_.bash() && count == 2 && !isUnary(words_[0])) throw Failure{words_[0] + ": unary operator expected"};
+        const bool holds = either(0);
+        if (words_.empty()) return holds;
+        if (call_.bash()) throw Failure{count == 3 ? call_.args[2] + ": binary operator expected" : "too many arguments"};
+        throw Failure{call_.dialect == Dialect::Ash ? words_[0] + ": unknown operand" : (&words_[0])[-1] + ": unexpected operator"};
+    }
+
+private:
+    bool isUnary(const std::string& word) const { return isUnaryTest(word) || (call_.bash() && call_.shell && word == "-v"); }
+    bool isBinary(const std::string& word) const {
+        return word == "==" ? call_.dialect != Dialect::Dash : isBinaryTest(word) || (doubled_ && word == "=~");
+    }
+    bool skip(std::string_view word) {
+        if (words_.empty() || words_[0] != word) return false;
+        words_ = words_.subspan(1);
+        return true;
+    }
+    const std::string& take() {
+        if (words_.empty()) throw Failure{"argument expected"};
+        return std::exchange(words_, words_.subspan(1))[0];
+    }
+
+    bool either(int depth) {
+        bool holds = both(depth);
+        while (skip(doubled_ ? "||" : "-o")) holds = both(depth) || holds;
+        return holds;
+    }
+    bool both(int depth) {
+        bool holds = primary(depth);
+        while (skip(doubled_ ? "&&" : "-a")) holds = primary(depth) && holds;
+        return holds;
+    }
+    bool primary(int depth) {
+        if (depth > bounds::nesting) throw Unknown{"a test that is nested so deeply"};
+        if (words_.size() > 2 && isBinary(words_[1])) return binary();
+        if (words_.size() > 1 && skip("!")) return !primary(depth + 1);
+        if (skip("(")) {
+            const bool holds = either(depth + 1);
+            if (!skip(")")) throw Failure{"closing paren expected"};
+            return holds;
+        }
+        const std::string& word = take();
+        if (isUnary(word) && !words_.empty()) return unary(word[1], take());
+        if (words_.size() == 1 && isBinary(words_[0])) throw Failure{words_[0] + ": argument expected"};
+        return !word.empty();
+    }
+
+    std::int64_t integer(const std::string& word) const {
+        if (const std::optional<std::int64_t> value = integerIn(word)) return *value;
+        throw Failure{pick(call_.dialect, word.empty() ? "out of range" : word + ": bad number", "Illegal number: " + word, word + ": integer expression expected")};
+    }
+
+    bool binary() {
+        const std::string &left = take(), &op = take(), &right = take();
+        if (doubled_ && op == "=~") {
+            Words groups;
+            const int status = searchRegex(left, right, groups, call_.shell->meter);
+            if (status > 1) throw Failure{};
+            return status == 0;
+        }
+        if (op == "<" || op == ">") return op == "<" ? left < right : left > right;
+        if (op[0] != '-') return (doubled_ ? Pattern(right, call_.shell->meter).matches(left) : left == right) == (op != "!=");
+        if (isListed(op, " -nt -ot -ef ")) {
+            const FileSystem files = call_.system.files();
+            const Expected<Stat> a = files.stat(op == "-ot" ? right : left), b = files.stat(op == "-ot" ? left : right);
+            call_.system.charge(1);
+            if (!a || !b) return a && op != "-ef" && call_.bash();
+            return op == "-ef" ? files.plainPath(left) == files.plainPath(right) : a->modified > b->modified;
+        }
+        const std::int64_t a = integer(left), b = integer(right);
+        return op == "-ne" ? a != b : a == b ? op[2] != 't' : op[1] == (a < b ? 'l' : 'g');
+    }
+
+    bool unary(char op, const std::string& operand) const {
+        if (op == 'n' || op == 'z') return operand.empty() == (op == 'z');
+        if (op == 't') return call_.system.isTerminal(static_cast<int>(integer(operand) & 0xFFFF));
+        if (op == 'v') return !operand.empty() && call_.shell->lookUp(operand);
+        call_.system.charge(1);
+        const FileSystem files = call_.system.files();
+        const Expected<Stat> found = files.stat(operand, op == 'h' || op == 'L' ? Links::Keep : Links::Follow);
+        if (!found || operand.empty()) return false;
+        switch (op) {
+        case 'e': return true;
+        case 'f': return found->type == FileType::Regular;
+        case 'd': return found->type == FileType::Directory;
+        case 'c': return found->type == FileType::Device;
+        case 'h':
+        case 'L': return found->type == FileType::Link;
+        case 's': return found->size > 0;
+        case 'r': return files.access(operand, Access::Read) == Errno::None;
+        case 'w': return files.access(operand, Access::Write) == Errno::None;
+        case 'x': return files.access(operand, Access::Execute) == Errno::None;
+        case 'u': return (found->mode & 04000U) != 0;
+        case 'g': return (found->mode & 02000U) != 0;
+        case 'k': return (found->mode & 01000U) != 0;
+        case 'O': return found->uid == call_.system.user().uid;
+        case 'G': return found->gid == call_.system.user().gid;
+        default: return false; // The model has no block devices, named pipes or socket files.
+        }
+    }
+
+    Call& call_;
+    std::span<const std::string> words_;
+    bool doubled_;
+};
+
+} // namespace
+
+int runTest(Call& call) {
+    std::span<const std::string> words = std::span(call.args).subspan(1);
+    try {
+        if (const std::string_view name = baseName(call.args[0]); name.starts_with('[')) {
+            const std::string closer(name.size(), ']');
+            if (words.empty() || words.back() != closer) throw Failure{call.bash() ? "missing `]'" : "missing " + closer};
+            words = words.first(words.size() - 1);
+        }
+        return Test(call, words).whole() ? 0 : 1;
+    } catch (const Failure& failure) {
+        if (!failure.message.empty()) call.warnAsProgram(failure.message);
+        return 2;
+    }
+}
+
+int searchRegex(const std::string& subject, const std::string& regex, Words& groups, Meter& meter) {
+    constexpr std::size_t workOfCompiling = 4096;
+    meter.spend(workOfCompiling + (subject.size() + 256) * regex.size());
+    RE2::Options options(RE2::Latin1);
+    options.set_longest_match(true);
+    options.set_dot_nl(true);
+    options.set_log_errors(false);
+    options.set_max_mem(1 << 20);
+    const RE2 compiled(regex, options);
+    if (compiled.error_code() == RE2::ErrorBadEscape || compiled.error_code() == RE2::ErrorPatternTooLarge)
+        throw Unknown{"the regular expression " + regex};
+    if (!compiled.ok()) return 2;
+    std::vector<re2::StringPiece> found(static_cast<std::size_t>(compiled.NumberOfCapturingGroups()) + 1);
+    if (!compiled.Match(subject, 0, subject.size(), RE2::UNANCHORED, found.data(), static_cast<int>(found.size()))) return 1;
+    for (const re2::StringPiece group : found) groups.emplace_back(group.begin(), group.end());
+    return 0;
+}
+
+} // namespace maqueta::shell::sh

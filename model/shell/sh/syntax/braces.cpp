@@ -1,0 +1,107 @@
+// Bash makes several words of a{b,c} and {1..5} before it expands anything else.
+#include "shell/sh/syntax/tree.h"
+
+#include <algorithm>
+#include <charconv>
+#include <optional>
+
+namespace maqueta::shell::sh {
+namespace {
+
+// A symbol is an unquoted byte, or firstPartSymbol plus the place of any other part.
+using Symbols = std::u32string;
+using SymbolView = std::u32string_view;
+constexpr char32_t firstPartSymbol = 256;
+
+std::optional<std::int64_t> boundOfRange(std::string_view digits) {
+    std::int32_t value = 0;
+    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
+    if (error != std::errc() || end != digits.data() + digits.size()) return std::nullopt;
+    return value;
+}
+
+std::vector<Symbols> rangeOf(SymbolView inside, Meter& meter) {
+    std::string range;
+    for (const char32_t symbol : inside)
+        range += symbol < firstPartSymbol ? static_cast<char>(symbol) : '?';
+    const std::size_t dots = range.find("..");
+    if (dots == std::string::npos) return {};
+    const std::size_t again = range.find("..", dots + 2);
+    const std::string first = range.substr(0, dots);
+    const std::string last = range.substr(dots + 2, again - dots - 2);
+    const bool letters = first.size() == 1 && last.size() == 1 && isName(first) && isName(last);
+    const auto from = letters ? first[0] : boundOfRange(first);
+    const auto to = letters ? last[0] : boundOfRange(last);
+    const auto by = again == std::string::npos ? 1 : boundOfRange(range.substr(again + 2));
+    if (!from || !to || !by) return {};
+    const auto padded = [](const std::string& bound) { return bound.size() > 1 && bound[0] == '0'; };
+    const std::size_t width = padded(first) || padded(last) ? std::max(first.size(), last.size()) : 0;
+    const std::int64_t stride = std::max<std::int64_t>(std::abs(*by), 1) * (*from <= *to ? 1 : -1);
+    std::vector<Symbols> all;
+    for (std::int64_t at = *from; stride > 0 ? at <= *to : at >= *to; at += stride) {
+        meter.spend(sizeof(Part) + width);
+        std::string one = letters ? std::string(1, static_cast<char>(at)) : std::to_string(at);
+        if (one.size() < width) one.insert(at < 0 ? 1 : 0, width - one.size(), '0');
+        all.emplace_back(one.begin(), one.end());
+    }
+    return all;
+}
+
+void expandBraces(const Symbols& word, std::vector<Symbols>& into, Meter& meter, int depth) {
+    if (depth > bounds::nesting) throw Unknown{"so many braces"};
+    meter.spend(sizeof(Part) + word.size() * sizeof(char32_t));
+    for (std::size_t open = word.find('{'); open != Symbols::npos; open = word.find('{', open + 1)) {
+        meter.spend(word.size());
+        std::vector<Symbols> choices;
+        std::size_t from = open + 1, at = from;
+        for (int level = 0; at < word.size() && (level > 0 || word[at] != '}'); ++at) {
+            level += word[at] == '{' ? 1 : word[at] == '}' ? -1 : 0;
+            if (level > 0 || word[at] != ',') continue;
+            choices.push_back(word.substr(from, at - from));
+            from = at + 1;
+        }
+        if (at == word.size()) continue;
+        if (choices.empty())
+            choices = rangeOf(SymbolView(word).substr(from, at - from), meter);
+        else
+            choices.push_back(word.substr(from, at - from));
+        for (const Symbols& choice : choices)
+            expandBraces(word.substr(0, open).append(choice).append(word, at + 1), into, meter,
+                         depth + 1);
+        if (!choices.empty()) return;
+    }
+    into.push_back(word);
+}
+
+} // namespace
+
+Word withBracesExpanded(const Word& word, Meter& meter) {
+    Symbols symbols;
+    for (std::size_t at = 0; at < word.parts.size(); at += 1 + word.parts[at].span) {
+        if (!word.parts[at].isBare())
+            symbols += static_cast<char32_t>(firstPartSymbol + at);
+        else
+            for (const char c : word.parts[at].text) symbols += static_cast<unsigned char>(c);
+    }
+    std::vector<Symbols> all;
+    expandBraces(symbols, all, meter, 0);
+    Word made;
+    for (const Symbols& one : all) {
+        for (const char32_t symbol : one) {
+            if (symbol < firstPartSymbol) {
+                if (made.parts.empty() || !made.parts.back().isBare()) made.parts.emplace_back();
+                made.parts.back().text += static_cast<char>(symbol);
+                continue;
+            }
+            const std::size_t first = symbol - firstPartSymbol;
+            for (std::size_t at = first; at <= first + word.parts[first].span; ++at) {
+                meter.spend(sizeof(Part) + word.parts[at].text.size());
+                made.parts.push_back(word.parts[at]);
+            }
+        }
+        made.parts.push_back({Part::Kind::Break});
+    }
+    return made;
+}
+
+} // namespace maqueta::shell::sh

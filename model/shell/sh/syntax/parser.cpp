@@ -1,0 +1,369 @@
+// This file holds the grammar of commands.
+#include "shell/sh/syntax/parser.h"
+
+#include <algorithm>
+
+namespace maqueta::shell::sh {
+
+bool isUnaryTest(std::string_view word) {
+    return word.size() == 2 && word[0] == '-' && isOneOf(word[1], "bcdefghknprstuwxzGLOS");
+}
+
+bool isBinaryTest(std::string_view word) {
+    return isListed(word, " = == != < > -eq -ne -lt -le -gt -ge -nt -ot -ef ");
+}
+
+Parser::Made Parser::make(Node::Kind kind, std::vector<NodeRef> children) {
+    Made node = base::makeRef<Node>();
+    node->kind = kind;
+    node->line = token_ ? token_->line : line_;
+    node->children = std::move(children);
+    return node;
+}
+
+NodeRef Parser::nextCommand() {
+    NodeRef found = list(true);
+    if (peek().kind != Token::Kind::Newline && !metEnd()) unexpected();
+    return found;
+}
+
+NodeRef Parser::list(bool oneLine) {
+    const Deeper deeper(*this);
+    std::vector<NodeRef> all;
+    for (;;) {
+        for (expandAliases(); peek().kind == Token::Kind::Newline; expandAliases()) {
+            if (oneLine && inserted_.empty()) break;
+            token_.reset();
+        }
+        if (peek().kind == Token::Kind::Newline || metEnd() ||
+            isListed(peek().symbol, " ) ;; ;& ;;& ") ||
+            isListed(peek().word.bare(), " } then else elif fi do done esac "))
+            break;
+        const std::size_t from = peek().from;
+        all.push_back(andOr());
+        if (sees("&")) {
+            const Made job = make(Node::Kind::Background, {all.back()});
+            constexpr std::size_t shown = 200;
+            job->text = script_.substr(from, std::min(peek().from - from, shown));
+            job->text.erase(job->text.find_last_not_of(' ') + 1);
+            all.back() = job;
+        }
+        if (!skip("&") && !skip(";") && peek().kind != Token::Kind::Newline) break;
+    }
+    if (all.size() > 1) return make(Node::Kind::List, std::move(all));
+    return all.empty() ? nullptr : all[0];
+}
+
+NodeRef Parser::body() {
+    NodeRef found = list(false);
+    if (!found) unexpected();
+    return found;
+}
+
+NodeRef Parser::andOr() {
+    NodeRef first = pipeline();
+    if (!sees("&&") && !sees("||")) return first;
+    const Made node = make(Node::Kind::AndOr, {first});
+    while (sees("&&") || sees("||")) {
+        node->text += take().symbol[0];
+        skipNewlines();
+        node->children.push_back(pipeline());
+    }
+    return node;
+}
+
+NodeRef Parser::pipeline() {
+    expandAliases();
+    bool negated = skip("!");
+    while (bash() && skip("!")) negated = !negated;
+    NodeRef found = command();
+    if (sees("|") || sees("|&")) {
+        const Made node = make(Node::Kind::Pipeline, {found});
+        while (sees("|") || sees("|&")) {
+            if (take().symbol == "|&") {
+                const Made both = make(Node::Kind::Redirected, {node->children.back()});
+                both->redirections.push_back({Redirection::Kind::Duplicate, 2});
+                addLiteral(both->redirections[0].target, "1", true);
+                node->children.back() = both;
+            }
+            skipNewlines();
+            node->children.push_back(command());
+        }
+        found = node;
+    }
+    return negated ? NodeRef(make(Node::Kind::Not, {found})) : found;
+}
+
+NodeRef Parser::command() {
+    const Deeper deeper(*this);
+    expandAliases();
+    if (!dash() && skip("function")) {
+        std::string name(expectWord().bare());
+        if (skip("(")) expect(")");
+        return function(std::move(name));
+    }
+    NodeRef found = compound();
+    if (!found) return simple();
+    if (peek().kind != Token::Kind::Redirection) return found;
+    const Made node = make(Node::Kind::Redirected, {found});
+    while (peek().kind == Token::Kind::Redirection) redirection(*node);
+    return node;
+}
+
+NodeRef Parser::compound() {
+    const auto closed = [&](NodeRef inside, std::string_view closer) {
+        expect(closer);
+        return inside;
+    };
+    if (skip("(")) {
+        if (bash() && skipChar('(')) return arithmetic(')');
+        return closed(make(Node::Kind::Subshell, {body()}), ")");
+    }
+    const std::string keyword(peek().word.bare());
+    if (!isKeyword(keyword, dialect_) || keyword == "time") return nullptr;
+    if (skip("{")) return closed(body(), "}");
+    if (skip("if")) return conditional();
+    if (skip("for")) return forLoop();
+    if (skip("case")) return caseOf();
+    if (skip("[[")) return closed(make(Node::Kind::Brackets, {brackets(true)}), "]]");
+    if (skip("while") || skip("until"))
+        return make(keyword == "while" ? Node::Kind::While : Node::Kind::Until, {body(), loopBody()});
+    if (keyword == "select" || keyword == "coproc") throw Unknown{keyword};
+    unexpected();
+}
+
+NodeRef Parser::conditional() {
+    const Made node = make(Node::Kind::If);
+    do {
+        node->children.push_back(body());
+        expect("then");
+        node->children.push_back(body());
+    } while (skip("elif"));
+    if (skip("else")) node->children.push_back(body());
+    expect("fi");
+    return node;
+}
+
+NodeRef Parser::loopBody() {
+    const bool braced = bash() && skip("{");
+    if (!braced) expect("do");
+    NodeRef found = body();
+    expect(braced ? "}" : "done");
+    return found;
+}
+
+NodeRef Parser::forLoop() {
+    if (bash() && skip("(")) {
+        if (!skipChar('(')) unexpected();
+        const NodeRef start = arithmetic(';'), goesOn = arithmetic(';'), step = arithmetic(')');
+        skip(";");
+        skipNewlines();
+        return make(Node::Kind::While, {goesOn, loopBody(), start, step});
+    }
+    const Made node = make(Node::Kind::For);
+    node->text = take().word.bare();
+    if (!isName(node->text)) refuse("bad for loop variable");
+    skipNewlines();
+    if (skip("in")) {
+        while (peek().kind == Token::Kind::Word) node->words.push_back(take().word);
+        if (!sees(";") && peek().kind != Token::Kind::Newline) unexpected();
+    } else {
+        node->words.push_back({{{Part::Kind::Parameter, true, "@"}}});
+    }
+    skip(";");
+    skipNewlines();
+    node->children.push_back(loopBody());
+    return node;
+}
+
+NodeRef Parser::caseOf() {
+    const Made node = make(Node::Kind::Case);
+    node->words.push_back(expectWord());
+    skipNewlines();
+    expect("in");
+    for (skipNewlines(); !skip("esac"); skipNewlines()) {
+        const Made item = make(Node::Kind::Item);
+        skip("(");
+        do item->words.push_back(expectWord());
+        while (skip("|"));
+        expect(")");
+        if (NodeRef found = list(false)) item->children.push_back(std::move(found));
+        if (isListed(peek().symbol, " ;; ;& ;;& "))
+            item->text = take().symbol;
+        else if (!sees("esac"))
+            unexpected(";;");
+        node->children.emplace_back(item);
+    }
+    return node;
+}
+
+NodeRef Parser::arithmetic(char closer) {
+    const Made node = make(Node::Kind::Arithmetic);
+    while (isOneOf(peekChar(), " \t")) takeChar();
+    Word& expression = node->words.emplace_back(readArithmetic(closer == ';' ? ";)" : ")"));
+    if (closer == ';' && expression.parts.empty()) addLiteral(expression, "1", true);
+    if (skipChar(closer) && (closer == ';' || skipChar(')'))) return node;
+    if (peekChar() < 0) unterminated(')');
+    if (closer == ';') refuse("arithmetic expression required");
+    throw Unknown{"(( as the start of two subshells"};
+}
+
+// && binds more tightly than || here, unlike between commands.
+NodeRef Parser::brackets(bool alternatives) {
+    const std::string_view joint = alternatives ? "||" : "&&";
+    const Made node = make(Node::Kind::AndOr);
+    do {
+        node->children.push_back(alternatives ? brackets(false) : condition());
+        skipNewlines();
+    } while (skip(joint));
+    node->text.assign(node->children.size() - 1, joint[0]);
+    return node->text.empty() ? node->children[0] : NodeRef(node);
+}
+
+NodeRef Parser::condition() {
+    const Deeper deeper(*this);
+    skipNewlines();
+    if (skip("!")) return make(Node::Kind::Not, {condition()});
+    if (skip("(")) {
+        NodeRef inside = brackets(true);
+        expect(")");
+        return inside;
+    }
+    const Made node = make(Node::Kind::Condition);
+    if (sees("]]")) unexpected();
+    Word first = expectWord();
+    if (isListed(first.bare(), " -a -o -N -R ")) throw Unknown{"[[ " + std::string(first.bare())};
+    if (isUnaryTest(first.bare()) || first.bare() == "-v") {
+        node->text = first.bare();
+        if (sees("]]")) unexpected();
+        node->words.push_back(expectWord());
+        return node;
+    }
+    node->words.push_back(std::move(first));
+    node->text = peek().kind == Token::Kind::Word ? peek().word.bare() : peek().symbol;
+    if (skip("=~"))
+        node->words.push_back(readRegex());
+    else if (isBinaryTest(node->text) && skip(node->text))
+        node->words.push_back(expectWord());
+    else
+        node->text = "-n";
+    return node;
+}
+
+Word Parser::expectWord() {
+    if (peek().kind != Token::Kind::Word) unexpected();
+    return take().word;
+}
+
+NodeRef Parser::function(std::string name) {
+    const bool special = isListed(name, " . : break continue eval exec exit export local readonly "
+                                        "return set shift times trap unset ");
+    if (name.empty() || (dash() && !isName(name)) || (!bash() && special))
+        refuse("bad function name");
+    const std::size_t from = at_, insertedBefore = insertedInAll_ - inserted_.size();
+    skipNewlines();
+    const Made node = make(Node::Kind::Function, {command()});
+    node->bytes = name.size() + at_ - from + insertedInAll_ - insertedBefore;
+    node->text = std::move(name);
+    return node;
+}
+
+bool Parser::readArray(Assignment& assignment) {
+    if (!bash() || assignment.form != Assignment::Form::Scalar ||
+        !assignment.words[0].parts.empty() || !skipChar('('))
+        return false;
+    assignment.form = Assignment::Form::Array;
+    assignment.words.clear();
+    for (skipNewlines(); !skip(")"); skipNewlines()) {
+        Word word = expectWord();
+        if (word.parts[0].isBare() && word.parts[0].text[0] == '[')
+            word.parts = {{Part::Kind::Unknown, false, "arrays with keys"}};
+        assignment.words.push_back(std::move(word));
+    }
+    return true;
+}
+
+NodeRef Parser::simple() {
+    const Made node = make(Node::Kind::Simple);
+    Made arrays; // `local a=(1 2)` becomes `local a; a=(1 2)`.
+    bool declares = false, ashBrackets = false;
+    for (;;) {
+        if (node->words.empty()) expandAliases();
+        if (ashBrackets && (sees("&&") || sees("||"))) {
+            addLiteral(node->words.emplace_back(), take().symbol, true);
+            continue;
+        }
+        if (peek().kind == Token::Kind::Redirection) {
+            redirection(*node);
+            continue;
+        }
+        if (peek().kind != Token::Kind::Word) break;
+        Word word = take().word;
+        std::optional<Assignment> assignment =
+            node->words.empty() || declares ? assignmentIn(word) : std::nullopt;
+        const bool array = assignment && readArray(*assignment);
+        if (assignment && node->words.empty()) {
+            node->assignments.push_back(std::move(*assignment));
+            continue;
+        }
+        if (array) {
+            word = {};
+            addLiteral(word, assignment->name, true);
+            if (!arrays) arrays = make(Node::Kind::Simple);
+            arrays->assignments.push_back(std::move(*assignment));
+        } else if (assignment && assignment->form == Assignment::Form::Scalar) {
+            word = {.parts = std::move(assignment->words[0].parts), .assigns = true};
+            word.parts.insert(word.parts.begin(),
+                              {Part::Kind::Literal, true, assignment->name + (assignment->appends ? "+=" : "=")});
+        }
+        if (node->words.empty()) {
+            declares = isListed(word.bare(), " export local readonly declare typeset alias ");
+            ashBrackets = dialect_ == Dialect::Ash && word.bare() == "[[";
+        }
+        ashBrackets = ashBrackets && word.bare() != "]]";
+        node->words.push_back(std::move(word));
+    }
+    const bool onlyWords = node->assignments.empty() && node->redirections.empty();
+    if (onlyWords && node->words.empty()) unexpected();
+    if (onlyWords && node->words.size() == 1 && skip("(")) {
+        expect(")");
+        return function(std::string(node->words[0].bare()));
+    }
+    if (!arrays) return node;
+    const bool locks = std::ranges::any_of(node->words, [](const Word& word) {
+        return isListed(word.bare(), " readonly -r -ar -ra ");
+    });
+    return make(Node::Kind::List, {locks ? arrays : node, locks ? node : arrays});
+}
+
+void Parser::redirection(Node& node) {
+    using Kind = Redirection::Kind;
+    const Token token = take();
+    const std::string_view symbol = token.symbol;
+    Redirection made{.descriptor = token.descriptor >= 0 ? token.descriptor : symbol[0] == '<' ? 0 : 1,
+                     .withErrors = symbol[0] == '&'};
+    made.kind = symbol.starts_with("<<") ? Kind::Text
+                : symbol.ends_with(">>") ? Kind::Append
+                : symbol.ends_with('&')  ? Kind::Duplicate
+                : symbol == "<"          ? Kind::Read
+                : symbol == "<>"         ? Kind::Both
+                : symbol == ">|"         ? Kind::Clobber
+                                         : Kind::Write;
+    readsDelimiter_ = made.kind == Kind::Text && symbol != "<<<";
+    made.target = expectWord();
+    if (std::exchange(readsDelimiter_, false)) {
+        made.document = base::makeRef<HereDocument>();
+        AwaitedDocument awaited{made.document, {}, false, symbol == "<<-"};
+        for (const Part& part : made.target.parts) {
+            awaited.delimiter += part.text;
+            awaited.literal = awaited.literal || part.quoted;
+        }
+        awaited_.push_back(std::move(awaited));
+    } else if (made.kind == Kind::Text) {
+        addLiteral(made.target, "\n", true);
+        made.target.plain = false;
+    }
+    node.redirections.push_back(std::move(made));
+}
+
+} // namespace maqueta::shell::sh
