@@ -15,9 +15,25 @@ struct BinaryOperator {
     int rank = 0;
 };
 // A longer symbol stands before those with which it begins.
-constexpr std::array<BinaryOperator, 19> binaryOperators{
-    {{"||", 1}, {"&&", 2}, {"|", 3}, {"^", 4}, {"&", 5}, {"==", 6}, {"!=", 6}, {"<<", 8}, {">>", 8},
-     {"<=", 7}, {">=", 7}, {"<", 7}, {">", 7}, {"+", 9}, {"-", 9}, {"**", 11}, {"*", 10}, {"/", 10}, {"%", 10}}};
+constexpr std::array<BinaryOperator, 19> binaryOperators{{{"||", 1},
+                                                          {"&&", 2},
+                                                          {"|", 3},
+                                                          {"^", 4},
+                                                          {"&", 5},
+                                                          {"==", 6},
+                                                          {"!=", 6},
+                                                          {"<<", 8},
+                                                          {">>", 8},
+                                                          {"<=", 7},
+                                                          {">=", 7},
+                                                          {"<", 7},
+                                                          {">", 7},
+                                                          {"+", 9},
+                                                          {"-", 9},
+                                                          {"**", 11},
+                                                          {"*", 10},
+                                                          {"/", 10},
+                                                          {"%", 10}}};
 
 class Arithmetic {
 public:
@@ -38,11 +54,14 @@ private:
         Number index = 0;
     };
 
-    [[noreturn]] void refuse(std::string_view ofDash, std::string_view ofBash, const char* ofAsh = "arithmetic syntax error") const {
+    [[noreturn]] void refuse(std::string_view ofDash, std::string_view ofBash,
+                             const char* ofAsh = "arithmetic syntax error") const {
         const std::string all(all_);
         if (shell_.ash()) throw Failure{ofAsh};
-        if (shell_.dash()) throw Failure{"arithmetic expression: " + std::string(ofDash) + ": \"" + all + '"'};
-        throw Failure{(all + ": ").append(ofBash).append(" (error token is \"").append(rest_) + "\")", 1};
+        if (shell_.dash())
+            throw Failure{"arithmetic expression: " + std::string(ofDash) + ": \"" + all + '"'};
+        throw Failure{
+            (all + ": ").append(ofBash).append(" (error token is \"").append(rest_) + "\")", 1};
     }
     void skipBlanks() {
         while (!rest_.empty() && isOneOf(rest_[0], " \t\n")) rest_.remove_prefix(1);
@@ -56,7 +75,8 @@ private:
     template <class Parse>
     Number deeper(Parse parse, bool counts = true) {
         constexpr const char* tooDeep = "expression recursion loop detected";
-        if (++depth_ > 2 * bounds::nesting) refuse(tooDeep, "expression recursion level exceeded", tooDeep);
+        if (++depth_ > 2 * bounds::nesting)
+            refuse(tooDeep, "expression recursion level exceeded", tooDeep);
         const bool before = std::exchange(counts_, counts_ && counts);
         const Number value = parse();
         counts_ = before;
@@ -74,7 +94,9 @@ private:
         Number value = binary(1);
         if (!skip("?")) return value;
         const Number ifSo = deeper([&] { return sequence(); }, value != 0);
-        if (!skip(":")) refuse("expecting ':'", "`:' expected for conditional expression", "malformed ?: operator");
+        if (!skip(":"))
+            refuse("expecting ':'", "`:' expected for conditional expression",
+                   "malformed ?: operator");
         const Number ifNot = deeper([&] { return assignment(); }, value == 0);
         return value != 0 ? ifSo : ifNot;
     }
@@ -83,17 +105,21 @@ private:
         skipBlanks();
         if (!rest_.empty())
             for (const BinaryOperator& one : binaryOperators)
-                if (one.symbol[0] == rest_[0] && rest_.starts_with(one.symbol) && (one.symbol != "**" || !shell_.dash()))
+                if (one.symbol[0] == rest_[0] && rest_.starts_with(one.symbol) &&
+                    (one.symbol != "**" || !shell_.dash()))
                     return &one;
         return nullptr;
     }
 
     Number binary(int least) {
         Number left = deeper([&] { return unary(); });
-        for (const BinaryOperator* op = nextOperator(); op && op->rank >= least; op = nextOperator()) {
+        for (const BinaryOperator* op = nextOperator(); op && op->rank >= least;
+             op = nextOperator()) {
             skip(op->symbol);
-            const bool decided = (op->symbol == "||" && left != 0) || (op->symbol == "&&" && left == 0);
-            const Number right = deeper([&] { return binary(op->rank + (op->symbol == "**" ? 0 : 1)); }, !decided);
+            const bool decided =
+                (op->symbol == "||" && left != 0) || (op->symbol == "&&" && left == 0);
+            const Number right =
+                deeper([&] { return binary(op->rank + (op->symbol == "**" ? 0 : 1)); }, !decided);
             left = apply(op->symbol, left, right);
         }
         return left;
@@ -130,7 +156,8 @@ private:
 
     Number unary() {
         skipBlanks();
-        if (const std::string_view op = rest_.substr(0, 2); (op == "++" || op == "--") && !shell_.dash()) {
+        if (const std::string_view op = rest_.substr(0, 2);
+            (op == "++" || op == "--") && !shell_.dash()) {
             const std::string_view before = rest_;
             skip(op);
             if (skipBlanks(); nameLength(rest_) > 0) {
@@ -150,7 +177,8 @@ private:
             return value;
         }
         if (nameLength(rest_) > 0) return variable();
-        if (rest_.empty() || !isDigit(rest_[0])) refuse("expecting primary", "syntax error: operand expected");
+        if (rest_.empty() || !isDigit(rest_[0]))
+            refuse("expecting primary", "syntax error: operand expected");
         return literal();
     }
 
@@ -159,7 +187,8 @@ private:
         const BinaryOperator* op = nextOperator();
         const auto value = [&] { return deeper([&] { return assignment(); }); };
         if (!op && skip("=")) return store(place, value());
-        if (op && op->rank > 2 && op->rank != 6 && op->rank != 7 && rest_.substr(op->symbol.size()).starts_with('=')) {
+        if (op && op->rank > 2 && op->rank != 6 && op->rank != 7 &&
+            rest_.substr(op->symbol.size()).starts_with('=')) {
             rest_.remove_prefix(op->symbol.size() + 1);
             const Number old = load(place);
             return store(place, apply(op->symbol, old, value()));
@@ -172,13 +201,16 @@ private:
     Number literal() {
         const auto digits = [&](Bits base) {
             Bits value = 0;
-            for (; !rest_.empty() && static_cast<Bits>(digitValue(rest_[0])) < base; rest_.remove_prefix(1))
+            for (; !rest_.empty() && static_cast<Bits>(digitValue(rest_[0])) < base;
+                 rest_.remove_prefix(1))
                 value = value * base + static_cast<Bits>(digitValue(rest_[0]));
             return value;
         };
         Bits value = skip("0x") || skip("0X") ? digits(16) : digits(rest_[0] == '0' ? 8 : 10);
-        if (!shell_.dash() && rest_.starts_with('#') && value >= 2 && value <= 36 && skip("#")) value = digits(value);
-        if (!rest_.empty() && isNamePart(rest_[0])) refuse("expecting EOF", "value too great for base");
+        if (!shell_.dash() && rest_.starts_with('#') && value >= 2 && value <= 36 && skip("#"))
+            value = digits(value);
+        if (!rest_.empty() && isNamePart(rest_[0]))
+            refuse("expecting EOF", "value too great for base");
         return static_cast<Number>(value);
     }
 
@@ -198,7 +230,9 @@ private:
             throw Failure{std::string(place.name) + ": unbound variable", 1};
         const std::string value(found.value_or(""));
         if (value.empty()) return 0;
-        if (shell_.dash() && !std::ranges::all_of(value, [](char c) { return isDigit(c) || isOneOf(c, "+- "); }) && !value.starts_with("0x"))
+        if (shell_.dash() &&
+            !std::ranges::all_of(value, [](char c) { return isDigit(c) || isOneOf(c, "+- "); }) &&
+            !value.starts_with("0x"))
             throw Failure{"Illegal number: " + value};
         return Arithmetic(shell_, value, depth_ + 1).whole();
     }
@@ -206,7 +240,8 @@ private:
     Number store(const Place& place, Number value) {
         if (!counts_) return value;
         shell_.requireWritable(place.name);
-        shell_.context.variables.set(place.name, std::to_string(value), shell_.fromFront(place.name, place.index));
+        shell_.context.variables.set(place.name, std::to_string(value),
+                                     shell_.fromFront(place.name, place.index));
         return value;
     }
 

@@ -23,7 +23,8 @@ private:
 
 } // namespace
 
-Pid Interpreter::fork(const NodeRef& node, bool tested, std::span<const Redirect> changes, bool substitutes) {
+Pid Interpreter::fork(const NodeRef& node, bool tested, std::span<const Redirect> changes,
+                      bool substitutes) {
     State child;
     child.started = true;
     Context& its = child.context = context;
@@ -44,7 +45,8 @@ Pid Interpreter::fork(const NodeRef& node, bool tested, std::span<const Redirect
     meter.spend(context.variables.count() * 4);
     const Expected<Pid> made = system.fork(startSubshell(std::move(child)), changes);
     if (made) return *made;
-    throw Failure{say("can't fork: Resource temporarily unavailable", "Cannot fork", "fork: Resource temporarily unavailable")};
+    throw Failure{say("can't fork: Resource temporarily unavailable", "Cannot fork",
+                      "fork: Resource temporarily unavailable")};
 }
 
 Pipe Interpreter::openPipe() {
@@ -56,7 +58,8 @@ Pipe Interpreter::openPipe() {
 // It closes `input` unless that is the shell's own.
 void Interpreter::startStages(const Node& node, bool tested, int input) {
     const std::span<const NodeRef> stages =
-        node.kind == Node::Kind::Pipeline ? std::span(node.children) : std::span<const NodeRef>(&top().node->children[0], 1);
+        node.kind == Node::Kind::Pipeline ? std::span(node.children)
+                                          : std::span<const NodeRef>(&top().node->children[0], 1);
     for (const NodeRef& stage : stages) {
         const Closing before(system, input);
         const Pipe pipe = &stage == &stages.back() ? Pipe{0, 1} : openPipe();
@@ -103,21 +106,23 @@ void Interpreter::reapJobs() {
             if (*status != 0 || !context.settings.pipefail) job.status = *status;
         }
     }
-    std::erase_if(state.jobs.write(), [](const Job& job) { return job.number == 0 && job.ended(); });
+    std::erase_if(state.jobs.write(),
+                  [](const Job& job) { return job.number == 0 && job.ended(); });
 }
 
 std::string Interpreter::describe(const Job& job) const {
-    std::string how = !job.ended() ? "Running"
-                      : job.status == 0 ? "Done"
+    std::string how = !job.ended()                           ? "Running"
+                      : job.status == 0                      ? "Done"
                       : job.status == statusOf(Signal::Term) ? "Terminated"
                       : job.status == statusOf(Signal::Kill) ? "Killed"
-                      : bash() ? "Exit " + std::to_string(job.status)
+                      : bash()                               ? "Exit " + std::to_string(job.status)
                                : "Done(" + std::to_string(job.status) + ')';
     how.resize(bash() ? 24 : 27, ' ');
-    const auto younger = std::ranges::count_if(*state.jobs, [&](const Job& other) { return other.number > job.number; });
+    const auto younger = std::ranges::count_if(
+        *state.jobs, [&](const Job& other) { return other.number > job.number; });
     const std::string mark = younger == 0 ? "+" : younger == 1 ? "-" : " ";
-    return '[' + std::to_string(job.number) + ']' + (dash() ? ' ' + mark + ' ' : mark + "  ") + how +
-           job.command + (bash() && !job.ended() ? " &\n" : "\n");
+    return '[' + std::to_string(job.number) + ']' + (dash() ? ' ' + mark + ' ' : mark + "  ") +
+           how + job.command + (bash() && !job.ended() ? " &\n" : "\n");
 }
 
 void Interpreter::awaitChildren() {
@@ -154,7 +159,8 @@ bool Interpreter::substitute(const Part& part) {
         keepWithin(expansion.captured.write().append(input.bytes).size(), bounds::wordBytes);
         if (input.ended) system.close(std::exchange(expansion.descriptor, -1));
     }
-    const std::optional<int> status = expansion.descriptor < 0 ? system.reap(expansion.child) : std::nullopt;
+    const std::optional<int> status =
+        expansion.descriptor < 0 ? system.reap(expansion.child) : std::nullopt;
     if (!status) {
         block();
         return false;

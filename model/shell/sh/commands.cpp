@@ -48,7 +48,8 @@ void Interpreter::advanceNode(Frame& frame, const Node& node) {
 
 void Interpreter::advanceSequence(Frame& frame, const Node& node) {
     const bool conditional = node.kind == Node::Kind::AndOr;
-    while (conditional && frame.index > 0 && (node.text[frame.index - 1] == '&') != (context.status == 0))
+    while (conditional && frame.index > 0 &&
+           (node.text[frame.index - 1] == '&') != (context.status == 0))
         if (++frame.index == node.children.size()) return pop();
     const NodeRef& child = node.children[frame.index++];
     if (frame.index == node.children.size()) return replace(child, frame.tested, frame.last);
@@ -57,7 +58,8 @@ void Interpreter::advanceSequence(Frame& frame, const Node& node) {
 
 void Interpreter::advanceIf(Frame& frame, const Node& node) {
     if (frame.phase == Phase::Tested) {
-        if (context.status == 0) return replace(node.children[frame.index + 1], frame.tested, frame.last);
+        if (context.status == 0)
+            return replace(node.children[frame.index + 1], frame.tested, frame.last);
         frame.index += 2;
     }
     frame.phase = Phase::Tested;
@@ -71,7 +73,8 @@ void Interpreter::advanceIf(Frame& frame, const Node& node) {
 void Interpreter::advanceWhile(Frame& frame, const Node& node) {
     if (frame.phase == Phase::Tested) {
         frame.phase = Phase::Ran;
-        if ((context.status == 0) == (node.kind == Node::Kind::While)) return push(node.children[1], frame.tested);
+        if ((context.status == 0) == (node.kind == Node::Kind::While))
+            return push(node.children[1], frame.tested);
         context.status = frame.status;
         return pop();
     }
@@ -115,7 +118,8 @@ void Interpreter::advanceCase(Frame& frame, const Node& node) {
             matches = Pattern(work.values[0], meter).matches(frame.words->front());
         }
         if (!matches) continue;
-        const bool ends = item.text.size() < 2 || item.text == ";;" || frame.index + 1 == node.children.size();
+        const bool ends =
+            item.text.size() < 2 || item.text == ";;" || frame.index + 1 == node.children.size();
         if (ends && item.children.empty()) break;
         if (ends) return replace(item.children[0], frame.tested, frame.last);
         frame.phase = item.text == ";&" ? Phase::Ran : Phase::Test;
@@ -131,7 +135,10 @@ void Interpreter::advanceCondition(const Node& node) {
     const std::string& op = node.text;
     const bool compares = op == "=" || op == "==" || op == "!=";
     for (; work.index < node.words.size(); ++work.index) {
-        const As as = work.index == 0 ? As::String : compares ? As::Pattern : op == "=~" ? As::Regex : As::String;
+        const As as = work.index == 0 ? As::String
+                      : compares      ? As::Pattern
+                      : op == "=~"    ? As::Regex
+                                      : As::String;
         if (!expand(node.words[work.index], as, work.values)) return;
     }
     Words& operands = work.values;

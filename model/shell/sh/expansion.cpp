@@ -33,11 +33,14 @@ bool Interpreter::expandParts(const Word& word) {
     Expansion& expansion = work.expansion;
     for (; expansion.at < word.parts.size(); ++expansion.at) {
         const Part& part = word.parts[expansion.at];
-        const Expansion::Open here{.part = expansion.at, .from = expansion.bytes.size(), .subscript = expansion.subscript};
+        const Expansion::Open here{
+            .part = expansion.at, .from = expansion.bytes.size(), .subscript = expansion.subscript};
         meter.spend(bounds::bytesPerItem);
         switch (part.kind) {
         case Kind::Literal:
-            emit(part.text, part.quoted ? Expansion::Quoted : expansion.open.empty() ? Expansion::Bare : Expansion::Expanded);
+            emit(part.text, part.quoted              ? Expansion::Quoted
+                            : expansion.open.empty() ? Expansion::Bare
+                                                     : Expansion::Expanded);
             break;
         case Kind::Tilde: emit(homeOf(part.text), Expansion::Quoted); break;
         case Kind::Break: emit(" ", Expansion::Break); break;
@@ -81,7 +84,9 @@ void Interpreter::emit(std::string_view bytes, Expansion::Mark mark) {
 
 std::string Interpreter::collect(std::size_t from, std::size_t to, As as) const {
     const Expansion& expansion = work.expansion;
-    const std::string_view special = as == As::Pattern ? "\\*?[]!^-#%" : as == As::Regex ? "\\*?[]^$.+(){}|" : "";
+    const std::string_view special = as == As::Pattern ? "\\*?[]!^-#%"
+                                     : as == As::Regex ? "\\*?[]^$.+(){}|"
+                                                       : "";
     std::string made;
     made.reserve(to - from);
     for (std::size_t at = from; at < to; ++at) {
@@ -135,7 +140,8 @@ void Interpreter::addField(std::string field, Words& into) {
 }
 
 std::string Interpreter::homeOf(const std::string& user) {
-    if (const auto home = context.variables.value("HOME"); home && user.empty()) return std::string(*home);
+    if (const auto home = context.variables.value("HOME"); home && user.empty())
+        return std::string(*home);
     const std::string found = user.empty() && !bash() ? "" : accountOf(system, user).home;
     return found.empty() ? '~' + user : found;
 }

@@ -14,7 +14,8 @@ constexpr std::size_t workOfParsing = 8; // It is counted for each byte.
 
 void Interpreter::start(std::optional<Dialect> dialect) {
     const Words& args = system.args();
-    context.dialect = dialect.value_or(system.userland() == Userland::Gnu ? Dialect::Dash : Dialect::Ash);
+    context.dialect =
+        dialect.value_or(system.userland() == Userland::Gnu ? Dialect::Dash : Dialect::Ash);
     context.name = args[0];
     context.pid = system.pid();
     context.startedAt = system.now();
@@ -26,7 +27,8 @@ void Interpreter::start(std::optional<Dialect> dialect) {
     settings.expandAliases = !bash() || settings.interactive;
     setFirstVariables();
     if (settings.fromArgument) {
-        if (at == args.size()) throw Failure{bash() ? "-c: option requires an argument" : "-c requires an argument"};
+        if (at == args.size())
+            throw Failure{bash() ? "-c: option requires an argument" : "-c requires an argument"};
         read(Source::Of::Argument, args[at++], ash() ? 0 : 1);
         if (at < args.size()) context.name = args[at++];
     } else if (settings.fromStdin) {
@@ -50,7 +52,9 @@ void Interpreter::setFirstVariables() {
         variables.setMark(name, &Variable::exported);
     };
     if (!dash())
-        publish("SHLVL", std::to_string(integerIn(variables.value("SHLVL").value_or("")).value_or(0) % 1000 + 1));
+        publish("SHLVL",
+                std::to_string(integerIn(variables.value("SHLVL").value_or("")).value_or(0) % 1000 +
+                               1));
     const std::string_view inherited = variables.value("PWD").value_or("");
     if (!inherited.starts_with('/') || system.files().plainPath(inherited) != system.workingDir())
         publish("PWD", system.workingDir());
@@ -78,11 +82,13 @@ void Interpreter::read(Source::Of of, std::string script, int line) {
     push(nullptr, !state.stack.empty() && top().tested);
     top().status = context.status;
     hold(script.size() * bounds::bytesPerItem / 4);
-    top().source.write() = {.of = of, .script = sim::Cow<std::string>(std::move(script)), .line = line};
+    top().source.write() = {
+        .of = of, .script = sim::Cow<std::string>(std::move(script)), .line = line};
 }
 
 void Interpreter::becomeCaller(std::optional<Words> arguments) {
-    top().caller = {context.positional, context.function, context.file, context.loops, arguments.has_value()};
+    top().caller = {context.positional, context.function, context.file, context.loops,
+                    arguments.has_value()};
     ++context.returnable;
     if (!arguments) return;
     context.positional = sim::Cow<Words>(std::move(*arguments));
@@ -96,14 +102,16 @@ void Interpreter::advanceSource() {
         source.script.write().erase(0, source.offset);
         source.offset = 0;
     }
-    if (!source.ended && (source.incomplete || source.script->empty()) && !fetchLine(source)) return;
+    if (!source.ended && (source.incomplete || source.script->empty()) && !fetchLine(source))
+        return;
     const auto rest = [&] { return std::string_view(*source.script).substr(source.offset); };
     if (rest().empty()) return endSource();
 
-    Parser parser(rest(), source.line, context.dialect, context.settings.expandAliases ? *context.aliases : none, [&] {
-        if (!source.ended && !fetchLine(source)) throw LineAwaited{};
-        return rest();
-    });
+    Parser parser(rest(), source.line, context.dialect,
+                  context.settings.expandAliases ? *context.aliases : none, [&] {
+                      if (!source.ended && !fetchLine(source)) throw LineAwaited{};
+                      return rest();
+                  });
     NodeRef command;
     try {
         source.incomplete = false;
@@ -116,9 +124,13 @@ void Interpreter::advanceSource() {
         meter.spend(parser.consumed() * workOfParsing);
         if (!bash() || context.settings.interactive) throw;
         // Bash goes on behind an `eval` or a sourced file that it cannot read.
-        system.err(where({}).insert(context.file.empty() ? context.name.size() : context.file.size(),
-                                    source.of == Source::Of::Argument ? ": -c" : source.of == Source::Of::Eval ? ": eval" : "")
-                       .append(failure.message) + '\n');
+        system.err(where({})
+                       .insert(context.file.empty() ? context.name.size() : context.file.size(),
+                               source.of == Source::Of::Argument ? ": -c"
+                               : source.of == Source::Of::Eval   ? ": eval"
+                                                                 : "")
+                       .append(failure.message) +
+                   '\n');
         context.status = failure.status;
         return pop();
     }
@@ -128,19 +140,21 @@ void Interpreter::advanceSource() {
     source.line = parser.line();
     if (!command || (context.settings.noexec && !context.settings.interactive)) return;
     top().phase = Phase::Ran;
-    const bool last = source.of == Source::Of::Argument &&
-                      (parser.metEnd() || (bash() && rest().empty()));
+    const bool last =
+        source.of == Source::Of::Argument && (parser.metEnd() || (bash() && rest().empty()));
     push(std::move(command), top().tested, last);
 }
 
 void Interpreter::endSource() {
     const Source::Of of = top().source->of;
-    const bool exits = of == Source::Of::Trap && top().source->trap == errorTrap && context.settings.errexit;
+    const bool exits =
+        of == Source::Of::Trap && top().source->trap == errorTrap && context.settings.errexit;
     if (of == Source::Of::Trap)
         context.status = top().status;
     else if (top().phase == Phase::Start)
         context.status = 0;
-    if (of == Source::Of::Stdin && context.settings.interactive) system.err(bash() ? "exit\n" : "\n");
+    if (of == Source::Of::Stdin && context.settings.interactive)
+        system.err(bash() ? "exit\n" : "\n");
     pop();
     if (exits) exit(context.status);
 }
@@ -164,7 +178,8 @@ std::string Interpreter::prompt(bool continued) {
     std::string made;
     for (const Job& job : *state.jobs)
         if (!continued && job.number > 0 && job.ended()) made += describe(job);
-    if (!made.empty()) std::erase_if(state.jobs.write(), [](const Job& job) { return job.ended(); });
+    if (!made.empty())
+        std::erase_if(state.jobs.write(), [](const Job& job) { return job.ended(); });
 
     std::string shape(context.variables.value(continued ? "PS2" : "PS1").value_or(""));
     const std::string_view home = context.variables.value("HOME").value_or("");

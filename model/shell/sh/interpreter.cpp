@@ -27,13 +27,15 @@ public:
         const bool trapped = trap != state_.context.traps->end();
         const bool interactive = state_.context.settings.interactive;
         // Bash runs its EXIT trap also when a signal ends it. Process 1 would then end, too.
-        const bool cleansUp = state_.context.dialect == Dialect::Bash && !interactive &&
-                              state_.context.traps->contains(exitTrap) &&
-                              (signal == Signal::Term || signal == Signal::Int || signal == Signal::Hup);
+        const bool cleansUp =
+            state_.context.dialect == Dialect::Bash && !interactive &&
+            state_.context.traps->contains(exitTrap) &&
+            (signal == Signal::Term || signal == Signal::Int || signal == Signal::Hup);
         if (trapped ? !trap->second.empty() : cleansUp || (interactive && signal == Signal::Int))
             state_.pendingSignals |= std::uint64_t{1} << ((number - 1) & 63);
         return trapped || cleansUp ||
-               (interactive && (signal == Signal::Int || signal == Signal::Term || signal == Signal::Quit));
+               (interactive &&
+                (signal == Signal::Int || signal == Signal::Term || signal == Signal::Quit));
     }
 
 private:
@@ -71,20 +73,23 @@ Next Interpreter::step(std::optional<Dialect> dialect) {
             system.charge(stepsOfException);
             context.status = system.unknown(unknown.what);
             resetWork();
-            if (!state.stack.empty() && top().source->of == Source::Of::Stdin && context.settings.interactive)
+            if (!state.stack.empty() && top().source->of == Source::Of::Stdin &&
+                context.settings.interactive)
                 dropLine(context.status);
             else if (!state.stack.empty())
                 pop();
             endStep();
         }
     }
-    system.charge(advances / advancesForOneStep + static_cast<std::int64_t>(meter.spent) / limits::bytesPerStep);
+    system.charge(advances / advancesForOneStep +
+                  static_cast<std::int64_t>(meter.spent) / limits::bytesPerStep);
     return next_.value_or(Next::go());
 }
 
 void Interpreter::advance() {
     if (const std::optional<int> number = pendingSignal();
-        number && (!work.blocked || (bash() && !context.settings.interactive && !context.traps->contains(*number))))
+        number && (!work.blocked ||
+                   (bash() && !context.settings.interactive && !context.traps->contains(*number))))
         return handleSignal(*number);
     work.blocked = false;
     if (!state.stack.empty()) return top().node ? advanceNode(top(), *top().node) : advanceSource();
@@ -140,7 +145,8 @@ void Interpreter::conclude() {
     const auto handlesError = [](const Frame& frame) {
         return frame.source->of == Source::Of::Trap && frame.source->trap == errorTrap;
     };
-    if (context.traps->contains(errorTrap) && (context.function.empty() || context.settings.errtrace) &&
+    if (context.traps->contains(errorTrap) &&
+        (context.function.empty() || context.settings.errtrace) &&
         std::ranges::none_of(state.stack, handlesError))
         runTrap(errorTrap);
     else if (context.settings.errexit)
@@ -158,7 +164,8 @@ void Interpreter::resetWork() {
     work.passed.clear();
     work.substituted.reset();
     work.deadline.reset();
-    if (Expansion& left = work.expansion; left.at > 0 || left.child != 0 || left.braced.identity() || !left.bytes.empty()) {
+    if (Expansion& left = work.expansion;
+        left.at > 0 || left.child != 0 || left.braced.identity() || !left.bytes.empty()) {
         system.close(left.descriptor);
         if (left.child != 0) work.children.push_back(left.child);
         left = {};
@@ -178,7 +185,9 @@ void Interpreter::dropLine(int status) {
     resetWork();
     while (state.stack.size() > 1) pop();
     Source& source = top().source.write();
-    source = {.of = Source::Of::Stdin, .line = source.line, .ended = source.ended && !system.isTerminal(0)};
+    source = {.of = Source::Of::Stdin,
+              .line = source.line,
+              .ended = source.ended && !system.isTerminal(0)};
     context.status = status;
 }
 
@@ -226,7 +235,8 @@ int Interpreter::statusBeforeTrap() const {
 
 bool Interpreter::mayBeReplaced() {
     return top().last && work.passed.empty() &&
-           std::ranges::all_of(*context.traps, [](const auto& trap) { return trap.second.empty(); }) &&
+           std::ranges::all_of(*context.traps,
+                               [](const auto& trap) { return trap.second.empty(); }) &&
            context.traps->upper_bound(exitTrap) == context.traps->end();
 }
 
@@ -236,7 +246,10 @@ std::string Interpreter::where(std::string_view builtin) const {
     const std::string of = builtin.empty() ? "" : std::string(builtin) + ": ";
     if (dash()) return (context.name + ": ").append(line).append(of);
     if (bash() && typed) return "bash: " + of;
-    if (bash()) return ((context.file.empty() ? context.name : context.file) + ": line ").append(line).append(of);
+    if (bash())
+        return ((context.file.empty() ? context.name : context.file) + ": line ")
+            .append(line)
+            .append(of);
     const std::string_view command = builtin.empty() ? context.file.view() : builtin;
     std::string head = context.name + ": ";
     if (!command.empty() && context.name != command) head.append(command).append(": ");

@@ -15,7 +15,8 @@ struct Builtin;
 
 class Interpreter {
 public:
-    Interpreter(State& its, System& calls) : state(its), context(its.context), work(its.work), system(calls) {}
+    Interpreter(State& its, System& calls)
+        : state(its), context(its.context), work(its.work), system(calls) {}
 
     // --- interpreter.cpp
     Next step(std::optional<Dialect> dialect);
@@ -51,7 +52,8 @@ public:
 
     // --- parameters.cpp
     std::optional<std::string_view> lookUp(std::string_view name, std::int64_t index = 0);
-    void assign(std::string_view name, std::string_view value, std::int64_t index = 0, bool appends = false);
+    void assign(std::string_view name, std::string_view value, std::int64_t index = 0,
+                bool appends = false);
     void requireWritable(std::string_view name) const;
     std::int64_t fromFront(std::string_view name, std::int64_t index) const;
     std::string_view separators() const { return context.variables.value("IFS").value_or(" \t\n"); }
@@ -115,7 +117,8 @@ private:
     void trace();
 
     // --- children.cpp
-    Pid fork(const NodeRef& node, bool tested, std::span<const Redirect> changes, bool substitutes = false);
+    Pid fork(const NodeRef& node, bool tested, std::span<const Redirect> changes,
+             bool substitutes = false);
     Pipe openPipe();
     void startStages(const Node& node, bool tested, int input);
     void startJob(const Node& node);

@@ -8,20 +8,26 @@ namespace {
 using Op = Part::Op;
 
 // Returns the first place and the length of ${...:offset:length} in something of that size.
-std::pair<std::size_t, std::size_t> sliceOf(std::size_t size, std::int64_t offset, std::optional<std::int64_t> length) {
+std::pair<std::size_t, std::size_t> sliceOf(std::size_t size, std::int64_t offset,
+                                            std::optional<std::int64_t> length) {
     const auto whole = static_cast<std::int64_t>(size);
     if (offset < 0) offset += whole;
     if (offset < 0 || offset > whole) return {0, 0};
-    const std::int64_t end = !length ? whole : *length < 0 ? whole + *length : offset + std::min(*length, whole - offset);
+    const std::int64_t end = !length       ? whole
+                             : *length < 0 ? whole + *length
+                                           : offset + std::min(*length, whole - offset);
     return {offset, end < offset ? 0 : end - offset};
 }
 
-std::string replaced(std::string_view value, std::string_view shape, std::string_view by, bool all, bool anchors, Meter& meter) {
-    const char anchor = anchors && !all && !shape.empty() && isOneOf(shape[0], "#%") ? shape[0] : '\0';
+std::string replaced(std::string_view value, std::string_view shape, std::string_view by, bool all,
+                     bool anchors, Meter& meter) {
+    const char anchor =
+        anchors && !all && !shape.empty() && isOneOf(shape[0], "#%") ? shape[0] : '\0';
     if (shape.empty()) return std::string(value);
     const Pattern pattern(shape.substr(anchor ? 1 : 0), meter);
     if (anchor || value.empty()) {
-        const auto length = pattern.lengthAt(anchor == '%' ? Pattern::End::Back : Pattern::End::Front, value, true);
+        const auto length =
+            pattern.lengthAt(anchor == '%' ? Pattern::End::Back : Pattern::End::Front, value, true);
         if (!length) return std::string(value);
         return anchor == '%' ? std::string(value.substr(0, value.size() - *length)).append(by)
                              : std::string(by).append(value.substr(*length));
@@ -48,7 +54,9 @@ void changeCase(std::string& value, const Part& part, const std::string& shape, 
 } // namespace
 
 std::optional<std::string_view> Interpreter::lookUp(std::string_view name, std::int64_t index) {
-    const auto number = [&](std::int64_t value) { return std::string_view(computed_ = std::to_string(value)); };
+    const auto number = [&](std::int64_t value) {
+        return std::string_view(computed_ = std::to_string(value));
+    };
     if (isDigit(name[0])) {
         const auto place = static_cast<std::size_t>(integerIn(name).value_or(INT32_MAX));
         if (place == 0) return context.name;
@@ -65,7 +73,8 @@ std::optional<std::string_view> Interpreter::lookUp(std::string_view name, std::
     }
     if (name[0] <= '_' && !dash()) {
         constexpr std::uint64_t randomRange = 32768;
-        if (name == "RANDOM") return number(static_cast<std::int64_t>(system.random() % randomRange));
+        if (name == "RANDOM")
+            return number(static_cast<std::int64_t>(system.random() % randomRange));
         if (name == "LINENO") return number(context.line);
         if (name == "EPOCHSECONDS") return number(sim::unixSeconds(system.date()));
         if (name == "FUNCNAME" && !context.function.empty()) return context.function;
@@ -87,26 +96,31 @@ std::optional<std::string_view> Interpreter::lookUp(std::string_view name, std::
 
 std::int64_t Interpreter::fromFront(std::string_view name, std::int64_t index) const {
     if (index < 0) index += context.variables.endIndex(name);
-    if (index < 0 || index > INT32_MAX) throw Failure{std::string(name) + ": bad array subscript", 1};
+    if (index < 0 || index > INT32_MAX)
+        throw Failure{std::string(name) + ": bad array subscript", 1};
     return index;
 }
 
 void Interpreter::requireWritable(std::string_view name) const {
     if (context.variables.has(name, &Variable::readOnly))
-        throw Failure{std::string(name) + (bash() ? ": readonly variable" : ": is read only"), bash() ? 1 : 2};
+        throw Failure{std::string(name) + (bash() ? ": readonly variable" : ": is read only"),
+                      bash() ? 1 : 2};
 }
 
-void Interpreter::assign(std::string_view name, std::string_view value, std::int64_t index, bool appends) {
+void Interpreter::assign(std::string_view name, std::string_view value, std::int64_t index,
+                         bool appends) {
     Variables& variables = context.variables;
     requireWritable(name);
     std::string made;
     if (appends) made = variables.value(name, index).value_or("");
     if (bash() && variables.has(name, &Variable::integer))
-        value = made = std::to_string(evaluate(made.append("+(").append(value.empty() ? "0" : value) + ')'));
+        value = made =
+            std::to_string(evaluate(made.append("+(").append(value.empty() ? "0" : value) + ')'));
     else if (appends)
         value = made.append(value);
     if (name == "OPTIND") context.optionOffset = 0;
-    if (name == "SECONDS") context.startedAt = system.now() - sim::seconds(integerIn(value).value_or(0));
+    if (name == "SECONDS")
+        context.startedAt = system.now() - sim::seconds(integerIn(value).value_or(0));
     meter.spend(value.size() + bounds::bytesPerItem);
     variables.set(name, value, index);
     if (context.settings.allexport) variables.setMark(name, &Variable::exported);
@@ -114,12 +128,15 @@ void Interpreter::assign(std::string_view name, std::string_view value, std::int
 
 void Interpreter::refuseUnset(const std::string& name) const {
     if (!bash()) throw Failure{name + ": parameter not set"};
-    throw Failure{(isDigit(name[0]) ? "$" : "") + name + ": unbound variable", context.settings.fromArgument && system.pid() == context.pid ? 127 : 1};
+    throw Failure{(isDigit(name[0]) ? "$" : "") + name + ": unbound variable",
+                  context.settings.fromArgument && system.pid() == context.pid ? 127 : 1};
 }
 
 std::string Interpreter::nameOf(const Part& part) {
     if (!part.indirect) return part.text;
-    std::string name(lookUp(part.text, part.index == Part::Index::One ? work.expansion.subscript : 0).value_or(""));
+    std::string name(
+        lookUp(part.text, part.index == Part::Index::One ? work.expansion.subscript : 0)
+            .value_or(""));
     if (name.ends_with(']')) throw Unknown{"${!name} of an array"};
     if (!isName(name) && !isNumber(name) && (name.size() != 1 || !isOneOf(name[0], "@*#?-$!")))
         throw Failure{part.text + ": invalid indirect expansion", 1};
@@ -138,7 +155,9 @@ std::optional<Words> Interpreter::listOf(const Part& part, const std::string& na
         if (values.empty()) values.push_back(std::to_string(context.status));
     } else {
         for (const std::int64_t index : context.variables.indices(name))
-            values.push_back(part.op == Op::Keys ? std::to_string(index) : std::string(*context.variables.value(name, index)));
+            values.push_back(part.op == Op::Keys
+                                 ? std::to_string(index)
+                                 : std::string(*context.variables.value(name, index)));
     }
     for (const std::string& value : values) meter.spend(value.size() + 4);
     return values;
@@ -150,7 +169,8 @@ void Interpreter::emitList(const Words& values, const Part& part) {
     if (joined && part.quoted) emitValue({}, part);
     for (const std::string& value : values) {
         if (&value != values.data())
-            emit(glue.empty() && !(joined && part.quoted) ? " " : glue, joined && part.quoted ? Expansion::Quoted : Expansion::Break);
+            emit(glue.empty() && !(joined && part.quoted) ? " " : glue,
+                 joined && part.quoted ? Expansion::Quoted : Expansion::Break);
         emitValue(value, part);
     }
 }
@@ -160,11 +180,15 @@ bool Interpreter::openParameter(const Part& part) {
     if (part.op >= Op::Slice) return true;
     const std::string name = nameOf(part);
     const std::optional<Words> list = listOf(part, name);
-    const auto value = list ? std::nullopt : lookUp(name, part.index == Part::Index::One ? work.expansion.subscript : 0);
+    const auto value =
+        list ? std::nullopt
+             : lookUp(name, part.index == Part::Index::One ? work.expansion.subscript : 0);
     if (part.op >= Op::Default) {
-        const bool empty = list ? list->empty() || (list->size() == 1 && list->front().empty()) : !value || value->empty();
+        const bool empty = list ? list->empty() || (list->size() == 1 && list->front().empty())
+                                : !value || value->empty();
         const bool missing = part.colon ? empty : list ? empty && list->empty() && bash() : !value;
-        if (part.quoted && !(list && bash() && missing == (part.op == Op::Alternative))) emitValue({}, part);
+        if (part.quoted && !(list && bash() && missing == (part.op == Op::Alternative)))
+            emitValue({}, part);
         if (missing != (part.op == Op::Alternative)) return true;
         if (missing) return false;
     }
@@ -186,19 +210,26 @@ void Interpreter::closeParameter(const Part& part, const Expansion::Open& open) 
     if (part.op == Op::Default || part.op == Op::Alternative) return;
     Expansion& expansion = work.expansion;
     const std::size_t end = expansion.bytes.size(), middle = std::min(open.second, end);
-    const std::string first = collect(open.from, middle, part.op > Op::Slice ? As::Pattern : As::String);
+    const std::string first =
+        collect(open.from, middle, part.op > Op::Slice ? As::Pattern : As::String);
     const std::string second = collect(middle, end, As::String);
     expansion.bytes.resize(open.from);
     expansion.marks.resize(open.from);
-    if (part.kind == Part::Kind::Arithmetic) return emitValue(std::to_string(evaluate(first)), part);
+    if (part.kind == Part::Kind::Arithmetic)
+        return emitValue(std::to_string(evaluate(first)), part);
     expansion.subscript = part.kind == Part::Kind::Subscript ? evaluate(first) : open.subscript;
     if (part.kind == Part::Kind::Subscript) return;
 
     const std::string name = nameOf(part);
     const std::int64_t index = part.index == Part::Index::One ? open.subscript : 0;
     if (part.op == Op::Require) {
-        const char* usual = !part.colon ? "parameter not set" : bash() ? "parameter null or not set" : "parameter not set or null";
-        throw Failure{name + ": " + (part.span > 1 ? first : usual), !bash() ? 2 : context.settings.fromArgument && system.pid() == context.pid ? 127 : 1};
+        const char* usual = !part.colon ? "parameter not set"
+                            : bash()    ? "parameter null or not set"
+                                        : "parameter not set or null";
+        throw Failure{name + ": " + (part.span > 1 ? first : usual),
+                      !bash()                                                        ? 2
+                      : context.settings.fromArgument && system.pid() == context.pid ? 127
+                                                                                     : 1};
     }
     if (part.op == Op::Assign) {
         if (!isName(name)) throw Failure{name + ": bad variable name"};
@@ -216,9 +247,12 @@ void Interpreter::closeParameter(const Part& part, const Expansion::Open& open) 
     }
     if (part.op == Op::Slice) {
         const std::int64_t offset = evaluate(first);
-        const auto length = open.second == std::string::npos ? std::nullopt : std::optional(evaluate(second));
-        if (many && part.index == Part::Index::None) values->insert(values->begin(), context.name.str());
-        const auto [from, count] = sliceOf(many ? values->size() : values->front().size(), offset, length);
+        const auto length =
+            open.second == std::string::npos ? std::nullopt : std::optional(evaluate(second));
+        if (many && part.index == Part::Index::None)
+            values->insert(values->begin(), context.name.str());
+        const auto [from, count] =
+            sliceOf(many ? values->size() : values->front().size(), offset, length);
         if (!many) return emitValue(std::string_view(values->front()).substr(from, count), part);
         values->erase(values->begin(), values->begin() + static_cast<std::ptrdiff_t>(from));
         values->resize(count);
@@ -232,7 +266,8 @@ void Interpreter::closeParameter(const Part& part, const Expansion::Open& open) 
             changeCase(value, part, first, meter);
         } else {
             const auto side = part.op == Op::Prefix ? Pattern::End::Front : Pattern::End::Back;
-            const std::size_t length = Pattern(first, meter).lengthAt(side, value, part.doubled).value_or(0);
+            const std::size_t length =
+                Pattern(first, meter).lengthAt(side, value, part.doubled).value_or(0);
             value.erase(part.op == Op::Prefix ? 0 : value.size() - length, length);
         }
     }

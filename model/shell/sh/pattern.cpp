@@ -15,10 +15,18 @@ void addRange(ByteSet& set, char from, char to) {
 // Returns the length of the [:class:] with which the text begins, or 0.
 std::size_t addClass(ByteSet& set, std::string_view from) {
     static constexpr std::array<std::pair<std::string_view, std::string_view>, 12> classes{
-        {{"[:alnum:]", "09AZaz"}, {"[:alpha:]", "AZaz"}, {"[:blank:]", "  \t\t"},
-         {"[:cntrl:]", "\1\37\177\177"}, {"[:digit:]", "09"}, {"[:graph:]", "!~"},
-         {"[:lower:]", "az"}, {"[:print:]", " ~"}, {"[:punct:]", "!/:@[`{~"},
-         {"[:space:]", "  \t\r"}, {"[:upper:]", "AZ"}, {"[:xdigit:]", "09AFaf"}}};
+        {{"[:alnum:]", "09AZaz"},
+         {"[:alpha:]", "AZaz"},
+         {"[:blank:]", "  \t\t"},
+         {"[:cntrl:]", "\1\37\177\177"},
+         {"[:digit:]", "09"},
+         {"[:graph:]", "!~"},
+         {"[:lower:]", "az"},
+         {"[:print:]", " ~"},
+         {"[:punct:]", "!/:@[`{~"},
+         {"[:space:]", "  \t\r"},
+         {"[:upper:]", "AZ"},
+         {"[:xdigit:]", "09AFaf"}}};
     for (const auto& [name, ranges] : classes) {
         if (!from.starts_with(name)) continue;
         for (std::size_t i = 0; i < ranges.size(); i += 2) addRange(set, ranges[i], ranges[i + 1]);
@@ -63,7 +71,8 @@ Pattern::Pattern(std::string_view pattern, Meter& meter) : meter_(meter) {
         std::size_t next = at + 1;
         if (pattern[at] == '*' || pattern[at] == '?') {
             item = {ByteSet().set(), pattern[at] == '*'};
-        } else if (const auto set = pattern[at] == '[' ? takeSet(pattern, next, meter) : std::nullopt) {
+        } else if (const auto set =
+                       pattern[at] == '[' ? takeSet(pattern, next, meter) : std::nullopt) {
             item.bytes = *set;
         } else {
             item.bytes.set(static_cast<unsigned char>(takeByte(pattern, at)));
@@ -74,7 +83,8 @@ Pattern::Pattern(std::string_view pattern, Meter& meter) : meter_(meter) {
     }
 }
 
-std::optional<std::size_t> Pattern::lengthAt(End end, std::string_view subject, bool longest) const {
+std::optional<std::size_t> Pattern::lengthAt(End end, std::string_view subject,
+                                             bool longest) const {
     const std::size_t count = items_.size();
     const auto item = [&](std::size_t i) -> const Item& {
         return items_[end == End::Front ? i : count - 1 - i];
@@ -89,7 +99,8 @@ std::optional<std::size_t> Pattern::lengthAt(End end, std::string_view subject, 
             if (reached_[i] && item(i).repeats) reached_[i + 1] = 1;
         if (reached_[count]) found = length;
         if (length == subject.size() || (found && !longest)) return found;
-        const auto c = static_cast<unsigned char>(subject[end == End::Front ? length : subject.size() - 1 - length]);
+        const auto c = static_cast<unsigned char>(
+            subject[end == End::Front ? length : subject.size() - 1 - length]);
         bool any = false;
         reached_[count] = 0;
         for (std::size_t i = count; i-- > 0;) {
@@ -101,7 +112,8 @@ std::optional<std::size_t> Pattern::lengthAt(End end, std::string_view subject, 
     }
 }
 
-Words pathsMatching(std::string_view pattern, const FileSystem& files, bool withDots, Meter& meter) {
+Words pathsMatching(std::string_view pattern, const FileSystem& files, bool withDots,
+                    Meter& meter) {
     constexpr std::size_t workOfLookUp = 256;
     Words paths{""};
     bool wild = false;

@@ -12,7 +12,8 @@ constexpr int firstOfTheShell = 10; // The shell keeps its own descriptors from 
 } // namespace
 
 void Interpreter::advanceSimple(Frame& frame, const Node& node) {
-    if (frame.phase == Phase::Builtin) return runBuiltin(*findBuiltin(work.fields[0], context.dialect));
+    if (frame.phase == Phase::Builtin)
+        return runBuiltin(*findBuiltin(work.fields[0], context.dialect));
     if (frame.phase == Phase::Start) {
         if (!expandWords(node)) return;
         frame.phase = Phase::Redirect;
@@ -45,16 +46,19 @@ bool Interpreter::redirect(Frame& frame, const Node& node) {
     for (; work.index < node.redirections.size(); ++work.index) {
         const Redirection& one = node.redirections[work.index];
         const bool splits = bash() && one.kind != Redirection::Kind::Text;
-        if (!expand(one.document ? one.document->body : one.target, splits ? As::Fields : As::String, work.values))
+        if (!expand(one.document ? one.document->body : one.target,
+                    splits ? As::Fields : As::String, work.values))
             return false;
         try {
             if (work.values.size() != 1) throw Failure{"ambiguous redirect"};
             applyRedirection(frame, one, std::move(work.values[0]));
             work.values.clear();
         } catch (const Failure& failure) {
-            const Builtin* builtin = work.fields.empty() ? nullptr : findBuiltin(work.fields[0], context.dialect);
+            const Builtin* builtin =
+                work.fields.empty() ? nullptr : findBuiltin(work.fields[0], context.dialect);
             context.status = dash() ? 2 : 1;
-            if (builtin && builtin->special && !bash()) throw Failure{failure.message, context.status};
+            if (builtin && builtin->special && !bash())
+                throw Failure{failure.message, context.status};
             complain(failure.message);
             frame.phase = Phase::Finish;
             return false;
@@ -64,13 +68,15 @@ bool Interpreter::redirect(Frame& frame, const Node& node) {
     return true;
 }
 
-void Interpreter::applyRedirection(Frame& frame, const Redirection& redirection, std::string target) {
+void Interpreter::applyRedirection(Frame& frame, const Redirection& redirection,
+                                   std::string target) {
     using Kind = Redirection::Kind;
     const int descriptor = redirection.descriptor;
     const bool duplicates = redirection.kind == Kind::Duplicate;
     if (descriptor >= firstOfTheShell || (duplicates && isNumber(target) && target.size() > 1))
         throw Unknown{"descriptors above 9"};
-    if (target.starts_with("/dev/tcp/") && bash() && redirection.kind != Kind::Text) throw Unknown{"/dev/tcp"};
+    if (target.starts_with("/dev/tcp/") && bash() && redirection.kind != Kind::Text)
+        throw Unknown{"/dev/tcp"};
     if (duplicates && (target == "-" || isNumber(target)))
         return change(frame, {descriptor, target == "-" ? -1 : target[0] - '0'});
     if (duplicates && (dash() || descriptor != 1))
@@ -81,15 +87,22 @@ void Interpreter::applyRedirection(Frame& frame, const Redirection& redirection,
     const bool protects = context.settings.noclobber && redirection.kind == Kind::Write;
     const Expected<Stat> old = protects ? system.files().stat(target) : Errno::NoEntry;
     const Expected<int> opened =
-        redirection.kind == Kind::Text        ? system.openText(std::exchange(target, {}))
-        : old && old->type == FileType::Regular ? Errno::Exists
-        : system.open(target, reads ? OpenMode::Read : redirection.kind == Kind::Append ? OpenMode::Append : OpenMode::Truncate);
+        redirection.kind == Kind::Text ? system.openText(std::exchange(target, {}))
+        : old && old->type == FileType::Regular
+            ? Errno::Exists
+            : system.open(target, reads                              ? OpenMode::Read
+                                  : redirection.kind == Kind::Append ? OpenMode::Append
+                                                                     : OpenMode::Truncate);
     if (!opened) {
         std::string why(text(opened.error));
-        if (bash()) throw Failure{target + ": " + (opened.error == Errno::Exists ? "cannot overwrite existing file" : why)};
+        if (bash())
+            throw Failure{target + ": " +
+                          (opened.error == Errno::Exists ? "cannot overwrite existing file" : why)};
         if (opened.error == Errno::NoEntry || opened.error == Errno::NotDirectory)
-            why = reads ? say("no such file", "No such file", "") : say("nonexistent directory", "Directory nonexistent", "");
-        throw Failure{std::string(ash() ? "can't " : "cannot ") + (reads ? "open " : "create ") + target + ": " + why};
+            why = reads ? say("no such file", "No such file", "")
+                        : say("nonexistent directory", "Directory nonexistent", "");
+        throw Failure{std::string(ash() ? "can't " : "cannot ") + (reads ? "open " : "create ") +
+                      target + ": " + why};
     }
     frame.undo.push_back({*opened, -1}); // It must not stay open if the change fails.
     change(frame, {descriptor, *opened});
@@ -115,14 +128,16 @@ void Interpreter::keepRedirections() {
 bool Interpreter::assignAll(Frame& frame, const Node& node) {
     using Form = Assignment::Form;
     if (node.assignments.empty()) return true;
-    const Builtin* builtin = work.fields.empty() ? nullptr : findBuiltin(work.fields[0], context.dialect);
+    const Builtin* builtin =
+        work.fields.empty() ? nullptr : findBuiltin(work.fields[0], context.dialect);
     const bool execs = builtin && builtin->name == "exec" && work.fields.size() > 1;
     const bool stays = work.fields.empty() || (builtin && builtin->special && !bash() && !execs);
     Variables& variables = context.variables;
     for (; work.index < node.assignments.size(); ++work.index) {
         const Assignment& one = node.assignments[work.index];
         for (; work.valueIndex < one.words.size(); ++work.valueIndex)
-            if (!expand(one.words[work.valueIndex], one.form == Form::Array ? As::Fields : As::String, work.values))
+            if (!expand(one.words[work.valueIndex],
+                        one.form == Form::Array ? As::Fields : As::String, work.values))
                 return false;
         requireWritable(one.name);
         if (!stays) {
@@ -135,10 +150,13 @@ bool Interpreter::assignAll(Frame& frame, const Node& node) {
             std::int64_t index = variables.endIndex(one.name);
             for (const std::string& value : work.values) assign(one.name, value, index++);
         } else {
-            const std::int64_t index = one.form == Form::Element ? fromFront(one.name, evaluate(work.values[0])) : 0;
+            const std::int64_t index =
+                one.form == Form::Element ? fromFront(one.name, evaluate(work.values[0])) : 0;
             assign(one.name, work.values.back(), index, one.appends);
             if (context.settings.xtrace)
-                work.trace.append(one.name).append("=").append(dash() ? work.values.back() : quotedIfNeeded(work.values.back(), context.dialect)) += ' ';
+                work.trace.append(one.name).append("=").append(
+                    dash() ? work.values.back()
+                           : quotedIfNeeded(work.values.back(), context.dialect)) += ' ';
         }
         work.values.clear();
         work.valueIndex = 0;
@@ -148,7 +166,8 @@ bool Interpreter::assignAll(Frame& frame, const Node& node) {
 
 void Interpreter::trace() {
     std::string line = std::string(bash() ? context.substitutions : 0, '+')
-                           .append(context.variables.value("PS4").value_or("")).append(work.trace);
+                           .append(context.variables.value("PS4").value_or(""))
+                           .append(work.trace);
     for (const std::string& field : work.fields)
         line.append(dash() ? field : quotedIfNeeded(field, context.dialect)) += ' ';
     if (line.ends_with(' ')) line.pop_back();
@@ -169,7 +188,8 @@ void Interpreter::dispatch(Frame& frame) {
     }
     // `command` keeps functions away, and the errors of special builtins from ending the shell.
     std::size_t skipped = 0;
-    while (skipped + 1 < fields.size() && (fields[skipped] == "command" || (bash() && fields[skipped] == "builtin"))) {
+    while (skipped + 1 < fields.size() &&
+           (fields[skipped] == "command" || (bash() && fields[skipped] == "builtin"))) {
         const bool option = fields[skipped + 1] == "-p" || fields[skipped + 1] == "--";
         const std::size_t name = skipped + (option ? 2 : 1);
         if (name == fields.size() || fields[name].starts_with('-')) break;
@@ -177,7 +197,8 @@ void Interpreter::dispatch(Frame& frame) {
     }
     fields.erase(fields.begin(), fields.begin() + static_cast<std::ptrdiff_t>(skipped));
     frame.index = skipped;
-    if (const Builtin* builtin = findBuiltin(fields[0], context.dialect)) return runBuiltin(*builtin);
+    if (const Builtin* builtin = findBuiltin(fields[0], context.dialect))
+        return runBuiltin(*builtin);
     runProgram(mayBeReplaced() ? Start::Last : Start::Child);
 }
 
@@ -207,7 +228,8 @@ bool Interpreter::runProgram(Start how) {
     if (how != Start::Child) {
         why = system.exec(std::move(work.fields), environment);
         if (why == Errno::None) endStep();
-    } else if (const Expected<Pid> child = system.spawn(std::move(work.fields), environment, work.passed)) {
+    } else if (const Expected<Pid> child =
+                   system.spawn(std::move(work.fields), environment, work.passed)) {
         work.children.push_back(*child);
         top().phase = Phase::Wait;
         block();
@@ -216,10 +238,14 @@ bool Interpreter::runProgram(Start how) {
     }
     if (why == Errno::None) return true;
     if (why == Errno::TryAgain)
-        throw Failure{say("can't fork: Resource temporarily unavailable", "Cannot fork", "fork: Resource temporarily unavailable")};
+        throw Failure{say("can't fork: Resource temporarily unavailable", "Cannot fork",
+                          "fork: Resource temporarily unavailable")};
     const bool missing = why == Errno::NoEntry || why == Errno::NotDirectory;
     const bool plainly = !missing || (bash() && isOneOf('/', name));
-    complain((name + ": ").append(plainly ? text(why) : bash() && how != Start::Exec ? "command not found" : "not found"),
+    complain((name + ": ")
+                 .append(plainly                        ? text(why)
+                         : bash() && how != Start::Exec ? "command not found"
+                                                        : "not found"),
              how != Start::Exec ? "" : "exec");
     context.status = missing ? notFound : cannotRun;
     return false;

@@ -47,8 +47,8 @@ struct Context {
     std::string lastArgument;
     int status = 0;
     int line = 0;
-    int loops = 0;        // So many loops are around the command.
-    int returnable = 0;   // So many functions and sourced files are around it.
+    int loops = 0;      // So many loops are around the command.
+    int returnable = 0; // So many functions and sourced files are around it.
     int substitutions = 0;
     Pid pid = 0;
     Pid lastJob = 0;

@@ -7,7 +7,8 @@ namespace {
 
 template <class Sorted>
 auto placeOfVariable(Sorted& all, std::string_view name) {
-    return std::ranges::lower_bound(all, name, {}, [](const Variable& one) { return one.name.view(); });
+    return std::ranges::lower_bound(all, name, {},
+                                    [](const Variable& one) { return one.name.view(); });
 }
 
 std::size_t bytesOfValue(std::optional<std::string_view> value) {
@@ -80,7 +81,8 @@ std::vector<Variable> Variables::all() const {
     return found;
 }
 
-void Variables::set(std::string_view name, std::optional<std::string_view> value, std::int64_t index) {
+void Variables::set(std::string_view name, std::optional<std::string_view> value,
+                    std::int64_t index) {
     Variable& variable = edit(name);
     const std::size_t before = bytesOfValue(this->value(name, index)), after = bytesOfValue(value);
     keepWithin(after, bounds::wordBytes);

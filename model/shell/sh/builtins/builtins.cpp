@@ -6,7 +6,8 @@
 namespace maqueta::shell::sh {
 namespace {
 
-constexpr Builtin specialBuiltin(std::string_view name, int (*run)(Call&), Dialect since = Dialect::Dash) {
+constexpr Builtin specialBuiltin(std::string_view name, int (*run)(Call&),
+                                 Dialect since = Dialect::Dash) {
     return {name, run, since, true};
 }
 
@@ -79,13 +80,16 @@ static_assert(std::ranges::is_sorted(builtinRows, {}, &Builtin::name));
 const Builtin* findBuiltin(std::string_view name, Dialect dialect) {
     const auto* const found = std::ranges::lower_bound(builtinRows, name, {}, &Builtin::name);
     if (found == builtinRows.end() || found->name != name) return nullptr;
-    return dialect == Dialect::Bash || found->since == Dialect::Dash || found->since == dialect ? found : nullptr;
+    return dialect == Dialect::Bash || found->since == Dialect::Dash || found->since == dialect
+               ? found
+               : nullptr;
 }
 
 int Call::print(std::string_view bytes) {
     const Errno why = bytes.empty() ? Errno::None : system.write(1, bytes);
     if (why == Errno::None) return 0;
-    if (why != Errno::BrokenPipe) return warnAsProgram(std::string("write error: ").append(text(why)));
+    if (why != Errno::BrokenPipe)
+        return warnAsProgram(std::string("write error: ").append(text(why)));
     if (shell) shell->endStep(); // SIGPIPE may have ended it.
     return 1;
 }
@@ -107,14 +111,19 @@ Flags::Flags(const Call& call, std::string_view accepted) {
         const std::string& word = args[at++];
         if (word == "--") break;
         for (std::size_t i = 1; i < word.size(); ++i) {
-            const std::size_t found = word[i] == ':' ? std::string_view::npos : accepted.find(word[i]);
+            const std::size_t found =
+                word[i] == ':' ? std::string_view::npos : accepted.find(word[i]);
             const std::string option{'-', word[i]};
-            if (found == std::string_view::npos && call.bash()) throw Unknown{args[0] + ' ' += option};
+            if (found == std::string_view::npos && call.bash())
+                throw Unknown{args[0] + ' ' += option};
             if (found == std::string_view::npos)
-                throw Failure{(call.dialect == Dialect::Ash ? "illegal option " : "Illegal option ") + option};
+                throw Failure{
+                    (call.dialect == Dialect::Ash ? "illegal option " : "Illegal option ") +
+                    option};
             std::string& value = given_[word[i]];
             if (!accepted.substr(found + 1).starts_with(':')) continue;
-            if (i + 1 == word.size() && at == args.size()) throw Failure{"no arg for " + option + " option"};
+            if (i + 1 == word.size() && at == args.size())
+                throw Failure{"no arg for " + option + " option"};
             value = i + 1 < word.size() ? word.substr(i + 1) : args[at++];
             break;
         }
@@ -139,7 +148,8 @@ std::optional<std::int64_t> integerIn(std::string_view digits) {
 int countIn(const Call& call, const std::string& digits) {
     const std::optional<std::int64_t> count = integerIn(digits);
     if (count && *count >= 0 && *count <= INT32_MAX) return static_cast<int>(*count);
-    throw Failure{call.bash() ? digits + ": numeric argument required" : "Illegal number: " + digits};
+    throw Failure{call.bash() ? digits + ": numeric argument required"
+                              : "Illegal number: " + digits};
 }
 
 } // namespace maqueta::shell::sh

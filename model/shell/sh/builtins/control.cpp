@@ -23,13 +23,17 @@ Meaning meaningOf(Interpreter& shell, const std::string& name, bool onlyFiles) {
         if (isKeyword(name, context.dialect)) return {"keyword", name, "a shell keyword"};
         if (const auto alias = context.aliases->find(name); alias != context.aliases->end())
             return {"alias", "alias " + name + '=' + singleQuoted(alias->second, context.dialect),
-                    shell.bash() ? "aliased to `" + alias->second + '\'' : "an alias for " + alias->second};
+                    shell.bash() ? "aliased to `" + alias->second + '\''
+                                 : "an alias for " + alias->second};
         if (context.functions->contains(name))
             return {"function", name, shell.dash() ? "a shell function" : "a function"};
         if (const Builtin* builtin = findBuiltin(name, context.dialect))
-            return {"builtin", name, builtin->special && !shell.bash() ? "a special shell builtin" : "a shell builtin"};
+            return {"builtin", name,
+                    builtin->special && !shell.bash() ? "a special shell builtin"
+                                                      : "a shell builtin"};
     }
-    const Expected<std::string> path = shell.system.which(name, context.variables.value("PATH").value_or(""));
+    const Expected<std::string> path =
+        shell.system.which(name, context.variables.value("PATH").value_or(""));
     return path ? Meaning{"file", *path, *path} : Meaning{};
 }
 
@@ -72,7 +76,8 @@ int runExit(Call& call) {
 
 int runEval(Call& call) {
     std::string script;
-    for (std::size_t i = 1; i < call.args.size(); ++i) script.append(i > 1 ? " " : "").append(call.args[i]);
+    for (std::size_t i = 1; i < call.args.size(); ++i)
+        script.append(i > 1 ? " " : "").append(call.args[i]);
     call.shell->read(Source::Of::Eval, std::move(script), call.shell->context.line);
     return call.shell->context.status;
 }
@@ -87,13 +92,16 @@ std::string scriptAt(Interpreter& shell, const std::string& path, std::string_vi
         script += input.bytes;
     }
     if (file) shell.system.close(*file);
-    if (input.error == Errno::None && !input.ended) throw Unknown{"a script that is so long, or comes through a pipe"};
-    if (input.error == Errno::None && script.starts_with("\177ELF")) throw Failure{path + ": cannot execute binary file", 126};
+    if (input.error == Errno::None && !input.ended)
+        throw Unknown{"a script that is so long, or comes through a pipe"};
+    if (input.error == Errno::None && script.starts_with("\177ELF"))
+        throw Failure{path + ": cannot execute binary file", 126};
     if (input.error == Errno::None) return script;
     const std::string why(text(input.error));
     if (shell.bash()) throw Failure{path + ": " + why, builtin.empty() ? 127 : 1};
     if (shell.ash()) throw Failure{"can't open '" + path + "': " + why};
-    throw Failure{"cannot open " + path + ": " + (input.error == Errno::NoEntry ? "No such file" : why)};
+    throw Failure{"cannot open " + path + ": " +
+                  (input.error == Errno::NoEntry ? "No such file" : why)};
 }
 
 int runDot(Call& call) {
@@ -111,7 +119,8 @@ int runDot(Call& call) {
     if (shell.dash() && !isOneOf('/', path)) throw Failure{path + ": not found"};
     std::string script = scriptAt(shell, path, call.args[0]);
     const bool hasArguments = call.args.size() > 2 && !shell.dash();
-    shell.becomeCaller(hasArguments ? std::optional(Words(call.args.begin() + 2, call.args.end())) : std::nullopt);
+    shell.becomeCaller(hasArguments ? std::optional(Words(call.args.begin() + 2, call.args.end()))
+                                    : std::nullopt);
     shell.context.file = path;
     shell.read(Source::Of::Dot, std::move(script), 1);
     return shell.context.status;
@@ -140,9 +149,14 @@ int runType(Call& call) {
         const bool brief = flags.has('v') || flags.has('t') || path;
         if (meaning.kind.empty()) {
             status = call.bash() || hash ? 1 : 127;
-            if (!brief) call.bash() || hash ? call.warn(name + ": not found") : call.print(name + ": not found\n");
+            if (!brief)
+                call.bash() || hash ? call.warn(name + ": not found")
+                                    : call.print(name + ": not found\n");
         } else if (!hash && !(path && call.bash() && meaning.kind != "file")) {
-            call.print((flags.has('t') ? std::string(meaning.kind) : brief ? meaning.brief : (name + " is ").append(meaning.sentence)) + '\n');
+            call.print((flags.has('t') ? std::string(meaning.kind)
+                        : brief        ? meaning.brief
+                                       : (name + " is ").append(meaning.sentence)) +
+                       '\n');
         }
     }
     return status;
@@ -151,14 +165,16 @@ int runType(Call& call) {
 int runAlias(Call& call) {
     sim::Cow<Aliases>& aliases = call.shell->context.aliases;
     const auto show = [&](const Aliases::value_type& alias) {
-        return call.print((call.bash() ? "alias " : "") + alias.first + '=' + singleQuoted(alias.second, call.dialect) + '\n');
+        return call.print((call.bash() ? "alias " : "") + alias.first + '=' +
+                          singleQuoted(alias.second, call.dialect) + '\n');
     };
     int status = 0;
     if (call.args.size() == 1) std::ranges::for_each(*aliases, show);
     for (const std::string& word : std::span(call.args).subspan(1)) {
         if (const std::size_t equals = word.find('=', 1); equals != std::string::npos) {
             std::size_t bytes = word.size();
-            for (const auto& [name, value] : *aliases) bytes += name.size() + value.size() + bounds::bytesPerItem;
+            for (const auto& [name, value] : *aliases)
+                bytes += name.size() + value.size() + bounds::bytesPerItem;
             call.shell->meter.spend(bytes);
             keepWithin(bytes, bounds::scriptBytes);
             aliases.write()[word.substr(0, equals)] = word.substr(equals + 1);

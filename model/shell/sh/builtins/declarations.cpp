@@ -45,21 +45,30 @@ void listSettings(Interpreter& shell, bool asCommands) {
 // The option is a letter, or the name that follows -o.
 void changeSetting(Interpreter& shell, char letter, std::string_view name, bool on) {
     for (const SettingRow& row : settingRows) {
-        if ((letter == 'o' ? row.name != name : row.letter != letter) || (shell.dash() && !row.inDash)) continue;
+        if ((letter == 'o' ? row.name != name : row.letter != letter) ||
+            (shell.dash() && !row.inDash))
+            continue;
         if (row.setting) shell.context.settings.*row.setting = on;
         return;
     }
     const std::string option = letter == 'o' ? "-o " + std::string(name) : std::string{'-', letter};
-    if (!shell.bash()) throw Failure{(shell.ash() ? "illegal option " : "Illegal option ") + option, shell.ash() && letter == 'o' ? 1 : 2};
-    if (!isOneOf(letter, "hHTp") && !isListed(name, " posix history histexpand hashall functrace emacs "))
+    if (!shell.bash())
+        throw Failure{(shell.ash() ? "illegal option " : "Illegal option ") + option,
+                      shell.ash() && letter == 'o' ? 1 : 2};
+    if (!isOneOf(letter, "hHTp") &&
+        !isListed(name, " posix history histexpand hashall functrace emacs "))
         throw Unknown{"set " + option};
 }
 
 std::string declarationOf(const Call& call, const Variable& variable) {
     if (!call.bash())
-        return (call.args[0] + ' ' + variable.name).append(variable.value ? '=' + singleQuoted(*variable.value, call.dialect) : "") + '\n';
+        return (call.args[0] + ' ' + variable.name)
+                   .append(variable.value ? '=' + singleQuoted(*variable.value, call.dialect)
+                                          : "") +
+               '\n';
     if (!variable.others->empty()) throw Unknown{"declare -p of an array"};
-    std::string line = std::string("declare -") + (variable.integer ? "i" : "") + (variable.readOnly ? "r" : "") + (variable.exported ? "x" : "");
+    std::string line = std::string("declare -") + (variable.integer ? "i" : "") +
+                       (variable.readOnly ? "r" : "") + (variable.exported ? "x" : "");
     line.append(line.ends_with('-') ? "- " : " ").append(variable.name);
     if (!variable.value) return line + '\n';
     line += "=\"";
@@ -78,7 +87,9 @@ std::string lettersOf(const Settings& settings) {
     std::string letters;
     for (const SettingRow& row : settingRows)
         if (row.letter && row.setting && settings.*row.setting) letters.insert(0, 1, row.letter);
-    return letters.append(settings.fromArgument ? "c" : "").append(settings.fromStdin ? "s" : "").append(settings.interactive ? "i" : "");
+    return letters.append(settings.fromArgument ? "c" : "")
+        .append(settings.fromStdin ? "s" : "")
+        .append(settings.interactive ? "i" : "");
 }
 
 std::size_t readSettings(Interpreter& shell, const Words& args, bool starts) {
@@ -88,7 +99,8 @@ std::size_t readSettings(Interpreter& shell, const Words& args, bool starts) {
         const std::string& word = args[at++];
         if (word == "--" || word == "-") break;
         if (starts && word.starts_with("--")) {
-            if (!isListed(word, " --login --noprofile --norc --posix --noediting ")) throw Unknown{args[0] + ' ' += word};
+            if (!isListed(word, " --login --noprofile --norc --posix --noediting "))
+                throw Unknown{args[0] + ' ' += word};
             continue;
         }
         for (const char letter : std::string_view(word).substr(1)) {
@@ -99,7 +111,8 @@ std::size_t readSettings(Interpreter& shell, const Words& args, bool starts) {
             } else if (letter == 'o' && at == args.size()) {
                 listSettings(shell, word[0] == '+');
             } else {
-                changeSetting(shell, letter, letter == 'o' ? std::string_view(args[at++]) : "", word[0] == '-');
+                changeSetting(shell, letter, letter == 'o' ? std::string_view(args[at++]) : "",
+                              word[0] == '-');
             }
         }
     }
@@ -112,13 +125,16 @@ int runSet(Call& call) {
         std::string all;
         for (const Variable& one : context.variables.all())
             if (one.value)
-                all.append(one.name).append("=").append(call.bash() ? quotedIfNeeded(*one.value, call.dialect) : singleQuoted(*one.value, call.dialect)) += '\n';
+                all.append(one.name).append("=").append(
+                    call.bash() ? quotedIfNeeded(*one.value, call.dialect)
+                                : singleQuoted(*one.value, call.dialect)) += '\n';
         return call.print(all);
     }
     try {
         const std::size_t at = readSettings(*call.shell, call.args, false);
         if (at < call.args.size() || call.args.back() == "--")
-            context.positional = sim::Cow<Words>(Words(call.args.begin() + static_cast<std::ptrdiff_t>(at), call.args.end()));
+            context.positional = sim::Cow<Words>(
+                Words(call.args.begin() + static_cast<std::ptrdiff_t>(at), call.args.end()));
     } catch (const Failure& failure) {
         // Ash outlives a name that it does not know, so scripts can try `set -o`.
         if (failure.status != 1) throw;
@@ -132,9 +148,10 @@ int runShopt(Call& call) {
     if (!flags.has('s') && !flags.has('u')) throw Unknown{"shopt"};
     Settings& settings = call.shell->context.settings;
     for (const std::string& name : flags.operands) {
-        bool* const setting = name == "nullglob" ? &settings.nullglob
+        bool* const setting = name == "nullglob"          ? &settings.nullglob
                               : name == "inherit_errexit" ? &settings.inheritErrexit
-                              : name == "expand_aliases" ? &settings.expandAliases : nullptr;
+                              : name == "expand_aliases"  ? &settings.expandAliases
+                                                          : nullptr;
         if (setting)
             *setting = flags.has('s');
         else if (flags.has('s') && !isListed(name, " extglob checkwinsize histappend "))
@@ -146,7 +163,8 @@ int runShopt(Call& call) {
 int runShift(Call& call) {
     const int count = call.args.size() > 1 ? countIn(call, call.args[1]) : 1;
     Words& positional = call.shell->context.positional.write();
-    if (count > std::ssize(positional) && call.dialect == Dialect::Dash) throw Failure{"can't shift that many"};
+    if (count > std::ssize(positional) && call.dialect == Dialect::Dash)
+        throw Failure{"can't shift that many"};
     if (count > std::ssize(positional)) return 1;
     call.shell->meter.spend(positional.size());
     positional.erase(positional.begin(), positional.begin() + count);
@@ -159,17 +177,22 @@ int runDeclare(Call& call) {
     Variables& variables = shell.context.variables;
     const std::string& as = call.args[0];
     const Flags flags(call, as == "export" ? "pn" : call.bash() ? "pairxg" : "p");
-    const bool exports = as == "export" || flags.has('x'), locks = as == "readonly" || flags.has('r');
+    const bool exports = as == "export" || flags.has('x'),
+               locks = as == "readonly" || flags.has('r');
     if (as == "local" && shell.context.function.empty())
-        throw Failure{call.bash() ? "can only be used in a function" : "not in a function", call.bash() ? 1 : 2};
-    const bool local = as != "export" && as != "readonly" && !flags.has('g') && !shell.context.function.empty();
+        throw Failure{call.bash() ? "can only be used in a function" : "not in a function",
+                      call.bash() ? 1 : 2};
+    const bool local =
+        as != "export" && as != "readonly" && !flags.has('g') && !shell.context.function.empty();
     if (flags.operands.empty() || (flags.has('p') && call.bash())) {
         std::string all;
         for (const Variable& one : variables.all())
-            if (flags.operands.empty() ? as != "local" && (!exports || one.exported) && (!locks || one.readOnly)
-                                       : std::ranges::count(flags.operands, one.name.view()) > 0)
+            if (flags.operands.empty()
+                    ? as != "local" && (!exports || one.exported) && (!locks || one.readOnly)
+                    : std::ranges::count(flags.operands, one.name.view()) > 0)
                 all += declarationOf(call, one);
-        return all.empty() && !flags.operands.empty() ? call.warn(flags.operands[0] + ": not found") : call.print(all);
+        return all.empty() && !flags.operands.empty() ? call.warn(flags.operands[0] + ": not found")
+                                                      : call.print(all);
     }
     for (const std::string& word : flags.operands) {
         const std::size_t length = nameLength(word), equals = word.find('=');
@@ -180,7 +203,8 @@ int runDeclare(Call& call) {
         if (local && equals != std::string::npos) shell.requireWritable(name);
         if (local && variables.makeLocal(name) && !shell.dash()) variables.clear(name);
         if (flags.has('i')) variables.setMark(name, &Variable::integer);
-        if (equals != std::string::npos) shell.assign(name, std::string_view(word).substr(equals + 1), 0, appends);
+        if (equals != std::string::npos)
+            shell.assign(name, std::string_view(word).substr(equals + 1), 0, appends);
         if (exports) variables.setMark(name, &Variable::exported, !flags.has('n'));
         if (locks) variables.setMark(name, &Variable::readOnly);
         shell.meter.spend(variables.count());
@@ -194,12 +218,14 @@ int runUnset(Call& call) {
     for (const std::string& word : flags.operands) {
         const std::string name = word.substr(0, nameLength(word));
         shell.meter.spend(shell.context.variables.count());
-        if (flags.has('f') || (call.bash() && !flags.has('v') && !shell.context.variables.value(word)))
+        if (flags.has('f') ||
+            (call.bash() && !flags.has('v') && !shell.context.variables.value(word)))
             shell.context.functions.write().erase(word);
         if (flags.has('f')) continue;
         shell.requireWritable(name);
         if (call.bash() && word[name.size()] == '[' && word.ends_with(']')) {
-            const std::int64_t index = shell.evaluate(word.substr(name.size() + 1, word.size() - name.size() - 2));
+            const std::int64_t index =
+                shell.evaluate(word.substr(name.size() + 1, word.size() - name.size() - 2));
             shell.context.variables.set(name, std::nullopt, shell.fromFront(name, index));
         } else if (isName(word)) {
             shell.context.variables.unset(name);
@@ -213,7 +239,8 @@ int runUnset(Call& call) {
 int runLet(Call& call) {
     if (call.args.size() < 2) throw Failure{"expression expected", call.bash() ? 1 : 2};
     std::int64_t value = 0;
-    for (const std::string& expression : std::span(call.args).subspan(1)) value = call.shell->evaluate(expression);
+    for (const std::string& expression : std::span(call.args).subspan(1))
+        value = call.shell->evaluate(expression);
     return value != 0 ? 0 : 1;
 }
 

@@ -44,9 +44,11 @@ private:
             } else if (c != '%' || format.substr(at).starts_with('%')) {
                 output += c;
                 at += c == '%' ? 1 : 0;
-            } else if (const std::size_t from = at - 1; !isOneOf((spec_ = takeSpec(format, at)).conversion, "sbcdiuoxXfFeEgG") &&
-                                                         !(call_.bash() && spec_.conversion == 'q')) {
-                if (call_.bash() && isOneOf(spec_.conversion, "(aA")) throw Unknown{std::string("printf %") + spec_.conversion};
+            } else if (const std::size_t from = at - 1;
+                       !isOneOf((spec_ = takeSpec(format, at)).conversion, "sbcdiuoxXfFeEgG") &&
+                       !(call_.bash() && spec_.conversion == 'q')) {
+                if (call_.bash() && isOneOf(spec_.conversion, "(aA"))
+                    throw Unknown{std::string("printf %") + spec_.conversion};
                 status = call_.warnAsProgram(std::string(format.substr(from)) + ": invalid format");
                 return false;
             } else if (!convert()) {
@@ -57,7 +59,9 @@ private:
     }
 
     Spec takeSpec(std::string_view format, std::size_t& at) {
-        const auto sees = [&](std::string_view these) { return at < format.size() && isOneOf(format[at], these); };
+        const auto sees = [&](std::string_view these) {
+            return at < format.size() && isOneOf(format[at], these);
+        };
         const auto count = [&] {
             constexpr auto most = static_cast<std::int64_t>(bounds::wordBytes);
             std::int64_t value = 0;
@@ -88,24 +92,32 @@ private:
         if (!given || (given->empty() && call_.dialect != Dialect::Ash)) return 0;
         if (given->starts_with('\'') || given->starts_with('"'))
             return given->size() > 1 ? static_cast<unsigned char>((*given)[1]) : 0;
-        std::string_view digits = given->substr(std::min(given->find_first_not_of(" \t\n"), given->size()));
+        std::string_view digits =
+            given->substr(std::min(given->find_first_not_of(" \t\n"), given->size()));
         const bool negative = digits.starts_with('-');
         if (negative || digits.starts_with('+')) digits.remove_prefix(1);
         Number value = 0;
         const std::from_chars_result read = parse(digits, value);
         if (read.ec != std::errc() || read.ptr != digits.data() + digits.size()) {
             const std::string word(*given);
-            status = call_.warnAsProgram(pick(call_.dialect, "invalid number '" + word + '\'', word + ": expected numeric value", word + ": invalid number"));
+            status = call_.warnAsProgram(pick(call_.dialect, "invalid number '" + word + '\'',
+                                              word + ": expected numeric value",
+                                              word + ": invalid number"));
             if (call_.dialect == Dialect::Ash) return 0;
         }
         return negative ? 0 - value : value;
     }
 
     std::int64_t integer() {
-        return static_cast<std::int64_t>(number<std::uint64_t>([](std::string_view digits, std::uint64_t& value) {
-            const bool hex = digits.starts_with("0x") || digits.starts_with("0X");
-            return std::from_chars(digits.data() + (hex ? 2 : 0), digits.data() + digits.size(), value, hex ? 16 : digits.starts_with('0') ? 8 : 10);
-        }));
+        return static_cast<std::int64_t>(
+            number<std::uint64_t>([](std::string_view digits, std::uint64_t& value) {
+                const bool hex = digits.starts_with("0x") || digits.starts_with("0X");
+                return std::from_chars(digits.data() + (hex ? 2 : 0), digits.data() + digits.size(),
+                                       value,
+                                       hex                       ? 16
+                                       : digits.starts_with('0') ? 8
+                                                                 : 10);
+            }));
     }
 
     bool convert() {
@@ -120,16 +132,20 @@ private:
         else if (conversion == 'c')
             shown.assign(1, value.empty() ? '\0' : value[0]);
         else if (conversion == 'q')
-            for (const char c : value) shown.append(isNamePart(c) || isOneOf(c, "%+-./:=@") ? "" : "\\") += c;
+            for (const char c : value)
+                shown.append(isNamePart(c) || isOneOf(c, "%+-./:=@") ? "" : "\\") += c;
         else
             shown = value;
         if (conversion == 'q' && value.empty()) shown = "''";
-        if (spec_.precision && conversion != 'c') shown.resize(std::min<std::size_t>(shown.size(), *spec_.precision));
+        if (spec_.precision && conversion != 'c')
+            shown.resize(std::min<std::size_t>(shown.size(), *spec_.precision));
         pad({}, shown, false);
         return goesOn;
     }
 
-    std::string signOf(bool negative) const { return negative ? "-" : spec_.has('+') ? "+" : spec_.has(' ') ? " " : ""; }
+    std::string signOf(bool negative) const {
+        return negative ? "-" : spec_.has('+') ? "+" : spec_.has(' ') ? " " : "";
+    }
 
     void convertInteger() {
         const std::int64_t value = integer();
@@ -137,11 +153,21 @@ private:
         const bool hasSign = isOneOf(conversion, "di"), hex = isOneOf(conversion, "xX");
         const auto bits = static_cast<std::uint64_t>(value);
         std::array<char, 24> buffer{};
-        std::string digits(buffer.data(), std::to_chars(buffer.data(), buffer.data() + buffer.size(), hasSign && value < 0 ? 0 - bits : bits, hex ? 16 : conversion == 'o' ? 8 : 10).ptr);
+        std::string digits(buffer.data(),
+                           std::to_chars(buffer.data(), buffer.data() + buffer.size(),
+                                         hasSign && value < 0 ? 0 - bits : bits,
+                                         hex                 ? 16
+                                         : conversion == 'o' ? 8
+                                                             : 10)
+                               .ptr);
         if (spec_.precision == 0 && value == 0) digits.clear();
-        if (spec_.precision > std::ssize(digits)) digits.insert(0, *spec_.precision - digits.size(), '0');
+        if (spec_.precision > std::ssize(digits))
+            digits.insert(0, *spec_.precision - digits.size(), '0');
         if (spec_.has('#') && conversion == 'o' && !digits.starts_with('0')) digits.insert(0, "0");
-        pad(hasSign ? signOf(value < 0) : hex && spec_.has('#') && value != 0 ? std::string{'0', conversion} : "", digits, !spec_.precision);
+        pad(hasSign                               ? signOf(value < 0)
+            : hex && spec_.has('#') && value != 0 ? std::string{'0', conversion}
+                                                  : "",
+            digits, !spec_.precision);
     }
 
     void convertFraction() {
@@ -150,17 +176,23 @@ private:
             return std::from_chars(digits.data(), digits.data() + digits.size(), read);
         });
         const char conversion = static_cast<char>(spec_.conversion | ' ');
-        const auto style = conversion == 'f' ? std::chars_format::fixed : conversion == 'e' ? std::chars_format::scientific : std::chars_format::general;
+        const auto style = conversion == 'f'   ? std::chars_format::fixed
+                           : conversion == 'e' ? std::chars_format::scientific
+                                               : std::chars_format::general;
         std::array<char, 512> buffer{};
-        const char* end = std::to_chars(buffer.data(), buffer.data() + buffer.size(), value < 0 ? -value : value, style,
-                                        static_cast<int>(std::min(spec_.precision.value_or(6), mostDecimals))).ptr;
+        const char* end =
+            std::to_chars(buffer.data(), buffer.data() + buffer.size(), value < 0 ? -value : value,
+                          style,
+                          static_cast<int>(std::min(spec_.precision.value_or(6), mostDecimals)))
+                .ptr;
         pad(signOf(value < 0), std::string(buffer.cbegin(), end), true);
     }
 
     void pad(std::string_view prefix, std::string body, bool takesZeros) {
         if (isOneOf(spec_.conversion, "XEFG"))
             for (char& c : body) c = c >= 'a' ? static_cast<char>(c ^ ' ') : c;
-        const auto missing = static_cast<std::size_t>(std::max<std::int64_t>(std::abs(spec_.width) - std::ssize(prefix) - std::ssize(body), 0));
+        const auto missing = static_cast<std::size_t>(std::max<std::int64_t>(
+            std::abs(spec_.width) - std::ssize(prefix) - std::ssize(body), 0));
         if (spec_.has('-'))
             output.append(prefix).append(body).append(missing, ' ');
         else if (takesZeros && spec_.has('0'))
@@ -183,7 +215,9 @@ int runEcho(Call& call) {
     std::size_t at = 1;
     for (; at < call.args.size(); ++at) {
         const std::string& word = call.args[at];
-        if (dash ? at > 1 || word != "-n" : word.size() < 2 || word[0] != '-' || word.find_first_not_of("neE", 1) != std::string::npos)
+        if (dash ? at > 1 || word != "-n"
+                 : word.size() < 2 || word[0] != '-' ||
+                       word.find_first_not_of("neE", 1) != std::string::npos)
             break;
         for (const char letter : word) {
             endsLine = endsLine && letter != 'n';

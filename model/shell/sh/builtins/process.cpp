@@ -8,8 +8,9 @@ namespace maqueta::shell::sh {
 namespace {
 
 constexpr std::array<std::string_view, 32> signalNames{
-    "EXIT", "HUP", "INT", "QUIT", "ILL", "TRAP", "ABRT", "BUS", "FPE", "KILL", "USR1", "SEGV", "USR2", "PIPE", "ALRM", "TERM",
-    "STKFLT", "CHLD", "CONT", "STOP", "TSTP", "TTIN", "TTOU", "URG", "XCPU", "XFSZ", "VTALRM", "PROF", "WINCH", "POLL", "PWR", "SYS"};
+    "EXIT", "HUP",  "INT",  "QUIT", "ILL",    "TRAP",   "ABRT",  "BUS",  "FPE",  "KILL", "USR1",
+    "SEGV", "USR2", "PIPE", "ALRM", "TERM",   "STKFLT", "CHLD",  "CONT", "STOP", "TSTP", "TTIN",
+    "TTOU", "URG",  "XCPU", "XFSZ", "VTALRM", "PROF",   "WINCH", "POLL", "PWR",  "SYS"};
 
 std::optional<int> signalIn(std::string name, bool takesPrefix = true) {
     if (const auto number = isNumber(name) ? integerIn(name) : std::nullopt)
@@ -17,24 +18,30 @@ std::optional<int> signalIn(std::string name, bool takesPrefix = true) {
     for (char& c : name) c = c >= 'a' && c <= 'z' ? static_cast<char>(c ^ ' ') : c;
     if (takesPrefix && name.starts_with("SIG")) name.erase(0, 3);
     const auto* const found = std::ranges::find(signalNames, name);
-    return found == signalNames.end() ? std::nullopt : std::optional(static_cast<int>(found - signalNames.begin()));
+    return found == signalNames.end()
+               ? std::nullopt
+               : std::optional(static_cast<int>(found - signalNames.begin()));
 }
 
 std::string nameOfSignal(int number) {
-    return number == errorTrap ? "ERR" : number < std::ssize(signalNames) ? std::string(signalNames[number]) : std::to_string(number);
+    return number == errorTrap                ? "ERR"
+           : number < std::ssize(signalNames) ? std::string(signalNames[number])
+                                              : std::to_string(number);
 }
 
 // The word is a process's number, or %1, %% or the like.
 const Job* jobNamed(const Call& call, const std::string& word) {
     const std::vector<Job>& jobs = *call.shell->state.jobs;
     const bool byNumber = word.starts_with('%');
-    const std::int64_t wanted = byNumber ? integerIn(word.substr(1)).value_or(0) : countIn(call, word);
+    const std::int64_t wanted =
+        byNumber ? integerIn(word.substr(1)).value_or(0) : countIn(call, word);
     int skipped = word == "%-" ? 1 : 0;
     for (auto job = jobs.rbegin(); job != jobs.rend(); ++job) {
         if (job->number == 0) continue;
-        if (!byNumber ? job->pids.back() == wanted
+        if (!byNumber                        ? job->pids.back() == wanted
             : isListed(word, " % %% %+ %- ") ? skipped-- == 0
-            : wanted > 0 ? job->number == wanted : job->command.view().starts_with(word.substr(1)))
+            : wanted > 0                     ? job->number == wanted
+                                             : job->command.view().starts_with(word.substr(1)))
             return &*job;
     }
     if (byNumber) throw Failure{word + ": no such job", call.bash() ? 1 : 2};
@@ -44,13 +51,17 @@ const Job* jobNamed(const Call& call, const std::string& word) {
 int listSignals(Call& call) {
     if (call.args.size() > 2) {
         const std::optional<std::int64_t> status = integerIn(call.args[2]);
-        const std::optional<int> number = signalIn(status ? std::to_string(*status & 127) : call.args[2]);
+        const std::optional<int> number =
+            signalIn(status ? std::to_string(*status & 127) : call.args[2]);
         if (!number) return call.warnAsProgram("unknown signal '" + call.args[2] + '\'');
         return call.print((status ? nameOfSignal(*number) : std::to_string(*number)) + '\n');
     }
     std::string all;
     for (int number = 1; number < std::ssize(signalNames); ++number)
-        all.append(number < 10 ? " " : "").append(std::to_string(number)).append(call.bash() ? ") SIG" : ") ").append(signalNames[number]) += '\n';
+        all.append(number < 10 ? " " : "")
+            .append(std::to_string(number))
+            .append(call.bash() ? ") SIG" : ") ")
+            .append(signalNames[number]) += '\n';
     return call.print(all);
 }
 
@@ -66,7 +77,8 @@ Account accountOf(System& system, std::string_view name) {
             c == ':' ? void(fields.emplace_back()) : fields.back().push_back(c);
             continue;
         }
-        if (fields.size() > homeField && (name.empty() ? fields[2] == std::to_string(system.user().uid) : fields[0] == name))
+        if (fields.size() > homeField &&
+            (name.empty() ? fields[2] == std::to_string(system.user().uid) : fields[0] == name))
             return {fields[0], fields[homeField]};
         fields = {""};
     }
@@ -79,25 +91,31 @@ int runCd(Call& call) {
     if (call.bash() && flags.operands.size() > 1) throw Failure{"too many arguments", 1};
     const bool back = !flags.operands.empty() && flags.operands[0] == "-";
     const auto remembered = shell.lookUp(back ? "OLDPWD" : "HOME");
-    if (call.bash() && !remembered && (back || flags.operands.empty())) throw Failure{back ? "OLDPWD not set" : "HOME not set", 1};
-    const std::string wanted(back || flags.operands.empty() ? remembered.value_or("") : flags.operands[0]);
+    if (call.bash() && !remembered && (back || flags.operands.empty()))
+        throw Failure{back ? "OLDPWD not set" : "HOME not set", 1};
+    const std::string wanted(back || flags.operands.empty() ? remembered.value_or("")
+                                                            : flags.operands[0]);
     const std::string old = shell.context.folder.str();
     const std::string path = flags.has('P') ? wanted : absolutePath(old, wanted);
     shell.meter.spend(1024);
     if (const Errno why = call.system.changeDir(path); why != Errno::None) {
         if (call.bash()) throw Failure{(wanted + ": ").append(text(why)), 1};
-        throw Failure{"can't cd to " + wanted + (shell.ash() ? std::string(": ").append(text(why)) : "")};
+        throw Failure{"can't cd to " + wanted +
+                      (shell.ash() ? std::string(": ").append(text(why)) : "")};
     }
     shell.context.folder = flags.has('P') ? call.system.workingDir() : path;
     shell.assign("OLDPWD", old);
     shell.assign("PWD", shell.context.folder);
-    for (const char* name : {"OLDPWD", "PWD"}) shell.context.variables.setMark(name, &Variable::exported);
+    for (const char* name : {"OLDPWD", "PWD"})
+        shell.context.variables.setMark(name, &Variable::exported);
     return back ? call.print(shell.context.folder + "\n") : 0;
 }
 
 int runPwd(Call& call) {
     const bool physical = Flags(call, "LP").has('P') || !call.shell;
-    return call.print(std::string(physical ? call.system.workingDir() : call.shell->context.folder.view()) + '\n');
+    return call.print(
+        std::string(physical ? call.system.workingDir() : call.shell->context.folder.view()) +
+        '\n');
 }
 
 int runUmask(Call& call) {
@@ -132,7 +150,9 @@ int runUmask(Call& call) {
 int runUlimit(Call& call) {
     if (call.args.size() > 1 && !call.args.back().starts_with('-')) return 0;
     if (call.args.back().ends_with('a')) throw Unknown{"ulimit -a"};
-    return call.print(call.args.back().ends_with('n') ? "1048576\n" : call.args.back() == "-s" ? "8192\n" : "unlimited\n");
+    return call.print(call.args.back().ends_with('n') ? "1048576\n"
+                      : call.args.back() == "-s"      ? "8192\n"
+                                                      : "unlimited\n");
 }
 
 int runTrap(Call& call) {
@@ -141,8 +161,10 @@ int runTrap(Call& call) {
     if (flags.operands.empty() || flags.has('p')) {
         std::string all;
         for (const auto& [number, action] : *traps)
-            all.append("trap -- ").append(singleQuoted(action, call.dialect))
-                .append(call.bash() && number != exitTrap && number != errorTrap ? " SIG" : " ").append(nameOfSignal(number)) += '\n';
+            all.append("trap -- ")
+                .append(singleQuoted(action, call.dialect))
+                .append(call.bash() && number != exitTrap && number != errorTrap ? " SIG" : " ")
+                .append(nameOfSignal(number)) += '\n';
         return call.print(all);
     }
     const bool hasAction = flags.operands.size() > 1 && !isNumber(flags.operands[0]);
@@ -152,7 +174,8 @@ int runTrap(Call& call) {
     for (const std::string& name : flags.operands.subspan(hasAction ? 1 : 0)) {
         if (call.bash() && (name == "DEBUG" || name == "RETURN")) throw Unknown{"trap " + name};
         const bool dash = call.dialect == Dialect::Dash;
-        const std::optional<int> number = name == "ERR" && !dash ? errorTrap : signalIn(name, !dash);
+        const std::optional<int> number =
+            name == "ERR" && !dash ? errorTrap : signalIn(name, !dash);
         call.shell->meter.spend(action.size());
         if (!number && dash) {
             call.system.err("trap: " + name + ": bad trap\n");
@@ -179,7 +202,9 @@ int runKill(Call& call) {
     }
     if (at < args.size() && args[at] == "--") ++at;
     const std::optional<int> number = signalIn(name);
-    if (!number) return call.warnAsProgram(call.bash() ? name + ": invalid signal specification" : "bad signal name '" + name + '\'');
+    if (!number)
+        return call.warnAsProgram(call.bash() ? name + ": invalid signal specification"
+                                              : "bad signal name '" + name + '\'');
     if (at == args.size()) return call.warnAsProgram("you need to specify whom to kill");
     if (call.shell) call.shell->endStep(); // The signal may have ended the shell itself.
     int status = 0;
@@ -192,13 +217,18 @@ int runKill(Call& call) {
         else if (call.shell && word.starts_with('%'))
             pids = jobNamed(call, word)->pids;
         else
-            status = call.warnAsProgram(call.bash() ? word + ": arguments must be process or job IDs" : "invalid number '" + word + '\'');
+            status =
+                call.warnAsProgram(call.bash() ? word + ": arguments must be process or job IDs"
+                                               : "invalid number '" + word + '\'');
         call.system.charge(1);
         for (const Pid pid : pids) {
             const Errno why = call.system.kill(pid, static_cast<Signal>(*number));
             if (why == Errno::None || pids.size() > 1) continue;
             const std::string who = std::to_string(pid);
-            status = call.warnAsProgram(pick<std::string>(call.dialect, "can't kill pid " + who + ": ", "", '(' + who + ") - ").append(text(why)));
+            status =
+                call.warnAsProgram(pick<std::string>(call.dialect, "can't kill pid " + who + ": ",
+                                                     "", '(' + who + ") - ")
+                                       .append(text(why)));
         }
     }
     return status;
@@ -220,7 +250,8 @@ int runWait(Call& call) {
             shell.state.jobs.write().erase(shell.state.jobs.write().begin() + place);
     } else if (flags.operands.empty()) {
         waits = std::ranges::any_of(jobs, runs);
-        if (!waits && !shell.context.settings.interactive) std::erase_if(shell.state.jobs.write(), std::mem_fn(&Job::ended));
+        if (!waits && !shell.context.settings.interactive)
+            std::erase_if(shell.state.jobs.write(), std::mem_fn(&Job::ended));
     } else {
         for (const std::string& word : flags.operands) {
             const Job* job = jobNamed(call, word);
@@ -230,7 +261,8 @@ int runWait(Call& call) {
         }
     }
     if (!waits) return status;
-    if (const std::optional<int> signal = shell.pendingSignal()) return statusOf(static_cast<Signal>(*signal));
+    if (const std::optional<int> signal = shell.pendingSignal())
+        return statusOf(static_cast<Signal>(*signal));
     shell.block();
     return shell.context.status;
 }

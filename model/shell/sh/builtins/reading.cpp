@@ -16,7 +16,9 @@ public:
             if (quoted && ++at == line.size()) break;
             if (line[at] == '\0' || (quoted && line[at] == '\n')) continue;
             bytes_ += line[at];
-            kinds_ += quoted || !separates[static_cast<unsigned char>(line[at])] ? 'w' : isOneOf(line[at], " \t\n") ? ' ' : ':';
+            kinds_ += quoted || !separates[static_cast<unsigned char>(line[at])] ? 'w'
+                      : isOneOf(line[at], " \t\n")                               ? ' '
+                                                                                 : ':';
         }
         kinds_.erase(kinds_.find_last_not_of(' ') + 1);
         skipBlanks();
@@ -50,10 +52,12 @@ std::optional<int> readRecord(Call& call, const Flags& flags) {
     Work& work = call.shell->work;
     const char delimiter = flags.value('d').value_or("\n")[0];
     const int descriptor = countIn(call, flags.value('u').value_or("0"));
-    const auto most = flags.has('n') ? static_cast<std::size_t>(countIn(call, *flags.value('n'))) : std::string::npos;
+    const auto most = flags.has('n') ? static_cast<std::size_t>(countIn(call, *flags.value('n')))
+                                     : std::string::npos;
     const bool byLines = delimiter == '\n' && !flags.has('n');
     while (work.partial.size() < most) {
-        const Input input = byLines ? call.system.readLine(descriptor) : call.system.read(descriptor, 1);
+        const Input input =
+            byLines ? call.system.readLine(descriptor) : call.system.read(descriptor, 1);
         call.shell->meter.spend(bounds::bytesPerItem);
         if (input.waits()) return std::nullopt;
         keepWithin(work.partial.append(input.bytes).size(), bounds::wordBytes / 4);
@@ -77,7 +81,8 @@ int runRead(Call& call) {
     const Flags flags(call, pick(call.dialect, "rsp:t:n:d:u:", "rp:", "ersp:t:n:d:u:a:"));
     if (shell.dash() && flags.operands.empty()) throw Failure{"arg count"};
     for (const std::string& name : flags.operands)
-        if (!isName(name)) throw Failure{'\'' + name + "': bad variable name", shell.dash() ? 2 : 1};
+        if (!isName(name))
+            throw Failure{'\'' + name + "': bad variable name", shell.dash() ? 2 : 1};
     if (!work.deadline) {
         const std::optional<sim::Duration> patience = lengthOfTime(flags.value('t').value_or("0"));
         if (!patience) throw Failure{"invalid timeout"};
@@ -87,7 +92,8 @@ int runRead(Call& call) {
     std::optional<int> status = readRecord(call, flags);
     if (const std::optional<int> signal = shell.pendingSignal(); signal && !status)
         return call.bash() ? statusOf(static_cast<Signal>(*signal)) : 1;
-    if (!status && call.system.now() >= *work.deadline) status = call.bash() ? statusOf(Signal::Alrm) : 1;
+    if (!status && call.system.now() >= *work.deadline)
+        status = call.bash() ? statusOf(Signal::Alrm) : 1;
     if (!status) {
         shell.block(*work.deadline);
         return shell.context.status;
@@ -98,7 +104,8 @@ int runRead(Call& call) {
     if (const std::optional<std::string> array = flags.value('a')) {
         shell.requireWritable(*array);
         shell.context.variables.clear(*array);
-        for (std::int64_t index = 0; !line.done(); ++index) shell.assign(*array, line.field(), index);
+        for (std::int64_t index = 0; !line.done(); ++index)
+            shell.assign(*array, line.field(), index);
     }
     for (const std::string& name : flags.operands)
         shell.assign(name, &name == &flags.operands.back() ? line.rest() : line.field());
@@ -123,7 +130,9 @@ int runMapfile(Call& call) {
     std::int64_t index = 0;
     for (std::size_t from = 0; from < all.size();) {
         const std::size_t end = std::min(all.find('\n', from), all.size());
-        shell.assign(name, std::string_view(all).substr(from, end - from + (flags.has('t') ? 0 : 1)), index++);
+        shell.assign(name,
+                     std::string_view(all).substr(from, end - from + (flags.has('t') ? 0 : 1)),
+                     index++);
         from = end + 1;
     }
     return 0;
@@ -131,14 +140,19 @@ int runMapfile(Call& call) {
 
 int runGetopts(Call& call) {
     Interpreter& shell = *call.shell;
-    if (call.args.size() < 3 || !isName(call.args[2])) throw Failure{"usage: getopts optstring var [arg]"};
+    if (call.args.size() < 3 || !isName(call.args[2]))
+        throw Failure{"usage: getopts optstring var [arg]"};
     const std::string& accepted = call.args[1];
-    const std::span<const std::string> words = call.args.size() > 3 ? std::span(call.args).subspan(3) : std::span(*shell.context.positional);
+    const std::span<const std::string> words = call.args.size() > 3
+                                                   ? std::span(call.args).subspan(3)
+                                                   : std::span(*shell.context.positional);
     // OPTIND names the next word, or in bash the one that is not finished.
     std::size_t offset = shell.context.optionOffset;
     const std::size_t ahead = offset > 0 && !call.bash() ? 2 : 1;
     const std::int64_t given = integerIn(shell.lookUp("OPTIND").value_or("")).value_or(1);
-    std::size_t at = std::max<std::size_t>(std::clamp<std::int64_t>(given, 1, std::ssize(words) + 1), ahead) - ahead;
+    std::size_t at =
+        std::max<std::size_t>(std::clamp<std::int64_t>(given, 1, std::ssize(words) + 1), ahead) -
+        ahead;
     if (at >= words.size() || offset >= words[at].size()) offset = 0;
     const auto finish = [&](char found, std::optional<std::string> argument, int status) {
         shell.assign("OPTIND", std::to_string(at + (offset > 0 && !call.bash() ? 2 : 1)));
@@ -149,7 +163,8 @@ int runGetopts(Call& call) {
         return status;
     };
     if (offset == 0) {
-        if (at == words.size() || words[at].size() < 2 || words[at][0] != '-') return finish('?', {}, 1);
+        if (at == words.size() || words[at].size() < 2 || words[at][0] != '-')
+            return finish('?', {}, 1);
         if (words[at] == "--") return ++at, finish('?', {}, 1);
         offset = 1;
     }
@@ -161,14 +176,18 @@ int runGetopts(Call& call) {
         offset = 0;
         ++at;
     }
-    if (known && !takesValue) return finish(letter, call.bash() ? std::nullopt : std::optional(""), 0);
+    if (known && !takesValue)
+        return finish(letter, call.bash() ? std::nullopt : std::optional(""), 0);
     if (known && !rest.empty()) return finish(letter, rest, 0);
     if (known && at < words.size()) return finish(letter, words[at++], 0);
     if (accepted.starts_with(':')) return finish(known ? ':' : '?', name, 0);
     if (call.bash())
-        call.system.err(shell.context.name + (known ? ": option requires an argument -- " : ": illegal option -- ") + name + '\n');
+        call.system.err(shell.context.name +
+                        (known ? ": option requires an argument -- " : ": illegal option -- ") +
+                        name + '\n');
     else
-        call.system.err(known ? "No arg for -" + name + " option\n" : "Illegal option -" + name + '\n');
+        call.system.err(known ? "No arg for -" + name + " option\n"
+                              : "Illegal option -" + name + '\n');
     return finish('?', {}, 0);
 }
 

@@ -9,7 +9,8 @@ namespace {
 
 class Test {
 public:
-    Test(Call& call, std::span<const std::string> words) : call_(call), words_(words), doubled_(call.args[0] == "[[") {}
+    Test(Call& call, std::span<const std::string> words)
+        : call_(call), words_(words), doubled_(call.args[0] == "[[") {}
 
     // With few words their number decides what they mean, as POSIX says.
     bool whole() {
@@ -21,17 +22,24 @@ public:
             words_ = words_.subspan(1, count - 2);
             return whole();
         }
-        if (call_.bash() && count == 2 && !isUnary(words_[0])) throw Failure{words_[0] + ": unary operator expected"};
+        if (call_.bash() && count == 2 && !isUnary(words_[0]))
+            throw Failure{words_[0] + ": unary operator expected"};
         const bool holds = either(0);
         if (words_.empty()) return holds;
-        if (call_.bash()) throw Failure{count == 3 ? call_.args[2] + ": binary operator expected" : "too many arguments"};
-        throw Failure{call_.dialect == Dialect::Ash ? words_[0] + ": unknown operand" : (&words_[0])[-1] + ": unexpected operator"};
+        if (call_.bash())
+            throw Failure{count == 3 ? call_.args[2] + ": binary operator expected"
+                                     : "too many arguments"};
+        throw Failure{call_.dialect == Dialect::Ash ? words_[0] + ": unknown operand"
+                                                    : (&words_[0])[-1] + ": unexpected operator"};
     }
 
 private:
-    bool isUnary(const std::string& word) const { return isUnaryTest(word) || (call_.bash() && call_.shell && word == "-v"); }
+    bool isUnary(const std::string& word) const {
+        return isUnaryTest(word) || (call_.bash() && call_.shell && word == "-v");
+    }
     bool isBinary(const std::string& word) const {
-        return word == "==" ? call_.dialect != Dialect::Dash : isBinaryTest(word) || (doubled_ && word == "=~");
+        return word == "==" ? call_.dialect != Dialect::Dash
+                            : isBinaryTest(word) || (doubled_ && word == "=~");
     }
     bool skip(std::string_view word) {
         if (words_.empty() || words_[0] != word) return false;
@@ -64,13 +72,15 @@ private:
         }
         const std::string& word = take();
         if (isUnary(word) && !words_.empty()) return unary(word[1], take());
-        if (words_.size() == 1 && isBinary(words_[0])) throw Failure{words_[0] + ": argument expected"};
+        if (words_.size() == 1 && isBinary(words_[0]))
+            throw Failure{words_[0] + ": argument expected"};
         return !word.empty();
     }
 
     std::int64_t integer(const std::string& word) const {
         if (const std::optional<std::int64_t> value = integerIn(word)) return *value;
-        throw Failure{pick(call_.dialect, word.empty() ? "out of range" : word + ": bad number", "Illegal number: " + word, word + ": integer expression expected")};
+        throw Failure{pick(call_.dialect, word.empty() ? "out of range" : word + ": bad number",
+                           "Illegal number: " + word, word + ": integer expression expected")};
     }
 
     bool binary() {
@@ -82,13 +92,17 @@ private:
             return status == 0;
         }
         if (op == "<" || op == ">") return op == "<" ? left < right : left > right;
-        if (op[0] != '-') return (doubled_ ? Pattern(right, call_.shell->meter).matches(left) : left == right) == (op != "!=");
+        if (op[0] != '-')
+            return (doubled_ ? Pattern(right, call_.shell->meter).matches(left) : left == right) ==
+                   (op != "!=");
         if (isListed(op, " -nt -ot -ef ")) {
             const FileSystem files = call_.system.files();
-            const Expected<Stat> a = files.stat(op == "-ot" ? right : left), b = files.stat(op == "-ot" ? left : right);
+            const Expected<Stat> a = files.stat(op == "-ot" ? right : left),
+                                 b = files.stat(op == "-ot" ? left : right);
             call_.system.charge(1);
             if (!a || !b) return a && op != "-ef" && call_.bash();
-            return op == "-ef" ? files.plainPath(left) == files.plainPath(right) : a->modified > b->modified;
+            return op == "-ef" ? files.plainPath(left) == files.plainPath(right)
+                               : a->modified > b->modified;
         }
         const std::int64_t a = integer(left), b = integer(right);
         return op == "-ne" ? a != b : a == b ? op[2] != 't' : op[1] == (a < b ? 'l' : 'g');
@@ -100,7 +114,8 @@ private:
         if (op == 'v') return !operand.empty() && call_.shell->lookUp(operand);
         call_.system.charge(1);
         const FileSystem files = call_.system.files();
-        const Expected<Stat> found = files.stat(operand, op == 'h' || op == 'L' ? Links::Keep : Links::Follow);
+        const Expected<Stat> found =
+            files.stat(operand, op == 'h' || op == 'L' ? Links::Keep : Links::Follow);
         if (!found || operand.empty()) return false;
         switch (op) {
         case 'e': return true;
@@ -134,7 +149,8 @@ int runTest(Call& call) {
     try {
         if (const std::string_view name = baseName(call.args[0]); name.starts_with('[')) {
             const std::string closer(name.size(), ']');
-            if (words.empty() || words.back() != closer) throw Failure{call.bash() ? "missing `]'" : "missing " + closer};
+            if (words.empty() || words.back() != closer)
+                throw Failure{call.bash() ? "missing `]'" : "missing " + closer};
             words = words.first(words.size() - 1);
         }
         return Test(call, words).whole() ? 0 : 1;
@@ -153,11 +169,15 @@ int searchRegex(const std::string& subject, const std::string& regex, Words& gro
     options.set_log_errors(false);
     options.set_max_mem(1 << 20);
     const RE2 compiled(regex, options);
-    if (compiled.error_code() == RE2::ErrorBadEscape || compiled.error_code() == RE2::ErrorPatternTooLarge)
+    if (compiled.error_code() == RE2::ErrorBadEscape ||
+        compiled.error_code() == RE2::ErrorPatternTooLarge)
         throw Unknown{"the regular expression " + regex};
     if (!compiled.ok()) return 2;
-    std::vector<re2::StringPiece> found(static_cast<std::size_t>(compiled.NumberOfCapturingGroups()) + 1);
-    if (!compiled.Match(subject, 0, subject.size(), RE2::UNANCHORED, found.data(), static_cast<int>(found.size()))) return 1;
+    std::vector<re2::StringPiece> found(
+        static_cast<std::size_t>(compiled.NumberOfCapturingGroups()) + 1);
+    if (!compiled.Match(subject, 0, subject.size(), RE2::UNANCHORED, found.data(),
+                        static_cast<int>(found.size())))
+        return 1;
     for (const re2::StringPiece group : found) groups.emplace_back(group.begin(), group.end());
     return 0;
 }

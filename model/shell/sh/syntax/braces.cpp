@@ -34,8 +34,11 @@ std::vector<Symbols> rangeOf(SymbolView inside, Meter& meter) {
     const auto to = letters ? last[0] : boundOfRange(last);
     const auto by = again == std::string::npos ? 1 : boundOfRange(range.substr(again + 2));
     if (!from || !to || !by) return {};
-    const auto padded = [](const std::string& bound) { return bound.size() > 1 && bound[0] == '0'; };
-    const std::size_t width = padded(first) || padded(last) ? std::max(first.size(), last.size()) : 0;
+    const auto padded = [](const std::string& bound) {
+        return bound.size() > 1 && bound[0] == '0';
+    };
+    const std::size_t width =
+        padded(first) || padded(last) ? std::max(first.size(), last.size()) : 0;
     const std::int64_t stride = std::max<std::int64_t>(std::abs(*by), 1) * (*from <= *to ? 1 : -1);
     std::vector<Symbols> all;
     for (std::int64_t at = *from; stride > 0 ? at <= *to : at >= *to; at += stride) {
@@ -50,7 +53,8 @@ std::vector<Symbols> rangeOf(SymbolView inside, Meter& meter) {
 void expandBraces(const Symbols& word, std::vector<Symbols>& into, Meter& meter, int depth) {
     if (depth > bounds::nesting) throw Unknown{"so many braces"};
     meter.spend(sizeof(Part) + word.size() * sizeof(char32_t));
-    for (std::size_t open = word.find('{'); open != Symbols::npos; open = word.find('{', open + 1)) {
+    for (std::size_t open = word.find('{'); open != Symbols::npos;
+         open = word.find('{', open + 1)) {
         meter.spend(word.size());
         std::vector<Symbols> choices;
         std::size_t from = open + 1, at = from;

@@ -15,7 +15,8 @@ std::uint32_t takeDigits(std::string_view from, std::size_t& at, int base, int m
 void appendCodePoint(std::string& to, std::uint32_t code) {
     const int more = code < 0x80 ? 0 : code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
     to += static_cast<char>(more == 0 ? code : (0xFF80U >> more) | (code >> (6 * more)));
-    for (int i = more - 1; i >= 0; --i) to += static_cast<char>(0x80U | ((code >> (6 * i)) & 0x3FU));
+    for (int i = more - 1; i >= 0; --i)
+        to += static_cast<char>(0x80U | ((code >> (6 * i)) & 0x3FU));
 }
 
 } // namespace
@@ -31,7 +32,8 @@ bool appendEscape(std::string& to, std::string_view from, std::size_t& at, Escap
     const bool bash = dialect == Dialect::Bash;
     const char c = at < from.size() ? from[at] : '\0';
     const bool hexFollows = at + 1 < from.size() && digitValue(from[at + 1]) < 16;
-    if (c == 'c' && (style == Escapes::Echo || (style == Escapes::Format && dialect == Dialect::Ash)))
+    if (c == 'c' &&
+        (style == Escapes::Echo || (style == Escapes::Format && dialect == Dialect::Ash)))
         return false;
     if (isOneOf(c, letters)) {
         to += meanings[letters.find(from[at++])];
@@ -42,7 +44,8 @@ bool appendEscape(std::string& to, std::string_view from, std::size_t& at, Escap
         to += static_cast<char>(takeDigits(from, ++at, 16, 2));
     } else if (bash && (c == 'u' || c == 'U') && hexFollows) {
         appendCodePoint(to, takeDigits(from, ++at, 16, c == 'u' ? 4 : 8));
-    } else if (isOneOf(c, "'\"") && (style == Escapes::Quote || (bash && style == Escapes::Format))) {
+    } else if (isOneOf(c, "'\"") &&
+               (style == Escapes::Quote || (bash && style == Escapes::Format))) {
         to += from[at++];
     } else {
         to += '\\';

@@ -127,7 +127,8 @@ NodeRef Parser::compound() {
     if (skip("case")) return caseOf();
     if (skip("[[")) return closed(make(Node::Kind::Brackets, {brackets(true)}), "]]");
     if (skip("while") || skip("until"))
-        return make(keyword == "while" ? Node::Kind::While : Node::Kind::Until, {body(), loopBody()});
+        return make(keyword == "while" ? Node::Kind::While : Node::Kind::Until,
+                    {body(), loopBody()});
     if (keyword == "select" || keyword == "coproc") throw Unknown{keyword};
     unexpected();
 }
@@ -313,8 +314,9 @@ NodeRef Parser::simple() {
             arrays->assignments.push_back(std::move(*assignment));
         } else if (assignment && assignment->form == Assignment::Form::Scalar) {
             word = {.parts = std::move(assignment->words[0].parts), .assigns = true};
-            word.parts.insert(word.parts.begin(),
-                              {Part::Kind::Literal, true, assignment->name + (assignment->appends ? "+=" : "=")});
+            word.parts.insert(
+                word.parts.begin(),
+                {Part::Kind::Literal, true, assignment->name + (assignment->appends ? "+=" : "=")});
         }
         if (node->words.empty()) {
             declares = isListed(word.bare(), " export local readonly declare typeset alias ");
@@ -340,7 +342,9 @@ void Parser::redirection(Node& node) {
     using Kind = Redirection::Kind;
     const Token token = take();
     const std::string_view symbol = token.symbol;
-    Redirection made{.descriptor = token.descriptor >= 0 ? token.descriptor : symbol[0] == '<' ? 0 : 1,
+    Redirection made{.descriptor = token.descriptor >= 0 ? token.descriptor
+                                   : symbol[0] == '<'    ? 0
+                                                         : 1,
                      .withErrors = symbol[0] == '&'};
     made.kind = symbol.starts_with("<<") ? Kind::Text
                 : symbol.ends_with(">>") ? Kind::Append

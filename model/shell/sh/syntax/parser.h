@@ -23,7 +23,11 @@ public:
 
     Parser(std::string_view script, int line, Dialect dialect, const Aliases& aliases,
            More more = {})
-        : script_(script), line_(line), dialect_(dialect), aliases_(aliases), more_(std::move(more)) {}
+        : script_(script)
+        , line_(line)
+        , dialect_(dialect)
+        , aliases_(aliases)
+        , more_(std::move(more)) {}
 
     // Reads up to the end of a line. Returns nothing for an empty one.
     NodeRef nextCommand();

@@ -87,11 +87,29 @@ bool Parser::readOperator(Token& token) {
         std::string_view symbol;
         Dialect since = Dialect::Dash; // Ash has all that dash has, and bash all that ash has.
     };
-    static constexpr std::array<Row, 23> rows{
-        {{"<<<", Dialect::Bash}, {"<<-"}, {"<<"}, {"<&"}, {"<>"}, {"<"}, {">>"}, {">&"}, {">|"},
-         {">"}, {"&>>", Dialect::Bash}, {"&>", Dialect::Ash}, {"&&"}, {"&"}, {"||"},
-         {"|&", Dialect::Bash}, {"|"}, {";;&", Dialect::Bash}, {";;"}, {";&", Dialect::Bash}, {";"},
-         {"("}, {")"}}};
+    static constexpr std::array<Row, 23> rows{{{"<<<", Dialect::Bash},
+                                               {"<<-"},
+                                               {"<<"},
+                                               {"<&"},
+                                               {"<>"},
+                                               {"<"},
+                                               {">>"},
+                                               {">&"},
+                                               {">|"},
+                                               {">"},
+                                               {"&>>", Dialect::Bash},
+                                               {"&>", Dialect::Ash},
+                                               {"&&"},
+                                               {"&"},
+                                               {"||"},
+                                               {"|&", Dialect::Bash},
+                                               {"|"},
+                                               {";;&", Dialect::Bash},
+                                               {";;"},
+                                               {";&", Dialect::Bash},
+                                               {";"},
+                                               {"("},
+                                               {")"}}};
     if (!isOneOf(rawChar(), "<>&|;()")) return false;
     if (!dash() && token.descriptor < 0 && isOneOf(rawChar(), "<>") && rawChar(1) == '(')
         return false;
@@ -132,7 +150,8 @@ void Parser::skipNewlines() {
 void Parser::expandAliases() {
     while (!aliases_.empty() && peek().kind == Token::Kind::Word) {
         const auto found = aliases_.find(peek().word.bare());
-        std::erase_if(active_, [&](const ActiveAlias& one) { return one.behind > inserted_.size(); });
+        std::erase_if(active_,
+                      [&](const ActiveAlias& one) { return one.behind > inserted_.size(); });
         if (found == aliases_.end() || isKeyword(found->first, dialect_) ||
             std::ranges::count(active_, found->first, &ActiveAlias::name) > 0)
             return;
@@ -202,7 +221,9 @@ void Parser::refuse(std::string_view why) const {
 void Parser::unterminated(char closer) const {
     if (bash())
         throw Failure{std::string("unexpected EOF while looking for matching `") + closer + '\''};
-    refuse(closer == '}' ? "missing '}'" : closer == ')' ? "missing '))'" : "unterminated quoted string");
+    refuse(closer == '}'   ? "missing '}'"
+           : closer == ')' ? "missing '))'"
+                           : "unterminated quoted string");
 }
 
 } // namespace maqueta::shell::sh

@@ -77,8 +77,9 @@ Word Parser::readWord() {
                       return part.isBare() && isOneOf('{', part.text);
                   });
     const Part& first = word.parts[0];
-    word.plain = word.parts.size() == 1 && first.kind == Part::Kind::Literal && !word.braces &&
-                 (first.quoted || first.text.find_first_of("*?]", first.text == "]") == std::string::npos);
+    word.plain =
+        word.parts.size() == 1 && first.kind == Part::Kind::Literal && !word.braces &&
+        (first.quoted || first.text.find_first_of("*?]", first.text == "]") == std::string::npos);
     return word;
 }
 
@@ -203,7 +204,10 @@ bool Parser::readOperation(Part& part) {
     part.colon = skipChar(':');
     const int c = peekChar();
     if (isOneOf(c, "-=?+")) {
-        part.op = c == '-' ? Op::Default : c == '=' ? Op::Assign : c == '?' ? Op::Require : Op::Alternative;
+        part.op = c == '-'   ? Op::Default
+                  : c == '=' ? Op::Assign
+                  : c == '?' ? Op::Require
+                             : Op::Alternative;
         takeChar();
         return true;
     }
@@ -212,7 +216,11 @@ bool Parser::readOperation(Part& part) {
         return !dash();
     }
     if (!isOneOf(c, pick(dialect_, "#%/", "#%", "#%/^,"))) return false;
-    part.op = c == '#' ? Op::Prefix : c == '%' ? Op::Suffix : c == '/' ? Op::Replace : c == '^' ? Op::Upper : Op::Lower;
+    part.op = c == '#'   ? Op::Prefix
+              : c == '%' ? Op::Suffix
+              : c == '/' ? Op::Replace
+              : c == '^' ? Op::Upper
+                         : Op::Lower;
     part.doubled = skipChar(takeChar());
     return true;
 }
@@ -220,9 +228,9 @@ bool Parser::readOperation(Part& part) {
 void Parser::readBraced(Word& word, bool quoted) {
     using Op = Part::Op;
     Part part{Part::Kind::Parameter, quoted};
-    const bool nameFollows = isOneOf(peekChar(), "#!") &&
-                             (isNamePart(rawChar(1)) ||
-                              (isOneOf(rawChar(1), specialParameters) && rawChar(2) == '}'));
+    const bool nameFollows =
+        isOneOf(peekChar(), "#!") &&
+        (isNamePart(rawChar(1)) || (isOneOf(rawChar(1), specialParameters) && rawChar(2) == '}'));
     if (nameFollows && skipChar('#'))
         part.op = Op::Length;
     else if (nameFollows && bash())
@@ -277,9 +285,11 @@ NodeRef Parser::readBackquotes(Within within) {
     std::string script;
     while (!skipChar('`')) {
         if (rawChar() < 0 && bash()) unterminated('`');
-        if (rawChar() < 0) refuse(dash() ? "eOF in backquote substitution" : "unterminated quoted string");
+        if (rawChar() < 0)
+            refuse(dash() ? "eOF in backquote substitution" : "unterminated quoted string");
         const char c = takeChar();
-        const bool escapes = c == '\\' && isOneOf(rawChar(), within == Within::Nothing ? "$`\\" : "$`\\\"");
+        const bool escapes =
+            c == '\\' && isOneOf(rawChar(), within == Within::Nothing ? "$`\\" : "$`\\\"");
         script += escapes ? takeChar() : c;
     }
     Parser parser = inner(script, firstLine);
@@ -299,7 +309,8 @@ std::optional<Assignment> Parser::assignmentIn(const Word& word) const {
         Word& index = made.words.emplace_back();
         for (++offset;; offset = 0) {
             const Part& part = word.parts[at];
-            const std::size_t end = std::min(part.text.find("]=", offset), part.text.find("]+=", offset));
+            const std::size_t end =
+                std::min(part.text.find("]=", offset), part.text.find("]+=", offset));
             if (part.isBare() && end != std::string::npos) {
                 addLiteral(index, part.text.substr(offset, end - offset), true);
                 offset = end + 1;
