@@ -1,6 +1,6 @@
 // This file runs compound commands. A frame may move when another is pushed, so a push comes last.
 #include "shell/sh/builtins/builtins.h"
-#include "shell/sh/pattern.h"
+#include "shell/sh/wildcard.h"
 
 namespace maqueta::shell::sh {
 
@@ -115,7 +115,7 @@ void Interpreter::advanceCase(Frame& frame, const Node& node) {
         for (; !matches && work.index < item.words.size(); ++work.index) {
             work.values.clear();
             if (!expand(item.words[work.index], As::Pattern, work.values)) return;
-            matches = Pattern(work.values[0], meter).matches(frame.words->front());
+            matches = Wildcard(work.values[0], meter).matches(frame.words->front());
         }
         if (!matches) continue;
         const bool ends =
@@ -143,7 +143,7 @@ void Interpreter::advanceCondition(const Node& node) {
     }
     Words& operands = work.values;
     if (compares) {
-        context.status = Pattern(operands[1], meter).matches(operands[0]) == (op != "!=") ? 0 : 1;
+        context.status = Wildcard(operands[1], meter).matches(operands[0]) == (op != "!=") ? 0 : 1;
     } else if (op == "=~") {
         Words groups;
         context.status = searchRegex(operands[0], operands[1], groups, meter);
@@ -155,7 +155,7 @@ void Interpreter::advanceCondition(const Node& node) {
             for (std::string& operand : operands) operand = std::to_string(evaluate(operand));
         operands.insert(operands.end() - 1, op);
         operands.insert(operands.begin(), "test");
-        Call call{system, operands, context.dialect, this};
+        Invocation call{system, operands, context.dialect, this};
         context.status = runTest(call);
     }
     pop();

@@ -1,6 +1,6 @@
 // This file turns a word into fields: it expands the parts, splits the result, and matches paths.
 #include "shell/sh/builtins/builtins.h"
-#include "shell/sh/pattern.h"
+#include "shell/sh/wildcard.h"
 
 namespace maqueta::shell::sh {
 

@@ -29,14 +29,14 @@ void Interpreter::start(std::optional<Dialect> dialect) {
     if (settings.fromArgument) {
         if (at == args.size())
             throw Failure{bash() ? "-c: option requires an argument" : "-c requires an argument"};
-        read(Source::Of::Argument, args[at++], ash() ? 0 : 1);
+        read(Script::Of::Argument, args[at++], ash() ? 0 : 1);
         if (at < args.size()) context.name = args[at++];
     } else if (settings.fromStdin) {
-        read(Source::Of::Stdin, {}, 1);
+        read(Script::Of::Stdin, {}, 1);
         top().source.write().ended = false;
     } else {
         const std::string& path = args[at++];
-        read(Source::Of::Script, scriptAt(*this, path, {}), 1);
+        read(Script::Of::File, scriptAt(*this, path, {}), 1);
         context.name = context.file = path;
     }
     context.positional.write().assign(args.begin() + static_cast<std::ptrdiff_t>(at), args.end());
@@ -78,7 +78,7 @@ void Interpreter::setFirstVariables() {
     for (const char* name : {"UID", "EUID"}) offer(name, std::to_string(system.user().uid));
 }
 
-void Interpreter::read(Source::Of of, std::string script, int line) {
+void Interpreter::read(Script::Of of, std::string script, int line) {
     push(nullptr, !state.stack.empty() && top().tested);
     top().status = context.status;
     hold(script.size() * bounds::bytesPerItem / 4);
@@ -97,8 +97,8 @@ void Interpreter::becomeCaller(std::optional<Words> arguments) {
 
 void Interpreter::advanceSource() {
     static const Aliases none;
-    Source& source = top().source.write();
-    if (source.of == Source::Of::Stdin && source.offset > 0) {
+    Script& source = top().source.write();
+    if (source.of == Script::Of::Stdin && source.offset > 0) {
         source.script.write().erase(0, source.offset);
         source.offset = 0;
     }
@@ -126,8 +126,8 @@ void Interpreter::advanceSource() {
         // Bash goes on behind an `eval` or a sourced file that it cannot read.
         system.err(where({})
                        .insert(context.file.empty() ? context.name.size() : context.file.size(),
-                               source.of == Source::Of::Argument ? ": -c"
-                               : source.of == Source::Of::Eval   ? ": eval"
+                               source.of == Script::Of::Argument ? ": -c"
+                               : source.of == Script::Of::Eval   ? ": eval"
                                                                  : "")
                        .append(failure.message) +
                    '\n');
@@ -141,26 +141,26 @@ void Interpreter::advanceSource() {
     if (!command || (context.settings.noexec && !context.settings.interactive)) return;
     top().phase = Phase::Ran;
     const bool last =
-        source.of == Source::Of::Argument && (parser.metEnd() || (bash() && rest().empty()));
+        source.of == Script::Of::Argument && (parser.metEnd() || (bash() && rest().empty()));
     push(std::move(command), top().tested, last);
 }
 
 void Interpreter::endSource() {
-    const Source::Of of = top().source->of;
+    const Script::Of of = top().source->of;
     const bool exits =
-        of == Source::Of::Trap && top().source->trap == errorTrap && context.settings.errexit;
-    if (of == Source::Of::Trap)
+        of == Script::Of::Trap && top().source->trap == errorTrap && context.settings.errexit;
+    if (of == Script::Of::Trap)
         context.status = top().status;
     else if (top().phase == Phase::Start)
         context.status = 0;
-    if (of == Source::Of::Stdin && context.settings.interactive)
+    if (of == Script::Of::Stdin && context.settings.interactive)
         system.err(bash() ? "exit\n" : "\n");
     pop();
     if (exits) exit(context.status);
 }
 
 // It reads no further than the line, so that a command gets the rest of the input.
-bool Interpreter::fetchLine(Source& source) {
+bool Interpreter::fetchLine(Script& source) {
     if (context.settings.interactive && !std::exchange(source.prompted, true))
         system.err(prompt(!source.script->empty()));
     const Input input = system.readLine(0);

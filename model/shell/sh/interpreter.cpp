@@ -73,7 +73,7 @@ Next Interpreter::step(std::optional<Dialect> dialect) {
             system.charge(stepsOfException);
             context.status = system.unknown(unknown.what);
             resetWork();
-            if (!state.stack.empty() && top().source->of == Source::Of::Stdin &&
+            if (!state.stack.empty() && top().source->of == Script::Of::Stdin &&
                 context.settings.interactive)
                 dropLine(context.status);
             else if (!state.stack.empty())
@@ -143,7 +143,7 @@ void Interpreter::conclude() {
     pop();
     if (!failed) return;
     const auto handlesError = [](const Frame& frame) {
-        return frame.source->of == Source::Of::Trap && frame.source->trap == errorTrap;
+        return frame.source->of == Script::Of::Trap && frame.source->trap == errorTrap;
     };
     if (context.traps->contains(errorTrap) &&
         (context.function.empty() || context.settings.errtrace) &&
@@ -181,11 +181,11 @@ void Interpreter::exit(int status) {
 
 // An interactive shell goes back to its prompt.
 void Interpreter::dropLine(int status) {
-    if (state.stack.empty() || state.stack[0].source->of != Source::Of::Stdin) return exit(status);
+    if (state.stack.empty() || state.stack[0].source->of != Script::Of::Stdin) return exit(status);
     resetWork();
     while (state.stack.size() > 1) pop();
-    Source& source = top().source.write();
-    source = {.of = Source::Of::Stdin,
+    Script& source = top().source.write();
+    source = {.of = Script::Of::Stdin,
               .line = source.line,
               .ended = source.ended && !system.isTerminal(0)};
     context.status = status;
@@ -222,14 +222,14 @@ void Interpreter::handleSignal(int number) {
 }
 
 void Interpreter::runTrap(int number) {
-    read(Source::Of::Trap, context.traps->at(number), context.line);
+    read(Script::Of::Trap, context.traps->at(number), context.line);
     top().source.write().trap = number;
     top().tested = false;
 }
 
 int Interpreter::statusBeforeTrap() const {
     for (auto frame = state.stack.rbegin(); frame != state.stack.rend(); ++frame)
-        if (frame->source->of == Source::Of::Trap) return frame->status;
+        if (frame->source->of == Script::Of::Trap) return frame->status;
     return context.status;
 }
 

@@ -36,7 +36,7 @@ public:
     int statusBeforeTrap() const;
 
     // --- input.cpp
-    void read(Source::Of of, std::string script, int line);
+    void read(Script::Of of, std::string script, int line);
     void becomeCaller(std::optional<Words> arguments);
 
     // --- simple_command.cpp
@@ -91,7 +91,7 @@ private:
     void setFirstVariables();
     void advanceSource();
     void endSource();
-    bool fetchLine(Source& source);
+    bool fetchLine(Script& source);
     std::string prompt(bool continued);
 
     // --- commands.cpp

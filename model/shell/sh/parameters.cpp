@@ -1,6 +1,6 @@
 // This file reads and assigns parameters, and applies the operations of ${...}.
 #include "shell/sh/builtins/builtins.h"
-#include "shell/sh/pattern.h"
+#include "shell/sh/wildcard.h"
 
 namespace maqueta::shell::sh {
 namespace {
@@ -24,17 +24,17 @@ std::string replaced(std::string_view value, std::string_view shape, std::string
     const char anchor =
         anchors && !all && !shape.empty() && isOneOf(shape[0], "#%") ? shape[0] : '\0';
     if (shape.empty()) return std::string(value);
-    const Pattern pattern(shape.substr(anchor ? 1 : 0), meter);
+    const Wildcard pattern(shape.substr(anchor ? 1 : 0), meter);
     if (anchor || value.empty()) {
-        const auto length =
-            pattern.lengthAt(anchor == '%' ? Pattern::End::Back : Pattern::End::Front, value, true);
+        const auto length = pattern.lengthAt(
+            anchor == '%' ? Wildcard::End::Back : Wildcard::End::Front, value, true);
         if (!length) return std::string(value);
         return anchor == '%' ? std::string(value.substr(0, value.size() - *length)).append(by)
                              : std::string(by).append(value.substr(*length));
     }
     std::string made;
     while (!value.empty()) {
-        const std::size_t length = pattern.lengthAt(Pattern::End::Front, value, true).value_or(0);
+        const std::size_t length = pattern.lengthAt(Wildcard::End::Front, value, true).value_or(0);
         keepWithin(made.append(length > 0 ? by : value.substr(0, 1)).size(), bounds::wordBytes);
         value.remove_prefix(std::max<std::size_t>(length, 1));
         if (length > 0 && !all) break;
@@ -43,7 +43,7 @@ std::string replaced(std::string_view value, std::string_view shape, std::string
 }
 
 void changeCase(std::string& value, const Part& part, const std::string& shape, Meter& meter) {
-    const Pattern pattern(shape.empty() ? "?" : shape, meter);
+    const Wildcard pattern(shape.empty() ? "?" : shape, meter);
     const char first = part.op == Op::Upper ? 'a' : 'A';
     for (char& c : value) {
         if (c >= first && c <= first + ('z' - 'a') && pattern.matches({&c, 1})) c ^= ' ';
@@ -265,9 +265,9 @@ void Interpreter::closeParameter(const Part& part, const Expansion::Open& open) 
         } else if (part.op >= Op::Upper) {
             changeCase(value, part, first, meter);
         } else {
-            const auto side = part.op == Op::Prefix ? Pattern::End::Front : Pattern::End::Back;
+            const auto side = part.op == Op::Prefix ? Wildcard::End::Front : Wildcard::End::Back;
             const std::size_t length =
-                Pattern(first, meter).lengthAt(side, value, part.doubled).value_or(0);
+                Wildcard(first, meter).lengthAt(side, value, part.doubled).value_or(0);
             value.erase(part.op == Op::Prefix ? 0 : value.size() - length, length);
         }
     }

@@ -12,10 +12,10 @@ std::unique_ptr<Program> shellOf() {
 }
 
 // GNU's programs take nearly the same options as the builtins of bash.
-template <int (*builtin)(sh::Call&)>
+template <int (*builtin)(sh::Invocation&)>
 int asProgram(System& system) {
-    sh::Call call{system, system.args(),
-                  system.userland() == Userland::Gnu ? sh::Dialect::Bash : sh::Dialect::Ash};
+    sh::Invocation call{system, system.args(),
+                        system.userland() == Userland::Gnu ? sh::Dialect::Bash : sh::Dialect::Ash};
     try {
         return builtin(call);
     } catch (const sh::Failure& failure) {

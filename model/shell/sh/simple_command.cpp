@@ -5,7 +5,7 @@
 namespace maqueta::shell::sh {
 namespace {
 
-constexpr int cannotRun = 126;
+constexpr int notExecutable = 126;
 constexpr int notFound = 127;
 constexpr int firstOfTheShell = 10; // The shell keeps its own descriptors from here on.
 
@@ -207,7 +207,7 @@ void Interpreter::runBuiltin(const Builtin& builtin) {
     if (!builtin.run) throw Unknown{std::string(builtin.name)};
     const bool fatal = builtin.special && !bash() && top().index == 0;
     top().phase = Phase::Finish;
-    Call call{system, work.fields, context.dialect, this};
+    Invocation call{system, work.fields, context.dialect, this};
     try {
         context.status = builtin.run(call);
     } catch (const Failure& failure) {
@@ -247,7 +247,7 @@ bool Interpreter::runProgram(Start how) {
                          : bash() && how != Start::Exec ? "command not found"
                                                         : "not found"),
              how != Start::Exec ? "" : "exec");
-    context.status = missing ? notFound : cannotRun;
+    context.status = missing ? notFound : notExecutable;
     return false;
 }
 

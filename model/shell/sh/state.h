@@ -56,8 +56,8 @@ struct Context {
     std::size_t optionOffset = 0; // getopts is this far inside an argument such as -abc.
 };
 
-struct Source {
-    enum class Of : std::uint8_t { Argument, Script, Stdin, Eval, Dot, Trap } of = Of::Argument;
+struct Script {
+    enum class Of : std::uint8_t { Argument, File, Stdin, Eval, Dot, Trap } of = Of::Argument;
     sim::Cow<std::string> script = {};
     std::size_t offset = 0;
     int line = 1;
@@ -98,7 +98,7 @@ struct Frame {
     std::size_t index = 0;
     std::size_t held = 0; // This frame and those below it hold so many bytes.
     sim::Cow<Words> words = {};
-    sim::Cow<Source> source = {};
+    sim::Cow<Script> source = {};
     std::vector<Redirect> undo = {};
     std::optional<Caller> caller = {}; // `return` ends such a frame.
 };

@@ -6,7 +6,7 @@
 namespace maqueta::shell::sh {
 namespace {
 
-constexpr Builtin specialBuiltin(std::string_view name, int (*run)(Call&),
+constexpr Builtin specialBuiltin(std::string_view name, int (*run)(Invocation&),
                                  Dialect since = Dialect::Dash) {
     return {name, run, since, true};
 }
@@ -85,7 +85,7 @@ const Builtin* findBuiltin(std::string_view name, Dialect dialect) {
                : nullptr;
 }
 
-int Call::print(std::string_view bytes) {
+int Invocation::print(std::string_view bytes) {
     const Errno why = bytes.empty() ? Errno::None : system.write(1, bytes);
     if (why == Errno::None) return 0;
     if (why != Errno::BrokenPipe)
@@ -94,17 +94,17 @@ int Call::print(std::string_view bytes) {
     return 1;
 }
 
-int Call::warn(std::string_view message) {
+int Invocation::warn(std::string_view message) {
     if (!shell) return system.fail(message);
     shell->complain(message, args[0]);
     return 1;
 }
 
-int Call::warnAsProgram(std::string_view message) {
+int Invocation::warnAsProgram(std::string_view message) {
     return dialect == Dialect::Ash ? system.fail(message) : warn(message);
 }
 
-Flags::Flags(const Call& call, std::string_view accepted) {
+Flags::Flags(const Invocation& call, std::string_view accepted) {
     const Words& args = call.args;
     std::size_t at = 1;
     while (at < args.size() && args[at].size() > 1 && args[at][0] == '-') {
@@ -145,7 +145,7 @@ std::optional<std::int64_t> integerIn(std::string_view digits) {
     return value;
 }
 
-int countIn(const Call& call, const std::string& digits) {
+int countIn(const Invocation& call, const std::string& digits) {
     const std::optional<std::int64_t> count = integerIn(digits);
     if (count && *count >= 0 && *count <= INT32_MAX) return static_cast<int>(*count);
     throw Failure{call.bash() ? digits + ": numeric argument required"

@@ -5,7 +5,7 @@
 
 namespace maqueta::shell::sh {
 
-struct Call {
+struct Invocation {
     System& system;
     const Words& args; // They are gone once the builtin has pushed a frame.
     Dialect dialect;
@@ -23,7 +23,7 @@ struct Call {
 // It holds the options of a builtin. In `accepted` a colon follows each letter that has a value.
 class Flags {
 public:
-    Flags(const Call& call, std::string_view accepted);
+    Flags(const Invocation& call, std::string_view accepted);
 
     bool has(char letter) const { return given_.contains(letter); }
     std::optional<std::string> value(char letter) const;
@@ -36,8 +36,8 @@ private:
 
 struct Builtin {
     std::string_view name;
-    int (*run)(Call& call) = nullptr; // Without one the model does not know it.
-    Dialect since = Dialect::Dash;    // Ash has all that dash has, and bash all that ash has.
+    int (*run)(Invocation& call) = nullptr; // Without one the model does not know it.
+    Dialect since = Dialect::Dash;          // Ash has all that dash has, and bash all that ash has.
     bool special = false;
 };
 
@@ -46,47 +46,47 @@ const Builtin* findBuiltin(std::string_view name, Dialect dialect);
 // It takes blanks around the number, and a sign.
 std::optional<std::int64_t> integerIn(std::string_view digits);
 // It throws the shell's error for anything else than a number from 0 on.
-int countIn(const Call& call, const std::string& digits);
+int countIn(const Invocation& call, const std::string& digits);
 
 // --- control.cpp
-int runTrue(Call& call);
-int runFalse(Call& call);
-int runBreak(Call& call);
-int runReturn(Call& call);
-int runExit(Call& call);
-int runEval(Call& call);
-int runDot(Call& call);
-int runExec(Call& call);
-int runType(Call& call);
-int runAlias(Call& call);
-int runUnalias(Call& call);
+int runTrue(Invocation& call);
+int runFalse(Invocation& call);
+int runBreak(Invocation& call);
+int runReturn(Invocation& call);
+int runExit(Invocation& call);
+int runEval(Invocation& call);
+int runDot(Invocation& call);
+int runExec(Invocation& call);
+int runType(Invocation& call);
+int runAlias(Invocation& call);
+int runUnalias(Invocation& call);
 std::string scriptAt(Interpreter& shell, const std::string& path, std::string_view builtin);
 
 // --- declarations.cpp
-int runDeclare(Call& call);
-int runUnset(Call& call);
-int runSet(Call& call);
-int runShopt(Call& call);
-int runShift(Call& call);
-int runLet(Call& call);
+int runDeclare(Invocation& call);
+int runUnset(Invocation& call);
+int runSet(Invocation& call);
+int runShopt(Invocation& call);
+int runShift(Invocation& call);
+int runLet(Invocation& call);
 // Takes the options of `set` or of a shell that starts. Returns where the operands begin.
 std::size_t readSettings(Interpreter& shell, const Words& args, bool starts);
 std::string lettersOf(const Settings& settings);
 
 // --- reading.cpp
-int runRead(Call& call);
-int runMapfile(Call& call);
-int runGetopts(Call& call);
+int runRead(Invocation& call);
+int runMapfile(Invocation& call);
+int runGetopts(Invocation& call);
 
 // --- process.cpp
-int runCd(Call& call);
-int runPwd(Call& call);
-int runUmask(Call& call);
-int runUlimit(Call& call);
-int runTrap(Call& call);
-int runKill(Call& call);
-int runWait(Call& call);
-int runJobs(Call& call);
+int runCd(Invocation& call);
+int runPwd(Invocation& call);
+int runUmask(Invocation& call);
+int runUlimit(Invocation& call);
+int runTrap(Invocation& call);
+int runKill(Invocation& call);
+int runWait(Invocation& call);
+int runJobs(Invocation& call);
 struct Account {
     std::string name;
     std::string home = {};
@@ -95,11 +95,11 @@ struct Account {
 Account accountOf(System& system, std::string_view name);
 
 // --- printing.cpp
-int runEcho(Call& call);
-int runPrintf(Call& call);
+int runEcho(Invocation& call);
+int runPrintf(Invocation& call);
 
 // --- test.cpp
-int runTest(Call& call);
+int runTest(Invocation& call);
 // Returns the status of =~, and the match with its groups.
 int searchRegex(const std::string& subject, const std::string& regex, Words& groups, Meter& meter);
 

@@ -5,7 +5,7 @@
 namespace maqueta::shell::sh {
 namespace {
 
-int statusIn(const Call& call, int usual) {
+int statusIn(const Invocation& call, int usual) {
     if (call.args.size() < 2) return usual;
     const std::optional<std::int64_t> any = call.bash() ? integerIn(call.args[1]) : std::nullopt;
     return any ? static_cast<int>(*any & 0xFF) : countIn(call, call.args[1]);
@@ -39,22 +39,22 @@ Meaning meaningOf(Interpreter& shell, const std::string& name, bool onlyFiles) {
 
 } // namespace
 
-int runTrue(Call& /*call*/) {
+int runTrue(Invocation& /*call*/) {
     return 0;
 }
 
-int runFalse(Call& /*call*/) {
+int runFalse(Invocation& /*call*/) {
     return 1;
 }
 
-int runBreak(Call& call) {
+int runBreak(Invocation& call) {
     const int count = call.args.size() > 1 ? countIn(call, call.args[1]) : 1;
     if (count == 0) throw Failure{call.bash() ? "0: loop count out of range" : "Illegal number: 0"};
     call.shell->leaveLoops(count, call.args[0] == "continue");
     return 0;
 }
 
-int runReturn(Call& call) {
+int runReturn(Invocation& call) {
     if (call.bash() && call.shell->context.returnable == 0)
         throw Failure{"can only `return' from a function or sourced script"};
     const int status = statusIn(call, call.shell->context.status);
@@ -62,7 +62,7 @@ int runReturn(Call& call) {
     return call.dialect == Dialect::Dash ? status : status & 0xFF;
 }
 
-int runExit(Call& call) {
+int runExit(Invocation& call) {
     Interpreter& shell = *call.shell;
     if (shell.bash() && shell.context.settings.interactive) call.system.err("exit\n");
     int status = 2;
@@ -74,11 +74,11 @@ int runExit(Call& call) {
     return status;
 }
 
-int runEval(Call& call) {
+int runEval(Invocation& call) {
     std::string script;
     for (std::size_t i = 1; i < call.args.size(); ++i)
         script.append(i > 1 ? " " : "").append(call.args[i]);
-    call.shell->read(Source::Of::Eval, std::move(script), call.shell->context.line);
+    call.shell->read(Script::Of::Eval, std::move(script), call.shell->context.line);
     return call.shell->context.status;
 }
 
@@ -104,7 +104,7 @@ std::string scriptAt(Interpreter& shell, const std::string& path, std::string_vi
                   (input.error == Errno::NoEntry ? "No such file" : why)};
 }
 
-int runDot(Call& call) {
+int runDot(Invocation& call) {
     Interpreter& shell = *call.shell;
     if (call.args.size() < 2) return 2;
     std::string path = call.args[1];
@@ -122,11 +122,11 @@ int runDot(Call& call) {
     shell.becomeCaller(hasArguments ? std::optional(Words(call.args.begin() + 2, call.args.end()))
                                     : std::nullopt);
     shell.context.file = path;
-    shell.read(Source::Of::Dot, std::move(script), 1);
+    shell.read(Script::Of::Dot, std::move(script), 1);
     return shell.context.status;
 }
 
-int runExec(Call& call) {
+int runExec(Invocation& call) {
     Interpreter& shell = *call.shell;
     const Flags flags(call, call.dialect == Dialect::Dash ? "" : "a:");
     if (flags.operands.empty()) {
@@ -139,7 +139,7 @@ int runExec(Call& call) {
 }
 
 // It also is `hash`, and `command` with -v or -V.
-int runType(Call& call) {
+int runType(Invocation& call) {
     const bool type = call.args[0] == "type", hash = call.args[0] == "hash";
     const Flags flags(call, hash ? "r" : !type ? "pvV" : call.bash() ? "tpP" : "p");
     int status = 0;
@@ -162,7 +162,7 @@ int runType(Call& call) {
     return status;
 }
 
-int runAlias(Call& call) {
+int runAlias(Invocation& call) {
     sim::Cow<Aliases>& aliases = call.shell->context.aliases;
     const auto show = [&](const Aliases::value_type& alias) {
         return call.print((call.bash() ? "alias " : "") + alias.first + '=' +
@@ -187,7 +187,7 @@ int runAlias(Call& call) {
     return status;
 }
 
-int runUnalias(Call& call) {
+int runUnalias(Invocation& call) {
     const Flags flags(call, "a");
     Aliases& aliases = call.shell->context.aliases.write();
     if (flags.has('a')) aliases.clear();

@@ -60,7 +60,7 @@ void changeSetting(Interpreter& shell, char letter, std::string_view name, bool 
         throw Unknown{"set " + option};
 }
 
-std::string declarationOf(const Call& call, const Variable& variable) {
+std::string declarationOf(const Invocation& call, const Variable& variable) {
     if (!call.bash())
         return (call.args[0] + ' ' + variable.name)
                    .append(variable.value ? '=' + singleQuoted(*variable.value, call.dialect)
@@ -76,7 +76,7 @@ std::string declarationOf(const Call& call, const Variable& variable) {
     return line + "\"\n";
 }
 
-[[noreturn]] void refuseName(const Call& call, const std::string& name) {
+[[noreturn]] void refuseName(const Invocation& call, const std::string& name) {
     if (call.bash()) throw Failure{'`' + name + "': not a valid identifier", 1};
     throw Failure{name + ": bad variable name"};
 }
@@ -119,7 +119,7 @@ std::size_t readSettings(Interpreter& shell, const Words& args, bool starts) {
     return at;
 }
 
-int runSet(Call& call) {
+int runSet(Invocation& call) {
     Context& context = call.shell->context;
     if (call.args.size() == 1) {
         std::string all;
@@ -143,7 +143,7 @@ int runSet(Call& call) {
     return 0;
 }
 
-int runShopt(Call& call) {
+int runShopt(Invocation& call) {
     const Flags flags(call, "suq");
     if (!flags.has('s') && !flags.has('u')) throw Unknown{"shopt"};
     Settings& settings = call.shell->context.settings;
@@ -160,7 +160,7 @@ int runShopt(Call& call) {
     return 0;
 }
 
-int runShift(Call& call) {
+int runShift(Invocation& call) {
     const int count = call.args.size() > 1 ? countIn(call, call.args[1]) : 1;
     Words& positional = call.shell->context.positional.write();
     if (count > std::ssize(positional) && call.dialect == Dialect::Dash)
@@ -172,7 +172,7 @@ int runShift(Call& call) {
 }
 
 // It is `export`, `readonly`, `local` and `declare`.
-int runDeclare(Call& call) {
+int runDeclare(Invocation& call) {
     Interpreter& shell = *call.shell;
     Variables& variables = shell.context.variables;
     const std::string& as = call.args[0];
@@ -212,7 +212,7 @@ int runDeclare(Call& call) {
     return 0;
 }
 
-int runUnset(Call& call) {
+int runUnset(Invocation& call) {
     Interpreter& shell = *call.shell;
     const Flags flags(call, "fv");
     for (const std::string& word : flags.operands) {
@@ -236,7 +236,7 @@ int runUnset(Call& call) {
     return 0;
 }
 
-int runLet(Call& call) {
+int runLet(Invocation& call) {
     if (call.args.size() < 2) throw Failure{"expression expected", call.bash() ? 1 : 2};
     std::int64_t value = 0;
     for (const std::string& expression : std::span(call.args).subspan(1))

@@ -10,7 +10,8 @@ namespace {
 
 class Formatter {
 public:
-    Formatter(Call& call, std::span<const std::string> values) : call_(call), values_(values) {}
+    Formatter(Invocation& call, std::span<const std::string> values)
+        : call_(call), values_(values) {}
 
     // The format is used again while there are values.
     void run(std::string_view format) {
@@ -201,7 +202,7 @@ private:
             output.append(missing, ' ').append(prefix).append(body);
     }
 
-    Call& call_;
+    Invocation& call_;
     std::span<const std::string> values_;
     Spec spec_;
     Meter meter_;
@@ -209,7 +210,7 @@ private:
 
 } // namespace
 
-int runEcho(Call& call) {
+int runEcho(Invocation& call) {
     const bool dash = call.dialect == Dialect::Dash;
     bool escapes = dash, endsLine = true;
     std::size_t at = 1;
@@ -236,7 +237,7 @@ int runEcho(Call& call) {
     return call.print(line);
 }
 
-int runPrintf(Call& call) {
+int runPrintf(Invocation& call) {
     std::span<const std::string> words = std::span(call.args).subspan(1);
     const bool assigns = call.bash() && call.shell && words.size() > 1 && words[0] == "-v";
     if (assigns && !isName(words[1])) throw Unknown{"printf -v " + words[1]};

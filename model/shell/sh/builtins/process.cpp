@@ -30,7 +30,7 @@ std::string nameOfSignal(int number) {
 }
 
 // The word is a process's number, or %1, %% or the like.
-const Job* jobNamed(const Call& call, const std::string& word) {
+const Job* jobNamed(const Invocation& call, const std::string& word) {
     const std::vector<Job>& jobs = *call.shell->state.jobs;
     const bool byNumber = word.starts_with('%');
     const std::int64_t wanted =
@@ -48,7 +48,7 @@ const Job* jobNamed(const Call& call, const std::string& word) {
     return nullptr;
 }
 
-int listSignals(Call& call) {
+int listSignals(Invocation& call) {
     if (call.args.size() > 2) {
         const std::optional<std::int64_t> status = integerIn(call.args[2]);
         const std::optional<int> number =
@@ -85,7 +85,7 @@ Account accountOf(System& system, std::string_view name) {
     return {system.user().uid == 0 ? "root" : "I have no name!"};
 }
 
-int runCd(Call& call) {
+int runCd(Invocation& call) {
     Interpreter& shell = *call.shell;
     const Flags flags(call, "LP");
     if (call.bash() && flags.operands.size() > 1) throw Failure{"too many arguments", 1};
@@ -111,14 +111,14 @@ int runCd(Call& call) {
     return back ? call.print(shell.context.folder + "\n") : 0;
 }
 
-int runPwd(Call& call) {
+int runPwd(Invocation& call) {
     const bool physical = Flags(call, "LP").has('P') || !call.shell;
     return call.print(
         std::string(physical ? call.system.workingDir() : call.shell->context.folder.view()) +
         '\n');
 }
 
-int runUmask(Call& call) {
+int runUmask(Invocation& call) {
     const Flags flags(call, "S");
     const unsigned mask = call.system.umask();
     if (flags.operands.empty()) {
@@ -147,7 +147,7 @@ int runUmask(Call& call) {
 }
 
 // Scripts raise their limits before they start a server, which changes nothing in the model.
-int runUlimit(Call& call) {
+int runUlimit(Invocation& call) {
     if (call.args.size() > 1 && !call.args.back().starts_with('-')) return 0;
     if (call.args.back().ends_with('a')) throw Unknown{"ulimit -a"};
     return call.print(call.args.back().ends_with('n') ? "1048576\n"
@@ -155,7 +155,7 @@ int runUlimit(Call& call) {
                                                       : "unlimited\n");
 }
 
-int runTrap(Call& call) {
+int runTrap(Invocation& call) {
     auto& traps = call.shell->context.traps;
     const Flags flags(call, call.bash() ? "p" : "");
     if (flags.operands.empty() || flags.has('p')) {
@@ -191,7 +191,7 @@ int runTrap(Call& call) {
     return status;
 }
 
-int runKill(Call& call) {
+int runKill(Invocation& call) {
     const Words& args = call.args;
     if (args.size() > 1 && args[1] == "-l") return listSignals(call);
     std::size_t at = 1;
@@ -234,7 +234,7 @@ int runKill(Call& call) {
     return status;
 }
 
-int runWait(Call& call) {
+int runWait(Invocation& call) {
     Interpreter& shell = *call.shell;
     const Flags flags(call, shell.dash() ? "" : "n");
     const std::vector<Job>& jobs = *shell.state.jobs;
@@ -267,7 +267,7 @@ int runWait(Call& call) {
     return shell.context.status;
 }
 
-int runJobs(Call& call) {
+int runJobs(Invocation& call) {
     const Flags flags(call, "lpr");
     std::string all;
     for (const Job& job : *call.shell->state.jobs)

@@ -48,7 +48,7 @@ private:
 };
 
 // It reads on into work.partial. Returns the status of `read`, or nothing while it has to wait.
-std::optional<int> readRecord(Call& call, const Flags& flags) {
+std::optional<int> readRecord(Invocation& call, const Flags& flags) {
     Work& work = call.shell->work;
     const char delimiter = flags.value('d').value_or("\n")[0];
     const int descriptor = countIn(call, flags.value('u').value_or("0"));
@@ -75,7 +75,7 @@ std::optional<int> readRecord(Call& call, const Flags& flags) {
 
 } // namespace
 
-int runRead(Call& call) {
+int runRead(Invocation& call) {
     Interpreter& shell = *call.shell;
     Work& work = shell.work;
     const Flags flags(call, pick(call.dialect, "rsp:t:n:d:u:", "rp:", "ersp:t:n:d:u:a:"));
@@ -112,7 +112,7 @@ int runRead(Call& call) {
     return *status;
 }
 
-int runMapfile(Call& call) {
+int runMapfile(Invocation& call) {
     Interpreter& shell = *call.shell;
     const Flags flags(call, "t");
     const std::string name = flags.operands.empty() ? "MAPFILE" : flags.operands[0];
@@ -138,7 +138,7 @@ int runMapfile(Call& call) {
     return 0;
 }
 
-int runGetopts(Call& call) {
+int runGetopts(Invocation& call) {
     Interpreter& shell = *call.shell;
     if (call.args.size() < 3 || !isName(call.args[2]))
         throw Failure{"usage: getopts optstring var [arg]"};

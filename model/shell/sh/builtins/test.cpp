@@ -1,6 +1,6 @@
 // This file holds test and [, and the [[ of ash, which is a command like any other.
 #include "shell/sh/builtins/builtins.h"
-#include "shell/sh/pattern.h"
+#include "shell/sh/wildcard.h"
 
 #include <re2/re2.h>
 
@@ -9,7 +9,7 @@ namespace {
 
 class Test {
 public:
-    Test(Call& call, std::span<const std::string> words)
+    Test(Invocation& call, std::span<const std::string> words)
         : call_(call), words_(words), doubled_(call.args[0] == "[[") {}
 
     // With few words their number decides what they mean, as POSIX says.
@@ -93,7 +93,7 @@ private:
         }
         if (op == "<" || op == ">") return op == "<" ? left < right : left > right;
         if (op[0] != '-')
-            return (doubled_ ? Pattern(right, call_.shell->meter).matches(left) : left == right) ==
+            return (doubled_ ? Wildcard(right, call_.shell->meter).matches(left) : left == right) ==
                    (op != "!=");
         if (isListed(op, " -nt -ot -ef ")) {
             const FileSystem files = call_.system.files();
@@ -137,14 +137,14 @@ private:
         }
     }
 
-    Call& call_;
+    Invocation& call_;
     std::span<const std::string> words_;
     bool doubled_;
 };
 
 } // namespace
 
-int runTest(Call& call) {
+int runTest(Invocation& call) {
     std::span<const std::string> words = std::span(call.args).subspan(1);
     try {
         if (const std::string_view name = baseName(call.args[0]); name.starts_with('[')) {

@@ -9,11 +9,11 @@
 
 namespace maqueta::shell::sh {
 
-class Pattern {
+class Wildcard {
 public:
     enum class End : bool { Front, Back };
 
-    Pattern(std::string_view pattern, Meter& meter);
+    Wildcard(std::string_view pattern, Meter& meter);
 
     bool matches(std::string_view subject) const {
         return lengthAt(End::Front, subject, true) == subject.size();

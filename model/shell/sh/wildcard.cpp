@@ -1,4 +1,4 @@
-#include "shell/sh/pattern.h"
+#include "shell/sh/wildcard.h"
 
 #include <array>
 
@@ -64,7 +64,7 @@ std::optional<ByteSet> takeSet(std::string_view pattern, std::size_t& at, Meter&
 
 } // namespace
 
-Pattern::Pattern(std::string_view pattern, Meter& meter) : meter_(meter) {
+Wildcard::Wildcard(std::string_view pattern, Meter& meter) : meter_(meter) {
     meter.spend(pattern.size() * sizeof(Item));
     for (std::size_t at = 0; at < pattern.size();) {
         Item& item = items_.emplace_back();
@@ -83,8 +83,8 @@ Pattern::Pattern(std::string_view pattern, Meter& meter) : meter_(meter) {
     }
 }
 
-std::optional<std::size_t> Pattern::lengthAt(End end, std::string_view subject,
-                                             bool longest) const {
+std::optional<std::size_t> Wildcard::lengthAt(End end, std::string_view subject,
+                                              bool longest) const {
     const std::size_t count = items_.size();
     const auto item = [&](std::size_t i) -> const Item& {
         return items_[end == End::Front ? i : count - 1 - i];
@@ -121,7 +121,7 @@ Words pathsMatching(std::string_view pattern, const FileSystem& files, bool with
         const std::string_view piece = pattern.substr(from, pattern.find('/', from) - from);
         from += piece.size() + 1;
         const std::string_view slash = from <= pattern.size() ? "/" : "";
-        const Pattern matcher(piece, meter);
+        const Wildcard matcher(piece, meter);
         if (matcher.isLiteral()) {
             std::string name;
             for (std::size_t at = 0; at < piece.size();) name += takeByte(piece, at);
