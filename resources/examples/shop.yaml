@@ -65,6 +65,7 @@ spec:
       - name: db
         image: postgres:16
         ports: [{containerPort: 5432}]
+        env: [{name: POSTGRES_PASSWORD, value: example}]
         resources: {requests: {cpu: 750m, memory: 3Gi}}
 ---
 apiVersion: apps/v1
