@@ -29,6 +29,9 @@ ImageConfig configOf(std::string_view reference);
 ImageConfig unknownImage();
 bool isKnown(std::string_view reference);
 
+// Returns the variables of which the image needs one for its first start.
+std::vector<std::string_view> passwordsOf(std::string_view reference);
+
 // Returns why the catalogue holds that no registry has this image, in one sentence for an event.
 // It is empty for an image that exists or may exist.
 std::string whyNotPublished(std::string_view reference);

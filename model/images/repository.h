@@ -56,8 +56,6 @@ std::span<const Repository> repositories();
 
 // These are in catalogue.cpp. The first returns nullptr for an image that the catalogue lacks.
 const Repository* repositoryOf(std::string_view reference);
-// Returns the variables of which the image needs one for its first start.
-std::vector<std::string_view> passwordsOf(std::string_view reference);
 std::string versionOf(std::string_view reference); // It is "1.27.0" for "nginx:1.27-alpine".
 
 } // namespace maqueta::images

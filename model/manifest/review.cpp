@@ -1,6 +1,7 @@
 #include "manifest/review.h"
 
 #include "cluster/kubectl/dry_run.h"
+#include "manifest/image_remarks.h"
 
 #include <algorithm>
 #include <map>
@@ -46,8 +47,11 @@ std::string ToldRemark::text() const {
 
 bool Review::isPlain() const {
     return refused.empty() && warnings.empty() &&
-           std::all_of(accepted.begin(), accepted.end(),
-                       [](const ReviewedObject& each) { return each.remarks.empty(); });
+           std::all_of(accepted.begin(), accepted.end(), [](const ReviewedObject& each) {
+               return std::ranges::all_of(each.remarks, [](const api::Remark& remark) {
+                   return subjectOf(remark.says) == RemarkSubject::UnknownImage;
+               });
+           });
 }
 
 std::vector<Json> Review::objects() const {

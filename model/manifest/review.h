@@ -46,7 +46,8 @@ struct Review {
     std::vector<base::Error> refused;     // each with its place
     std::vector<base::Error> warnings;    // of the readers of files
 
-    // Nothing stands in the way, and there is nothing that a person should know.
+    // Nothing stands in the way, and there is nothing that a person should know first. Most files
+    // have an image that the model does not know, so that alone is no reason to ask.
     bool isPlain() const;
     std::vector<base::Json> objects() const;
     std::vector<std::string> texts() const; // The objects stand so in their files.

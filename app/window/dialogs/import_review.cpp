@@ -1,5 +1,6 @@
 #include "app/window/dialogs/import_review.h"
 
+#include "manifest/image_remarks.h"
 #include "views/style/colours.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -252,19 +253,20 @@ QString ImportReview::page() const {
     std::map<std::string, QString> kindByTitle;
     for (const manifest::ReviewedObject& object : review_->accepted)
         kindByTitle[object.title] = kindOf(object);
-    const auto remarks = [&](bool missing, const QString& sign, views::Tone tone,
+    using Subject = manifest::RemarkSubject;
+    const auto remarks = [&](Subject subject, const QString& sign, views::Tone tone,
                              const QString& title) {
         bool begun = false;
         for (const manifest::ToldRemark& remark : review_->remarks()) {
             if (remark.places.front().field.empty()) continue; // told with its kind
-            if (api::namesMissingObject(remark.says) != missing) continue;
+            if (manifest::subjectOf(remark.says) != subject) continue;
             if (!begun) heading(sign, tone, title);
             begun = true;
             QStringList where;
             for (const manifest::ToldRemark::Place& place : remark.places) {
                 QString name = kindByTitle[place.title] + QLatin1Char(' ') + nameIn(place.title);
                 // The sentence names what is missing, so the field would add nothing.
-                if (!missing)
+                if (subject == Subject::LeftOut || subject == Subject::Mistake)
                     name += QStringLiteral(" (%1)").arg(
                         asWords(place.field).section(QLatin1Char('.'), -1));
                 if (!where.contains(name)) where << name;
@@ -272,8 +274,12 @@ QString ImportReview::page() const {
             line(shortList(where).toHtmlEscaped(), views::sentenceText(remark.says));
         }
     };
-    remarks(true, QStringLiteral("!"), views::Tone::Pending, tr("Missing"));
-    remarks(false, QStringLiteral("○"), views::Tone::InkSoft, tr("Runs without"));
+    remarks(Subject::MissingObject, QStringLiteral("!"), views::Tone::Pending, tr("Missing"));
+    remarks(Subject::Mistake, QStringLiteral("!"), views::Tone::Pending,
+            tr("Will not work as written"));
+    remarks(Subject::LeftOut, QStringLiteral("○"), views::Tone::InkSoft, tr("Runs without"));
+    remarks(Subject::UnknownImage, QStringLiteral("○"), views::Tone::InkSoft,
+            tr("Assumed to work"));
     if (any(true)) {
         heading(QStringLiteral("○"), views::Tone::InkSoft,
                 tr("Only kept: nothing in this model acts on it"));

@@ -1,7 +1,7 @@
 // These databases start, listen and stop as the real ones do. They understand no query.
+#include "images/catalogue.h"
 #include "images/programs/programs.h"
 #include "images/programs/server.h"
-#include "images/repository.h"
 #include "images/words.h"
 
 namespace maqueta::images {

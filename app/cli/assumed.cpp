@@ -1,0 +1,43 @@
+#include "app/cli/assumed.h"
+
+#include "api/system_objects.h"
+#include "app/console/output.h"
+#include "base/utf8.h"
+#include "cluster/containers/places.h"
+#include "images/catalogue.h"
+
+#include <map>
+
+namespace maqueta::app {
+
+base::Json assumedOf(const cluster::World& world, const cluster::Picture& picture) {
+    base::Json rows = base::Json::array();
+    if (!world.kubeletOptions().readsCommands) return rows;
+    std::map<std::pair<std::string, std::string>, int> counts;
+    for (const cluster::PodPicture& pod : picture.pods) {
+        if (api::isSystemObject(pod.ns, pod.name)) continue;
+        const node::PodRecord* record = cluster::findPod(world, pod.ns, pod.name).record;
+        if (!record) continue;
+        for (const node::ContainerRecord& container : record->containers)
+            if (!container.notes->unknown.empty() || !images::isKnown(container.image))
+                ++counts[{container.image.str(), container.notes->unknown.str()}];
+    }
+    for (const auto& [what, count] : counts)
+        rows.push_back(
+            {{"image", what.first},
+             {"unknown", what.second.empty() ? "the image" : base::validUtf8(what.second)},
+             {"containers", count}});
+    return rows;
+}
+
+void printAssumed(const base::Json& assumed) {
+    constexpr std::size_t mostRows = 12;
+    if (!assumed.empty()) print(stdout, "\nAssumed to work\n");
+    for (std::size_t i = 0; i < std::min(assumed.size(), mostRows); ++i)
+        print(stdout, "  %-40s the model does not know %s\n",
+              assumed[i]["image"].get<std::string>().c_str(),
+              assumed[i]["unknown"].get<std::string>().c_str());
+    if (assumed.size() > mostRows) print(stdout, "  and %zu more\n", assumed.size() - mostRows);
+}
+
+} // namespace maqueta::app
