@@ -11,6 +11,7 @@
 #include "cluster/defaults.h"
 #include "document/picture_file.h"
 #include "document/replay.h"
+#include "manifest/image_remarks.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -171,8 +172,11 @@ void awaitNodes(history::History& history) {
 void tellReview(manifest::Review& review, const cluster::World& world) {
     printWarnings(review.warnings);
     review.remarkFor(world.storeRoot());
+    manifest::addImageRemarks(review, world);
+    // The summary tells which images are assumed.
     for (const manifest::ToldRemark& remark : review.remarks())
-        print(stderr, "%s\n", remark.text().c_str());
+        if (manifest::subjectOf(remark.says) != manifest::RemarkSubject::UnknownImage)
+            print(stderr, "%s\n", remark.text().c_str());
 }
 
 void tellOtherCourse(const history::History& history) {

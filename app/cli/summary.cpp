@@ -2,6 +2,7 @@
 
 #include "api/system_objects.h"
 #include "api/treatment.h"
+#include "app/cli/assumed.h"
 #include "app/console/output.h"
 #include "base/utf8.h"
 #include "manifest/cluster_objects.h"
@@ -184,6 +185,7 @@ Json summaryOf(const history::History& history, const RunFacts& run) {
                 {"placement", placementOf(picture)},
                 {"kept_kinds", kept},
                 {"remarks", remarksOf(root)},
+                {"assumed", assumedOf(world, picture)},
                 {"refused", refused},
                 {"undrained", undrained},
                 {"visitors", visitors},
@@ -286,6 +288,7 @@ void printSummary(const Json& summary) {
     for (const auto& [kind, count] : s["kept_kinds"].items())
         print(stdout, "  %d of kind %s: %s\n", count.get<int>(), kind.c_str(),
               api::remarkOnKind(api::findKindByWord(kind)).text().c_str());
+    printAssumed(s["assumed"]);
     for (const Json& c : s.value("commands", Json::array())) {
         const std::string output = c["output"].get<std::string>();
         const std::string end =

@@ -48,7 +48,10 @@ QString containerOf(Client& client, const Object& pod, const QString& wanted) {
     for (const Json& each : at(pod.json, "/spec/containers")) names << textOf(at(each, "/name"));
     for (const Json& each : at(pod.json, "/spec/initContainers"))
         names << textOf(at(each, "/name")) + " (init)";
-    if (names.contains(wanted) || names.contains(wanted + " (init)")) return wanted;
+    for (const Json& each : at(pod.json, "/spec/ephemeralContainers"))
+        names << textOf(at(each, "/name")) + " (ephem)";
+    for (const QString& name : names)
+        if (name.section(' ', 0, 0) == wanted) return wanted;
     if (!wanted.isEmpty()) {
         client.fail(QString("container %1 is not valid for pod %2").arg(wanted, pod.name));
         return {};

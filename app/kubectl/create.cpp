@@ -2,6 +2,7 @@
 #include "app/kubectl/builder.h"
 #include "app/kubectl/commands.h"
 #include "base/hash.h"
+#include "manifest/image_remarks.h"
 #include "manifest/review.h"
 #include "views/style/trace_words.h"
 
@@ -187,7 +188,9 @@ void apply(Client& client) {
     // What the model leaves out is told like a server's warnings. The answer itself says when an
     // object is only stored.
     const store::Root root = client.world().storeRoot();
-    for (const manifest::ToldRemark& remark : manifest::review(objects, &root).remarks())
+    manifest::Review review = manifest::review(objects, &root);
+    manifest::addImageRemarks(review, client.world());
+    for (const manifest::ToldRemark& remark : review.remarks())
         if (const auto& first = remark.places.front(); !first.field.empty() || !first.stored)
             client.print(QString("Warning: %1: %2")
                              .arg(textOf(first.field.empty() ? first.title : first.field),

@@ -1,5 +1,6 @@
 #include "app/server/kubelet/logs.h"
 
+#include "api/kinds/pod_rest.h"
 #include "api/serving/failures.h"
 #include "app/server/kubelet/container_run.h"
 #include "cluster/load/visitors.h"
@@ -20,7 +21,8 @@ std::optional<std::uint32_t> countIn(const api::http::Url& url, std::string_view
 
 const api::ContainerStatus* statusOfContainer(const PodContainer& of) {
     for (const auto* list :
-         {&of.pod->status.initContainerStatuses, &of.pod->status.containerStatuses})
+         {&of.pod->status.initContainerStatuses, &of.pod->status.containerStatuses,
+          &api::ephemeralStatusesOf(of.pod->status)})
         for (const api::ContainerStatus& status : **list)
             if (status.name == of.name) return &status;
     return nullptr;

@@ -1,5 +1,6 @@
 #include "app/server/kubelet/pod_container.h"
 
+#include "api/kinds/pod_rest.h"
 #include "api/serving/failures.h"
 
 namespace maqueta::app {
@@ -8,6 +9,8 @@ const api::Container* PodContainer::spec() const {
     for (const auto* list : {&pod->spec->containers, &pod->spec->initContainers})
         for (const api::Container& each : *list)
             if (each.name == name) return &each;
+    for (const api::Container& each : api::readRest(*pod->spec).ephemeralContainers)
+        if (each.name == name) return &each;
     return nullptr;
 }
 
