@@ -65,6 +65,7 @@ void Session::review(const QStringList& files) {
             else
                 review.refused.push_back(manifests.error());
             review.warnings = warnings;
+            manifest::addImageRemarks(review, player_->history().world());
             Q_EMIT reviewed(files, std::make_shared<const manifest::Review>(std::move(review)));
         });
     });
@@ -74,7 +75,7 @@ void Session::askWhoTalks() {
     post([this] {
         if (player_)
             Q_EMIT talkKnown(std::make_shared<const cluster::WhoTalks>(
-                cluster::whoTalks(player_->history().world().storeRoot())));
+                cluster::whoTalks(player_->history().world())));
     });
 }
 

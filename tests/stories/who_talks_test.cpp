@@ -41,14 +41,14 @@ private Q_SLOTS:
         story.boot();
         for (const char* name : {"api", "db", "web"}) story.deploy(name, 1);
         QVERIFY(story.runUntilAvailable("web", 1));
-        const auto open = cluster::whoTalks(story.world().storeRoot());
+        const auto open = cluster::whoTalks(story.world());
         QCOMPARE(open.workloads.size(), std::size_t{4}); // the world outside is the first
         QVERIFY(std::all_of(open.rules.begin(), open.rules.end(),
                             [](const auto& each) { return each.says == Says::Free; }));
 
         story.act(cluster::ApplyObjects{.objects = {policy("db", "api", 80)}, .title = "policy"});
         story.run(sim::seconds(2));
-        const auto table = cluster::whoTalks(story.world().storeRoot());
+        const auto table = cluster::whoTalks(story.world());
         QCOMPARE(rule(table, "api", "db").says, Says::Allowed);
         QCOMPARE(rule(table, "web", "db").says, Says::Forbidden);
         QCOMPARE(rule(table, "web", "db").policy, std::string("db-clients"));

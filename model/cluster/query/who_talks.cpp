@@ -3,6 +3,7 @@
 #include "api/kinds/pod.h"
 #include "api/system_objects.h"
 #include "api/walk.h"
+#include "cluster/containers/places.h"
 #include "cluster/picture/workload_picture_maker.h"
 #include "traffic/policies.h"
 
@@ -20,11 +21,22 @@ constexpr network::Ip visitor = network::ip(203, 0, 113, 1);
 using traffic::Party;
 using traffic::Policies;
 
-std::vector<traffic::Port> portsOf(const api::Pod& pod) {
+// A container whose command is read has the ports on which it really listens.
+std::vector<traffic::Port> portsOf(const World& world, const api::Pod& pod) {
+    const PodPlace place = findPod(world, pod.meta.ns, pod.meta.name);
+    const std::vector<std::uint16_t> open =
+        place.sandbox ? place.sandbox->openPorts() : std::vector<std::uint16_t>();
     std::vector<traffic::Port> ports;
-    for (const api::Container& container : pod.spec->containers)
+    for (const std::uint16_t port : open) ports.push_back({port, "TCP"});
+    for (const api::Container& container : pod.spec->containers) {
+        const node::ContainerRecord* record =
+            open.empty() ? nullptr : place.record->find(container.name);
+        const bool read = record && record->current.read;
         for (const api::ContainerPort& its : container.ports)
-            ports.push_back({its.containerPort, its.protocol});
+            if (its.protocol != "TCP" ||
+                (!read && std::ranges::count(open, its.containerPort) == 0))
+                ports.push_back({its.containerPort, its.protocol});
+    }
     if (ports.empty()) ports.push_back({usualPort, "TCP"});
     return ports;
 }
@@ -33,15 +45,14 @@ Party partyOf(const api::Pod* pod) {
     return {pod, pod ? network::readIp(pod->status.podIp) : visitor};
 }
 
-TalkRule judge(const Policies& policies, const api::Pod* from, const api::Pod* to) {
+TalkRule judge(const Policies& policies, const api::Pod* from, const api::Pod* to,
+               const std::vector<traffic::Port>& ports) {
     TalkRule rule;
     const std::string in = policies.firstJudging(to, Policies::Way::In).str();
     const std::string out = policies.firstJudging(from, Policies::Way::Out).str();
     rule.policy = in.empty() ? out : in;
     rule.atCaller = in.empty() && !out.empty();
     if (rule.policy.empty()) return rule;
-    const std::vector<traffic::Port> ports =
-        to ? portsOf(*to) : std::vector<traffic::Port>{{443, "TCP"}};
     const Party caller = partyOf(from), called = partyOf(to);
     for (const traffic::Port& port : ports) {
         const bool leaves = policies.mayCall(caller, called, port);
@@ -61,7 +72,8 @@ TalkRule judge(const Policies& policies, const api::Pod* from, const api::Pod* t
 
 } // namespace
 
-WhoTalks whoTalks(const store::Root& root) {
+WhoTalks whoTalks(const World& world) {
+    const store::Root root = world.storeRoot();
     const Policies policies(root.table);
     // Of each workload one pod: all of them have the same labels.
     std::map<std::pair<std::string, std::string>, const api::Pod*> first;
@@ -72,6 +84,7 @@ WhoTalks whoTalks(const store::Root& root) {
     });
     WhoTalks out;
     std::vector<const api::Pod*> pods = {nullptr};
+    std::vector<std::vector<traffic::Port>> ports = {{{443, "TCP"}}};
     out.workloads.emplace_back();
     for (const auto& [name, pod] : first) {
         if (pods.size() > mostWorkloads) {
@@ -80,9 +93,11 @@ WhoTalks whoTalks(const store::Root& root) {
         }
         out.workloads.push_back({name.first, name.second});
         pods.push_back(pod);
+        ports.push_back(portsOf(world, *pod));
     }
     for (const api::Pod* from : pods)
-        for (const api::Pod* to : pods) out.rules.push_back(judge(policies, from, to));
+        for (std::size_t to = 0; to < pods.size(); ++to)
+            out.rules.push_back(judge(policies, from, pods[to], ports[to]));
     return out;
 }
 

@@ -2,13 +2,13 @@
 // judge it. Plain data.
 #pragma once
 
-#include "store/value.h"
-
 #include <cstdint>
 #include <string>
 #include <vector>
 
 namespace maqueta::cluster {
+
+class World;
 
 struct TalkingWorkload {
     std::string ns;
@@ -38,6 +38,6 @@ struct WhoTalks {
     }
 };
 
-WhoTalks whoTalks(const store::Root& root);
+WhoTalks whoTalks(const World& world);
 
 } // namespace maqueta::cluster
