@@ -3,6 +3,7 @@
 #include "app/playback/player.h"
 #include "app/session/session.h"
 #include "base/recover.h"
+#include "manifest/image_remarks.h"
 
 #include <set>
 
