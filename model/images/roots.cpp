@@ -62,6 +62,7 @@ void addRelease(ImageFiles& files, std::string_view name, std::string_view id) {
     const std::string quoted = '"' + std::string(name) + "\"\n";
     addFile(files, "/etc/os-release",
             "PRETTY_NAME=" + quoted + "NAME=" + quoted + "ID=" + std::string(id) + '\n');
+    addFile(files, "/etc/issue", std::string(name) + '\n');
 }
 
 void addUsualFolders(ImageFiles& files, std::string_view more) {
@@ -76,6 +77,9 @@ void addDistributionFolders(ImageFiles& files) {
     addUsualFolders(files, "/media /mnt /opt /run /srv /usr/lib /usr/local/bin /usr/share "
                            "/var/cache /var/lib /var/log /var/tmp");
     addLink(files, "/var/run", "/run");
+    // Scripts read these, and would fail without them.
+    for (const char* empty : {"/etc/profile", "/etc/fstab", "/etc/ssl/certs/ca-certificates.crt"})
+        addFile(files, empty, {});
 }
 
 void addBusybox(ImageFiles& files) {
@@ -105,6 +109,7 @@ void addAlpine(ImageFiles& files) {
     addPrograms(files, tools::applets);
     addPrograms(files, tools::onlyAlpine);
     addRelease(files, "Alpine Linux", "alpine");
+    addFile(files, "/etc/alpine-release", "3\n");
     addFile(files, "/etc/passwd", R"(root:x:0:0:root:/root:/bin/sh
 bin:x:1:1:bin:/bin:/sbin/nologin
 daemon:x:2:2:daemon:/sbin:/sbin/nologin
@@ -124,8 +129,10 @@ void addGnu(ImageFiles& files, Base base) {
     addPrograms(files, base == Base::RedHat ? tools::onlyRedHat : tools::onlyDebian);
     if (base == Base::Ubuntu) addPrograms(files, tools::procps);
     for (const std::string name : {"bin", "sbin", "lib"}) addLink(files, '/' + name, "usr/" + name);
+    if (base != Base::RedHat) addFile(files, "/etc/debian_version", "stable\n");
     if (base == Base::Debian) addRelease(files, "Debian GNU/Linux", "debian");
     if (base == Base::Ubuntu) addRelease(files, "Ubuntu", "ubuntu");
+    if (base == Base::RedHat) addPrograms(files, "sh=bash");
     if (base == Base::RedHat) addRelease(files, "Enterprise Linux", "rhel");
     addFile(files, "/etc/passwd", R"(root:x:0:0:root:/root:/bin/bash
 daemon:x:1:1:daemon:/usr/sbin:/usr/sbin/nologin

@@ -2,6 +2,8 @@
 #include "manifest/review.h"
 
 #include "api/registry/registry.h"
+#include "cluster/world.h"
+#include "manifest/image_remarks.h"
 #include "test_program.h"
 
 #include <QTest>
@@ -155,6 +157,41 @@ private Q_SLOTS:
         const Review alone = manifest::review(read(pod.c_str()), &empty);
         QCOMPARE(alone.refused.size(), std::size_t{1});
         QCOMPARE(alone.refused[0].message, std::string("namespaces \"lab\" not found"));
+    }
+
+    void theCatalogueOfImagesForeseesMistakes() {
+        cluster::Configuration assuming;
+        assuming.kubelet.readsCommands = false;
+        const cluster::World world(cluster::defaultTopology(), {}, 1),
+            old(cluster::defaultTopology(), assuming, 1);
+        const std::pair<std::string, std::string> rows[] = {
+            {"image: nginx, ports: [{containerPort: 443}, {containerPort: 80}]", ""},
+            {"image: nginx, ports: [{containerPort: 8080}]",
+             "containerPort: nothing listens on port 8080: nginx listens on 80"},
+            {"image: nginx, livenessProbe: {tcpSocket: {port: 81}}",
+             "tcpSocket.port: nothing listens on port 81"},
+            {"image: redis", "service/a: spec.ports[0].targetPort: nothing listens on port 80"},
+            {"image: redis, args: [--port, '80']", ""},
+            {"image: 'nginx:1.91'", "nginx:1.91 cannot be pulled"},
+            {"image: mysql, args: [--port=80]", "without MYSQL_ROOT_PASSWORD"},
+            {"image: mysql, envFrom: [{secretRef: {name: s, optional: true}}]", ""},
+            {"image: shop}, {name: d, image: till", "pod/a and 1 more: the model does not know"}};
+        for (const auto& [container, expected] : rows) {
+            const std::string text =
+                "{apiVersion: v1, kind: Pod, metadata: {name: a, labels: {app: a}}, spec: "
+                "{containers: [{name: c, " +
+                container +
+                "}]}}\n---\n{apiVersion: v1, kind: Service, metadata: {name: a}, spec: {selector: "
+                "{app: a}, ports: [{port: 1, targetPort: 80}]}}\n";
+            Review review = manifest::review(read(text.c_str()), nullptr);
+            manifest::addImageRemarks(review, old);
+            QVERIFY2(review.accepted.size() == 2 && review.remarks().empty(), container.c_str());
+            manifest::addImageRemarks(review, world);
+            QCOMPARE(review.remarks().size(), std::size_t{expected.empty() ? 0U : 1U});
+            QCOMPARE(review.isPlain(), expected.empty() || expected.ends_with("does not know"));
+            for (const manifest::ToldRemark& remark : review.remarks())
+                QVERIFY2(remark.text().find(expected) != std::string::npos, remark.text().c_str());
+        }
     }
 
     void whatTheClusterHasIsNotMissed() {
