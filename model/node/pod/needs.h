@@ -44,6 +44,6 @@ std::string lackOf(const Need& need, const api::Object* object);
 
 // What is optional is left out, and what every namespace has. The keys that a volume names count
 // only where containers have files.
-std::vector<Need> needsOf(const api::PodSpec& spec, bool withFiles);
+std::vector<Need> needsOf(const api::PodSpec& spec, bool withFiles = false);
 
 } // namespace maqueta::node
