@@ -99,11 +99,10 @@ private:
                     tr("It assumes that the program works, and answers requests with a page "
                        "that names the pod.")};
         const cluster::PodPlace place = cluster::findPod(world_, pod_.meta.ns, pod_.meta.name);
-        const shell::Session* own = place.sandbox ? place.sandbox->session(c.name) : nullptr;
-        if (own && !own->unknown.empty())
-            return {tr("The model does not know %1.").arg(words(own->unknown)),
-                    tr("From there on it assumes that the container does its work.")};
         const node::ContainerRecord* record = place.record ? place.record->find(c.name) : nullptr;
+        if (record && !record->notes->unknown.empty())
+            return {tr("The model does not know %1.").arg(words(record->notes->unknown)),
+                    tr("From there on it assumes that the container does its work.")};
         if (record && !record->current.read &&
             record->current.running(world_.localTime(place.machine)))
             return {tr("The model does not run its command."), works};

@@ -1,4 +1,5 @@
 // People open shells in containers and look at their files, and choose whether commands are read.
+#include "app/kubectl/prompt.h"
 #include "app/playback/open_player.h"
 #include "app/session/containers/container_desk.h"
 #include "app/session/containers/file_reader.h"
@@ -39,7 +40,7 @@ void Session::closeShell(const QString& id) {
 }
 
 void Session::tellScreens() {
-    bool busy = false;
+    bool busy = prompt_ && prompt_->needsClock();
     for (auto& [id, shell] : containers_->shells) {
         if (const auto screen = shell.takeScreen(player_->history())) Q_EMIT shellShown(*screen);
         busy = busy || shell.busy();

@@ -145,7 +145,7 @@ QToolButton#chip { border: 1px solid @line2; border-radius: 9px; padding: 1px 3p
     font-family: "JetBrains Mono"; }
 QToolButton#offer { border: 1px solid @line2; padding: 3px 8px; color: @ink; }
 QToolButton#closeTab { padding: 0; border-radius: 4px; }
-QWidget#shellNotice { background: @canvas; border-top: 1px solid @line; }
+QWidget#shellNotice { background: @hover; border-radius: 7px; margin: 4px 8px; }
 QTreeView#files::item { padding: 2px 4px; border: 0; }
 QTreeView#files::item:selected, QTreeView#files::branch:selected { background: @hover;
     color: @ink; }

@@ -3,6 +3,7 @@
 #include "api/codec/parts.h"
 #include "api/kinds/pod_rest.h"
 #include "app/session/containers/container_look.h"
+#include "node/inside/volume_names.h"
 #include "views/canvas/words.h"
 #include "views/style/texts.h"
 
@@ -30,15 +31,18 @@ class FileReader {
 public:
     explicit FileReader(const ContainerLook& look)
         : look_(look), files_(*look.files()), state_(*look.state()) {
-        using namespace api::codec;
-        for (const shell::Mount& mount : state_.config->mounts)
-            if (mount.path.ends_with("/kubernetes.io/serviceaccount"))
-                mounts_[mount.path] = accountSource();
+        std::map<std::string, api::Text> named;
         if (look.spec())
-            for (const Json& mount : at(valueOf(look.spec()->rest), "volumeMounts"))
-                mounts_.try_emplace(
-                    files_.plainPath(shell::absolutePath("/", textAt(mount, "mountPath"))),
-                    sourceOf(textAt(mount, "name")));
+            for (const api::VolumeMount& mount : api::readRest(*look.spec()).volumeMounts)
+                named[files_.plainPath(shell::absolutePath("/", mount.mountPath))] = mount.name;
+        for (const shell::Mount& mount : state_.config->mounts) {
+            const bool secret = mount.volume.view().starts_with(node::secretVolumes);
+            const auto name = named.find(mount.path);
+            if (name == named.end() && !secret) continue;
+            Source& source = mounts_[mount.path];
+            source = name == named.end() ? accountSource() : sourceOf(name->second);
+            source.secret = secret;
+        }
         for (auto each = state_.changed.files().begin(); !each.atEnd(); ++each)
             if (changeOf(each.key().str()) != Change::None)
                 for (std::string_view path = each.key(); path != "/";)
@@ -87,8 +91,7 @@ private:
                 return {"ConfigMap " + views::toQString(volume.configMap.name),
                         follows.arg("ConfigMap")};
             if (!volume.secret.name.empty())
-                return {"Secret " + views::toQString(volume.secret.name), follows.arg("Secret"),
-                        true};
+                return {"Secret " + views::toQString(volume.secret.name), follows.arg("Secret")};
         }
         const QString called = ' ' + views::toQString(name);
         for (const Json& volume : at(valueOf(pod.spec->rest), "volumes")) {
@@ -98,21 +101,16 @@ private:
                         .lifetime = tr("It lies on the node. It outlives the pod, but a pod on "
                                        "another node does not have it."),
                         .writable = true};
-            const QString written = tr("The kubelet writes it from what the API holds.");
-            if (volume.contains("downwardAPI")) return {"downwardAPI" + called, written};
-            if (!volume.contains("projected")) {
-                for (const auto& field : volume.items())
-                    if (field.key() != "name" && field.key() != "emptyDir")
-                        return {.name = views::toQString(field.key()) + called,
-                                .lifetime = tr("It lies on a volume outside the container."),
-                                .writable = true};
-                continue;
+            for (const auto& field : volume.items()) {
+                const QString sort = views::toQString(field.key());
+                if (sort == "downwardAPI" || sort == "projected")
+                    return {sort + called, tr("The kubelet writes it from what the API holds.")};
+                if (sort != "name" && sort != "emptyDir")
+                    return {.name = sort + called,
+                            .lifetime = tr("The model lacks this sort of volume, so it begins "
+                                           "empty and goes with the pod."),
+                            .writable = true};
             }
-            const Json& sources = at(at(volume, "projected"), "sources");
-            return {"projected" + called, written,
-                    std::any_of(sources.begin(), sources.end(), [](const Json& one) {
-                        return one.contains("secret") || one.contains("serviceAccountToken");
-                    })};
         }
         return {.name = "emptyDir" + called,
                 .lifetime = tr("It lies in an emptyDir. It outlives a restart of the container, "
@@ -128,10 +126,9 @@ private:
         return found;
     }
 
-    // The runtime gives every container these files, so they are no work of its own.
-    static bool isOfRuntime(std::string_view path) {
-        return path == "/etc/hosts" || path == "/etc/hostname" || path == "/etc/resolv.conf" ||
-               path == "/dev/termination-log";
+    bool isProjected(const std::string& path) const {
+        const Source* source = sourceOver(path);
+        return source && !source->writable;
     }
 
     Change changeOf(const std::string& path) const {
@@ -139,10 +136,9 @@ private:
             return source->writable && !mounts_.contains(path) ? Change::Written : Change::None;
         if (aboveChanges_.contains(path)) return Change::Inside;
         const shell::File* file = state_.changed.find(path);
-        if (!file || (isOfRuntime(path) && file->modified <= look_.run().startedAt))
-            return Change::None;
+        if (!file) return Change::None;
         if (file->type == shell::FileType::Whiteout) return Change::Removed;
-        // The runtime makes the working folder, and the folders above its own files.
+        // The runtime makes the working folder.
         const bool given = file->type == shell::FileType::Directory &&
                            (state_.config->root->files.contains(path) ||
                             shell::isWithin(state_.config->workingDir, path));
@@ -168,7 +164,9 @@ private:
         out.change = changeOf(plain);
         if (const auto mount = mounts_.find(plain); mount != mounts_.end())
             out.source = mount->second.name;
-        const auto file = files_.stat(path, shell::Links::Keep);
+        // The kubelet's links only serve to swap all files at once.
+        const auto file =
+            files_.stat(path, isProjected(plain) ? shell::Links::Follow : shell::Links::Keep);
         if (!file) return out;
         const auto target = files_.stat(path);
         out.folder = target && target->type == shell::FileType::Directory;
@@ -195,6 +193,8 @@ private:
             if (each.value().type == shell::FileType::Whiteout &&
                 shell::folderOf(each.key()) == plain)
                 names.emplace(shell::baseName(each.key()));
+        if (isProjected(plain))
+            std::erase_if(names, [](const std::string& name) { return name.starts_with(".."); });
         std::vector<views::FileRow> rows;
         rows.reserve(names.size());
         for (const std::string& name : names)
@@ -215,7 +215,9 @@ private:
             return tr("The container has removed it. It is back when the container starts again.");
         case Change::None: break;
         }
-        return state_.config->root->files.contains(path) && !isOfRuntime(path)
+        const bool mounted =
+            std::ranges::count(state_.config->mounts, path, &shell::Mount::path) > 0;
+        return state_.config->root->files.contains(path) && !mounted
                    ? tr("It comes from the image.")
                    : tr("The node puts it there when the container starts.");
     }
@@ -230,8 +232,8 @@ private:
             facts.remark = tr("There is no such file at this moment.");
         if (!file || file->type != shell::FileType::Regular) return;
         const Source* source = sourceOver(path);
-        facts.hidden = !wish.revealed && source &&
-                       (source->secret || (source->account && shell::baseName(path) == "token"));
+        facts.hidden = !wish.revealed && source && source->secret &&
+                       (!source->account || shell::baseName(path) == "token");
         if (facts.hidden) return void(facts.remark = tr("Its value is a secret, so it is hidden."));
         const std::string bytes = *files_.read(path, 0, mostShownBytes);
         QStringDecoder decoder(QStringDecoder::Utf8);

@@ -51,6 +51,7 @@ void Acts::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
     addEditEntry(menu, part, kubectl(tr("Edit…")));
     fillImages(menu, part);
     fillInsides(menu, part, at);
+    menu.addSeparator();
     menu.addAction(kubectl(tr("Delete the pod")), this, [=, this] {
         act(cluster::DeleteObject{"Pod", ns, name, {}});
     });

@@ -68,7 +68,8 @@ void ContainerPages::openShell(const views::Part& part, QPoint at) {
     views::addHeading(menu, tr("In which container?"));
     for (const Container& each : open) {
         const QString name = views::toQString(each.name);
-        menu.addAction(name + '\t' + views::containerRole(each.role), this,
+        const bool usual = each.role == Container::Role::Main;
+        menu.addAction(usual ? name : name + '\t' + views::containerRole(each.role), this,
                        [&, name] { addShell(*pod, name); });
     }
     menu.exec(at);

@@ -2,7 +2,6 @@
 
 #include "views/style/as_is.h"
 
-#include <QBoxLayout>
 #include <QUuid>
 
 namespace maqueta::app {
@@ -10,6 +9,7 @@ namespace maqueta::app {
 ContainerShellPage::ContainerShellPage(Session& session, QWidget* parent)
     : QWidget(parent)
     , session_(session)
+    , rows_(new QVBoxLayout(this))
     , view_(new views::ShellView(this))
     , bar_(new QWidget(this))
     , notice_(new QLabel(bar_))
@@ -20,15 +20,14 @@ ContainerShellPage::ContainerShellPage(Session& session, QWidget* parent)
     notice_->setWordWrap(true);
     another_->setObjectName(QStringLiteral("offer"));
     auto* row = new QHBoxLayout(bar_);
-    row->setContentsMargins(12, 6, 12, 6);
+    row->setContentsMargins(18, 9, 14, 9);
     row->setSpacing(12);
     row->addWidget(notice_, 1);
     row->addWidget(another_);
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(0, 0, 0, 0);
-    rows->setSpacing(0);
-    rows->addWidget(view_, 1);
-    rows->addWidget(bar_);
+    rows_->setContentsMargins(0, 0, 0, 0);
+    rows_->setSpacing(0);
+    rows_->addWidget(view_, 1);
+    rows_->addWidget(bar_);
     connect(another_, &QToolButton::clicked, this, &ContainerShellPage::anotherWanted);
     connect(view_, &views::ShellView::answered, this, &ContainerShellPage::type);
     connect(view_, &views::ShellView::resized, this,
@@ -56,6 +55,10 @@ void ContainerShellPage::showScreen(const ShellScreen& screen) {
     notice_->setText(views::shownAsIs(screen.notice));
     another_->setText(tr("Open a new shell"));
     bar_->setHidden(screen.notice.isEmpty());
+    // Nobody would look for it below an empty screen.
+    if (!screen.notice.isEmpty())
+        rows_->setDirection(view_->text().trimmed().isEmpty() ? QBoxLayout::BottomToTop
+                                                              : QBoxLayout::TopToBottom);
 }
 
 // People who seldom use a terminal copy and paste with Ctrl+C and Ctrl+V.

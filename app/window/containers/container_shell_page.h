@@ -5,6 +5,7 @@
 #include "app/session/session.h"
 #include "views/terminal/shell_view.h"
 
+#include <QBoxLayout>
 #include <QLabel>
 #include <QToolButton>
 
@@ -29,6 +30,7 @@ private:
 
     Session& session_;
     ShellWish wish_;
+    QBoxLayout* rows_;
     views::ShellView* view_;
     QWidget* bar_;
     QLabel* notice_;

@@ -5,6 +5,7 @@
 #include "api/printing/pod_row.h"
 #include "api/walk.h"
 #include "images/catalogue.h"
+#include "node/images.h"
 #include "node/pod/needs.h"
 #include "scheduler/framework/registry.h"
 
@@ -78,6 +79,8 @@ base::Sentence plainEnd(const api::Container& container, const api::ContainerSta
 // The kubelet has ended the whole pod, or has not let it in.
 base::Sentence plainVerdict(const api::PodStatus& status) {
     const std::string_view reason = status.reason.view();
+    if (reason == "Evicted" && mentions(status.message, "EmptyDir"))
+        return {MAQUETA_TEXT("Trouble", "its emptyDir grew too large")};
     if (reason == "Evicted") return {MAQUETA_TEXT("Trouble", "its node ran out of memory")};
     if (reason == "DeadlineExceeded") return {MAQUETA_TEXT("Trouble", "its time ran out")};
     if (reason == "OutOfcpu") return {MAQUETA_TEXT("Trouble", "its node has too little CPU free")};
@@ -244,10 +247,12 @@ base::Sentence plainFailure(const store::Root& root, const api::Pod& pod,
         return {MAQUETA_TEXT("Trouble", "its image's name is not valid")};
     if (state.reason == "ErrImageNeverPull")
         return {MAQUETA_TEXT("Trouble", "its image is not on its node")};
+    if (mentions(state.message, "no command specified"))
+        return {MAQUETA_TEXT("Trouble", "it has no command")};
     if (state.reason == "PostStartHookError")
         return {MAQUETA_TEXT("Trouble", "its postStart hook fails")};
     if (state.reason != "ErrImagePull" && state.reason != "ImagePullBackOff") return {cannotStart};
-    if (images::whyNotPublished(container.image).empty())
+    if (node::saysItIsMissing(container.image) || images::whyNotPublished(container.image).empty())
         return {MAQUETA_TEXT("Trouble", "its image cannot be downloaded")};
     return {MAQUETA_TEXT("Trouble", "its image does not seem to exist"),
             {{"unpublished", container.image.str()}}};
