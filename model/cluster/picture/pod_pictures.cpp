@@ -94,11 +94,19 @@ base::Sentence obstacleOf(const store::Root& root, const api::Pod& pod, const Po
 }
 
 // A volume that the pod's node cannot fill.
-base::Sentence missingVolumeOf(const store::Root& root, const api::Pod& pod) {
-    for (const node::Need& need : node::needsOf(*pod.spec))
-        if (!need.volume.empty() && !objectAt(root, api::keyOf(need.kind, pod.meta.ns, need.name)))
+base::Sentence missingVolumeOf(const store::Root& root, const api::Pod& pod, bool withFiles) {
+    for (const node::Need& need : node::needsOf(*pod.spec, withFiles)) {
+        if (need.volume.empty()) continue;
+        const api::Object* object = objectAt(root, api::keyOf(need.kind, pod.meta.ns, need.name));
+        if (node::lackOf(need, object).empty()) continue;
+        base::SentenceFields named{{"kind", std::string(api::info(need.kind).name)},
+                                   {"name", need.name.str()}};
+        if (!object)
             return {MAQUETA_TEXT("Reasons", "it waits for the {kind} {name}, which is not there"),
-                    {{"kind", std::string(api::info(need.kind).name)}, {"name", need.name.str()}}};
+                    named};
+        named.emplace_back("key", need.key.str());
+        return {MAQUETA_TEXT("Reasons", "it waits for the key {key} of the {kind} {name}"), named};
+    }
     const auto find = [&](api::Kind kind, const api::Text& ns, const api::Text& name) {
         return objectAt(root, api::keyOf(kind, ns, name));
     };
@@ -148,7 +156,7 @@ std::vector<ContainerPicture> containersOf(const api::Pod& pod) {
 }
 
 PodPicture pictureOf(const store::Root& root, const api::Pod& pod, std::int32_t machine,
-                     bool nodeReady, bool running) {
+                     bool nodeReady, bool running, bool withFiles) {
     PodPicture out;
     out.ns = pod.meta.ns.str();
     out.name = pod.meta.name.str();
@@ -166,7 +174,7 @@ PodPicture pictureOf(const store::Root& root, const api::Pod& pod, std::int32_t 
     out.running = running;
     reasonOf(pod, out);
     if (pod.nodeName.empty() && !pod.finished()) out.obstacle = obstacleOf(root, pod, out);
-    if (out.look == PodLook::Starting) out.obstacle = missingVolumeOf(root, pod);
+    if (out.look == PodLook::Starting) out.obstacle = missingVolumeOf(root, pod, withFiles);
     const api::ResourceList requests = api::podRequests(*pod.spec);
     out.cpuMilli = requests.milliCpu();
     out.memory = requests.value(api::names::memory);
@@ -276,7 +284,8 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
     }
     if (!fresh) return;
     const auto picture = std::make_shared<PodPicture>(
-        pictureOf(root, object, pod.machine, host && host->ready, pod.running));
+        pictureOf(root, object, pod.machine, host && host->ready, pod.running,
+                  world.configuration().kubelet.readsCommands));
     std::vector<std::string>& policies = picture->policies;
     for (const auto way : {traffic::Policies::Way::In, traffic::Policies::Way::Out})
         for (const api::Text& policy : known_->policies.judging(object, way))

@@ -20,6 +20,7 @@ using StateType = api::ContainerState::Type;
 constexpr sim::Duration volumePatience = sim::seconds(15);
 
 constexpr const char* startupFails = MAQUETA_TEXT("Trouble", "its startup probe fails");
+constexpr const char* keyMissing = MAQUETA_TEXT("Trouble", "its {kind} {name} has no key {key}");
 constexpr const char* cannotStart = MAQUETA_TEXT("Trouble", "it cannot start");
 constexpr const char* commandMissing = MAQUETA_TEXT("Trouble", "its command was not found");
 constexpr const char* commandDenied = MAQUETA_TEXT("Trouble", "its command may not be run");
@@ -42,7 +43,7 @@ base::Sentence plainLack(std::string_view message) {
     constexpr std::string_view opening = "couldn't find key ";
     if (message.starts_with(opening)) {
         message.remove_prefix(opening.size());
-        return {MAQUETA_TEXT("Trouble", "its {kind} {name} has no key {key}"),
+        return {keyMissing,
                 {{"kind", mentions(message, " in Secret ") ? "Secret" : "ConfigMap"},
                  {"name", std::string(message.substr(message.rfind('/') + 1))},
                  {"key", std::string(message.substr(0, message.find(' ')))}}};
@@ -138,6 +139,8 @@ TimedTrouble troubleOfVolumes(const store::Root& root, const api::Pod& pod,
     for (const node::Need& need : node::needsOf(*pod.spec))
         if (!need.volume.empty() && !root.table.find(api::keyOf(need.kind, pod.meta.ns, need.name)))
             return {{word, missingObject(api::info(need.kind).name, need.name)}};
+    for (const auto& field : known.obstacle.fields)
+        if (field.first == "key") return {{word, {keyMissing, known.obstacle.fields}}};
     return {{word, {MAQUETA_TEXT("Trouble", "its volume is not attached")}},
             (pod.status.startTime ? *pod.status.startTime : known.created) + volumePatience};
 }
