@@ -1,17 +1,13 @@
 #include "app/server/kubelet/pod_container.h"
 
-#include "api/kinds/pod_rest.h"
 #include "api/serving/failures.h"
+#include "node/pod/status.h"
 
 namespace maqueta::app {
 
 const api::Container* PodContainer::spec() const {
-    for (const auto* list : {&pod->spec->containers, &pod->spec->initContainers})
-        for (const api::Container& each : *list)
-            if (each.name == name) return &each;
-    for (const api::Container& each : api::readRest(*pod->spec).ephemeralContainers)
-        if (each.name == name) return &each;
-    return nullptr;
+    const auto index = node::indexOfContainer(*pod->spec, name);
+    return index ? &node::containerAt(*pod->spec, *index) : nullptr;
 }
 
 std::variant<PodContainer, api::Failure> containerFor(const api::http::Url& url,

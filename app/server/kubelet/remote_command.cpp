@@ -1,6 +1,7 @@
 #include "app/server/kubelet/remote_command.h"
 
 #include "api/codec/parts.h"
+#include "api/kinds/pod_rest.h"
 #include "app/server/handler/world_backend.h"
 #include "base/utf8.h"
 #include "cluster/containers/sessions.h"
@@ -27,11 +28,10 @@ base::Json exitStatus(int code) {
             {"details", {{"causes", base::Json::array({cause})}}}};
 }
 
-std::vector<std::string> commandOfSpec(const api::Container& container) {
+std::vector<std::string> commandOfSpec(const api::ContainerRest& container) {
     std::vector<std::string> words;
-    for (const char* list : {"command", "args"})
-        for (const base::Json& word : api::codec::at(api::codec::valueOf(container.rest), list))
-            if (word.is_string()) words.push_back(word.get<std::string>());
+    for (const auto* list : {&container.command, &container.args})
+        for (const base::Text& word : *list) words.push_back(word.str());
     return words;
 }
 
@@ -82,6 +82,7 @@ void RemoteCommand::attach(bool fromStart) {
     if (!found.run || (found.over && !fromStart))
         return fail("unable to upgrade connection: container " + of_.name + " not found in pod " +
                     of_.pod->meta.name + "_" + of_.pod->meta.ns);
+    const api::ContainerRest& spec = api::readRest(*of_.spec());
     const bool neverRead = !found.run->read && (!found.printed || found.printed->end() == 0);
     if (neverRead) {
         const bool beside = stdin_ && !found.over;
@@ -91,13 +92,12 @@ void RemoteCommand::attach(bool fromStart) {
                      : "[model] The model only assumes that this container does its work, so it "
                        "prints nothing.\n");
         if (beside) {
-            const std::vector<std::string> own = commandOfSpec(*of_.spec());
+            const std::vector<std::string> own = commandOfSpec(spec);
             return exec(fromStart && !own.empty() ? own : std::vector<std::string>{"sh"});
         }
     }
     run_ = found.run->id;
-    stdin_ = stdin_ && !found.over && found.pod.sandbox &&
-             found.pod.sandbox->container(of_.name)->config->opensStdin;
+    stdin_ = stdin_ && !found.over && spec.opensStdin;
     if (found.printed && !fromStart) {
         offset_ = found.printed->end();
         const std::string before = found.printed->text();
