@@ -259,7 +259,7 @@ private Q_SLOTS:
             {{"alpine", {"sleep", "1h"}}, "apk add curl", "does not know apk"},
             {{"nginx"}, "wget; ps; ping; frobnicate", "(not found\n.*){4}exit 127"},
             {{"nginx:alpine"}, "ps", "nginx: master process nginx -g daemon off;.*nginx: worker"},
-            {{"nginx"}, "nginx -t; nginx", "test is successful.*exit 0"},
+            {{"nginx"}, "nginx -t; nginx", "test is successful.*Address already in use.*exit 1"},
             {{"nginx"},
              "echo 'server { listen 81; return 200 new; }' > /etc/nginx/conf.d/a.conf; nginx -s "
              "reload; sleep 1; curl -s localhost:81",

@@ -37,6 +37,11 @@ private:
     std::optional<Next> prepare(System& system) override {
         if (!config_.identity()) {
             if (const std::optional<int> status = begin(system)) return Next::exit(*status);
+            // It finds this out before it leaves its caller, and before it writes its number.
+            ports_ = portsOfConfig();
+            for (const Port& port : ports_)
+                if (std::ranges::count(system.openPorts(), port.number) > 0)
+                    return Next::exit(giveUp(system, port.number));
             if (const Directive* daemon = config_->find("daemon");
                 !daemon || daemon->args[0] != "off")
                 return Next::exit(system.fork(clone()) ? 0 : 1);
@@ -44,7 +49,6 @@ private:
         if (const std::optional<Next> next = lookUpUpstreams(system)) return next;
         const Errno why = system.files().write(pidFile(), std::to_string(system.pid()) + '\n');
         if (why != Errno::None) return Next::exit(die(system, failed("open", pidFile(), why)));
-        ports_ = portsOfConfig();
         system.use(0, 3 * mebibyte);
         return std::nullopt;
     }

@@ -6,8 +6,8 @@ namespace maqueta::images {
 namespace {
 
 constexpr int deepestConfig = 12;
-constexpr std::size_t mostDirectives = 4000;
-constexpr std::size_t longestConfig = 256 << 10;
+constexpr std::size_t mostDirectives = 1000;
+constexpr std::size_t longestConfig = 64 << 10; // It holds for all its files together.
 constexpr std::size_t many = 99;
 
 struct DirectiveRule {
@@ -68,7 +68,7 @@ public:
     void readFile(const std::string& path, Directive& into, int depth) {
         const shell::Expected<std::string> text = system_.files().read(path, 0, longestConfig + 1);
         if (!text) return refuse("open() \"" + path + "\" failed (" + numbered(text.error) + ')');
-        if (text->size() > longestConfig) return lack("so long a configuration");
+        if ((bytes_ += text->size()) > longestConfig) return lack("so long a configuration");
         readText(*text, path, into, depth);
     }
 
@@ -201,6 +201,9 @@ private:
         if (made.name == "location" &&
             (first.starts_with('~') || first.starts_with('@') || into.name == "location"))
             lack("such a location");
+        if (made.name == "error_page" && (!made.args.back().starts_with('/') ||
+                                          made.args[made.args.size() - 2].starts_with('=')))
+            lack("such an error_page");
         if (made.name == "autoindex" && first == "on") lack("the directive autoindex");
         if (made.name == "proxy_pass" &&
             (!first.starts_with("http://") || first.find('$') != first.npos ||
@@ -237,6 +240,7 @@ private:
     std::string folder_;
     Place place_;
     std::size_t count_ = 0;
+    std::size_t bytes_ = 0;
 };
 
 } // namespace

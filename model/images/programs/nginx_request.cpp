@@ -16,6 +16,13 @@ Address targetOf(const Directive& proxyPass) {
     return *addressIn(std::string_view(proxyPass.args[0]).substr(std::size("http://") - 1));
 }
 
+std::optional<http::Request> requestIn(const Incoming& incoming) {
+    constexpr std::size_t longestHead = 32 << 10;
+    const std::string& bytes = incoming.bytes;
+    const std::size_t head = std::min({bytes.find("\r\n\r\n"), bytes.find("\n\n"), bytes.size()});
+    return head > longestHead ? std::nullopt : http::readRequest(bytes);
+}
+
 bool isServerName(std::string_view host, std::string_view name) {
     return name.starts_with("*.") ? host.ends_with(name.substr(1)) : host == name;
 }
@@ -63,7 +70,7 @@ NginxRequest::NginxRequest(System& system, const Directive& main, const Incoming
     : system_(system)
     , main_(main)
     , incoming_(incoming)
-    , read_(http::readRequest(incoming.bytes))
+    , read_(requestIn(incoming))
     , request_(read_.value_or(http::Request{}))
     , address_(plainAddress(request_)) {
     chooseServer();
