@@ -146,7 +146,7 @@ void Interpreter::advanceCondition(const Node& node) {
         context.status = Wildcard(operands[1], meter).matches(operands[0]) == (op != "!=") ? 0 : 1;
     } else if (op == "=~") {
         Words groups;
-        context.status = searchRegex(operands[0], operands[1], groups, meter);
+        context.status = searchRegex(system, operands[0], operands[1], groups) ? 0 : 1;
         context.variables.clear("BASH_REMATCH");
         for (std::size_t i = 0; i < groups.size(); ++i)
             context.variables.set("BASH_REMATCH", groups[i], static_cast<std::int64_t>(i));

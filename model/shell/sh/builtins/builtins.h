@@ -87,6 +87,8 @@ int runTrap(Invocation& call);
 int runKill(Invocation& call);
 int runWait(Invocation& call);
 int runJobs(Invocation& call);
+// It reads "9", "HUP" and "SIGHUP".
+std::optional<int> signalIn(std::string name, bool takesPrefix = true);
 struct Account {
     std::string name;
     std::string home = {};
@@ -100,7 +102,7 @@ int runPrintf(Invocation& call);
 
 // --- test.cpp
 int runTest(Invocation& call);
-// Returns the status of =~, and the match with its groups.
-int searchRegex(const std::string& subject, const std::string& regex, Words& groups, Meter& meter);
+// The first of the groups is the whole match.
+bool searchRegex(System& system, const std::string& subject, const std::string& regex, Words& groups);
 
 } // namespace maqueta::shell::sh

@@ -12,17 +12,6 @@ constexpr std::array<std::string_view, 32> signalNames{
     "SEGV", "USR2", "PIPE", "ALRM", "TERM",   "STKFLT", "CHLD",  "CONT", "STOP", "TSTP", "TTIN",
     "TTOU", "URG",  "XCPU", "XFSZ", "VTALRM", "PROF",   "WINCH", "POLL", "PWR",  "SYS"};
 
-std::optional<int> signalIn(std::string name, bool takesPrefix = true) {
-    if (const auto number = isNumber(name) ? integerIn(name) : std::nullopt)
-        return *number < errorTrap ? std::optional(static_cast<int>(*number)) : std::nullopt;
-    for (char& c : name) c = c >= 'a' && c <= 'z' ? static_cast<char>(c ^ ' ') : c;
-    if (takesPrefix && name.starts_with("SIG")) name.erase(0, 3);
-    const auto* const found = std::ranges::find(signalNames, name);
-    return found == signalNames.end()
-               ? std::nullopt
-               : std::optional(static_cast<int>(found - signalNames.begin()));
-}
-
 std::string nameOfSignal(int number) {
     return number == errorTrap                ? "ERR"
            : number < std::ssize(signalNames) ? std::string(signalNames[number])
@@ -66,6 +55,17 @@ int listSignals(Invocation& call) {
 }
 
 } // namespace
+
+std::optional<int> signalIn(std::string name, bool takesPrefix) {
+    if (const auto number = isNumber(name) ? integerIn(name) : std::nullopt)
+        return *number < errorTrap ? std::optional(static_cast<int>(*number)) : std::nullopt;
+    for (char& c : name) c = c >= 'a' && c <= 'z' ? static_cast<char>(c ^ ' ') : c;
+    if (takesPrefix && name.starts_with("SIG")) name.erase(0, 3);
+    const auto* const found = std::ranges::find(signalNames, name);
+    return found == signalNames.end()
+               ? std::nullopt
+               : std::optional(static_cast<int>(found - signalNames.begin()));
+}
 
 Account accountOf(System& system, std::string_view name) {
     constexpr std::size_t mostBytes = 16 << 10, homeField = 5;

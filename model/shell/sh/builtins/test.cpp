@@ -1,8 +1,7 @@
 // This file holds test and [, and the [[ of ash, which is a command like any other.
+#include "shell/applets/pattern.h"
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/wildcard.h"
-
-#include <re2/re2.h>
 
 namespace maqueta::shell::sh {
 namespace {
@@ -87,9 +86,7 @@ private:
         const std::string &left = take(), &op = take(), &right = take();
         if (doubled_ && op == "=~") {
             Words groups;
-            const int status = searchRegex(left, right, groups, call_.shell->meter);
-            if (status > 1) throw Failure{};
-            return status == 0;
+            return searchRegex(call_.system, left, right, groups);
         }
         if (op == "<" || op == ">") return op == "<" ? left < right : left > right;
         if (op[0] != '-')
@@ -155,31 +152,16 @@ int runTest(Invocation& call) {
         }
         return Test(call, words).whole() ? 0 : 1;
     } catch (const Failure& failure) {
-        if (!failure.message.empty()) call.warnAsProgram(failure.message);
+        call.warnAsProgram(failure.message);
         return 2;
     }
 }
 
-int searchRegex(const std::string& subject, const std::string& regex, Words& groups, Meter& meter) {
-    constexpr std::size_t workOfCompiling = 4096;
-    meter.spend(workOfCompiling + (subject.size() + 256) * regex.size());
-    RE2::Options options(RE2::Latin1);
-    options.set_longest_match(true);
-    options.set_dot_nl(true);
-    options.set_log_errors(false);
-    options.set_max_mem(1 << 20);
-    const RE2 compiled(regex, options);
-    if (compiled.error_code() == RE2::ErrorBadEscape ||
-        compiled.error_code() == RE2::ErrorPatternTooLarge)
-        throw Unknown{"the regular expression " + regex};
-    if (!compiled.ok()) return 2;
-    std::vector<re2::StringPiece> found(
-        static_cast<std::size_t>(compiled.NumberOfCapturingGroups()) + 1);
-    if (!compiled.Match(subject, 0, subject.size(), RE2::UNANCHORED, found.data(),
-                        static_cast<int>(found.size())))
-        return 1;
-    for (const re2::StringPiece group : found) groups.emplace_back(group.begin(), group.end());
-    return 0;
+bool searchRegex(System& system, const std::string& subject, const std::string& regex, Words& groups) {
+    const tools::Pattern pattern(system, tools::translated(regex, tools::Syntax::Extended));
+    if (!pattern) throw Unknown{"the regular expression " + regex};
+    for (const tools::Pieces& match : pattern.find(system, subject)) groups.assign(match.begin(), match.end());
+    return !groups.empty();
 }
 
 } // namespace maqueta::shell::sh
