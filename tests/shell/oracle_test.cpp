@@ -33,7 +33,8 @@ class OracleTest : public QObject {
     }
 
     static std::string ofOurs(const std::string& script) {
-        tests::LonePod pod("busybox:1.36", {}, [](shell::ContainerConfig& config) { config.workingDir = "/tmp/here"; });
+        tests::LonePod pod("busybox:1.36", {},
+                           [](shell::ContainerConfig& config) { config.workingDir = "/tmp/here"; });
         const tests::Outcome outcome = pod.sh(script);
         return outcome.out + "\nstatus " + std::to_string(outcome.status) + outcome.unknown;
     }
@@ -52,7 +53,8 @@ private Q_SLOTS:
             const std::string real = ofBusybox(busybox, script), ours = ofOurs(script);
             if (real == ours) continue;
             ++differences;
-            qWarning("Script %d:\n%s\n--- BusyBox:\n%s\n--- Ours:\n%s", i, script.c_str(), real.c_str(), ours.c_str());
+            qWarning("Script %d:\n%s\n--- BusyBox:\n%s\n--- Ours:\n%s", i, script.c_str(),
+                     real.c_str(), ours.c_str());
         }
         QCOMPARE(differences, 0);
     }

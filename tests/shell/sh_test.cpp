@@ -16,7 +16,10 @@ class ShTest : public QObject {
 
     static std::vector<Row> rows() {
         return {
-            {"sh", "nothing; cd /nowhere", "sh: nothing: not found\nsh: cd: line 0: can't cd to /nowhere: No such file or directory\n", 2},
+            {"sh", "nothing; cd /nowhere",
+             "sh: nothing: not found\nsh: cd: line 0: can't cd to /nowhere: No such file or "
+             "directory\n",
+             2},
             {"sh", "echo early\nif then", "early\nsh: syntax error: unexpected \"then\"\n", 2},
             {"sh", "echo 'open", "sh: syntax error: unterminated quoted string\n", 2},
             {"sh", "/etc/passwd", "sh: /etc/passwd: Permission denied\n", 126},
@@ -32,33 +35,43 @@ class ShTest : public QObject {
             {"sh", "sleep 9 | read -t 1 a; echo $?", "1\n"},
             {"sh", "trap 'echo got' USR1; kill -USR1 $$; echo on", "got\non\n"},
             {"sh", "trap 'echo $?; exit 4' EXIT; set -e; false; echo on", "1\n", 4},
-            {"sh", "cat <(echo a) <(echo b)", "a\nb\n"},
+            {"sh", "f() { cat $1 $2 | cat; }; f <(echo a) <(echo b)", "a\nb\n"},
+            {"sh", "sleep 9 & kill $(jobs -p); wait %1", "", 143},
             {"sh", "umask 027; umask -S; /bin/echo -n a; /bin/[ a = b ]", "u=rwx,g=rx,o=\na", 1},
             {"sh", "f() { f; }; f", "sh: maximum nesting level exceeded\n", 2},
             {"sh", "a=x; while :; do a=$a$a; done", "sh: out of memory\n", 2},
             {"sh", "set a; while :; do set \"$@\" \"$@\"; done", "sh: out of memory\n", 2},
             {"sh", "a=a; echo $((a))", "sh: expression recursion loop detected\n", 2},
-            {"sh", "while :; do sleep 9 & done", "sh: can't fork: Resource temporarily unavailable\n", 2},
+            {"sh", "while :; do sleep 9 & done",
+             "sh: can't fork: Resource temporarily unavailable\n", 2},
             {"dash", "echo -e 'a\\tb'; [[ a ]]", "-e a\tb\ndash: 1: [[: not found\n", 127},
             {"dash", "set -o pipefail", "dash: 1: set: Illegal option -o pipefail\n", 2},
             {"dash", "a=(1)", "dash: 1: Syntax error: \"(\" unexpected\n", 2},
             {"bash", "\nnothing", "bash: line 2: nothing: command not found\n", 127},
             {"bash", "fi", "bash: -c: line 1: syntax error near unexpected token `fi'\n", 2},
-            {"bash", "echo {1..3} a{b,c{d,e}} {09..10} {c..a} {x}", "1 2 3 ab acd ace 09 10 c b a {x}\n"},
-            {"bash", "for ((i = 0; i < 4; i++)); do ((i % 2)) && continue; echo $i; done", "0\n2\n"},
-            {"bash", "a=(x 'y z'); a+=(w); a[5]=v; printf '<%s>' \"${a[@]}\" ${#a[@]} ${!a[@]} ${a[-1]}", "<x><y z><w><v><4><0><1><2><5><v>"},
-            {"bash", "a='x y'; [[ $a == x* && ! ($a == 'x*' || 2 -lt 1) ]] && echo ${a^^}", "X Y\n"},
+            {"bash", "echo {1..3} a{b,c{d,e}} {09..10} {c..a} {x}",
+             "1 2 3 ab acd ace 09 10 c b a {x}\n"},
+            {"bash", "for ((i = 0; i < 4; i++)); do ((i % 2)) && continue; echo $i; done",
+             "0\n2\n"},
+            {"bash",
+             "a=(x 'y z'); a+=(w); a[5]=v; printf '<%s>' \"${a[@]}\" ${#a[@]} ${!a[@]} ${a[-1]}",
+             "<x><y z><w><v><4><0><1><2><5><v>"},
+            {"bash", "a='x y'; [[ $a == x* && ! ($a == 'x*' || 2 -lt 1) ]] && echo ${a^^}",
+             "X Y\n"},
             {"bash", "[[ v1.25 =~ ^v([0-9]+)\\.(.*)$ ]] && echo ${BASH_REMATCH[2]}", "25\n"},
-            {"bash", "IFS=, read -ra a <<<'1,2'; b=a; echo ${a[1]} ${!b}; nothing &>/dev/null", "2 1\n", 127},
+            {"bash", "IFS=, read -ra a <<<'1,2'; b=a; echo ${a[1]} ${!b}; nothing &>/dev/null",
+             "2 1\n", 127},
             {"bash", "false | true; echo ${PIPESTATUS[@]}; sleep 3; echo $SECONDS", "1 0\n3\n"},
-            {"bash", "set -Eeuo pipefail; trap 'echo at $LINENO' ERR\nfalse | true; echo on", "at 2\n", 1},
+            {"bash", "set -Eeuo pipefail; trap 'echo at $LINENO' ERR\nfalse | true; echo on",
+             "at 2\n", 1},
         };
     }
 
     // Returns what the terminal has shown since the last look.
     struct Terminal {
         explicit Terminal(const char* shell) {
-            pod.sandbox.exec("t/1", "main", {.args = {shell}, .opensStdin = true, .tty = true}, pod.host());
+            pod.sandbox.exec("t/1", "main", {.args = {shell}, .opensStdin = true, .tty = true},
+                             pod.host());
         }
         std::string look() {
             pod.runFor(sim::seconds(1));
@@ -78,6 +91,12 @@ class ShTest : public QObject {
         std::size_t seen = 0;
     };
 
+    static tests::LonePod withAllShells() {
+        static const shell::RootImage root{images::unknownImage().root->files};
+        return tests::LonePod("example.com/app", {},
+                              [](shell::ContainerConfig& config) { config.root = &root; });
+    }
+
     static tests::LonePod running(const char* script) {
         return tests::LonePod("busybox:1.36", {"sh", "-c", script});
     }
@@ -85,27 +104,30 @@ class ShTest : public QObject {
 private Q_SLOTS:
     void scriptsPrintWhatRealShellsPrint() {
         for (const Row& row : rows()) {
-            // An unknown image has all three shells.
-            const tests::Outcome outcome = tests::LonePod("example.com/app").exec({row.shell, "-c", row.script});
+            const tests::Outcome outcome = withAllShells().exec({row.shell, "-c", row.script});
             const std::string seen = outcome.out + outcome.err;
-            QVERIFY2(seen == row.printed && outcome.status == row.status,
-                     (row.script + ("\ngave " + std::to_string(outcome.status)) + ": " + seen).c_str());
+            QVERIFY2(
+                seen == row.printed && outcome.status == row.status,
+                (row.script + ("\ngave " + std::to_string(outcome.status)) + ": " + seen).c_str());
         }
     }
 
     void whatOnlyARealShellCanDoIsUnknown() {
-        for (const char* script : {"declare -A a", "select a in b; do :; done", "echo ${a@Q}", "echo >/dev/tcp/db/5432", "ls !(a)", "echo {1..9999999}"})
-            QVERIFY2(!tests::LonePod("example.com/app").exec({"bash", "-c", script}).unknown.empty(), script);
+        for (const char* script : {"declare -A a", "select a in b; do :; done", "echo ${a@Q}",
+                                   "echo >/dev/tcp/db/5432", "ls !(a)", "echo {1..9999999}"})
+            QVERIFY2(!withAllShells().exec({"bash", "-c", script}).unknown.empty(), script);
         QVERIFY(!tests::LonePod().sh(std::string(5000, '(')).unknown.empty());
     }
 
     void commandsFromInputLeaveTheRestOfItToWhatTheyRun() {
-        const auto outcome = tests::LonePod().exec({"sh", "-s", "a"}, "read b\nline\nif true\nthen echo $1 $b\nfi\ncat\nrest\n");
+        const auto outcome = tests::LonePod().exec(
+            {"sh", "-s", "a"}, "read b\nline\nif true\nthen echo $1 $b\nfi\ncat\nrest\n");
         QCOMPARE(outcome.out, "a line\nrest\n");
     }
 
     void aCopyGoesOnFromItsOwnMoment() {
-        tests::LonePod pod = running("f() { echo $1$(sleep 1; echo .); }; for i in 1 2 3 4; do f $i; done");
+        tests::LonePod pod =
+            running("f() { echo $1$(sleep 1; echo .); }; for i in 1 2 3 4; do f $i; done");
         pod.runFor(sim::milliseconds(1500));
         tests::LonePod copy = pod;
         pod.runFor(sim::seconds(10));
@@ -147,7 +169,8 @@ private Q_SLOTS:
         QCOMPARE(terminal.type("for a in 1\n"), "> ");
         QCOMPARE(terminal.type("do echo $a; done\n"), "1\n~ # ");
         QCOMPARE(terminal.type("fi\n"), "sh: syntax error: unexpected \"fi\"\n~ # ");
-        for (const char* endless : {"while :; do sleep 9; done\n", "read a\n", "a=$(sleep 9); echo on\n", "echo 'open\n"}) {
+        for (const char* endless : {"while :; do sleep 9; done\n", "read a\n",
+                                    "a=$(sleep 9); echo on\n", "echo 'open\n"}) {
             terminal.type(endless);
             QCOMPARE(terminal.interrupt(), "^C\n~ # ");
         }

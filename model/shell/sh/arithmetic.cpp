@@ -227,7 +227,7 @@ private:
         if (!counts_) return 0;
         const auto found = shell_.lookUp(place.name, place.index);
         if (!found && shell_.context.settings.nounset && shell_.bash())
-            throw Failure{std::string(place.name) + ": unbound variable", 1};
+            shell_.refuseUnset(std::string(place.name));
         const std::string value(found.value_or(""));
         if (value.empty()) return 0;
         if (shell_.dash() &&

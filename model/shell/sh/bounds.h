@@ -12,6 +12,7 @@ namespace maqueta::shell::sh {
 struct Failure {
     std::string message;
     int status = 2;
+    bool endsBash = false; // Bash outlives other errors of status 1, and drops the line.
 };
 
 // A real shell can do this, and ours cannot.

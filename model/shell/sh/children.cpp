@@ -23,7 +23,7 @@ private:
 
 } // namespace
 
-Pid Interpreter::fork(const NodeRef& node, bool tested, std::span<const Redirect> changes,
+Pid Interpreter::fork(const NodeRef& node, bool tested, std::vector<Redirect> changes,
                       bool substitutes) {
     State child;
     child.started = true;
@@ -41,6 +41,10 @@ Pid Interpreter::fork(const NodeRef& node, bool tested, std::span<const Redirect
         child.stack.push_back({.node = node, .tested = tested, .last = true, .held = top().held});
     else
         its.status = 0;
+    child.borrowsJobs = node && !node->words.empty() && node->kind == Node::Kind::Simple &&
+                        node->words[0].bare() == "jobs";
+    if (child.borrowsJobs) child.jobs = state.jobs;
+    changes.insert(changes.end(), context.passed.begin(), context.passed.end());
     system.charge(stepsOfFork);
     meter.spend(context.variables.count() * 4);
     const Expected<Pid> made = system.fork(startSubshell(std::move(child)), changes);
@@ -68,7 +72,7 @@ void Interpreter::startStages(const Node& node, bool tested, int input) {
         if (input != 0) changes.push_back({0, input});
         if (pipe.writeEnd != 1) changes.push_back({1, pipe.writeEnd});
         try {
-            work.children.push_back(fork(stage, tested, changes));
+            work.children.push_back(fork(stage, tested, std::move(changes)));
         } catch (...) {
             const Closing unused(system, pipe.readEnd);
             throw;
@@ -97,7 +101,7 @@ void Interpreter::startJob(const Node& node) {
 }
 
 void Interpreter::reapJobs() {
-    if (std::ranges::all_of(*state.jobs, &Job::ended)) return;
+    if (state.borrowsJobs || std::ranges::all_of(*state.jobs, &Job::ended)) return;
     for (Job& job : state.jobs.write()) {
         while (!job.ended()) {
             const std::optional<int> status = system.reap(job.pids[job.reaped]);
@@ -150,8 +154,8 @@ bool Interpreter::substitute(const Part& part) {
         const Pipe pipe = openPipe();
         const Closing behind(system, pipe.writeEnd);
         expansion.descriptor = pipe.readEnd;
-        const Redirect output{1, pipe.writeEnd};
-        expansion.child = fork(part.body, bash() && top().tested, {&output, 1}, true);
+
+        expansion.child = fork(part.body, bash() && top().tested, {{1, pipe.writeEnd}}, true);
     }
     while (expansion.descriptor >= 0) {
         const Input input = system.read(expansion.descriptor);
@@ -169,6 +173,10 @@ bool Interpreter::substitute(const Part& part) {
     work.substituted = status;
     if (bash()) context.status = *status;
     std::string output = std::exchange(expansion.captured.write(), {});
+    // After Ctrl+C the command must not run with half of its words.
+    if (context.settings.interactive && pendingSignal() == static_cast<int>(Signal::Int) &&
+        !context.traps->contains(*pendingSignal()))
+        return false;
     std::erase(output, '\0');
     output.erase(output.find_last_not_of('\n') + 1);
     emitValue(output, part);
@@ -182,9 +190,9 @@ void Interpreter::substituteProcess(const Part& part) {
     const Redirect theirs = reads ? Redirect{1, pipe.writeEnd} : Redirect{0, pipe.readEnd};
     const Closing behind(system, theirs.becomes);
     top().undo.push_back({ours, -1});
-    const Pid child = fork(part.body, false, {&theirs, 1});
+    const Pid child = fork(part.body, false, {theirs});
     state.jobs.write().push_back({{child}});
-    work.passed.push_back({ours, ours});
+    context.passed.push_back({ours, ours});
     emit("/dev/fd/" + std::to_string(ours), Expansion::Quoted);
 }
 

@@ -9,6 +9,7 @@ namespace {
 struct LineAwaited {};
 
 constexpr std::size_t workOfParsing = 8; // It is counted for each byte.
+constexpr std::size_t longestPrompt = 1024;
 
 } // namespace
 
@@ -118,10 +119,10 @@ void Interpreter::advanceSource() {
         command = parser.nextCommand();
     } catch (const LineAwaited&) {
         source.incomplete = true;
-        return meter.spend(parser.consumed());
+        return meter.spend(parser.bytesRead());
     } catch (Failure& failure) {
         context.line = parser.line();
-        meter.spend(parser.consumed() * workOfParsing);
+        meter.spend(parser.bytesRead() * workOfParsing);
         if (!bash() || context.settings.interactive) throw;
         // Bash goes on behind an `eval` or a sourced file that it cannot read.
         system.err(where({})
@@ -134,7 +135,7 @@ void Interpreter::advanceSource() {
         context.status = failure.status;
         return pop();
     }
-    meter.spend(parser.consumed() * workOfParsing);
+    meter.spend(parser.bytesRead() * workOfParsing);
     if (context.settings.verbose) system.err(rest().substr(0, parser.consumed()));
     source.offset += parser.consumed();
     source.line = parser.line();
@@ -186,7 +187,7 @@ std::string Interpreter::prompt(bool continued) {
     std::string folder = context.folder.str();
     if (home.size() > 1 && isWithin(folder, home)) folder.replace(0, home.size(), "~");
     std::string decoded;
-    for (std::size_t at = 0; at < shape.size();) {
+    for (std::size_t at = 0; at < std::min(shape.size(), longestPrompt);) {
         const char c = shape[at++];
         if (c != '\\' || dash() || at == shape.size()) {
             decoded += c;
@@ -207,7 +208,8 @@ std::string Interpreter::prompt(bool continued) {
     }
     // A prompt that fails or runs a command is shown as it is, or the shell would never read again.
     try {
-        const Word word = Parser(decoded, 1, context.dialect, *context.aliases).document();
+        meter.spend(decoded.size() * workOfParsing);
+        const Word word = Parser(decoded, 1, context.dialect, {}).document();
         Words expanded;
         if (std::ranges::none_of(word.parts, [](const Part& part) { return bool(part.body); }) &&
             expand(word, As::String, expanded))

@@ -26,7 +26,7 @@ public:
         const auto trap = state_.context.traps->find(number);
         const bool trapped = trap != state_.context.traps->end();
         const bool interactive = state_.context.settings.interactive;
-        // Bash runs its EXIT trap also when a signal ends it. Process 1 would then end, too.
+        // Bash catches these to run its EXIT trap, so they end it even as process 1.
         const bool cleansUp =
             state_.context.dialect == Dialect::Bash && !interactive &&
             state_.context.traps->contains(exitTrap) &&
@@ -65,7 +65,8 @@ Next Interpreter::step(std::optional<Dialect> dialect) {
         } catch (const Failure& failure) {
             system.charge(stepsOfException);
             complain(failure.message);
-            if (context.settings.interactive)
+            if (context.settings.interactive ||
+                (bash() && failure.status == 1 && !failure.endsBash && !context.settings.errexit))
                 dropLine(failure.status);
             else
                 exit(failure.status);
@@ -124,6 +125,8 @@ void Interpreter::pop() {
     for (const Redirect undo : frame.undo) {
         system.redirect(undo);
         system.close(undo.becomes);
+        std::erase_if(context.passed,
+                      [&](Redirect one) { return one.descriptor == undo.descriptor; });
     }
     if (frame.scoped) context.variables.closeScope();
     if (frame.loops) --context.loops;
@@ -161,7 +164,7 @@ void Interpreter::resetWork() {
     work.values.clear();
     work.trace.clear();
     work.partial.clear();
-    work.passed.clear();
+
     work.substituted.reset();
     work.deadline.reset();
     if (Expansion& left = work.expansion;
@@ -179,16 +182,18 @@ void Interpreter::exit(int status) {
     context.status = status;
 }
 
-// An interactive shell goes back to its prompt.
+// The shell goes on with its next line. A subshell has none, and ends.
 void Interpreter::dropLine(int status) {
-    if (state.stack.empty() || state.stack[0].source->of != Script::Of::Stdin) return exit(status);
+
     resetWork();
-    while (state.stack.size() > 1) pop();
-    Script& source = top().source.write();
-    source = {.of = Script::Of::Stdin,
-              .line = source.line,
-              .ended = source.ended && !system.isTerminal(0)};
+    while (!state.stack.empty() &&
+           (top().node || (context.settings.interactive && state.stack.size() > 1)))
+        pop();
     context.status = status;
+    if (!context.settings.interactive || state.stack.empty()) return;
+    Script& source = top().source.write();
+    const bool typed = source.of == Script::Of::Stdin && system.isTerminal(0);
+    source = {.of = source.of, .line = source.line, .ended = source.ended && !typed};
 }
 
 void Interpreter::leaveLoops(int count, bool continues) {
@@ -234,10 +239,7 @@ int Interpreter::statusBeforeTrap() const {
 }
 
 bool Interpreter::mayBeReplaced() {
-    return top().last && work.passed.empty() &&
-           std::ranges::all_of(*context.traps,
-                               [](const auto& trap) { return trap.second.empty(); }) &&
-           context.traps->upper_bound(exitTrap) == context.traps->end();
+    return top().last && context.passed.empty() && context.traps->empty();
 }
 
 std::string Interpreter::where(std::string_view builtin) const {

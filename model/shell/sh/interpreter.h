@@ -4,8 +4,6 @@
 
 #include "shell/sh/state.h"
 
-#include <span>
-
 namespace maqueta::shell::sh {
 
 // Without a dialect it is the image's `sh`.
@@ -55,6 +53,8 @@ public:
     void assign(std::string_view name, std::string_view value, std::int64_t index = 0,
                 bool appends = false);
     void requireWritable(std::string_view name) const;
+    [[noreturn]] void refuseUnset(const std::string& name,
+                                  std::optional<std::string> why = {}) const;
     std::int64_t fromFront(std::string_view name, std::int64_t index) const;
     std::string_view separators() const { return context.variables.value("IFS").value_or(" \t\n"); }
 
@@ -117,7 +117,7 @@ private:
     void trace();
 
     // --- children.cpp
-    Pid fork(const NodeRef& node, bool tested, std::span<const Redirect> changes,
+    Pid fork(const NodeRef& node, bool tested, std::vector<Redirect> changes,
              bool substitutes = false);
     Pipe openPipe();
     void startStages(const Node& node, bool tested, int input);
@@ -144,7 +144,6 @@ private:
     void emitList(const Words& values, const Part& part);
     bool openParameter(const Part& part);
     void closeParameter(const Part& part, const Expansion::Open& open);
-    [[noreturn]] void refuseUnset(const std::string& name) const;
 
     std::optional<Next> next_;
     std::string computed_; // lookUp() may return a view of it.

@@ -126,10 +126,13 @@ void Interpreter::assign(std::string_view name, std::string_view value, std::int
     if (context.settings.allexport) variables.setMark(name, &Variable::exported);
 }
 
-void Interpreter::refuseUnset(const std::string& name) const {
-    if (!bash()) throw Failure{name + ": parameter not set"};
-    throw Failure{(isDigit(name[0]) ? "$" : "") + name + ": unbound variable",
-                  context.settings.fromArgument && system.pid() == context.pid ? 127 : 1};
+void Interpreter::refuseUnset(const std::string& name, std::optional<std::string> why) const {
+    if (!bash()) throw Failure{name + ": " + why.value_or("parameter not set")};
+    const bool ofArgument =
+        context.settings.fromArgument && !context.settings.errexit && system.pid() == context.pid;
+    throw Failure{(isDigit(name[0]) && !why ? "$" : "") + name + ": " +
+                      why.value_or("unbound variable"),
+                  ofArgument ? 127 : 1, true};
 }
 
 std::string Interpreter::nameOf(const Part& part) {
@@ -226,10 +229,7 @@ void Interpreter::closeParameter(const Part& part, const Expansion::Open& open) 
         const char* usual = !part.colon ? "parameter not set"
                             : bash()    ? "parameter null or not set"
                                         : "parameter not set or null";
-        throw Failure{name + ": " + (part.span > 1 ? first : usual),
-                      !bash()                                                        ? 2
-                      : context.settings.fromArgument && system.pid() == context.pid ? 127
-                                                                                     : 1};
+        refuseUnset(name, part.span > 1 ? first : usual);
     }
     if (part.op == Op::Assign) {
         if (!isName(name)) throw Failure{name + ": bad variable name"};

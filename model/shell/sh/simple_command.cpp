@@ -46,10 +46,10 @@ bool Interpreter::redirect(Frame& frame, const Node& node) {
     for (; work.index < node.redirections.size(); ++work.index) {
         const Redirection& one = node.redirections[work.index];
         const bool splits = bash() && one.kind != Redirection::Kind::Text;
-        if (!expand(one.document ? one.document->body : one.target,
-                    splits ? As::Fields : As::String, work.values))
+        if (!one.document && !expand(one.target, splits ? As::Fields : As::String, work.values))
             return false;
         try {
+            if (one.document && !expand(one.document->body, As::String, work.values)) return false;
             if (work.values.size() != 1) throw Failure{"ambiguous redirect"};
             applyRedirection(frame, one, std::move(work.values[0]));
             work.values.clear();
@@ -60,6 +60,7 @@ bool Interpreter::redirect(Frame& frame, const Node& node) {
             if (builtin && builtin->special && !bash())
                 throw Failure{failure.message, context.status};
             complain(failure.message);
+            resetWork();
             frame.phase = Phase::Finish;
             return false;
         }
@@ -122,7 +123,10 @@ void Interpreter::change(Frame& frame, Redirect to) {
 }
 
 void Interpreter::keepRedirections() {
-    for (const Redirect undo : std::exchange(top().undo, {})) system.close(undo.becomes);
+    std::erase_if(top().undo, [&](Redirect undo) {
+        system.close(undo.becomes);
+        return undo.descriptor < firstOfTheShell;
+    });
 }
 
 bool Interpreter::assignAll(Frame& frame, const Node& node) {
@@ -229,7 +233,7 @@ bool Interpreter::runProgram(Start how) {
         why = system.exec(std::move(work.fields), environment);
         if (why == Errno::None) endStep();
     } else if (const Expected<Pid> child =
-                   system.spawn(std::move(work.fields), environment, work.passed)) {
+                   system.spawn(std::move(work.fields), environment, context.passed)) {
         work.children.push_back(*child);
         top().phase = Phase::Wait;
         block();

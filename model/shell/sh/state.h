@@ -45,6 +45,7 @@ struct Context {
     Text function; // It is empty outside of functions.
     Text folder;   // The working folder is spelled as `cd` reached it, through links.
     std::string lastArgument;
+    std::vector<Redirect> passed; // Children get these descriptors of <(...).
     int status = 0;
     int line = 0;
     int loops = 0;      // So many loops are around the command.
@@ -137,7 +138,7 @@ struct Work {
     Expansion expansion;
     std::optional<int> substituted; // The last command substitution ended so.
     std::vector<Pid> children;
-    std::vector<Redirect> passed; // A program gets them for its <(...).
+
     // These belong to a builtin that waits.
     std::string partial;
     sim::MaybeTime deadline;
@@ -162,6 +163,7 @@ struct State {
     std::uint64_t pendingSignals = 0; // Bit 0 stands for signal 1.
     bool started = false;
     bool exiting = false;
+    bool borrowsJobs = false; // `$(jobs -p)` lists those of its parent.
 };
 
 } // namespace maqueta::shell::sh

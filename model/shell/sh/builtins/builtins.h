@@ -103,6 +103,7 @@ int runPrintf(Invocation& call);
 // --- test.cpp
 int runTest(Invocation& call);
 // The first of the groups is the whole match.
-bool searchRegex(System& system, const std::string& subject, const std::string& regex, Words& groups);
+bool searchRegex(System& system, const std::string& subject, const std::string& regex,
+                 Words& groups);
 
 } // namespace maqueta::shell::sh

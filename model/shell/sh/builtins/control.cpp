@@ -58,7 +58,8 @@ int runReturn(Invocation& call) {
     if (call.bash() && call.shell->context.returnable == 0)
         throw Failure{"can only `return' from a function or sourced script"};
     const int status = statusIn(call, call.shell->context.status);
-    call.shell->leaveFunction();
+    const Context& context = call.shell->context;
+    if (context.returnable > 0 || !context.settings.interactive) call.shell->leaveFunction();
     return call.dialect == Dialect::Dash ? status : status & 0xFF;
 }
 

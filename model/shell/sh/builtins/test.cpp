@@ -29,7 +29,7 @@ public:
             throw Failure{count == 3 ? call_.args[2] + ": binary operator expected"
                                      : "too many arguments"};
         throw Failure{call_.dialect == Dialect::Ash ? words_[0] + ": unknown operand"
-                                                    : (&words_[0])[-1] + ": unexpected operator"};
+                                                    : call_.args[1] + ": unexpected operator"};
     }
 
 private:
@@ -157,10 +157,12 @@ int runTest(Invocation& call) {
     }
 }
 
-bool searchRegex(System& system, const std::string& subject, const std::string& regex, Words& groups) {
+bool searchRegex(System& system, const std::string& subject, const std::string& regex,
+                 Words& groups) {
     const tools::Pattern pattern(system, tools::translated(regex, tools::Syntax::Extended));
     if (!pattern) throw Unknown{"the regular expression " + regex};
-    for (const tools::Pieces& match : pattern.find(system, subject)) groups.assign(match.begin(), match.end());
+    for (const tools::Pieces& match : pattern.find(system, subject))
+        groups.assign(match.begin(), match.end());
     return !groups.empty();
 }
 

@@ -261,10 +261,10 @@ NodeRef Parser::function(std::string name) {
                                         "return set shift times trap unset ");
     if (name.empty() || (dash() && !isName(name)) || (!bash() && special))
         refuse("bad function name");
-    const std::size_t from = at_, insertedBefore = insertedInAll_ - inserted_.size();
+    const std::size_t from = at_, insertedBefore = *insertedInAll_ - inserted_.size();
     skipNewlines();
     const Made node = make(Node::Kind::Function, {command()});
-    node->bytes = name.size() + at_ - from + insertedInAll_ - insertedBefore;
+    node->bytes = name.size() + at_ - from + *insertedInAll_ - insertedBefore;
     node->text = std::move(name);
     return node;
 }
@@ -277,8 +277,8 @@ bool Parser::readArray(Assignment& assignment) {
     assignment.words.clear();
     for (skipNewlines(); !skip(")"); skipNewlines()) {
         Word word = expectWord();
-        if (word.parts[0].isBare() && word.parts[0].text[0] == '[')
-            word.parts = {{Part::Kind::Unknown, false, "arrays with keys"}};
+        if (!word.parts.empty() && word.parts[0].isBare() && word.parts[0].text[0] == '[')
+            word = {{{Part::Kind::Unknown, false, "arrays with keys"}}};
         assignment.words.push_back(std::move(word));
     }
     return true;
@@ -327,6 +327,8 @@ NodeRef Parser::simple() {
     }
     const bool onlyWords = node->assignments.empty() && node->redirections.empty();
     if (onlyWords && node->words.empty()) unexpected();
+    if (bash() && sees("(") && !node->words.empty() && node->words.back().bare() == "!")
+        throw Unknown{"extended patterns"};
     if (onlyWords && node->words.size() == 1 && skip("(")) {
         expect(")");
         return function(std::string(node->words[0].bare()));

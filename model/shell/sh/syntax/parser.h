@@ -6,6 +6,7 @@
 
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 
 namespace maqueta::shell::sh {
@@ -35,6 +36,7 @@ public:
     Word document();
 
     std::size_t consumed() const { return at_; }
+    std::size_t bytesRead() const { return at_ + *insertedInAll_; } // It includes aliases.
     int line() const { return line_; }
     bool metEnd() const { return token_ && token_->kind == Token::Kind::End; }
 
@@ -144,7 +146,8 @@ private:
     std::vector<AwaitedDocument> awaited_;
     std::string inserted_; // It holds the unread text of aliases, backwards.
     std::vector<ActiveAlias> active_;
-    std::size_t insertedInAll_ = 0;
+    // The parsers of backquotes and here-documents count with this one.
+    std::shared_ptr<std::size_t> insertedInAll_ = std::make_shared<std::size_t>();
     int depth_ = 0;
     bool readsDelimiter_ = false;
 };

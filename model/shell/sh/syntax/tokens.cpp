@@ -155,8 +155,8 @@ void Parser::expandAliases() {
         if (found == aliases_.end() || isKeyword(found->first, dialect_) ||
             std::ranges::count(active_, found->first, &ActiveAlias::name) > 0)
             return;
-        insertedInAll_ += found->second.size() + active_.size() + 1;
-        keepWithin(insertedInAll_, bounds::scriptBytes);
+        *insertedInAll_ += found->second.size() + active_.size() + 1;
+        keepWithin(*insertedInAll_, bounds::scriptBytes);
         active_.push_back({found->first, inserted_.size()});
         inserted_.append(found->second.rbegin(), found->second.rend());
         token_.reset();
@@ -188,6 +188,7 @@ void Parser::readDocuments() {
 Parser Parser::inner(std::string_view script, int line) const {
     Parser made(script, line, dialect_, aliases_);
     made.depth_ = depth_;
+    made.insertedInAll_ = insertedInAll_;
     return made;
 }
 
