@@ -5,6 +5,7 @@ namespace maqueta::shell {
 
 std::span<const Applet> toolApplets() {
     static constexpr Applet rows[] = {
+        {"awk", nullptr, tools::awk},
         {"base64", nullptr, tools::base64},
         {"basename", tools::basename},
         {"busybox", nullptr, tools::busybox},
@@ -58,6 +59,7 @@ std::span<const Applet> toolApplets() {
         {"rmdir", nullptr, tools::rmdir},
         {"sed", nullptr, tools::sed},
         {"seq", nullptr, tools::seq},
+        {"sha256sum", nullptr, tools::checksum},
         {"shuf", nullptr, tools::shuf},
         {"sleep", nullptr, tools::sleep},
         {"sort", nullptr, tools::sort},

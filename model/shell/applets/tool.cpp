@@ -35,6 +35,14 @@ public:
         : Cloned(known), treat_(treat), besides_(besides), otherwise_(otherwise) {}
 
 private:
+    // In `chmod -x FILE` the mode is no option.
+    Words arguments(const System& system) const override {
+        Words args = system.args();
+        if (besides_ == Besides::First && args.size() > 1 && args[1].starts_with('-') &&
+            isAmong(args[1][1], "rwx"))
+            args.insert(args.begin() + 1, "--");
+        return args;
+    }
     Early begin(System& system) override {
         Words& operands = options_.operands;
         const std::size_t least = besides_ == Besides::None ? 1 : 2;

@@ -18,6 +18,8 @@ int date(System&), printenv(System&), hostname(System&), id(System&), whoami(Sys
 Started sed(), sort(), shuf(), tac(), seq(), yes(), base64(), checksum(), od(), hexdump(), dd(),
     diff(), cmp();
 int expr(System&);
+// awk/ has this.
+Started awk();
 // files/facts.cpp, files/find.cpp and files/tar.cpp have these.
 Started stat(), readlink(), realpath(), dirname(), du(), which(), find(), tar();
 int basename(System&), df(System&), mount(System&), mktemp(System&), sync(System&);

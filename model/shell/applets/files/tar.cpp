@@ -316,7 +316,8 @@ private:
             if (const Errno why = files.write(path, bytes); why != Errno::None) return why;
         }
         const bool root = system.user().uid == 0;
-        files.setMode(path, member.file.mode & (root ? 07777 : ~system.umask() & 0777));
+        files.setMode(path,
+                      static_cast<std::uint16_t>(member.file.mode & ~(root ? 0 : system.umask())));
         if (!options_.has("m")) files.setModified(path, member.file.modified);
         if (root && !options_.has("o")) files.setOwner(path, member.file.uid, member.file.gid);
         return Errno::None;

@@ -15,6 +15,9 @@ public:
             sim::Duration sum;
             for (std::size_t i = 1; i < args.size() && sum < sim::longestRun; ++i) {
                 const std::optional<sim::Duration> length = lengthOfTime(args[i]);
+                if (!length && (args[i].starts_with("--") || args[i].starts_with('I') ||
+                                (isDigit(args[i][0]) && isAmong('e', args[i]))))
+                    return Next::exit(system.unknown("sleep " + args[i]));
                 if (!length)
                     return Next::exit(system.fail(
                         Wording{"invalid number '%'", "invalid time interval '%'"}.about(system,

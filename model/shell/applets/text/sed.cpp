@@ -337,9 +337,9 @@ private:
         case 'i': emit(command.text); break;
         case 'h': hold_ = space_; break;
         case 'H': (hold_ += '\n') += space_; break;
-        case 'g': space_ = hold_; break;
-        case 'G': (space_ += '\n') += hold_; break;
-        case 'x': space_.swap(hold_); break;
+        case 'g': space_ = hold_, bare_ = false; break;
+        case 'G': (space_ += '\n') += hold_, bare_ = false; break;
+        case 'x': space_.swap(hold_), bare_ = false; break;
         case 'b': at_ = command.number; break;
         case 't':
         case 'T':

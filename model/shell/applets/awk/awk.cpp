@@ -1,0 +1,366 @@
+#include "shell/applets/awk/script.h"
+#include "shell/applets/tools.h"
+#include "shell/limits.h"
+
+#include <charconv>
+#include <cmath>
+
+namespace maqueta::shell::tools {
+namespace {
+
+std::int64_t wholePart(double number) {
+    return std::isnan(number) ? 0 : static_cast<std::int64_t>(std::clamp(number, -9e18, 9e18));
+}
+
+std::string withDecimals(double number, std::chars_format format, int decimals) {
+    char digits[400];
+    return {digits, std::to_chars(digits, std::end(digits), number, format, decimals).ptr};
+}
+
+struct AwkValue {
+    std::string text;
+    double number = 0;
+    bool numeric = true; // It compares as a number.
+
+    static AwkValue of(double number) {
+        const std::int64_t whole = wholePart(number);
+        return {static_cast<double>(whole) == number
+                    ? std::to_string(whole)
+                    : withDecimals(number, std::chars_format::general, 6),
+                number};
+    }
+    static AwkValue ofText(std::string_view text, bool fromInput = false) {
+        std::string_view rest = text;
+        const double number = takeDecimal(rest);
+        return {std::string(text), number,
+                fromInput && rest.empty() && std::ranges::any_of(text, isDigit)};
+    }
+    bool isTrue() const { return numeric ? number != 0 : !text.empty(); }
+};
+
+class Awk final : public Cloned<Awk, Filter> {
+public:
+    Awk() : Cloned("+F: v:") {}
+
+private:
+    using Value = AwkValue;
+    using Values = std::vector<Value>;
+
+    Early begin(System& system) override {
+        Words& operands = options_.operands;
+        if (operands.empty()) return missingOperand(system);
+        std::optional<AwkScript> read = readAwk(system, operands.front());
+        if (!read) return system.unknown("the awk script " + operands.front());
+        script_ = std::make_shared<const AwkScript>(std::move(*read));
+        operands.erase(operands.begin());
+        variables_ = {{"FS", Value::ofText(unescaped(options_.value("F", " ")))},
+                      {"OFS", Value::ofText(" ")},
+                      {"ORS", Value::ofText("\n")},
+                      {"NR", Value::of(0)}};
+        for (const std::string& given : options_.values("v"))
+            variables_[given.substr(0, given.find('='))] =
+                Value::ofText(unescaped(given.substr(given.find('=') + 1)), true);
+        run(system, script_->first);
+        if (!script_->readsInput || exited_) next_ = nowhere;
+        return {};
+    }
+    void opened(System& /*system*/) override {
+        variables_["FILENAME"] = Value::ofText(name_);
+        variables_["FNR"] = Value::of(0);
+    }
+    void take(System& system, std::string_view bytes) override {
+        work_ = 0;
+        Filter::take(system, bytes);
+    }
+    void line(System& system, std::string_view text) override {
+        for (const char* counter : {"NR", "FNR"})
+            variables_[counter] = Value::of(variables_[counter].number + 1);
+        setRecord(system, std::string(text));
+        leaves_ = false;
+        run(system, script_->eachLine);
+        if (!exited_) return;
+        skipFile();
+        next_ = nowhere;
+    }
+    Next finish(System& system) override {
+        leaves_ = false;
+        run(system, script_->last);
+        return Next::exit(status_);
+    }
+
+    Value stop(System& system, std::string_view unknown) {
+        if (!std::exchange(stopped_, true)) quit(system.unknown(unknown));
+        return {};
+    }
+
+    // It pays for a piece of work that makes so many bytes. Kept bytes add up.
+    void spend(System& system, std::size_t bytes, bool kept = false) {
+        constexpr std::size_t mostWork = 1'000'000, perStep = 16;
+        const std::size_t before = std::exchange(work_, work_ + 1 + bytes / 64);
+        system.charge(static_cast<std::int64_t>(work_ / perStep - before / perStep));
+        if (work_ > mostWork || (kept_ += kept ? bytes : 0) + out_.size() > limits::textBytes)
+            stop(system, "so much work for awk");
+    }
+
+    Pattern patternOf(System& system, const std::string& expression) {
+        if (expression != lastExpression_ || !lastPattern_) {
+            spend(system, 8192);
+            lastPattern_ =
+                Pattern(system, translated(lastExpression_ = expression, Syntax::Extended));
+        }
+        if (!lastPattern_) stop(system, "the expression " + expression);
+        return lastPattern_;
+    }
+
+    Words fieldsOf(System& system, std::string_view text, const std::string& separator) {
+        spend(system, 16 * text.size());
+        if (text.empty() || stopped_) return {};
+        Pieces pieces;
+        if (separator.size() == 1) {
+            pieces = separator == " " ? wordsOf(text) : split(text, separator[0]);
+        } else if (const Pattern pattern = patternOf(system, separator)) {
+            for (const Pieces& match : pattern.find(system, text, nowhere)) {
+                if (match[0].empty()) continue;
+                pieces.push_back(text.substr(0, match[0].data() - text.data()));
+                text.remove_prefix(pieces.back().size() + match[0].size());
+            }
+            pieces.push_back(text);
+        }
+        return {pieces.begin(), pieces.end()};
+    }
+
+    void setRecord(System& system, std::string text) {
+        record_ = std::move(text);
+        fields_ = fieldsOf(system, record_, variables_["FS"].text);
+        variables_["NF"] = Value::of(static_cast<double>(fields_.size()));
+    }
+
+    // An element lies among the variables, under a name such as "count[nginx".
+    std::string keyOf(System& system, const AwkNode& place) {
+        if (place.kind == "$")
+            return std::to_string(wholePart(valueOf(system, place.parts[0]).number));
+        return place.parts.empty() ? place.text
+                                   : place.text + '[' + valueOf(system, place.parts[0]).text;
+    }
+    Words keysIn(System& system, const std::string& array) {
+        const std::string start = array + '[';
+        Words keys;
+        for (auto one = variables_.lower_bound(start);
+             one != variables_.end() && one->first.starts_with(start); ++one)
+            spend(system, keys.emplace_back(one->first.substr(start.size())).size());
+        return keys;
+    }
+
+    Value load(const std::string& key) const {
+        if (const std::optional<std::int64_t> field = wholeNumber(key))
+            return Value::ofText(*field == 0                                  ? record_
+                                 : *field < 0 || *field > std::ssize(fields_) ? ""
+                                                                              : fields_[*field - 1],
+                                 true);
+        const auto found = variables_.find(key);
+        return found == variables_.end() ? Value() : found->second;
+    }
+
+    void store(System& system, const std::string& key, const Value& value) {
+        constexpr std::int64_t mostFields = 1000;
+        const std::optional<std::int64_t> field = wholeNumber(key);
+        if (!field && key != "NF") {
+            const auto [place, added] = variables_.try_emplace(key);
+            kept_ -= std::min(kept_, place->second.text.size());
+            spend(system, value.text.size() + (added ? 64 + key.size() : 0), true);
+            place->second = value;
+        } else if (field == 0) {
+            setRecord(system, value.text);
+        } else if (!field || *field < 0 || *field > mostFields ||
+                   variables_["OFS"].text.size() > 16) {
+            stop(system, "this change of fields");
+        } else {
+            fields_.resize(std::max<std::size_t>(fields_.size(), *field));
+            fields_[*field - 1] = value.text;
+            record_ = joined(fields_, variables_["OFS"].text);
+            spend(system, record_.size() + 16 * fields_.size());
+            variables_["NF"] = Value::of(static_cast<double>(fields_.size()));
+        }
+    }
+
+    void run(System& system, const AwkNode& node) {
+        const std::string& kind = node.kind;
+        const std::vector<AwkNode>& parts = node.parts;
+        if (leaves_ || stopped_) return;
+        if (kind == "{") {
+            for (const AwkNode& part : parts) run(system, part);
+        } else if (kind == "if") {
+            const std::size_t branch = valueOf(system, parts[0]).isTrue() ? 1 : 2;
+            if (branch < parts.size()) run(system, parts[branch]);
+        } else if (kind == "while") {
+            while (!leaves_ && valueOf(system, parts[0]).isTrue() && !stopped_)
+                run(system, parts[1]);
+        } else if (kind == "for") {
+            for (const std::string& key : keysIn(system, parts[0].parts[1].text)) {
+                if (leaves_ || stopped_) break;
+                store(system, parts[0].parts[0].text, Value::ofText(key, true));
+                run(system, parts[1]);
+            }
+        } else if (kind == "next" || kind == "exit") {
+            if (!parts.empty())
+                status_ = static_cast<int>(wholePart(valueOf(system, parts[0]).number) & 0xff);
+            leaves_ = true;
+            exited_ |= kind == "exit";
+        } else if (kind == "print") {
+            Words words;
+            for (const AwkNode& part : parts) words.push_back(valueOf(system, part).text);
+            const std::string text =
+                (parts.empty() ? record_ : joined(words, load("OFS").text)) + load("ORS").text;
+            spend(system, text.size());
+            if (!stopped_) out_ += text;
+        } else if (const Value value = valueOf(system, node); kind == "printf" && !stopped_) {
+            out_ += value.text;
+        }
+    }
+
+    Value valueOf(System& system, const AwkNode& node) {
+        Value value = stopped_ ? Value() : evaluate(system, node);
+        spend(system, value.text.size());
+        return value;
+    }
+
+    Value evaluate(System& system, const AwkNode& node) {
+        const std::string& kind = node.kind;
+        const auto part = [&](std::size_t i) { return valueOf(system, node.parts[i]); };
+        if (kind == "0") return Value::of(Value::ofText(node.text).number);
+        if (kind == "\"") return Value::ofText(node.text);
+        if (kind == "//")
+            return spend(system, record_.size()), Value::of(node.pattern.matches(system, record_));
+        if (kind == "name" || kind == "$") return load(keyOf(system, node));
+        if (kind == "(") return part(0);
+        if (kind == "!") return Value::of(!part(0).isTrue());
+        if (kind == "?") return part(part(0).isTrue() ? 1 : 2);
+        if (kind == "&&") return Value::of(part(0).isTrue() && part(1).isTrue());
+        if (kind == "||") return Value::of(part(0).isTrue() || part(1).isTrue());
+        if (kind == "in")
+            return Value::of(variables_.contains(node.parts[1].text + '[' + part(0).text));
+        if (kind == "~" || kind == "!~") {
+            const Pattern pattern =
+                node.parts[1].pattern ? node.parts[1].pattern : patternOf(system, part(1).text);
+            return Value::of(pattern && pattern.matches(system, part(0).text) == (kind == "~"));
+        }
+        if (kind == "=") {
+            const std::string key = keyOf(system, node.parts[0]);
+            Value value = part(1);
+            if (!node.text.empty()) value = combine(system, node.text, load(key), value);
+            store(system, key, value);
+            return value;
+        }
+        Values values;
+        for (std::size_t i = 0; i < node.parts.size(); ++i) values.push_back(part(i));
+        if (kind[0] < 'a') return combine(system, kind, values[0], values[1]);
+        if (values.empty()) values.push_back(load("0"));
+        return call(system, node, values);
+    }
+
+    Value combine(System& system, const std::string& sign, const Value& a, const Value& b) {
+        if (sign == " ") return Value::ofText(a.text + b.text);
+        if (sign == "+" || sign == "-")
+            return Value::of(sign == "+" ? a.number + b.number : a.number - b.number);
+        if (sign == "*") return Value::of(a.number * b.number);
+        if (sign == "/" || sign == "%")
+            return b.number == 0 ? stop(system, "what awk makes of a division by zero")
+                                 : Value::of(sign == "/" ? a.number / b.number
+                                                         : std::fmod(a.number, b.number));
+        const int order = a.numeric && b.numeric ? (a.number > b.number) - (a.number < b.number)
+                                                 : a.text.compare(b.text);
+        return Value::of(sign == "!=" ? order != 0
+                                      : isAmong(order < 0   ? '<'
+                                                : order > 0 ? '>'
+                                                            : '=',
+                                                sign));
+    }
+
+    Value call(System& system, const AwkNode& node, const Values& values) {
+        const std::string& name = node.kind;
+        std::string text = values[0].text;
+        const auto count = [](std::size_t number) {
+            return Value::of(static_cast<double>(number));
+        };
+        if (name == "int") return Value::of(std::trunc(values[0].number));
+        if (name == "length")
+            return count(text.empty() && !node.parts.empty()
+                             ? keysIn(system, node.parts[0].text).size()
+                             : text.size());
+        if (name.ends_with("printf")) return Value::ofText(formatted(system, values));
+        if (name.starts_with("to")) {
+            for (char& c : text)
+                c = name == "toupper"      ? upperCase(c)
+                    : c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a')
+                                           : c;
+            return Value::ofText(text);
+        }
+        if (values.size() < 2 || node.parts.back().pattern)
+            return stop(system, "this call of " + name);
+        if (name == "index") {
+            spend(system, text.size() / 64 * values[1].text.size());
+            return count(stopped_ ? 0 : text.find(values[1].text) + 1);
+        }
+        if (name == "substr") {
+            const auto from =
+                std::clamp<std::int64_t>(wholePart(values[1].number), 1, std::ssize(text) + 1);
+            return Value::ofText(text.substr(
+                from - 1, values.size() > 2 ? std::max<std::int64_t>(wholePart(values[2].number), 0)
+                                            : nowhere));
+        }
+        const std::string& array = node.parts[1].text;
+        for (const std::string& key : keysIn(system, array))
+            variables_.erase(concat({array, "[", key}));
+        const Words fields =
+            fieldsOf(system, text, values.size() > 2 ? values[2].text : load("FS").text);
+        for (std::size_t i = 0; i < fields.size() && !stopped_; ++i)
+            store(system, concat({array, "[", std::to_string(i + 1)}),
+                  Value::ofText(fields[i], true));
+        return count(fields.size());
+    }
+
+    std::string formatted(System& system, const Values& values) {
+        const std::string& format = values[0].text;
+        std::string made;
+        for (std::size_t i = 0, used = 1; i < format.size(); ++i) {
+            if (format[i] != '%' || format[++i] == '%') {
+                made += format[i];
+                continue;
+            }
+            const std::size_t end =
+                std::min(format.find_first_not_of("-0123456789.", i), format.size());
+            const Pieces sizes = split(std::string_view(format).substr(i, end - i), '.');
+            const std::int64_t width = wholeNumber(sizes[0]).value_or(0);
+            const std::int64_t decimals = sizes.size() > 1 ? wholeNumber(sizes[1]).value_or(0) : -1;
+            if (!isAmong(format[end], "sdif") || used == values.size() || width < -999 ||
+                width > 999 || decimals > 60)
+                return stop(system, "the format " + format).text;
+            const Value& value = values[used++];
+            const std::string text =
+                format[end] == 's'   ? value.text.substr(0, decimals)
+                : format[end] == 'f' ? withDecimals(value.number, std::chars_format::fixed,
+                                                    decimals < 0 ? 6 : static_cast<int>(decimals))
+                                     : std::to_string(wholePart(value.number));
+            made += width < 0 ? padRight(text, -width)
+                              : padLeft(text, width, format[i] == '0' ? '0' : ' ');
+            i = end;
+        }
+        return made;
+    }
+
+    std::shared_ptr<const AwkScript> script_; // It never changes, so copies share it.
+    std::map<std::string, Value> variables_;
+    std::string record_, lastExpression_;
+    Words fields_;
+    Pattern lastPattern_;
+    std::size_t work_ = 0, kept_ = 0;
+    bool leaves_ = false, exited_ = false, stopped_ = false;
+};
+
+} // namespace
+
+Started awk() {
+    return started<Awk>();
+}
+
+} // namespace maqueta::shell::tools
