@@ -134,16 +134,6 @@ std::string humanSize(const System& system, std::int64_t bytes) {
     return std::to_string(tenths / 10) + '.' + std::to_string(tenths % 10) + *suffix;
 }
 
-std::optional<Signal> signalCalled(std::string_view name) {
-    const Pieces names =
-        wordsOf("0 HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM");
-    if (name.starts_with("SIG")) name.remove_prefix(3);
-    const auto named = std::ranges::find(names, name);
-    const auto number =
-        named != names.end() ? named - names.begin() : wholeNumber(name).value_or(-1);
-    return number < 0 || number > 64 ? std::nullopt : std::optional(static_cast<Signal>(number));
-}
-
 std::string Wording::about(const System& system, std::string_view subject) const {
     std::string said(isGnu(system) ? gnu : busybox);
     const std::size_t place = said.find('%');

@@ -49,9 +49,6 @@ std::string formatDate(std::int64_t unixSeconds, std::string_view format, std::i
 // It reads what `date -d` takes, and returns seconds since 1970.
 std::optional<std::int64_t> readDate(std::string_view text, std::int64_t now);
 
-// It reads "9", "HUP" and "SIGHUP".
-std::optional<Signal> signalCalled(std::string_view name);
-
 inline bool isGnu(const System& system) {
     return system.userland() == Userland::Gnu;
 }

@@ -1,6 +1,7 @@
 // These tools list processes, and find and signal them by name.
 #include "shell/applets/pattern.h"
 #include "shell/applets/tools.h"
+#include "shell/sh/builtins/builtins.h"
 
 namespace maqueta::shell::tools {
 namespace {
@@ -53,11 +54,11 @@ std::string cellOf(System& system, const Accounts& users, const ProcessInfo& pro
 
 // It takes "-9", "-HUP" or "-SIGHUP" out of the arguments.
 Signal takeSignal(Words& args) {
-    const std::optional<Signal> named = args.size() > 1 && args[1].starts_with('-')
-                                            ? signalCalled(args[1].substr(1))
-                                            : std::nullopt;
+    const std::optional<int> named = args.size() > 1 && args[1].starts_with('-')
+                                         ? sh::signalIn(args[1].substr(1))
+                                         : std::nullopt;
     if (named) args.erase(args.begin() + 1);
-    return named.value_or(Signal::Term);
+    return named ? static_cast<Signal>(*named) : Signal::Term;
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 #include "shell/applets/table.h"
 #include "shell/applets/tools.h"
 #include "shell/limits.h"
+#include "shell/sh/builtins/builtins.h"
 
 namespace maqueta::shell::tools {
 namespace {
@@ -98,9 +99,9 @@ private:
         if (words.size() < 2) return missingOperand(system);
         const std::optional<sim::Duration> length = lengthOfTime(words[0]);
         if (!length) return invalidNumber(system, words[0]);
-        const std::optional<Signal> named = signalCalled(options_.value("s", "TERM"));
+        const std::optional<int> named = sh::signalIn(options_.value("s", "TERM"));
         if (!named) return system.fail("unknown signal '" + options_.value("s") + "'");
-        signal_ = *named;
+        signal_ = static_cast<Signal>(*named);
         if (length->ns > 0) due_ = system.now() + *length;
         child_.start(system, {words.begin() + 1, words.end()});
         return {};
