@@ -40,6 +40,7 @@ const std::vector<ToolCase> everywhere = {
     {"echo a b c | xargs -n2 echo -; expr 2 '*' 3 + 1", "- a b\n- c\n7\n"},
     {"printf abc | md5sum; printf abc | base64 | base64 -d",
      "900150983cd24fb0d6963f7d28e17f72  -\nabc"},
+    {"printf abc | sha256sum | cut -c-16", "ba7816bf8f01cfea\n"},
     {"dd if=/dev/zero of=f bs=1M count=2 2>/dev/null; wc -c <f", "2097152\n"},
     {"n=$(seq -s x 60); mkdir a b; echo 1 >a/$n; tar czf - a | tar -xzmf - -C b; cat b/a/$n",
      "1\n"},

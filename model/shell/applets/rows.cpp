@@ -59,6 +59,7 @@ std::span<const Applet> toolApplets() {
         {"rmdir", nullptr, tools::rmdir},
         {"sed", nullptr, tools::sed},
         {"seq", nullptr, tools::seq},
+        {"sha256sum", nullptr, tools::checksum},
         {"shuf", nullptr, tools::shuf},
         {"sleep", nullptr, tools::sleep},
         {"sort", nullptr, tools::sort},

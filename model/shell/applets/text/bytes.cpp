@@ -1,5 +1,6 @@
 // These tools treat their input as bytes: they encode, sum, show and copy it.
 #include "base/base64.h"
+#include "base/sha256.h"
 #include "shell/applets/tools.h"
 #include "shell/limits.h"
 
@@ -63,9 +64,11 @@ std::string md5Of(std::string bytes) {
 }
 
 int printSums(System& system, const Options& /*options*/, const Sources& sources) {
+    const bool md5 = lastName(system.args()[0]) == "md5sum";
     for (const Source& one : sources) {
         std::string hex;
-        for (const char c : md5Of(one.bytes)) hex += inRadix(c & 0xff, 16, 2);
+        for (const char c : md5 ? md5Of(one.bytes) : base::sha256(one.bytes))
+            hex += inRadix(c & 0xff, 16, 2);
         system.out(concat({hex, "  ", one.name, "\n"}));
     }
     return 0;
