@@ -61,10 +61,11 @@ private:
         if (shell_.dash())
             throw Failure{"arithmetic expression: " + std::string(ofDash) + ": \"" + all + '"'};
         throw Failure{
-            (all + ": ").append(ofBash).append(" (error token is \"").append(rest_) + "\")", 1};
+            (all + ": ").append(ofBash).append(" (error token is \"").append(token_) + "\")", 1};
     }
     void skipBlanks() {
         while (!rest_.empty() && isOneOf(rest_[0], " \t\n")) rest_.remove_prefix(1);
+        if (!rest_.empty()) token_ = rest_;
     }
     bool skip(std::string_view symbol) {
         skipBlanks();
@@ -248,6 +249,7 @@ private:
     Interpreter& shell_;
     std::string_view all_;
     std::string_view rest_;
+    std::string_view token_; // An error shows the text from the last token on.
     int depth_;
     bool counts_ = true; // It is false in a branch that is only read.
 };

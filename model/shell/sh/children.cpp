@@ -49,8 +49,11 @@ Pid Interpreter::fork(const NodeRef& node, bool tested, std::vector<Redirect> ch
     meter.spend(context.variables.count() * 4);
     const Expected<Pid> made = system.fork(startSubshell(std::move(child)), changes);
     if (made) return *made;
-    throw Failure{say("can't fork: Resource temporarily unavailable", "Cannot fork",
-                      "fork: Resource temporarily unavailable")};
+    refuseFork();
+}
+
+void Interpreter::refuseFork() const {
+throw Failure{say("can't fork: Resource temporarily unavailable", "Cannot fork", "fork: Resource temporarily unavailable")};
 }
 
 Pipe Interpreter::openPipe() {

@@ -3,6 +3,16 @@
 #include "shell/sh/wildcard.h"
 
 namespace maqueta::shell::sh {
+namespace {
+
+std::string reportOfTime(sim::Duration took) {
+    const std::int64_t milli = took.ns / sim::milliseconds(1).ns;
+    return "\nreal\t" + std::to_string(milli / 60'000) + 'm' + std::to_string(milli / 1000 % 60) +
+           '.' + std::to_string(1000 + milli % 1000).substr(1) +
+           "s\nuser\t0m0.000s\nsys\t0m0.000s\n";
+}
+
+} // namespace
 
 void Interpreter::advanceNode(Frame& frame, const Node& node) {
     using Kind = Node::Kind;
@@ -27,6 +37,14 @@ void Interpreter::advanceNode(Frame& frame, const Node& node) {
         frame.phase = Phase::Ran;
         if (starts) return push(node.children[0], true);
         context.status = context.status == 0 ? 1 : 0;
+        return pop();
+    case Kind::Timed:
+        frame.phase = Phase::Ran;
+        if (starts) {
+            frame.began = system.now();
+            return push(node.children[0], frame.tested);
+        }
+        system.err(reportOfTime(system.now() - frame.began));
         return pop();
     case Kind::Brackets: frame.phase = Phase::Finish; return push(node.children[0], true);
     case Kind::Redirected:

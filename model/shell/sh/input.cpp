@@ -37,7 +37,7 @@ void Interpreter::start(std::optional<Dialect> dialect) {
         top().source.write().ended = false;
     } else {
         const std::string& path = args[at++];
-        read(Script::Of::File, scriptAt(*this, path, {}), 1);
+        read(Script::Of::File, scriptAt(*this, path), 1);
         context.name = context.file = path;
     }
     context.positional.write().assign(args.begin() + static_cast<std::ptrdiff_t>(at), args.end());
@@ -120,18 +120,20 @@ void Interpreter::advanceSource() {
     } catch (const LineAwaited&) {
         source.incomplete = true;
         return meter.spend(parser.bytesRead());
-    } catch (Failure& failure) {
+    } catch (const Failure& failure) {
         context.line = parser.line();
         meter.spend(parser.bytesRead() * workOfParsing);
-        if (!bash() || context.settings.interactive) throw;
+        if (context.settings.interactive || (!bash() && source.of != Script::Of::Eval)) throw;
+        if (!bash()) {
+            complain(failure.message, "eval");
+            throw Failure{};
+        }
         // Bash goes on behind an `eval` or a sourced file that it cannot read.
-        system.err(where({})
-                       .insert(context.file.empty() ? context.name.size() : context.file.size(),
-                               source.of == Script::Of::Argument ? ": -c"
-                               : source.of == Script::Of::Eval   ? ": eval"
-                                                                 : "")
-                       .append(failure.message) +
-                   '\n');
+        const char* within = source.of == Script::Of::Argument ? ": -c"
+                             : source.of == Script::Of::Eval   ? ": eval"
+                                                               : "";
+        const std::size_t behindName = (context.file.empty() ? context.name : context.file).size();
+        system.err(where({}).insert(behindName, within).append(failure.message) + '\n');
         context.status = failure.status;
         return pop();
     }

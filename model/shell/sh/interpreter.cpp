@@ -74,8 +74,7 @@ Next Interpreter::step(std::optional<Dialect> dialect) {
             system.charge(stepsOfException);
             context.status = system.unknown(unknown.what);
             resetWork();
-            if (!state.stack.empty() && top().source->of == Script::Of::Stdin &&
-                context.settings.interactive)
+            if (state.stack.size() == 1 && context.settings.interactive)
                 dropLine(context.status);
             else if (!state.stack.empty())
                 pop();

@@ -119,7 +119,8 @@ private:
     // --- children.cpp
     Pid fork(const NodeRef& node, bool tested, std::vector<Redirect> changes,
              bool substitutes = false);
-    Pipe openPipe();
+    [[noreturn]] void refuseFork() const;
+Pipe openPipe();
     void startStages(const Node& node, bool tested, int input);
     void startJob(const Node& node);
     void awaitChildren();

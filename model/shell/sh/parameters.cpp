@@ -1,4 +1,5 @@
 // This file reads and assigns parameters, and applies the operations of ${...}.
+#include "shell/applets/words.h"
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/wildcard.h"
 
@@ -237,8 +238,10 @@ void Interpreter::closeParameter(const Part& part, const Expansion::Open& open) 
         return emitValue(first, part);
     }
     std::optional<Words> values = listOf(part, name);
-    const bool many = values.has_value();
-    if (!many) {
+    // Ash cuts the text of its arguments, where bash picks among them.
+    if (values && ash() && part.op == Op::Slice) values = Words{tools::joined(*values)};
+    const bool many = values && !(ash() && part.op == Op::Slice);
+    if (!values) {
         const auto value = lookUp(name, index);
         if (!value && context.settings.nounset) refuseUnset(name);
         if (!value) return emitValue({}, part);

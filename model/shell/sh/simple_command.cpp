@@ -242,8 +242,7 @@ bool Interpreter::runProgram(Start how) {
     }
     if (why == Errno::None) return true;
     if (why == Errno::TryAgain)
-        throw Failure{say("can't fork: Resource temporarily unavailable", "Cannot fork",
-                          "fork: Resource temporarily unavailable")};
+        refuseFork();
     const bool missing = why == Errno::NoEntry || why == Errno::NotDirectory;
     const bool plainly = !missing || (bash() && isOneOf('/', name));
     complain((name + ": ")

@@ -61,7 +61,7 @@ constexpr auto builtinRows = std::to_array<Builtin>({
     {"shopt", runShopt, Dialect::Bash},
     specialBuiltin("source", runDot, Dialect::Ash),
     {"test", runTest},
-    {"time", nullptr, Dialect::Bash},
+
     specialBuiltin("times", nullptr),
     specialBuiltin("trap", runTrap),
     {"true", runTrue},
@@ -115,7 +115,7 @@ Flags::Flags(const Invocation& call, std::string_view accepted) {
                 word[i] == ':' ? std::string_view::npos : accepted.find(word[i]);
             const std::string option{'-', word[i]};
             if (found == std::string_view::npos && call.bash())
-                throw Unknown{args[0] + ' ' += option};
+                throw Unknown{(args[0] + ' ').append(option)};
             if (found == std::string_view::npos)
                 throw Failure{
                     (call.dialect == Dialect::Ash ? "illegal option " : "Illegal option ") +

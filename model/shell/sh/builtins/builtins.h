@@ -60,7 +60,7 @@ int runExec(Invocation& call);
 int runType(Invocation& call);
 int runAlias(Invocation& call);
 int runUnalias(Invocation& call);
-std::string scriptAt(Interpreter& shell, const std::string& path, std::string_view builtin);
+std::string scriptAt(Interpreter& shell, const std::string& path);
 
 // --- declarations.cpp
 int runDeclare(Invocation& call);

@@ -1,4 +1,5 @@
 // These builtins decide what runs next, or tell what a name would run.
+#include "shell/applets/words.h"
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/syntax/escapes.h"
 
@@ -76,14 +77,12 @@ int runExit(Invocation& call) {
 }
 
 int runEval(Invocation& call) {
-    std::string script;
-    for (std::size_t i = 1; i < call.args.size(); ++i)
-        script.append(i > 1 ? " " : "").append(call.args[i]);
-    call.shell->read(Script::Of::Eval, std::move(script), call.shell->context.line);
+    call.shell->read(Script::Of::Eval, tools::joined(std::span(call.args).subspan(1)),
+                     call.shell->context.line);
     return call.shell->context.status;
 }
 
-std::string scriptAt(Interpreter& shell, const std::string& path, std::string_view builtin) {
+std::string scriptAt(Interpreter& shell, const std::string& path) {
     const Expected<int> file = shell.system.open(path, OpenMode::Read);
     Input input{.error = file.error};
     std::string script;
@@ -99,7 +98,7 @@ std::string scriptAt(Interpreter& shell, const std::string& path, std::string_vi
         throw Failure{path + ": cannot execute binary file", 126};
     if (input.error == Errno::None) return script;
     const std::string why(text(input.error));
-    if (shell.bash()) throw Failure{path + ": " + why, builtin.empty() ? 127 : 1};
+    if (shell.bash()) throw Failure{path + ": " + why, shell.state.stack.empty() ? 127 : 1};
     if (shell.ash()) throw Failure{"can't open '" + path + "': " + why};
     throw Failure{"cannot open " + path + ": " +
                   (input.error == Errno::NoEntry ? "No such file" : why)};
@@ -118,7 +117,7 @@ int runDot(Invocation& call) {
         if (found && found->type == FileType::Regular) path = pathIn(folder, path);
     }
     if (shell.dash() && !isOneOf('/', path)) throw Failure{path + ": not found"};
-    std::string script = scriptAt(shell, path, call.args[0]);
+    std::string script = scriptAt(shell, path);
     const bool hasArguments = call.args.size() > 2 && !shell.dash();
     shell.becomeCaller(hasArguments ? std::optional(Words(call.args.begin() + 2, call.args.end()))
                                     : std::nullopt);

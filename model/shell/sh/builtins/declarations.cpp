@@ -100,7 +100,7 @@ std::size_t readSettings(Interpreter& shell, const Words& args, bool starts) {
         if (word == "--" || word == "-") break;
         if (starts && word.starts_with("--")) {
             if (!isListed(word, " --login --noprofile --norc --posix --noediting "))
-                throw Unknown{args[0] + ' ' += word};
+                throw Unknown{(args[0] + ' ').append(word)};
             continue;
         }
         for (const char letter : std::string_view(word).substr(1)) {

@@ -45,28 +45,26 @@ private:
             } else if (c != '%' || format.substr(at).starts_with('%')) {
                 output += c;
                 at += c == '%' ? 1 : 0;
-            } else if (const std::size_t from = at - 1;
-                       !isOneOf((spec_ = takeSpec(format, at)).conversion, "sbcdiuoxXfFeEgG") &&
-                       !(call_.bash() && spec_.conversion == 'q')) {
-                if (call_.bash() && isOneOf(spec_.conversion, "(aA"))
-                    throw Unknown{std::string("printf %") + spec_.conversion};
-                status = call_.warnAsProgram(std::string(format.substr(from)) + ": invalid format");
-                return false;
-            } else if (!convert()) {
-                return false;
-            }
-        }
-        return true;
-    }
+} else if (!convert(format, at)) {
+return false;
+}
+}
+return true;
+}
 
     Spec takeSpec(std::string_view format, std::size_t& at) {
         const auto sees = [&](std::string_view these) {
             return at < format.size() && isOneOf(format[at], these);
         };
-        const auto count = [&] {
+        const auto skip = [&](std::string_view these) {
+const bool found = sees(these);
+if (found) ++at;
+return found;
+};
+const auto count = [&] {
             constexpr auto most = static_cast<std::int64_t>(bounds::wordBytes);
             std::int64_t value = 0;
-            if (sees("*")) return ++at, std::clamp(integer(), -most, most);
+            if (skip("*")) return std::clamp(integer(), -most, most);
             while (sees("0123456789")) value = std::min(value * 10 + (format[at++] - '0'), most);
             return value;
         };
@@ -74,7 +72,7 @@ private:
         while (sees("-+ #0'")) spec.flags += format[at++];
         spec.width = count();
         if (spec.width < 0) spec.flags += '-';
-        if (sees(".")) spec.precision = (++at, count());
+        if (skip(".")) spec.precision = count();
         if (spec.precision < 0) spec.precision.reset();
         while (sees("hlLz")) ++at;
         spec.conversion = at < format.size() ? format[at++] : '\0';
@@ -121,11 +119,27 @@ private:
             }));
     }
 
-    bool convert() {
-        const char conversion = spec_.conversion;
-        if (isOneOf(conversion, "diuoxX")) return convertInteger(), true;
-        if (isOneOf(conversion, "fFeEgG")) return convertFraction(), true;
-        const std::string_view value = next().value_or("");
+    // `at` is behind a percent sign. Returns whether the output goes on.
+bool convert(std::string_view format, std::size_t& at) {
+const std::string_view written = format.substr(at - 1);
+spec_ = takeSpec(format, at);
+const char conversion = spec_.conversion;
+if (isOneOf(conversion, call_.bash() ? "sbcq" : "sbc")) return convertText();
+if (call_.bash() && isOneOf(conversion, "(aA")) throw Unknown{std::string("printf %") + conversion};
+if (isOneOf(conversion, "diuoxX")) {
+convertInteger();
+} else if (isOneOf(conversion, "fFeEgG")) {
+convertFraction();
+} else {
+status = call_.warnAsProgram(std::string(written) + ": invalid format");
+return false;
+}
+return true;
+}
+
+bool convertText() {
+const char conversion = spec_.conversion;
+const std::string_view value = next().value_or("");
         std::string shown;
         bool goesOn = true;
         if (conversion == 'b')

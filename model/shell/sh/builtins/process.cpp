@@ -37,6 +37,22 @@ const Job* jobNamed(const Invocation& call, const std::string& word) {
     return nullptr;
 }
 
+// The model has no groups of processes, so a group is its leader with all that descends from it.
+std::vector<Pid> processesMeant(const Invocation& call, Pid given) {
+    if (given > 0) return {given};
+    const Pid leader = given < 0    ? -given
+                       : call.shell ? call.shell->context.pid
+                                    : call.system.parent();
+    std::vector<Pid> meant;
+    for (const ProcessInfo& one : call.system.processes()) {
+        call.system.charge(1);
+        if (given == -1 ? one.pid != 1 && one.pid != call.system.pid()
+                        : one.pid == leader || std::ranges::count(meant, one.parent) > 0)
+            meant.push_back(one.pid);
+    }
+    return meant;
+}
+
 int listSignals(Invocation& call) {
     if (call.args.size() > 2) {
         const std::optional<std::int64_t> status = integerIn(call.args[2]);
@@ -74,7 +90,7 @@ Account accountOf(System& system, std::string_view name) {
     Words fields{""};
     for (const char c : all + '\n') {
         if (c != '\n') {
-            c == ':' ? void(fields.emplace_back()) : fields.back().push_back(c);
+            if (c == ':') fields.emplace_back(); else fields.back() += c;
             continue;
         }
         if (fields.size() > homeField &&
@@ -210,10 +226,10 @@ int runKill(Invocation& call) {
     int status = 0;
     for (const std::string& word : std::span(args).subspan(at)) {
         const std::optional<std::int64_t> given = integerIn(word);
-        if (given && *given <= 0) throw Unknown{"kill of a group of processes"};
+
         std::vector<Pid> pids;
-        if (given && *given <= INT32_MAX)
-            pids = {static_cast<Pid>(*given)};
+        if (given && *given > -INT32_MAX && *given <= INT32_MAX)
+            pids = processesMeant(call, static_cast<Pid>(*given));
         else if (call.shell && word.starts_with('%'))
             pids = jobNamed(call, word)->pids;
         else

@@ -2,6 +2,8 @@
 #include "shell/applets/options.h"
 #include "shell/sh/builtins/builtins.h"
 
+#include <array>
+
 namespace maqueta::shell::sh {
 namespace {
 
@@ -165,7 +167,10 @@ int runGetopts(Invocation& call) {
     if (offset == 0) {
         if (at == words.size() || words[at].size() < 2 || words[at][0] != '-')
             return finish('?', {}, 1);
-        if (words[at] == "--") return ++at, finish('?', {}, 1);
+        if (words[at] == "--") {
+++at;
+return finish('?', {}, 1);
+}
         offset = 1;
     }
     const char letter = words[at][offset++];

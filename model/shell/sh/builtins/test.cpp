@@ -78,7 +78,7 @@ private:
 
     std::int64_t integer(const std::string& word) const {
         if (const std::optional<std::int64_t> value = integerIn(word)) return *value;
-        throw Failure{pick(call_.dialect, word.empty() ? "out of range" : word + ": bad number",
+        throw Failure{pick(call_.dialect, word.empty() ? "bad number" : word + ": bad number",
                            "Illegal number: " + word, word + ": integer expression expected")};
     }
 

@@ -54,9 +54,9 @@ NodeRef Parser::list(bool oneLine) {
     return all.empty() ? nullptr : all[0];
 }
 
-NodeRef Parser::body() {
+NodeRef Parser::body(std::string_view closer) {
     NodeRef found = list(false);
-    if (!found) unexpected();
+    if (!found) unexpected(metEnd() ? closer : "");
     return found;
 }
 
@@ -74,6 +74,11 @@ NodeRef Parser::andOr() {
 
 NodeRef Parser::pipeline() {
     expandAliases();
+    if (bash() && skip("time")) {
+        const Deeper deeper(*this);
+        skip("-p");
+        return make(Node::Kind::Timed, {pipeline()});
+    }
     bool negated = skip("!");
     while (bash() && skip("!")) negated = !negated;
     NodeRef found = command();
@@ -136,7 +141,7 @@ NodeRef Parser::compound() {
 NodeRef Parser::conditional() {
     const Made node = make(Node::Kind::If);
     do {
-        node->children.push_back(body());
+        node->children.push_back(body("then"));
         expect("then");
         node->children.push_back(body());
     } while (skip("elif"));
@@ -257,10 +262,9 @@ Word Parser::expectWord() {
 }
 
 NodeRef Parser::function(std::string name) {
-    const bool special = isListed(name, " . : break continue eval exec exit export local readonly "
+    const bool special = isListed(name, " break continue eval exec exit export local readonly "
                                         "return set shift times trap unset ");
-    if (name.empty() || (dash() && !isName(name)) || (!bash() && special))
-        refuse("bad function name");
+    if (name.empty() || (!bash() && (special || !isName(name)))) refuse("bad function name");
     const std::size_t from = at_, insertedBefore = *insertedInAll_ - inserted_.size();
     skipNewlines();
     const Made node = make(Node::Kind::Function, {command()});

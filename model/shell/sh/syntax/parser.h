@@ -118,7 +118,7 @@ private:
     // --- parser.cpp
     Made make(Node::Kind kind, std::vector<NodeRef> children = {});
     NodeRef list(bool oneLine);
-    NodeRef body();
+    NodeRef body(std::string_view closer = {});
     NodeRef andOr();
     NodeRef pipeline();
     NodeRef command();

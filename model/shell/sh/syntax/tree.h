@@ -106,7 +106,8 @@ struct Node : base::RefCounted {
         Simple,
         Pipeline,
         Not,
-        AndOr, // `text` has a '&' or a '|' for each child but the first.
+Timed,
+AndOr, // `text` has a '&' or a '|' for each child but the first.
         List,
         Background, // `text` is what `jobs` shows.
         Subshell,
@@ -117,7 +118,7 @@ struct Node : base::RefCounted {
         For,
         Case,
         Item,     // It is one branch of a case, and `text` is the operator that ends it.
-        Function, // `words` is empty, `text` is its name.
+        Function, // `text` is its name.
         Arithmetic,
         Brackets, // [[ ]] holds a tree of AndOr, Not and Condition.
         Condition // `text` is its operator.

@@ -286,7 +286,7 @@ NodeRef Parser::readBackquotes(Within within) {
     while (!skipChar('`')) {
         if (rawChar() < 0 && bash()) unterminated('`');
         if (rawChar() < 0)
-            refuse(dash() ? "eOF in backquote substitution" : "unterminated quoted string");
+            refuse(dash() ? "EOF in backquote substitution" : "unterminated quoted string");
         const char c = takeChar();
         const bool escapes =
             c == '\\' && isOneOf(rawChar(), within == Within::Nothing ? "$`\\" : "$`\\\"");
