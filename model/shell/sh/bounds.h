@@ -10,7 +10,7 @@ namespace maqueta::shell::sh {
 
 // A real shell reports this error. It ends a script, and an interactive shell drops the line.
 struct Failure {
-std::string message = {}; // It is empty when the error is reported already.
+    std::string message = {}; // It is empty when the error is reported already.
     int status = 2;
     bool endsBash = false; // Bash outlives other errors of status 1, and drops the line.
 };

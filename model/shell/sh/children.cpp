@@ -53,7 +53,8 @@ Pid Interpreter::fork(const NodeRef& node, bool tested, std::vector<Redirect> ch
 }
 
 void Interpreter::refuseFork() const {
-throw Failure{say("can't fork: Resource temporarily unavailable", "Cannot fork", "fork: Resource temporarily unavailable")};
+    throw Failure{say("can't fork: Resource temporarily unavailable", "Cannot fork",
+                      "fork: Resource temporarily unavailable")};
 }
 
 Pipe Interpreter::openPipe() {

@@ -127,7 +127,7 @@ void Interpreter::split(Words& into) {
         // Blanks around another separator belong to it.
         const bool blank = breaks || isOneOf(c, " \t\n");
         if (at > from || (!blank && !afterBlank)) finish(at);
-        afterBlank = blank && !breaks && (at > from || afterBlank);
+        afterBlank = blank && !(breaks && bash()) && (at > from || afterBlank);
         from = at + 1;
     }
     if (from < expansion.bytes.size()) finish(expansion.bytes.size());

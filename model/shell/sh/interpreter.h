@@ -120,7 +120,7 @@ private:
     Pid fork(const NodeRef& node, bool tested, std::vector<Redirect> changes,
              bool substitutes = false);
     [[noreturn]] void refuseFork() const;
-Pipe openPipe();
+    Pipe openPipe();
     void startStages(const Node& node, bool tested, int input);
     void startJob(const Node& node);
     void awaitChildren();

@@ -241,8 +241,7 @@ bool Interpreter::runProgram(Start how) {
         why = child.error;
     }
     if (why == Errno::None) return true;
-    if (why == Errno::TryAgain)
-        refuseFork();
+    if (why == Errno::TryAgain) refuseFork();
     const bool missing = why == Errno::NoEntry || why == Errno::NotDirectory;
     const bool plainly = !missing || (bash() && isOneOf('/', name));
     complain((name + ": ")

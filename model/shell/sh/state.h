@@ -99,7 +99,7 @@ struct Frame {
     std::size_t index = 0;
     std::size_t held = 0; // This frame and those below it hold so many bytes.
     sim::Time began = {};
-sim::Cow<Words> words = {};
+    sim::Cow<Words> words = {};
     sim::Cow<Script> source = {};
     std::vector<Redirect> undo = {};
     std::optional<Caller> caller = {}; // `return` ends such a frame.

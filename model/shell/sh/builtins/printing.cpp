@@ -45,23 +45,23 @@ private:
             } else if (c != '%' || format.substr(at).starts_with('%')) {
                 output += c;
                 at += c == '%' ? 1 : 0;
-} else if (!convert(format, at)) {
-return false;
-}
-}
-return true;
-}
+            } else if (!convert(format, at)) {
+                return false;
+            }
+        }
+        return true;
+    }
 
     Spec takeSpec(std::string_view format, std::size_t& at) {
         const auto sees = [&](std::string_view these) {
             return at < format.size() && isOneOf(format[at], these);
         };
         const auto skip = [&](std::string_view these) {
-const bool found = sees(these);
-if (found) ++at;
-return found;
-};
-const auto count = [&] {
+            const bool found = sees(these);
+            if (found) ++at;
+            return found;
+        };
+        const auto count = [&] {
             constexpr auto most = static_cast<std::int64_t>(bounds::wordBytes);
             std::int64_t value = 0;
             if (skip("*")) return std::clamp(integer(), -most, most);
@@ -120,26 +120,27 @@ const auto count = [&] {
     }
 
     // `at` is behind a percent sign. Returns whether the output goes on.
-bool convert(std::string_view format, std::size_t& at) {
-const std::string_view written = format.substr(at - 1);
-spec_ = takeSpec(format, at);
-const char conversion = spec_.conversion;
-if (isOneOf(conversion, call_.bash() ? "sbcq" : "sbc")) return convertText();
-if (call_.bash() && isOneOf(conversion, "(aA")) throw Unknown{std::string("printf %") + conversion};
-if (isOneOf(conversion, "diuoxX")) {
-convertInteger();
-} else if (isOneOf(conversion, "fFeEgG")) {
-convertFraction();
-} else {
-status = call_.warnAsProgram(std::string(written) + ": invalid format");
-return false;
-}
-return true;
-}
+    bool convert(std::string_view format, std::size_t& at) {
+        const std::string_view written = format.substr(at - 1);
+        spec_ = takeSpec(format, at);
+        const char conversion = spec_.conversion;
+        if (isOneOf(conversion, call_.bash() ? "sbcq" : "sbc")) return convertText();
+        if (call_.bash() && isOneOf(conversion, "(aA"))
+            throw Unknown{std::string("printf %") + conversion};
+        if (isOneOf(conversion, "diuoxX")) {
+            convertInteger();
+        } else if (isOneOf(conversion, "fFeEgG")) {
+            convertFraction();
+        } else {
+            status = call_.warnAsProgram(std::string(written) + ": invalid format");
+            return false;
+        }
+        return true;
+    }
 
-bool convertText() {
-const char conversion = spec_.conversion;
-const std::string_view value = next().value_or("");
+    bool convertText() {
+        const char conversion = spec_.conversion;
+        const std::string_view value = next().value_or("");
         std::string shown;
         bool goesOn = true;
         if (conversion == 'b')

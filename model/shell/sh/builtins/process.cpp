@@ -90,7 +90,10 @@ Account accountOf(System& system, std::string_view name) {
     Words fields{""};
     for (const char c : all + '\n') {
         if (c != '\n') {
-            if (c == ':') fields.emplace_back(); else fields.back() += c;
+            if (c == ':')
+                fields.emplace_back();
+            else
+                fields.back() += c;
             continue;
         }
         if (fields.size() > homeField &&

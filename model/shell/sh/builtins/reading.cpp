@@ -168,9 +168,9 @@ int runGetopts(Invocation& call) {
         if (at == words.size() || words[at].size() < 2 || words[at][0] != '-')
             return finish('?', {}, 1);
         if (words[at] == "--") {
-++at;
-return finish('?', {}, 1);
-}
+            ++at;
+            return finish('?', {}, 1);
+        }
         offset = 1;
     }
     const char letter = words[at][offset++];

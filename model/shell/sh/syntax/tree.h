@@ -106,8 +106,8 @@ struct Node : base::RefCounted {
         Simple,
         Pipeline,
         Not,
-Timed,
-AndOr, // `text` has a '&' or a '|' for each child but the first.
+        Timed,
+        AndOr, // `text` has a '&' or a '|' for each child but the first.
         List,
         Background, // `text` is what `jobs` shows.
         Subshell,
