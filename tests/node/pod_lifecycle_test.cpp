@@ -52,9 +52,9 @@ private Q_SLOTS:
         QCOMPARE(w.count<node::PodReady>(), 1);
         const auto events = w.events("web-1");
         QCOMPARE(events.size(), std::size_t(4));
-        QCOMPARE(events[0], "Normal Pulling: Pulling image \"nginx:1.27\""s);
+        QCOMPARE(events[0], "Normal Pulling: Pulling image \"web:1.27\""s);
         QCOMPARE(events[1],
-                 "Normal Pulled: Successfully pulled image \"nginx:1.27\" in 3.4s (3.4s including "
+                 "Normal Pulled: Successfully pulled image \"web:1.27\" in 3.4s (3.4s including "
                  "waiting). Image size: 70000000 bytes."s);
         QCOMPARE(events[2], "Normal Created: Created container: web"s);
         QCOMPARE(events[3], "Normal Started: Started container web"s);
@@ -76,13 +76,13 @@ private Q_SLOTS:
     void anImageIsPulledOnceAndOneAfterTheOther() {
         SmallWorld w;
         w.boot();
-        w.store(w.newPod("a", "nginx:1.27"));
+        w.store(w.newPod("a", "web:1.27"));
         w.store(w.newPod("b", "redis:7"));
         w.run(30);
-        w.store(w.newPod("c", "nginx:1.27"));
+        w.store(w.newPod("c", "web:1.27"));
         w.run(5);
         QVERIFY(w.pod("a")->ready() && w.pod("b")->ready() && w.pod("c")->ready());
-        QVERIFY(w.hasEvent("c", "Normal Pulled: Container image \"nginx:1.27\" already present on "
+        QVERIFY(w.hasEvent("c", "Normal Pulled: Container image \"web:1.27\" already present on "
                                 "machine"));
         std::vector<std::pair<sim::Time, sim::Time>> pulls;
         for (const auto& [t, note] : w.notes)
@@ -131,7 +131,7 @@ private Q_SLOTS:
         const auto pod = w.newPod("web-1");
         auto& inits = pod->spec.write().initContainers;
         for (const char* name : {"wait-for-db", "migrate"})
-            inits.push_back(SmallWorld::container(name, "busybox:1"));
+            inits.push_back(SmallWorld::container(name, "task:1"));
         w.store(pod);
         w.run(40);
         const api::Pod* p = w.pod("web-1");
@@ -140,7 +140,7 @@ private Q_SLOTS:
         for (const api::ContainerStatus& c : *p->status.initContainerStatuses) {
             QCOMPARE(text(c.state.reason), text("Completed"));
             QCOMPARE(c.state.exitCode, 0);
-            QVERIFY(c.state.message.view().starts_with("Programs do not run in a model"));
+            QVERIFY(c.state.message.view().starts_with("The model does not know this"));
         }
         QCOMPARE(w.count<node::ContainerEnded>(), 2);
         const auto* ended = w.first<node::ContainerEnded>();
@@ -155,7 +155,7 @@ private Q_SLOTS:
         SmallWorld w;
         w.boot();
         for (const char* policy : {"Never", "OnFailure"}) {
-            const auto pod = w.newPod(policy == "Never"s ? "never" : "on-failure", "busybox:1");
+            const auto pod = w.newPod(policy == "Never"s ? "never" : "on-failure", "task:1");
             pod->spec.write().restartPolicy = policy;
             w.store(pod);
         }
@@ -171,7 +171,7 @@ private Q_SLOTS:
     void aSidecarGoesOnAndEndsAfterTheOthers() {
         SmallWorld w;
         w.boot();
-        const auto pod = w.newPod("job", "busybox:1");
+        const auto pod = w.newPod("job", "task:1");
         pod->spec.write().restartPolicy = "Never";
         auto& inits = pod->spec.write().initContainers;
         inits.push_back(SmallWorld::container("proxy", "envoy:1"));
@@ -370,7 +370,7 @@ private Q_SLOTS:
         w.run(2);
         QVERIFY(!w.pod("web-1"));
         w.run(5);
-        QVERIFY(w.runtime.hasImage("nginx:1.27")); // the download was finished all the same
+        QVERIFY(w.runtime.hasImage("web:1.27")); // the download was finished all the same
     }
 
     void aJobsPodSucceedsOrFails() {

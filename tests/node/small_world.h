@@ -148,7 +148,7 @@ public:
         tell(api::WatchEventType::Deleted, last);
     }
     // A bound pod with one container.
-    base::Ref<api::Pod> newPod(const std::string& name, const std::string& image = "nginx:1.27",
+    base::Ref<api::Pod> newPod(const std::string& name, const std::string& image = "web:1.27",
                                int cpuMilli = 500, std::int64_t memory = 64LL << 20) {
         const base::Ref<api::Pod> pod(new api::Pod);
         pod->meta.name = name;

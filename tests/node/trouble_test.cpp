@@ -25,12 +25,12 @@ private Q_SLOTS:
     void whatDoesNotFitIsRejected() {
         SmallWorld w;
         w.boot();
-        w.store(w.newPod("a", "nginx:1.27", 1800));
-        w.store(w.newPod("b", "nginx:1.27", 1900));
-        expectRejected(w.newPod("cpu", "nginx:1.27", 500), w, "OutOfcpu",
+        w.store(w.newPod("a", "web:1.27", 1800));
+        w.store(w.newPod("b", "web:1.27", 1900));
+        expectRejected(w.newPod("cpu", "web:1.27", 500), w, "OutOfcpu",
                        "Node didn't have enough resource: cpu, requested: 500, used: 3700, "
                        "capacity: 4000");
-        expectRejected(w.newPod("memory", "nginx:1.27", 100, 20LL << 30), w, "OutOfmemory",
+        expectRejected(w.newPod("memory", "web:1.27", 100, 20LL << 30), w, "OutOfmemory",
                        "Node didn't have enough resource: memory, requested: 21474836480, used: "
                        "134217728, capacity: 17075011584");
         const auto picky = w.newPod("picky");
@@ -52,7 +52,7 @@ private Q_SLOTS:
         w.edit<api::Node>("", "worker-1", [](api::Node& n) { n.taints.write().clear(); });
         w.deletePod("a");
         w.run(5);
-        w.store(w.newPod("c", "nginx:1.27", 500));
+        w.store(w.newPod("c", "web:1.27", 500));
         w.run(10);
         QVERIFY(w.pod("c")->ready());
         QCOMPARE(w.count<node::PodRejected>(), 4);
@@ -128,11 +128,11 @@ private Q_SLOTS:
     void whatIsStillEndingTakesRoom() {
         SmallWorld w;
         w.boot();
-        w.store(w.newPod("old", "nginx:1.27", 3000));
+        w.store(w.newPod("old", "web:1.27", 3000));
         w.run(20);
         w.crashKubelet();
         w.deletePod("old");
-        w.store(w.newPod("new", "nginx:1.27", 3000));
+        w.store(w.newPod("new", "web:1.27", 3000));
         w.startKubelet();
         w.run(10);
         QVERIFY(!w.pod("old"));
@@ -277,8 +277,8 @@ private Q_SLOTS:
         config.memoryBytes = 2LL << 30;
         SmallWorld w(config);
         w.boot();
-        w.store(w.newPod("modest", "nginx:1.27", 100, 1LL << 30));
-        w.store(w.newPod("greedy", "nginx:1.27", 100, 256LL << 20));
+        w.store(w.newPod("modest", "web:1.27", 100, 1LL << 30));
+        w.store(w.newPod("greedy", "web:1.27", 100, 256LL << 20));
         w.run(20);
         w.setUsage("modest", "web", 900LL << 20);
         w.setUsage("greedy", "web", 700LL << 20);
