@@ -200,117 +200,118 @@ private Q_SLOTS:
     {name: NONE, valueFrom: {secretKeyRef: {name: key, key: none, optional: true}}},
     {name: ME, valueFrom: {fieldRef: {fieldPath: metadata.name}}},
     {name: MI, valueFrom: {resourceFieldRef: {resource: limits.memory, divisor: 1Mi}}},
-    {name: ALL, value: "$(WORD) $(UNSET) $$(ME)"
-    }],
+    {name: ALL, value: '$(WORD) $(UNSET) $$(ME)'}],
   securityContext: {readOnlyRootFilesystem: true},
   volumeMounts: [{name: sign, mountPath: /sign}, {name: sign, mountPath: /one, subPath: state},
-    {name: mix, mountPath: /mix}, {name: room, mountPath: /room, subPathExpr: "$(ME)"}])";
+    {name: mix, mountPath: /mix}, {name: room, mountPath: /room, subPathExpr: '$(ME)'}])";
         const std::string spec = R"(hostname: desk, subdomain: hall,
   securityContext: {runAsUser: 1000, runAsGroup: 3000, fsGroup: 2000},
-  hostAliases: [{ip: 10.1.2.3, hostnames: [far]}], dnsConfig: {options: [{name: ndots, value: "2"}]},
+  hostAliases: [{ip: 10.1.2.3, hostnames: [far]}],
+  dnsConfig: {options: [{name: ndots, value: '2'}]},
   volumes: [{name: sign, configMap: {name: sign}}, {name: room, emptyDir: {}},
     {name: mix, projected: {sources: [{secret: {name: key, items: [{key: word, path: in/w}]}},
       {downwardAPI: {items: [{path: labels, fieldRef: {fieldPath: metadata.labels}}]}}]}}])";
-    story.start("read", naps + container, spec);
-    story.start("assumed", "image: 'shop/own:1', " + container, spec);
-    story.run(sim::seconds(20));
-    QVERIFY(!cluster::findPod(story.world(), "default", "assumed").sandbox);
-    story.apply(signSaying("closed") + "\n---\n{apiVersion: v1, kind: Service, "
-                                       "metadata: {name: late}, spec: {ports: [{port: 80}]}}");
-    QCOMPARE(story.sh("read", "cat /sign/state"), "open");
-    story.run(sim::seconds(90));
-    const std::pair<const char*, const char*> rows[] = {
-        {"echo $S_state ${NONE-unset} $MI $ALL", "open unset 48 quill $(UNSET) $(ME)\n"},
-        {"echo $OLD_SHOP_PORT $KUBERNETES_SERVICE_PORT $LATE_PORT", "tcp://10.96.7.7:80 443\n"},
-        {"echo $HOSTNAME $HOME $(pwd) $(id -G)", "desk / /work 3000 2000\n"},
-        {"cat /sign/state /sign/raw /mix/in/w /mix/labels", "closedhiquillfloor=\"third\""},
-        {"touch /room/f; stat -c %g /room/f; touch /f /sign/f 2>&1 | grep -c Read-only",
-         "2000\n2\n"},
-        {"grep -c -e desk.hall.default.svc -e far /etc/hosts; tail -n 1 /etc/resolv.conf",
-         "2\noptions ndots:2\n"},
-        {"ls /var/run/secrets/kubernetes.io/serviceaccount", "ca.crt\nnamespace\ntoken\n"}};
-    for (const char* name : {"read", "assumed"})
-        for (const auto& [command, output] : rows) QCOMPARE(story.sh(name, command), output);
-    QCOMPARE(story.sh("read", "cat /one"), "open");
-}
+        story.start("read", naps + container, spec);
+        story.start("assumed", "image: 'shop/own:1', " + container, spec);
+        story.run(sim::seconds(20));
+        QVERIFY(!cluster::findPod(story.world(), "default", "assumed").sandbox);
+        story.apply(signSaying("closed") + "\n---\n{apiVersion: v1, kind: Service, "
+                                           "metadata: {name: late}, spec: {ports: [{port: 80}]}}");
+        QCOMPARE(story.sh("read", "cat /sign/state"), "open");
+        story.run(sim::seconds(90));
+        const std::pair<const char*, const char*> rows[] = {
+            {"echo $S_state ${NONE-unset} $MI $ALL", "open unset 48 quill $(UNSET) $(ME)\n"},
+            {"echo $OLD_SHOP_PORT $KUBERNETES_SERVICE_PORT $LATE_PORT", "tcp://10.96.7.7:80 443\n"},
+            {"echo $HOSTNAME $HOME $(pwd) $(id -G)", "desk / /work 3000 2000\n"},
+            {"cat /sign/state /sign/raw /mix/in/w /mix/labels", "closedhiquillfloor=\"third\""},
+            {"touch /room/f; stat -c %g /room/f; touch /f /sign/f 2>&1 | grep -c Read-only",
+             "2000\n2\n"},
+            {"grep -c -e desk.hall.default.svc -e far /etc/hosts; tail -n 1 /etc/resolv.conf",
+             "2\noptions ndots:2\n"},
+            {"ls /var/run/secrets/kubernetes.io/serviceaccount", "ca.crt\nnamespace\ntoken\n"}};
+        for (const char* name : {"read", "assumed"})
+            for (const auto& [command, output] : rows) QCOMPARE(story.sh(name, command), output);
+        QCOMPARE(story.sh("read", "cat /one"), "open");
+    }
 
     void filesLiveAsLongAsTheirVolumes() {
-    Workshop story;
-    const std::string claim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: "
-                              "disk}, spec: {accessModes: [ReadWriteOnce], resources: "
-                              "{requests: {storage: 1Gi}}}}";
-    const auto startKeeper = [&] {
-        story.apply(claim);
-        story.start("keeper",
-                    scriptOf("for d in /tmp /e /p; do echo >> $d/runs; done; sleep 1d") +
-                        ", volumeMounts: [{name: e, mountPath: /e}, {name: p, mountPath: /p}]",
-                    "terminationGracePeriodSeconds: 1, volumes: [{name: e, emptyDir: {}}, "
-                    "{name: p, persistentVolumeClaim: {claimName: disk}}]");
+        Workshop story;
+        const std::string claim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: "
+                                  "disk}, spec: {accessModes: [ReadWriteOnce], resources: "
+                                  "{requests: {storage: 1Gi}}}}";
+        const auto startKeeper = [&] {
+            story.apply(claim);
+            story.start("keeper",
+                        scriptOf("for d in /tmp /e /p; do echo >> $d/runs; done; sleep 1d") +
+                            ", volumeMounts: [{name: e, mountPath: /e}, {name: p, mountPath: /p}]",
+                        "terminationGracePeriodSeconds: 1, volumes: [{name: e, emptyDir: {}}, "
+                        "{name: p, persistentVolumeClaim: {claimName: disk}}]");
+            story.run(sim::seconds(30));
+        };
+        const auto runs = [&] {
+            return story.sh("keeper", "echo $(for d in /tmp /e /p; do wc -l < $d/runs; done)");
+        };
+        startKeeper();
+        story.act(cluster::Misbehave{"default", "keeper", {}, {}, cluster::Misbehave::How::Crash});
+        story.run(sim::seconds(10));
+        QCOMPARE(runs(), "1 2 2\n");
+        const std::string machine = story.pod("keeper")->nodeName.str();
+        story.act(cluster::PowerOff{machine});
+        story.act(cluster::PowerOn{machine});
+        story.run(sim::seconds(60));
+        story.act(cluster::CrashProcess{machine, cluster::ProcessKind::Kubelet});
         story.run(sim::seconds(30));
-    };
-    const auto runs = [&] {
-        return story.sh("keeper", "echo $(for d in /tmp /e /p; do wc -l < $d/runs; done)");
-    };
-    startKeeper();
-    story.act(cluster::Misbehave{"default", "keeper", {}, {}, cluster::Misbehave::How::Crash});
-    story.run(sim::seconds(10));
-    QCOMPARE(runs(), "1 2 2\n");
-    const std::string machine = story.pod("keeper")->nodeName.str();
-    story.act(cluster::PowerOff{machine});
-    story.act(cluster::PowerOn{machine});
-    story.run(sim::seconds(60));
-    story.act(cluster::CrashProcess{machine, cluster::ProcessKind::Kubelet});
-    story.run(sim::seconds(30));
-    QCOMPARE(runs(), "1 3 3\n");
-    story.remove("keeper");
-    startKeeper();
-    QCOMPARE(runs(), "1 1 4\n");
-    story.remove("keeper");
-    story.act(
-        cluster::DeleteObject{.kind = "PersistentVolumeClaim", .name = "disk", .graceSeconds = {}});
-    story.run(sim::seconds(30));
-    QCOMPARE(story.world().volumes().size(), 0U);
-}
-
-void aPodEndsAsSoonAsItsProcessesHave() {
-    Workshop story;
-    const std::string polite = scriptOf("trap \"sleep 3; exit\" TERM; sleep 1d & wait") + ", ";
-    const struct {
-        std::string container, spec;
-        int seconds;
-    } rows[] = {
-        {nginxImage, "", 0},
-        {naps, "", 30}, // Process 1 ignores a signal that it has not asked for.
-        {polite, "", 3},
-        {polite + "lifecycle: {preStop: {exec: {command: [sleep, '5']}}}", "", 8},
-        {naps + "lifecycle: {preStop: {exec: {command: [sleep, 1h]}}}", "", 32},
-        {polite,
-         "initContainers: [{name: s, restartPolicy: Always, image: busybox, " + polite + "}]", 6},
-        {polite, "initContainers: [{name: s, restartPolicy: Always, image: 'shop/own:1'}]", 4}};
-    for (const auto& row : rows) {
-        story.start("leaver", row.container, row.spec);
-        story.run(sim::seconds(20));
-        story.expect("leaver", "^Running ready 0");
-        QCOMPARE(static_cast<int>(story.remove("leaver")), row.seconds);
+        QCOMPARE(runs(), "1 3 3\n");
+        story.remove("keeper");
+        startKeeper();
+        QCOMPARE(runs(), "1 1 4\n");
+        story.remove("keeper");
+        story.act(cluster::DeleteObject{
+            .kind = "PersistentVolumeClaim", .name = "disk", .graceSeconds = {}});
+        story.run(sim::seconds(30));
+        QCOMPARE(story.world().volumes().size(), 0U);
     }
-}
 
-void anotherImageRestartsTheContainerOnlyWhereCommandsAreRead() {
-    for (const bool reads : {true, false}) {
-        cluster::Configuration configuration;
-        configuration.kubelet.readsCommands = reads;
-        Workshop story(configuration);
-        const std::string policy = reads ? onlyOnce : "";
-        story.start("swap", "image: 'nginx:1.26'", policy);
-        story.run(sim::seconds(20));
-        story.start("swap", nginxImage, policy);
-        story.run(sim::seconds(20));
-        story.expect("swap", reads ? "^Running ready 1.*definition changed" : "^Running ready 0");
-        QCOMPARE(cluster::findPod(story.world(), "default", "swap").sandbox != nullptr, reads);
+    void aPodEndsAsSoonAsItsProcessesHave() {
+        Workshop story;
+        const std::string polite = scriptOf("trap \"sleep 3; exit\" TERM; sleep 1d & wait") + ", ";
+        const struct {
+            std::string container, spec;
+            int seconds;
+        } rows[] = {
+            {nginxImage, "", 0},
+            {naps, "", 30}, // Process 1 ignores a signal that it has not asked for.
+            {polite, "", 3},
+            {polite + "lifecycle: {preStop: {exec: {command: [sleep, '5']}}}", "", 8},
+            {naps + "lifecycle: {preStop: {exec: {command: [sleep, 1h]}}}", "", 32},
+            {polite,
+             "initContainers: [{name: s, restartPolicy: Always, image: busybox, " + polite + "}]",
+             6},
+            {polite, "initContainers: [{name: s, restartPolicy: Always, image: 'shop/own:1'}]", 4}};
+        for (const auto& row : rows) {
+            story.start("leaver", row.container, row.spec);
+            story.run(sim::seconds(20));
+            story.expect("leaver", "^Running ready 0");
+            QCOMPARE(static_cast<int>(story.remove("leaver")), row.seconds);
+        }
     }
-}
-}
-;
+
+    void anotherImageRestartsTheContainerOnlyWhereCommandsAreRead() {
+        for (const bool reads : {true, false}) {
+            cluster::Configuration configuration;
+            configuration.kubelet.readsCommands = reads;
+            Workshop story(configuration);
+            const std::string policy = reads ? onlyOnce : "";
+            story.start("swap", "image: 'nginx:1.26'", policy);
+            story.run(sim::seconds(20));
+            story.start("swap", nginxImage, policy);
+            story.run(sim::seconds(20));
+            story.expect("swap",
+                         reads ? "^Running ready 1.*definition changed" : "^Running ready 0");
+            QCOMPARE(cluster::findPod(story.world(), "default", "swap").sandbox != nullptr, reads);
+        }
+    }
+};
 
 MAQUETA_TEST(ContainersStory)
 #include "containers_test.moc"
