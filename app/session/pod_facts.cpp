@@ -126,6 +126,17 @@ private:
         return tr("%1 every %2 s").arg(asks, QString::number(probe.periodSeconds));
     }
 
+    // A status does not tell that a probe has failed once or twice, but an event does.
+    bool failedLastTime(std::string_view kind, const base::JsonRef& json,
+                        const api::ContainerStatus& status) const {
+        const api::Probe& probe = api::readProbe(json);
+        const sim::Time lastTry = world_.now() - sim::seconds(std::int64_t{probe.periodSeconds} +
+                                                              probe.timeoutSeconds + 1);
+        return status.state.startedAt &&
+               cluster::probeFailedSince(root_, pod_, status, kind,
+                                         std::max(lastTry, *status.state.startedAt));
+    }
+
     std::vector<Entry> probes(const api::Container& c, const api::ContainerStatus& status,
                               const PodContainer& of) const {
         const bool runs = status.state.type == StateType::Running;
@@ -138,12 +149,15 @@ private:
         const auto add = [&](std::string_view kind, const QString& name, const base::JsonRef& probe,
                              bool asked, bool passes) {
             if (!probe) return;
+            const bool failed = asked && failedLastTime(kind, probe, status);
             const auto [mood, verdict] =
-                asked && passes ? std::pair(Mood::Good, tr("passes"))
+                failed && kind == "Liveness" ? std::pair(Mood::Bad, tr("fails"))
+                : asked && passes            ? std::pair(Mood::Good, tr("passes"))
                 : fatal == kind ? std::pair(Mood::Bad, tr("failed, and ended its last run"))
                 : !asked        ? std::pair(Mood::Plain, tr("is not asked now"))
-                : silent || shown_.trouble ? std::pair(Mood::Bad, tr("fails"))
-                                           : std::pair(Mood::Waiting, tr("has not passed yet"));
+                : silent || failed || shown_.trouble
+                    ? std::pair(Mood::Bad, tr("fails"))
+                    : std::pair(Mood::Waiting, tr("has not passed yet"));
             all.push_back({name + ' ' + verdict + ':', question(probe), mood});
         };
         add("Startup", tr("Startup probe"), c.startupProbe, runs, status.started);

@@ -36,6 +36,8 @@ public:
     // This is its width beside the canvas, and its height below it.
     void setLength(int length);
     QSize sizeHint() const override;
+    // Its owner says how high it is, whatever wraps on a page.
+    bool hasHeightForWidth() const override { return false; }
     QSize minimumSizeHint() const override { return {leastLength, leastLength}; }
 
     // nullptr = closed

@@ -29,6 +29,7 @@ struct FileRow {
     QString mode = {};
     QString linksTo = {};
     QString source = {}; // Something is mounted here: "ConfigMap settings".
+    QString lasts = {};  // It says in a few words how long a mount or a change lives.
     Change change = Change::None;
     friend bool operator==(const FileRow&, const FileRow&) = default;
 };

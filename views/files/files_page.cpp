@@ -1,5 +1,6 @@
 #include "views/files/files_page.h"
 
+#include "views/chrome/reading_keys.h"
 #include "views/inspector/fact_page.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
@@ -15,9 +16,17 @@
 namespace maqueta::views {
 namespace {
 
-enum FileColumn : quint8 { FileName, FileOrigin, FileSize, FileOwner, FileMode, FileColumns };
+enum FileColumn : quint8 {
+    FileName,
+    FileOrigin,
+    FileLasts,
+    FileSize,
+    FileOwner,
+    FileMode,
+    FileColumns
+};
 constexpr int pathRole = Qt::UserRole;
-constexpr int widthForHalves = 760;
+constexpr int widthForRights = 500, widthForHalves = 800, widthForLasts = 1050;
 
 QString pathOfItem(const QTreeWidgetItem* item) {
     return item ? item->data(FileName, pathRole).toString() : QString();
@@ -67,6 +76,8 @@ FilesPage::FilesPage(QWidget* parent)
     , text_(new QPlainTextEdit(this)) {
     tree_->setObjectName(QStringLiteral("files"));
     setFocusProxy(tree_);
+    new ReadingKeys(tree_);
+    new ReadingKeys(text_);
     tree_->setColumnCount(FileColumns);
     tree_->setFrameShape(QFrame::NoFrame);
     tree_->setUniformRowHeights(true);
@@ -80,7 +91,7 @@ FilesPage::FilesPage(QWidget* parent)
     halves_->addWidget(tree_);
     halves_->addWidget(makeReader());
     halves_->setChildrenCollapsible(false);
-    halves_->setSizes({6000, 4000});
+    halves_->setSizes({6700, 3300});
     auto* all = new QVBoxLayout(this);
     all->setContentsMargins(8, 2, 8, 2);
     all->addWidget(halves_);
@@ -126,7 +137,8 @@ QWidget* FilesPage::makeReader() {
 }
 
 void FilesPage::retranslate() {
-    tree_->setHeaderLabels({tr("Name"), tr("Origin"), tr("Size"), tr("Owner"), tr("Mode")});
+    tree_->setHeaderLabels(
+        {tr("Name"), tr("Origin"), tr("Lasts"), tr("Size"), tr("Owner"), tr("Mode")});
     tree_->setAccessibleName(tr("Files"));
     container_->setAccessibleName(tr("Container"));
     container_->setToolTip(tr("Container"));
@@ -219,7 +231,10 @@ void FilesPage::dress(QTreeWidgetItem& item, const FileRow& row) const {
                            : row.change == Change::Inside  ? tr("has changes")
                                                            : QString();
     const QStringList texts{row.linksTo.isEmpty() ? row.name : row.name + " → " + row.linksTo,
-                            row.source.isEmpty() ? change : row.source, row.size, row.owner,
+                            row.source.isEmpty() ? change : row.source,
+                            row.lasts,
+                            row.size,
+                            row.owner,
                             row.mode};
     const QString look = texts.join('\n') + change + QString::number(int(theme_));
     if (item.data(FileOrigin, pathRole) == look) return;
@@ -229,7 +244,7 @@ void FilesPage::dress(QTreeWidgetItem& item, const FileRow& row) const {
                                             : QTreeWidgetItem::DontShowIndicator);
     for (int column = 0; column < FileColumns; ++column) {
         item.setText(column, texts[column]);
-        if (column >= FileSize) item.setForeground(column, colour(Tone::InkSoft, theme_));
+        if (column >= FileLasts) item.setForeground(column, colour(Tone::InkSoft, theme_));
     }
     item.setToolTip(FileName, shownAsIs(row.path));
     item.setTextAlignment(FileSize, Qt::AlignRight | Qt::AlignVCenter);
@@ -258,8 +273,10 @@ void FilesPage::hideEvent(QHideEvent* event) {
 void FilesPage::resizeEvent(QResizeEvent* event) {
     const bool wide = width() >= scaled(widthForHalves);
     halves_->setOrientation(wide ? Qt::Horizontal : Qt::Vertical);
+    // The names keep their room, and the other half tells how long a chosen file lasts.
+    tree_->setColumnHidden(FileLasts, width() < scaled(widthForLasts));
     for (const int column : {FileOwner, FileMode})
-        tree_->setColumnHidden(column, width() < scaled(widthForHalves) * 2 / 3);
+        tree_->setColumnHidden(column, width() < scaled(widthForRights));
     QWidget::resizeEvent(event);
 }
 

@@ -1,6 +1,7 @@
 #include "views/inspector/logs_page.h"
 
 #include "views/canvas/words.h"
+#include "views/chrome/reading_keys.h"
 #include "views/inspector/fact_page.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
@@ -21,6 +22,7 @@ LogsPage::LogsPage(QWidget* parent)
     , command_(new QLabel(this)) {
     container_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     lines_->setReadOnly(true);
+    new ReadingKeys(lines_);
     lines_->setUndoRedoEnabled(false);
     lines_->setFont(monoLetters());
     lines_->setMinimumHeight(40);
@@ -58,6 +60,7 @@ void LogsPage::show(const Facts& facts) {
         const cluster::ContainerPicture& c = containers_[std::size_t(i)].container;
         container_->setItemText(i, QString::fromStdString(c.name) + " · " + containerRole(c.role));
     }
+    container_->setVisible(containers_.size() > 1);
     container_->setAccessibleName(tr("Container"));
     previous_->setText(tr("The run before"));
     lines_->setAccessibleName(tr("Logs"));

@@ -26,6 +26,7 @@ class FileReader {
         bool secret = false;
         bool account = false;  // Of its files only the token is a secret.
         bool writable = false; // Containers have written all that it holds.
+        bool outlivesPod = false;
     };
 
 public:
@@ -86,7 +87,8 @@ private:
                             volume.ephemeral
                                 ? tr("This claim was made for the pod, and goes with it.")
                                 : tr("It lies on a claim's volume, so it outlives the pod."),
-                        .writable = true};
+                        .writable = true,
+                        .outlivesPod = !volume.ephemeral};
             if (!volume.configMap.name.empty())
                 return {"ConfigMap " + views::toQString(volume.configMap.name),
                         follows.arg("ConfigMap")};
@@ -100,7 +102,8 @@ private:
                 return {.name = "hostPath" + called,
                         .lifetime = tr("It lies on the node. It outlives the pod, but a pod on "
                                        "another node does not have it."),
-                        .writable = true};
+                        .writable = true,
+                        .outlivesPod = true};
             for (const auto& field : volume.items()) {
                 const QString sort = views::toQString(field.key());
                 if (sort == "downwardAPI" || sort == "projected")
@@ -162,8 +165,14 @@ private:
         views::FileRow out{.name = views::toQString(name), .path = views::toQString(path)};
         const std::string plain = plainFolderAnd(path);
         out.change = changeOf(plain);
-        if (const auto mount = mounts_.find(plain); mount != mounts_.end())
-            out.source = mount->second.name;
+        if (const auto mount = mounts_.find(plain); mount != mounts_.end()) {
+            const Source& source = mount->second;
+            out.source = source.name;
+            out.lasts = source.outlivesPod ? tr("beyond the pod") : tr("as long as the pod");
+            if (source.writable && !files_.list(plain)->empty()) out.change = Change::Inside;
+        } else if (out.change != Change::None && !sourceOver(plain)) {
+            out.lasts = tr("until a restart");
+        }
         // The kubelet's links only serve to swap all files at once.
         const auto file =
             files_.stat(path, isProjected(plain) ? shell::Links::Follow : shell::Links::Keep);

@@ -214,23 +214,30 @@ bool waitsInVain(const api::ContainerStatus& status) {
            reason != "ContainerCreating" && reason != "PodInitializing";
 }
 
+bool probeFailedSince(const store::Root& root, const api::Pod& pod,
+                      const api::ContainerStatus& status, std::string_view probe, sim::Time since) {
+    bool failed = false;
+    api::forEachKey(root.table, api::keyOf(api::Kind::Event, pod.meta.ns, pod.meta.name + "."),
+                    [&](const base::Text&, const store::KeyValue& entry) {
+                        const auto& event = api::objectAs<api::Event>(*entry.value);
+                        if (event.involvedObject.uid == pod.meta.uid &&
+                            event.reason == "Unhealthy" && event.lastTimestamp >= since &&
+                            mentions(event.involvedObject.fieldPath, "{" + status.name + "}") &&
+                            event.message.view().starts_with(probe))
+                            failed = true;
+                    });
+    return failed;
+}
+
 std::string_view fatalProbeOf(const store::Root& root, const api::Pod& pod,
                               const api::ContainerStatus& status) {
     const api::ContainerState& end =
         status.state.type == StateType::Terminated ? status.state : status.lastState;
     if (!end.startedAt || !end.finishedAt) return {};
-    std::string_view fatal;
-    api::forEachKey(root.table, api::keyOf(api::Kind::Event, pod.meta.ns, pod.meta.name + "."),
-                    [&](const base::Text&, const store::KeyValue& entry) {
-                        const auto& event = api::objectAs<api::Event>(*entry.value);
-                        if (event.involvedObject.uid != pod.meta.uid ||
-                            event.reason != "Unhealthy" || event.lastTimestamp < *end.startedAt ||
-                            !mentions(event.involvedObject.fieldPath, "{" + status.name + "}"))
-                            return;
-                        for (const std::string_view probe : {"Liveness", "Startup"})
-                            if (event.message.view().starts_with(probe)) fatal = probe;
-                    });
-    return fatal;
+    // A liveness probe is asked only after the startup probe has passed.
+    for (const std::string_view probe : {"Liveness", "Startup"})
+        if (probeFailedSince(root, pod, status, probe, *end.startedAt)) return probe;
+    return {};
 }
 
 base::Sentence plainFailure(const store::Root& root, const api::Pod& pod,

@@ -26,6 +26,10 @@ base::Sentence plainRefusal(std::string_view message, const PodPicture& pod);
 // Returns whether a container waits for another reason than that its turn has not come.
 bool waitsInVain(const api::ContainerStatus& status);
 
+// The probe is "Liveness", "Readiness" or "Startup". The pod's events tell.
+bool probeFailedSince(const store::Root& root, const api::Pod& pod,
+                      const api::ContainerStatus& status, std::string_view probe, sim::Time since);
+
 // Returns "Liveness" or "Startup" when that probe ended the container's last run, or else nothing.
 // Only the pod's events tell, because the exit code is that of any container that was killed.
 std::string_view fatalProbeOf(const store::Root& root, const api::Pod& pod,
