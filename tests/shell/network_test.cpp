@@ -51,12 +51,20 @@ private Q_SLOTS:
         row("nc -zv localhost 80; nc -z localhost 81", "^localhost \\(127.0.0.1:80\\) open\n1$");
         row("httpd -f", "bind: Address (already )?in use\n1$");
         row("netstat -tln; ip a", "0.0.0.0:80 .*LISTEN.*inet 10.244.1.2/24.*0$");
+        row("gnu=1; wget localhost 2>/dev/null; wget localhost",
+            "localhost\\)\\|127.0.0.1\\|:80... connected.\n.* 200 OK\n.*'index.html.1' saved.*0$");
+        row("gnu=1; wget -q localhost/attic; echo $?; wget -q localhost:81", "^8\n4$");
+        row("gnu=1; (sleep 2; httpd -p 81 -h /www) & wget -O- --retry-connrefused localhost:81",
+            "refused.\nRetrying.*try: 2.*home\n.*0$");
         row("curl --ntlm localhost", "does not know curl --ntlm");
     }
     void aScriptPrintsWhatTheRealProgramsDo() {
         QFETCH(QString, script);
         QFETCH(QString, pattern);
-        tests::LonePod pod("unknown.example/tools");
+        static const shell::RootImage gnu{images::unknownImage().root->files, shell::Userland::Gnu};
+        tests::LonePod pod("unknown.example/tools", {}, [&](shell::ContainerConfig& config) {
+            if (script.startsWith("gnu=1")) config.root = &gnu;
+        });
         QCOMPARE(pod.sh("mkdir -p /www/docs; echo home > /www/index.html; "
                         "echo manual > /www/docs/index.html; httpd -h /www")
                      .status,

@@ -10,6 +10,7 @@ constexpr shell::Ticket sweepTicket = 0;
 constexpr sim::Duration betweenSweeps = sim::seconds(10);
 constexpr sim::Duration longestExchange = sim::minutes(15);
 constexpr std::size_t mostExchanges = 8192;
+constexpr std::size_t longestHostName = 255;
 constexpr std::size_t mostResults = 128;
 constexpr std::size_t mostResultBytes = 32 << 20;
 
@@ -33,6 +34,11 @@ Visit Exchanges::open(Exchange exchange) {
         finish(oldest, Fate::Reset, now());
         handOver(oldest);
     }
+    // Captions show the name, and a script may have made it of any bytes.
+    std::string& host = exchange.dial.host;
+    host = host.substr(0, longestHostName);
+    std::ranges::replace_if(
+        host, [](char c) { return c <= ' ' || c > '~'; }, '?');
     Visit visit;
     visit.began = exchange.began = now();
     visit.entry = exchange.client.machine;

@@ -343,9 +343,9 @@ private:
     }
 
     void writeOut(System& system, Code code) const {
-        const std::string format = options_.value("w");
+        const std::string format = options_.value("w").substr(0, limits::pipeBytes);
         std::string out;
-        for (std::size_t at = 0; at < format.size() && out.size() < limits::pipeBytes; ++at) {
+        for (std::size_t at = 0; at < format.size() && out.size() < limits::textBytes; ++at) {
             const std::string_view rest = std::string_view(format).substr(at);
             if (rest.starts_with("%{") && rest.find('}') != rest.npos) {
                 const std::string name(rest.substr(2, rest.find('}') - 2));

@@ -34,9 +34,10 @@ bool readsAs(std::string_view digits, Number& number, int base = 10) {
 
 // People write messages with echo, so a line may end without a carriage return.
 void readAfterFirstLine(std::string_view rest, Headers& headers, std::string& body) {
+    constexpr size_t mostHeaders = 100;
     for (auto line = takeUntil(rest, '\n'); !line.empty(); line = takeUntil(rest, '\n')) {
         const std::string_view name = takeUntil(line, ':');
-        headers.emplace_back(name, withoutBlanks(line));
+        if (headers.size() < mostHeaders) headers.emplace_back(name, withoutBlanks(line));
     }
     size_t length = 0;
     body = readsAs(header(headers, "Content-Length"), length) ? rest.substr(0, length) : rest;

@@ -11,12 +11,12 @@ namespace {
 
 // Returns whether the input has ended.
 bool readAvailable(System& system, int descriptor, std::string& into) {
-    for (;;) {
+    while (into.size() < limits::textBytes) {
         const Input input = system.read(descriptor);
         into += input.bytes;
-        if (input.ended || into.size() > limits::textBytes) return true;
-        if (input.waits()) return false;
+        if (input.ended || input.waits()) return input.ended;
     }
+    return true;
 }
 
 class NetcatListener final : public Copyable<NetcatListener> {

@@ -65,6 +65,8 @@ bool isRedirect(const http::Response& response) {
 }
 
 std::string headOf(std::string_view bytes, std::string_view before, std::string_view after) {
+    constexpr std::size_t longestHead = 64 << 10;
+    bytes = bytes.substr(0, longestHead);
     std::string head;
     for (std::size_t at = 0; at < bytes.size();) {
         std::string_view line = bytes.substr(at, bytes.find('\n', at) - at);

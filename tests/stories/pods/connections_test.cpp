@@ -1,5 +1,6 @@
 // Programs in pods, and people at their computers, connect to what runs in the cluster.
 #include "cluster/containers/exchange.h"
+#include "cluster/containers/sessions.h"
 #include "manifest/review.h"
 #include "stories/story.h"
 #include "test_program.h"
@@ -85,9 +86,9 @@ public:
               spec + "}}");
     }
     std::string start(const std::string& script, const std::string& pod = "tool") {
-        const std::string id = "story/" + std::to_string(++count_);
+        const std::string id = std::to_string(++count_);
         act(cluster::ExecInContainer{.pod = pod, .command = {"sh", "-c", script}, .session = id});
-        return id;
+        return cluster::sessionIdOf(id);
     }
     // The pattern covers all that the script prints, and then its status.
     void expect(const std::string& script, const char* pattern, const std::string& pod = "tool") {
@@ -209,6 +210,21 @@ private Q_SLOTS:
         story.act(cluster::DeleteObject{"Service", "default", "door", {}});
         story.run(sim::seconds(5));
         QVERIFY(welcomes(story.get(shop, "/site")));
+    }
+
+    void whatVisitorsCostAddsToWhatAProgramUses() {
+        Street story;
+        const auto used = [&] {
+            return cluster::findPod(story.world(), "default", "site")
+                .record->containers[0]
+                .cpuMilli;
+        };
+        story.act(cluster::SetVisitors{.to = "service/default/site", .perSecond = 40});
+        story.run(sim::seconds(12));
+        QVERIFY(used() > 100 && used() < 400);
+        story.start("while true; do :; done", "site");
+        story.run(sim::seconds(6));
+        QVERIFY(used() > 1100);
     }
 
     void theFirstRequestsOfALoopAreFollowed() {
