@@ -144,12 +144,12 @@ QFrame#popover QLabel#title { font-size: 14px; font-weight: 600; }
 QToolButton#chip { border: 1px solid @line2; border-radius: 9px; padding: 1px 3px; font-size: 12px;
     font-family: "JetBrains Mono"; }
 QToolButton#offer { border: 1px solid @line2; padding: 3px 8px; color: @ink; }
-QToolButton#closeTab { padding: 0; border-radius: 4px; }
+QToolButton#closeTab { padding: 0; margin-right: 10px; border-radius: 4px; }
 QWidget#shellNotice { background: @hover; border-radius: 7px; margin: 4px 8px; }
 QTreeView#files { padding: 2px 4px; }
 QTreeView#files QHeaderView::section { padding: 4px 7px; }
 QTreeView#files::item { padding: 2px 4px; border: 0; }
-QTreeView#files::item:selected, QTreeView#files::branch:selected { background: @hover;
+QTreeView#files::item:selected, QTreeView#files::branch:selected { background: @line;
     color: @ink; }
 QPlainTextEdit#fileText { background: @canvas; border: 1px solid @line; border-radius: 7px; }
 QLabel#soft { color: @ink2; }

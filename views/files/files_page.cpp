@@ -121,7 +121,6 @@ QWidget* FilesPage::makeReader() {
     text_->setMinimumHeight(24);
     auto* head = new QHBoxLayout;
     head->addWidget(title_, 1);
-    head->addWidget(reveal_);
     head->addWidget(container_);
     auto* reader = new QWidget(this);
     auto* rows = new QVBoxLayout(reader);
@@ -132,6 +131,7 @@ QWidget* FilesPage::makeReader() {
     rows->addWidget(lifetime_);
     rows->addWidget(text_, 1);
     rows->addWidget(remark_);
+    rows->addWidget(reveal_, 0, Qt::AlignLeft);
     rows->addStretch();
     return reader;
 }
