@@ -29,7 +29,8 @@ authorization::Attributes attributesOf(const std::string& method, const std::str
         attributes.verb = "create";
     attributes.group = route->group;
     attributes.resource = route->plural;
-    attributes.subresource = route->sub;
+    // A proxy has a path after it.
+    attributes.subresource = route->sub.substr(0, route->sub.find('/'));
     attributes.ns = route->plural == "namespaces" ? route->name : route->ns;
     attributes.name = route->name;
     return attributes;
