@@ -267,7 +267,9 @@ void Reporter::note(network::ProcessId self, const node::Note& note) {
                   say(BeatKind::ContainerEnded, p.pod,
                       std::string("has its ") + (p.init ? "init container " : "container ") +
                           p.container.str() + " end with code " + std::to_string(p.exitCode) +
-                          (p.assumed ? ", as the model assumes" : ""),
+                          (p.assumed ? ", as the model assumes" : "") +
+                          (p.assumed && !p.unknown.empty() ? ": it does not know " + p.unknown.str()
+                                                           : ""),
                       {{field::container, p.container.str()},
                        {field::code, p.exitCode},
                        {field::reason, p.reason.str()},

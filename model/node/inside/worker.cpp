@@ -87,6 +87,9 @@ void Kubelet::InsideWorker::plan() {
 void Kubelet::InsideWorker::hear(const shell::Effect& effect) {
     using namespace shell::effect;
     if (!hasSandbox()) return;
+    // The runtime may have planned the end of a container.
+    if (std::holds_alternative<Assumed>(effect) || std::holds_alternative<Used>(effect))
+        s_.out.wakeSandbox(record().inside);
     if (const auto* assumed = std::get_if<Assumed>(&effect)) assume(assumed->container);
     // A relist of this very moment came before the end.
     if (std::holds_alternative<Exited>(effect) && p_.seenAt == s_.now) --p_.seenAt.ns;
@@ -116,7 +119,6 @@ void Kubelet::InsideWorker::hearChange() {
 
 // The container's probes and its stop are computed from here on.
 void Kubelet::InsideWorker::assume(const Text& name) {
-    s_.out.wakeSandbox(record().inside); // The runtime may have planned its end.
     const api::Container* spec = specOf(name);
     RunWork& work = workOf(name);
     for (const ProbeKind kind : allProbeKinds) work.prober.end(kind, sandbox());

@@ -133,8 +133,12 @@ void Kubelet::InsideWorker::beginPostStart(const api::Container& container) {
 }
 
 void Kubelet::InsideWorker::tendPostStart(RunWork& work, const api::Container& container) {
-    const std::optional<ActionResult> result =
-        work.postStart.finish(api::readRest(container).postStart, targetFor(container));
+    const api::LifecycleHandler& hook = api::readRest(container).postStart;
+    std::optional<ActionResult> result = work.postStart.finish(hook, targetFor(container));
+    if (hook.sleepSeconds > 0 && !record().find(container.name)->current.running(s_.now)) {
+        work.postStart = {};
+        result = {ActionResult::Kind::Failure, "container terminated before sleep hook finished"};
+    }
     if (!result || p_.operation != PodOperation::PostStart) return;
     p_.operation = PodOperation::None;
     if (!result->failsHook()) return;

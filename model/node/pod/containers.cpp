@@ -53,6 +53,10 @@ bool Kubelet::killChanged(PodState& p, std::size_t index, Work& s) {
     const api::Container& c = containerAt(*p.object().spec, index);
     const ContainerRecord* r = s.runtime.find(p.uid)->find(c.name);
     if (!r || !r->current.running(s.now)) return false;
+    if (r->image == c.image) { // It was changed back in time.
+        p.plan &= ~(std::uint64_t{1} << index);
+        return true;
+    }
     InsideWorker(*this, p, s)
         .killAndWait(c, "Container " + c.name + " definition changed, will be restarted");
     return true;

@@ -113,7 +113,12 @@ ContainerStatus Maker::container(std::size_t index) const {
     static const Text initializing = Text::constant("PodInitializing");
     const api::Container& c = containerAt(spec_, index);
     const ContainerRecord* record = record_ ? record_->find(c.name) : nullptr;
-    const Run* run = visibleRun(record, state_.seenAt);
+    // A container whose image was changed must not seem to have ended for good until the relist.
+    const bool replaced = readsCommands_ && record && record->last.happened() &&
+                          !startsAgain(spec_, index, record->last.exitCode);
+    const sim::Time seen =
+        replaced ? std::max(state_.seenAt, record->current.startedAt) : state_.seenAt;
+    const Run* run = visibleRun(record, seen);
     const ContainerWork* work =
         index < state_.containers.size() ? &state_.containers[index] : nullptr;
     const Text& trouble = work ? work->trouble->reason : creating;
@@ -133,7 +138,7 @@ ContainerStatus Maker::container(std::size_t index) const {
     status.restartCount = std::max(record->attempt - (newest ? 0 : 1), 0);
     status.containerId = containerId(pod_.meta.uid, *run);
     if (newest && record->last.happened()) status.lastState = endOf(record->last, *record);
-    if (run->running(state_.seenAt) && !(ending_ && run->ended(now_))) {
+    if (run->running(seen) && !(ending_ && run->ended(now_))) {
         status.state.type = ContainerState::Type::Running;
         status.state.startedAt = run->startedAt;
         if (readsCommands_) status.image = record->image;
