@@ -207,6 +207,7 @@ constexpr auto benches = std::to_array<Bench>({
     {"speedup_raft", [](Lab&) { return std::optional(idleRaft(5)); }},
     {"speedup_class", speedupClass},
     {"speedup_visitors", speedupVisitors},
+    {"speedup_scripts", speedupScripts},
     {"checkpoint_class", checkpointClass},
     {"seek_class", seekClass},
     {"script_10k", script10k},

@@ -71,6 +71,8 @@ std::optional<Figure> scheduleAntiAffinity(Lab& lab);
 // A cluster with visitors, and the large one with Services (traffic.cpp).
 std::optional<Figure> speedupVisitors(Lab& lab);
 std::optional<Figure> speedupServices(Lab& lab);
+// A thousand pods run a script (scripts.cpp).
+std::optional<Figure> speedupScripts(Lab& lab);
 
 // Acts, one after another (script.cpp).
 std::optional<Figure> script10k(Lab& lab);

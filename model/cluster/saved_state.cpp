@@ -2,9 +2,11 @@
 
 #include "base/hash.h"
 #include "cluster/acts/hands.h"
+#include "cluster/containers/exchange.h"
 #include "cluster/etcd/etcd_operator.h"
 #include "cluster/load/visits.h"
 #include "cluster/machines/supervisor.h"
+#include "node/kubelet.h"
 
 #include <algorithm>
 
@@ -35,7 +37,10 @@ SavedState World::save() const {
                    .etcdClusterIds = *etcdClusterIds_,
                    .store = newestStore(),
                    .shelf = {},
+                   .volumes = volumes_,
                    .fingerprint = fingerprint_.text()};
+    for (const base::Text& image : kubeletOptions_->images.published())
+        out.publishedImages.push_back(image.str());
     for (const VisitorGroup& group : traffic_->groups)
         if (group.wish.perSecond > 0) out.visitors.push_back(group.wish);
     for (std::uint32_t i = 0; i < machines_.size(); ++i) {
@@ -71,6 +76,9 @@ World::World(const SavedState& state, Configuration configuration, std::uint64_t
     , cuts_(state.cuts)
     , kubeletOptions_(configuration_.kubelet)
     , etcdClusterIds_(state.etcdClusterIds) {
+    volumes_ = state.volumes;
+    for (const std::string& image : state.publishedImages)
+        kubeletOptions_.write().images.publish(image);
     Topology all;
     for (const SavedMachine& saved : state.machines) all.machines.push_back(saved.spec);
     etcdRole_ = etcdRoleIn(all);
@@ -113,6 +121,13 @@ void World::addMachine(const SavedMachine& saved) {
     anyClockTrouble_ = anyClockTrouble_ || !m.clock.isTrue(now_);
     fabric_.plug(id, saved.plugged);
     runtimes_.write(id.value) = sim::Cow<node::Runtime>(saved.runtime);
+    // A state that was never a file still has its processes, and no event to wake them.
+    for (std::size_t i = 0; i < saved.runtime.insides().size(); ++i) {
+        node::Inside& inside =
+            runtimes_.write(id.value).write().editInside(static_cast<std::int32_t>(i));
+        inside.wakeAt = sim::Time::never();
+        inside.sandbox.suspend();
+    }
     if (!saved.exists) byName_.erase(saved.spec.name);
 }
 

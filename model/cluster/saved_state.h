@@ -3,7 +3,7 @@
 //
 // It has etcd's data and what each machine keeps: power, cable, clock, containers, images. Also
 // faults, cuts and the snapshot shelf. What processes knew is not in it: all of them are started
-// again, while the containers go on.
+// again. Containers go on with their files and logs, and their commands begin again.
 #pragma once
 
 #include "cluster/world.h"
@@ -36,6 +36,8 @@ struct SavedState {
     std::vector<std::uint64_t> etcdClusterIds; // the last is the one in use
     store::Snapshot store;
     std::vector<ShelfSnapshot> shelf;
+    shell::Volumes volumes = {};
+    std::vector<std::string> publishedImages = {};
     std::string fingerprint = {}; // The run that led here had it. Empty means unknown.
 };
 

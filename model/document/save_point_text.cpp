@@ -4,6 +4,8 @@
 #include "cluster/etcd/snapshot_bytes.h"
 #include "document/document.h"
 #include "document/packed.h"
+#include "document/saved_runtime.h"
+#include "document/saved_values.h"
 
 #include <algorithm>
 #include <array>
@@ -21,147 +23,9 @@ using cluster::SavedState;
 constexpr std::size_t mostTold = 2500;
 constexpr int fastestClock = 10'000; // percent
 
-// Thrown for damaged save points. It says no more, because nobody could mend one by hand.
-struct Damaged {};
-void expect(bool holds) {
-    if (!holds) throw Damaged();
-}
-
-template <class T>
-T numberIn(const Json& json, std::int64_t least = std::numeric_limits<T>::min(),
-           std::int64_t most = std::numeric_limits<T>::max()) {
-    expect(json.is_number_integer());
-    const auto n = json.get<std::int64_t>();
-    expect(n >= least && n <= most);
-    return static_cast<T>(n);
-}
-sim::Time timeIn(const Json& json) {
-    return sim::Time{numberIn<std::int64_t>(json, 0)};
-}
-
-// --- containers
-
-constexpr std::array exitReasons{node::ExitReason::Completed, node::ExitReason::Error,
-                                 node::ExitReason::OomKilled, node::ExitReason::Unknown};
-
-Json runToJson(const node::Run& run) {
-    if (!run.happened()) return nullptr;
-    return Json::array(
-        {run.id, run.startedAt.ns, run.endsAt.ns, run.exitCode, text(run.reason), run.assumed});
-}
-
-node::Run runIn(const Json& json) {
-    node::Run run;
-    if (json.is_null()) return run;
-    run.id = numberIn<std::uint64_t>(json.at(0), 1, INT64_MAX);
-    run.startedAt = timeIn(json.at(1));
-    run.endsAt = timeIn(json.at(2));
-    run.exitCode = numberIn<std::int32_t>(json.at(3));
-    for (const node::ExitReason reason : exitReasons)
-        if (text(reason) == json.at(4).get<std::string>()) run.reason = reason;
-    run.assumed = json.at(5).get<bool>();
-    return run;
-}
-
-Json containerToJson(const node::ContainerRecord& c) {
-    Json json{{"name", c.name.str()},
-              {"image", c.image.str()},
-              {"attempt", c.attempt},
-              {"sandbox", c.sandboxAttempt},
-              {"current", runToJson(c.current)},
-              {"last", runToJson(c.last)},
-              {"cpuMilli", c.cpuMilli},
-              {"memoryBytes", c.memoryBytes},
-              {"memoryLimitBytes", c.memoryLimitBytes}};
-    if (c.silence != node::Silence())
-        json["silence"] = Json::array({c.silence.from.ns, c.silence.to.ns, c.silence.late.ns});
-    return json;
-}
-
-node::ContainerRecord containerIn(const Json& json) {
-    node::ContainerRecord c;
-    c.name = json.at("name").get<std::string>();
-    c.image = json.at("image").get<std::string>();
-    c.attempt = numberIn<std::int32_t>(json.at("attempt"), 0);
-    c.sandboxAttempt = numberIn<std::int32_t>(json.at("sandbox"));
-    c.current = runIn(json.at("current"));
-    c.last = runIn(json.at("last"));
-    c.cpuMilli = numberIn<std::int32_t>(json.at("cpuMilli"), 0);
-    c.memoryBytes = numberIn<std::int64_t>(json.at("memoryBytes"), 0);
-    c.memoryLimitBytes = numberIn<std::int64_t>(json.at("memoryLimitBytes"), 0);
-    if (json.contains("silence")) {
-        const Json& silence = json.at("silence");
-        c.silence = {timeIn(silence.at(0)), timeIn(silence.at(1)), {}};
-        // Before programs could be slow, silence had two numbers.
-        if (silence.size() > 2)
-            c.silence.late = sim::nanoseconds(numberIn<std::int64_t>(silence.at(2), 0));
-    }
-    return c;
-}
-
-Json podToJson(const node::PodRecord& pod) {
-    Json containers = Json::array();
-    for (const node::ContainerRecord& c : pod.containers) containers.push_back(containerToJson(c));
-    return {{"uid", pod.uid.str()},
-            {"namespace", pod.ns.str()},
-            {"name", pod.name.str()},
-            {"workload", pod.workload.str()},
-            {"ip", pod.ip.value},
-            {"hostNetwork", pod.hostNetwork},
-            {"sandbox", Json::array({pod.sandboxReady, pod.sandboxAttempt, pod.sandboxSince.ns})},
-            {"changedNs", pod.changedAt.ns},
-            {"containers", std::move(containers)}};
-}
-
-node::PodRecord podIn(const Json& json) {
-    node::PodRecord pod;
-    pod.uid = json.at("uid").get<std::string>();
-    pod.ns = json.at("namespace").get<std::string>();
-    pod.name = json.at("name").get<std::string>();
-    pod.workload = json.at("workload").get<std::string>();
-    pod.ip.value = numberIn<std::uint32_t>(json.at("ip"));
-    pod.hostNetwork = json.at("hostNetwork").get<bool>();
-    const Json& sandbox = json.at("sandbox");
-    pod.sandboxReady = sandbox.at(0).get<bool>();
-    pod.sandboxAttempt = numberIn<std::int32_t>(sandbox.at(1), -1);
-    pod.sandboxSince = timeIn(sandbox.at(2));
-    pod.changedAt = timeIn(json.at("changedNs"));
-    for (const Json& c : json.at("containers")) pod.containers.push_back(containerIn(c));
-    return pod;
-}
-
-Json runtimeToJson(const node::Runtime& runtime) {
-    const node::Runtime::Records records = runtime.records();
-    Json pods = Json::array();
-    for (const node::PodRecord& pod : records.pods) pods.push_back(podToJson(pod));
-    Json images = Json::array();
-    for (const node::StoredImage& image : records.images)
-        images.push_back(Json::array({image.name.str(), image.bytes, image.pulledAt.ns}));
-    return {{"podCidr", records.podCidr.str()}, {"nextIp", records.nextIp},
-            {"boots", records.boots},           {"nextId", records.nextId},
-            {"images", std::move(images)},      {"pods", std::move(pods)}};
-}
-
-node::Runtime runtimeIn(const Json& json) {
-    node::Runtime::Records records;
-    records.podCidr = json.at("podCidr").get<std::string>();
-    records.nextIp = numberIn<std::uint32_t>(json.at("nextIp"));
-    records.boots = numberIn<std::uint32_t>(json.at("boots"));
-    records.nextId = numberIn<std::uint64_t>(json.at("nextId"), 1, INT64_MAX);
-    for (const Json& image : json.at("images"))
-        records.images.push_back({image.at(0).get<std::string>(),
-                                  numberIn<std::int64_t>(image.at(1), 0), timeIn(image.at(2))});
-    std::set<base::Text> uids;
-    for (const Json& pod : json.at("pods")) {
-        records.pods.push_back(podIn(pod));
-        expect(uids.insert(records.pods.back().uid).second);
-    }
-    return node::Runtime(std::move(records));
-}
-
 // --- machines
 
-Json savedToJson(const SavedMachine& m) {
+Json savedToJson(const SavedMachine& m, std::string& contents) {
     const cluster::Clock::Course& clock = m.clock.course();
     Json stopped = Json::array();
     for (const cluster::ProcessKind kind : m.stopped) stopped.push_back(text(kind));
@@ -173,7 +37,7 @@ Json savedToJson(const SavedMachine& m) {
             {"leaving", m.leaving},
             {"clock", Json::array({clock.since.ns, clock.ahead.ns, clock.percent, clock.slewing})},
             {"stopped", std::move(stopped)},
-            {"runtime", runtimeToJson(m.runtime)}};
+            {"runtime", runtimeToJson(m.runtime, contents)}};
 }
 
 cluster::ProcessKind processNamed(const std::string& name) {
@@ -185,7 +49,7 @@ cluster::ProcessKind processNamed(const std::string& name) {
     return ProcessKind::Client;
 }
 
-SavedMachine machineIn(const Json& json) {
+SavedMachine machineIn(const Json& json, std::string_view& contents) {
     SavedMachine m;
     auto spec = machineFromJson(json.at("spec"), {});
     expect(spec.ok());
@@ -203,7 +67,7 @@ SavedMachine machineIn(const Json& json) {
                               .slewing = clock.at(3).get<bool>()});
     for (const Json& name : json.at("stopped"))
         m.stopped.push_back(processNamed(name.get<std::string>()));
-    m.runtime = runtimeIn(json.at("runtime"));
+    m.runtime = runtimeIn(json.at("runtime"), contents);
     return m;
 }
 
@@ -297,7 +161,6 @@ SavedState stateIn(const Json& json, std::string_view stores) {
     SavedState state;
     state.at = sim::Time{numberIn<std::int64_t>(json.at("atNs"), 0, sim::longestRun.ns)};
     state.nextSeq = numberIn<std::uint64_t>(json.at("nextSeq"), 1, INT64_MAX);
-    for (const Json& m : json.at("machines")) state.machines.push_back(machineIn(m));
     for (const Json& f : json.at("faults"))
         state.faults.push_back(actIn<cluster::InjectFault>(f).fault);
     for (const Json& cut : json.at("cuts")) state.cuts.push_back(actIn<cluster::CutNetwork>(cut));
@@ -308,7 +171,6 @@ SavedState stateIn(const Json& json, std::string_view stores) {
         for (const Json& load : json.at("loads"))
             state.loads.push_back(actIn<cluster::SetUsage>(load));
     state.fingerprint = json.value("fingerprint", "");
-    checkMachines(state);
     for (const Json& id : json.at("etcdClusterIds")) {
         expect(id.is_number_unsigned() || id.is_number_integer());
         state.etcdClusterIds.push_back(id.get<std::uint64_t>());
@@ -327,6 +189,10 @@ SavedState stateIn(const Json& json, std::string_view stores) {
     expect(!state.shelf.empty());
     state.store = std::move(state.shelf.front().content);
     state.shelf.erase(state.shelf.begin());
+    for (const Json& m : json.at("machines")) state.machines.push_back(machineIn(m, stores));
+    checkMachines(state);
+    if (json.contains("volumes")) state.volumes = volumesIn(json.at("volumes"), stores);
+    state.publishedImages = json.value("publishedImages", std::vector<std::string>());
     return state;
 }
 
@@ -340,8 +206,8 @@ history::BeginReason reasonNamed(const std::string& name) {
                : static_cast<history::BeginReason>(found - reasonNames.begin());
 }
 
-// A save point is one line of JSON, and then the stores. Those are not held to their packed size:
-// a ConfigMap may repeat one letter a million times.
+// A save point is one line of JSON, then the stores, and then the contents of files. Those are not
+// held to their packed size: a ConfigMap may repeat one letter a million times.
 template <class Read>
 auto readSavePoint(const std::string& text, Read read)
     -> std::optional<decltype(read(Json(), std::string_view()))> {
@@ -366,8 +232,6 @@ auto readSavePoint(const std::string& text, Read read)
 
 std::string textOf(const history::SavePoint& savePoint) {
     const SavedState& state = savePoint.state;
-    Json machines = Json::array();
-    for (const SavedMachine& m : state.machines) machines.push_back(savedToJson(m));
     Json faults = Json::array();
     for (const cluster::Fault& f : state.faults)
         faults.push_back(toJson(cluster::Intervention(cluster::InjectFault{f})));
@@ -384,6 +248,8 @@ std::string textOf(const history::SavePoint& savePoint) {
     };
     add({.machine = {}, .taken = state.at, .content = state.store});
     for (const cluster::ShelfSnapshot& snapshot : state.shelf) add(snapshot);
+    Json machines = Json::array();
+    for (const SavedMachine& m : state.machines) machines.push_back(savedToJson(m, bytes));
     Json visitors = Json::array();
     for (const cluster::SetVisitors& each : state.visitors)
         visitors.push_back(toJson(cluster::Intervention(each)));
@@ -401,6 +267,8 @@ std::string textOf(const history::SavePoint& savePoint) {
                  {"etcdClusterIds", state.etcdClusterIds},
                  {"stores", std::move(stores)},
                  {"told", beatsToJson(savePoint.told)}};
+    json["volumes"] = volumesToJson(state.volumes, {}, bytes);
+    json["publishedImages"] = state.publishedImages;
     if (!state.fingerprint.empty()) json["fingerprint"] = state.fingerprint;
     if (savePoint.reason != history::BeginReason::OtherModel)
         json["reason"] = reasonNames.at(static_cast<std::size_t>(savePoint.reason));

@@ -5,6 +5,7 @@
 #include "base/base64.h"
 #include "base/saved_json.h"
 #include "cluster/etcd/snapshot_bytes.h"
+#include "document/program_output.h"
 #include "document/saved_states.h"
 #include "manifest/secret_placeholder.h"
 
@@ -89,11 +90,13 @@ public:
             for (cluster::ObjectEdit& edit : edits->edits) inTree(edit.before), inTree(edit.after);
         if (auto* request = std::get_if<cluster::ClientRequest>(&act)) inRequest(*request);
         if (auto* load = std::get_if<cluster::LoadSnapshot>(&act)) inSnapshotFile(*load);
+        leaveOutWhatWasTyped(act);
     }
 
     void inSavePoint(history::SavePoint& savePoint) {
         inStore(savePoint.state.store);
         for (cluster::ShelfSnapshot& snapshot : savePoint.state.shelf) inStore(snapshot.content);
+        leaveOutWhatProgramsWrote(savePoint.state);
         for (cluster::Beat& beat : savePoint.told) inBeat(beat);
         // It depends on the values, so it would tell whether a guess is right.
         savePoint.state.fingerprint.clear();
@@ -250,6 +253,7 @@ private:
         const Holder holder = holderOf(object.kind, object.meta.name.view());
         base::Ref<api::Object> copy;
         const auto edited = [&]() -> api::Object& { return *(copy ? copy : copy = object.copy()); };
+        copy = withoutProgramOutput(object);
         if (object.rest) {
             Json rest = object.rest->value;
             const std::size_t before = found_;
@@ -307,8 +311,6 @@ std::optional<Document> withoutSecretValues(const Document& document) {
     std::vector<history::Branch> branches = document.journal.branches();
     for (history::Branch& branch : branches)
         for (history::Act& act : branch.acts) remover.inAct(act.what);
-    // The cluster makes no Secret itself: every value has come by an act.
-    if (remover.found() == 0) return std::nullopt;
     // A text may hold a value in any spelling, in a comment, or as an anchor.
     for (history::Branch& branch : branches)
         for (history::Act& act : branch.acts)
@@ -328,6 +330,8 @@ std::optional<Document> withoutSecretValues(const Document& document) {
         remover.inSavePoint(begin);
         branch.begin = std::make_shared<const history::SavePoint>(std::move(begin));
     }
+    // A pod may have made the only Secret, so the save points count, too.
+    if (remover.found() == 0) return std::nullopt;
     Document out = document;
     out.journal = journalOf(std::move(branches));
     return out;

@@ -119,10 +119,14 @@ sim::Time Sandbox::run(const Host& host, std::vector<Effect>& effects) {
 
 std::optional<std::string> Sandbox::start(ContainerConfig config, const Host& host, Tree changed) {
     SandboxState& state = edit();
-    const Session* before = session(config.name);
+    const std::optional<std::size_t> old = state.indexOf(config.name);
+    Log log, previous = old ? session(config.name)->output : Log();
+    if (old && state.groups[*old].resumes)
+        log = std::exchange(previous, state.containers[*old].previous);
     const bool readOnly = std::exchange(config.readOnlyRoot, false);
     const std::size_t index = renew(state, {sim::Cow<ContainerConfig>(std::move(config)),
-                                            std::move(changed), before ? before->output : Log()});
+                                            std::move(changed), std::move(previous)});
+    state.sessions.back().output = std::move(log);
     ContainerState& container = state.containers[index];
     Kernel kernel(state, host);
     FileSystem files = kernel.filesOf(index, rootUser);
@@ -145,11 +149,19 @@ std::optional<std::string> Sandbox::start(ContainerConfig config, const Host& ho
 }
 
 void Sandbox::restore(ContainerState container, Log log) {
-    container.running = false;
+    const bool resumes = std::exchange(container.running, false);
     SandboxState& state = edit();
-    renew(state, std::move(container));
+    const std::size_t index = renew(state, std::move(container));
+    state.groups[index].resumes = resumes;
     state.sessions.back().output = std::move(log);
     state.endSession(state.sessions.back(), 0);
+}
+
+void Sandbox::suspend() {
+    SandboxState& state = edit();
+    for (std::size_t i = 0; i < state.containers.size(); ++i)
+        if (state.containers[i].running) state.groups[i].resumes = true;
+    killAll();
 }
 
 void Sandbox::terminate(std::string_view container) {

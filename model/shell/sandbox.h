@@ -150,8 +150,10 @@ public:
     void killAll(); // It acts at once, and nobody is told: the power is gone.
     const std::vector<ContainerState>& containers() const;
     const ContainerState* container(std::string_view name) const;
-    // Takes over what a saved container had. It does not run.
+    // Takes over what a saved container had. It does not run. One that was running goes on in the
+    // same log when it is started.
     void restore(ContainerState container, Log log);
+    void suspend(); // It leaves every container as restore() does.
     // Shows the files as root sees them. It may change them, so look through a copy of the sandbox.
     std::optional<FileSystem> files(std::string_view container, const Host& host);
     // A container that the model assumes may write to this volume. A command that misses a file

@@ -13,6 +13,8 @@
 #include "manifest/manifest.h"
 #include "manifest/write_yaml.h"
 #include "manifest/yaml.h"
+#include "shell/limits.h"
+#include "shell/lone_pod.h"
 
 #include <cstdio>
 #include <cstdlib>
@@ -96,13 +98,78 @@ bool fuzzCron(std::string_view bytes) {
     return true;
 }
 
+// The input is a script. A copy that is taken on the way must come to the same end.
+bool fuzzShell(std::string_view bytes) {
+    const bool gnu = bytes.starts_with("#!/bin/bash");
+    LonePod pod(gnu ? "nginx:1.27" : "busybox:1.36",
+                {gnu ? "bash" : "sh", "-c", std::string(bytes)});
+    pod.runFor(sim::seconds(1));
+    LonePod copy = pod;
+    for (LonePod* each : {&pod, &copy}) each->runFor(sim::seconds(10));
+    require(pod.sandbox.digest() == copy.sandbox.digest() &&
+                pod.outcomeOf().status == copy.outcomeOf().status,
+            "a copy of a pod runs as the pod does");
+    return pod.outcomeOf().status == 0;
+}
+
+void changeFiles(shell::FileSystem& files, char call, std::string_view path,
+                 std::string_view other) {
+    switch (call) {
+    case 'w':
+        if (files.write(path, other) == shell::Errno::None && !files.deviceAt(path))
+            require(*files.read(path) == other, "a file holds what was written");
+        break;
+    case 'a': files.append(path, other); break;
+    case 'd': files.makeDirectories(path); break;
+    case 'l': files.makeLink(other, path); break;
+    case 'm': files.rename(path, other); break;
+    case 'c': files.setMode(path, static_cast<std::uint16_t>(other.size())); break;
+    case 'r':
+        if (files.remove(path) == shell::Errno::None)
+            require(!files.stat(path, shell::Links::Keep), "a removed file is gone");
+        break;
+    default:
+        for (const std::string& name : files.list(path).value)
+            require(files.stat(shell::pathIn(path, name), shell::Links::Keep).error !=
+                        shell::Errno::NoEntry,
+                    "a folder lists only what is there");
+    }
+}
+
+// Each line is a call of the file system: a letter, a path and a second word, with blanks between.
+bool fuzzFiles(std::string_view bytes) {
+    LonePod pod("busybox:1.36", {}, [](shell::ContainerConfig& config) {
+        config.mounts = {{.path = "/a", .volume = "scratch"},
+                         {.path = "/a/b/c", .volume = "claim", .subPath = "/part", .outside = true},
+                         {.path = "/r", .volume = "scratch", .readOnly = true}};
+    });
+    shell::FileSystem files = *pod.sandbox.files("main", pod.host());
+    const auto take = [](std::string_view& from, char end) {
+        const std::string_view front = from.substr(0, from.find(end));
+        from.remove_prefix(std::min(from.size(), front.size() + 1));
+        return front;
+    };
+    while (!bytes.empty()) {
+        std::string_view line = take(bytes, '\n');
+        const std::string_view call = take(line, ' ');
+        const std::string_view path = take(line, ' ');
+        if (call.size() != 1) return false;
+        changeFiles(files, call.front(), path, line);
+    }
+    for (const shell::DiskUse& disk : files.disks())
+        require(disk.used >= 0 && disk.used <= shell::limits::treeBytes, "a disk keeps its size");
+    return true;
+}
+
 constexpr FuzzTarget fuzzTable[] = {{"json", fuzzJson},
                                     {"yaml", fuzzYaml},
                                     {"protobuf", fuzzProtobuf},
                                     {"document", fuzzDocument},
                                     {"saved-state", fuzzSavedState},
                                     {"snapshot", fuzzSnapshot},
-                                    {"cron", fuzzCron}};
+                                    {"cron", fuzzCron},
+                                    {"shell", fuzzShell},
+                                    {"files", fuzzFiles}};
 
 } // namespace
 

@@ -1,5 +1,7 @@
 #include "storm/weather.h"
 
+#include "storm/scripts.h"
+
 #include <algorithm>
 #include <iterator>
 #include <tuple>
@@ -14,7 +16,8 @@ using cluster::FaultKind;
 using cluster::ProcessKind;
 using cluster::Role;
 
-Weather::Weather(std::uint64_t seed) : rng_(sim::Rng::stream(seed, "weather")) {
+Weather::Weather(std::uint64_t seed)
+    : rng_(sim::Rng::stream(seed, "weather")), scripts_(sim::Rng::stream(seed, "scripts")) {
     meanPause_ = sim::milliseconds(rng_.between(800, 12'000));
     structure_ = static_cast<int>(rng_.between(0, 8));
     requests_ = static_cast<int>(rng_.between(10, 40));
@@ -341,6 +344,7 @@ cluster::Intervention Weather::otherWorkload() {
     base::Json pod = {
         {"metadata", {{"labels", {{"app", name}}}}},
         {"spec", {{"containers", base::Json::array({{{"name", "c"}, {"image", image}}})}}}};
+    if (scripts_.below(3) > 0) giveScript(pod["spec"], drawn > 1, scripts_);
     base::Json spec;
     if (drawn <= 1) {
         spec = {{"selector", {{"matchLabels", {{"app", name}}}}}, {"template", pod}};
@@ -392,6 +396,8 @@ cluster::Intervention Weather::trafficObject() {
 
 std::optional<Drawn> Weather::drawRequest(const cluster::World& world) {
     if (world.personBusy() && rng_.below(4) != 0) return {};
+    if (scripts_.below(8) == 0)
+        if (const auto command = drawCommand(world, scripts_)) return Drawn{*command, {}};
     if (rng_.below(4) == 0)
         return Drawn{rng_.below(3) == 0 ? trafficObject() : otherWorkload(), {}};
     if (deployments_ == 0 || (deployments_ < 6 && rng_.below(3) == 0))

@@ -58,6 +58,7 @@ private:
     cluster::Intervention trafficObject();
 
     sim::Rng rng_;
+    sim::Rng scripts_;
     sim::Duration meanPause_;
     int structure_ = 0; // weights of this storm, in a hundred
     int requests_ = 0;

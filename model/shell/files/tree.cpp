@@ -6,6 +6,14 @@
 #include <algorithm>
 
 namespace maqueta::shell {
+namespace {
+
+// Removing a file of the image must work on a full disk, too.
+std::size_t counts(const File* file) {
+    return file && file->type != FileType::Whiteout ? 1 : 0;
+}
+
+} // namespace
 
 void Bytes::append(std::string_view more) {
     while (!more.empty()) {
@@ -44,11 +52,9 @@ bool Tree::put(std::string_view path, File file) {
     const File* old = find(path);
     const std::int64_t more = static_cast<std::int64_t>(file.content.size()) -
                               static_cast<std::int64_t>(old ? old->content.size() : 0);
-    // Removing a file of the image must work on a full disk, too.
-    const bool needsEntry = !old && file.type != FileType::Whiteout;
-    if ((more > 0 && bytes_ + more > capacity_) ||
-        (needsEntry && files_.size() >= limits::treeFiles))
-        return false;
+    const std::size_t count = count_ + counts(&file) - counts(old);
+    if ((more > 0 && bytes_ + more > capacity_) || count > limits::treeFiles) return false;
+    count_ = count;
     files_.set(Text(path), std::move(file));
     bytes_ += more;
     return true;
@@ -74,6 +80,7 @@ bool Tree::append(std::string_view path, std::string_view more, sim::Time now) {
 
 void Tree::erase(std::string_view path) {
     if (const File* old = find(path)) bytes_ -= static_cast<std::int64_t>(old->content.size());
+    count_ -= counts(find(path));
     files_.erase(path);
 }
 

@@ -75,6 +75,7 @@ public:
 
 private:
     Files files_;
+    std::size_t count_ = 0;
     std::int64_t bytes_ = 0;
     std::int64_t capacity_;
 };

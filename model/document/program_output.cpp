@@ -1,0 +1,62 @@
+#include "document/program_output.h"
+
+#include "api/kinds/event.h"
+
+namespace maqueta::document {
+namespace {
+
+bool hasMessage(const api::ContainerStatus& status) {
+    return !status.lastState.message.empty() ||
+           (status.state.type == api::ContainerState::Type::Terminated &&
+            !status.state.message.empty());
+}
+
+} // namespace
+
+void leaveOutWhatProgramsWrote(cluster::SavedState& state) {
+    state.volumes = {};
+    for (cluster::SavedMachine& machine : state.machines) {
+        node::Runtime::Records records = machine.runtime.records();
+        for (node::PodRecord& pod : records.pods)
+            for (node::ContainerRecord& container : pod.containers) {
+                if (!container.notes.identity()) continue;
+                node::ContainerNotes& notes = container.notes.write();
+                notes.message = notes.lastMessage = {};
+                if (!notes.unknown.empty()) notes.unknown = "a part of its command";
+            }
+        machine.runtime = node::Runtime(std::move(records)); // It has no Inside.
+    }
+}
+
+void leaveOutWhatWasTyped(cluster::Intervention& act) {
+    if (auto* exec = std::get_if<cluster::ExecInContainer>(&act); exec && !exec->command.empty())
+        exec->command = {
+            exec->command.front().substr(0, exec->command.front().find_first_of(" =\n"))};
+    if (auto* write = std::get_if<cluster::WriteToContainer>(&act)) write->bytes.clear();
+    if (auto* connect = std::get_if<cluster::ConnectToPod>(&act)) connect->bytes.clear();
+}
+
+base::Ref<api::Object> withoutProgramOutput(const api::Object& object) {
+    if (object.kind == api::Kind::Event) {
+        constexpr std::string_view failed = " probe failed:";
+        const std::string_view message = static_cast<const api::Event&>(object).message;
+        const std::size_t at = message.find(failed);
+        if (at == std::string_view::npos) return nullptr;
+        base::Ref<api::Object> copy = object.copy();
+        static_cast<api::Event&>(*copy).message = message.substr(0, at + failed.size() - 1);
+        return copy;
+    }
+    if (object.kind != api::Kind::Pod) return nullptr;
+    base::Ref<api::Object> copy;
+    for (const auto list :
+         {&api::PodStatus::containerStatuses, &api::PodStatus::initContainerStatuses}) {
+        if (std::ranges::none_of(*(static_cast<const api::Pod&>(object).status.*list), hasMessage))
+            continue;
+        if (!copy) copy = object.copy();
+        for (api::ContainerStatus& status : (static_cast<api::Pod&>(*copy).status.*list).write())
+            if (hasMessage(status)) status.state.message = status.lastState.message = {};
+    }
+    return copy;
+}
+
+} // namespace maqueta::document

@@ -1,0 +1,47 @@
+#include "storm/scripts.h"
+
+#include <array>
+
+namespace storm {
+namespace {
+
+constexpr std::array endingScripts{
+    "for n in $(seq 5); do echo $RANDOM $n >> /work/numbers; sleep 1; done; sort -n /work/numbers",
+    "wget -T 2 -qO- app-1 | wc -c; nslookup app-2 > /work/names; true",
+    "count() { [ $1 = 0 ] || count $(($1 - 1)); }; count 20 & sleep 3; wait",
+    "mkdir -p /work/a/b && date > /work/a/b/c && tar cf - -C /work a | tar tf -"};
+constexpr std::array lastingScripts{
+    "trap 'exit 0' TERM; while true; do date | tee /work/index.html; sleep 7 & wait; done",
+    "trap 'exit 0' TERM; httpd -p 80 -h /work; while :; do wget -T 3 -qO- app-1; sleep 9; done",
+    "trap 'exit 0' TERM; tail -F /work/log & while sleep 5; do echo $$ >> /work/log; done"};
+constexpr std::array typedScripts{"ls -l / | head -n 3; env | wc -l", "wget -T 4 -qO- app-3",
+                                  "yes | head -c 100000 > /tmp/big; sleep 20; rm /tmp/big",
+                                  "timeout 3 sh -c 'while :; do :; done'", "kill 1"};
+
+} // namespace
+
+void giveScript(base::Json& podSpec, bool ends, sim::Rng& rng) {
+    const char* script = ends ? endingScripts.at(rng.below(endingScripts.size()))
+                              : lastingScripts.at(rng.below(lastingScripts.size()));
+    base::Json& container = podSpec["containers"][0];
+    container["image"] = "busybox:1.36";
+    container["command"] = {"sh", "-c", script};
+    container["volumeMounts"] = base::Json::array({{{"name", "work"}, {"mountPath", "/work"}}});
+    podSpec["volumes"] =
+        base::Json::array({{{"name", "work"}, {"emptyDir", base::Json::object()}}});
+}
+
+std::optional<cluster::ExecInContainer> drawCommand(const cluster::World& world, sim::Rng& rng) {
+    std::vector<const node::PodRecord*> running;
+    for (std::uint32_t i = 0; i < world.machineCount(); ++i)
+        for (const auto& pod : world.runtime({i}).pods())
+            if (pod->ns == "default" && pod->anyRunning(world.localTime({i})))
+                running.push_back(&*pod);
+    if (running.empty()) return std::nullopt;
+    const node::PodRecord& pod = *running[rng.below(running.size())];
+    return cluster::ExecInContainer{
+        .pod = pod.name.str(),
+        .command = {"sh", "-c", typedScripts.at(rng.below(typedScripts.size()))}};
+}
+
+} // namespace storm

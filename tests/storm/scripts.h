@@ -1,0 +1,15 @@
+// These scripts run in a storm's containers, and people type others into them.
+#pragma once
+
+#include "cluster/world.h"
+
+#include <optional>
+
+namespace storm {
+
+// Gives the pod's container a known image and a script. That of a Job ends by itself.
+void giveScript(base::Json& podSpec, bool ends, sim::Rng& rng);
+// Returns a command for one of the pods that run, or nothing when there is none.
+std::optional<cluster::ExecInContainer> drawCommand(const cluster::World& world, sim::Rng& rng);
+
+} // namespace storm
