@@ -79,13 +79,12 @@ void Session::setReadsCommands(bool reads) {
             return Q_EMIT refused(
                 views::errorText(journal ? configuration.error() : journal.error()));
         document.journal = *std::move(journal);
-        const bool played = player_->playing();
         SeenFile file = std::move(file_);
         take(openPlayer(std::move(document), *configuration,
                         [](sim::Duration, sim::Duration) { return true; }));
         file_ = std::move(file);
         player_->setChanged();
-        if (played) player_->play();
+        player_->play(); // The control plane needs a moment to come up from a saved state.
         showAtOnce();
     });
 }

@@ -62,6 +62,7 @@ QWidget#dock { background: @panel; border-top: 1px solid @line; }
 QTabBar::tab { background: transparent; border: 0; border-bottom: 2px solid transparent;
     padding: 6px 1px; margin-right: 12px; color: @ink2; }
 QTabBar::tab:selected { color: @ink; border-bottom: 2px solid @ink; font-weight: 600; }
+QTabBar QToolButton { padding: 0; border-radius: 0; background: @panel; }
 QTabBar::tear { width: 0; border: 0; background: transparent; }
 QTabWidget::pane { border: 0; border-top: 1px solid @line; }
 QTableView, QListView, QTextEdit, QPlainTextEdit, QTextBrowser, QScrollArea, QScrollArea >

@@ -54,6 +54,9 @@ QString ContainerLook::whyNotRunning() const {
     if (!refusal_.isEmpty()) return tr("The container cannot be reached: %1.").arg(refusal_);
     if (machineIsOff_)
         return tr("The pod's machine %1 is off.").arg(views::toQString(pod_->nodeName));
+    if (run_.happened() && !pod_->finished())
+        return tr("The container %1 has ended. Let the film play to see whether it starts again.")
+            .arg(views::toQString(name_));
     return (run_.happened() ? tr("The container %1 has ended. Its pod is %2.")
                             : tr("The container %1 has not started. Its pod is %2."))
         .arg(views::toQString(name_), views::toQString(api::printing::rowOf(*pod_).reason));
