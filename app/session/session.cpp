@@ -3,6 +3,7 @@
 #include "app/input/built_in_files.h"
 #include "app/kubectl/prompt.h"
 #include "app/playback/player.h"
+#include "app/server/browser/browser_port.h"
 #include "app/session/containers/container_desk.h"
 #include "app/session/embedded_server.h"
 #include "app/session/lesson_catalog.h"
@@ -92,6 +93,7 @@ void Session::run() {
         if (!player_) continue;
         guarded([&] {
             if (server_) server_->attend(*player_);
+            attendBrowser();
             if (!scrub) return;
             player_->pause();
             if (player_->scrub(*scrub, &newerWish_)) dirty_ = true;

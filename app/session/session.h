@@ -7,6 +7,7 @@
 
 #include "app/playback/goal.h"
 #include "app/playback/moment.h"
+#include "app/session/browser_wish.h"
 #include "app/session/containers/shell_screen.h"
 #include "app/session/inspection.h"
 #include "app/session/seen_file.h"
@@ -27,11 +28,13 @@
 #include <condition_variable>
 #include <deque>
 #include <functional>
+#include <map>
 #include <mutex>
 #include <thread>
 
 namespace maqueta::app {
 
+class BrowserPort;
 struct ContainerDesk;
 class EmbeddedServer;
 class Player;
@@ -124,6 +127,9 @@ public:
     // Lets kubectl and other clients in; answered by serverOpened() or serverClosed().
     void openServer();
     void closeServer();
+    // browserPortOpened() answers, also when the port is open already.
+    void openBrowserPort(const BrowserWish& wish);
+    void closeBrowserPort(const BrowserWish& wish);
     void undo();
     void redo();
     void undoTo(std::size_t done); // until that many entries of Moment::edits are done
@@ -188,6 +194,7 @@ Q_SIGNALS:
     void filesRead(const maqueta::views::FileFacts& facts);
     void serverOpened(const QString& kubeconfig, const QString& exportLine);
     void serverClosed(const QString& why); // "" = as it was asked
+    void browserPortOpened(const maqueta::app::BrowserWish& wish, int port);
     void inspected(const maqueta::app::Inspection& inspection);
     void judged(const QVector<maqueta::views::NodeOpinion>& opinions);
     void snapshotForeign(const QString& path, const QString& why);
@@ -209,6 +216,8 @@ private:
     void inspectAgain();
     void tellScreens();
     void tellFiles();
+    void attendBrowser();
+    bool browserWaits() const;
     void showAtOnce(); // It publishes the frame and the inspection without waiting for a tick.
     void tellEditAnswers(bool giveUp = false);
     void openPrepared(std::vector<base::Json> objects, const QString& title);
@@ -253,6 +262,7 @@ private:
     std::unique_ptr<EmbeddedServer> server_;  // for clients; null = closed
     std::unique_ptr<kubectl::Prompt> prompt_; // It reads the history of player_.
     std::unique_ptr<ContainerDesk> containers_;
+    std::map<QString, std::unique_ptr<BrowserPort>> browserPorts_;
 
     std::thread thread_;
     std::jthread reading_; // manifests to be reviewed

@@ -40,7 +40,7 @@ void Session::closeShell(const QString& id) {
 }
 
 void Session::tellScreens() {
-    bool busy = prompt_ && prompt_->needsClock();
+    bool busy = browserWaits() || (prompt_ && prompt_->needsClock());
     for (auto& [id, shell] : containers_->shells) {
         if (const auto screen = shell.takeScreen(player_->history())) Q_EMIT shellShown(*screen);
         busy = busy || shell.busy();

@@ -32,6 +32,7 @@
 
 namespace maqueta::app {
 
+class BrowserButton;
 class ContainerPages;
 
 class MainWindow : public QMainWindow {
@@ -141,6 +142,7 @@ private:
     views::FocusRing focusRing_;
     EditorConnections* editing_ = nullptr;
     ContainerPages* containers_ = nullptr;
+    BrowserButton* browserPorts_ = nullptr;
     RecoveryBar* recovery_ = nullptr;
     DocumentFiles* files_ = nullptr;
     PictureSaver* pictures_ = nullptr;

@@ -1,6 +1,7 @@
 // This file holds the table of the window's actions, and the providers of the entries that change.
 #include "app/desktop/menu_entry.h"
 #include "app/session/lesson_catalog.h"
+#include "app/window/containers/browser_button.h"
 #include "app/window/containers/container_pages.h"
 #include "app/window/dialogs/keys_sheet.h"
 #include "app/window/dialogs/signs_sheet.h"
@@ -282,6 +283,11 @@ std::vector<Action> MainWindow::actionTable() {
         {.id = "podLog", .menu = "cluster", .text = tr("Log of a pod"),
          .keys = {ctrlShift | Qt::Key_L}, .run = [this] { containers_->openLog(selected()); },
          .keywords = "logs"},
+        {.id = "openInBrowser", .menu = "cluster", .text = tr("Open in my browser"),
+         .run = [this] { acts_->openInBrowser(selected()); },
+         .keywords = "service ingress http url port-forward"},
+        {.id = "closeBrowserPorts", .menu = "cluster", .text = tr("Close the browser's ports"),
+         .run = [this] { browserPorts_->closePorts(); }},
         {.id = "readsCommands", .menu = "cluster",
          .text = tr("Containers do what their command says"),
          .run = [this] { askAboutCommands(); }, .checked = [this] { return readsCommands(); },

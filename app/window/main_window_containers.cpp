@@ -1,7 +1,10 @@
 // This file leads to the insides of containers, and has the switch for reading their commands.
+#include "app/window/containers/browser_button.h"
 #include "app/window/containers/container_pages.h"
 #include "app/window/dialogs/popover.h"
 #include "app/window/main_window.h"
+
+#include <QStatusBar>
 
 namespace maqueta::app {
 
@@ -18,6 +21,10 @@ void MainWindow::connectContainers() {
         inspector_->show();
         inspector_->showLogs();
     });
+    browserPorts_ = new BrowserButton(session_, this);
+    statusBar()->addPermanentWidget(browserPorts_);
+    connect(browserPorts_, &BrowserButton::told, this,
+            [this](const QString& what) { caption_->notify(what, false); });
 }
 
 bool MainWindow::readsCommands() const {

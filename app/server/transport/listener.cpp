@@ -52,6 +52,16 @@ std::string inOneLine(std::string value) {
     return value;
 }
 
+// A link of another site may lead the person here, but nothing else of that site comes in.
+bool comesFromOtherSite(const http::request<http::string_body>& request) {
+    if (request.count(http::field::origin) != 0 &&
+        request[http::field::origin] != "http://" + std::string(request[http::field::host]))
+        return true;
+    const auto site = request["Sec-Fetch-Site"];
+    return !site.empty() && site != "none" && site != "same-origin" &&
+           (request.method() != http::verb::get || request["Sec-Fetch-Dest"] != "document");
+}
+
 } // namespace
 
 class HttpConnection;
@@ -120,6 +130,7 @@ public:
         setDeadline(sockets_.options.headTime);
         error_code none;
         socket().set_option(Tcp::no_delay(true), none);
+        if (plain()) return read();
         socket().async_wait(Tcp::socket::wait_read,
                             [self = shared_from_this()](const error_code& error) {
                                 error ? self->close() : self->greet();
@@ -134,7 +145,7 @@ public:
         head.version(11);
         head.result(static_cast<unsigned>(response.status));
         head.set(http::field::content_type, inOneLine(std::move(response.contentType)));
-        head.set(http::field::cache_control, "no-cache, private");
+        head.set(http::field::cache_control, plain() ? "no-store" : "no-cache, private");
         for (auto& [name, value] : response.headers) head.insert(name, inOneLine(std::move(value)));
         head.keep_alive(keepAlive_);
         goesOn_ = response.goesOn;
@@ -200,6 +211,7 @@ private:
     enum class State { Reading, Answering, Upgraded, Leaving, Closed };
 
     Tcp::socket& socket() { return stream_.next_layer(); }
+    bool plain() const { return sockets_.options.forBrowser; }
 
     void writeHead(const http::response_header<>& head) {
         std::ostringstream text;
@@ -247,16 +259,16 @@ private:
             input_.size() > sockets_.options.mostHeadBytes)
             return;
         reading_ = true;
-        stream_.async_read_some(
-            asio::buffer(chunk_),
-            [self = shared_from_this()](const error_code& error, std::size_t size) {
-                self->reading_ = false;
-                if (self->state_ == State::Leaving) return error ? self->drain() : self->read();
-                if (error) return self->close();
-                self->input_.append(self->chunk_.data(), size);
-                self->parseRequest();
-                self->read();
-            });
+        auto then = [self = shared_from_this()](const error_code& error, std::size_t size) {
+            self->reading_ = false;
+            if (self->state_ == State::Leaving) return error ? self->drain() : self->read();
+            if (error) return self->close();
+            self->input_.append(self->chunk_.data(), size);
+            self->parseRequest();
+            self->read();
+        };
+        if (plain()) return socket().async_read_some(asio::buffer(chunk_), std::move(then));
+        stream_.async_read_some(asio::buffer(chunk_), std::move(then));
     }
 
     void parseRequest() {
@@ -296,7 +308,8 @@ private:
         if (const std::string host(request[http::field::host]); !sockets_.isOwnHost(host))
             return Refusal{403, "Forbidden",
                            "this cluster answers as 127.0.0.1 only, not as " + base::excerpt(host)};
-        if (request.count(http::field::origin) != 0)
+        if (plain() && !comesFromOtherSite(request)) return {};
+        if (plain() || request.count(http::field::origin) != 0)
             return Refusal{403, "Forbidden", "this cluster does not answer web pages"};
         if (!isAdministrators(token_) && !isSigned(sockets_.accountKey, token_))
             return Refusal{401, "Unauthorized", "Unauthorized"};
@@ -373,20 +386,22 @@ private:
         if (next_.empty()) return;
         writing_ = true;
         sending_ = std::exchange(next_, {});
-        asio::async_write(stream_, asio::buffer(sending_),
-                          [self = shared_from_this()](const error_code& error, std::size_t) {
-                              self->writing_ = false;
-                              if (error) return self->close();
-                              self->sending_ = {};
-                              self->flush();
-                              if (!self->writing_ && self->state_ == State::Leaving) self->leave();
-                          });
+        auto then = [self = shared_from_this()](const error_code& error, std::size_t) {
+            self->writing_ = false;
+            if (error) return self->close();
+            self->sending_ = {};
+            self->flush();
+            if (!self->writing_ && self->state_ == State::Leaving) self->leave();
+        };
+        if (plain()) return asio::async_write(socket(), asio::buffer(sending_), std::move(then));
+        asio::async_write(stream_, asio::buffer(sending_), std::move(then));
     }
 
     // The last answer is written. The client may still be sending: if its bytes met a closed
     // socket, the system would throw the answer away with them.
     void leave() {
         setDeadline(farewell);
+        if (plain()) return drain();
         read();
         stream_.async_shutdown([self = shared_from_this()](const error_code&) { self->drain(); });
     }
@@ -450,8 +465,11 @@ base::Status ListenerSockets::open(const Credentials& credentials) {
     tls_.set_options(asio::ssl::context::no_tlsv1 | asio::ssl::context::no_tlsv1_1 |
                      asio::ssl::context::single_dh_use);
     SSL_CTX_set_mode(tls_.native_handle(), SSL_MODE_RELEASE_BUFFERS); // idle ones need little
-    tls_.use_certificate(asio::buffer(credentials.certificate), asio::ssl::context::pem, error);
-    if (!error) tls_.use_private_key(asio::buffer(credentials.key), asio::ssl::context::pem, error);
+    if (!options.forBrowser) {
+        tls_.use_certificate(asio::buffer(credentials.certificate), asio::ssl::context::pem, error);
+        if (!error)
+            tls_.use_private_key(asio::buffer(credentials.key), asio::ssl::context::pem, error);
+    }
     if (error)
         return base::refusal({MAQUETA_TEXT("Refusals", "cannot make a certificate: {why}"),
                               {{"why", error.message()}}});

@@ -1,4 +1,4 @@
-// The Listener serves HTTPS on 127.0.0.1 to whoever has the token.
+// The Listener serves HTTPS on 127.0.0.1 to whoever has the token, or plain HTTP to a browser.
 //
 // It owns the sockets on a thread of its own and knows nothing of Kubernetes but the form of a
 // refusal. These requests end here and never reach the handler: those with another Host, an Origin
@@ -18,6 +18,8 @@ namespace maqueta::app {
 
 struct ListenerOptions {
     std::uint16_t port = 6443; // 0: any that is free
+    // It speaks plain HTTP and needs no credentials. Only the requests of other sites are refused.
+    bool forBrowser = false;
     std::size_t mostConnections = 512;
     std::size_t mostHeadBytes = std::size_t{64} << 10; // request line and headers
     std::size_t mostBodyBytes = std::size_t{3} << 20;  // as kube-apiserver

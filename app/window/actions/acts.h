@@ -40,6 +40,8 @@ public:
     void remove(const views::Part& part, QPoint at);
     // kubectl rollout undo, of the Deployment that the part is or belongs to.
     void undoRollout(const views::Part& part);
+    // Returns a host that the rule is for.
+    static std::string hostFor(const cluster::IngressRulePicture& rule);
     void takeSnapshot(const QString& machine = {});
     // Of that number; where there is none, the newest.
     void saveSnapshotAs(std::uint32_t number);
@@ -49,6 +51,8 @@ public:
     void healEverything();
     void addMachine(cluster::Role role);
     void showWhoTalks();
+    // The part is a Service or an Ingress, or has a Service.
+    void openInBrowser(const views::Part& part);
 
     // Makes a new object at once, and joins it to the target where it can. Its pods go to `node`.
     void create(api::Kind kind, const views::Part& target = {}, const QString& node = {});
@@ -96,6 +100,8 @@ private:
     void askVisitors(const views::Part& part, QPoint at);
     void askAutoscaler(QPoint at);
     std::string aimOf(const views::Part& sign) const;
+    void fillBrowser(QMenu& menu, const views::Part& part);
+    QVector<BrowserWish> browserWishes(const views::Part& part) const;
     void fillShelfMenu(QMenu& menu);
     void fillSnapshotMenu(QMenu& menu, const views::Part& part, QPoint at);
     void fillGroundMenu(QMenu& menu, QPoint at);

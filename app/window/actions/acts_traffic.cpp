@@ -18,6 +18,12 @@ namespace maqueta::app {
 
 using views::Part;
 
+std::string Acts::hostFor(const cluster::IngressRulePicture& rule) {
+    // A rule for "*.example.com" is for www.example.com, too.
+    if (rule.host.starts_with("*.")) return "www" + rule.host.substr(1);
+    return rule.host.empty() ? "*" : rule.host;
+}
+
 // What visitors of a sign ask for (cluster::readAim).
 std::string Acts::aimOf(const Part& sign) const {
     const std::string ns = sign.object.ns.toStdString(), name = sign.object.name.toStdString();
@@ -26,10 +32,7 @@ std::string Acts::aimOf(const Part& sign) const {
     const cluster::IngressPicture* ingress = now ? now->ingress(ns, name) : nullptr;
     if (!ingress || ingress->rules.empty()) return "ingress/*";
     const cluster::IngressRulePicture& first = ingress->rules.front();
-    std::string host = first.host.empty() ? "*" : first.host;
-    // A rule for "*.example.com" is for www.example.com, too.
-    if (host.starts_with("*.")) host.replace(0, 1, "www");
-    return "ingress/" + host + (first.path.starts_with('/') ? "" : "/") + first.path;
+    return "ingress/" + hostFor(first) + (first.path.starts_with('/') ? "" : "/") + first.path;
 }
 
 void Acts::fillTrafficMenu(QMenu& menu, const Part& part, QPoint at) {
@@ -45,6 +48,7 @@ void Acts::fillTrafficMenu(QMenu& menu, const Part& part, QPoint at) {
         menu.addAction(hands(tr("Send them away")), this, [=, this] { remove(part, at); });
         return;
     }
+    fillBrowser(menu, part);
     menu.addAction(hands(tr("Visitors…")), this, [=, this] { askVisitors(part, at); });
     menu.addAction(hands(tr("Follow a visitor's request")), this, [=, this] {
         act(cluster::SendRequest{.pod = {}, .workload = {}, .to = aimOf(part)});

@@ -125,6 +125,7 @@ void Acts::fillWorkloadMenu(QMenu& menu, const Part& part, QPoint at, bool below
             fillImages(menu, part);
             fillInsides(menu, part, at);
         }
+        fillBrowser(menu, part);
         fillRequests(menu, part);
         fillPrograms(menu, part, at);
     }

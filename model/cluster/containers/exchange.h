@@ -4,6 +4,7 @@
 #include "cluster/containers/places.h"
 
 #include <deque>
+#include <map>
 
 namespace maqueta::cluster {
 
@@ -25,13 +26,15 @@ struct Exchange {
     bool asksOthers = false;           // A failure from here on is that of a gateway.
     bool over = false;                 // The result is on its way to the client.
     shell::DialResult result = {};
+    std::optional<std::size_t> turn = {}; // A browser's request takes its turn, and is not drawn.
 };
 
 struct ExchangeState {
     sim::PersistentMap<shell::Ticket, sim::Cow<Exchange>> open;
     shell::Ticket lastTicket = 0;
-    bool sweeps = false;                     // An event will look for servers that have vanished.
-    std::deque<sim::Cow<Exchange>> ofPeople; // These have ended, and the newest comes last.
+    bool sweeps = false;                      // An event will look for servers that have vanished.
+    std::deque<sim::Cow<Exchange>> ofPeople;  // These have ended, and the newest comes last.
+    std::map<std::string, std::size_t> turns; // A browser has loaded so many pages of each aim.
     // A loop would keep the canvas busy for ever, so only its first requests are followed.
     int followedInRow = 0;
     sim::Time lastByPerson;

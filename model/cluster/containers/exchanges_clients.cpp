@@ -246,8 +246,15 @@ void Exchanges::fromApiServer(Visit&& visit, network::Ip to, std::int32_t port) 
 void Exchanges::fromOutside(Visit&& visit, const ConnectToPod& act) {
     Exchange& exchange = *find(visit.exchange);
     std::optional<shell::http::Request> request = shell::http::readRequest(act.bytes);
-    // A browser asks for the icon by itself, and that would push the page off the canvas.
-    if (!request || request->target != "/favicon.ico") step_.visits().followAnew(visit);
+    // The pictures and styles of a page go to its pod, and do not push it off the canvas.
+    const std::string_view purpose =
+        request ? shell::http::header(request->headers, "Sec-Fetch-Dest") : "";
+    std::size_t& turn = state().turns[act.to];
+    if (purpose.empty() || purpose == "document") {
+        ++turn;
+        step_.visits().followAnew(visit);
+    }
+    exchange.turn = turn;
     std::string to = act.to;
     if (const VisitAim aim = *readAim(to); aim.kind == VisitAim::Kind::Ingress && request) {
         // The browser has dialled 127.0.0.1, and means the host of the Ingress.

@@ -67,9 +67,9 @@ private:
                                              std::int32_t port) const;
     std::optional<Destination> destinationAt(const traffic::Service& service,
                                              network::MachineId entry, std::int32_t port) const;
-    // Routes one connection of this client.
-    traffic::Route routeOf(const traffic::Client& client, network::Ip to,
-                           const traffic::Port& port);
+    // Routes one connection of this client. A turn takes the place of kube-proxy's draw.
+    traffic::Route routeOf(const traffic::Client& client, network::Ip to, const traffic::Port& port,
+                           std::optional<std::size_t> turn = {});
     // Sends it from a machine to a pod at the destination. The moment may lie ahead.
     void send(Visit&& visit, const traffic::Client& client, network::MachineId from,
               const Destination& destination, sim::Time at);

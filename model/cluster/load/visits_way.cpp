@@ -78,15 +78,19 @@ std::optional<sim::Time> Visits::carry(network::MachineId from, network::Machine
 // kube-proxy draws one of the pods anew for each connection. Where the Service asks for it, a
 // client stays with its pod.
 traffic::Route Visits::routeOf(const traffic::Client& client, network::Ip to,
-                               const traffic::Port& port) {
-    return traffic::route(WorldDataplane(w_), client, to, port, [&](std::size_t all, bool sticky) {
-        return sticky ? base::mix(client.address.value) % all : state().rng.below(all);
-    });
+                               const traffic::Port& port, std::optional<std::size_t> turn) {
+    return traffic::route(
+        WorldDataplane(w_), client, to, port, [&](std::size_t all, bool sticky) -> std::size_t {
+            if (turn) return sticky ? 0 : *turn % all;
+            return sticky ? base::mix(client.address.value) % all : state().rng.below(all);
+        });
 }
 
 void Visits::send(Visit&& visit, const traffic::Client& client, network::MachineId from,
                   const Destination& destination, sim::Time at) {
-    traffic::Route way = routeOf(client, destination.address, tcpPort(destination.port));
+    const auto* exchange = visit.seeksServer ? w_.exchanges().open.find(visit.exchange) : nullptr;
+    traffic::Route way = routeOf(client, destination.address, tcpPort(destination.port),
+                                 exchange ? (*exchange)->turn : std::nullopt);
     const traffic::Service* service = way.service ? way.service : destination.service;
     visit.serviceNs = service ? service->ns : base::Text();
     visit.service = service ? service->name : base::Text();

@@ -1,0 +1,45 @@
+// BrowserPages makes what a person's browser gets: a pod's answer, made harmless, or a page that
+// says why there is none.
+#pragma once
+
+#include "app/server/transport/http.h"
+#include "base/sentence.h"
+#include "shell/net/http.h"
+
+#include <functional>
+
+namespace maqueta::app {
+
+// It returns a sentence's pattern in the person's language.
+using Wording = std::function<std::string(const char*)>;
+
+// The followed request tells this.
+struct RequestStory {
+    struct Pod {
+        std::string name, node;
+    };
+    std::vector<Pod> pods = {}; // The request went to these, in this order.
+    base::Sentence trouble = {};
+};
+
+class BrowserPages {
+public:
+    // `name` is that of the Service, or the host of the Ingress.
+    BrowserPages(std::string name, Wording wording)
+        : name_(std::move(name)), wording_(std::move(wording)) {}
+
+    // With `signs` a page of HTML gets a strip that names the pods.
+    HttpResponse answer(std::string_view bytes, const RequestStory& story, bool signs) const;
+    HttpResponse failure(int status, const base::Sentence& why,
+                         const RequestStory& story = {}) const;
+
+private:
+    std::string html(const base::Sentence& sentence) const;
+    std::string strip(const RequestStory& story) const;
+    std::optional<std::string> ownPathOf(std::string_view location) const;
+
+    std::string name_;
+    Wording wording_;
+};
+
+} // namespace maqueta::app
