@@ -66,6 +66,18 @@ std::string versionOf(std::string_view reference) {
                      row->versions);
 }
 
+bool staysUp(std::string_view reference, const shell::Words& args) {
+    const Repository* row = repositoryOf(reference);
+    if (row ? row->port == 0 : !isAmong(repositoryName(splitReference(reference)), otherServers()))
+        return false;
+    // Options go to the server. Another first word is a command, unless it is that of Istio's
+    // proxy.
+    return (args.empty() || args[0].starts_with('-') || args[0] == "proxy") &&
+           std::ranges::none_of(args, [](const std::string& word) {
+               return isAmong(word, "--version -version -v --help -h validate --dry-run");
+           });
+}
+
 std::vector<std::string_view> passwordsOf(std::string_view reference) {
     const Repository* row = repositoryOf(reference);
     if (!row) return {};

@@ -29,6 +29,10 @@ ImageConfig configOf(std::string_view reference);
 ImageConfig unknownImage();
 bool isKnown(std::string_view reference);
 
+// Tells whether the image's own command is a server with these arguments. The model may have to
+// assume what it does, but knows that it does not end by itself.
+bool staysUp(std::string_view reference, const shell::Words& args);
+
 // Returns the variables of which the image needs one for its first start.
 std::vector<std::string_view> passwordsOf(std::string_view reference);
 

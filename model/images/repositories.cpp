@@ -354,6 +354,18 @@ static_assert(std::size(table) <= mostRepositories);
 
 } // namespace
 
+std::string_view otherServers() {
+    return "envoyproxy/envoy envoyproxy/envoy-distroless istio/proxyv2 "
+           "gcr.io/istio-release/proxyv2 "
+           "cr.l5d.io/linkerd/proxy gcr.io/cloud-sql-connectors/cloud-sql-proxy "
+           "gcr.io/cloudsql-docker/gce-proxy quay.io/oauth2-proxy/oauth2-proxy fluentd "
+           "fluent/fluentd fluent/fluent-bit otel/opentelemetry-collector "
+           "otel/opentelemetry-collector-contrib prom/prometheus prom/node-exporter "
+           "grafana/grafana caddy haproxy traefik tomcat rabbitmq nats zookeeper cassandra "
+           "elasticsearch registry adminer phpmyadmin nextcloud ghost drupal jenkins/jenkins "
+           "bitnami/nginx bitnami/redis valkey/valkey";
+}
+
 std::span<const Repository> repositories() {
     return table;
 }

@@ -127,6 +127,14 @@ private Q_SLOTS:
                      std::string(wrong).c_str());
     }
 
+    void aServerStaysUpThoughTheModelAssumesIt() {
+        QVERIFY(images::staysUp("envoyproxy/envoy:v1.31.0", {"-c", "/etc/envoy.yaml"}));
+        QVERIFY(images::staysUp("nginx", {}));
+        QVERIFY(!images::staysUp("envoyproxy/envoy", {"--mode", "validate"}));
+        QVERIFY(!images::staysUp("postgres", {"psql"}));
+        QVERIFY(!images::staysUp("python", {}) && !images::staysUp("migrate:1", {}));
+    }
+
     void everyImageStartsAndListensOnItsPort() {
         QVERIFY(images::repositories().size() > 30);
         for (const images::Repository& row : images::repositories()) {

@@ -24,7 +24,7 @@ spec:
       containers:
       - name: c
         image: till:1
-        lifecycle: {preStop: {exec: {command: [save]}}}
+        resources: {limits: {ephemeral-storage: 1Gi}}
         envFrom: [{secretRef: {name: till-key}}]
 ---
 apiVersion: v1
@@ -91,7 +91,7 @@ private Q_SLOTS:
         for (const auto& remark : review.remarks()) lines << QString::fromStdString(remark.text());
         QCOMPARE(lines.size(), 2); // the Secret comes with the file: it is not missed
         QVERIFY2(lines[0].startsWith("shop.yaml:12: deployment.apps/till: "
-                                     "spec.template.spec.containers[0].lifecycle.preStop: "),
+                                     "spec.template.spec.containers[0].resources.limits: "),
                  qPrintable(lines[0]));
         QVERIFY2(lines[1].startsWith("shop.yaml:19: runtimeclass.node.k8s.io/safe: "
                                      "stored; "),
