@@ -26,7 +26,7 @@ maqueta_precompiled(maqueta_storage maqueta_base)
 # What answers real clients. Tests and `conformance` use it without the program.
 maqueta_app_part(maqueta_server server)
 target_link_libraries(maqueta_server PUBLIC maqueta_history maqueta_manifest maqueta_cluster maqueta_document maqueta_platform
-    PRIVATE Boost::headers OpenSSL::SSL)
+    PRIVATE Boost::headers OpenSSL::SSL ZLIB::ZLIB)
 maqueta_precompiled(maqueta_server maqueta_base)
 # Boost.Beast takes long to compile: only a change of this file pays for it.
 set_source_files_properties(server/transport/listener.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -262,6 +262,9 @@ private Q_SLOTS:
         QCOMPARE(once.status, 3);
         QVERIFY2(once.out.count("Welcome to nginx!") == 1, qPrintable(once.out + once.errors));
 
+        QVERIFY(type("get --raw /api/v1/namespaces/default/services/web:80/proxy/")
+                    .out.contains("Welcome to nginx!"));
+
         QByteArray bytes;
         for (int i = 0; i < 300'000; ++i) bytes += static_cast<char>(i * 7 / 3);
         QFile sent(folder_.filePath("sent")), back(folder_.filePath("back"));

@@ -1,4 +1,4 @@
-// Clients reach into containers through the handler: exec, attach and logs.
+// Clients reach into containers through the handler: exec, attach, logs, port-forward and proxy.
 #include "base/terminal/line_editor.h"
 #include "document/document.h"
 #include "server/handler_stage.h"
@@ -175,6 +175,26 @@ private Q_SLOTS:
         QVERIFY(log("typo/log").find("is waiting to start: ") != std::string::npos);
         create("foreign", {{"image", "example.org/shop:v1"}});
         QVERIFY(log("foreign/log").starts_with("[model] example.org/shop:v1 starts on worker-"));
+    }
+
+    void aPortIsForwardedAndProxied() {
+        create("site", {{"image", "nginx:1.27"}});
+        stage_->run(sim::seconds(2));
+        const std::size_t before = acts();
+        const auto tunnel = stage_->openWebSocket(pathOf("site/portforward?ports=80,81"));
+        stage_->handler().hear(tunnel, "\0GET / HTTP/1.1\r\nHo"s);
+        QCOMPARE(acts(), before);
+        stage_->handler().hear(tunnel, "\0st: x\r\n\r\n"s);
+        stage_->handler().hear(tunnel, "\2PING\r\n");
+        stage_->run(sim::seconds(1));
+        QVERIFY(stage_->take(tunnel, 0).starts_with("P\0HTTP/1.1 200 OK"s));
+        QVERIFY(stage_->take(tunnel, 3).ends_with("127.0.0.1:81: connect: connection refused"));
+        QVERIFY(stage_->ended(tunnel) && acts() == before + 2);
+        for (const auto& [rest, code] : {std::pair{"site/proxy/", 200},
+                                         {"http:site:80/proxy/none?a=b", 404},
+                                         {"site/proxy", 301},
+                                         {"site:81/proxy/", 503}})
+            QCOMPARE(stage_->ask("GET", pathOf(rest)).status, code);
     }
 
     void keysEditALine() {

@@ -2,6 +2,8 @@
 
 #include "api/http/dates.h"
 #include "api/serving/failures.h"
+#include "app/server/forward/port_forwards.h"
+#include "app/server/forward/proxies.h"
 #include "app/server/handler/component_page.h"
 #include "app/server/handler/leases.h"
 #include "app/server/handler/request_info.h"
@@ -43,6 +45,8 @@ public:
         : cluster_(cluster), writer_(writer), watches_(writer) {
         streams_.push_back({{"log"}, std::make_unique<Logs>(cluster, writer)});
         streams_.push_back({{"exec", "attach"}, std::make_unique<RemoteCommands>(cluster, writer)});
+        streams_.push_back({{"portforward"}, std::make_unique<PortForwards>(cluster, writer)});
+        streams_.push_back({{"proxy"}, std::make_unique<Proxies>(cluster, writer)});
     }
 
     void ask(RequestNumber number, const HttpRequest& http) {
@@ -141,23 +145,27 @@ private:
         return {server, backend, shown(), cluster_.clientsNow()};
     }
 
-    void askKubelet(RequestNumber number, const RequestInfo& asked, const HttpRequest& http) {
-        const auto refuse = [&](const api::Failure& why) {
-            writer_.respond(number, failureResponse(why));
-        };
-        const api::Pod& pod = *asked.container.pod;
-        if (pod.nodeName.empty() && asked.route.sub == "log") return writer_.respond(number, {});
+    // Returns the answer for a pod whose kubelet cannot be asked.
+    std::optional<HttpResponse> withoutKubelet(const api::Pod& pod, bool forLog) const {
         if (pod.nodeName.empty())
-            return refuse(
-                api::badRequest("pod " + pod.meta.name + " does not have a host assigned"));
-        if (!WorldBackend(world()).kubeletAnswers(pod.nodeName))
-            return refuse(
-                {500,
-                 {},
-                 "error dialing backend: dial tcp " + pod.status.hostIp + ":10250: i/o timeout",
-                 {}});
+            return forLog ? HttpResponse()
+                          : failureResponse(api::badRequest("pod " + pod.meta.name +
+                                                            " does not have a host assigned"));
+        if (WorldBackend(world()).kubeletAnswers(pod.nodeName)) return std::nullopt;
+        return failureResponse(
+            {500,
+             {},
+             "error dialing backend: dial tcp " + pod.status.hostIp + ":10250: i/o timeout",
+             {}});
+    }
+
+    void askKubelet(RequestNumber number, const RequestInfo& asked, const HttpRequest& http) {
+        const std::string way = asked.route.sub.substr(0, asked.route.sub.find('/'));
+        if (asked.container.pod)
+            if (auto answer = withoutKubelet(*asked.container.pod, way == "log"))
+                return writer_.respond(number, *std::move(answer));
         for (const KubeletPage& page : streams_)
-            if (std::ranges::count(page.subresources, asked.route.sub) > 0)
+            if (std::ranges::count(page.subresources, way) > 0)
                 return page.streams->begin(number, http, asked, shown());
         writer_.respond(number, asked.page);
     }

@@ -116,9 +116,12 @@ RequestInfo forKubelet(RequestInfo asked, const store::Table& objects) {
     const api::http::Route& route = asked.route;
     asked.page =
         failureResponse(api::badRequest("\"" + route.sub + "\" leads nowhere in this model"));
-    if (route.plural != "pods" ||
-        (route.sub != "log" && route.sub != "exec" && route.sub != "attach"))
+    if (route.sub.starts_with("proxy")) {
+        if (route.plural == "pods" || route.plural == "services")
+            asked.what = RequestInfo::What::Kubelet;
         return asked;
+    }
+    if (route.plural != "pods" || route.sub.find('/') != std::string::npos) return asked;
     auto container = containerFor(asked.url, route, objects);
     if (const auto* failure = std::get_if<api::Failure>(&container))
         return page(failureResponse(*failure));

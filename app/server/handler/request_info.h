@@ -17,7 +17,7 @@ struct RequestInfo {
         Read,    // the API answers `request`
         Watch,   // the same, and goes on
         Write,   // `request` changes something, or asks for a dry run of it
-        Kubelet, // the log of `container`, or a program in it; `page` answers where there is none
+        Kubelet, // it leads into `container`, or through the proxy; `page` answers where it cannot
         Health   // how the control plane's processes are; `page` answers where there are none
     } what = What::Page;
     HttpResponse page;

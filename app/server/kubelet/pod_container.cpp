@@ -20,6 +20,7 @@ std::variant<PodContainer, api::Failure> containerFor(const api::http::Url& url,
         return api::notFound(request, route.name);
     }
     const base::Ref<const api::Pod> pod(&api::objectAs<api::Pod>(*found->value));
+    if (route.sub == "portforward") return PodContainer{pod, {}}; // All containers share the ports.
     const std::string wanted = url.value("container");
     if (wanted.empty()) {
         std::string names;

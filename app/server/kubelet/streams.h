@@ -14,7 +14,7 @@ public:
     Streams(ServedCluster& cluster, ResponseWriter& writer) : cluster_(cluster), writer_(writer) {}
     virtual ~Streams() = default;
 
-    // The request has passed RBAC, and the pod's kubelet answers.
+    // The request has passed RBAC. Where it names a container, its kubelet answers.
     virtual void begin(RequestNumber number, const HttpRequest& http, const RequestInfo& asked,
                        const ShownMoment& shown) = 0;
     // These two also get the numbers of other requests.

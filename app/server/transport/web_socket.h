@@ -34,14 +34,15 @@ public:
         , socket_(stream)
         , settling_(stream.get_executor()) {}
 
+    // Only the subprotocol is taken from the headers.
     void accept(const Request& request, Headers headers) {
         socket_.binary(true);
         socket_.auto_fragment(false);
         socket_.read_message_max(options_.mostBodyBytes);
         socket_.set_option(boost::beast::websocket::stream_base::decorator(
             [headers = std::move(headers)](boost::beast::websocket::response_type& head) {
-                head.erase(boost::beast::http::field::server);
-                for (const auto& [name, value] : headers) head.insert(name, value);
+                if (const std::string* protocol = headerOf(headers, "Sec-WebSocket-Protocol"))
+                    head.set(boost::beast::http::field::sec_websocket_protocol, *protocol);
             }));
         socket_.async_accept(request, [self = shared_from_this()](const Error& error) {
             if (error) return self->owner_->close();

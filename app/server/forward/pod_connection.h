@@ -1,0 +1,25 @@
+// A client's connection to a pod is one act, whose result comes when the cluster has run on.
+#pragma once
+
+#include "app/server/handler/api_handler.h"
+
+namespace maqueta::app {
+
+class PodConnection {
+public:
+    // It gives the act its ticket. A refused act has its result at once.
+    PodConnection(ServedCluster& cluster, cluster::ConnectToPod act);
+
+    // Returns nothing while it is under way.
+    std::optional<shell::DialResult> result(const cluster::World& world) const;
+
+private:
+    std::string ticket_;
+    sim::Time givesUpAt_;
+    bool refused_;
+};
+
+// Returns Go's words for a connection that got no answer.
+std::string dialErrorOf(shell::DialResult::Fate fate, const std::string& address, int port);
+
+} // namespace maqueta::app
