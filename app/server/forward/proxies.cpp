@@ -38,15 +38,16 @@ std::optional<api::Failure> aimProxy(cluster::ConnectToPod& act, bool atService,
         act.pod = name;
         return std::nullopt;
     }
-    const auto& ports = api::readService(api::objectOf(*found->value)).ports;
+    const auto& ports = api::readService(static_cast<const api::Object&>(*found->value)).ports;
     const auto served = std::ranges::find_if(
         ports, [&](const auto& each) { return each.name == port || each.port == act.port; });
     if (served == ports.end() && act.port != 0)
         return proxyUnavailable("no service port " + port + " found for service \"" + name + "\"");
     const store::KeyValue* listed = objects.find(api::keyOf(api::Kind::Endpoints, act.ns, name));
     if (served == ports.end() || !listed ||
-        std::ranges::all_of(api::readEndpoints(api::objectOf(*listed->value)).subsets,
-                            [](const auto& subset) { return subset.addresses.empty(); }))
+        std::ranges::all_of(
+            api::readEndpoints(static_cast<const api::Object&>(*listed->value)).subsets,
+            [](const auto& subset) { return subset.addresses.empty(); }))
         return proxyUnavailable("no endpoints available for service \"" + id + "\"");
     act.port = served->port;
     act.to = "service/" + act.ns + "/" + name;
