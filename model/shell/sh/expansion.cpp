@@ -92,7 +92,8 @@ std::string Interpreter::collect(std::size_t from, std::size_t to, As as) const 
     for (std::size_t at = from; at < to; ++at) {
         const char mark = expansion.marks[at];
         if (mark == Expansion::Quoted && isOneOf(expansion.bytes[at], special)) made += '\\';
-        if (mark != Expansion::Nothing) made += expansion.bytes[at];
+        if (mark != Expansion::Nothing && expansion.bytes[at] != Expansion::noGlue)
+            made += expansion.bytes[at];
     }
     return made;
 }

@@ -173,7 +173,8 @@ void Interpreter::emitList(const Words& values, const Part& part) {
     if (joined && part.quoted) emitValue({}, part);
     for (const std::string& value : values) {
         if (&value != values.data())
-            emit(glue.empty() && !(joined && part.quoted) ? " " : glue,
+            emit(glue.empty() && !(joined && part.quoted) ? std::string(1, Expansion::noGlue)
+                                                          : glue,
                  joined && part.quoted ? Expansion::Quoted : Expansion::Break);
         emitValue(value, part);
     }

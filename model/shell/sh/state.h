@@ -108,6 +108,7 @@ struct Frame {
 // A word is being expanded. Each byte of the result has a mark that says where it came from.
 struct Expansion {
     enum Mark : char { Bare, Quoted, Expanded, Nothing, Break }; // Nothing is an empty "".
+    static constexpr char noGlue = '\0'; // Such a Break leaves nothing in a word that is not split.
     struct Open {
         std::size_t part = 0;
         std::size_t from = 0;
