@@ -37,9 +37,8 @@ Json objectWithSpec(const char* apiVersion, const char* kind, const std::string&
 }
 
 Json webPods(const char* restartPolicy) {
-    const Json container = {{"name", "web"},
-                            {"image", "nginx:1.27"},
-                            {"ports", Json::array({{{"containerPort", 80}}})}};
+    const Json container = {
+        {"name", "web"}, {"image", "web:v1"}, {"ports", Json::array({{{"containerPort", 80}}})}};
     return {{"metadata", {{"labels", {{"app", "web"}}}}},
             {"spec", {{"restartPolicy", restartPolicy}, {"containers", Json::array({container})}}}};
 }
