@@ -265,6 +265,19 @@ private Q_SLOTS:
         QVERIFY(type("get --raw /api/v1/namespaces/default/services/web:80/proxy/")
                     .out.contains("Welcome to nginx!"));
 
+        QProcess forward;
+        forward.start(kubectl_, {"--kubeconfig", folder_.filePath("kubeconfig"), "--cache-dir",
+                                 folder_.filePath("cache"), "port-forward", "--address",
+                                 "127.0.0.1", "service/web", ":80"});
+        QVERIFY(forward.waitForReadyRead(60'000));
+        // It says "Forwarding from 127.0.0.1:PORT -> 80".
+        const QString local = QString::fromUtf8(forward.readLine()).section(' ', 2, 2);
+        QVERIFY(local.startsWith("127.0.0.1:"));
+        for (int i = 0; i < 2; ++i)
+            QVERIFY(type("get --raw /index.html --server http://" + local).out.contains("nginx!"));
+        forward.kill();
+        forward.waitForFinished();
+
         QByteArray bytes;
         for (int i = 0; i < 300'000; ++i) bytes += static_cast<char>(i * 7 / 3);
         QFile sent(folder_.filePath("sent")), back(folder_.filePath("back"));

@@ -53,7 +53,8 @@ std::string cursorMove(std::size_t from, std::size_t to, char back, char forth) 
 } // namespace
 
 void LineEditor::setColumns(std::size_t columns) {
-    if (columns > 0) columns_ = columns;
+    // A terminal without a size says 0, and kubectl attach adds 1 to that.
+    if (columns > 1) columns_ = columns;
 }
 
 LineEditor::Typed LineEditor::take(std::string_view& keys, const Complete& complete) {
