@@ -84,7 +84,12 @@ Errno System::changeDir(std::string_view path) {
 }
 
 Expected<std::string> System::which(std::string_view name, std::string_view path) const {
-    return kernel_.which(self_, name, path);
+    Expected<std::string> found = kernel_.which(self_, name, path);
+    const auto lacks = configOf(kernel_, self_).root->lacks;
+    // A script that looks for a program must not give up on one that the real image may have.
+    if (found.error == Errno::NoEntry && lacks && !lacks(name))
+        return absolutePath("/usr/bin", name);
+    return found;
 }
 
 Pid System::handDescriptorsTo(Process& child, std::span<const Redirect> changes) {
