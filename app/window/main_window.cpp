@@ -115,6 +115,10 @@ void MainWindow::connectFiles() {
     connect(files_, &DocumentFiles::opened, this, [this] {
         wasRecorded_ = saidRecorded_ = false;
         caption_->notify({}, false); // what was said of the cluster before
+        if (!readsCommands())
+            caption_->notify(tr("In this document containers do not run their commands. The "
+                                "Cluster menu turns that on."),
+                             false);
         canvas_->select({});
         select({});
     });

@@ -147,11 +147,10 @@ QToolButton#chip { border: 1px solid @line2; border-radius: 9px; padding: 1px 3p
 QToolButton#offer { border: 1px solid @line2; padding: 3px 8px; color: @ink; }
 QToolButton#closeTab { padding: 0; margin-right: 10px; border-radius: 4px; }
 QWidget#shellNotice { background: @hover; border-radius: 7px; margin: 4px 8px; }
-QTreeView#files { padding: 2px 4px; }
+QTreeView#files { padding: 2px 4px; selection-background-color: @line; selection-color: @ink; }
 QTreeView#files QHeaderView::section { padding: 4px 7px; }
 QTreeView#files::item { padding: 2px 4px; border: 0; }
-QTreeView#files::item:selected, QTreeView#files::branch:selected { background: @line;
-    color: @ink; }
+QTreeView#files::item:selected { background: @line; color: @ink; }
 QPlainTextEdit#fileText { background: @canvas; border: 1px solid @line; border-radius: 7px; }
 QLabel#soft { color: @ink2; }
 QLabel#wrong { color: @fail; }

@@ -134,7 +134,6 @@ void Inspector::setFacts(const Facts& facts) {
 
 void Inspector::showLogs() {
     logsWanted_ = true;
-    // The facts that are there may be those of another pod, and the page then stays for the next.
     showCurrent();
 }
 
