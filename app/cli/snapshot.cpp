@@ -1,5 +1,8 @@
 // maqueta snapshot: snapshots of the store as files, without a window; the words are those of
 // etcdctl and etcdutl.
+#include "api/authentication/namespace_objects.h"
+#include "api/system_objects.h"
+#include "api/walk.h"
 #include "app/cli/headless.h"
 #include "app/console/arguments.h"
 #include "app/console/commands.h"
@@ -9,6 +12,7 @@
 #include "base/utf8.h"
 #include "cluster/etcd/snapshot_bytes.h"
 #include "document/picture_file.h"
+#include "document/saved_states.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -143,6 +147,26 @@ int showStatus(const std::vector<std::string>& words) {
     return success;
 }
 
+// A snapshot does not name its model. The models that read no commands made no root certificate.
+bool hasPodsOfEarlierModel(const store::Table& objects) {
+    bool hasPods = false;
+    api::forEachObject(objects, api::Kind::Pod, {}, [&](const api::Object& pod) {
+        hasPods = hasPods || !api::isSystemObject(pod.meta.ns, pod.meta.name);
+    });
+    return hasPods && !objects.find(api::keyOf(api::Kind::ConfigMap, "default",
+                                               api::authentication::rootCertificateMap));
+}
+
+base::Status stopReadingCommands(HeadlessPlan& plan, history::History& history) {
+    auto document =
+        document::withSetting(document::kept(plan.document, history), "kubelet.readsCommands", 0);
+    if (!document) return document.error();
+    plan.document = *std::move(document);
+    plan.configuration.kubelet.readsCommands = false;
+    history = beginHistory(plan).value();
+    return {};
+}
+
 int restoreIntoDocument(const std::vector<std::string>& words) {
     auto arguments = Arguments::parse(
         words,
@@ -182,6 +206,15 @@ int restoreIntoDocument(const std::vector<std::string>& words) {
         return complain(error, workFailed);
     }
     const auto number = static_cast<std::uint32_t>(history.world().shelf().size());
+    if (plan->configuration.kubelet.readsCommands &&
+        hasPodsOfEarlierModel(history.world().shelf()[number - 1].content.root.table)) {
+        if (base::Status status = stopReadingCommands(*plan, history); !status)
+            return complain(status.error(), workFailed);
+        complain({.message = "an earlier version saved it, so kubelet.readsCommands is turned off, "
+                             "and its pods run as they did",
+                  .file = files[1]},
+                 success);
+    }
     if (base::Status status = history.act(cluster::RestoreSnapshot{
             .snapshot = number, .bumpRevision = static_cast<std::int64_t>(*bump)});
         !status)

@@ -84,6 +84,14 @@ base::Result<history::Journal> fromSavedStates(const history::Journal& journal,
     return out;
 }
 
+base::Result<Document> withSetting(Document kept, const std::string& name, double value) {
+    auto journal = fromSavedStates(kept.journal, BeginReason::OtherSetting);
+    if (!journal) return journal.error();
+    kept.journal = *std::move(journal);
+    kept.settings.values[name] = value;
+    return kept;
+}
+
 Document kept(Document document, history::History& run) {
     // A run that was interrupted may stand between two events of one moment. A replay never does.
     run.advance(run.now());

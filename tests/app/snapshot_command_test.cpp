@@ -113,6 +113,18 @@ private Q_SLOTS:
                  0);
     }
 
+    // Its database has no password, and would not start where commands are read.
+    void podsOfAnEarlierModelRunAsTheyDid() {
+        QCOMPARE(start({"run", "--for", "20s", "--out", "new.maqueta"}).status, 0);
+        const QString old =
+            QString::fromStdString(tests::sourceDir() + "/tests/data/documents/library.snapshot");
+        const Ending ending = start({"snapshot", "restore", "new.maqueta", old, "--any-cluster"});
+        QCOMPARE(ending.status, 0);
+        QVERIFY2(ending.errors.contains("kubelet.readsCommands is turned off"),
+                 qPrintable(ending.errors));
+        QVERIFY(read("new.maqueta").contains(R"("kubelet.readsCommands": 0)"));
+    }
+
     void whatIsWrongWithAFileIsSaid_data() {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("says");

@@ -9,7 +9,6 @@ if(KIND STREQUAL "raft")
 else()
     file(GLOB files ${ROOT}/../shared/data/kubectl/transcript.jsonl)
     set(known
-        30 262 # A namespace has no account `default` and no kube-root-ca.crt.
         61 # The order of managedFields depends on whether two writes fall into the same second.
         243 246 # Builds of kubectl word their own errors of usage differently.
         255) # A drain evicts its pods at the same time, so its lines come in any order.
