@@ -116,8 +116,8 @@ private Q_SLOTS:
     // Its database has no password, and would not start where commands are read.
     void podsOfAnEarlierModelRunAsTheyDid() {
         QCOMPARE(start({"run", "--for", "20s", "--out", "new.maqueta"}).status, 0);
-        const QString old =
-            QString::fromStdString(tests::sourceDir() + "/tests/data/documents/library.snapshot");
+        const QString old = QString::fromStdString(maqueta::tests::sourceDir() +
+                                                   "/tests/data/documents/library.snapshot");
         const Ending ending = start({"snapshot", "restore", "new.maqueta", old, "--any-cluster"});
         QCOMPARE(ending.status, 0);
         QVERIFY2(ending.errors.contains("kubelet.readsCommands is turned off"),
