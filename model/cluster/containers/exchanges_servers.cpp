@@ -68,7 +68,7 @@ bool Exchanges::overLoopback(shell::Ticket ticket, network::MachineId machine,
     if (dial.kind != shell::Dial::Kind::Ping) {
         const store::Root root = w_.storeRoot();
         const auto* entry = root.table.find(api::keyOf(api::Kind::Pod, record.ns, record.name));
-        const api::Pod forgotten;
+        const api::Pod forgotten{};
         const node::ContainerRecord* server = WorldDataplane(w_).listener(
             entry ? api::objectAs<api::Pod>(*entry->value) : forgotten, machine, &record,
             tcpPort(dial.port), WorldDataplane::Dialled::Loopback);

@@ -10,7 +10,7 @@ std::string subnetOf(System& system) {
     return std::string(system.address().substr(0, system.address().rfind('.') + 1));
 }
 
-// The bridge makes it of the address.
+// Some network plugins derive it from the address, and so does the model.
 std::string hardwareAddress(System& system) {
     std::string made = "0a:58";
     for (const std::string_view part : tools::split(system.address(), '.'))
