@@ -3,6 +3,7 @@
 #include "node/kubelet.h"
 
 #include "api/names.h"
+#include "images/catalogue.h"
 #include "node/inside/worker.h"
 #include "node/pod/hooks.h"
 #include "node/pod/status.h"
@@ -21,6 +22,14 @@ void nextBackoff(sim::Duration& backoff, sim::Time& updatedAt, sim::Time event, 
     const bool fresh = backoff == sim::Duration{} || event - updatedAt > last * 2;
     backoff = fresh ? first : std::min(backoff * 2, last);
     updatedAt = now;
+}
+
+// The catalogue knows of some servers only that they do not end by themselves.
+bool staysUp(const api::Container& container) {
+    const api::ContainerRest& rest = api::readRest(container);
+    shell::Words args;
+    for (const Text& word : rest.args) args.push_back(word.str());
+    return rest.command.empty() && images::staysUp(container.image, args);
 }
 
 PodName nameOf(const PodState& p) {
@@ -230,7 +239,8 @@ ProgramEnd Kubelet::programEnd(const api::PodSpec& spec, std::size_t index, sim:
     if (isSidecar(c) || isEphemeral(spec, index)) return {};
     const bool job = spec.restartPolicy == "OnFailure" || spec.restartPolicy == "Never";
     if (isInit(spec, index)) return {.at = now + options_->initContainerRun, .assumed = true};
-    if (job) return {.at = now + options_->jobContainerRun, .assumed = true};
+    if (job && !(options_->readsCommands && staysUp(c)))
+        return {.at = now + options_->jobContainerRun, .assumed = true};
     return {};
 }
 

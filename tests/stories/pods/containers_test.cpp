@@ -1,5 +1,6 @@
 // Containers do what their commands say, with the variables and files that the kubelet gives them.
 #include "cluster/containers/places.h"
+#include "cluster/containers/sessions.h"
 #include "manifest/review.h"
 #include "stories/story.h"
 #include "test_program.h"
@@ -64,7 +65,7 @@ public:
     QString sh(const std::string& name, const std::string& script) {
         const std::string id = "story/" + std::to_string(++count_);
         act(cluster::ExecInContainer{.pod = name, .command = {"sh", "-c", script}, .session = id});
-        return QString::fromStdString(printed(name, id));
+        return QString::fromStdString(printed(name, cluster::sessionIdOf(id)));
     }
     // Returns the seconds until the pod is gone.
     double remove(const std::string& name) {
