@@ -36,6 +36,7 @@ void Session::openBrowserPort(const BrowserWish& wish) {
             browserPorts_[wish.key()] = *std::move(port);
         }
         Q_EMIT browserPortOpened(wish, browserPorts_[wish.key()]->port());
+        dirty_ = true; // The status bar fits itself to the next moment.
     });
 }
 

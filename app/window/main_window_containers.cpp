@@ -3,8 +3,7 @@
 #include "app/window/containers/container_pages.h"
 #include "app/window/dialogs/popover.h"
 #include "app/window/main_window.h"
-
-#include <QStatusBar>
+#include "app/window/panels/status_line.h"
 
 namespace maqueta::app {
 
@@ -22,7 +21,7 @@ void MainWindow::connectContainers() {
         inspector_->showLogs();
     });
     browserPorts_ = new BrowserButton(session_, this);
-    statusBar()->addPermanentWidget(browserPorts_);
+    status_->addButton(browserPorts_);
     connect(browserPorts_, &BrowserButton::told, this,
             [this](const QString& what) { caption_->notify(what, false); });
 }

@@ -16,7 +16,7 @@ Headers headersForBrowser(const RequestStory& story) {
         {"X-Content-Type-Options", "nosniff"},
         {"X-DNS-Prefetch-Control", "off"},
         {"Referrer-Policy", "same-origin"}};
-    for (const RequestStory::Pod& pod : story.pods) headers.emplace_back("Maqueta-Pod", pod.name);
+    if (!story.pod.empty()) headers.emplace_back("Maqueta-Pod", story.pod);
     return headers;
 }
 
@@ -28,15 +28,12 @@ std::string BrowserPages::html(const base::Sentence& sentence) const {
 
 // All pods of nginx have the same page, so without this a reload would seem to do nothing.
 std::string BrowserPages::strip(const RequestStory& story) const {
-    std::string pods;
-    for (const RequestStory::Pod& pod : story.pods)
-        pods.append(pods.empty() ? "" : " &rarr; ") +=
-            html({MAQUETA_TEXT("Interventions", "pod {pod} on {node}"),
-                  {{"pod", pod.name}, {"node", pod.node}}});
-    if (pods.empty()) return {};
+    if (story.pod.empty()) return {};
     return "\n<div style=\"position:fixed;left:0;right:0;bottom:0;padding:.6em 1em;"
            "background:#1f2933;color:#fff;font:18px sans-serif\">Maqueta: " +
-           pods + "</div>\n";
+           html({MAQUETA_TEXT("Interventions", "pod {pod} on {node}"),
+                 {{"pod", story.pod}, {"node", story.node}}}) +
+           "</div>\n";
 }
 
 // Returns nothing for an address that would lead the browser away from this port.

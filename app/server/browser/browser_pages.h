@@ -7,6 +7,7 @@
 #include "shell/net/http.h"
 
 #include <functional>
+#include <optional>
 
 namespace maqueta::app {
 
@@ -15,10 +16,7 @@ using Wording = std::function<std::string(const char*)>;
 
 // The followed request tells this.
 struct RequestStory {
-    struct Pod {
-        std::string name, node;
-    };
-    std::vector<Pod> pods = {}; // The request went to these, in this order.
+    std::string pod = {}, node = {}; // The Service has chosen this pod.
     base::Sentence trouble = {};
 };
 
@@ -28,7 +26,7 @@ public:
     BrowserPages(std::string name, Wording wording)
         : name_(std::move(name)), wording_(std::move(wording)) {}
 
-    // With `signs` a page of HTML gets a strip that names the pods.
+    // With `signs` a page of HTML gets a strip that names the pod.
     HttpResponse answer(std::string_view bytes, const RequestStory& story, bool signs) const;
     HttpResponse failure(int status, const base::Sentence& why,
                          const RequestStory& story = {}) const;

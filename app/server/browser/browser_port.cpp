@@ -2,6 +2,7 @@
 
 #include "cluster/containers/exchange.h"
 #include "cluster/load/visits.h"
+#include "traffic/known.h"
 
 namespace maqueta::app {
 namespace {
@@ -24,6 +25,28 @@ bool lastActIsOf(const history::History& history, const std::string& session) {
     const std::size_t done = history.actsDone();
     const history::Act* last = done > 0 ? history.journal().pathAct(done - 1) : nullptr;
     return last && cluster::sessionOf(last->what) == session;
+}
+
+bool isToldBy(const std::vector<cluster::RequestLeg>& legs, sim::Time now) {
+    for (const cluster::RequestLeg& leg : legs)
+        for (const cluster::RequestAnswer& step : leg.answers)
+            if (step.at != sim::Time::never() && !step.given(now)) return false;
+    return true;
+}
+
+RequestStory storyOf(const cluster::TrafficState& seen) {
+    if (seen.request.empty()) return {};
+    // An Ingress controller only passes the request on.
+    const cluster::RequestLeg& first = seen.request.front();
+    const bool passedOn = seen.request.size() > 1 &&
+                          first.serviceNs == seen.known->ingress.ns.view() &&
+                          first.service == seen.known->ingress.service.view();
+    const cluster::RequestLeg& served = seen.request[passedOn ? 1 : 0];
+    RequestStory story{served.toPod, served.toNode};
+    for (const cluster::RequestLeg& leg : seen.request)
+        for (const cluster::RequestAnswer& step : leg.answers)
+            if (!step.good && story.trouble.empty()) story.trouble = step.says;
+    return story;
 }
 
 } // namespace
@@ -118,16 +141,11 @@ std::optional<HttpResponse> BrowserPort::answerFor(const cluster::World& world,
         return std::nullopt;
 
     RequestStory story;
-    if (waiting.followed == world.traffic()->followed)
-        for (const cluster::RequestLeg& leg : world.traffic()->request) {
-            if (!leg.toPod.empty()) story.pods.push_back({leg.toPod, leg.toNode});
-            for (const cluster::RequestAnswer& step : leg.answers) {
-                if (step.at == sim::Time::never()) continue;
-                // A paused film stops with the answer, so the canvas must have told all by then.
-                if (!step.given(world.now())) return std::nullopt;
-                if (!step.good && story.trouble.empty()) story.trouble = step.says;
-            }
-        }
+    if (const cluster::TrafficState& seen = *world.traffic(); waiting.followed == seen.followed) {
+        // A paused film stops with the answer, so the canvas must have told all by then.
+        if (!isToldBy(seen.request, world.now())) return std::nullopt;
+        story = storyOf(seen);
+    }
     if (!result || result->fate == Fate::TimedOut)
         return pages_.failure(504, {MAQUETA_TEXT("Refusals", "no answer came in time")}, story);
     if (result->fate == Fate::Reset)

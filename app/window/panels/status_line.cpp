@@ -26,6 +26,11 @@ StatusLine::StatusLine(const QVector<QToolButton*>& openers, QWidget* parent)
     for (QToolButton* opener : openers_) addPermanentWidget(opener);
 }
 
+void StatusLine::addButton(QToolButton* button) {
+    addPermanentWidget(button);
+    openers_ << button;
+}
+
 void StatusLine::setMoment(const Moment& moment, bool hasFile) {
     const cluster::Picture& now = *moment.frame.picture;
     int control = 0, controlOn = 0, workers = 0, ready = 0;
@@ -90,7 +95,8 @@ void StatusLine::fit() {
     constexpr int gap = 6;        // as the bar has it
     constexpr int ends = 4 * gap; // of the bar, the clock and the branch
     int room = width() - clock_->sizeHint().width() - branch_->sizeHint().width() - ends;
-    for (const QToolButton* opener : openers_) room -= opener->sizeHint().width() + gap;
+    for (const QToolButton* opener : openers_)
+        if (!opener->isHidden()) room -= opener->sizeHint().width() + gap;
     for (QLabel* label : {figures_.visits, figures_.latency, figures_.control, figures_.etcd,
                           figures_.workers, figures_.pods}) {
         const int wanted = label->sizeHint().width() + gap;

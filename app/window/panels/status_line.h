@@ -19,6 +19,7 @@ public:
     StatusLine(const QVector<QToolButton*>& openers, QWidget* parent);
 
     QToolButton* branch() const { return branch_; } // with the menu of branches
+    void addButton(QToolButton* button);            // The figures give way to it while it is shown.
     // `hasFile`: the document was saved once, or opened from a file.
     void setMoment(const Moment& moment, bool hasFile);
 
