@@ -202,9 +202,9 @@ private Q_SLOTS:
                                  "create namespace x",
                                  "delete pod x --dry-run=client",
                                  "set env deploy/web A=b",
-                                 "logs web --since=1m",
+                                 "logs web --prefix",
                                  "-n x annotate pod a b=c",
-                                 "run a --image=b --restart=Never",
+                                 "run a --image=b --overrides={}",
                                  "apply -f x.yaml --validate=false"}) {
             QVERIFY2(acts(line).empty() && said(line).contains("stand-in for kubectl lacks"), line);
         }
