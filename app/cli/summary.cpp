@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <map>
+#include <sstream>
 
 namespace maqueta::app {
 namespace {
@@ -290,12 +291,12 @@ void printSummary(const Json& summary) {
               api::remarkOnKind(api::findKindByWord(kind)).text().c_str());
     printAssumed(s["assumed"]);
     for (const Json& c : s.value("commands", Json::array())) {
-        const std::string output = c["output"].get<std::string>();
         const std::string end =
             c["exit_code"].is_null() ? "has not ended" : "ends with " + c["exit_code"].dump();
-        print(stdout, "\nThe command of line %d in %s %s\n%s%s", c["line"].get<int>(),
-              c["pod"].get<std::string>().c_str(), end.c_str(), output.c_str(),
-              output.empty() || output.ends_with('\n') ? "" : "\n");
+        print(stdout, "\nThe command of line %d in %s %s\n", c["line"].get<int>(),
+              c["pod"].get<std::string>().c_str(), end.c_str());
+        std::istringstream output(c["output"].get<std::string>());
+        for (std::string line; std::getline(output, line);) print(stdout, "  %s\n", line.c_str());
     }
 }
 
