@@ -275,9 +275,9 @@ bool World::personBusy() const {
 
 store::Root World::storeRoot() const {
     store::Root best;
-    for (std::size_t i = 0; i < processes_.size(); ++i) {
-        const Process& p = processes_[i];
-        if (p.kind != ProcessKind::Etcd || !machines_[p.machine.value].exists) continue;
+    for (const auto& [raftId, id] : memberProcesses_) {
+        const Process& p = process(id);
+        if (!machines_[p.machine.value].exists) continue;
         const store::Root root =
             p.running ? member(p).store().root() : memberDisks_[p.index].store.root();
         if (root.revision > best.revision) best = root;

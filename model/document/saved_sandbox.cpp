@@ -78,7 +78,8 @@ shell::Log logIn(const Json& json, std::string_view& contents) {
     return log;
 }
 
-Json stateToJson(const shell::ContainerState& state, const shell::Log& log, std::string& contents) {
+Json stateToJson(const shell::ContainerState& state, const shell::Session& session,
+                 std::string& contents) {
     Json mounts = Json::array();
     for (const shell::Mount& mount : state.config->mounts)
         mounts.push_back(
@@ -86,11 +87,11 @@ Json stateToJson(const shell::ContainerState& state, const shell::Log& log, std:
                          addContent(contents, mount.subPath), mount.readOnly, mount.outside}));
     Json json{{"name", state.config->name.str()},
               {"image", state.config->image},
-              {"running", state.running},
+              {"running", !session.status},
               {"mounts", std::move(mounts)}};
     json["changed"] = treeToJson(state.changed, contents);
     json["previous"] = logToJson(state.previous, contents);
-    json["log"] = logToJson(log, contents);
+    json["log"] = logToJson(session.output, contents);
     return json;
 }
 
@@ -135,8 +136,7 @@ Json sandboxToJson(const shell::Sandbox& sandbox, std::string& contents) {
     json["volumes"] = volumesToJson(sandbox.volumes(), node::scratchVolumes, contents);
     Json& containers = json["containers"] = Json::array();
     for (const shell::ContainerState& state : sandbox.containers())
-        containers.push_back(
-            stateToJson(state, sandbox.session(state.config->name)->output, contents));
+        containers.push_back(stateToJson(state, *sandbox.session(state.config->name), contents));
     return json;
 }
 

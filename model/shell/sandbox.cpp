@@ -121,7 +121,7 @@ std::optional<std::string> Sandbox::start(ContainerConfig config, const Host& ho
     SandboxState& state = edit();
     const std::optional<std::size_t> old = state.indexOf(config.name);
     Log log, previous = old ? session(config.name)->output : Log();
-    if (old && state.groups[*old].resumes)
+    if (old && !state.containers[*old].running && !session(config.name)->status)
         log = std::exchange(previous, state.containers[*old].previous);
     const bool readOnly = std::exchange(config.readOnlyRoot, false);
     const std::size_t index = renew(state, {sim::Cow<ContainerConfig>(std::move(config)),
@@ -151,17 +151,17 @@ std::optional<std::string> Sandbox::start(ContainerConfig config, const Host& ho
 void Sandbox::restore(ContainerState container, Log log) {
     const bool resumes = std::exchange(container.running, false);
     SandboxState& state = edit();
-    const std::size_t index = renew(state, std::move(container));
-    state.groups[index].resumes = resumes;
+    renew(state, std::move(container));
     state.sessions.back().output = std::move(log);
-    state.endSession(state.sessions.back(), 0);
+    if (!resumes) state.endSession(state.sessions.back(), 0);
 }
 
 void Sandbox::suspend() {
-    SandboxState& state = edit();
-    for (std::size_t i = 0; i < state.containers.size(); ++i)
-        if (state.containers[i].running) state.groups[i].resumes = true;
+    std::vector<SessionNumber> running;
+    for (const SessionState& one : read().sessions)
+        if (one.ownOfContainer && !one.status) running.push_back(one.number);
     killAll();
+    for (const SessionNumber number : running) edit().session(number)->status.reset();
 }
 
 void Sandbox::terminate(std::string_view container) {

@@ -129,7 +129,6 @@ struct Process : Inherited {
 struct ControlGroup {
     std::size_t pidSpace = 0; // The container of this index hands its process ids out.
     Pid lastPid = 0;
-    bool resumes = false; // Its next start continues its run.
     sim::Time killAt = sim::Time::never();
     // compute() has asked for `computed` since `measuredFrom`.
     sim::Time freeAt = {};
