@@ -88,7 +88,9 @@ private Q_SLOTS:
     void aSnapshotOfFormat1IsRestored() {
         const auto bytes = app::readSnapshotFile(tests::documentPath("library.snapshot"));
         QVERIFY(bytes.ok());
-        history::History history(cluster::defaultTopology(), {}, 1);
+        // `maqueta snapshot restore` sets this for the pods of an earlier model.
+        history::History history(cluster::defaultTopology(),
+                                 *cluster::configured({{"kubelet.readsCommands", 0}}), 1);
         history.advance(sim::Time{} + sim::minutes(1));
         QVERIFY(history
                     .act(cluster::LoadSnapshot{.file = "library.snapshot",
