@@ -66,21 +66,16 @@ void Session::tellFiles() {
     if (desk.files != facts) Q_EMIT filesRead(desk.files.emplace(std::move(facts)));
 }
 
-// A run is a function of its settings, so one with another setting begins at the saved state.
 void Session::setReadsCommands(bool reads) {
     post([this, reads] {
         if (!player_) return;
-        document::Document document = player_->documentToKeep();
-        document.settings.values["kubelet.readsCommands"] = reads ? 1 : 0;
-        const auto configuration = cluster::configured(document.settings.values);
-        auto journal =
-            document::fromSavedStates(document.journal, history::BeginReason::OtherSetting);
-        if (!configuration || !journal)
-            return Q_EMIT refused(
-                views::errorText(journal ? configuration.error() : journal.error()));
-        document.journal = *std::move(journal);
+        auto document = document::withSetting(player_->documentToKeep(), "kubelet.readsCommands",
+                                              reads ? 1 : 0);
+        if (!document) return Q_EMIT refused(views::errorText(document.error()));
+        const auto configuration = cluster::configured(document->settings.values);
+        if (!configuration) return Q_EMIT refused(views::errorText(configuration.error()));
         SeenFile file = std::move(file_);
-        take(openPlayer(std::move(document), *configuration,
+        take(openPlayer(*std::move(document), *configuration,
                         [](sim::Duration, sim::Duration) { return true; }));
         file_ = std::move(file);
         player_->setChanged();
