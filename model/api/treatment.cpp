@@ -12,8 +12,8 @@ using base::Json;
 
 constexpr char oneController[] =
     MAQUETA_TEXT("Treatment", "one controller serves all Ingresses, whatever their class");
-constexpr char onlyImpersonated[] =
-    MAQUETA_TEXT("Treatment", "roles judge only clients that ask as somebody else (kubectl --as)");
+constexpr char notForAdministrator[] =
+    MAQUETA_TEXT("Treatment", "roles judge only pods, tokens of accounts and kubectl --as");
 constexpr char noWebhook[] = MAQUETA_TEXT("Treatment", "no webhook is called");
 constexpr char endlessStorage[] =
     MAQUETA_TEXT("Treatment", "storage drivers never run out of room");
@@ -53,10 +53,10 @@ constexpr KindTreatment kindTable[] = {
     {Kind::NetworkPolicy, Treatment::Decides},
     {Kind::Ingress, Treatment::Decides},
     {Kind::IngressClass, Treatment::Stored, oneController},
-    {Kind::Role, Treatment::Decides, onlyImpersonated},
-    {Kind::RoleBinding, Treatment::Decides, onlyImpersonated},
-    {Kind::ClusterRole, Treatment::Decides, onlyImpersonated},
-    {Kind::ClusterRoleBinding, Treatment::Decides, onlyImpersonated},
+    {Kind::Role, Treatment::Decides, notForAdministrator},
+    {Kind::RoleBinding, Treatment::Decides, notForAdministrator},
+    {Kind::ClusterRole, Treatment::Decides, notForAdministrator},
+    {Kind::ClusterRoleBinding, Treatment::Decides, notForAdministrator},
     {Kind::CustomResourceDefinition, Treatment::Decides,
      MAQUETA_TEXT("Treatment", "its rules in CEL are not checked")},
     {Kind::ValidatingWebhookConfiguration, Treatment::Stored, noWebhook},

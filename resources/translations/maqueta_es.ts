@@ -2838,6 +2838,34 @@
         <source>so the kubelet stops it.</source>
         <translation>así que el kubelet lo para.</translation>
     </message>
+    <message>
+        <source>No Service has this address.</source>
+        <translation>Ningún Service tiene esta dirección.</translation>
+    </message>
+    <message>
+        <source>The request goes to {address}.</source>
+        <translation>La petición va a {address}.</translation>
+    </message>
+    <message>
+        <source>No pod has this address.</source>
+        <translation>Ningún pod tiene esta dirección.</translation>
+    </message>
+    <message>
+        <source>The request goes straight to a pod of {workload}.</source>
+        <translation>La petición va directa a un pod de {workload}.</translation>
+    </message>
+    <message>
+        <source>No Service picks one for it.</source>
+        <translation>Ningún Service lo elige por ella.</translation>
+    </message>
+    <message>
+        <source>no NetworkPolicy holds it back.</source>
+        <translation>ninguna NetworkPolicy la retiene.</translation>
+    </message>
+    <message>
+        <source>{address} answers after {seconds}.</source>
+        <translation>{address} responde tras {seconds}.</translation>
+    </message>
 </context>
 <context>
     <name>ComparisonText</name>
@@ -2852,6 +2880,68 @@
     <message>
         <source>%1 leads by %2. What counts most: %3, %4.</source>
         <translation>%1 va por delante con %2. Lo que más cuenta: %3, %4.</translation>
+    </message>
+</context>
+<context>
+    <name>ContainerLook</name>
+    <message>
+        <source>The pod %1 does not exist at this moment.</source>
+        <translation>El pod %1 no existe en este momento.</translation>
+    </message>
+    <message>
+        <source>The container cannot be reached: %1.</source>
+        <translation>No se puede llegar al contenedor: %1.</translation>
+    </message>
+    <message>
+        <source>The pod&apos;s machine %1 is off.</source>
+        <translation>La máquina del pod, %1, está apagada.</translation>
+    </message>
+    <message>
+        <source>The container %1 has ended. Let the film play to see whether it starts again.</source>
+        <translation>El contenedor %1 ha terminado. Deja correr la película para ver si vuelve a arrancar.</translation>
+    </message>
+    <message>
+        <source>The container %1 has ended. Its pod is %2.</source>
+        <translation>El contenedor %1 ha terminado. Su pod está en %2.</translation>
+    </message>
+    <message>
+        <source>The container %1 has not started. Its pod is %2.</source>
+        <translation>El contenedor %1 no ha arrancado. Su pod está en %2.</translation>
+    </message>
+</context>
+<context>
+    <name>ContainerShell</name>
+    <message>
+        <source>No shell can be opened.</source>
+        <translation>No se puede abrir un shell.</translation>
+    </message>
+    <message>
+        <source>The image %1 has no shell. Its files and its log can be read all the same, and kubectl debug brings a shell along.</source>
+        <translation>La imagen %1 no tiene shell. Aun así se pueden leer sus archivos y su log, y kubectl debug trae un shell consigo.</translation>
+    </message>
+    <message>
+        <source>No shell can be opened: %1.</source>
+        <translation>No se puede abrir un shell: %1.</translation>
+    </message>
+    <message>
+        <source>The pod is gone, and its shell with it.</source>
+        <translation>El pod ya no existe, y su shell tampoco.</translation>
+    </message>
+    <message>
+        <source>The pod&apos;s machine is off.</source>
+        <translation>La máquina del pod está apagada.</translation>
+    </message>
+    <message>
+        <source>The container has ended, and its shell with it.</source>
+        <translation>El contenedor ha terminado, y su shell con él.</translation>
+    </message>
+    <message>
+        <source>The shell has ended.</source>
+        <translation>El shell ha terminado.</translation>
+    </message>
+    <message>
+        <source>This shell is not open at this moment.</source>
+        <translation>Este shell no está abierto en este momento.</translation>
     </message>
 </context>
 <context>
@@ -3977,6 +4067,93 @@
     </message>
 </context>
 <context>
+    <name>FileReader</name>
+    <message>
+        <source>image %1</source>
+        <translation>imagen %1</translation>
+    </message>
+    <message>
+        <source>With these files the pod tells the API who it is. The token ends with the pod.</source>
+        <translation>Con estos archivos el pod le dice a la API quién es. El token acaba con el pod.</translation>
+    </message>
+    <message>
+        <source>The kubelet copies it from the %1, and follows its changes unless it is mounted with subPath.</source>
+        <translation>El kubelet lo copia del %1 y sigue sus cambios, salvo que se monte con subPath.</translation>
+    </message>
+    <message>
+        <source>Claim %1</source>
+        <translation>Claim %1</translation>
+    </message>
+    <message>
+        <source>This claim was made for the pod, and goes with it.</source>
+        <translation>Este claim se creó para el pod y desaparece con él.</translation>
+    </message>
+    <message>
+        <source>It lies on a claim&apos;s volume, so it outlives the pod.</source>
+        <translation>Está en el volumen de un claim, así que sobrevive al pod.</translation>
+    </message>
+    <message>
+        <source>It lies on the node. It outlives the pod, but a pod on another node does not have it.</source>
+        <translation>Está en el nodo. Sobrevive al pod, pero un pod de otro nodo no lo tiene.</translation>
+    </message>
+    <message>
+        <source>The kubelet writes it from what the API holds.</source>
+        <translation>El kubelet lo escribe a partir de lo que guarda la API.</translation>
+    </message>
+    <message>
+        <source>The model lacks this sort of volume, so it begins empty and goes with the pod.</source>
+        <translation>El modelo no tiene este tipo de volumen, así que empieza vacío y desaparece con el pod.</translation>
+    </message>
+    <message>
+        <source>It lies in an emptyDir. It outlives a restart of the container, and goes with the pod.</source>
+        <translation>Está en un emptyDir. Sobrevive a un reinicio del contenedor y desaparece con el pod.</translation>
+    </message>
+    <message>
+        <source>The container has changed something in it. That is lost when the container starts again.</source>
+        <translation>El contenedor ha cambiado algo dentro. Eso se pierde cuando el contenedor vuelve a arrancar.</translation>
+    </message>
+    <message>
+        <source>The container has written it. It is lost when the container starts again.</source>
+        <translation>Lo ha escrito el contenedor. Se pierde cuando el contenedor vuelve a arrancar.</translation>
+    </message>
+    <message>
+        <source>The container has removed it. It is back when the container starts again.</source>
+        <translation>Lo ha borrado el contenedor. Reaparece cuando el contenedor vuelve a arrancar.</translation>
+    </message>
+    <message>
+        <source>It comes from the image.</source>
+        <translation>Viene de la imagen.</translation>
+    </message>
+    <message>
+        <source>The node puts it there when the container starts.</source>
+        <translation>El nodo lo pone ahí cuando arranca el contenedor.</translation>
+    </message>
+    <message>
+        <source>There is no such file at this moment.</source>
+        <translation>Ese archivo no existe en este momento.</translation>
+    </message>
+    <message>
+        <source>Its value is a secret, so it is hidden.</source>
+        <translation>Su valor es secreto, así que está oculto.</translation>
+    </message>
+    <message>
+        <source>The file is empty.</source>
+        <translation>El archivo está vacío.</translation>
+    </message>
+    <message>
+        <source>This is a program, so it has no text to show.</source>
+        <translation>Es un programa, así que no tiene texto que mostrar.</translation>
+    </message>
+    <message>
+        <source>This is a binary file, so it has no text to show.</source>
+        <translation>Es un archivo binario, así que no tiene texto que mostrar.</translation>
+    </message>
+    <message>
+        <source>Only the first %1 are shown.</source>
+        <translation>Solo se muestran los primeros %1.</translation>
+    </message>
+</context>
+<context>
     <name>FormText</name>
     <message>
         <source>Key</source>
@@ -4388,10 +4565,6 @@
     <message>
         <source>one running program</source>
         <translation>contenedor: un programa</translation>
-    </message>
-    <message>
-        <source>A program that runs apart from all others, with the files of its image. In this model no real program runs: a container only starts, answers and ends like one.</source>
-        <translation>Un programa que se ejecuta aislado de los demás, con los archivos de su imagen. En este modelo no se ejecuta ningún programa real: el contenedor solo arranca, responde y termina como uno.</translation>
     </message>
     <message>
         <source>starts the containers</source>
@@ -5077,6 +5250,34 @@
         <source>A group of machines that share power and network, such as one data centre. A label on each node names its zone.</source>
         <translation>Un grupo de máquinas que comparten corriente y red, como un centro de datos. Una etiqueta de cada nodo dice su zona.</translation>
     </message>
+    <message>
+        <source>A program that runs apart from all others, with the files of its image. This model runs the commands of well-known images in a small shell of its own, and assumes that others work. Nothing runs on your computer.</source>
+        <translation>Un programa que se ejecuta aislado de los demás, con los archivos de su imagen. Este modelo ejecuta los comandos de las imágenes conocidas en un pequeño shell propio, y supone que las demás funcionan. Nada se ejecuta en tu equipo.</translation>
+    </message>
+    <message>
+        <source>how a program ended</source>
+        <translation>cómo terminó un programa</translation>
+    </message>
+    <message>
+        <source>A program ends with a number. 0 means success, 127 that a command was not found, and 137 that it was killed.</source>
+        <translation>Un programa termina con un número. 0 significa éxito; 127, que no se encontró un comando; y 137, que lo mataron.</translation>
+    </message>
+    <message>
+        <source>a command line in a container</source>
+        <translation>una línea de comandos en un contenedor</translation>
+    </message>
+    <message>
+        <source>A program that runs the commands that you type, such as sh or bash. Open one from a pod&apos;s menu, or with kubectl exec -it.</source>
+        <translation>Un programa que ejecuta los comandos que escribes, como sh o bash. Abre uno desde el menú de un pod o con kubectl exec -it.</translation>
+    </message>
+    <message>
+        <source>the command cannot be started</source>
+        <translation>el comando no puede arrancar</translation>
+    </message>
+    <message>
+        <source>The container&apos;s command could not even begin, usually because its image has no such program. The kubelet calls this RunContainerError.</source>
+        <translation>El comando del contenedor ni siquiera pudo empezar, normalmente porque su imagen no tiene ese programa. El kubelet lo llama RunContainerError.</translation>
+    </message>
 </context>
 <context>
     <name>Goal</name>
@@ -5574,6 +5775,42 @@
     <message>
         <source>as variables</source>
         <translation>como variables</translation>
+    </message>
+    <message>
+        <source>It assumes that the program works.</source>
+        <translation>Supone que el programa funciona.</translation>
+    </message>
+    <message>
+        <source>The model does not run its command.</source>
+        <translation>El modelo no ejecuta su comando.</translation>
+    </message>
+    <message>
+        <source>The Cluster menu turns commands on for this document.</source>
+        <translation>El menú Clúster activa los comandos para este documento.</translation>
+    </message>
+    <message>
+        <source>The model does not know this image.</source>
+        <translation>El modelo no conoce esta imagen.</translation>
+    </message>
+    <message>
+        <source>It assumes that the program works, and answers requests with a page that names the pod.</source>
+        <translation>Supone que el programa funciona y responde a las peticiones con una página que nombra al pod.</translation>
+    </message>
+    <message>
+        <source>The model does not know %1.</source>
+        <translation>El modelo no conoce %1.</translation>
+    </message>
+    <message>
+        <source>From there on it assumes that the container does its work.</source>
+        <translation>A partir de ahí supone que el contenedor hace su trabajo.</translation>
+    </message>
+    <message>
+        <source>The model runs the image&apos;s own command.</source>
+        <translation>El modelo ejecuta el comando propio de la imagen.</translation>
+    </message>
+    <message>
+        <source>The model runs its command:</source>
+        <translation>El modelo ejecuta su comando:</translation>
     </message>
 </context>
 <context>
@@ -6250,6 +6487,50 @@
         <source>change {machine}</source>
         <translation>cambiar {machine}</translation>
     </message>
+    <message>
+        <source>pod {pod} on {node}</source>
+        <translation>pod {pod} en {node}</translation>
+    </message>
+    <message>
+        <source>No page from {name}</source>
+        <translation>No hay página de {name}</translation>
+    </message>
+    <message>
+        <source>What happened: {what}.</source>
+        <translation>Qué ha pasado: {what}.</translation>
+    </message>
+    <message>
+        <source>The window says where it ended: “{what}”.</source>
+        <translation>La ventana dice dónde terminó: «{what}».</translation>
+    </message>
+    <message>
+        <source>attach to {object}</source>
+        <translation>conectarse al proceso de {object}</translation>
+    </message>
+    <message>
+        <source>open a shell in {object}</source>
+        <translation>abrir un shell en {object}</translation>
+    </message>
+    <message>
+        <source>run {program} in {object}</source>
+        <translation>ejecutar {program} en {object}</translation>
+    </message>
+    <message>
+        <source>type in {object}</source>
+        <translation>escribir en {object}</translation>
+    </message>
+    <message>
+        <source>connect to {object}</source>
+        <translation>conectar con {object}</translation>
+    </message>
+    <message>
+        <source>say that the image {image} exists</source>
+        <translation>decir que la imagen {image} existe</translation>
+    </message>
+    <message>
+        <source>the API server at {address}</source>
+        <translation>el servidor de la API en {address}</translation>
+    </message>
 </context>
 <context>
     <name>Kubectl</name>
@@ -6260,10 +6541,6 @@
     <message>
         <source>write its manifest and apply it: apply -f FILE</source>
         <translation>escribe su manifiesto y aplícalo: apply -f ARCHIVO</translation>
-    </message>
-    <message>
-        <source>no program runs in the containers of this model</source>
-        <translation>en los contenedores de este modelo no corre ningún programa</translation>
     </message>
     <message>
         <source>%1; stored, nothing acts on it in this model</source>
@@ -6326,34 +6603,6 @@
         <translation>Falta</translation>
     </message>
     <message>
-        <source>This prompt stands in for kubectl, and has these of its commands:
-get KIND [NAME...] [-n NAMESPACE | -A] [-l LABELS] [-o wide|yaml|json|name]
-describe KIND [NAME...], top nodes|pods [NAME] [--containers]
-logs POD | KIND/NAME | -l LABELS [-c CONTAINER] [--tail=N] [-p] [-f]
-create deployment NAME --image=IMAGE [--replicas=N], run NAME --image=IMAGE
-expose KIND/NAME [--port=N] [--target-port=N] [--protocol=UDP] [--type=TYPE] [--name=NAME]
-apply -f FILE, delete KIND NAME... | KIND -l LABELS | KIND --all | -f FILE
-scale KIND/NAME --replicas=N, set image KIND/NAME CONTAINER=IMAGE
-label KIND/NAME KEY=VALUE... KEY-... [--overwrite]
-rollout status KIND/NAME [--timeout=2m], rollout undo deployment/NAME [--to-revision=N]
-cordon NODE, uncordon NODE, drain NODE [--timeout=2m] [--force]
-exec KIND/NAME -- curl http://SERVICE:PORT
-help, clear. Tab completes a command; Ctrl+C ends one that follows the film.</source>
-        <translation>Esta línea de órdenes sustituye a kubectl y tiene estas de sus órdenes:
-get KIND [NAME...] [-n NAMESPACE | -A] [-l LABELS] [-o wide|yaml|json|name]
-describe KIND [NAME...], top nodes|pods [NAME] [--containers]
-logs POD | KIND/NAME | -l LABELS [-c CONTAINER] [--tail=N] [-p] [-f]
-create deployment NAME --image=IMAGE [--replicas=N], run NAME --image=IMAGE
-expose KIND/NAME [--port=N] [--target-port=N] [--protocol=UDP] [--type=TYPE] [--name=NAME]
-apply -f FILE, delete KIND NAME... | KIND -l LABELS | KIND --all | -f FILE
-scale KIND/NAME --replicas=N, set image KIND/NAME CONTAINER=IMAGE
-label KIND/NAME KEY=VALUE... KEY-... [--overwrite]
-rollout status KIND/NAME [--timeout=2m], rollout undo deployment/NAME [--to-revision=N]
-cordon NODE, uncordon NODE, drain NODE [--timeout=2m] [--force]
-exec KIND/NAME -- curl http://SERVICE:PORT
-help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.</translation>
-    </message>
-    <message>
         <source>The film has gone to another moment.</source>
         <translation>La película ha pasado a otro momento.</translation>
     </message>
@@ -6368,6 +6617,48 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>(It goes on only while the film plays. Ctrl+C ends it.)</source>
         <translation>(Solo continúa mientras la película avanza. Ctrl+C lo termina.)</translation>
+    </message>
+    <message>
+        <source>This prompt stands in for kubectl, and has these of its commands:
+get KIND [NAME...] [-n NAMESPACE | -A] [-l LABELS] [-o wide|yaml|json|name]
+describe KIND [NAME...], top nodes|pods [NAME] [--containers]
+logs POD | KIND/NAME | -l LABELS [-c CONTAINER] [--tail=N] [-p] [-f]
+create deployment NAME --image=IMAGE [--replicas=N] [-- COMMAND...]
+run NAME --image=IMAGE [-it] [--rm] [--restart=Never] [-- COMMAND...]
+expose KIND/NAME [--port=N] [--target-port=N] [--protocol=UDP] [--type=TYPE] [--name=NAME]
+apply -f FILE, delete KIND NAME... | KIND -l LABELS | KIND --all | -f FILE
+scale KIND/NAME --replicas=N, set image KIND/NAME CONTAINER=IMAGE
+label KIND/NAME KEY=VALUE... KEY-... [--overwrite]
+rollout status KIND/NAME [--timeout=2m], rollout undo deployment/NAME [--to-revision=N]
+cordon NODE, uncordon NODE, drain NODE [--timeout=2m] [--force]
+exec POD | KIND/NAME [-c CONTAINER] [-it] -- COMMAND..., attach POD [-it]
+help, clear. Tab completes a command; Ctrl+C ends one that follows the film.</source>
+        <translation>Esta línea de órdenes sustituye a kubectl y tiene estas de sus órdenes:
+get KIND [NAME...] [-n NAMESPACE | -A] [-l LABELS] [-o wide|yaml|json|name]
+describe KIND [NAME...], top nodes|pods [NAME] [--containers]
+logs POD | KIND/NAME | -l LABELS [-c CONTAINER] [--tail=N] [-p] [-f]
+create deployment NAME --image=IMAGE [--replicas=N] [-- COMMAND...]
+run NAME --image=IMAGE [-it] [--rm] [--restart=Never] [-- COMMAND...]
+expose KIND/NAME [--port=N] [--target-port=N] [--protocol=UDP] [--type=TYPE] [--name=NAME]
+apply -f FILE, delete KIND NAME... | KIND -l LABELS | KIND --all | -f FILE
+scale KIND/NAME --replicas=N, set image KIND/NAME CONTAINER=IMAGE
+label KIND/NAME KEY=VALUE... KEY-... [--overwrite]
+rollout status KIND/NAME [--timeout=2m], rollout undo deployment/NAME [--to-revision=N]
+cordon NODE, uncordon NODE, drain NODE [--timeout=2m] [--force]
+exec POD | KIND/NAME [-c CONTAINER] [-it] -- COMMAND..., attach POD [-it]
+help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.</translation>
+    </message>
+    <message>
+        <source>&quot;exec POD -- cat FILE&quot; prints a file</source>
+        <translation>«exec POD -- cat FILE» muestra un archivo</translation>
+    </message>
+    <message>
+        <source>&quot;exec -it POD -- sh&quot; opens a shell in a pod</source>
+        <translation>«exec -it POD -- sh» abre un shell en un pod</translation>
+    </message>
+    <message>
+        <source>&quot;Open in my browser&quot; leads to a Service or an Ingress</source>
+        <translation>«Abrir en mi navegador» lleva a un Service o a un Ingress</translation>
     </message>
 </context>
 <context>
@@ -7717,6 +8008,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>its kubelet is back and will report soon</source>
         <translation>su kubelet ha vuelto e informará pronto</translation>
+    </message>
+    <message>
+        <source>it waits for the key {key} of the {kind} {name}</source>
+        <translation>espera la clave {key} del {kind} {name}</translation>
     </message>
 </context>
 <context>
@@ -9147,6 +9442,54 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>another note has its id</source>
         <translation>otra nota tiene su id</translation>
+    </message>
+    <message>
+        <source>what came back is no web page</source>
+        <translation>lo que volvió no es una página web</translation>
+    </message>
+    <message>
+        <source>the answer leads away from this port, to {address}</source>
+        <translation>la respuesta lleva fuera de este puerto, a {address}</translation>
+    </message>
+    <message>
+        <source>time has jumped to a moment without this request</source>
+        <translation>el tiempo ha saltado a un momento sin esta petición</translation>
+    </message>
+    <message>
+        <source>this port has carried as much as it may: close it, and open it again</source>
+        <translation>este puerto ha llegado a su límite: ciérralo y vuelve a abrirlo</translation>
+    </message>
+    <message>
+        <source>the film was stopped while the request was on its way</source>
+        <translation>la película se detuvo mientras la petición estaba en camino</translation>
+    </message>
+    <message>
+        <source>no answer came in time</source>
+        <translation>no llegó ninguna respuesta a tiempo</translation>
+    </message>
+    <message>
+        <source>the connection was closed without an answer</source>
+        <translation>la conexión se cerró sin respuesta</translation>
+    </message>
+    <message>
+        <source>the connection was refused</source>
+        <translation>la conexión fue rechazada</translation>
+    </message>
+    <message>
+        <source>&quot;{image}&quot; cannot name an image</source>
+        <translation>&quot;{image}&quot; no puede ser el nombre de una imagen</translation>
+    </message>
+    <message>
+        <source>the kubelet of the pod {pod} does not answer</source>
+        <translation>el kubelet del pod {pod} no responde</translation>
+    </message>
+    <message>
+        <source>too many commands run in the pod {pod}</source>
+        <translation>hay demasiadas órdenes en ejecución en el pod {pod}</translation>
+    </message>
+    <message>
+        <source>that command does not run in the pod {pod}</source>
+        <translation>esa orden no se está ejecutando en el pod {pod}</translation>
     </message>
 </context>
 <context>
@@ -10640,14 +10983,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>nadie la firma</translation>
     </message>
     <message>
-        <source>the pod starts without this volume: no storage is mounted</source>
-        <translation>el pod arranca sin este volumen: no se monta almacenamiento</translation>
-    </message>
-    <message>
-        <source>no container writes files: the limit of ephemeral-storage is never reached</source>
-        <translation>ningún contenedor escribe archivos: el límite de ephemeral-storage no se alcanza nunca</translation>
-    </message>
-    <message>
         <source>the pod is Ready without these conditions</source>
         <translation>el pod está Ready sin estas condiciones</translation>
     </message>
@@ -10676,10 +11011,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>guardado; nada actúa sobre ello en este modelo: {why}</translation>
     </message>
     <message>
-        <source>what the hook does is taken to be done at once; only a sleep takes its time</source>
-        <translation>lo que hace el hook se da por hecho al instante; solo un sleep tarda lo suyo</translation>
-    </message>
-    <message>
         <source>there is no {kind} &quot;{name}&quot;: the pod does not start until there is one</source>
         <translation>no hay {kind} «{name}»: el pod no arranca hasta que exista</translation>
     </message>
@@ -10704,10 +11035,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>salvo que tenga un CSIDriver, no corre ningún provisioner con ese nombre: un claim de esta clase espera hasta que apliques un PersistentVolume que le sirva</translation>
     </message>
     <message>
-        <source>roles judge only clients that ask as somebody else (kubectl --as)</source>
-        <translation>los roles solo juzgan a los clientes que piden en nombre de otro (kubectl --as)</translation>
-    </message>
-    <message>
         <source>its rules in CEL are not checked</source>
         <translation>sus reglas en CEL no se comprueban</translation>
     </message>
@@ -10718,18 +11045,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>the Job controller runs this Job all the same</source>
         <translation>el controlador de Jobs ejecuta este Job de todos modos</translation>
-    </message>
-    <message>
-        <source>these containers do not run</source>
-        <translation>estos contenedores no se ejecutan</translation>
-    </message>
-    <message>
-        <source>the pod does not know these names</source>
-        <translation>el pod no conoce estos nombres</translation>
-    </message>
-    <message>
-        <source>the container gets the grace period of its pod</source>
-        <translation>el contenedor recibe el periodo de gracia de su pod</translation>
     </message>
     <message>
         <source>the Service is not reached at this address</source>
@@ -10752,8 +11067,36 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>solo un Service puede ser un backend</translation>
     </message>
     <message>
-        <source>volumes hold no data: nothing is copied, and the claim does not wait for its source</source>
-        <translation>los volúmenes no guardan datos: no se copia nada y el PersistentVolumeClaim no espera a su origen</translation>
+        <source>roles judge only pods, tokens of accounts and kubectl --as</source>
+        <translation>los roles solo juzgan a los pods, a los tokens de las cuentas y a kubectl --as</translation>
+    </message>
+    <message>
+        <source>no storage is mounted: the pod finds an empty folder there</source>
+        <translation>no se monta almacenamiento: el pod encuentra ahí una carpeta vacía</translation>
+    </message>
+    <message>
+        <source>no pod is evicted for its use of ephemeral-storage</source>
+        <translation>no se desaloja ningún pod por su uso de ephemeral-storage</translation>
+    </message>
+    <message>
+        <source>nothing is copied, and the claim does not wait for its source</source>
+        <translation>no se copia nada y el PersistentVolumeClaim no espera a su origen</translation>
+    </message>
+    <message>
+        <source>the model does not know the image, and assumes that its program works</source>
+        <translation>el modelo no conoce la imagen y supone que su programa funciona</translation>
+    </message>
+    <message>
+        <source>{image} cannot be pulled: the model&apos;s catalogue of images has no such name or tag</source>
+        <translation>no se puede descargar {image}: el catálogo de imágenes del modelo no tiene ese nombre o esa etiqueta</translation>
+    </message>
+    <message>
+        <source>{image} does not start for the first time without {variable}</source>
+        <translation>{image} no arranca por primera vez sin {variable}</translation>
+    </message>
+    <message>
+        <source>nothing listens on port {port}: {image} listens on {its}</source>
+        <translation>nada escucha en el puerto {port}: {image} escucha en el {its}</translation>
     </message>
 </context>
 <context>
@@ -11105,6 +11448,34 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>it cannot start</source>
         <translation>no puede arrancar</translation>
+    </message>
+    <message>
+        <source>its command was not found</source>
+        <translation>no se encontró su comando</translation>
+    </message>
+    <message>
+        <source>its command may not be run</source>
+        <translation>su comando no se puede ejecutar</translation>
+    </message>
+    <message>
+        <source>it may not run as root</source>
+        <translation>no puede ejecutarse como root</translation>
+    </message>
+    <message>
+        <source>its emptyDir grew too large</source>
+        <translation>su emptyDir creció demasiado</translation>
+    </message>
+    <message>
+        <source>it has no command</source>
+        <translation>no tiene comando</translation>
+    </message>
+    <message>
+        <source>its postStart hook fails</source>
+        <translation>su hook postStart falla</translation>
+    </message>
+    <message>
+        <source>its image does not seem to exist</source>
+        <translation>su imagen no parece existir</translation>
     </message>
 </context>
 <context>
@@ -12314,6 +12685,61 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>A part that is not restarted waits for changes after the last revision number that it saw. The snapshot has lower numbers, so that part misses changes. Raising the revisions makes it read everything again.</source>
         <translation>Una parte que no se reinicia espera cambios posteriores al último número de revisión que vio. El snapshot tiene números más bajos, así que esa parte se pierde cambios. Subir las revisiones la obliga a leerlo todo de nuevo.</translation>
     </message>
+    <message>
+        <source>Open in my browser</source>
+        <translation>Abrir en mi navegador</translation>
+    </message>
+    <message>
+        <source>Select a Service, an Ingress, or a workload that has a Service first.</source>
+        <translation>Selecciona primero un Service, un Ingress o una carga de trabajo que tenga un Service.</translation>
+    </message>
+    <message>
+        <source>Open a shell</source>
+        <translation>Abrir un shell</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Archivos</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>Log</translation>
+    </message>
+    <message>
+        <source>It exists: %1</source>
+        <translation>Sí existe: %1</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::BrowserButton</name>
+    <message>
+        <source>%1 is at %2, for this computer alone. The status bar closes the port.</source>
+        <translation>%1 está en %2, solo para este equipo. El puerto se cierra desde la barra de estado.</translation>
+    </message>
+    <message>
+        <source>No browser has opened. %1 is at %2, which the status bar copies.</source>
+        <translation>No se ha abierto ningún navegador. %1 está en %2; la dirección se copia desde la barra de estado.</translation>
+    </message>
+    <message>
+        <source>Open in my browser</source>
+        <translation>Abrir en mi navegador</translation>
+    </message>
+    <message>
+        <source>Copy the address</source>
+        <translation>Copiar la dirección</translation>
+    </message>
+    <message>
+        <source>Close the port</source>
+        <translation>Cerrar el puerto</translation>
+    </message>
+    <message>
+        <source>Port %1 is open</source>
+        <translation>Puerto %1 abierto</translation>
+    </message>
+    <message>
+        <source>%1 ports are open</source>
+        <translation>%1 puertos abiertos</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::ClientsBox</name>
@@ -12387,6 +12813,36 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>the branch you are on</source>
         <translation>la rama en la que estás</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::ContainerPages</name>
+    <message>
+        <source>%1 has no container at this moment.</source>
+        <translation>%1 no tiene ningún contenedor en este momento.</translation>
+    </message>
+    <message>
+        <source>Select a pod or a workload first.</source>
+        <translation>Elige antes un pod o una carga.</translation>
+    </message>
+    <message>
+        <source>In which container?</source>
+        <translation>¿En qué contenedor?</translation>
+    </message>
+    <message>
+        <source>Files · %1</source>
+        <translation>Archivos · %1</translation>
+    </message>
+    <message>
+        <source>Shell · %1</source>
+        <translation>Shell · %1</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::ContainerShellPage</name>
+    <message>
+        <source>Open a new shell</source>
+        <translation>Abrir otro shell</translation>
     </message>
 </context>
 <context>
@@ -12525,6 +12981,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Manifests (*.yaml *.yml)</source>
         <translation>Manifiestos (*.yaml *.yml)</translation>
+    </message>
+    <message>
+        <source>A setting was changed at %1: the run can be read up to there, and the cluster goes on from its saved state.</source>
+        <translation>Se cambió un ajuste en %1: la ejecución se puede leer hasta ahí, y el clúster sigue desde su estado guardado.</translation>
+    </message>
+    <message>
+        <source>An older Maqueta ran this: it can be read up to %1, and goes on from there. Its containers do not run their commands; the Cluster menu turns that on.</source>
+        <translation>Esto lo ejecutó una Maqueta anterior: se puede leer hasta %1 y sigue desde ahí. Sus contenedores no ejecutan sus comandos; se activa en el menú Clúster.</translation>
     </message>
 </context>
 <context>
@@ -12816,6 +13280,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>The files use this namespace, and the cluster does not have it yet.</source>
         <translation>Los archivos usan este namespace y el clúster aún no lo tiene.</translation>
+    </message>
+    <message>
+        <source>Will not work as written</source>
+        <translation>No funcionará tal como está</translation>
+    </message>
+    <message>
+        <source>Assumed to work</source>
+        <translation>Se supone que funciona</translation>
     </message>
 </context>
 <context>
@@ -13542,6 +14014,54 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Show or hide the ReplicaSets</source>
         <translation>Mostrar u ocultar los ReplicaSets</translation>
+    </message>
+    <message>
+        <source>In this document containers do not run their commands. The Cluster menu turns that on.</source>
+        <translation>En este documento los contenedores no ejecutan sus comandos. Se activa en el menú Clúster.</translation>
+    </message>
+    <message>
+        <source>Open in my browser</source>
+        <translation>Abrir en mi navegador</translation>
+    </message>
+    <message>
+        <source>Close the browser&apos;s ports</source>
+        <translation>Cerrar los puertos del navegador</translation>
+    </message>
+    <message>
+        <source>Containers do what their command says</source>
+        <translation>Los contenedores hacen lo que dice su comando</translation>
+    </message>
+    <message>
+        <source>Open a shell in a pod</source>
+        <translation>Abrir un shell en un pod</translation>
+    </message>
+    <message>
+        <source>Files of a pod</source>
+        <translation>Archivos de un pod</translation>
+    </message>
+    <message>
+        <source>Log of a pod</source>
+        <translation>Log de un pod</translation>
+    </message>
+    <message>
+        <source>Turn it on</source>
+        <translation>Activar</translation>
+    </message>
+    <message>
+        <source>Turn it off</source>
+        <translation>Desactivar</translation>
+    </message>
+    <message>
+        <source>Containers that start from here on run their command. One that would fail on a real cluster fails here, too.</source>
+        <translation>Los contenedores que arranquen desde ahora ejecutan su comando. El que fallaría en un clúster real también falla aquí.</translation>
+    </message>
+    <message>
+        <source>Containers that start from here on do not run their command. The model assumes that they work.</source>
+        <translation>Los contenedores que arranquen desde ahora no ejecutan su comando. El modelo supone que funcionan.</translation>
+    </message>
+    <message>
+        <source>The cluster goes on from this moment. What came before can still be read, but not played or undone.</source>
+        <translation>El clúster sigue desde este momento. Lo anterior aún se puede leer, pero no reproducir ni deshacer.</translation>
     </message>
 </context>
 <context>
@@ -14346,6 +14866,69 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::FilesPage</name>
+    <message>
+        <source>Name</source>
+        <translation>Nombre</translation>
+    </message>
+    <message>
+        <source>Origin</source>
+        <translation>Origen</translation>
+    </message>
+    <message>
+        <source>Lasts</source>
+        <translation>Dura</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Tamaño</translation>
+    </message>
+    <message>
+        <source>Owner</source>
+        <translation>Propietario</translation>
+    </message>
+    <message>
+        <source>Mode</source>
+        <translation>Permisos</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Archivos</translation>
+    </message>
+    <message>
+        <source>Container</source>
+        <translation>Contenedor</translation>
+    </message>
+    <message>
+        <source>Text of the file</source>
+        <translation>Texto del archivo</translation>
+    </message>
+    <message>
+        <source>Choose a file to read it.</source>
+        <translation>Elige un archivo para leerlo.</translation>
+    </message>
+    <message>
+        <source>Show the value</source>
+        <translation>Mostrar el valor</translation>
+    </message>
+    <message>
+        <source>Hide the value</source>
+        <translation>Ocultar el valor</translation>
+    </message>
+    <message>
+        <source>written here</source>
+        <translation>escrito aquí</translation>
+    </message>
+    <message>
+        <source>removed here</source>
+        <translation>borrado aquí</translation>
+    </message>
+    <message>
+        <source>has changes</source>
+        <translation>tiene cambios</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::FleetTool</name>
     <message>
         <source>Group by</source>
@@ -14476,20 +15059,20 @@ GPL-3.0-or-later</translation>
         <translation>La ejecución anterior</translation>
     </message>
     <message>
-        <source>No program runs in a model, so these lines are the model&apos;s own.</source>
-        <translation>En un modelo no corre ningún programa: estas líneas las escribe el modelo.</translation>
-    </message>
-    <message>
         <source>Logs</source>
         <translation>Logs</translation>
     </message>
     <message>
-        <source>It has no earlier run.</source>
-        <translation>No tiene ninguna ejecución anterior.</translation>
-    </message>
-    <message>
         <source>It has not started, or its node does not answer.</source>
         <translation>No ha arrancado, o su nodo no responde.</translation>
+    </message>
+    <message>
+        <source>It has no earlier run, or that printed nothing.</source>
+        <translation>No tiene una ejecución anterior, o no escribió nada.</translation>
+    </message>
+    <message>
+        <source>It has printed nothing.</source>
+        <translation>No ha escrito nada.</translation>
     </message>
 </context>
 <context>
@@ -15158,6 +15741,18 @@ GPL-3.0-or-later</translation>
     <message>
         <source>No node has such a taint now.</source>
         <translation>Ahora ningún nodo tiene ese taint.</translation>
+    </message>
+    <message>
+        <source>beyond the pod</source>
+        <translation>más que el pod</translation>
+    </message>
+    <message>
+        <source>as long as the pod</source>
+        <translation>lo que el pod</translation>
+    </message>
+    <message>
+        <source>until a restart</source>
+        <translation>hasta un reinicio</translation>
     </message>
 </context>
 </TS>

@@ -85,7 +85,7 @@ private Q_SLOTS:
         QCOMPARE(remarks.size(), std::size_t{1});
         QVERIFY(remarks[0].field.empty());
         QCOMPARE(remarks[0].says.text(),
-                 std::string("roles judge only clients that ask as somebody else (kubectl --as)"));
+                 std::string("roles judge only pods, tokens of accounts and kubectl --as"));
     }
 
     void whatIsSimulatedWholeHasNoRemark() {

@@ -53,7 +53,7 @@ private Q_SLOTS:
         QCOMPARE(apply("apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\n"
                        "metadata: {name: reader}"),
                  QStringList({"Warning: role.rbac.authorization.k8s.io/reader: roles judge only "
-                              "clients that ask as somebody else (kubectl --as)",
+                              "pods, tokens of accounts and kubectl --as",
                               "role.rbac.authorization.k8s.io/reader created"}));
         const QString described = said("describe role reader");
         QVERIFY(described.contains("--as") && !described.contains("nothing acts on it"));
