@@ -264,7 +264,12 @@ private Q_SLOTS:
     void aPersonFindsTheToolsOfTheRealImage() {
         const std::tuple<Start, const char*, const char*> rows[] = {
             {{"busybox", {"sleep", "1h"}}, "curl; bash; slep", "(not found\n.*){3}exit 127"},
-            {{"alpine", {"sleep", "1h"}}, "apk add curl", "does not know apk"},
+            {{"alpine", {"sleep", "1h"}},
+             "apk add --no-cache curl && curl -s nowhere",
+             "installed.*exit 6"},
+            {{"alpine", {"sleep", "1h"}}, "apk add emacs", "does not know the package emacs"},
+            {{"nginx"}, "apt-get install -y procps", "Unable to locate package procps.*exit 100"},
+            {{"nginx"}, "apt update && apt install -y procps && ps ax", "nginx: master"},
             {{"nginx"}, "wget; ps; ping; frobnicate", "(not found\n.*){4}exit 127"},
             {{"nginx:alpine"}, "ps", "nginx: master process nginx -g daemon off;.*nginx: worker"},
             {{"nginx"}, "nginx -t; nginx", "test is successful.*Address already in use.*exit 1"},

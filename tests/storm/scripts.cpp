@@ -32,13 +32,13 @@ void giveScript(base::Json& podSpec, bool ends, sim::Rng& rng) {
 }
 
 std::optional<cluster::ExecInContainer> drawCommand(const cluster::World& world, sim::Rng& rng) {
-    std::vector<const node::PodRecord*> running;
+    std::vector<const maqueta::node::PodRecord*> running;
     for (std::uint32_t i = 0; i < world.machineCount(); ++i)
         for (const auto& pod : world.runtime({i}).pods())
             if (pod->ns == "default" && pod->anyRunning(world.localTime({i})))
                 running.push_back(&*pod);
     if (running.empty()) return std::nullopt;
-    const node::PodRecord& pod = *running[rng.below(running.size())];
+    const auto& pod = *running[rng.below(running.size())];
     return cluster::ExecInContainer{
         .pod = pod.name.str(),
         .command = {"sh", "-c", typedScripts.at(rng.below(typedScripts.size()))}};

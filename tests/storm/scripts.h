@@ -7,6 +7,10 @@
 
 namespace storm {
 
+namespace base = maqueta::base;
+namespace cluster = maqueta::cluster;
+namespace sim = maqueta::sim;
+
 // Gives the pod's container a known image and a script. That of a Job ends by itself.
 void giveScript(base::Json& podSpec, bool ends, sim::Rng& rng);
 // Returns a command for one of the pods that run, or nothing when there is none.

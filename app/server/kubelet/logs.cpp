@@ -4,6 +4,7 @@
 #include "api/serving/failures.h"
 #include "app/server/kubelet/container_run.h"
 #include "cluster/load/visitors.h"
+#include "images/catalogue.h"
 
 #include <algorithm>
 #include <charconv>
@@ -103,7 +104,11 @@ std::vector<Logs::Line> Logs::read(Reader& reader, const cluster::World& world) 
     // The runtime goes by the clock of its machine, which may be wrong.
     const sim::Duration skew = world.localTime(found.pod.machine) - world.now();
     if (!run.read && !std::exchange(reader.toldStart, true))
-        add(atEnd(run.startedAt - skew), found.container->image + " starts on " + pod.nodeName);
+        add(atEnd(run.startedAt - skew),
+            found.container->image + " starts on " + pod.nodeName +
+                (world.kubeletOptions().readsCommands && !images::isKnown(found.container->image)
+                     ? ". The model does not know this image, and assumes that it works"
+                     : ""));
     const auto log = world.traffic()->logs.find(pod.meta.uid);
     if (log != world.traffic()->logs.end() && pod.spec->containers.front().name == reader.of.name)
         for (const cluster::PodLog::Line& line : *log->second.lines)

@@ -36,7 +36,8 @@ std::span<const shell::Applet> imagePrograms() {
         std::vector<shell::Applet> rows(std::begin(entrypointRows), std::end(entrypointRows));
         for (const std::span<const shell::Applet> part :
              {nginxPrograms(), apachePrograms(), samplePrograms(), databasePrograms(),
-              redisPrograms(), stressPrograms(), languagePrograms(), jobPrograms()})
+              redisPrograms(), stressPrograms(), languagePrograms(), jobPrograms(),
+              packagePrograms()})
             rows.insert(rows.end(), part.begin(), part.end());
         return rows;
     }();

@@ -15,6 +15,7 @@ std::span<const shell::Applet> redisPrograms();
 std::span<const shell::Applet> stressPrograms();
 std::span<const shell::Applet> languagePrograms();
 std::span<const shell::Applet> jobPrograms();
+std::span<const shell::Applet> packagePrograms();
 
 // It does nothing until it is asked to stop.
 std::unique_ptr<shell::Program> pauseStarted();

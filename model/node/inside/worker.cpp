@@ -120,6 +120,11 @@ void Kubelet::InsideWorker::hearChange() {
 // The container's probes and its stop are computed from here on.
 void Kubelet::InsideWorker::assume(const Text& name) {
     const api::Container* spec = specOf(name);
+    if (spec)
+        k_.podEvent(p_, spec, "Warning", "Assumed",
+                    "The model does not know a part of this container's command, and assumes that "
+                    "the container does its work. Its log names that part",
+                    s_);
     RunWork& work = workOf(name);
     for (const ProbeKind kind : allProbeKinds) work.prober.end(kind, sandbox());
     if (const Stopping stopping = std::exchange(work.stopping, {}); stopping.beginAt <= s_.now)

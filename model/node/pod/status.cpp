@@ -144,7 +144,9 @@ ContainerStatus Maker::container(std::size_t index) const {
         if (readsCommands_) status.image = record->image;
         const bool probed = work && work->runId == run->id && !isEphemeral(spec_, index);
         status.started = probed && work->probes.startedAt <= now_;
-        status.ready = probed && work->probes.isReady(now_);
+        // An init container is ready once it has done its work.
+        status.ready =
+            probed && work->probes.isReady(now_) && (!isInit(spec_, index) || isSidecar(c));
         return status;
     }
     status.state = endOf(*run, *record);

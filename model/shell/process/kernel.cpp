@@ -1,5 +1,7 @@
 #include "shell/process/kernel.h"
 
+#include "shell/process/prefetch.h"
+
 #include <algorithm>
 
 namespace maqueta::shell {
@@ -9,6 +11,30 @@ constexpr sim::Duration stepTime = sim::seconds(1) / limits::stepsPerSecond;
 constexpr sim::Duration busyPause = sim::seconds(1);
 constexpr sim::Duration measuringTime = sim::seconds(5);
 constexpr std::int32_t oneCore = 1000;
+
+void prefetchPod(const SandboxState& state) {
+    constexpr std::size_t programBytes = 512; // A shell has about so many.
+    prefetch(&state, sizeof state);
+    prefetchAll(state.containers);
+    prefetchAll(state.groups);
+    prefetchAll(state.sessions);
+    prefetchAll(state.open);
+    if (state.processes.empty()) return;
+    const auto ends = {&state.processes.front(), &state.processes.back()};
+    for (const Process* process : ends) prefetch(process, sizeof *process);
+    for (const Process* process : ends) {
+        if (process->program)
+            prefetch(process->program.operator->(), process == *ends.begin() ? programBytes : 1);
+        prefetchAll(process->args);
+    }
+    const Process& first = state.processes.front();
+    prefetch(&first.environment.all());
+    prefetch(first.user.identity());
+    prefetch(first.workingDir.identity());
+    prefetchAll(state.groups.front().found);
+    prefetchAll(state.groups.front().foundOnPath);
+    prefetchAll(first.environment.all());
+}
 
 } // namespace
 
@@ -129,6 +155,7 @@ void Kernel::assume(Process& process, SessionState& session) {
 }
 
 sim::Time Kernel::run() {
+    prefetchPod(state);
     earnSteps();
     for (std::size_t i = 0; i < state.groups.size(); ++i)
         if (state.groups[i].killAt <= host.now) state.stopContainer(i, statusOf(Signal::Kill));

@@ -2,6 +2,7 @@
 #include "shell/sh/interpreter.h"
 
 #include "shell/limits.h"
+#include "shell/process/prefetch.h"
 
 #include <bit>
 
@@ -14,12 +15,40 @@ constexpr std::size_t workInStep = 64 << 10;
 constexpr std::int64_t stepsOfException = 10;
 constexpr int interrupt = static_cast<int>(Signal::Int);
 
+void prefetchCommands(const State& state) {
+    prefetchAll(state.stack);
+    prefetchAll(state.work.children);
+    prefetchAll(state.pipeStatuses);
+    prefetch(&state.context.variables.exported().all());
+    for (const Frame& frame : state.stack)
+        if (frame.node) prefetch(frame.node.get(), sizeof(Node));
+    prefetchAll(state.context.variables.exported().all());
+    const auto eachNode = [&](const auto& fetch) {
+        for (const Frame& frame : state.stack)
+            if (frame.node) fetch(*frame.node);
+    };
+    const auto eachChild = [&](const auto& fetch) {
+        eachNode([&](const Node& node) {
+            for (const NodeRef& child : node.children) fetch(*child);
+        });
+    };
+    eachNode([](const Node& node) { prefetchAll(node.children); });
+    eachChild([](const Node& node) { prefetch(&node, sizeof node); });
+    eachChild([](const Node& node) { prefetchAll(node.words); });
+    eachChild([](const Node& node) {
+        for (const Word& word : node.words) prefetchAll(word.parts);
+    });
+}
+
 class Shell final : public Copyable<Shell> {
 public:
     explicit Shell(std::optional<Dialect> dialect) : dialect_(dialect) {}
     explicit Shell(State state) : state_(std::move(state)) {}
 
-    Next step(System& system) override { return Interpreter(state_, system).step(dialect_); }
+    Next step(System& system) override {
+        if (std::exchange(lastStep_, system.now()) != system.now()) prefetchCommands(state_);
+        return Interpreter(state_, system).step(dialect_);
+    }
 
     bool catches(Signal signal) override {
         const int number = static_cast<int>(signal);
@@ -41,6 +70,7 @@ public:
 private:
     std::optional<Dialect> dialect_;
     State state_;
+    sim::Time lastStep_;
 };
 
 } // namespace

@@ -12,6 +12,7 @@ public:
         : cluster_(cluster), writer_(writer), watches_(writer) {}
 
     void ask(app::RequestNumber number, const app::HttpRequest& http);
+    void hear(app::RequestNumber, std::string_view) {} // It accepts no WebSocket.
     void forget(app::RequestNumber number) { watches_.forget(number); }
     // After every step of the clock.
     void movedOn();

@@ -148,6 +148,28 @@ private Q_SLOTS:
         story.expect("p9", "^Running ready");
     }
 
+    void aPodIsNotInitializedWhileItsInitContainerWaits() {
+        Workshop shop;
+        shop.start("late", scriptOf("sleep 1d"),
+                   "initContainers: [{name: wait, image: busybox, " +
+                       scriptOf("until nslookup db.default.svc.cluster.local; do sleep 2; done") +
+                       "}]");
+        shop.run(sim::minutes(1));
+        QVERIFY(!api::isTrue(shop.pod("late")->status.conditions, "Initialized"));
+        QVERIFY(!shop.pod("late")->status.initContainerStatuses->front().ready);
+        shop.apply(
+            "{apiVersion: v1, kind: Service, metadata: {name: db}, spec: {ports: [{port: 1}]}}");
+        shop.run(sim::seconds(15));
+        QVERIFY(shop.pod("late")->ready());
+    }
+
+    void anEventSaysThatACommandIsAssumed() {
+        Workshop shop;
+        shop.start("editor", scriptOf("vi; exit 1"));
+        shop.run(sim::seconds(20));
+        shop.expect("editor", "^Running ready 0 restarts.*Assumed: The model.*does not know vi");
+    }
+
     void probesAndHooksFollowWhatRuns() {
         Workshop story;
         const std::string hasty = "terminationGracePeriodSeconds: 2";

@@ -1,0 +1,78 @@
+// This file has the package managers. They install the tools that the model has, without a
+// download.
+#include "images/programs/programs.h"
+#include "images/words.h"
+#include "shell/applets/table.h"
+
+namespace maqueta::images {
+namespace {
+
+// A package that is not here has the program of its own name, or is unknown.
+constexpr std::pair<std::string_view, std::string_view> programsOfPackages[] = {
+    {"dnsutils bind9-dnsutils bind-tools bind-utils", "dig host nslookup"},
+    {"iputils-ping iputils inetutils-ping", "ping"},
+    {"netcat netcat-openbsd netcat-traditional nmap-ncat", "nc"},
+    {"net-tools", "ifconfig netstat"},
+    {"iproute2 iproute", "ip ss"},
+    {"procps procps-ng", "kill pgrep pkill ps watch"},
+    {"psmisc", "killall"},
+    {"busybox-extras", "httpd telnet"},
+    {"ca-certificates apt-transport-https apt-utils", ""}};
+constexpr std::string_view aptLists = "/var/lib/apt/lists";
+constexpr int aptFailed = 100;
+
+std::optional<std::string_view> programsOfPackage(std::string_view package) {
+    for (const auto& [packages, programs] : programsOfPackages)
+        if (isAmong(package, packages)) return programs;
+    return shell::findApplet(package) ? std::optional(package) : std::nullopt;
+}
+
+int managePackages(shell::System& system) {
+    const std::string name(shell::baseName(system.args().front()));
+    const bool apt = name.starts_with("apt");
+    shell::Words words(system.args().begin() + 1, system.args().end());
+    std::erase_if(words, [](const std::string& word) { return word.starts_with('-'); });
+    const std::string verb = words.empty() ? "" : words.front();
+    if (!isAmong(verb, "update upgrade makecache clean install add"))
+        return system.unknown((name + ' ').append(verb));
+    shell::FileSystem files = system.files();
+    if (const shell::Errno why = files.access("/usr/bin", shell::Access::Write);
+        why != shell::Errno::None)
+        return system.fail("cannot change the packages: " + std::string(text(why)),
+                           apt ? aptFailed : 1);
+    const std::string list = shell::pathIn(aptLists, "packages");
+    if (apt && verb == "update" && files.makeDirectories(aptLists) == shell::Errno::None)
+        files.touch(list);
+    if (!isAmong(verb, "install add")) return 0;
+    for (const std::string& package : std::span(words).subspan(1)) {
+        // Images leave the lists out, so everybody meets this once.
+        if (apt && !files.stat(list)) {
+            system.err("E: Unable to locate package " + package + '\n');
+            return aptFailed;
+        }
+        const std::optional<std::string_view> programs = programsOfPackage(package);
+        if (!programs) return system.unknown("the package " + package);
+        for (const std::string_view program : wordsOf(*programs)) {
+            const std::string path = shell::pathIn("/usr/bin", program);
+            if (files.stat(path)) continue;
+            if (const shell::Errno why = files.write(path, shell::binaryOf(program));
+                why != shell::Errno::None)
+                return system.fail((path + ": ").append(text(why)));
+            files.setMode(path, 0755);
+        }
+        system.out("[model] The package " + package + " is installed.\n");
+    }
+    return 0;
+}
+
+constexpr shell::Applet packageRows[] = {{"apk", managePackages},      {"apt", managePackages},
+                                         {"apt-get", managePackages},  {"dnf", managePackages},
+                                         {"microdnf", managePackages}, {"yum", managePackages}};
+
+} // namespace
+
+std::span<const shell::Applet> packagePrograms() {
+    return packageRows;
+}
+
+} // namespace maqueta::images
