@@ -106,6 +106,7 @@ OpenNumber SandboxState::addOpenFile(OpenFile file) {
 
 void SandboxState::setDescriptor(Process& process, int descriptor, OpenNumber file) {
     if (file != notOpen) ++openAt(*this, file).users;
+    process.descriptorsEnd = std::max(process.descriptorsEnd, descriptor + 1);
     const OpenNumber old =
         std::exchange(process.descriptors[static_cast<std::size_t>(descriptor)], file);
     if (old == notOpen || --openAt(*this, old).users > 0) return;

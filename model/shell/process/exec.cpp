@@ -37,6 +37,10 @@ const Applet* appletIn(const RootImage& root, std::string_view name) {
     return common ? common : &unknownProgram;
 }
 
+bool haveSamePath(const Environment& a, const Environment& b) {
+    return &a.all() == &b.all() || a.value("PATH") == b.value("PATH");
+}
+
 // Linux gives the interpreter all that follows its name as one argument.
 Words interpreterOf(std::string_view head) {
     constexpr std::string_view blanks = " \t";
@@ -113,21 +117,21 @@ Expected<const Applet*> Kernel::findProgram(const Inherited& asker, Words& args,
 
 Errno Kernel::load(Process& process, Words args, Environment environment, bool byRuntime) {
     if (args.empty()) return Errno::NoEntry;
-    const std::string_view path = environment.value("PATH");
     ControlGroup& group = state.groups[process.container];
     if (group.foundAtWrites != state.marks.writes || group.foundByUid != process.user->uid ||
-        group.foundOnPath != path || group.foundInDir != process.workingDir) {
+        group.foundInDir != process.workingDir || !haveSamePath(group.foundWith, environment)) {
         group.found.clear();
         group.foundAtWrites = state.marks.writes;
         group.foundByUid = process.user->uid;
-        group.foundOnPath = path;
         group.foundInDir = process.workingDir;
     }
+    group.foundWith = environment;
     const auto known = std::ranges::find(group.found, args.front(), &ControlGroup::Found::name);
     const Applet* applet = known != group.found.end() ? known->applet : nullptr;
     if (!applet) {
         const std::size_t count = args.size();
-        const Expected<const Applet*> found = findProgram(process, args, path, byRuntime, 0);
+        const Expected<const Applet*> found =
+            findProgram(process, args, environment.value("PATH"), byRuntime, 0);
         if (!found) return found.error;
         applet = *found;
         if (args.size() == count && !state.marks.sawOutside && group.found.size() < mostRemembered)
@@ -142,9 +146,16 @@ Errno Kernel::load(Process& process, Words args, Environment environment, bool b
 }
 
 Process* Kernel::addProcess(const Inherited& from, Pid parent) {
-    // A container must be able to start, whatever its neighbours have done.
-    if (parent != 0 && state.processes.size() >= limits::processes) return nullptr;
-    Process& process = state.processes.emplace_back(Process{from});
+    // A shell starts its next command when the last has gone, whose memory is still in the cache.
+    std::list<Process>& all = state.processes;
+    if (const auto gone = std::ranges::find(all, Process::State::Gone, &Process::state);
+        gone != all.end())
+        all.splice(all.end(), all, gone);
+    else if (parent == 0 || all.size() < limits::processes) // A container must be able to start.
+        all.emplace_back();
+    else
+        return nullptr;
+    Process& process = all.back() = Process{from};
     Pid& last = state.groups[state.groups[from.container].pidSpace].lastPid;
     if (state.config.sharesProcesses) last = std::max(last, afterPause);
     last = last == INT32_MAX ? afterPause + 1 : last + 1;

@@ -1,7 +1,5 @@
 #include "shell/process/kernel.h"
 
-#include "shell/process/prefetch.h"
-
 #include <algorithm>
 
 namespace maqueta::shell {
@@ -12,28 +10,26 @@ constexpr sim::Duration busyPause = sim::seconds(1);
 constexpr sim::Duration measuringTime = sim::seconds(5);
 constexpr std::int32_t oneCore = 1000;
 
-void prefetchPod(const SandboxState& state) {
-    constexpr std::size_t programBytes = 512; // A shell has about so many.
-    prefetch(&state, sizeof state);
-    prefetchAll(state.containers);
-    prefetchAll(state.groups);
-    prefetchAll(state.sessions);
-    prefetchAll(state.open);
+void noteWhatWakes(SandboxState& state) {
+    constexpr std::size_t programBytes = 768; // A shell has about so many.
+    PrefetchList& list = state.ahead;
+    list.clear();
+    list.addAll(state.containers);
+    list.addAll(state.groups);
+    list.addAll(state.sessions);
+    list.addAll(state.open);
     if (state.processes.empty()) return;
-    const auto ends = {&state.processes.front(), &state.processes.back()};
-    for (const Process* process : ends) prefetch(process, sizeof *process);
-    for (const Process* process : ends) {
-        if (process->program)
-            prefetch(process->program.operator->(), process == *ends.begin() ? programBytes : 1);
-        prefetchAll(process->args);
-    }
-    const Process& first = state.processes.front();
-    prefetch(&first.environment.all());
-    prefetch(first.user.identity());
-    prefetch(first.workingDir.identity());
-    prefetchAll(state.groups.front().found);
-    prefetchAll(state.groups.front().foundOnPath);
-    prefetchAll(first.environment.all());
+    const Process &first = state.processes.front(), &last = state.processes.back();
+    list.add(&first, sizeof first);
+    list.add(&last, sizeof last);
+    list.add(first.program.operator->(), programBytes);
+    list.add(last.program.operator->());
+    list.addAll(last.args);
+    list.add(last.user.identity());
+    list.add(last.workingDir.identity());
+    list.add(&last.environment.all());
+    list.addAll(last.environment.all());
+    list.addAll(state.groups[last.container].found);
 }
 
 } // namespace
@@ -155,7 +151,8 @@ void Kernel::assume(Process& process, SessionState& session) {
 }
 
 sim::Time Kernel::run() {
-    prefetchPod(state);
+    prefetch(&state, sizeof state);
+    state.ahead.fetch();
     earnSteps();
     for (std::size_t i = 0; i < state.groups.size(); ++i)
         if (state.groups[i].killAt <= host.now) state.stopContainer(i, statusOf(Signal::Kill));
@@ -178,6 +175,7 @@ sim::Time Kernel::run() {
         session.awaitsInput = std::ranges::any_of(state.processes, [&](const Process& p) {
             return p.readsInput && p.session == session.number && p.lives();
         });
+    noteWhatWakes(state);
     return nextWake(exhausted);
 }
 

@@ -1,24 +1,47 @@
-// A pod that wakes once a second finds none of its memory in the processor's cache, and waits for
-// each piece in turn. Asking for the pieces of one level together lets the waits overlap.
+// A pod that wakes once a second finds none of its memory in the processor's cache, and would wait
+// for each piece in turn. So it notes where the pieces are, and next time asks for all at once.
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <atomic>
 #include <cstddef>
+#include <cstdint>
 
 namespace maqueta::shell {
 
-inline void prefetch(const void* begin, std::size_t bytes = 1) {
-    constexpr std::size_t line = 64, most = 16 * line;
-    for (std::size_t at = 0; at < std::min(bytes + line - 1, most); at += line)
+inline void prefetch(const void* begin, std::size_t bytes) {
+    constexpr std::size_t line = 64;
+    for (std::size_t at = 0; at < bytes + line - 1; at += line)
         __builtin_prefetch(static_cast<const char*>(begin) + std::min(at, bytes - 1));
     // Without this, g++ takes a function that only prefetches for one that does nothing.
     std::atomic_signal_fence(std::memory_order_seq_cst);
 }
 
-template <class Container>
-void prefetchAll(const Container& all) {
-    if (!all.empty()) prefetch(all.data(), all.size() * sizeof(*all.data()));
-}
+// Nothing is ever read through it, so a place that has gone stale does no harm.
+class PrefetchList {
+public:
+    void clear() { count_ = 0; }
+    bool full() const { return count_ == most; }
+    void add(const void* begin, std::size_t bytes = 1) {
+        constexpr std::size_t longest = 1024;
+        if (!begin || bytes == 0 || full()) return;
+        sizes_[count_] = static_cast<std::uint16_t>(std::min(bytes, longest));
+        places_[count_++] = begin;
+    }
+    template <class Container>
+    void addAll(const Container& all) {
+        add(all.data(), all.size() * sizeof(*all.data()));
+    }
+    void fetch() const {
+        for (std::size_t i = 0; i < count_; ++i) prefetch(places_[i], sizes_[i]);
+    }
+
+private:
+    static constexpr std::size_t most = 24;
+    std::size_t count_ = 0;
+    std::array<std::uint16_t, most> sizes_{};
+    std::array<const void*, most> places_{};
+};
 
 } // namespace maqueta::shell

@@ -23,7 +23,7 @@ void SandboxState::signal(Process& process, Signal signal) {
 }
 
 void SandboxState::dismantle(Process& process) {
-    for (int descriptor = 0; descriptor < limits::descriptors; ++descriptor)
+    for (int descriptor = 0; descriptor < process.descriptorsEnd; ++descriptor)
         if (process.descriptors[static_cast<std::size_t>(descriptor)] != notOpen)
             setDescriptor(process, descriptor, notOpen);
     if (process.sockets.identity()) {

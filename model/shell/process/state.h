@@ -2,6 +2,7 @@
 #pragma once
 
 #include "shell/limits.h"
+#include "shell/process/prefetch.h"
 #include "shell/process/system.h"
 #include "shell/sandbox.h"
 #include "sim/rng.h"
@@ -117,6 +118,7 @@ struct Process : Inherited {
     OwnedProgram program = {};
     Words args = {};
     std::array<OpenNumber, limits::descriptors> descriptors = {};
+    int descriptorsEnd = 0; // None from here on was ever open.
     sim::Time startedAt = {};
     std::int32_t cpuMilli = 0;
     std::int64_t memoryBytes = 0;
@@ -143,13 +145,14 @@ struct ControlGroup {
         const Applet* applet = nullptr;
     };
     std::vector<Found> found = {};
-    std::string foundOnPath = {};
+    Environment foundWith = {};
     Text foundInDir = {};
     std::uint32_t foundByUid = 0;
     std::uint64_t foundAtWrites = 0;
 };
 
 struct SandboxState : base::RefCounted {
+    PrefetchList ahead;
     SandboxConfig config;
     Volumes volumes;
     std::set<Text> doubted;

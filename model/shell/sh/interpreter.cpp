@@ -15,29 +15,19 @@ constexpr std::size_t workInStep = 64 << 10;
 constexpr std::int64_t stepsOfException = 10;
 constexpr int interrupt = static_cast<int>(Signal::Int);
 
-void prefetchCommands(const State& state) {
-    prefetchAll(state.stack);
-    prefetchAll(state.work.children);
-    prefetchAll(state.pipeStatuses);
-    prefetch(&state.context.variables.exported().all());
-    for (const Frame& frame : state.stack)
-        if (frame.node) prefetch(frame.node.get(), sizeof(Node));
-    prefetchAll(state.context.variables.exported().all());
-    const auto eachNode = [&](const auto& fetch) {
-        for (const Frame& frame : state.stack)
-            if (frame.node) fetch(*frame.node);
-    };
-    const auto eachChild = [&](const auto& fetch) {
-        eachNode([&](const Node& node) {
-            for (const NodeRef& child : node.children) fetch(*child);
-        });
-    };
-    eachNode([](const Node& node) { prefetchAll(node.children); });
-    eachChild([](const Node& node) { prefetch(&node, sizeof node); });
-    eachChild([](const Node& node) { prefetchAll(node.words); });
-    eachChild([](const Node& node) {
-        for (const Word& word : node.words) prefetchAll(word.parts);
-    });
+void noteCommands(const Node& node, PrefetchList& list) {
+    if (list.full()) return;
+    list.add(&node, sizeof node);
+    list.addAll(node.children);
+    list.addAll(node.words);
+    for (const Word& word : node.words) list.addAll(word.parts);
+    for (const NodeRef& child : node.children) noteCommands(*child, list);
+}
+
+const Node* innermostLoop(const State& state) {
+    for (auto frame = state.stack.rbegin(); frame != state.stack.rend(); ++frame)
+        if (frame->loops) return frame->node.get();
+    return nullptr;
 }
 
 class Shell final : public Copyable<Shell> {
@@ -46,8 +36,16 @@ public:
     explicit Shell(State state) : state_(std::move(state)) {}
 
     Next step(System& system) override {
-        if (std::exchange(lastStep_, system.now()) != system.now()) prefetchCommands(state_);
-        return Interpreter(state_, system).step(dialect_);
+        if (std::exchange(lastStep_, system.now()) != system.now()) ahead_.fetch();
+        const Next next = Interpreter(state_, system).step(dialect_);
+        if (const Node* loop = innermostLoop(state_); std::exchange(loop_, loop) != loop && loop) {
+            ahead_.clear();
+            ahead_.addAll(state_.stack);
+            ahead_.addAll(state_.work.children);
+            ahead_.addAll(state_.pipeStatuses);
+            noteCommands(*loop, ahead_);
+        }
+        return next;
     }
 
     bool catches(Signal signal) override {
@@ -68,9 +66,11 @@ public:
     }
 
 private:
+    sim::Time lastStep_;
+    PrefetchList ahead_;
+    const Node* loop_ = nullptr; // The list was made for it.
     std::optional<Dialect> dialect_;
     State state_;
-    sim::Time lastStep_;
 };
 
 } // namespace
