@@ -173,15 +173,26 @@ public:
     }
 
 private:
+    // A container of the model has a /proc of its own. So these folders may name it, and may open
+    // no file of the computer.
+    static bool namesFilesOfContainers(const SourceFile& file) {
+        return file.path.starts_with("model/shell/") || file.path.starts_with("model/images/") ||
+               file.path.starts_with("model/node/inside/");
+    }
+
     void check(const SourceFile& file, const std::string& layer) {
         static const QRegularExpression directive(R"(^\s*#\s*(?:include(?:_next)?|import)\b)");
         static const QRegularExpression procPath(R"((?<![\w.])/proc\b)");
+        static const QRegularExpression ofComputer(
+            R"(\b(?:[io]?fstream|filesystem|fopen|popen)\b|\bstd::system\b)");
         for (const CodeLine& line : codeLines(file.text)) {
             const QString bare = QString::fromStdString(line.bare);
             if (directive.match(bare).hasMatch()) checkInclude(file, layer, line);
-            if (layer != platformLayer &&
+            if (layer != platformLayer && !namesFilesOfContainers(file) &&
                 procPath.match(QString::fromStdString(line.code)).hasMatch())
                 findings_.push_back({file.path, line.number, "/proc outside app/platform/"});
+            if (namesFilesOfContainers(file) && ofComputer.match(bare).hasMatch())
+                findings_.push_back({file.path, line.number, "a container reaches the computer"});
             if (!file.path.starts_with("model/")) continue;
             for (std::size_t i = 0; i < patterns_.size(); ++i)
                 if (patterns_[i].match(bare).hasMatch())

@@ -1,7 +1,7 @@
 #include "app/kubectl/command_line.h"
 
 #include "app/kubectl/commands.h"
-#include "base/shell_words.h"
+#include "base/terminal/shell_words.h"
 
 #include <QRegularExpression>
 

@@ -1,6 +1,6 @@
 #include "images/catalogue.h"
 
-#include "base/shell_words.h"
+#include "base/terminal/shell_words.h"
 #include "images/reference.h"
 #include "images/roots.h"
 #include "images/tags.h"

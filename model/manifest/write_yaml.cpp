@@ -1,6 +1,6 @@
 #include "manifest/write_yaml.h"
 
-#include "manifest/yaml_text.h"
+#include "manifest/yaml/yaml_text.h"
 
 #include <algorithm>
 #include <array>

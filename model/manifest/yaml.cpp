@@ -2,8 +2,8 @@
 
 #include "base/encoding.h"
 #include "manifest/pasted_text.h"
-#include "manifest/yaml_builder.h"
-#include "manifest/yaml_words.h"
+#include "manifest/yaml/yaml_builder.h"
+#include "manifest/yaml/yaml_words.h"
 
 #include <yaml.h>
 

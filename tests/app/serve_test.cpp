@@ -283,8 +283,8 @@ private Q_SLOTS:
         QFile sent(folder_.filePath("sent")), back(folder_.filePath("back"));
         QVERIFY(sent.open(QIODevice::WriteOnly) && sent.write(bytes) > 0 && sent.flush());
         const QString there = type("get pods -l app=web -o name").out.trimmed().mid(4) + ":/tmp/f";
-        QCOMPARE(kubectl({"cp", "sent", there}).status, 0);
-        QCOMPARE(kubectl({"cp", there, "back"}).status, 0);
+        QCOMPARE(kubectl({"cp", sent.fileName(), there}).status, 0);
+        QCOMPARE(kubectl({"cp", there, back.fileName()}).status, 0);
         QVERIFY(back.open(QIODevice::ReadOnly) && back.readAll() == bytes);
     }
 

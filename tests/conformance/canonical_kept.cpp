@@ -1,5 +1,6 @@
 #include "conformance/canonical_kept.h"
 
+#include "api/authentication/namespace_objects.h"
 #include "api/codec/codec.h"
 #include "api/kinds/volumes.h"
 
@@ -244,8 +245,10 @@ void addKept(Json& state, const SmallCluster& cluster, const Names& names, const
         state["Service"][nameOf(v)] = finalOfService(v);
     for (const auto& v : cluster.list(Kind::Endpoints, ns))
         state["Endpoints"][nameOf(v)] = finalOfEndpoints(v, names);
+    // The recordings leave out what every namespace has.
     for (const auto& v : cluster.list(Kind::ConfigMap, ns))
-        state["ConfigMap"][nameOf(v)] = Json::object();
+        if (!api::authentication::isInEveryNamespace(Kind::ConfigMap, v->meta.name))
+            state["ConfigMap"][nameOf(v)] = Json::object();
     for (const auto& v : cluster.list(Kind::ControllerRevision, ns))
         state["ControllerRevision"][nameOf(v)] = {{"owners", ownersOf(*v.object, names)},
                                                   {"revision", v->rest->value["revision"]}};

@@ -60,10 +60,11 @@ private Q_SLOTS:
     }
 
     void aDeploymentIsAcceptedAsBefore() {
-        QCOMPARE(apply("apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: till}\n"
-                       "spec: {selector: {matchLabels: {a: b}}, template:"
-                       " {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: c}]}}}"),
-                 QStringList({"deployment.apps/till created"}));
+        QCOMPARE(
+            apply("apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: till}\n"
+                  "spec: {selector: {matchLabels: {a: b}}, template:"
+                  " {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: nginx}]}}}"),
+            QStringList({"deployment.apps/till created"}));
         QCOMPARE(diagram::captionRule(lastAnswer())->rest, "Now the controllers see it.");
         QVERIFY(!said("describe deploy till").contains("Not simulated"));
     }
@@ -71,7 +72,7 @@ private Q_SLOTS:
     void whatIsMissingIsAWarning() {
         const QStringList lines =
             apply("apiVersion: v1\nkind: Pod\nmetadata: {name: one}\nspec: {containers: [{name: c,"
-                  " image: c, envFrom: [{secretRef: {name: nowhere}}]}]}");
+                  " image: nginx, envFrom: [{secretRef: {name: nowhere}}]}]}");
         QCOMPARE(lines.size(), 2);
         QVERIFY2(lines[0].startsWith("Warning: spec.containers[0].envFrom[0].secretRef.name: there "
                                      "is no Secret \"nowhere\""),

@@ -1,5 +1,5 @@
 // This file has redis-server and redis-cli. They speak RESP, and know the commands for strings.
-#include "base/shell_words.h"
+#include "base/terminal/shell_words.h"
 #include "images/programs/programs.h"
 #include "images/programs/server.h"
 #include "images/words.h"

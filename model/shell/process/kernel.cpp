@@ -151,7 +151,6 @@ void Kernel::assume(Process& process, SessionState& session) {
 }
 
 sim::Time Kernel::run() {
-    prefetch(&state, sizeof state);
     state.ahead.fetch();
     earnSteps();
     for (std::size_t i = 0; i < state.groups.size(); ++i)

@@ -133,6 +133,8 @@ private Q_SLOTS:
     void theSwitchKeepsThePods() {
         stage_.session().setReadsCommands(false);
         QTRY_VERIFY_WITH_TIMEOUT(!stage_.now().readsCommands, waitMs);
+        stage_.session().pause();
+        stage_.settle();
         runOn(30);
         QVERIFY(stage_.picture().pod("default", "box")->running);
     }

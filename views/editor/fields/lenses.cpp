@@ -2,7 +2,7 @@
 
 #include "base/base64.h"
 #include "base/quantity.h"
-#include "base/shell_words.h"
+#include "base/terminal/shell_words.h"
 #include "base/utf8.h"
 
 #include <QRegularExpression>

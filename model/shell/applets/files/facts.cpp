@@ -223,9 +223,9 @@ int mktemp(System& system) {
     for (std::size_t i = path.rfind('X'); i < path.size() && pattern[i] == 'X'; --i)
         path[i] = letters[system.random() % letters.size()];
     FileSystem files = system.files();
-    Errno why = pattern.find("XXX") == nowhere ? Errno::Invalid
-                : files.stat(path)             ? Errno::Exists
-                                               : Errno::None;
+    Errno why = pattern.find(std::string(3, 'X')) == nowhere ? Errno::Invalid
+                : files.stat(path)                           ? Errno::Exists
+                                                             : Errno::None;
     if (why == Errno::None && !options.has("u")) {
         why = options.has("d") ? files.makeDirectory(path) : files.touch(path);
         files.setMode(path, options.has("d") ? 0700 : 0600);

@@ -1,4 +1,4 @@
-#include "base/shell_words.h"
+#include "base/terminal/shell_words.h"
 
 #include <utility>
 

@@ -1,6 +1,6 @@
-#include "manifest/yaml_builder.h"
+#include "manifest/yaml/yaml_builder.h"
 
-#include "manifest/yaml_scalar.h"
+#include "manifest/yaml/yaml_scalar.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
-#include "manifest/yaml_text.h"
+#include "manifest/yaml/yaml_text.h"
 
-#include "manifest/yaml_scalar.h"
+#include "manifest/yaml/yaml_scalar.h"
 
 #include <algorithm>
 #include <cstdint>

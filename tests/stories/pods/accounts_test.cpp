@@ -138,7 +138,8 @@ spec: {serviceAccountName: clerk, containers: [{name: main, image: "desk:1"}]}
             {own + " $API/api/v1/namespaces/default/pods", "{\n  \"kind\": \"PodList\","},
             {own + json + R"( -d '{"metadata":{"name":"note"}}')" + maps, R"("name": "note")"},
             {own +
-                 R"( -X PATCH -H "Content-Type: application/merge-patch+json" -d '{"data":{"a":"b"}}')" +
+                 R"( -X PATCH -H "Content-Type: application/merge-patch+json")"
+                 R"( -d '{"data":{"a":"b"}}')" +
                  maps + "/note",
              R"("a": "b")"},
             {"-H 'Authorization: Bearer " + lasting + "'" + maps + "/note", R"("a": "b")"},

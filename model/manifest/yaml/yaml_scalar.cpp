@@ -1,4 +1,4 @@
-#include "manifest/yaml_scalar.h"
+#include "manifest/yaml/yaml_scalar.h"
 
 #include "base/base64.h"
 #include "base/utf8.h"
