@@ -11,7 +11,7 @@ constexpr sim::Duration measuringTime = sim::seconds(5);
 constexpr std::int32_t oneCore = 1000;
 
 void noteWhatWakes(SandboxState& state) {
-    constexpr std::size_t programBytes = 768; // A shell has about so many.
+    constexpr std::size_t programBytes = 1024; // A shell has about so many.
     PrefetchList& list = state.ahead;
     list.clear();
     list.addAll(state.containers);
