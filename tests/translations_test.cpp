@@ -90,6 +90,12 @@ private Q_SLOTS:
                                                missing.join(QStringLiteral("\n  "))));
     }
 
+    // lupdate sometimes files a text under a namespace, where tr() never looks for it.
+    void noTextIsFiledUnderANamespace() {
+        for (const Text& text : texts_)
+            QVERIFY2(text.context.section("::", -1).front().isUpper(), qPrintable(nameOf(text)));
+    }
+
     void aTranslationHasTheFieldsOfItsSource() {
         QStringList wrong;
         for (const Text& text : texts_)

@@ -290,13 +290,14 @@ void printSummary(const Json& summary) {
         print(stdout, "  %d of kind %s: %s\n", count.get<int>(), kind.c_str(),
               api::remarkOnKind(api::findKindByWord(kind)).text().c_str());
     printAssumed(s["assumed"]);
-    for (const Json& c : s.value("commands", Json::array())) {
+    for (const Json& c : summary.value("commands", Json::array())) {
         const std::string end =
             c["exit_code"].is_null() ? "has not ended" : "ends with " + c["exit_code"].dump();
         print(stdout, "\nThe command of line %d in %s %s\n", c["line"].get<int>(),
-              c["pod"].get<std::string>().c_str(), end.c_str());
+              oneLine(c["pod"].get<std::string>()).c_str(), end.c_str());
         std::istringstream output(c["output"].get<std::string>());
-        for (std::string line; std::getline(output, line);) print(stdout, "  %s\n", line.c_str());
+        for (std::string line; std::getline(output, line);)
+            print(stdout, "  %s\n", oneLine(line).c_str());
     }
 }
 

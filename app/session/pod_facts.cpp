@@ -16,6 +16,9 @@
 namespace maqueta::app {
 namespace {
 
+// lupdate would take the namespace of a return type for the context of the texts in its function.
+using views::EntryList;
+
 class PodReader {
     Q_DECLARE_TR_FUNCTIONS(Inspection)
 
@@ -33,7 +36,7 @@ public:
         for (const auto* list : {&pod_.spec->initContainers, &pod_.spec->containers})
             for (const api::Container& each : *list)
                 facts.containers.push_back(container(each, shown_.containers.at(nth++)));
-        for (const views::EntryList& list : {owners(), tolerations()})
+        for (const EntryList& list : {owners(), tolerations()})
             if (!list.entries.empty()) facts.lists.push_back(list);
     }
 
@@ -225,8 +228,8 @@ private:
         return all;
     }
 
-    views::EntryList owners() const {
-        views::EntryList list{tr("Belongs to")};
+    EntryList owners() const {
+        EntryList list{tr("Belongs to")};
         const auto add = [&](const std::string& kind, const std::string& name) {
             list.entries.push_back(
                 {words(name), words(kind), Mood::Plain, views::objectPart(kind, shown_.ns, name)});
@@ -244,8 +247,8 @@ private:
         return list;
     }
 
-    views::EntryList tolerations() const {
-        views::EntryList list{tr("Tolerations")};
+    EntryList tolerations() const {
+        EntryList list{tr("Tolerations")};
         if (!shown_.tolerations) return list;
         for (const cluster::TolerationPicture& each : *shown_.tolerations) {
             const auto nodes = std::count_if(

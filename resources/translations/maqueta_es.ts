@@ -4152,6 +4152,18 @@
         <source>Only the first %1 are shown.</source>
         <translation>Solo se muestran los primeros %1.</translation>
     </message>
+    <message>
+        <source>beyond the pod</source>
+        <translation>más que el pod</translation>
+    </message>
+    <message>
+        <source>as long as the pod</source>
+        <translation>lo que el pod</translation>
+    </message>
+    <message>
+        <source>until a restart</source>
+        <translation>hasta un reinicio</translation>
+    </message>
 </context>
 <context>
     <name>FormText</name>
@@ -5811,6 +5823,26 @@
     <message>
         <source>The model runs its command:</source>
         <translation>El modelo ejecuta su comando:</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nodo</translation>
+    </message>
+    <message>
+        <source>Tolerations</source>
+        <translation>Tolerancias</translation>
+    </message>
+    <message>
+        <source>Nodes with such a taint: %1</source>
+        <translation>Nodos con ese taint: %1</translation>
+    </message>
+    <message>
+        <source>It may stay on such a node for %1 s.</source>
+        <translation>Puede seguir %1 s en un nodo así.</translation>
+    </message>
+    <message>
+        <source>No node has such a taint now.</source>
+        <translation>Ahora ningún nodo tiene ese taint.</translation>
     </message>
 </context>
 <context>
@@ -15714,45 +15746,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>A field applies on Enter or when you leave it. Esc takes the typing back.</source>
         <translation>Un campo se aplica con Intro o al salir de él. Esc deshace lo escrito.</translation>
-    </message>
-</context>
-<context>
-    <name>views</name>
-    <message>
-        <source>Belongs to</source>
-        <translation>Pertenece a</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Nodo</translation>
-    </message>
-    <message>
-        <source>Tolerations</source>
-        <translation>Tolerancias</translation>
-    </message>
-    <message>
-        <source>Nodes with such a taint: %1</source>
-        <translation>Nodos con ese taint: %1</translation>
-    </message>
-    <message>
-        <source>It may stay on such a node for %1 s.</source>
-        <translation>Puede seguir %1 s en un nodo así.</translation>
-    </message>
-    <message>
-        <source>No node has such a taint now.</source>
-        <translation>Ahora ningún nodo tiene ese taint.</translation>
-    </message>
-    <message>
-        <source>beyond the pod</source>
-        <translation>más que el pod</translation>
-    </message>
-    <message>
-        <source>as long as the pod</source>
-        <translation>lo que el pod</translation>
-    </message>
-    <message>
-        <source>until a restart</source>
-        <translation>hasta un reinicio</translation>
     </message>
 </context>
 </TS>

@@ -1,4 +1,5 @@
 // What programs have written is part of saved work, and no part of a picture that hides Secrets.
+#include "app/storage/document_file.h"
 #include "cluster/containers/places.h"
 #include "document/saved_states.h"
 #include "document/secrets.h"
@@ -81,6 +82,20 @@ private Q_SLOTS:
         const cluster::PodPlace place = cluster::findPod(history.world(), "default", "diary");
         QCOMPARE(place.sandbox->session("pen")->output.text(), twice);
         QCOMPARE(place.record->find("pen")->attempt, 0);
+    }
+
+    // A person has typed into a shell in this sample of model 6.
+    void aSampleKeepsWhatWasTypedAndWritten() {
+        const auto sample = app::loadDocument(tests::documentPath("inside.maqueta"));
+        QVERIFY(sample.ok());
+        for (const document::Document& document : {*sample, *tests::fromOtherModel(*sample)}) {
+            history::History history = tests::opened(document);
+            history.advance(history.now() + sim::seconds(30));
+            for (const char* path : {"/shelf/a", "/desk/a", "/a"})
+                QCOMPARE(read(history.world(), path), "a\377");
+            QCOMPARE(read(history.world(), "/etc/group"), "");
+            QVERIFY(history.world().picture().pod("default", "diary")->running);
+        }
     }
 
     void aPictureHasNothingThatAProgramMadeOfASecret() {

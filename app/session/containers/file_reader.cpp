@@ -14,10 +14,13 @@
 namespace maqueta::app {
 namespace {
 
+// lupdate would take the namespace of a return type for the context of the texts in its function.
+using views::FileRow;
+
 class FileReader {
     Q_DECLARE_TR_FUNCTIONS(FileReader)
 
-    using Change = views::FileRow::Change;
+    using Change = FileRow::Change;
     static constexpr std::size_t mostShownBytes = 64 << 10;
 
     struct Source {
@@ -161,8 +164,8 @@ private:
         return views::shownLocale().formattedDataSize(bytes, 1);
     }
 
-    views::FileRow row(const std::string& path, const std::string& name) const {
-        views::FileRow out{.name = views::toQString(name), .path = views::toQString(path)};
+    FileRow row(const std::string& path, const std::string& name) const {
+        FileRow out{.name = views::toQString(name), .path = views::toQString(path)};
         const std::string plain = plainFolderAnd(path);
         out.change = changeOf(plain);
         if (const auto mount = mounts_.find(plain); mount != mounts_.end()) {
@@ -194,7 +197,7 @@ private:
         return shell::pathIn(files_.plainPath(shell::folderOf(path)), shell::baseName(path));
     }
 
-    std::vector<views::FileRow> rowsIn(const std::string& folder) const {
+    std::vector<FileRow> rowsIn(const std::string& folder) const {
         auto listed = files_.list(folder);
         std::set<std::string> names(listed->begin(), listed->end());
         const std::string plain = files_.plainPath(folder);
@@ -204,7 +207,7 @@ private:
                 names.emplace(shell::baseName(each.key()));
         if (isProjected(plain))
             std::erase_if(names, [](const std::string& name) { return name.starts_with(".."); });
-        std::vector<views::FileRow> rows;
+        std::vector<FileRow> rows;
         rows.reserve(names.size());
         for (const std::string& name : names)
             rows.push_back(row(shell::pathIn(folder, name), name));
