@@ -1,16 +1,13 @@
 // The only file that pays for compiling Boost.Beast and Asio.
 #include "app/server/transport/listener.h"
 
-#include "app/server/transport/account_key.h"
-#include "app/server/transport/refusal.h"
+#include "app/server/transport/gate.h"
 #include "app/server/transport/web_socket.h"
-#include "base/json.h"
 
 #include <boost/asio.hpp>
 #include <boost/asio/ssl.hpp>
 #include <boost/beast/core/buffers_to_string.hpp>
 #include <boost/beast/http.hpp>
-#include <openssl/crypto.h>
 
 #include <array>
 #include <map>
@@ -52,16 +49,6 @@ std::string inOneLine(std::string value) {
     return value;
 }
 
-// A link of another site may lead the person here, but nothing else of that site comes in.
-bool comesFromOtherSite(const http::request<http::string_body>& request) {
-    if (request.count(http::field::origin) != 0 &&
-        request[http::field::origin] != "http://" + std::string(request[http::field::host]))
-        return true;
-    const auto site = request["Sec-Fetch-Site"];
-    return !site.empty() && site != "none" && site != "same-origin" &&
-           (request.method() != http::verb::get || request["Sec-Fetch-Dest"] != "document");
-}
-
 } // namespace
 
 class HttpConnection;
@@ -72,8 +59,7 @@ public:
     ListenerSockets(const ListenerOptions& limits, const Credentials& credentials,
                     RequestHandler& whoAnswers)
         : options(limits)
-        , token(credentials.token)
-        , accountKey(credentials.accountKey)
+        , gate{credentials.token, credentials.accountKey, limits.forBrowser}
         , handler(whoAnswers) {}
 
     base::Status open(const Credentials& credentials);
@@ -82,7 +68,7 @@ public:
         thread_ = std::thread([this] { context_.run(); });
     }
     void finish();
-    std::uint16_t port() const { return port_; }
+    std::uint16_t port() const { return gate.port; }
     // Says it to the client that waits for that answer, if it still does. From any thread.
     template <class Say>
     void tell(RequestNumber number, Say say) {
@@ -96,17 +82,14 @@ public:
     void answered(RequestNumber number) { open_.erase(number); }
     void forget(RequestNumber number);
     void gone(const std::shared_ptr<HttpConnection>& connection) { connections_.erase(connection); }
-    bool isOwnHost(std::string_view host) const;
 
     const ListenerOptions options;
-    const std::string token;
-    const std::string accountKey;
+    Gate gate;
     RequestHandler& handler;
 
 private:
     void accept();
 
-    std::uint16_t port_ = 0;
     RequestNumber last_ = 0;
     std::map<RequestNumber, HttpConnection*> open_;
     // Without the hint of one thread: with it, posts of other threads overtake those of its own.
@@ -287,8 +270,9 @@ private:
                 return refuse(refusalOf(error, sockets_.options));
             if (parser_->is_header_done() && !checked_) {
                 checked_ = true;
-                token_ = tokenIn(parser_->get());
-                if (const auto refusal = check(parser_->get())) return refuse(*refusal);
+                token_ = Gate::tokenIn(parser_->get());
+                if (const auto refusal = sockets_.gate.check(parser_->get()))
+                    return refuse(*refusal);
                 setDeadline(sockets_.options.bodyTime);
                 if (!parser_->is_done() &&
                     boost::beast::iequals(parser_->get()[http::field::expect], "100-continue"))
@@ -297,38 +281,6 @@ private:
             if (parser_->is_done()) return ask();
             if (error == http::error::need_more && used == 0) return;
         }
-    }
-
-    // What is wrong with a request, told by its head: nobody's body is read before.
-    std::optional<Refusal> check(const http::request<http::string_body>& request) const {
-        if (request.version() != 11)
-            return Refusal{505, "BadRequest", "the request is not HTTP/1.1"};
-        if (request.count(http::field::host) != 1 || !request.target().starts_with('/'))
-            return Refusal{400, "BadRequest", "the request needs one Host and a path"};
-        if (const std::string host(request[http::field::host]); !sockets_.isOwnHost(host))
-            return Refusal{403, "Forbidden",
-                           "this cluster answers as 127.0.0.1 only, not as " + base::excerpt(host)};
-        if (plain() && !comesFromOtherSite(request)) return {};
-        if (plain() || request.count(http::field::origin) != 0)
-            return Refusal{403, "Forbidden", "this cluster does not answer web pages"};
-        if (!isAdministrators(token_) && !isSigned(sockets_.accountKey, token_))
-            return Refusal{401, "Unauthorized", "Unauthorized"};
-        if (!isMethodOfTheApi(std::string_view(request.method_string())))
-            return Refusal{405, "MethodNotAllowed",
-                           "the server does not allow this method on the requested resource"};
-        return {};
-    }
-    static std::string tokenIn(const http::request<http::string_body>& request) {
-        constexpr std::string_view scheme = "Bearer ";
-        const std::string given(request[http::field::authorization]);
-        const bool bearer = request.count(http::field::authorization) == 1 &&
-                            boost::beast::iequals(given.substr(0, scheme.size()), scheme);
-        return bearer ? given.substr(scheme.size()) : std::string();
-    }
-    bool isAdministrators(const std::string& token) const {
-        // The time that it takes tells nothing about the token.
-        return token.size() == sockets_.token.size() &&
-               CRYPTO_memcmp(token.data(), sockets_.token.data(), token.size()) == 0;
     }
 
     void ask() {
@@ -341,8 +293,8 @@ private:
         for (const auto& field : message)
             if (field.name() != http::field::authorization) // it has done its work
                 request.headers.emplace_back(field.name_string(), field.value());
-        if (!isAdministrators(token_)) request.accountToken = token_;
-        request.accountKey = sockets_.accountKey;
+        if (!sockets_.gate.isAdministrators(token_)) request.accountToken = token_;
+        request.accountKey = sockets_.gate.accountKey;
         request.asksForWebSocket = boost::beast::websocket::is_upgrade(message);
         if (request.asksForWebSocket) upgrade_.emplace(message.base());
         keepAlive_ = message.keep_alive();
@@ -478,7 +430,7 @@ base::Status ListenerSockets::open(const Credentials& credentials) {
     if (acceptor_.set_option(Tcp::acceptor::reuse_address(true), error)) return failed(error);
     if (acceptor_.bind(here, error)) return failed(error);
     if (acceptor_.listen(asio::socket_base::max_listen_connections, error)) return failed(error);
-    port_ = acceptor_.local_endpoint(error).port();
+    gate.port = acceptor_.local_endpoint(error).port();
     return {};
 }
 
@@ -522,11 +474,6 @@ RequestNumber ListenerSockets::ask(HttpConnection& connection, HttpRequest reque
 
 void ListenerSockets::forget(RequestNumber number) {
     if (open_.erase(number) > 0) handler.forget(number);
-}
-
-bool ListenerSockets::isOwnHost(std::string_view host) const {
-    const std::string port = ":" + std::to_string(port_);
-    return host == "127.0.0.1" + port || boost::beast::iequals(host, "localhost" + port);
 }
 
 Listener::Listener(std::unique_ptr<ListenerSockets> sockets) : sockets_(std::move(sockets)) {}
