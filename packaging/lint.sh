@@ -26,8 +26,10 @@ units=$(sed -n 's/^ *"file": "\(.*\)".*/\1/p' build/tidy/compile_commands.json |
 layers=/build/tidy/CMakeFiles/
 model=$PWD${layers}maqueta_base.dir/Unity/model.cxx
 printf '%s\n' "$units" | grep -F $layers | sed 's/.*/#include "&"/' >"$model"
+# libstdc++ 12 calls what it has deprecated itself, and clang 22 reports that. g++ reports our own such calls.
 printf '%s\n' "$model" "$units" | awk -v layers=$layers 'NR == 1 || !index($0, layers)' |
-    GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs -n 1 -P 2 "$tidy" --quiet -p build/tidy 2>build/tidy/counts.log ||
+    GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs -n 1 -P 2 "$tidy" --quiet -p build/tidy \
+        --extra-arg=-Wno-deprecated-declarations 2>build/tidy/counts.log ||
     found=1
 
 [ "$found" -eq 0 ] || die "the findings are above"

@@ -41,7 +41,8 @@ void addKernelFiles(ImageFiles& files) {
     for (const char* folder : {"/", "/dev/pts", "/dev/shm", "/etc", "/sys"})
         addFolder(files, folder);
     files["/dev/shm"].mode = 01777;
-    for (const std::string name : {"null", "zero", "urandom", "stdin", "stdout", "stderr"})
+    for (const std::string& name :
+         shell::Words{"null", "zero", "urandom", "stdin", "stdout", "stderr"})
         files["/dev/" + name] = {{FileType::Device, 0666}, name};
     files["/dev/random"] = files["/dev/urandom"];
     files["/dev/tty"] = files["/dev/stdout"];
@@ -128,7 +129,8 @@ void addGnu(ImageFiles& files, Base base) {
     addPrograms(files, tools::gnu);
     addPrograms(files, base == Base::RedHat ? tools::onlyRedHat : tools::onlyDebian);
     if (base == Base::Ubuntu) addPrograms(files, tools::procps);
-    for (const std::string name : {"bin", "sbin", "lib"}) addLink(files, '/' + name, "usr/" + name);
+    for (const std::string& name : shell::Words{"bin", "sbin", "lib"})
+        addLink(files, '/' + name, "usr/" + name);
     if (base != Base::RedHat) addFile(files, "/etc/debian_version", "stable\n");
     if (base == Base::Debian) addRelease(files, "Debian GNU/Linux", "debian");
     if (base == Base::Ubuntu) addRelease(files, "Ubuntu", "ubuntu");

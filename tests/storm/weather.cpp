@@ -296,7 +296,7 @@ std::optional<Drawn> Weather::drawStructure(const cluster::World& world) {
     case 5:
     case 6: return Drawn{cluster::SaveSnapshot{}, {}};
     default:
-        if (world.shelf().size() == 0) return {};
+        if (world.shelf().empty()) return {};
         // Every other with a bump: the revisions that there were never come again.
         return Drawn{
             cluster::RestoreSnapshot{

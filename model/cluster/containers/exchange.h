@@ -11,6 +11,8 @@ namespace maqueta::cluster {
 // A place is given to another pod later, so the uid says whose it was.
 struct ExchangeEnd : SandboxPlace {
     base::Text uid = {};
+
+    SandboxPlace place() const { return {machine, inside}; }
 };
 
 struct Exchange {

@@ -84,8 +84,8 @@ void Exchanges::handOver(shell::Ticket ticket) {
     if (const ExchangeEnd client = exchange->client; !client.uid.empty()) {
         if (!isThere(client)) return;
         shell::DialResult result = std::move(exchange.write().result);
-        step_.sandboxes().edit(client).answer(exchange->clientTicket, std::move(result));
-        return step_.sandboxes().wake(client);
+        step_.sandboxes().edit(client.place()).answer(exchange->clientTicket, std::move(result));
+        return step_.sandboxes().wake(client.place());
     }
     auto& kept = state().ofPeople;
     std::size_t bytes = 0;

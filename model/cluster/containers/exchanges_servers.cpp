@@ -92,7 +92,7 @@ bool Exchanges::deliver(shell::Ticket ticket, network::MachineId machine,
         !inside->listener(port, fromLoopback))
         return false;
     exchange.server = {{machine, record.inside}, record.uid};
-    const SandboxPlace place = exchange.server;
+    const SandboxPlace place = exchange.server.place();
     if (step_.sandboxes().edit(place).deliver(
             {ticket, exchange.from, port, std::move(exchange.dial.bytes)}, fromLoopback))
         step_.sandboxes().wake(place);

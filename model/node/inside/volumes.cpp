@@ -152,8 +152,8 @@ void PodVolumes::make(const shell::Mount& mount, FileType type) {
     shell::Volumes& volumes = mount.outside ? outside_ : sandbox_.editVolumes();
     if (!volumes.find(mount.volume)) volumes.set(mount.volume, emptyTree());
     if (mount.subPath.empty() || volumes.find(mount.volume)->find(mount.subPath)) return;
-    const shell::Attributes root = *emptyTree().find("/");
-    shell::File file{root};
+    const shell::File root = *emptyTree().find("/");
+    shell::File file = root;
     if (type == FileType::Regular) file = {{type, 0666, 0, 0, sources_.now}};
     volumes.write(mount.volume).putWithFolders(mount.subPath, std::move(file));
 }

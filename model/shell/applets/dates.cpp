@@ -66,7 +66,10 @@ void appendDate(std::string& out, const Moment& at, std::string_view format) {
         case 'm': number(month, 2); break;
         case 'M': number(at.ofDay / 60 % 60, 2); break;
         case 'n': out += '\n'; break;
-        case 'N': out += padLeft(at.nanos, 9, '0').substr(0, isDigit(flag) ? flag - '0' : 9); break;
+        case 'N':
+            out += padLeft(at.nanos, 9, '0')
+                       .substr(0, isDigit(flag) ? static_cast<std::size_t>(flag - '0') : 9);
+            break;
         case 'p': out += hour < 12 ? "AM" : "PM"; break;
         case 'P': out += hour < 12 ? "am" : "pm"; break;
         case 'r': appendDate(out, at, "%I:%M:%S %p"); break;

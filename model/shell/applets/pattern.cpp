@@ -116,7 +116,8 @@ std::vector<Pieces> Pattern::find(System& system, std::string_view text, std::si
          from <= text.size() && found.size() < most && affords(system, text.size() - from, spent) &&
          compiled_->Match({text.data(), text.size()}, from, text.size(), RE2::UNANCHORED, groups,
                           count);) {
-        const std::size_t end = groups[0].data() - text.data() + groups[0].size();
+        const std::size_t end =
+            static_cast<std::size_t>(groups[0].data() - text.data()) + groups[0].size();
         from = end + (groups[0].empty() ? 1 : 0);
         // An empty match does not count right behind another.
         if (std::exchange(lastEnd, end) == end) continue;

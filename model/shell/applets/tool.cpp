@@ -140,7 +140,7 @@ void Filter::holds(System& system, std::size_t bytes) {
 }
 
 std::size_t roomFor(std::string_view text) {
-    return text.size() + perPiece * std::ranges::count_if(text, isSpace);
+    return text.size() + perPiece * static_cast<std::size_t>(std::ranges::count_if(text, isSpace));
 }
 
 Started gathering(std::string_view known, Gatherer::Use use, Wording cannotOpen, int failure) {

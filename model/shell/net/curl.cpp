@@ -305,9 +305,9 @@ private:
         const auto longest = timeLimit(options_.value("retry-max-time"));
         if (!mayPass || left <= 0 || (longest && system.now() >= firstBegan_ + *longest))
             return false;
-        const sim::Duration pause =
-            timeLimit(options_.value("retry-delay"))
-                .value_or(sim::seconds(1LL << std::min(retries_, mostDoublings)));
+        const sim::Duration pause = timeLimit(options_.value("retry-delay"))
+                                        .value_or(sim::seconds(static_cast<std::int64_t>(
+                                            1LL << std::min(retries_, mostDoublings))));
         if (!options_.has("s"))
             system.err("Warning: Transient problem. Will retry in " +
                        std::to_string(pause.wholeSeconds()) + " seconds. " + std::to_string(left) +

@@ -169,9 +169,10 @@ bool Interpreter::assignAll(Frame& frame, const Node& node) {
 }
 
 void Interpreter::trace() {
-    std::string line = std::string(bash() ? context.substitutions : 0, '+')
-                           .append(context.variables.value("PS4").value_or(""))
-                           .append(work.trace);
+    std::string line =
+        std::string(bash() ? static_cast<std::size_t>(context.substitutions) : 0, '+')
+            .append(context.variables.value("PS4").value_or(""))
+            .append(work.trace);
     for (const std::string& field : work.fields)
         line.append(dash() ? field : quotedIfNeeded(field, context.dialect)) += ' ';
     if (line.ends_with(' ')) line.pop_back();

@@ -148,7 +148,7 @@ spec: {serviceAccountName: clerk, containers: [{name: main, image: "desk:1"}]}
             {own + maps + "/note", R"(configmaps \"note\" not found)"}};
         for (const auto& [words, expected] : rows) {
             const std::string said = curl(story, words);
-            QVERIFY2(said.find(expected) != std::string::npos, (words + ": " + said).c_str());
+            QVERIFY2(said.find(expected) != std::string::npos, (words + ": ").append(said).c_str());
         }
 
         story.act(cluster::DeleteObject{"ServiceAccount", "default", "clerk", {}});

@@ -121,7 +121,8 @@ private:
         } else if (const Pattern pattern = patternOf(system, separator)) {
             for (const Pieces& match : pattern.find(system, text, nowhere)) {
                 if (match[0].empty()) continue;
-                pieces.push_back(text.substr(0, match[0].data() - text.data()));
+                pieces.push_back(
+                    text.substr(0, static_cast<std::size_t>(match[0].data() - text.data())));
                 text.remove_prefix(pieces.back().size() + match[0].size());
             }
             pieces.push_back(text);
@@ -153,9 +154,10 @@ private:
 
     Value load(const std::string& key) const {
         if (const std::optional<std::int64_t> field = wholeNumber(key))
-            return Value::ofText(*field == 0                                  ? record_
-                                 : *field < 0 || *field > std::ssize(fields_) ? ""
-                                                                              : fields_[*field - 1],
+            return Value::ofText(*field == 0 ? record_
+                                 : *field < 0 || *field > std::ssize(fields_)
+                                     ? ""
+                                     : fields_[static_cast<std::size_t>(*field - 1)],
                                  true);
         const auto found = variables_.find(key);
         return found == variables_.end() ? Value() : found->second;
@@ -175,8 +177,8 @@ private:
                    variables_["OFS"].text.size() > 16) {
             stop(system, "this change of fields");
         } else {
-            fields_.resize(std::max<std::size_t>(fields_.size(), *field));
-            fields_[*field - 1] = value.text;
+            fields_.resize(std::max<std::size_t>(fields_.size(), static_cast<std::size_t>(*field)));
+            fields_[static_cast<std::size_t>(*field - 1)] = value.text;
             record_ = joined(fields_, variables_["OFS"].text);
             spend(system, record_.size() + 16 * fields_.size());
             variables_["NF"] = Value::of(static_cast<double>(fields_.size()));
@@ -304,9 +306,11 @@ private:
         if (name == "substr") {
             const auto from =
                 std::clamp<std::int64_t>(wholePart(values[1].number), 1, std::ssize(text) + 1);
-            return Value::ofText(text.substr(
-                from - 1, values.size() > 2 ? std::max<std::int64_t>(wholePart(values[2].number), 0)
-                                            : nowhere));
+            return Value::ofText(text.substr(static_cast<std::size_t>(from - 1),
+                                             values.size() > 2
+                                                 ? static_cast<std::size_t>(std::max<std::int64_t>(
+                                                       wholePart(values[2].number), 0))
+                                                 : nowhere));
         }
         const std::string& array = node.parts[1].text;
         for (const std::string& key : keysIn(system, array))
@@ -337,12 +341,13 @@ private:
                 return stop(system, "the format " + format).text;
             const Value& value = values[used++];
             const std::string text =
-                format[end] == 's'   ? value.text.substr(0, decimals)
+                format[end] == 's'   ? value.text.substr(0, static_cast<std::size_t>(decimals))
                 : format[end] == 'f' ? withDecimals(value.number, std::chars_format::fixed,
                                                     decimals < 0 ? 6 : static_cast<int>(decimals))
                                      : std::to_string(wholePart(value.number));
-            made += width < 0 ? padRight(text, -width)
-                              : padLeft(text, width, format[i] == '0' ? '0' : ' ');
+            made += width < 0 ? padRight(text, static_cast<std::size_t>(-width))
+                              : padLeft(text, static_cast<std::size_t>(width),
+                                        format[i] == '0' ? '0' : ' ');
             i = end;
         }
         return made;

@@ -76,7 +76,7 @@ int removeFolder(System& system, const Options& options, const std::string& path
         const Errno why =
             found && found->type != FileType::Directory ? Errno::NotDirectory : files.remove(one);
         if (complain(system, {"'%'", "failed to remove '%'"}, one, why)) return 1;
-        one = one.substr(0, lastName(one).data() - one.data());
+        one = one.substr(0, static_cast<std::size_t>(lastName(one).data() - one.data()));
         if (!options.has("p") || one.find_first_not_of('/') == nowhere) return 0;
     }
 }

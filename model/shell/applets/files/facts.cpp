@@ -59,8 +59,9 @@ int describe(System& system, const Options& options, const std::string& path) {
         const std::optional<std::string> said = fact(format[end]);
         const std::int64_t width = wholeNumber(format.substr(i + 1, end - i - 1)).value_or(0) % 256;
         if (!said) return system.unknown("stat -c " + format);
-        out += width < 0 ? padRight(*said, -width)
-                         : padLeft(*said, width, format[i + 1] == '0' ? '0' : ' ');
+        out += width < 0 ? padRight(*said, static_cast<std::size_t>(-width))
+                         : padLeft(*said, static_cast<std::size_t>(width),
+                                   format[i + 1] == '0' ? '0' : ' ');
         i = end;
     }
     system.out(out + '\n');
@@ -82,7 +83,8 @@ int printRealPath(System& system, const Options& /*options*/, const std::string&
 }
 
 int printFolder(System& system, const Options& /*options*/, const std::string& path) {
-    const std::string front = path.substr(0, lastName(path).data() - path.data());
+    const std::string front =
+        path.substr(0, static_cast<std::size_t>(lastName(path).data() - path.data()));
     const std::size_t end = front.find_last_not_of('/');
     system.out((end != nowhere ? front.substr(0, end + 1) : path[0] == '/' ? "/" : ".") + '\n');
     return 0;

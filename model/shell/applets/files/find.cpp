@@ -158,7 +158,7 @@ private:
         if (name != "-a" && name != "-o")
             truth_ = holds(system, one);
         else if (truth_ == (name == "-o"))
-            at_ = one.number;
+            at_ = static_cast<std::size_t>(one.number);
     }
 
     bool holds(System& system, Instruction& one) {

@@ -24,7 +24,7 @@ struct TarField {
     }
     void put(std::string& header, std::string_view text) const { text.copy(&header[at], size); }
     void put(std::string& header, std::int64_t number) const {
-        put(header, inRadix(number, 8, size - 1));
+        put(header, inRadix(static_cast<std::uint64_t>(number), 8, size - 1));
     }
 };
 constexpr TarField tarName{0, 100}, tarMode{100, 8}, tarUid{108, 8}, tarGid{116, 8},
@@ -166,9 +166,12 @@ private:
             check(system, {"%", "%: Cannot stat"}, top, all.error);
             for (const Found& one : *all) {
                 const FileType type = one.stat.type;
-                Member member{withoutRoot(system, top + one.path.substr(placeOf(top).size())),
-                              one.stat, *files.readLink(one.path), users.nameOf(one.stat.uid),
-                              groups.nameOf(one.stat.gid)};
+                Member member{
+                    withoutRoot(system, top + one.path.substr(placeOf(top).size())),
+                    {one.stat.type, one.stat.mode, one.stat.uid, one.stat.gid, one.stat.modified},
+                    *files.readLink(one.path),
+                    users.nameOf(one.stat.uid),
+                    groups.nameOf(one.stat.gid)};
                 if (member.name.empty()) member.name = ".";
                 if (type == FileType::Directory && !member.name.ends_with('/')) member.name += '/';
                 const auto content =
@@ -213,7 +216,8 @@ private:
             std::string_view(archive_).substr(std::min(at_, archive_.size()));
         const std::string header(rest.substr(0, tarBlock));
         if (!archive_.empty() && header.find_first_not_of('\0') == nowhere) return end(system);
-        const std::size_t size = header.size() < tarBlock ? 0 : tarSize.number(header);
+        const std::size_t size =
+            header.size() < tarBlock ? 0 : static_cast<std::size_t>(tarSize.number(header));
         if (tarBlock + size > rest.size() || sumOfHeader(header) != tarSum.number(header))
             return Next::exit(
                 system.fail(Wording{tarBlock > rest.size() ? "short read" : "invalid tar magic",

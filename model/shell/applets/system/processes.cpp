@@ -91,7 +91,8 @@ int ps(System& system) {
         for (const PsColumn& column : columns) {
             const std::string cell =
                 process ? cellOf(system, users, *process, column.key) : std::string(column.title);
-            const std::size_t width = column.width < 0 ? -column.width : column.width;
+            const std::size_t width = column.width < 0 ? static_cast<std::size_t>(-column.width)
+                                                       : static_cast<std::size_t>(column.width);
             const bool left = column.width < 0 || (!process && !gnu);
             cells.push_back(!left                        ? padLeft(cell, width)
                             : &column == &columns.back() ? cell

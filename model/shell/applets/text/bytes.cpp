@@ -23,8 +23,9 @@ int codeBase64(System& system, const Options& options, const Sources& sources) {
     }
     const std::string code = base::encodeBase64(sources[0].bytes);
     std::string lines;
-    for (std::size_t from = 0; width > 0 && from < code.size(); from += width)
-        lines.append(code, from, width) += '\n';
+    for (std::size_t from = 0; width > 0 && from < code.size();
+         from += static_cast<std::size_t>(width))
+        lines.append(code, from, static_cast<std::size_t>(width)) += '\n';
     system.out(width > 0 ? lines : code);
     return 0;
 }

@@ -16,7 +16,7 @@ struct Edit {
 Pieces linesWithFeeds(std::string_view text) {
     Pieces lines = linesOf(text);
     for (std::string_view& line : lines)
-        line = text.substr(line.data() - text.data(), line.size() + 1);
+        line = text.substr(static_cast<std::size_t>(line.data() - text.data()), line.size() + 1);
     return lines;
 }
 
@@ -49,8 +49,10 @@ std::string hunkOf(std::span<const Edit> edits, bool unified) {
         if (unified ? count == 1 : count <= 1) return first;
         return first + ',' + std::to_string(unified ? count : before + count);
     };
-    const std::size_t left = edits.size() - std::ranges::count(edits, '+', &Edit::mark);
-    const std::size_t right = edits.size() - std::ranges::count(edits, '-', &Edit::mark);
+    const std::size_t left =
+        edits.size() - static_cast<std::size_t>(std::ranges::count(edits, '+', &Edit::mark));
+    const std::size_t right =
+        edits.size() - static_cast<std::size_t>(std::ranges::count(edits, '-', &Edit::mark));
     const std::string from = range(edits[0].left, left), to = range(edits[0].right, right);
     std::string out = unified ? concat({"@@ -", from, " +", to, " @@\n"})
                               : concat({from,

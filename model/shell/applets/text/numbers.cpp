@@ -133,8 +133,10 @@ private:
         if (word == "index") return std::to_string(text.find_first_of(second) + 1);
         const auto from = wholeNumber(second).value_or(0),
                    length = wholeNumber(operand()).value_or(0);
-        return from < 1 || from > std::ssize(text) || length < 1 ? ""
-                                                                 : text.substr(from - 1, length);
+        return from < 1 || from > std::ssize(text) || length < 1
+                   ? ""
+                   : text.substr(static_cast<std::size_t>(from - 1),
+                                 static_cast<std::size_t>(length));
     }
 
     std::string match(const std::string& text, const std::string& expression) {
@@ -167,8 +169,9 @@ private:
                                                         : sign == "-" ? x - y
                                                         : sign == "*" ? x * y
                                                         : *b == -1    ? (sign == "/" ? 0 - x : 0)
-                                                        : sign == "/" ? *a / *b
-                                                                      : *a % *b));
+                                                        : sign == "/"
+                                                            ? static_cast<std::size_t>(*a / *b)
+                                                            : static_cast<std::size_t>(*a % *b)));
     }
 
     System& system_;

@@ -130,7 +130,8 @@ private:
             return swapped.try_emplace(i, i).first->second;
         };
         for (std::int64_t i = 0; i < std::min(count, most_); ++i) {
-            std::swap(at(i), at(i + static_cast<std::int64_t>(system.random() % (count - i))));
+            std::swap(at(i), at(i + static_cast<std::int64_t>(
+                                        system.random() % (static_cast<std::size_t>(count - i)))));
             print(std::to_string(*low + at(i)));
         }
         system.charge(std::ssize(swapped) / 8);

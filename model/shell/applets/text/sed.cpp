@@ -54,7 +54,7 @@ public:
                 return one.letter == ':' && one.text == jump.text;
             });
             if (label == commands.end() && !jump.text.empty()) return false;
-            jump.number = label - commands.begin();
+            jump.number = static_cast<std::size_t>(label - commands.begin());
         }
         return blocks.empty();
     }
@@ -122,7 +122,7 @@ private:
             command.text = cutAt(rest_.find_first_of("; \n"));
         } else if (letter == 'q') {
             skip(" ");
-            command.number = number();
+            command.number = static_cast<std::size_t>(number());
         } else if (letter == 's' || letter == 'y') {
             if (!replacement(command)) return false;
         } else if (!isAmong(letter, "}=dDpPnNhHgGx")) {
@@ -152,7 +152,7 @@ private:
             else if (takes('i') || takes('I'))
                 ignoresCase = true;
             else if (const std::int64_t occurrence = number())
-                command.number = occurrence;
+                command.number = static_cast<std::size_t>(occurrence);
             else
                 return compile(from, ignoresCase, command.pattern);
         }
@@ -276,7 +276,7 @@ private:
         std::string made;
         std::size_t copied = 0;
         for (const Pieces& match : std::span(matches).subspan(command.number - 1)) {
-            const std::size_t start = match[0].data() - space_.data();
+            const std::size_t start = static_cast<std::size_t>(match[0].data() - space_.data());
             made.append(space_, copied, start - copied);
             copied = start + match[0].size();
             work_ += 1 + std::ssize(command.text) / limits::bytesPerStep;
@@ -285,7 +285,7 @@ private:
                 const bool escaped = rest[0] == '\\' && rest.size() > 1;
                 const char c = rest[escaped];
                 rest.remove_prefix(escaped ? 2 : 1);
-                if (const std::size_t group = escaped ? c - '0' : 0;
+                if (const std::size_t group = escaped ? static_cast<std::size_t>(c - '0') : 0;
                     escaped ? isDigit(c) : c == '&')
                     made += group < match.size() ? match[group] : "";
                 else

@@ -169,7 +169,8 @@ private:
     void take(System& /*system*/, std::string_view bytes) override {
         for (const char c : bytes)
             if (const int made = becomes_[c & 0xff];
-                made >= 0 && (std::exchange(last_, made) != made || !squeezed_[made]))
+                made >= 0 &&
+                (std::exchange(last_, made) != made || !squeezed_[static_cast<std::size_t>(made)]))
                 out_ += static_cast<char>(made);
     }
 

@@ -154,7 +154,8 @@ private:
             shown = value;
         if (conversion == 'q' && value.empty()) shown = "''";
         if (spec_.precision && conversion != 'c')
-            shown.resize(std::min<std::size_t>(shown.size(), *spec_.precision));
+            shown.resize(
+                std::min<std::size_t>(shown.size(), static_cast<std::size_t>(*spec_.precision)));
         pad({}, shown, false);
         return goesOn;
     }
@@ -178,7 +179,7 @@ private:
                                .ptr);
         if (spec_.precision == 0 && value == 0) digits.clear();
         if (spec_.precision > std::ssize(digits))
-            digits.insert(0, *spec_.precision - digits.size(), '0');
+            digits.insert(0, static_cast<std::size_t>(*spec_.precision) - digits.size(), '0');
         if (spec_.has('#') && conversion == 'o' && !digits.starts_with('0')) digits.insert(0, "0");
         pad(hasSign                               ? signOf(value < 0)
             : hex && spec_.has('#') && value != 0 ? std::string{'0', conversion}

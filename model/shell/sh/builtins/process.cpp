@@ -13,9 +13,10 @@ constexpr std::array<std::string_view, 32> signalNames{
     "TTOU", "URG",  "XCPU", "XFSZ", "VTALRM", "PROF",   "WINCH", "POLL", "PWR",  "SYS"};
 
 std::string nameOfSignal(int number) {
-    return number == errorTrap                ? "ERR"
-           : number < std::ssize(signalNames) ? std::string(signalNames[number])
-                                              : std::to_string(number);
+    return number == errorTrap ? "ERR"
+           : number < std::ssize(signalNames)
+               ? std::string(signalNames[static_cast<std::size_t>(number)])
+               : std::to_string(number);
 }
 
 // The word is a process's number, or %1, %% or the like.
@@ -66,7 +67,7 @@ int listSignals(Invocation& call) {
         all.append(number < 10 ? " " : "")
             .append(std::to_string(number))
             .append(call.bash() ? ") SIG" : ") ")
-            .append(signalNames[number]) += '\n';
+            .append(signalNames[static_cast<std::size_t>(number)]) += '\n';
     return call.print(all);
 }
 

@@ -153,7 +153,9 @@ int runGetopts(Invocation& call) {
     const std::size_t ahead = offset > 0 && !call.bash() ? 2 : 1;
     const std::int64_t given = integerIn(shell.lookUp("OPTIND").value_or("")).value_or(1);
     std::size_t at =
-        std::max<std::size_t>(std::clamp<std::int64_t>(given, 1, std::ssize(words) + 1), ahead) -
+        std::max<std::size_t>(
+            static_cast<std::size_t>(std::clamp<std::int64_t>(given, 1, std::ssize(words) + 1)),
+            ahead) -
         ahead;
     if (at >= words.size() || offset >= words[at].size()) offset = 0;
     const auto finish = [&](char found, std::optional<std::string> argument, int status) {

@@ -8,7 +8,7 @@ namespace {
 std::uint32_t takeDigits(std::string_view from, std::size_t& at, int base, int most) {
     std::uint32_t value = 0;
     for (; most > 0 && at < from.size() && digitValue(from[at]) < base; --most)
-        value = value * base + digitValue(from[at++]);
+        value = value * static_cast<unsigned>(base) + static_cast<unsigned>(digitValue(from[at++]));
     return value;
 }
 

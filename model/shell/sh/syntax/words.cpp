@@ -8,6 +8,8 @@
 namespace maqueta::shell::sh {
 namespace {
 
+using Op = Part::Op;
+
 constexpr std::string_view wordEnds = " \t\n;&|()<>";
 constexpr std::string_view specialParameters = "@*#?-$!";
 
@@ -200,7 +202,6 @@ bool Parser::readName(Word& word, Part& part) {
 }
 
 bool Parser::readOperation(Part& part) {
-    using Op = Part::Op;
     part.colon = skipChar(':');
     const int c = peekChar();
     if (isOneOf(c, "-=?+")) {
@@ -226,7 +227,6 @@ bool Parser::readOperation(Part& part) {
 }
 
 void Parser::readBraced(Word& word, bool quoted) {
-    using Op = Part::Op;
     Part part{Part::Kind::Parameter, quoted};
     const bool nameFollows =
         isOneOf(peekChar(), "#!") &&
