@@ -6,8 +6,6 @@
 namespace maqueta::shell::sh {
 namespace {
 
-using Op = Part::Op;
-
 // Returns the first place and the length of ${...:offset:length} in something of that size.
 std::pair<std::size_t, std::size_t> sliceOf(std::size_t size, std::int64_t offset,
                                             std::optional<std::int64_t> length) {

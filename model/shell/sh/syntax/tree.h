@@ -68,6 +68,8 @@ struct Part {
     bool isBare() const { return kind == Kind::Literal && !quoted; }
 };
 
+using Op = Part::Op;
+
 struct Word {
     std::vector<Part> parts = {};
     bool plain = false;   // The text of its only part is all that it expands to.

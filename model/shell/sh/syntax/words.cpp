@@ -8,8 +8,6 @@
 namespace maqueta::shell::sh {
 namespace {
 
-using Op = Part::Op;
-
 constexpr std::string_view wordEnds = " \t\n;&|()<>";
 constexpr std::string_view specialParameters = "@*#?-$!";
 
