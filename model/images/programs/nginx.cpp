@@ -255,7 +255,9 @@ void fillTemplates(System& system) {
         if (!name.ends_with(ending)) continue;
         const std::string from = "/etc/nginx/templates/" + name;
         const std::string to = "/etc/nginx/conf.d/" + name.substr(0, name.size() - ending.size());
-        system.out("20-envsubst-on-templates.sh: Running envsubst on " + from + " to " + to + '\n');
+        system.out(("20-envsubst-on-templates.sh: Running envsubst on " + from)
+                       .append(" to ")
+                       .append(to) += '\n');
         files.write(to, withVariables(files.read(from).value, [&](std::string_view variable) {
                         const std::string* value = system.environment().find(variable);
                         return value ? std::optional(*value) : std::nullopt;
