@@ -130,7 +130,7 @@ void Exchanges::follow(Visit& visit, const ServingPod& pod) {
 
 // Returns whether the exchange goes on, and from when. Its result then has the address.
 bool Exchanges::lookUp(Visit& visit, const ServingPod& pod, sim::Time& at) {
-    using Trouble = Visits::NameAnswer::Trouble;
+    using NameTrouble = Visits::NameAnswer::Trouble;
     Visits visits = step_.visits();
     Exchange& exchange = *find(visit.exchange);
     const shell::Dial& dial = exchange.dial;
@@ -143,7 +143,7 @@ bool Exchanges::lookUp(Visit& visit, const ServingPod& pod, sim::Time& at) {
         name = visits.resolve(pod, pod.machine, dial.host);
     else if (!asksOutside)
         visits.reachDns(pod, pod.machine, name);
-    const bool answers = name.trouble == Trouble::None || name.trouble == Trouble::Unknown;
+    const bool answers = name.trouble == NameTrouble::None || name.trouble == NameTrouble::Unknown;
     if (wantsRecords || (answers && name.addresses.empty())) {
         traffic::Resolver resolver = traffic::resolverOf(*pod.object);
         if (chosen.valid()) resolver.asksCluster = !asksOutside;
@@ -158,7 +158,7 @@ bool Exchanges::lookUp(Visit& visit, const ServingPod& pod, sim::Time& at) {
             name.addresses = {far};
     }
     if (!name.addresses.empty()) {
-        name.trouble = Trouble::None;
+        name.trouble = NameTrouble::None;
         std::swap(name.addresses.front(),
                   name.addresses[visits.state().rng.below(name.addresses.size())]);
         result.address = name.addresses.front().text();
@@ -167,8 +167,9 @@ bool Exchanges::lookUp(Visit& visit, const ServingPod& pod, sim::Time& at) {
     at = name.at;
     if (wantsRecords ? !result.name.empty() : !name.addresses.empty()) return true;
     if (visit.followed != 0) ++state().followedInRow;
-    visits.tellEnd(visit, name.trouble == Trouble::Silent ? VisitEnd::TimedOut : VisitEnd::Refused,
-                   name.trouble == Trouble::Silent ? now() + resolverPatience : at);
+    visits.tellEnd(visit,
+                   name.trouble == NameTrouble::Silent ? VisitEnd::TimedOut : VisitEnd::Refused,
+                   name.trouble == NameTrouble::Silent ? now() + resolverPatience : at);
     finish(visit.exchange, answers ? Fate::NoSuchName : Fate::NoNameServer,
            answers ? at : now() + resolverPatience);
     return false;
