@@ -53,7 +53,7 @@ struct Repository {
 
 inline constexpr std::size_t mostRepositories = 64;
 std::span<const Repository> repositories();
-// Of these repositories the model knows only that they run a server.
+// The model knows only that these repositories run a server.
 std::string_view otherServers();
 
 // These are in catalogue.cpp. The first returns nullptr for an image that the catalogue lacks.

@@ -27,7 +27,7 @@ class FileReader {
         QString name;
         QString lifetime;
         bool secret = false;
-        bool account = false;  // Of its files only the token is a secret.
+        bool account = false;  // Only its token is a secret.
         bool writable = false; // Containers have written all that it holds.
         bool outlivesPod = false;
     };

@@ -30,7 +30,7 @@ ContainerPages::ContainerPages(Session& session, views::Dock* dock)
     connect(dock_, &views::Dock::closeWanted, this, &ContainerPages::closePage);
 }
 
-// Of a workload it takes a pod that is ready, or else one that runs, or else the newest.
+// A workload gives a pod that is ready, or else one that runs, or else its newest.
 std::optional<cluster::PodPicture> ContainerPages::podOf(const views::Part& part) {
     const auto moment = session_.latest();
     if (!moment) return std::nullopt;

@@ -126,7 +126,7 @@ Json listJson(const Response& response, const Request& request, const Resource& 
     forEachItem(response, request, [&](const Versioned& item) {
         items.push_back(partial ? metadataJson(item, style)
                                 : objectJson(item, resource.apiVersion, style));
-        // Of the built-in kinds, what an item is stands in the list alone.
+        // A list of a built-in kind names that kind once, and its items do not repeat it.
         if (partial || resource.kind == Kind::Other) return;
         items.back().erase("kind");
         items.back().erase("apiVersion");

@@ -236,7 +236,7 @@ std::vector<shell::Mount> PodVolumes::mountsOf(const api::Container& container,
                                                Variables& variables) {
     const api::Pod& pod = sources_.pod;
     const std::vector<api::Volume>& volumes = api::readRest(*pod.spec).volumes;
-    // Of two mounts at one path the later one counts.
+    // A later mount hides an earlier one at the same path.
     std::vector<shell::Mount> mounts = kubeletMounts(container);
     if (!pod.tokenVolume.empty() &&
         !isEphemeral(*pod.spec, indexOfContainer(*pod.spec, container.name).value_or(0))) {
