@@ -6,14 +6,14 @@ namespace storm {
 namespace {
 
 constexpr std::array endingScripts{
-    "for n in $(seq 5); do echo $RANDOM $n >> /work/numbers; sleep 1; done; sort -n /work/numbers",
-    "wget -T 2 -qO- app-1 | wc -c; nslookup app-2 > /work/names; true",
+    "for n in $(seq 5); do echo $RANDOM $n >> /data/numbers; sleep 1; done; sort -n /data/numbers",
+    "wget -T 2 -qO- app-1 | wc -c; nslookup app-2 > /data/names; true",
     "count() { [ $1 = 0 ] || count $(($1 - 1)); }; count 20 & sleep 3; wait",
-    "mkdir -p /work/a/b && date > /work/a/b/c && tar cf - -C /work a | tar tf -"};
+    "mkdir -p /data/a/b && date > /data/a/b/c && tar cf - -C /data a | tar tf -"};
 constexpr std::array lastingScripts{
-    "trap 'exit 0' TERM; while true; do date | tee /work/index.html; sleep 7 & wait; done",
-    "trap 'exit 0' TERM; httpd -p 80 -h /work; while :; do wget -T 3 -qO- app-1; sleep 9; done",
-    "trap 'exit 0' TERM; tail -F /work/log & while sleep 5; do echo $$ >> /work/log; done"};
+    "trap 'exit 0' TERM; while true; do date | tee /data/index.html; sleep 7 & wait; done",
+    "trap 'exit 0' TERM; httpd -p 80 -h /data; while :; do wget -T 3 -qO- app-1; sleep 9; done",
+    "trap 'exit 0' TERM; tail -F /data/log & while sleep 5; do echo $$ >> /data/log; done"};
 constexpr std::array typedScripts{"ls -l / | head -n 3; env | wc -l", "wget -T 4 -qO- app-3",
                                   "yes | head -c 100000 > /tmp/big; sleep 20; rm /tmp/big",
                                   "timeout 3 sh -c 'while :; do :; done'", "kill 1"};
@@ -26,9 +26,9 @@ void giveScript(base::Json& podSpec, bool ends, sim::Rng& rng) {
     base::Json& container = podSpec["containers"][0];
     container["image"] = "busybox:1.36";
     container["command"] = {"sh", "-c", script};
-    container["volumeMounts"] = base::Json::array({{{"name", "work"}, {"mountPath", "/work"}}});
+    container["volumeMounts"] = base::Json::array({{{"name", "data"}, {"mountPath", "/data"}}});
     podSpec["volumes"] =
-        base::Json::array({{{"name", "work"}, {"emptyDir", base::Json::object()}}});
+        base::Json::array({{{"name", "data"}, {"emptyDir", base::Json::object()}}});
 }
 
 std::optional<cluster::ExecInContainer> drawCommand(const cluster::World& world, sim::Rng& rng) {
