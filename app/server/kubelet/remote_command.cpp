@@ -16,7 +16,6 @@ constexpr std::size_t mostGatheredBytes = 4 << 20;
 constexpr std::size_t mostInputActs = 10'000;
 // A command that never ends must not keep the film from being paused for ever.
 constexpr sim::Duration longestHoldOnClock = sim::minutes(3);
-constexpr int killedStatus = 137;
 
 base::Json exitStatus(int code) {
     if (code == 0) return {{"metadata", base::Json::object()}, {"status", "Success"}};
@@ -213,7 +212,7 @@ void RemoteCommand::passOutput(bool withEcho) {
     }
     // The runtime tells an attached client no exit code. kubectl reads it from the pod.
     if (attached()) return found.over ? finish(exitStatus(0)) : void();
-    if (!session) return finish(exitStatus(killedStatus));
+    if (!session) return finish(exitStatus(node::killedExitCode));
     if (!session->startError.empty())
         return fail("error executing command in container: failed to exec in container: failed to "
                     "start exec: OCI runtime exec failed: exec failed: unable to start container "
