@@ -1,6 +1,7 @@
 #include "node/inside/action.h"
 
 #include "base/hash.h"
+#include "base/utf8.h"
 #include "node/pod/probes.h"
 #include "node/pod/words.h"
 #include "shell/net/http.h"
@@ -110,7 +111,7 @@ std::optional<ActionResult> Action::commandResult(const ActionTarget& target) co
             "runtime exec failed: exec failed: unable to start container process: " +
                 session->startError + ": unknown"};
     return ActionResult{*session->status == 0 ? ResultKind::Success : ResultKind::Failure,
-                        validUtf8(session->output.text().substr(0, mostOutputBytes)),
+                        base::validUtf8(session->output.text().substr(0, mostOutputBytes)),
                         session->lookedOutside};
 }
 

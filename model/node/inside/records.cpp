@@ -1,4 +1,5 @@
 // The runtime keeps its records and the sandboxes of its pods in step.
+#include "base/utf8.h"
 #include "node/inside/volume_names.h"
 #include "node/pod/words.h"
 #include "node/runtime.h"
@@ -68,7 +69,7 @@ bool Runtime::takeExit(std::string_view uid, const shell::effect::Exited& exited
     ContainerRecord& record = *pod.find(exited.container);
     const std::string message = terminationMessage(
         *sandboxOf(pod), exited.container, exited.status != 0 && record.notes->messageFromLog);
-    if (!message.empty()) record.notes.write().message = validUtf8(message);
+    if (!message.empty()) record.notes.write().message = base::validUtf8(message);
     return true;
 }
 
@@ -78,7 +79,7 @@ bool Runtime::takeAssumed(std::string_view uid, const shell::effect::Assumed& as
     if (!record) return false;
     Run& run = record->current;
     run.read = false;
-    record->notes.write().unknown = validUtf8(assumed.what);
+    record->notes.write().unknown = base::validUtf8(assumed.what);
     if (const auto length = record->notes->assumedRun; length && host.date + *length < run.endsAt) {
         run = {.id = run.id,
                .startedAt = run.startedAt,

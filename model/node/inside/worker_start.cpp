@@ -4,6 +4,7 @@
 #include "node/inside/worker.h"
 
 #include "base/hash.h"
+#include "base/utf8.h"
 #include "node/pod/status.h"
 #include "node/pod/words.h"
 
@@ -76,7 +77,7 @@ std::optional<std::string> Kubelet::InsideWorker::launch(const api::Container& c
     }
     error = "failed to create containerd task: failed to create shim task: OCI runtime create "
             "failed: runc create failed: unable to start container process: " +
-            validUtf8(*error) + ": unknown";
+            base::validUtf8(*error) + ": unknown";
     s_.runtime.failStart(p_.uid, container.name, *error, s_.now);
     return error;
 }

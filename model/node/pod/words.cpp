@@ -35,10 +35,6 @@ std::string goQuoted(const std::string& text) {
     return base::Json(text).dump(-1, ' ', false, base::Json::error_handler_t::replace);
 }
 
-std::string validUtf8(const std::string& bytes) {
-    return base::Json::parse(goQuoted(bytes)).get<std::string>();
-}
-
 std::string fullImageName(std::string_view image) {
     std::string name(image);
     const std::size_t slash = name.find('/');

@@ -13,8 +13,6 @@ std::string goDuration(sim::Duration d);
 // "web_default(0a1b...)": pkg/kubelet/util/format.
 std::string podText(const api::Pod& pod);
 std::string inQuotes(std::string_view text);
-// Replaces what is no UTF-8 in a program's output, which is to stand in an object.
-std::string validUtf8(const std::string& bytes);
 // Returns the text in quotes and with escapes, as Go's %q prints it.
 std::string goQuoted(const std::string& text);
 // "docker.io/library/nginx:1.27" of "nginx:1.27", as containerd names it.
