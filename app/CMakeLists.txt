@@ -1,5 +1,5 @@
 # The program. Its headless commands need no GUI module; the window and the pictures join in when MAQUETA_GUI is on.
-set(headless console cli input desktop)
+set(headless console cli course input desktop)
 set(gui playback kubectl session picture window window_bench)
 
 function(maqueta_app_part name)
@@ -33,10 +33,12 @@ set_source_files_properties(server/transport/listener.cpp PROPERTIES SKIP_UNITY_
 
 maqueta_app_part(maqueta_cli ${headless})
 target_compile_definitions(maqueta_cli PUBLIC MAQUETA_VERSION="${PROJECT_VERSION}")
-target_link_libraries(maqueta_cli PUBLIC maqueta_server maqueta_storage maqueta_history maqueta_manifest maqueta_cluster)
+target_link_libraries(maqueta_cli PUBLIC maqueta_server maqueta_storage maqueta_lessons)
 maqueta_precompiled(maqueta_cli maqueta_base)
 file(GLOB examples CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/examples/*.yaml)
 maqueta_embed(maqueta_cli maqueta::app exampleFiles ${examples})
+file(GLOB lessons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/lessons/*.maqueta-lesson ${CMAKE_SOURCE_DIR}/resources/lessons/*.json)
+maqueta_embed(maqueta_cli maqueta::app lessonFiles ${lessons})
 maqueta_embed(maqueta_cli maqueta::app desktopFiles ${CMAKE_SOURCE_DIR}/resources/icons/org.maqueta.Maqueta.svg
     ${CMAKE_SOURCE_DIR}/packaging/org.maqueta.Maqueta.desktop ${CMAKE_SOURCE_DIR}/packaging/org.maqueta.Maqueta.mime.xml)
 

@@ -106,12 +106,11 @@ endif()
 set(kit_of_shell maqueta_images)
 # Recordings are compressed.
 set(kit_of_api maqueta_manifest)
-# Lessons read their acts as documents do, and a run is compared through one.
+# A run is compared through a document.
 if(TARGET maqueta_document)
-    set(kit_of_lessons maqueta_document)
     # A document takes only types from the diagram. Without that library the sanitizers have a fifth less to build.
     set_target_properties(maqueta_document PROPERTIES OPTIMIZE_DEPENDENCIES ON)
-    set(kit_of_history $<TARGET_FILE:maqueta_document> maqueta_history maqueta_lessons maqueta_manifest EXPAT::EXPAT)
+    set(kit_of_history $<TARGET_FILE:maqueta_document> maqueta_history maqueta_manifest EXPAT::EXPAT)
     set(kit_of_document maqueta_storage)
 endif()
 
@@ -120,7 +119,7 @@ foreach(layer base sim network shell images store api scheduler controllers node
         maqueta_tests(${layer} test_base maqueta_${layer} ${kit_of_${layer}})
     endif()
 endforeach()
-foreach(layer cluster history lessons application diagram manifest document)
+foreach(layer cluster expectations history lessons application diagram manifest document)
     if(TARGET maqueta_${layer})
         maqueta_tests(${layer} test_base_cluster maqueta_${layer} ${kit_of_${layer}})
     endif()

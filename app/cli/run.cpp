@@ -59,7 +59,7 @@ int runCommand(const std::vector<std::string>& words) {
     const std::string format = arguments->value("--format").value_or("text");
     if (format != "text" && format != "json")
         return complainUsage("run", "--format is text or json, not \"" + format + "\"");
-    auto length = parseDuration(arguments->value("--for").value_or("10m"));
+    auto length = sim::parseDuration(arguments->value("--for").value_or("10m"));
     if (!length) return complainUsage("run", "--for: " + length.error().message);
     HeadlessInput input{.file =
                             arguments->positional().empty() ? "" : arguments->positional().front(),

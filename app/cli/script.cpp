@@ -32,17 +32,6 @@ std::optional<Error> loadSnapshotInto(Json& act, const std::filesystem::path& fo
     return {};
 }
 
-sim::Duration lengthOf(Fields& f, const char* name) {
-    const std::string text = f.text(name);
-    if (f.error()) return {};
-    auto length = parseDuration(text);
-    if (!length) {
-        f.fail(base::verbatim(std::string(name) + ": " + length.error().message));
-        return {};
-    }
-    return *length;
-}
-
 class Reader {
 public:
     explicit Reader(const std::string& path)
@@ -87,11 +76,9 @@ private:
         if (!f.has("at"))
             f.fail(base::verbatim("\"at\" is missing: when it happens, such as \"30s\""));
         else
-            entry.after = lengthOf(f, "at");
+            entry.after = sim::readDuration(f, "at");
         if (expects) {
-            Expected expected{.what = cluster::readExpectation(f)};
-            if (f.has("within")) expected.within = lengthOf(f, "within");
-            entry.what = std::move(expected);
+            entry.what = expectations::readExpectation(f);
         } else {
             entry.what = document::readIntervention(f);
         }
@@ -103,20 +90,6 @@ private:
     Script script_;
     std::filesystem::path folder_;
 };
-
-// "90 s" as people write it: "1m30s".
-std::string lengthText(sim::Duration length) {
-    const std::int64_t ms = length.ns / 1'000'000;
-    std::string text;
-    const auto add = [&](std::int64_t n, const char* unit) {
-        if (n > 0) text += std::to_string(n) + unit;
-    };
-    add(ms / 3'600'000, "h");
-    add(ms / 60'000 % 60, "m");
-    add(ms / 1000 % 60, "s");
-    add(ms % 1000, "ms");
-    return text.empty() ? "0s" : text;
-}
 
 } // namespace
 
@@ -130,9 +103,10 @@ base::Status Script::fitsInto(sim::Duration length, std::string_view option) con
         if (entry.until() <= length) continue;
         const bool act = std::holds_alternative<cluster::Intervention>(entry.what);
         return Error{.message = (act ? "act " : "expectation ") + std::to_string(entry.number) +
-                                ": at: " + lengthText(entry.until()) +
-                                " is after the end of the run, which takes " + lengthText(length) +
-                                ": give it more time with " + std::string(option),
+                                ": at: " + sim::durationText(entry.until()) +
+                                " is after the end of the run, which takes " +
+                                sim::durationText(length) + ": give it more time with " +
+                                std::string(option),
                      .file = file,
                      .line = entry.line};
     }

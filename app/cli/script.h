@@ -3,7 +3,7 @@
 
 #include "app/console/arguments.h"
 #include "cluster/acts/intervention.h"
-#include "cluster/query/predicate.h"
+#include "expectations/expectation.h"
 
 #include <string>
 #include <variant>
@@ -11,10 +11,7 @@
 
 namespace maqueta::app {
 
-struct Expected {
-    cluster::PredicateRef what;
-    sim::Duration within{}; // it may become true until so much later; zero: it must be true then
-};
+using Expected = expectations::Expectation;
 
 struct ScriptEntry {
     sim::Duration after; // the run's beginning

@@ -51,8 +51,8 @@ void ScriptRun::expect(std::size_t entry, const Expected& expected) {
 
 void ScriptRun::judge(std::size_t entry) {
     const ScriptEntry& e = script_.entries[entry];
-    const cluster::Judgement judgement =
-        cluster::judge(*std::get<Expected>(e.what).what, history_.world());
+    const expectations::Judgement judgement =
+        expectations::judge(*std::get<Expected>(e.what).what, {.world = &history_.world()});
     verdicts_.push_back({e.number, {e.line, judgement.ok, judgement.message.text()}});
 }
 

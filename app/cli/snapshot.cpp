@@ -83,7 +83,7 @@ int saveToFile(const std::vector<std::string>& words) {
     const auto out = arguments->value("--out");
     if (!out) return wrongWay("save: --out is missing: where shall the snapshot go?");
     const auto at = arguments->value("--at");
-    auto length = parseDuration(at.value_or("5m"));
+    auto length = sim::parseDuration(at.value_or("5m"));
     if (!length) return wrongWay("--at: " + length.error().message);
     HeadlessInput input{.file = files.empty() ? "" : files[0],
                         .manifests = arguments->values("--apply"),

@@ -98,38 +98,6 @@ std::string nearestName(std::string_view word, const std::vector<std::string_vie
     return std::string(best);
 }
 
-base::Result<sim::Duration> parseDuration(std::string_view text) {
-    const base::Error wrong{.message = "\"" + std::string(text) +
-                                       "\" is not a length of time: write 90s, 10m or 1h30m"};
-    double total = 0;
-    std::string_view rest = text;
-    if (rest.empty()) return wrong;
-    while (!rest.empty()) {
-        double number = 0;
-        const auto [end, fault] = std::from_chars(rest.data(), rest.data() + rest.size(), number,
-                                                  std::chars_format::fixed);
-        if (fault != std::errc() || number < 0) return wrong;
-        rest.remove_prefix(static_cast<std::size_t>(end - rest.data()));
-        struct Unit {
-            std::string_view name;
-            double seconds;
-        };
-        bool known = false;
-        for (const Unit unit : {Unit{"ms", 1e-3}, Unit{"h", 3600}, Unit{"m", 60}, Unit{"s", 1}}) {
-            if (!rest.starts_with(unit.name)) continue;
-            total += number * unit.seconds;
-            rest.remove_prefix(unit.name.size());
-            known = true;
-            break;
-        }
-        if (!known) return wrong;
-    }
-    constexpr double most = 10.0 * 365 * 86400;
-    if (total > most)
-        return base::Error{.message = "\"" + std::string(text) + "\" is longer than ten years"};
-    return sim::nanoseconds(static_cast<std::int64_t>(total * 1e9));
-}
-
 base::Result<std::uint64_t> parseCount(std::string_view text) {
     std::uint64_t number = 0;
     const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), number);

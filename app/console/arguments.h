@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/result.h"
-#include "sim/time.h"
+#include "sim/duration_text.h"
 
 #include <initializer_list>
 #include <optional>
@@ -40,8 +40,6 @@ private:
 // Of the names the one that was probably meant; empty when none is near.
 std::string nearestName(std::string_view word, const std::vector<std::string_view>& names);
 
-// "90s", "10m", "1h30m", "500ms", "2.5s".
-base::Result<sim::Duration> parseDuration(std::string_view text);
 base::Result<std::uint64_t> parseCount(std::string_view text);
 
 // Prints "maqueta: ..." to standard error and returns the status.

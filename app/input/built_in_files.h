@@ -9,6 +9,7 @@ namespace maqueta::app {
 
 // Each returns the contents of its files by their names, such as "shop.yaml".
 const std::map<std::string_view, std::string_view>& exampleFiles();
+const std::map<std::string_view, std::string_view>& lessonFiles();
 const std::map<std::string_view, std::string_view>& desktopFiles();
 
 } // namespace maqueta::app

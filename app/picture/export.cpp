@@ -296,7 +296,7 @@ int exportCommand(const std::vector<std::string>& words) {
     const std::string file = arguments->positional().empty() ? "" : arguments->positional().front();
     std::optional<sim::Duration> length;
     if (const auto at = arguments->value("--at")) {
-        const auto parsed = parseDuration(*at);
+        const auto parsed = sim::parseDuration(*at);
         if (!parsed) return complainUsage("export", "--at: " + parsed.error().message);
         length = *parsed;
     }

@@ -228,7 +228,7 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
                                     info->name + " is sharp at every size"};
     }
     if (const auto text = arguments.value("--film")) {
-        const auto length = parseDuration(*text);
+        const auto length = sim::parseDuration(*text);
         if (!length || length->seconds() <= 0 || length->seconds() > FilmOptions::longest)
             return Error{.message = "--film is how long it plays, up to 2m, not \"" + *text + "\""};
         wish.film.seconds = length->seconds();

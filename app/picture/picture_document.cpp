@@ -4,7 +4,9 @@
 
 namespace maqueta::app {
 
-void putDocument(views::ExportSource& source, const document::Document& kept) {
+void putDocument(views::ExportSource& source, document::Document kept) {
+    // They hold a whole lesson, perhaps with its solution or with the values of Secrets.
+    kept.handIn = kept.recording = nullptr;
     source.document = document::toText(kept);
     if (const auto without = document::withoutSecretValues(kept))
         source.withoutSecrets = document::toText(*without);

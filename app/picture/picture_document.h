@@ -7,6 +7,6 @@
 namespace maqueta::app {
 
 // Gives the source the text of what document::kept() made, with the values of Secrets and without.
-void putDocument(views::ExportSource& source, const document::Document& kept);
+void putDocument(views::ExportSource& source, document::Document kept);
 
 } // namespace maqueta::app

@@ -58,17 +58,6 @@ document::Document Player::document() const {
     return out;
 }
 
-document::Document lessonDocument(const lessons::Lesson& lesson,
-                                  const lessons::Performance& performance) {
-    document::Document document;
-    document.topology = lesson.stage.topology;
-    document.seed = lesson.stage.seed;
-    for (const lessons::PerformedAct& act : performance.acts)
-        document.journal.add(act.at, act.what);
-    document.cursor = performance.begin;
-    return document;
-}
-
 void Player::runTo(sim::Time to) {
     lookahead_.runTo(history_, to);
     history_.advance(to);

@@ -37,7 +37,7 @@ public:
     void prepare(std::vector<base::Json> objects, std::string title, sim::Time calm);
 
     // Plays a lesson: its script acts and tells until the person acts. The document is the one that
-    // lessonDocument() made of the performance.
+    // lessons::documentOf() made of the performance.
     void startLesson(lessons::Lesson lesson, lessons::Performance performance);
     // Answers the question at which the film waits, or goes on without an answer.
     void answer(std::size_t number);
@@ -210,9 +210,5 @@ private:
     std::shared_ptr<const diagram::LayoutOptions> layout_;
     SharedLists lists_;
 };
-
-// The cluster, the script's acts and the beginning of a performed lesson.
-document::Document lessonDocument(const lessons::Lesson& lesson,
-                                  const lessons::Performance& performance);
 
 } // namespace maqueta::app

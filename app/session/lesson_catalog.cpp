@@ -1,7 +1,5 @@
 #include "app/session/lesson_catalog.h"
 
-#include <QFile>
-
 namespace maqueta::app {
 
 QStringList welcomeLessons() {
@@ -25,13 +23,6 @@ QStringList workloadLessons() {
             QStringLiteral("visitors"),
             QStringLiteral("probes-and-zones"),
             QStringLiteral("update-under-load")};
-}
-
-base::Result<lessons::Lesson> loadLesson(const QString& id) {
-    QFile file(QStringLiteral(":/lessons/%1.json").arg(id));
-    if (!file.open(QIODevice::ReadOnly))
-        return base::Error{.message = "there is no lesson called " + id.toStdString()};
-    return lessons::readLesson(file.readAll().toStdString(), id.toStdString() + ".json");
 }
 
 } // namespace maqueta::app

@@ -1,7 +1,7 @@
 // The lessons that come with the program, read from its resources.
 #pragma once
 
-#include "lessons/lesson.h"
+#include "app/course/lesson_file.h"
 
 #include <QString>
 #include <QStringList>
@@ -14,6 +14,5 @@ QStringList welcomeLessons();
 QStringList nodeLessons();
 // About kinds of workloads; they are in the menu alone.
 QStringList workloadLessons();
-base::Result<lessons::Lesson> loadLesson(const QString& id);
 
 } // namespace maqueta::app

@@ -6,7 +6,6 @@
 #include "app/server/browser/browser_port.h"
 #include "app/session/containers/container_desk.h"
 #include "app/session/embedded_server.h"
-#include "app/session/lesson_catalog.h"
 #include "application/editing/new_object.h"
 #include "base/recover.h"
 #include "cluster/defaults.h"
@@ -227,26 +226,6 @@ void Session::openNew(cluster::Topology topology) {
         document.topology = std::move(topology);
         take(std::make_unique<Player>(std::move(document), cluster::Configuration{}));
         player_->play();
-        publish();
-        Q_EMIT opened({}, false);
-    });
-}
-
-void Session::openLesson(const QString& id) {
-    post([this, id] {
-        auto lesson = loadLesson(id);
-        if (!lesson) {
-            Q_EMIT refused(views::errorText(lesson.error()));
-            return;
-        }
-        auto performance = lessons::perform(*lesson, document::interventionFromJson);
-        if (!performance) {
-            Q_EMIT refused(views::errorText(performance.error()));
-            return;
-        }
-        take(std::make_unique<Player>(lessonDocument(*lesson, *performance),
-                                      cluster::Configuration{}));
-        player_->startLesson(*std::move(lesson), *std::move(performance));
         publish();
         Q_EMIT opened({}, false);
     });

@@ -15,6 +15,7 @@
 #include "cluster/query/who_talks.h"
 #include "diagram/layout/fleet/fleet_labels.h"
 #include "history/history_options.h"
+#include "lessons/lesson.h"
 #include "manifest/review.h"
 #include "views/canvas/drag/drop.h"
 #include "views/editor/edit_answer.h"
@@ -66,9 +67,11 @@ public:
     void openEmpty();
     // The cluster begins at power-on, and nothing is deployed.
     void openNew(cluster::Topology topology);
-    // A file of resources/lessons by its name without .json, performed and shown from its
-    // beginning.
-    void openLesson(const QString& id);
+    // Performs a built-in lesson or a file, and shows it from its beginning.
+    void openLesson(const QString& name);
+    void openLesson(lessons::Lesson lesson);
+    // Shows a run that has no file, paused at its cursor.
+    void openRun(document::Document document);
     // The answer to the question that the film holds at; or it is passed over.
     void answerQuestion(int number);
     void skipQuestion();
@@ -205,6 +208,7 @@ Q_SIGNALS:
     void restoreJudged(std::uint32_t snapshot, const maqueta::cluster::RestoreCost& cost);
 
 private:
+    friend class Recorder; // It reads the run for a teacher who records.
     using Command = std::function<void()>;
     void post(Command command);
     void run();

@@ -57,6 +57,7 @@ MainWindow::MainWindow(Preferences& preferences, const QString& file)
     scope_.system = preferences_.settings().value("systemPods", false).toBool();
     session_.setScope(scope_);
     connectFiles();
+    connectCourse();
     openFirst(file);
     qApp->installEventFilter(this);
 }

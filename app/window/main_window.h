@@ -34,6 +34,10 @@ namespace maqueta::app {
 
 class BrowserButton;
 class ContainerPages;
+class CourseConnections;
+class ExerciseConnections;
+class RecordingConnections;
+class ResultsConnections;
 
 class MainWindow : public QMainWindow {
     Q_OBJECT
@@ -66,6 +70,7 @@ private:
     void connectCanvas();
     void connectDock();
     void connectContainers();
+    void connectCourse();
     bool readsCommands() const;
     void askAboutCommands();
     void makeTopBar();
@@ -142,6 +147,10 @@ private:
     views::FocusRing focusRing_;
     EditorConnections* editing_ = nullptr;
     ContainerPages* containers_ = nullptr;
+    CourseConnections* course_ = nullptr;
+    ExerciseConnections* exercise_ = nullptr;
+    RecordingConnections* recording_ = nullptr;
+    ResultsConnections* results_ = nullptr;
     BrowserButton* browserPorts_ = nullptr;
     RecoveryBar* recovery_ = nullptr;
     DocumentFiles* files_ = nullptr;

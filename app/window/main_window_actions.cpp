@@ -3,6 +3,9 @@
 #include "app/session/lesson_catalog.h"
 #include "app/window/containers/browser_button.h"
 #include "app/window/containers/container_pages.h"
+#include "app/window/course/browser/course_connections.h"
+#include "app/window/course/recording/recording_connections.h"
+#include "app/window/course/results/results_connections.h"
 #include "app/window/dialogs/keys_sheet.h"
 #include "app/window/dialogs/signs_sheet.h"
 #include "app/window/main_window.h"
@@ -320,6 +323,10 @@ std::vector<Action> MainWindow::actionTable() {
         {"wholeRun", "lanes", tr("The whole run"), {}, [this] { timeline_->lane()->showWhole(); }},
 
         submenu("lessons", "", tr("&Lessons")),
+        {"course", "lessons", tr("The course…"), {}, [this] { course_->browse(); }},
+        {"record", "lessons", tr("Record"), {}, [this] { recording_->record(); }},
+        {"results", "lessons", tr("Results of a class…"), {}, [this] { results_->choose(); }},
+        separator("lessons"),
         provider("lessons", [this](QMenu& menu) { fillLessons(menu); }),
         {"startUp", "lessons", tr("Start-up: from power-on"), {},
          [this] { startLesson("start-up"); }},
@@ -431,7 +438,7 @@ void MainWindow::fillSelected(QMenu& menu) {
 void MainWindow::fillLessons(QMenu& menu) {
     for (const QStringList& ids : {welcomeLessons(), nodeLessons(), workloadLessons()}) {
         for (const QString& id : ids)
-            if (const auto lesson = loadLesson(id))
+            if (const auto lesson = loadLesson(id.toStdString()))
                 menu.addAction(views::inLanguage(lesson->title), this,
                                [this, id] { startLesson(id); });
         menu.addSeparator();

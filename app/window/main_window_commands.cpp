@@ -168,7 +168,7 @@ void MainWindow::showGlossary() {
 
 void MainWindow::startLesson(const QString& id) {
     files_->leave([this, id] {
-        const auto lesson = loadLesson(id);
+        const auto lesson = loadLesson(id.toStdString());
         showSubject(lesson ? lesson->subject : cluster::Subject::ControlPlane);
         session_.openLesson(id);
     });
@@ -177,7 +177,7 @@ void MainWindow::startLesson(const QString& id) {
 void MainWindow::makeLessonCards() {
     QVector<views::LessonCard> cards;
     for (const QString& id : welcomeLessons())
-        if (const auto lesson = loadLesson(id))
+        if (const auto lesson = loadLesson(id.toStdString()))
             cards.append(
                 {id, views::inLanguage(lesson->title), views::inLanguage(lesson->subtitle)});
     lessons_->setCards(cards);

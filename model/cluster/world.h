@@ -76,6 +76,9 @@ public:
     // Handles the next event, if there is one not later than `until`; false when there was none.
     bool step(sim::Time until, Observer& observer);
 
+    // From here on the network draws other delays, so the same acts meet another run.
+    void reseed(std::uint64_t seed) { rng_ = sim::Rng::stream(seed, "cluster"); }
+
     sim::Time now() const { return now_; }
     std::uint64_t events() const { return events_; }
     std::size_t pending() const { return queue_.size(); } // events to come, old timers included

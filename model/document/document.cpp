@@ -196,6 +196,8 @@ Json toJson(const Document& d) {
     // A reader that lacks these fields would refuse the file, so they are written only when set.
     if (!d.fleet.columns.empty()) json["nodeColumns"] = d.fleet.columns;
     if (!d.fleet.rows.empty()) json["nodeRows"] = d.fleet.rows;
+    if (!d.handIn.is_null()) json["handIn"] = d.handIn;
+    if (!d.recording.is_null()) json["recording"] = d.recording;
     return json;
 }
 
@@ -268,6 +270,8 @@ base::Result<Document> fromJson(const Json& json, const std::string& file) {
     }
     d.groupBy = f.text("groupBy");
     d.fleet = {f.text("nodeColumns"), f.text("nodeRows")};
+    if (const Json* handIn = f.find("handIn")) d.handIn = *handIn;
+    if (const Json* recording = f.find("recording")) d.recording = *recording;
     f.nothingElse();
     if (f.error()) return refuse(*f.error());
     return d;

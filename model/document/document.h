@@ -46,6 +46,9 @@ struct Document {
     std::vector<diagram::Note> notes = {};
     std::string groupBy = {}; // This label groups the application. Namespaces do when it is empty.
     diagram::FleetLabels fleet = {};
+    // A student's work on an exercise, and a teacher's on a lesson. model/lessons reads them.
+    base::Json handIn = nullptr;
+    base::Json recording = nullptr;
 
     friend bool operator==(const Document&, const Document&) = default;
 };

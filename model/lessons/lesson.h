@@ -1,14 +1,14 @@
-// A lesson: a stage that is prepared, acts that are played by a script, and the beats of the trace
-// that are told on the way, each with what to look at and its sentence in every language.
+// A lesson is a stage that is prepared, acts that a script plays, and the beats of the trace that
+// are told on the way. With a student's turn it is an exercise.
 //
-// Plain data, read from one JSON file each. Nothing in it is a number that the trace has to give:
-// sentences are templates, filled when the lesson is performed (performance.h).
+// It is plain data, read from one .maqueta-lesson file (FORMAT.md), and threads may share it.
 #pragma once
 
 #include "base/json.h"
 #include "cluster/picture/subject.h"
 #include "cluster/query/beat_pattern.h"
-#include "cluster/topology.h"
+#include "document/document.h"
+#include "expectations/expectation.h"
 
 #include <optional>
 #include <string>
@@ -16,10 +16,31 @@
 
 namespace maqueta::lessons {
 
-// A text in every language that the program speaks.
+// A reader refuses files of a newer format.
+inline constexpr int formatVersion = 1;
+inline constexpr std::string_view fileEnding = ".maqueta-lesson";
+
+inline constexpr std::size_t largestFile = std::size_t{16} << 20;
+inline constexpr std::size_t mostGoals = 5;
+inline constexpr std::size_t mostRules = 5;
+inline constexpr std::size_t mostHints = 10;
+inline constexpr std::size_t mostAnswers = 4;
+inline constexpr std::size_t mostBeats = 200;
+inline constexpr std::size_t mostActs = 5000; // This holds for each list of acts.
+// This holds for a lesson from power-on, and again for a student's work from the turn.
+inline constexpr sim::Duration longestLesson = sim::minutes(6 * 60);
+
+enum class Language : std::uint8_t { English, Spanish };
+
+// One language is enough: it then stands for the other.
 struct Words {
     std::string en;
     std::string es;
+
+    const std::string& in(Language language) const {
+        return (language == Language::Spanish && !es.empty()) || en.empty() ? es : en;
+    }
+    bool empty() const { return en.empty() && es.empty(); }
     friend bool operator==(const Words&, const Words&) = default;
 };
 
@@ -46,11 +67,13 @@ struct ScriptBeat {
     // The first such beat after the one before is told. Its globs may hold {fields} of beats that
     // were told before: "{created.object}".
     std::optional<cluster::BeatPattern> when;
+    int skip = 0;                 // So many such beats pass first.
     Timing at;                    // Without `when`, the first message at this moment is told.
     std::vector<std::string> eye; // parts of the canvas: "machine worker-4", "pod default/web-1"
     Words bold;
     Words rest;
     std::optional<Question> question;
+    std::optional<cluster::Subject> subject; // It comes to the front at this beat.
 };
 
 struct ScriptAct {
@@ -59,11 +82,11 @@ struct ScriptAct {
 };
 
 struct Stage {
-    cluster::Topology topology;
-    std::uint64_t seed = 1;
-    bool fromPowerOn = false;        // the lesson begins with the run: nothing is prepared
+    document::Document cluster;      // It has machines, settings, seed and places, and no acts.
+    bool fromPowerOn = false;        // Nothing is awaited: the acts count from power-on.
     std::vector<base::Json> objects; // applied once every node is Ready
-    sim::Duration calm;              // to pass once all of it runs
+    std::vector<ScriptAct> acts;     // Nobody sees them. They count from when the objects run.
+    sim::Duration calm;              // It passes after the last of them.
     // What has to be so at the beginning, because the sentences speak of it: "leader", "scheduler",
     // "controllerManager" and the machine's name.
     std::vector<std::pair<std::string, std::string>> expected;
@@ -72,6 +95,52 @@ struct Stage {
 struct Variant {
     Words text;
     std::string lesson; // its id
+};
+
+// A goal must be met at the end, and a rule must hold all the time.
+struct Goal {
+    Words text;        // Without one the expectation's own sentence is shown.
+    base::Json expect; // It stands as in a script, without "at".
+    expectations::Expectation expectation;
+    std::string part;      // The goal stands at this part of the canvas.
+    std::size_t needs = 0; // It counts once this earlier goal, from 1, is met.
+};
+
+struct Hint {
+    Words text;
+    std::size_t goal = 0; // It helps with this goal, from 1.
+};
+
+// exercise/tools.h says which acts need which of these.
+struct Tools {
+    bool workloads = true;
+    bool terminal = true;
+    bool machines = false;
+    bool faults = false;
+    friend bool operator==(const Tools&, const Tools&) = default;
+};
+inline constexpr std::array<std::pair<std::string_view, bool Tools::*>, 4> toolNames{
+    {{"workloads", &Tools::workloads},
+     {"terminal", &Tools::terminal},
+     {"machines", &Tools::machines},
+     {"faults", &Tools::faults}}};
+
+struct Solution {
+    std::vector<ScriptAct> acts; // They count from the student's turn.
+    sim::Duration length;        // The goals are judged so long after the turn.
+    std::string says;            // It names the mistake of a wrong one, for the lesson's author.
+};
+
+struct Exercise {
+    Timing turn; // It never comes before the lesson's last beat or act.
+    Words task;
+    std::vector<Goal> goals;
+    std::vector<Goal> rules;
+    std::vector<Hint> hints;
+    Tools tools;
+    // The file for a class has neither of these.
+    std::optional<Solution> solution;
+    std::vector<Solution> mistakes;
 };
 
 struct Lesson {
@@ -87,9 +156,24 @@ struct Lesson {
     std::vector<ScriptAct> acts;
     std::vector<ScriptBeat> beats;
     std::vector<Variant> variants;
+    int minutes = 0; // It takes a person about so long.
+    Words nowYou;    // It says what to try when the film is over.
+    std::optional<Exercise> exercise;
 };
 
 // Reads a lesson; an error says what is wrong, and where.
 base::Result<Lesson> readLesson(std::string_view text, const std::string& file);
+base::Result<Lesson> lessonFromJson(const base::Json& json, const std::string& file);
+// Reads a goal's `expect` into its `expectation`.
+base::Result<Goal> goalOf(base::Json expect);
+// These two read and write a beat's "when".
+base::Result<cluster::BeatPattern> patternFromJson(const base::Json& json);
+base::Json toJson(const cluster::BeatPattern& pattern);
+
+base::Json toJson(const Lesson& lesson);
+// Returns what the file holds, after reading it back: a file that would not open is never written.
+base::Result<std::string> checkedFileText(const Lesson& lesson, const std::string& file);
+// Leaves out the solution and the mistakes.
+Lesson forClass(Lesson lesson);
 
 } // namespace maqueta::lessons

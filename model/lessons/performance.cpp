@@ -1,7 +1,7 @@
 #include "lessons/performance.h"
 
-#include "cluster/world.h"
-#include "lessons/values.h"
+#include "cluster/defaults.h"
+#include "lessons/exercise/start.h"
 
 #include <algorithm>
 #include <deque>
@@ -26,18 +26,19 @@ struct Record {
 
 class Performer final : public cluster::Observer {
 public:
-    Performer(const Lesson& lesson, ReadAct readAct)
+    Performer(const Lesson& lesson, cluster::Configuration configuration, Stop stop)
         : lesson_(lesson)
-        , readAct_(readAct)
-        , world_(lesson.stage.topology, {}, lesson.stage.seed)
+        , stop_(stop)
+        , world_(lesson.stage.cluster.topology, std::move(configuration), lesson.stage.cluster.seed)
         , done_(lesson.acts.size()) {}
 
-    base::Result<Performance> run() {
+    base::Result<Start> run() {
         if (Status status = prepare(); !status) return status.error();
         while (out_.beats.size() < lesson_.beats.size() || nextAct() < done_.size())
             if (Status status = goOn(); !status) return status.error();
         out_.fingerprint = world_.fingerprint().text();
-        return std::move(out_);
+        if (Status status = comeToTurn(); !status) return status.error();
+        return Start{std::move(out_), std::move(world_), std::move(values_)};
     }
 
     void onBeat(const cluster::Beat& beat) override {
@@ -49,18 +50,35 @@ public:
     }
 
 private:
-    Error wrong(const std::string& what) const {
-        return Error{.message = "lesson " + lesson_.id + ": " + what};
+    static base::Sentence beatPlace(std::size_t beat) {
+        return {MAQUETA_TEXT("Refusals", "sentence {value}"),
+                {{"value", std::to_string(beat + 1)}}};
     }
-    std::string beatName(std::size_t beat) const {
-        return "beat " + std::to_string(beat + 1) + " (" + lesson_.beats[beat].id + ")";
+    static Error wrong(base::Sentence where, base::Sentence what) {
+        return base::refusal({MAQUETA_TEXT("Refusals", "{where}: {what}"),
+                              {},
+                              {{"where", std::move(where)}, {"what", std::move(what)}}});
+    }
+
+    Status mayGoOn() const {
+        if (stop_ && *stop_) return cancelled();
+        if (world_.now() <= sim::Time{} + longestLesson) return {};
+        return base::refusal({MAQUETA_TEXT("Refusals", "a lesson may take 6 hours at most")});
+    }
+
+    Status runTo(sim::Time to) {
+        do {
+            world_.runUntil(std::min(to, world_.now() + sim::seconds(1)), *this);
+            if (Status status = mayGoOn(); !status) return status;
+        } while (world_.now() < to);
+        return {};
     }
 
     template <class F>
     bool runUntil(F&& holds, sim::Duration longest) {
         const sim::Time end = world_.now() + longest;
         while (!holds(world_.picture())) {
-            if (world_.now() >= end) return false;
+            if (world_.now() >= end || !mayGoOn()) return false;
             world_.runUntil(world_.now() + look, *this);
         }
         return true;
@@ -68,15 +86,16 @@ private:
 
     Status prepare() {
         if (!lesson_.stage.fromPowerOn)
-            if (Status status = setStage(); !status) return status;
+            if (Status status = bringUp(); !status) return status;
+        if (Status status = setStage(); !status) return status;
         playing_ = true;
         awaitNextBeat();
-        Status status = fill(lesson_.introBold, out_.introBold, "introBold");
-        return status.ok() ? fill(lesson_.introRest, out_.introRest, "introRest") : status;
+        const base::Sentence place{MAQUETA_TEXT("Refusals", "the first sentence")};
+        Status status = fill(lesson_.introBold, out_.introBold, place);
+        return status.ok() ? fill(lesson_.introRest, out_.introRest, place) : status;
     }
 
-    // Everything runs, and the cluster is as the sentences say.
-    Status setStage() {
+    Status bringUp() {
         const auto up = [](const cluster::Picture& p) {
             const auto ready = [](const cluster::MachinePicture& m) {
                 return m.ready || (m.spec.role != cluster::Role::ControlPlane &&
@@ -85,27 +104,48 @@ private:
             return std::all_of(p.machines.begin(), p.machines.end(), ready) &&
                    !p.schedulerHolder.empty() && !p.controllerManagerHolder.empty();
         };
-        if (!runUntil(up, longestBoot)) return wrong("its cluster does not come up");
-        if (!lesson_.stage.objects.empty()) {
-            const Status applied =
-                act(cluster::ApplyObjects{lesson_.stage.objects, lesson_.title.en});
-            if (!applied) return applied;
-            if (!runUntil([&](const auto& p) { return settled(p); }, longestSetUp))
-                return wrong("what its stage has to run does not run");
+        if (!runUntil(up, longestBoot))
+            return base::refusal(
+                {MAQUETA_TEXT("Refusals", "the lesson's cluster does not come up")});
+        if (lesson_.stage.objects.empty()) return {};
+        const Status applied =
+            act(cluster::ApplyObjects{lesson_.stage.objects, lesson_.title.in(Language::English)});
+        if (!applied || runUntil([&](const auto& p) { return settled(p); }, longestSetUp))
+            return applied;
+        return base::refusal(
+            {MAQUETA_TEXT("Refusals", "the objects of the lesson's stage do not become ready")});
+    }
+
+    // Afterwards the cluster is as the sentences say.
+    Status setStage() {
+        const sim::Time from = world_.now();
+        values_.setStage(world_.picture());
+        for (const ScriptAct& hidden : lesson_.stage.acts) {
+            if (Status status = runTo(from + hidden.at.after); !status) return status;
+            if (Status status = play(hidden); !status) return status;
         }
-        world_.runUntil(world_.now() + lesson_.stage.calm, *this);
+        if (lesson_.stage.calm.ns > 0)
+            if (Status status = runTo(world_.now() + lesson_.stage.calm); !status) return status;
         out_.stageActs = out_.acts.size();
         out_.begin = world_.now();
+        values_.setNow(world_.picture());
         values_.setStage(world_.picture());
         for (const auto& [name, machine] : lesson_.stage.expected)
             if (values_.stage(name) != machine)
-                return wrong(std::string("its ")
-                                 .append(name)
-                                 .append(" is ")
-                                 .append(values_.stage(name))
-                                 .append(", not ")
-                                 .append(machine));
+                return base::refusal(
+                    {MAQUETA_TEXT("Refusals", "the stage's {name} is {found}, not {expected}"),
+                     {{"name", name}, {"found", values_.stage(name)}, {"expected", machine}}});
         return {};
+    }
+
+    // Whatever is done from the turn on is the student's, so no act of the script has its moment.
+    Status comeToTurn() {
+        if (!lesson_.exercise) return {};
+        out_.turn = std::max(timeOf(lesson_.exercise->turn).value_or(out_.begin), world_.now());
+        if (!out_.acts.empty())
+            out_.turn = std::max(out_.turn, out_.acts.back().at + sim::milliseconds(1));
+        playing_ = false;
+        return runTo(out_.turn);
     }
 
     bool settled(const cluster::Picture& picture) const {
@@ -121,34 +161,39 @@ private:
     Status act(cluster::Intervention what) {
         const std::uint64_t number = out_.acts.size() + 1;
         if (Status status = world_.apply(what, number, *this); !status)
-            return wrong("\"" + cluster::describe(what) + "\": " + status.error().message);
+            return wrong(cluster::sentenceOf(what), sentenceOf(status.error()));
         out_.acts.push_back({world_.now(), std::move(what)});
         return {};
     }
 
     // To the next event, or to the next act when that is due before it.
     Status goOn() {
+        if (Status status = mayGoOn(); !status) return status;
         const std::size_t next = nextAct();
-        const sim::Time limit = lastFound() + longestBeat;
+        const bool awaits = out_.beats.size() < lesson_.beats.size();
+        const sim::Time limit = awaits ? lastDone() + longestBeat : sim::Time::never();
         const sim::Time stop = next < done_.size() ? std::min(due(next), limit) : limit;
         if (!world_.step(stop, *this)) {
             world_.runUntil(stop, *this);
             if (next == done_.size() || due(next) > limit)
-                return wrong((out_.beats.size() < lesson_.beats.size()
-                                  ? beatName(out_.beats.size())
-                                  : "act " + std::to_string(next + 1)) +
-                             " does not come within 30 minutes");
+                return wrong(
+                    beatPlace(out_.beats.size()),
+                    {MAQUETA_TEXT("Refusals", "its moment does not come within 30 minutes")});
             done_[next] = true;
+            next_.reset();
             if (Status status = play(lesson_.acts[next]); !status) return status;
         }
         if (out_.introSeq == 0 && !records_.empty()) out_.introSeq = records_.front().seq;
         for (; !records_.empty() && out_.beats.size() < lesson_.beats.size(); records_.pop_front())
-            if (comes(records_.front()))
+            if (comes(records_.front()) && passing_-- == 0)
                 if (Status status = found(records_.front()); !status) return status;
         return {};
     }
 
-    sim::Time lastFound() const { return out_.beats.empty() ? out_.begin : out_.beats.back().at; }
+    sim::Time lastDone() const {
+        return std::max(out_.beats.empty() ? out_.begin : out_.beats.back().at,
+                        out_.acts.empty() ? out_.begin : out_.acts.back().at);
+    }
 
     std::optional<sim::Time> timeOf(const Timing& moment) const {
         if (moment.beat.empty()) return out_.begin + moment.after;
@@ -159,37 +204,19 @@ private:
     sim::Time due(std::size_t act) const {
         return std::max(*timeOf(lesson_.acts[act].at), world_.now());
     }
-    std::size_t nextAct() const {
+    std::size_t nextAct() {
+        if (next_) return *next_;
         std::size_t next = done_.size();
         for (std::size_t i = 0; i < done_.size(); ++i)
             if (!done_[i] && timeOf(lesson_.acts[i].at) &&
                 (next == done_.size() || due(i) < due(next)))
                 next = i;
-        return next;
+        return next_.emplace(next);
     }
 
-    Status play(const ScriptAct& act) {
-        std::string missing;
-        const auto json = filled(act.what, missing);
-        if (!json) return wrong("an act's {" + missing + "} has no value");
-        auto what = readAct_(*json);
-        if (!what) return wrong(what.error().text());
-        return this->act(*std::move(what));
-    }
-
-    std::optional<Json> filled(const Json& json, std::string& missing) const {
-        if (json.is_string()) {
-            auto text = values_.fill(json.get<std::string>(), Language::English, missing);
-            return text ? std::optional<Json>(*text) : std::nullopt;
-        }
-        if (!json.is_structured()) return json;
-        Json out = json;
-        for (auto& item : out) {
-            auto value = filled(item, missing);
-            if (!value) return std::nullopt;
-            item = *std::move(value);
-        }
-        return out;
+    Status play(const ScriptAct& script) {
+        auto what = values_.fill(script.what, world_);
+        return what ? act(*std::move(what)) : what.error();
     }
 
     // Whether this record is the beat that is awaited.
@@ -205,8 +232,10 @@ private:
     // The values change only when a beat is found, so the next pattern is filled once.
     void awaitNextBeat() {
         const std::size_t next = out_.beats.size();
-        if (next < lesson_.beats.size() && lesson_.beats[next].when)
-            pattern_ = values_.fill(*lesson_.beats[next].when);
+        if (next == lesson_.beats.size()) return;
+        const ScriptBeat& awaited = lesson_.beats[next];
+        passing_ = awaited.skip;
+        if (awaited.when) pattern_ = values_.fill(*awaited.when);
     }
 
     Status found(const Record& record) {
@@ -219,7 +248,7 @@ private:
                            .bold = {},
                            .rest = {},
                            .question = script.question};
-        const std::string name = beatName(out_.beats.size());
+        const base::Sentence name = beatPlace(out_.beats.size());
         Status status;
         const auto words = [&](const Words& from, Words& to) {
             if (status.ok()) status = fill(from, to, name);
@@ -244,34 +273,62 @@ private:
             }
         }
         if (status.ok()) out_.beats.push_back(std::move(beat));
+        next_.reset();
         awaitNextBeat();
         return status;
     }
 
-    Status fill(const Words& from, Words& to, const std::string& place) const {
+    Status fill(const Words& from, Words& to, const base::Sentence& place) {
         std::string missing;
         const auto en = values_.fill(from.en, Language::English, missing);
         const auto es = values_.fill(from.es, Language::Spanish, missing);
-        if (!en || !es) return wrong(place + ": {" + missing + "} has no value");
+        if (!en || !es)
+            return wrong(place, {MAQUETA_TEXT("Refusals", "{field} has no value"),
+                                 {{"field", '{' + missing + '}'}}});
         to = {*en, *es};
         return {};
     }
 
     const Lesson& lesson_;
-    ReadAct readAct_;
+    Stop stop_;
     cluster::World world_;
-    std::vector<bool> done_; // of the acts
+    std::vector<bool> done_;          // of the acts
+    std::optional<std::size_t> next_; // It stays until an act is done or a beat is found.
     std::deque<Record> records_;
     Values values_;
     std::optional<cluster::BeatPattern> pattern_; // It recognises the awaited beat.
+    int passing_ = 0;                             // So many more of them pass before it.
     Performance out_;
     bool playing_ = false;
 };
 
 } // namespace
 
-base::Result<Performance> perform(const Lesson& lesson, ReadAct readAct) {
-    return Performer(lesson, readAct).run();
+base::Result<Start> startOf(const Lesson& lesson, Stop stop) {
+    auto configuration = cluster::configured(lesson.stage.cluster.settings.values);
+    if (!configuration) return configuration.error();
+    return Performer(lesson, *std::move(configuration), stop).run();
+}
+
+base::Result<Performance> perform(const Lesson& lesson, Stop stop) {
+    auto start = startOf(lesson, stop);
+    if (!start) return start.error();
+    return std::move(start->performance);
+}
+
+document::Document documentOf(const Lesson& lesson, const Performance& performance) {
+    document::Document document = lesson.stage.cluster;
+    for (const PerformedAct& act : performance.acts) document.journal.add(act.at, act.what);
+    document.cursor = performance.begin;
+    return document;
+}
+
+base::Error cancelled() {
+    return base::refusal({MAQUETA_TEXT("Refusals", "it was cancelled")});
+}
+
+base::Sentence sentenceOf(const base::Error& error) {
+    return error.sentence.empty() ? base::verbatim(error.message) : error.sentence;
 }
 
 int characters(std::string_view text) {

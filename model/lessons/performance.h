@@ -3,8 +3,9 @@
 // window plays, a test performs as well, and both get the same.
 #pragma once
 
-#include "cluster/options.h"
 #include "lessons/lesson.h"
+
+#include <atomic>
 
 namespace maqueta::lessons {
 
@@ -30,14 +31,21 @@ struct Performance {
     Words introBold;
     Words introRest;
     std::vector<PerformedBeat> beats;
+    sim::Time turn;          // An exercise's student begins here, after all acts and beats.
     std::string fingerprint; // of the world at the last beat or act
 };
 
-// How an act is read; the document's way, which stands above this layer.
-using ReadAct = base::Result<cluster::Intervention> (*)(const base::Json&);
+// Setting it from another thread ends long work with an error.
+using Stop = const std::atomic<bool>*;
+base::Error cancelled();
+// Returns what the error says, as a part for another sentence.
+base::Sentence sentenceOf(const base::Error& error);
 
 // Fails when a beat does not come, an act is refused, or a field has no value: with the place.
-base::Result<Performance> perform(const Lesson& lesson, ReadAct readAct);
+base::Result<Performance> perform(const Lesson& lesson, Stop stop = nullptr);
+
+// The document has the cluster and the script's acts, and its cursor is where the lesson begins.
+document::Document documentOf(const Lesson& lesson, const Performance& performance);
 
 // What a caption is shortened to is counted in characters that people read.
 int characters(std::string_view text);

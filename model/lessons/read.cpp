@@ -1,7 +1,8 @@
-// Lessons from JSON. Everything is checked here: what a lesson lacks is an error with its place,
-// never an empty caption in front of a class.
-#include "base/fields.h"
-#include "lessons/lesson.h"
+// This file reads a lesson's own fields, its stage and its beats.
+#include "api/packing/archive.h"
+#include "base/encoding.h"
+#include "lessons/performance.h"
+#include "lessons/reader.h"
 
 #include <algorithm>
 
@@ -11,198 +12,184 @@ namespace {
 using base::Fields;
 using base::Json;
 
-constexpr std::int64_t longestMs = 24LL * 3600 * 1000;
+std::optional<cluster::Subject> readSubject(Fields& f) {
+    const std::string name = f.text("subject");
+    const auto subject = cluster::subjectNamed(name);
+    if (!subject && !name.empty())
+        f.fail(
+            Fields::about(MAQUETA_TEXT("Refusals", "there is no subject called \"{name}\""), name));
+    return subject;
+}
 
-class Reader {
-public:
-    Reader(const Json& json, std::string file) : json_(json), file_(std::move(file)) {}
+// The stage has a document's own fields for its cluster, so a document's reader checks them.
+document::Document readCluster(Fields& f) {
+    document::Document usual;
+    usual.topology = cluster::makeTopology(static_cast<int>(f.number("controlPlanes", 3, 1, 7)),
+                                           static_cast<int>(f.number("workers", 4, 0, 100)));
+    Json json = document::toJson(usual);
+    for (const char* name : clusterFields)
+        if (const Json* value = f.find(name)) json[name] = *value;
+    auto cluster = document::fromJson(json, {});
+    if (!cluster) f.fail(sentenceOf(cluster.error()));
+    return cluster ? *std::move(cluster) : usual;
+}
 
-    base::Result<Lesson> run() {
-        Fields f(json_, base::verbatim(file_));
-        Lesson lesson;
-        lesson.id = f.needText("id");
-        lesson.title = words(f, "title");
-        lesson.subtitle = words(f, "subtitle");
-        lesson.introBold = words(f, "introBold");
-        lesson.introRest = words(f, "introRest");
-        if (f.has("note")) lesson.note = words(f, "note");
-        const std::string subject = f.text("subject");
-        if (const auto known = cluster::subjectNamed(subject))
-            lesson.subject = *known;
-        else if (!subject.empty())
-            f.fail(base::verbatim("there is no subject called \"" + subject + "\""));
-        lesson.stage = stage(f);
-        each(f, "beats", "beat", [&](Fields& b) { lesson.beats.push_back(beat(b)); });
-        each(f, "acts", "act", [&](Fields& a) { lesson.acts.push_back(act(a)); });
-        if (f.has("variants"))
-            each(f, "variants", "variant", [&](Fields& v) {
-                lesson.variants.push_back({words(v, "text"), v.needText("lesson")});
-            });
-        if (lesson.beats.empty()) f.fail(base::verbatim("has no beats"));
-        f.nothingElse();
-        take(f);
-        if (!error_) checkNames(lesson);
-        if (error_) return *error_;
-        return lesson;
-    }
+Stage readStage(Reader& reader, Fields& f) {
+    Stage out;
+    out.cluster = readCluster(f);
+    out.calm = Reader::milliseconds(f, "calmMs");
+    out.fromPowerOn = f.flag("fromPowerOn", false);
+    out.acts = reader.timedActs(f, "acts");
+    if (const Json* objects = f.find("objects"); objects && objects->is_array())
+        out.objects.assign(objects->begin(), objects->end());
+    else if (objects)
+        f.fail(Fields::about(MAQUETA_TEXT("Refusals", "{name} is not a list"), "objects"));
+    if (out.fromPowerOn && !out.objects.empty())
+        f.fail({MAQUETA_TEXT("Refusals", "a stage from power-on applies its objects in an act")});
+    reader.object(f, "expected", [&](Fields& expected) {
+        for (const char* name : {"leader", "scheduler", "controllerManager", "term"})
+            if (expected.has(name)) out.expected.emplace_back(name, expected.text(name));
+    });
+    return out;
+}
 
-private:
-    void take(const Fields& f) {
-        if (!error_ && f.error()) error_ = f.error();
-    }
+Question readQuestion(Reader& reader, Fields& f) {
+    Question out;
+    out.text = reader.needWords(f, "text");
+    out.why = reader.words(f, "why");
+    reader.each(f, "answers", mostAnswers, [&](Fields& a) {
+        out.answers.push_back(
+            {reader.needWords(a, "text"), a.text("part"), a.flag("right", false)});
+    });
+    const auto right = std::count_if(out.answers.begin(), out.answers.end(),
+                                     [](const Question::Answer& a) { return a.right; });
+    if (right != 1 || out.answers.size() < 2)
+        f.fail({MAQUETA_TEXT("Refusals",
+                             "a question needs two to four answers, of which one is right")});
+    return out;
+}
 
-    // Only who writes a lesson reads these: they have one language.
-    static base::Sentence in(const Fields& f, std::string part) {
-        return base::within(f.place(), "{value}", std::move(part));
-    }
-
-    template <class F>
-    void each(Fields& f, const char* name, const char* what, F&& read) {
-        const Json* list = f.find(name);
-        if (!list || !list->is_array())
-            return f.fail(base::verbatim(std::string(name) + " is not a list"));
-        for (std::size_t i = 0; i < list->size(); ++i) {
-            Fields item((*list)[i], in(f, what + (" " + std::to_string(i + 1))));
-            read(item);
-            item.nothingElse();
-            take(item);
-        }
-    }
-
-    Words words(Fields& f, const char* name) {
-        const Json* value = f.find(name);
-        if (!value) return f.fail(base::verbatim(std::string(name) + " is missing")), Words{};
-        Fields w(*value, in(f, name));
-        Words out{w.needText("en"), w.needText("es")};
-        w.nothingElse();
-        take(w);
-        return out;
-    }
-
-    sim::Duration milliseconds(Fields& f, const char* name) {
-        return sim::milliseconds(f.number(name, 0, 0, longestMs));
-    }
-
-    Timing moment(Fields& f) { return {f.text("after"), milliseconds(f, "afterMs")}; }
-
-    Stage stage(Fields& f) {
-        Stage out;
-        const Json* value = f.find("stage");
-        if (!value) return f.fail(base::verbatim("stage is missing")), out;
-        Fields s(*value, in(f, "stage"));
-        out.seed = static_cast<std::uint64_t>(s.number("seed", 1, 0, INT64_MAX));
-        out.topology = cluster::makeTopology(static_cast<int>(s.number("controlPlanes", 3, 1, 7)),
-                                             static_cast<int>(s.number("workers", 4, 0, 100)));
-        out.calm = milliseconds(s, "calmMs");
-        out.fromPowerOn = s.flag("fromPowerOn", false);
-        if (const Json* objects = s.find("objects"); objects && objects->is_array())
-            out.objects.assign(objects->begin(), objects->end());
-        else if (objects)
-            s.fail(base::verbatim("objects is not a list"));
-        if (const Json* expected = s.find("expected"); expected && expected->is_object()) {
-            for (const auto& [name, machine] : expected->items())
-                if (machine.is_string())
-                    out.expected.emplace_back(name, machine.get<std::string>());
-                else
-                    s.fail(base::verbatim("expected " + name + " is not a text"));
-        }
-        s.nothingElse();
-        take(s);
-        return out;
-    }
-
-    cluster::BeatPattern pattern(Fields& f, const Json& value) {
-        cluster::BeatPattern out;
-        Fields p(value, in(f, "when"));
-        const std::string kind = p.needText("kind");
-        if (const auto known = cluster::beatKindNamed(kind))
-            out.kinds = {*known};
+ScriptBeat readBeat(Reader& reader, Fields& f) {
+    ScriptBeat out;
+    out.id = f.needText("id");
+    if (const Json* when = f.find("when")) {
+        auto pattern = patternFromJson(*when);
+        if (pattern)
+            out.when = *std::move(pattern);
         else
-            p.fail(base::verbatim("there is no beat called \"" + kind + "\""));
-        if (value.is_object())
-            for (const auto& item : value.items()) {
-                if (item.key() == "kind") continue;
-                const std::string glob = p.text(item.key().c_str());
-                const bool negated = glob.starts_with('!');
-                out.fields.push_back({item.key(), glob.substr(negated ? 1 : 0), negated});
-            }
-        take(p);
-        return out;
+            f.fail(sentenceOf(pattern.error()));
+    } else if (!f.has("after") && !f.has("afterMs")) {
+        f.fail(Fields::about(MAQUETA_TEXT("Refusals", "{name} is missing"), "when"));
     }
+    out.skip = static_cast<int>(f.number("skip", 0, 0, INT32_MAX));
+    out.at = Reader::timing(f);
+    out.eye = f.texts("eye");
+    out.rest = reader.words(f, "rest");
+    out.bold = out.rest.empty() ? reader.needWords(f, "bold") : reader.words(f, "bold");
+    out.subject = readSubject(f);
+    reader.object(f, "question", [&](Fields& q) { out.question = readQuestion(reader, q); });
+    return out;
+}
 
-    ScriptBeat beat(Fields& f) {
-        ScriptBeat out;
-        out.id = f.needText("id");
-        if (const Json* when = f.find("when"))
-            out.when = pattern(f, *when);
-        else if (!f.has("after"))
-            f.fail(base::verbatim("needs \"when\", or \"after\" another beat"));
-        out.at = moment(f);
-        out.eye = f.texts("eye");
-        out.bold = words(f, "bold");
-        out.rest = words(f, "rest");
-        if (const Json* asked = f.find("question")) {
-            Fields q(*asked, in(f, "question"));
-            out.question = question(q);
-            q.nothingElse();
-            take(q);
-        }
-        return out;
+// Beats have names of their own, and whatever speaks of one speaks of one that is there.
+void checkBeatNames(const Lesson& lesson, Fields& f) {
+    std::set<std::string> known;
+    const auto need = [&](const std::string& beat) {
+        if (!beat.empty() && !known.contains(beat))
+            f.fail(Fields::about(
+                MAQUETA_TEXT("Refusals",
+                             "no beat called \"{name}\" comes before what waits for it"),
+                beat));
+    };
+    for (const ScriptBeat& beat : lesson.beats) {
+        need(beat.at.beat);
+        if (beat.id.empty())
+            f.fail(Fields::about(MAQUETA_TEXT("Refusals", "{name} is empty"), "id"));
+        if (!known.insert(beat.id).second)
+            f.fail(Fields::about(MAQUETA_TEXT("Refusals", "two beats are called \"{name}\""),
+                                 beat.id));
     }
+    for (const ScriptAct& act : lesson.acts) need(act.at.beat);
+    if (lesson.exercise) need(lesson.exercise->turn.beat);
+}
 
-    Question question(Fields& f) {
-        Question out;
-        out.text = words(f, "text");
-        out.why = words(f, "why");
-        each(f, "answers", "answer", [&](Fields& a) {
-            out.answers.push_back({words(a, "text"), a.text("part"), a.flag("right", false)});
-        });
-        const auto right = std::count_if(out.answers.begin(), out.answers.end(),
-                                         [](const Question::Answer& a) { return a.right; });
-        if (right != 1) f.fail(base::verbatim("needs exactly one right answer"));
-        return out;
-    }
+base::Status checkFormat(const Json& json, Fields& f) {
+    if (json.is_object() && json.value("format", Json()) == "maqueta")
+        return base::refusal(
+            {MAQUETA_TEXT("Refusals", "this is a document or a hand-in, not a lesson")});
+    if (!f.has("stage")) return base::refusal({MAQUETA_TEXT("Refusals", "this is not a lesson")});
+    const std::int64_t format = f.number("format", 1, 1, INT32_MAX);
+    if (format <= formatVersion) return {};
+    return base::refusal(
+        {MAQUETA_TEXT("Refusals", "it is of format {version}, and this program reads up to "
+                                  "{most}: open it with a newer Maqueta"),
+         {{"version", std::to_string(format)}, {"most", std::to_string(formatVersion)}}});
+}
 
-    ScriptAct act(Fields& f) {
-        ScriptAct out;
-        out.at = moment(f);
-        if (const Json* what = f.find("do"))
-            out.what = *what;
-        else
-            f.fail(base::verbatim("\"do\" is missing"));
-        return out;
-    }
-
-    // Beats have names of their own, and whatever speaks of one speaks of one that is there.
-    void checkNames(const Lesson& lesson) {
-        std::vector<std::string> known;
-        const auto fail = [&](const std::string& what) {
-            if (!error_) error_ = base::Error{.message = file_ + ": " + what};
-        };
-        const auto check = [&](const std::string& beat) {
-            if (!beat.empty() && std::find(known.begin(), known.end(), beat) == known.end())
-                fail("there is no beat called \"" + beat + "\" before the one that speaks of it");
-        };
-        for (const ScriptBeat& beat : lesson.beats) {
-            check(beat.at.beat);
-            if (std::find(known.begin(), known.end(), beat.id) != known.end())
-                fail("two beats are called \"" + beat.id + "\"");
-            known.push_back(beat.id);
-        }
-        for (const ScriptAct& act : lesson.acts) check(act.at.beat);
-    }
-
-    const Json& json_;
-    std::string file_;
-    std::optional<base::Error> error_;
-};
+base::Result<Lesson> readWhole(const Json& json) {
+    Fields f(json, {MAQUETA_TEXT("Refusals", "lesson")});
+    if (const base::Status status = checkFormat(json, f); !status) return status.error();
+    Reader reader;
+    Lesson lesson;
+    lesson.id = f.needText("id");
+    lesson.title = reader.needWords(f, "title");
+    lesson.subtitle = reader.words(f, "subtitle");
+    lesson.introBold = reader.words(f, "introBold");
+    lesson.introRest = reader.words(f, "introRest");
+    lesson.note = reader.words(f, "note");
+    lesson.nowYou = reader.words(f, "nowYou");
+    lesson.minutes = static_cast<int>(f.number("minutes", 0, 0, 600));
+    lesson.subject = readSubject(f).value_or(lesson.subject);
+    reader.object(f, "stage", [&](Fields& s) { lesson.stage = readStage(reader, s); });
+    reader.each(f, "beats", mostBeats,
+                [&](Fields& b) { lesson.beats.push_back(readBeat(reader, b)); });
+    lesson.acts = reader.acts(f, "acts");
+    reader.each(f, "variants", mostHints, [&](Fields& v) {
+        lesson.variants.push_back({reader.needWords(v, "text"), v.needText("lesson")});
+    });
+    reader.object(f, "exercise", [&](Fields& e) { lesson.exercise = readExercise(reader, e); });
+    if (lesson.beats.empty() && !lesson.exercise)
+        f.fail({MAQUETA_TEXT("Refusals", "it has neither a sentence nor a goal")});
+    checkBeatNames(lesson, f);
+    reader.take(f);
+    if (const auto& error = reader.error()) return *error;
+    return lesson;
+}
 
 } // namespace
 
+base::Result<cluster::BeatPattern> patternFromJson(const Json& json) {
+    cluster::BeatPattern out;
+    Fields f(json, base::verbatim("when"));
+    const std::string kind = f.needText("kind");
+    if (const auto known = cluster::beatKindNamed(kind))
+        out.kinds = {*known};
+    else
+        f.fail(Fields::about(MAQUETA_TEXT("Refusals", "there is no beat called \"{name}\""), kind));
+    if (json.is_object())
+        for (const auto& item : json.items()) {
+            if (item.key() == "kind") continue;
+            const std::string glob = f.text(item.key().c_str());
+            const bool negated = glob.starts_with('!');
+            out.fields.push_back({item.key(), glob.substr(negated ? 1 : 0), negated});
+        }
+    if (const auto& error = f.error()) return *error;
+    return out;
+}
+
+base::Result<Lesson> lessonFromJson(const Json& json, const std::string& file) {
+    auto lesson = readWhole(json);
+    if (lesson) return lesson;
+    base::Error error = lesson.error();
+    error.file = file;
+    return error;
+}
+
 base::Result<Lesson> readLesson(std::string_view text, const std::string& file) {
-    const auto json = base::parseJson(text, file);
+    std::string converted;
+    const auto json = base::parseSavedJson(base::asUtf8(text, converted), file);
     if (!json) return json.error();
-    return Reader(*json, file).run();
+    return lessonFromJson(*json, file);
 }
 
 } // namespace maqueta::lessons

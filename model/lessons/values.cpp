@@ -1,7 +1,7 @@
 #include "lessons/values.h"
 
-#include "base/sentence.h"
 #include "cluster/trace/beat_object.h"
+#include "cluster/world.h"
 
 #include <algorithm>
 
@@ -30,7 +30,29 @@ bool ending(const PodPicture& pod) {
            pod.look == PodLook::Failed;
 }
 
+// Replaces each {name} for which `valueOf` returns something.
+template <class ValueOf>
+std::string withFields(std::string_view text, const ValueOf& valueOf) {
+    std::string out;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const std::size_t close =
+            text[i] == '{' ? text.find_first_of("{} \n\"", i + 1) : std::string_view::npos;
+        const bool field = close != std::string_view::npos && text[close] == '}' && close > i + 1;
+        const std::optional<std::string> value =
+            field ? valueOf(text.substr(i + 1, close - i - 1)) : std::nullopt;
+        out += value.value_or(std::string(1, text[i]));
+        if (value) i = close;
+    }
+    return out;
+}
+
 } // namespace
+
+std::string literal(std::string_view text) {
+    return withFields(text, [](std::string_view name) {
+        return std::optional(std::string("{brace}").append(name).append("}"));
+    });
+}
 
 void Values::setStage(const cluster::Picture& picture) {
     std::string leader;
@@ -92,12 +114,15 @@ std::string Values::ofPods(std::string_view image) const {
                       [&](const PodPicture& p) { return p.image == image && !ending(p); }));
 }
 
-std::string Values::valueOf(std::string_view name, Language language) const {
-    const Found& own = found_.back();
+std::string Values::valueOf(std::string_view name, Language language) {
+    if (name == "brace") return "{";
     const auto [of, rest] = split(name);
     if (of == "stage") return stage(std::string(rest));
+    if (of == "pod") return pods_.nameOf(rest, now_);
     if (of == "now") return ofNow(rest);
     if (of == "pods") return ofPods(rest);
+    if (found_.empty()) return stage(std::string(rest));
+    const Found& own = found_.back();
     if (of == "since" || of == "minutes") {
         const Found* from = find(rest);
         if (!from) return {};
@@ -110,22 +135,40 @@ std::string Values::valueOf(std::string_view name, Language language) const {
 }
 
 std::optional<std::string> Values::fill(std::string_view pattern, Language language,
-                                        std::string& missing) const {
+                                        std::string& missing) {
     bool whole = true;
-    std::string out = base::fillSentence(pattern, [&](std::string_view name) {
-        std::string value =
-            found_.empty() ? stage(std::string(split(name).second)) : valueOf(name, language);
+    std::string out = withFields(pattern, [&](std::string_view name) {
+        std::string value = valueOf(name, language);
         if (value.empty()) {
             whole = false;
             missing = name;
         }
-        return value;
+        return std::optional(std::move(value));
     });
     if (!whole) return std::nullopt;
     return out;
 }
 
-std::optional<cluster::BeatPattern> Values::fill(cluster::BeatPattern pattern) const {
+base::Result<cluster::Intervention> Values::fill(const base::Json& act,
+                                                 const cluster::World& world) {
+    std::string missing;
+    const auto field = [&](std::string_view name) -> std::optional<std::string> {
+        const auto [of, rest] = split(name);
+        if (name != "brace" && of != "stage" && of != "pod" && !find(of)) return std::nullopt;
+        std::string value = of == "pod" ? pods_.nameOf(rest, world.picture({.system = true}))
+                                        : valueOf(name, Language::English);
+        if (value.empty()) missing = name;
+        return value;
+    };
+    const base::Json filled =
+        withTexts(act, [&](const std::string& text) { return withFields(text, field); });
+    if (!missing.empty())
+        return base::refusal(
+            {MAQUETA_TEXT("Refusals", "{field} has no value"), {{"field", '{' + missing + '}'}}});
+    return document::interventionFromJson(filled);
+}
+
+std::optional<cluster::BeatPattern> Values::fill(cluster::BeatPattern pattern) {
     std::string missing;
     for (cluster::BeatPattern::FieldMatch& field : pattern.fields) {
         auto glob = fill(field.glob, Language::English, missing);

@@ -8,15 +8,19 @@
 //   {now.web.ready}   of the Deployment web: replicas, ready, available, updated, image, running
 //                     (in truth), waiting (without a node), most and least (of a rolling update)
 //   {pods.web:v1}     pods of that image that are not ending
+//   {pod.default/web} a pod of that workload (pod_references.h)
+//   {brace}           an opening brace that begins no field
 #pragma once
 
 #include "cluster/picture/picture.h"
 #include "cluster/trace/trace.h"
 #include "lessons/lesson.h"
+#include "lessons/pod_references.h"
 
 namespace maqueta::lessons {
 
-enum class Language : std::uint8_t { English, Spanish };
+// Returns a text that fill() turns back into this one.
+std::string literal(std::string_view text);
 
 class Values {
 public:
@@ -29,9 +33,12 @@ public:
 
     // nullopt when one of the fields has no value; `missing` is its name then.
     std::optional<std::string> fill(std::string_view pattern, Language language,
-                                    std::string& missing) const;
+                                    std::string& missing);
+    // Fills the act for this world. Scripts and templates in it keep their braces: only the fields
+    // of the stage, of pods and of beats that were found are replaced.
+    base::Result<cluster::Intervention> fill(const base::Json& act, const cluster::World& world);
     // Fills the {fields} in the pattern's globs; nullopt when one of them has no value.
-    std::optional<cluster::BeatPattern> fill(cluster::BeatPattern pattern) const;
+    std::optional<cluster::BeatPattern> fill(cluster::BeatPattern pattern);
 
 private:
     struct Found {
@@ -40,13 +47,14 @@ private:
         std::optional<cluster::Beat> record;
     };
     const Found* find(std::string_view id) const;
-    std::string valueOf(std::string_view name, Language language) const;
+    std::string valueOf(std::string_view name, Language language);
     std::string ofNow(std::string_view name) const;
     std::string ofPods(std::string_view image) const;
 
     std::vector<std::pair<std::string, std::string>> stage_;
     std::vector<Found> found_; // the newest is the one that sentences are filled for
     cluster::Picture now_;
+    PodReferences pods_;
 };
 
 } // namespace maqueta::lessons

@@ -7,7 +7,6 @@
 #include "cluster/model_number.h"
 #include "document/document.h"
 #include "history/history.h"
-#include "lessons/performance.h"
 #include "manifest/manifest.h"
 #include "test_program.h"
 
@@ -113,28 +112,6 @@ private Q_SLOTS:
         Json known = all();
         Json& run = known["runs"][static_cast<std::size_t>(index)];
         compare(known, run, fingerprintOf(run), run.value("fingerprint", "").empty());
-    }
-
-    void eachLessonEndsAsItAlwaysDid_data() {
-        QTest::addColumn<QString>("file");
-        const QFileInfoList files =
-            QDir(tests::sourcePath("resources/lessons")).entryInfoList({"*.json"});
-        for (const QFileInfo& file : files)
-            QTest::newRow(qPrintable(file.baseName())) << file.filePath();
-        QVERIFY(files.size() >= 19);
-    }
-    void eachLessonEndsAsItAlwaysDid() {
-        QFETCH(QString, file);
-        const std::string text = contentOf(file);
-        const auto lesson = lessons::readLesson(text, file.toStdString());
-        QVERIFY2(lesson.ok(), lesson ? "" : lesson.error().text().c_str());
-        const auto performance = lessons::perform(*lesson, document::interventionFromJson);
-        QVERIFY2(performance.ok(), performance ? "" : performance.error().text().c_str());
-        Json known = all();
-        Json& entry = known["lessons"][QTest::currentDataTag()];
-        const std::string hash = cluster::hexText(base::hashBytes(text));
-        const bool edited = std::exchange(entry["file"], hash) != hash;
-        compare(known, entry, performance->fingerprint, edited);
     }
 };
 

@@ -36,7 +36,8 @@ private:
     static void eachLesson() {
         QTest::addColumn<QString>("path");
         const QDir folder(tests::sourcePath("resources/lessons"));
-        const QStringList files = folder.entryList({QStringLiteral("*.json")}, QDir::Files);
+        const QStringList files =
+            folder.entryList({QStringLiteral("*.maqueta-lesson")}, QDir::Files);
         for (const QString& file : files) QTest::newRow(qPrintable(file)) << folder.filePath(file);
     }
 
@@ -46,7 +47,7 @@ private Q_SLOTS:
         QFETCH(QString, path);
         const auto lesson = load(path);
         QVERIFY2(lesson.ok(), lesson.ok() ? "" : lesson.error().text().c_str());
-        const auto played = lessons::perform(*lesson, document::interventionFromJson);
+        const auto played = lessons::perform(*lesson);
         QVERIFY2(played.ok(), played.ok() ? "" : played.error().text().c_str());
         QCOMPARE(played->beats.size(), lesson->beats.size());
         // Also what the script does after its last beat.

@@ -9,9 +9,9 @@ class CaptionsTest : public tests::PlayerStage {
     Q_OBJECT
 
     static app::Player lessonPlayer(const QString& id) {
-        const auto lesson = app::loadLesson(id);
-        const auto performance = lessons::perform(*lesson, document::interventionFromJson);
-        app::Player player(app::lessonDocument(*lesson, *performance), {});
+        const auto lesson = app::loadLesson(id.toStdString());
+        const auto performance = lessons::perform(*lesson);
+        app::Player player(lessons::documentOf(*lesson, *performance), {});
         player.startLesson(*lesson, *performance);
         return player;
     }

@@ -20,12 +20,12 @@ class LessonPlayed : public QObject {
     };
 
     static Played start(const QString& id) {
-        QFile file(tests::sourcePath("resources/lessons/%1.json").arg(id));
+        QFile file(tests::sourcePath("resources/lessons/%1.maqueta-lesson").arg(id));
         if (!file.open(QIODevice::ReadOnly)) return {};
         const auto lesson = lessons::readLesson(file.readAll().toStdString(), id.toStdString());
-        const auto performance = lessons::perform(*lesson, document::interventionFromJson);
+        const auto performance = lessons::perform(*lesson);
         Played out{*lesson, *performance, nullptr};
-        out.player = std::make_unique<Player>(app::lessonDocument(*lesson, *performance),
+        out.player = std::make_unique<Player>(lessons::documentOf(*lesson, *performance),
                                               cluster::Configuration{});
         out.player->startLesson(*lesson, *performance);
         return out;

@@ -233,7 +233,7 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowExposed(&strip));
         int asked = 0;
         for (const QString& id : app::welcomeLessons()) {
-            const auto lesson = app::loadLesson(id);
+            const auto lesson = app::loadLesson(id.toStdString());
             QVERIFY(lesson.ok());
             for (const lessons::ScriptBeat& beat : lesson->beats) {
                 if (!beat.question) continue;

@@ -69,10 +69,10 @@ private Q_SLOTS:
         wrong_.clear();
         stage_.preferences().setLanguage(language);
         stage_.settle();
-        const auto lesson = app::loadLesson(id);
-        const auto performance = lessons::perform(*lesson, document::interventionFromJson);
+        const auto lesson = app::loadLesson(id.toStdString());
+        const auto performance = lessons::perform(*lesson);
         QVERIFY(performance.ok());
-        app::Player player(app::lessonDocument(*lesson, *performance), {});
+        app::Player player(lessons::documentOf(*lesson, *performance), {});
         player.startLesson(*lesson, *performance);
         stage_.canvas()->setSubject(lesson->subject);
         for (int steps = 0; steps < 40 && !player.moment()->lesson.finished; ++steps) {

@@ -23,7 +23,8 @@ std::optional<ProcessKind> processNamed(const QString& name) {
 QString inLanguage(const lessons::Words& words) {
     //: The code of the language that lessons are told in: en or es.
     const bool spanish = LessonText::tr("en") == QLatin1String("es");
-    return QString::fromStdString(spanish ? words.es : words.en);
+    return QString::fromStdString(
+        words.in(spanish ? lessons::Language::Spanish : lessons::Language::English));
 }
 
 Part partNamed(const std::string& text) {

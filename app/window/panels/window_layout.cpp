@@ -29,6 +29,12 @@ QSize roomTakenBy(const QWidget* widget) {
     return widget->isHidden() ? QSize(0, 0) : roomOf(widget);
 }
 
+QSize roomTakenBy(const QList<QWidget*>& widgets) {
+    QSize sum(0, 0);
+    for (const QWidget* widget : widgets) sum += roomTakenBy(widget);
+    return sum;
+}
+
 } // namespace
 
 WindowLayout::WindowLayout(QWidget* centre, const Views& views, QSettings& settings)
@@ -47,15 +53,14 @@ WindowLayout::WindowLayout(QWidget* centre, const Views& views, QSettings& setti
     rows_->addWidget(views.timeline);
     rows_->addWidget(views.dock);
     // The palette keeps its height when a panel opens.
-    auto* body = new QHBoxLayout;
-    body->addWidget(views.palette);
-    body->addLayout(rows_, 1);
-    auto* all = new QVBoxLayout(centre);
-    all->setContentsMargins(0, 0, 0, 0);
-    all->setSpacing(0); // The layouts inside it inherit this.
-    all->addWidget(views.lessons);
-    all->addWidget(views.recovery);
-    all->addLayout(body, 1);
+    body_->addWidget(views.palette);
+    body_->addLayout(rows_, 1);
+    all_ = new QVBoxLayout(centre);
+    all_->setContentsMargins(0, 0, 0, 0);
+    all_->setSpacing(0); // The layouts inside it inherit this.
+    all_->addWidget(views.lessons);
+    all_->addWidget(views.recovery);
+    all_->addLayout(body_, 1);
     // Qt would add up what the panels need, and push the window past the screen's lower edge.
     centre->setMinimumHeight(leastCanvas.height());
 
@@ -70,6 +75,25 @@ WindowLayout::WindowLayout(QWidget* centre, const Views& views, QSettings& setti
 bool WindowLayout::eventFilter(QObject*, QEvent* event) {
     if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest) share();
     return false;
+}
+
+void WindowLayout::addSidePanel(QWidget* panel) {
+    panel->hide();
+    body_->addWidget(panel);
+    sidePanels_.append(panel);
+}
+
+void WindowLayout::addBottomPanel(QWidget* panel) {
+    panel->hide();
+    all_->addWidget(panel);
+    bottomPanels_.append(panel);
+}
+
+void WindowLayout::addPage(QWidget* page) {
+    page->setParent(centre_);
+    page->setAutoFillBackground(true);
+    page->setGeometry(centre_->rect());
+    pages_.append(page);
 }
 
 void WindowLayout::setPresenting(bool presenting) {
@@ -116,13 +140,15 @@ void WindowLayout::dragDock(int length) {
 
 void WindowLayout::share() {
     const QSize least = presenting_ ? leastPresentedCanvas : leastCanvas;
+    for (QWidget* page : std::as_const(pages_)) page->setGeometry(centre_->rect());
     shareWidth(least.width());
     shareHeight(least.height());
 }
 
 void WindowLayout::shareWidth(int canvasWidth) {
     views::Dock* dock = views_.dock;
-    const int spare = centre_->width() - canvasWidth - roomTakenBy(views_.inspector).width();
+    const int spare = centre_->width() - canvasWidth - roomTakenBy(views_.inspector).width() -
+                      roomTakenBy(sidePanels_).width();
     const int strip = views_.palette->isHidden() ? 0 : views::PaletteView::stripWidth;
     const int useful = views::scaled(usefulDockWidth);
     // A form needs the window's width, and so do two branches that are compared.
@@ -150,13 +176,15 @@ void WindowLayout::shareHeight(int leastHeight) {
     const int chosen = settings_.value(dockHeightKey).toInt();
     const int wanted =
         chosen > 0 ? chosen : views::scaled(lowForm ? usualFormHeight : usualDockHeight);
-    const int timeline = roomOf(views_.timeline).height();
+    const int bottom = roomTakenBy(bottomPanels_).height();
+    const int timeline = bottom > 0 ? 0 : roomOf(views_.timeline).height();
     const int cards = roomOf(views_.lessons).height();
-    int height = centre_->height() - timeline; // The canvas and the dock share it.
+    int height = centre_->height() - timeline - bottom; // The canvas and the dock share it.
     for (const QWidget* bar : {views_.recovery, views_.subjects, views_.request, views_.caption})
         height -= roomTakenBy(bar).height();
 
     const bool welcome = cards_ == Cards::WhereRoomIs && !building_ &&
+                         roomTakenBy(sidePanels_).isNull() &&
                          height - cards - (below ? wanted : 0) >= canvasBelowCards;
     const bool withCards = !presenting_ && (welcome || cards_ == Cards::AskedFor);
     views_.lessons->setHidden(!withCards);
@@ -164,7 +192,7 @@ void WindowLayout::shareHeight(int leastHeight) {
 
     const bool crowded = below ? height - leastHeight < views::scaled(usefulDockHeight)
                                : height < leastHeight && !views_.request->isHidden();
-    views_.timeline->setHidden(crowded);
+    views_.timeline->setHidden(crowded || bottom > 0);
     if (crowded) height += timeline;
     if (below) dock->setLength(std::min(wanted, height - leastHeight));
 }

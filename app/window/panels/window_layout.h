@@ -23,6 +23,11 @@ public:
     };
     WindowLayout(QWidget* centre, const Views& views, QSettings& settings);
 
+    // Each of these takes a widget that its owner shows and hides.
+    void addSidePanel(QWidget* panel);   // It stands at the right, as high as the palette.
+    void addBottomPanel(QWidget* panel); // It stands below all, in the place of the timeline.
+    void addPage(QWidget* page);         // It stands in the place of everything else.
+
     void setPresenting(bool presenting);
     // The board of an application has no lessons.
     void setBuilding(bool building);
@@ -51,6 +56,9 @@ private:
     QSettings& settings_;
     QBoxLayout* canvasRow_ = new QHBoxLayout; // The dock stands at the end of this or the next.
     QBoxLayout* rows_ = new QVBoxLayout;
+    QBoxLayout* body_ = new QHBoxLayout;
+    QBoxLayout* all_ = nullptr;
+    QList<QWidget*> sidePanels_, bottomPanels_, pages_;
     Cards cards_ = Cards::WhereRoomIs;
     bool presenting_ = false;
     bool building_ = false;

@@ -1,5 +1,5 @@
 // A subject is what a picture of the cluster is about. A lesson names one, and the diagram has a
-// layout for each. Those two layers are peers, so the enum stands below both.
+// layout for each.
 #pragma once
 
 #include <array>

@@ -5,9 +5,6 @@
 // without it. It is immutable once it is shared, so threads may share it.
 #pragma once
 
-#include "base/fields.h"
-#include "base/sentence.h"
-
 #include <algorithm>
 #include <memory>
 #include <vector>
@@ -21,11 +18,7 @@ struct Beat;
 struct Observation {
     const World* world = nullptr;
     const Beat* beat = nullptr;
-};
-
-struct Mismatch {
-    base::Sentence was = {}; // It says what is so instead.
-    base::Sentence why = {}; // It explains the first case that differs; it may be empty.
+    const World* start = nullptr; // It is the same world when the asking began.
 };
 
 class Predicate {
@@ -35,9 +28,6 @@ public:
     virtual bool holds(const Observation& seen) const = 0;
     // Returns true when the answer can change without a beat or a change of the store.
     virtual bool changesSilently() const { return false; }
-    // A predicate that scripts can name says what it expects, and why that is not so.
-    virtual base::Sentence sentence() const { return {}; }
-    virtual Mismatch explain(const World&) const { return {}; }
 };
 using PredicateRef = std::shared_ptr<const Predicate>;
 
@@ -49,15 +39,5 @@ struct AnyOf final : Predicate {
                            [&](const PredicateRef& one) { return one->holds(seen); });
     }
 };
-
-// Reads "expect" and its fields. `f` remembers what is wrong.
-PredicateRef readExpectation(base::Fields& f);
-
-struct Judgement {
-    bool ok = false;
-    // "expected: every node is Ready; but 1 of 7 is not, first worker-2: NodeStatusUnknown"
-    base::Sentence message = {};
-};
-Judgement judge(const Predicate& expected, const World& world);
 
 } // namespace maqueta::cluster

@@ -1,0 +1,14 @@
+// `maqueta lesson` lists, checks, tries, grades and exports lessons without a window.
+#pragma once
+
+#include "lessons/lesson.h"
+
+namespace maqueta::app {
+
+// It returns the exit status. Only a build with the window can draw a page.
+using WriteLessonPage = int (*)(const lessons::Lesson& lesson, const std::string& path,
+                                const std::string& language);
+
+int lessonCommand(const std::vector<std::string>& words, WriteLessonPage writePage = nullptr);
+
+} // namespace maqueta::app

@@ -1,0 +1,13 @@
+#include "app/window/course/browser/course_connections.h"
+
+#include <QMainWindow>
+
+namespace maqueta::app {
+
+CourseConnections::CourseConnections(const CourseViews& views)
+    : QObject(views.window), views_(views) {}
+
+void CourseConnections::browse() {}
+void CourseConnections::markFinished(const QString&) {}
+
+} // namespace maqueta::app

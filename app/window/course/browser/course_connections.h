@@ -1,0 +1,30 @@
+// It shows the course, and remembers what was finished.
+#pragma once
+
+#include "app/window/course/course_views.h"
+#include "lessons/lesson.h"
+
+#include <QObject>
+#include <QStringList>
+
+namespace maqueta::app {
+
+class CourseConnections final : public QObject {
+    Q_OBJECT
+
+public:
+    explicit CourseConnections(const CourseViews& views);
+
+    void browse();
+    void markFinished(const QString& id);
+
+Q_SIGNALS:
+    void lessonWanted(const QString& lesson); // It is the id of a built-in one, or a path.
+    void editWanted(const QString& lesson);
+    void pageWanted(const QString& lesson);
+
+private:
+    CourseViews views_;
+};
+
+} // namespace maqueta::app

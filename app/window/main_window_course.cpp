@@ -1,0 +1,24 @@
+// This file joins the course to the window: its browser, exercises, recording and results.
+#include "app/window/course/browser/course_connections.h"
+#include "app/window/course/exercise/exercise_connections.h"
+#include "app/window/course/recording/recording_connections.h"
+#include "app/window/course/results/results_connections.h"
+#include "app/window/main_window.h"
+
+namespace maqueta::app {
+
+void MainWindow::connectCourse() {
+    const CourseViews views{this, &session_, &preferences_, files_,   layout_,   dock_,
+                            top_, palette_,  canvas_,       caption_, question_, timeline_};
+    course_ = new CourseConnections(views);
+    exercise_ = new ExerciseConnections(views);
+    recording_ = new RecordingConnections(views);
+    results_ = new ResultsConnections(views);
+    connect(course_, &CourseConnections::lessonWanted, this, &MainWindow::startLesson);
+    connect(course_, &CourseConnections::editWanted, recording_, &RecordingConnections::edit);
+    connect(exercise_, &ExerciseConnections::solved, course_, &CourseConnections::markFinished);
+    connect(exercise_, &ExerciseConnections::subjectWanted, this, &MainWindow::setSubject);
+    connect(recording_, &RecordingConnections::subjectWanted, this, &MainWindow::setSubject);
+}
+
+} // namespace maqueta::app
