@@ -35,7 +35,7 @@ QString nameOfCanvasEdit(const Edit& edit) {
 
 } // namespace
 
-EditList::EditList(const history::Journal& journal) {
+EditList::EditList(const history::Journal& journal, sim::Time begin) {
     std::vector<std::uint64_t> numbers;
     for (std::uint32_t i = 0; i < journal.branches().size(); ++i) {
         const history::Branch& branch = journal.branches()[i];
@@ -45,7 +45,8 @@ EditList::EditList(const history::Journal& journal) {
         // Nobody can run to before the moment where a run begins.
         const std::size_t first = std::max(own, branch.begin ? branch.begin->acts : 0);
         for (std::size_t k = first; k < path.size(); ++k)
-            if (!renewsLease(path[k]->what)) numbers.push_back(path[k]->number);
+            if (path[k]->at >= begin && !renewsLease(path[k]->what))
+                numbers.push_back(path[k]->number);
     }
     std::sort(numbers.begin(), numbers.end());
     for (const std::uint64_t number : numbers) addAct(number, journal);

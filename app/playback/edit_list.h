@@ -43,8 +43,8 @@ struct Edit {
 class EditList {
 public:
     EditList() = default;
-    // For a document that was opened: its acts can be taken back.
-    explicit EditList(const history::Journal& journal);
+    // For a document that was opened: its acts from `begin` on can be taken back.
+    EditList(const history::Journal& journal, sim::Time begin);
 
     const std::vector<Edit>& done() const { return done_; }
     // What redo does next: the edit that was undone last. When there is none, an act that was

@@ -32,6 +32,12 @@ public:
     // Throws away the film after that movie time and makes it anew, because the run has changed.
     void reshoot(const history::History& history, double movie);
 
+    // Forgets the film, and begins another at a moment that the lookahead has not passed.
+    void beginAt(sim::Time at) {
+        director_.beginAt(at, world_.nextSeq() - 1);
+        shown_ = 0;
+    }
+
     void setPacing(diagram::Pacing pacing, double rate);
     void setScript(std::vector<diagram::Director::Cue> cues) {
         director_.setScript(std::move(cues));

@@ -2,6 +2,7 @@
 // sixty times a second; shares nothing with the world.
 #pragma once
 
+#include "base/json.h"
 #include "history/begin_reason.h"
 #include "history/journal.h"
 #include "history/series.h"
@@ -12,6 +13,10 @@
 #include <optional>
 #include <string>
 #include <vector>
+
+namespace maqueta::views {
+struct ExerciseState;
+}
 
 namespace maqueta::app {
 
@@ -56,6 +61,10 @@ struct Comparison {
 struct Moment {
     views::Frame frame;
     views::LessonState lesson; // none: free play
+    // It is null except after the student's turn (views/lessons/exercise/exercise_state.h).
+    std::shared_ptr<const views::ExerciseState> exercise;
+    // It is the document's `recording`, or null. The pointer changes only with it.
+    std::shared_ptr<const base::Json> recording;
     // Every beat of the branch that was ever shown, the newest 20,000 of them.
     std::shared_ptr<const std::vector<cluster::Beat>> beats;
     // What the strip said about them, by the record that it was said at.

@@ -35,17 +35,27 @@ history::History begun(document::Document& document, cluster::Configuration conf
 } // namespace
 
 Player::Player(document::Document document, cluster::Configuration configuration,
-               std::optional<history::History> replayed, const document::Progress& progress)
+               std::optional<history::History> replayed, const document::Progress& progress,
+               sim::Time begin)
     : document_(std::move(document))
     , history_(begun(document_, std::move(configuration)))
     , lookahead_(history_)
-    , edits_(history_.journal()) {
+    , edits_(history_.journal(), begin) {
     showCanvas();
-    const sim::Time cursor = document_.cursor;
+    if (!document_.recording.is_null())
+        recording_ = std::make_shared<const base::Json>(std::exchange(document_.recording, {}));
+    const sim::Time cursor = std::max(document_.cursor, begin);
     if (replayed) history_ = *std::move(replayed);
     history_.advance(cursor);
     touched_ = !history_.journal().path().empty();
     const auto shoot = [this](sim::Time to) { lookahead_.runTo(history_, to); };
+    if (begin > lookahead_.reached()) {
+        const sim::Time before = begin - sim::nanoseconds(1);
+        if (!document::runInSteps(lookahead_.reached(), before, shoot, progress)) return;
+        lookahead_.beginAt(begin);
+        lookahead_.runTo(history_, begin);
+        touched_ = true;
+    }
     if (!document::runInSteps(lookahead_.reached(), cursor, shoot, progress)) return;
     movie_ = film().movieAt(history_.now());
     lookahead_.show(movie_);
@@ -55,7 +65,15 @@ document::Document Player::document() const {
     document::Document out = document_;
     out.journal = history_.journal();
     out.cursor = history_.now();
+    if (recording_) out.recording = *recording_;
     return out;
+}
+
+void Player::setRecording(base::Json recording) {
+    if (recording_ ? *recording_ == recording : recording.is_null()) return;
+    recording_ =
+        recording.is_null() ? nullptr : std::make_shared<const base::Json>(std::move(recording));
+    setChanged();
 }
 
 void Player::runTo(sim::Time to) {
@@ -296,6 +314,7 @@ void Player::stepEventBack() {
     pause();
     explored_ = true;
     history_.backToEvent();
+    if (history_.now() < film().begin()) history_.seek(film().begin());
     movie_ = film().movieAt(history_.now());
 }
 

@@ -9,7 +9,7 @@
 #include "app/playback/compared_branch.h"
 #include "app/playback/edit_list.h"
 #include "app/playback/goal_run.h"
-#include "app/playback/lesson_show.h"
+#include "app/playback/lessons/lesson_show.h"
 #include "app/playback/lookahead.h"
 #include "app/playback/moment.h"
 #include "app/playback/shared_lists.h"
@@ -26,9 +26,10 @@ namespace maqueta::app {
 class Player {
 public:
     // `replayed` is the document's history at its cursor, if the caller has it. A player whose
-    // `progress` cancelled is of no use.
+    // `progress` cancelled is of no use. Nothing before `begin` is shown or can be undone.
     Player(document::Document document, cluster::Configuration configuration,
-           std::optional<history::History> replayed = {}, const document::Progress& progress = {});
+           std::optional<history::History> replayed = {}, const document::Progress& progress = {},
+           sim::Time begin = {});
 
     // Runs the cluster to that time without showing anything on the way.
     void runTo(sim::Time to);
@@ -127,6 +128,7 @@ public:
     document::Document document() const;
     // With save points, so that later versions can go on from it: what is saved for good.
     document::Document documentToKeep() { return document::kept(document(), history_); }
+    void setRecording(base::Json recording);
     void saved() { changed_ = false; }
     // Opened from a file that holds the newest state of somebody's work.
     void setChanged() {
@@ -208,6 +210,7 @@ private:
     cluster::PictureMaker pictures_;
     application::GraphMaker graphs_;
     std::shared_ptr<const diagram::LayoutOptions> layout_;
+    std::shared_ptr<const base::Json> recording_; // Moments share it, and it may be null.
     SharedLists lists_;
 };
 

@@ -152,6 +152,7 @@ std::shared_ptr<const Moment> Player::moment() {
                         .toStdString();
     if (compared_) out->comparison = compared_->beside(*out, nameOf(compared_->branch()), trail);
     out->memoryUsed = memoryUsed();
+    out->recording = recording_;
     out->changed = changed_;
     out->fingerprint = history_.world().fingerprint().text();
     return out;

@@ -5,7 +5,7 @@
 namespace maqueta::app {
 namespace {
 
-constexpr std::size_t mostBeatsShown = 20'000;
+constexpr std::ptrdiff_t mostBeatsShown = 20'000;
 constexpr std::ptrdiff_t mostBeatsNear = 600;
 constexpr int momentsAList = 12; // the whole list is copied at most five times a second
 
@@ -18,9 +18,10 @@ void SharedLists::put(Moment& moment, const history::History& history, const Loo
     if (!allBeats_ ||
         (allBeatsLast_ != newest && (rests || ++momentsSinceBeats_ >= momentsAList))) {
         momentsSinceBeats_ = 0;
-        const std::size_t first = beats.size() > mostBeatsShown ? beats.size() - mostBeatsShown : 0;
+        const auto first =
+            std::ranges::lower_bound(beats, lookahead.film().begin(), {}, &cluster::Beat::at);
         allBeats_ = std::make_shared<const std::vector<cluster::Beat>>(
-            beats.begin() + static_cast<std::ptrdiff_t>(first), beats.end());
+            beats.end() - std::min(mostBeatsShown, beats.end() - first), beats.end());
         allBeatsLast_ = newest;
         auto captions = std::make_shared<std::vector<std::pair<cluster::RecordSeq, QString>>>();
         for (const diagram::Director::Told& told : lookahead.director().told()) {

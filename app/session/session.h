@@ -70,8 +70,18 @@ public:
     // Performs a built-in lesson or a file, and shows it from its beginning.
     void openLesson(const QString& name);
     void openLesson(lessons::Lesson lesson);
-    // Shows a run that has no file, paused at its cursor.
-    void openRun(document::Document document);
+    // Shows a run that has no file, paused at its cursor. Its timeline begins at `begin`.
+    void openRun(document::Document document, sim::Time begin = {});
+    // The document keeps a teacher's recording, and Moment::recording has it. Null removes it.
+    void setRecording(base::Json recording);
+    // A student does these in an exercise.
+    void skipToTurn();
+    void openHint();
+    void startAgain();
+    void goBackBefore(std::size_t rule);  // A branch starts before the rule was broken.
+    void askFailedCopy(std::size_t goal); // failedCopyReady() answers.
+    // Saves the work under the student's name, and is answered as save() is.
+    void handIn(const QString& path, const QString& name);
     // The answer to the question that the film holds at; or it is passed over.
     void answerQuestion(int number);
     void skipQuestion();
@@ -205,6 +215,9 @@ Q_SIGNALS:
                   const std::shared_ptr<const maqueta::manifest::Review>& review);
     void talkKnown(const std::shared_ptr<const maqueta::cluster::WhoTalks>& rules);
     void pictureReady(const std::shared_ptr<const maqueta::views::ExportSource>& source);
+    // The copy is worth seeing from `begin` on.
+    void failedCopyReady(const std::shared_ptr<const maqueta::document::Document>& copy,
+                         maqueta::sim::Time begin, const QString& says);
     void restoreJudged(std::uint32_t snapshot, const maqueta::cluster::RestoreCost& cost);
 
 private:
@@ -227,6 +240,9 @@ private:
     void openPrepared(std::vector<base::Json> objects, const QString& title);
     void take(std::unique_ptr<Player> player);
     std::unique_ptr<Player> read(const QString& path); // null: a signal tells why
+    // Returns what tells opening() of long work, and ends it when the person cancels.
+    std::function<bool(sim::Duration, sim::Duration)> openingOf(const QString& name,
+                                                                sim::Time length);
     base::Status writeCopy();
     void dropCopy();
     void tellRefusedActs();

@@ -1,10 +1,13 @@
 // What the window shows of a lesson: plain data, in the person's language.
 #pragma once
 
+#include "cluster/picture/subject.h"
 #include "views/canvas/part.h"
 
 #include <QString>
 #include <QVector>
+
+#include <optional>
 
 namespace maqueta::views {
 
@@ -37,6 +40,12 @@ struct LessonState {
     bool right = false;
     bool finished = false; // its last beat is told
     QVector<LessonVariant> variants;
+    QString nowYou; // It says what to try, once the lesson is finished.
+    // Its film ends at the student's turn. From then on this state is empty, and the moment has the
+    // state of the exercise.
+    bool isExercise = false;
+    // The last told beat that has a subject gives it, or else the lesson.
+    std::optional<cluster::Subject> subject;
     friend bool operator==(const LessonState&, const LessonState&) = default;
 };
 

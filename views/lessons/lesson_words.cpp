@@ -36,16 +36,51 @@ Part partNamed(const std::string& text) {
         if (const auto process = processNamed(words.value(2)))
             return {.kind = Part::Kind::Process, .machine = words.value(1), .process = *process};
     const auto object = [](const QString& ofKind, const QString& path) {
+        if (!path.contains('/')) return objectPart({ofKind, {}, path});
         return objectPart({ofKind, path.section('/', 0, 0), path.section('/', 1)});
     };
     if (kind == QLatin1String("pod")) return object(QStringLiteral("Pod"), words.value(1));
-    if (kind == QLatin1String("workload")) return object(words.value(1), words.value(2));
+    if (kind == QLatin1String("workload") || kind == QLatin1String("object")) {
+        // A custom object has its group behind its kind.
+        Part part = object(words.value(1).section('.', 0, 0), words.value(2));
+        part.object.group = words.value(1).section('.', 1);
+        return objectPart(part.object);
+    }
+    if (kind == QLatin1String("visitors"))
+        return visitorsPart(words.mid(1).join(' ').toStdString());
     if (kind == QLatin1String("rail"))
         return {.kind = Part::Kind::Process, .process = ProcessKind::Etcd};
     if (kind == QLatin1String("tray")) return {.kind = Part::Kind::Tray};
     if (kind == QLatin1String("network")) return {.kind = Part::Kind::Network};
     if (kind == QLatin1String("shelf")) return {.kind = Part::Kind::Shelf};
     return {};
+}
+
+std::string nameOfPart(const Part& part) {
+    const ObjectReference& object = part.object;
+    const std::string path =
+        (object.ns.isEmpty() ? object.name : object.ns + '/' + object.name).toStdString();
+    const std::string machine = part.machine.toStdString();
+    switch (part.kind) {
+    case Part::Kind::Machine: return "machine " + machine;
+    case Part::Kind::Process:
+        if (machine.empty()) return "rail";
+        if (const std::string kind(cluster::text(part.process));
+            processNamed(QString::fromStdString(kind)))
+            return "process " + machine + ' ' + kind;
+        return {};
+    case Part::Kind::Pod: return "pod " + path;
+    case Part::Kind::Object:
+        return "object " +
+               (object.group.isEmpty() ? object.kind : object.kind + '.' + object.group)
+                   .toStdString() +
+               ' ' + path;
+    case Part::Kind::Visitors: return "visitors " + part.visitors.toStdString();
+    case Part::Kind::Network: return "network";
+    case Part::Kind::Tray: return "tray";
+    case Part::Kind::Shelf: return "shelf";
+    default: return {};
+    }
 }
 
 } // namespace maqueta::views

@@ -11,7 +11,10 @@ namespace maqueta::views {
 QString inLanguage(const lessons::Words& words);
 
 // "machine worker-4", "process control-plane-1 etcd", "pod default/web-1", "rail" (every etcd
-// member), "tray", "network", "shelf". None when the text names nothing.
+// member), "tray", "network", "shelf", "object Service default/web", "object Namespace shop",
+// "visitors NAME". None when the text names nothing.
 Part partNamed(const std::string& text);
+// It is the inverse, and returns nothing for a part that a lesson cannot name.
+std::string nameOfPart(const Part& part);
 
 } // namespace maqueta::views

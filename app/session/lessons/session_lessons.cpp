@@ -32,16 +32,23 @@ void Session::openLesson(lessons::Lesson lesson) {
     });
 }
 
-void Session::openRun(document::Document document) {
-    post([this, document = std::move(document)] {
+void Session::openRun(document::Document document, sim::Time begin) {
+    post([this, begin, document = std::move(document)] {
         const auto configuration = cluster::configured(document.settings.values);
         if (!configuration) {
             Q_EMIT refused(views::errorText(configuration.error()));
             return;
         }
-        take(std::make_unique<Player>(document, *configuration));
+        take(std::make_unique<Player>(document, *configuration, std::nullopt, document::Progress(),
+                                      begin));
         publish();
         Q_EMIT opened({}, false);
+    });
+}
+
+void Session::setRecording(base::Json recording) {
+    post([this, recording = std::move(recording)]() mutable {
+        if (player_) player_->setRecording(std::move(recording)), dirty_ = true;
     });
 }
 

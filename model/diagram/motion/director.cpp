@@ -126,7 +126,7 @@ void Director::quietUntil(sim::Time until, double shown) {
 void Director::cutAfter(double movie) {
     film_.cutAfter(movie);
     while (!told_.empty() && told_.back().movie > movie) told_.pop_back();
-    const cluster::RecordSeq last = film_.beatAt(movie);
+    const cluster::RecordSeq last = std::max(film_.beatAt(movie), beforeFilm_);
     if (cast_->reachesBeyond(last)) {
         auto cast = std::make_shared<Cast>(*cast_);
         cast->forgetBeyond(last);
@@ -142,6 +142,18 @@ void Director::cutAfter(double movie) {
         lastTold_[told.rule] = told.beat.at;
         number_ = told.number;
     }
+}
+
+void Director::beginAt(sim::Time at, cluster::RecordSeq last) {
+    MovieMap film(at);
+    film.setPacing(film_.pacing(), film_.simulatedPerSecond(), 0);
+    film_ = std::move(film);
+    beforeFilm_ = last;
+    told_.clear();
+    stories_.clear();
+    script_.clear();
+    scriptEnd_ = 0;
+    cutAfter(0);
 }
 
 bool Director::isOld(const Told& told, double movie) const {

@@ -30,6 +30,8 @@ public:
     void quietUntil(sim::Time until, double shown);
     // A branch begins at that movie time.
     void cutAfter(double movie);
+    // The film begins anew at that moment, after that record. Colours and waits go on.
+    void beginAt(sim::Time at, cluster::RecordSeq last);
     void setPacing(Pacing pacing, double simulatedPerSecond, double shown) {
         film_.setPacing(pacing, simulatedPerSecond, shown);
     }
@@ -79,7 +81,8 @@ private:
     int number_ = 0;
     std::vector<cluster::RecordSeq> stories_; // the beats that began one
     std::vector<Cue> script_;
-    cluster::RecordSeq scriptEnd_ = 0; // records from here on are told by the rules
+    cluster::RecordSeq beforeFilm_ = 0; // It is the last record before the film.
+    cluster::RecordSeq scriptEnd_ = 0;  // records from here on are told by the rules
 };
 
 } // namespace maqueta::diagram

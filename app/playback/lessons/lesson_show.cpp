@@ -1,4 +1,4 @@
-#include "app/playback/lesson_show.h"
+#include "app/playback/lessons/lesson_show.h"
 
 #include "views/lessons/lesson_words.h"
 #include "views/style/texts.h"
@@ -147,7 +147,13 @@ views::LessonState LessonShow::state(const Told* told) const {
                                       .arg(inLanguage(right->text));
         out.why = inLanguage(question.why);
     }
-    out.finished = cue == static_cast<int>(p.beats.size());
+    out.subject = lesson_.subject;
+    for (int i = 0; i < cue; ++i)
+        if (const auto subject = lesson_.beats[static_cast<std::size_t>(i)].subject)
+            out.subject = subject;
+    out.isExercise = lesson_.exercise.has_value();
+    out.finished = !out.isExercise && cue == static_cast<int>(p.beats.size());
+    if (out.finished) out.nowYou = inLanguage(lesson_.nowYou);
     if (out.finished)
         for (const lessons::Variant& variant : lesson_.variants)
             out.variants.append({QString::fromStdString(variant.lesson), inLanguage(variant.text)});
