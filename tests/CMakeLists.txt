@@ -133,10 +133,10 @@ target_sources(newer_model_tests PRIVATE newer_model/model_number.cpp)
 add_dependencies(newer_model_tests maqueta)
 # Stories of whole clusters, through time.
 maqueta_tests(stories test_base_cluster maqueta_document maqueta_manifest)
-# Of what people see and touch: the views alone, the session, and the whole window. They need no display and get
-# the program's resources.
+# Of what people see and touch: the views alone, the session, the whole window, and the course in it. They need no
+# display and get the program's resources.
 if(MAQUETA_GUI)
-    foreach(folder views session window)
+    foreach(folder views session window course)
         set(under_test maqueta_app)
         if(folder STREQUAL "views")
             set(under_test maqueta_views maqueta_platform)
@@ -146,9 +146,11 @@ if(MAQUETA_GUI)
         target_sources(${folder}_tests PRIVATE ${CMAKE_SOURCE_DIR}/resources/resources.qrc)
     endforeach()
     # The program's Spanish, which its own target compiles.
-    qt_add_resources(window_tests i18n PREFIX /i18n BASE ${CMAKE_BINARY_DIR}/app
-        FILES ${CMAKE_BINARY_DIR}/app/maqueta_es.qm)
-    add_dependencies(window_tests maqueta)
+    foreach(program window_tests course_tests)
+        qt_add_resources(${program} ${program}_i18n PREFIX /i18n BASE ${CMAKE_BINARY_DIR}/app
+            FILES ${CMAKE_BINARY_DIR}/app/maqueta_es.qm)
+        add_dependencies(${program} maqueta)
+    endforeach()
     add_test(NAME window/labels_200 COMMAND window_tests labels)
     set_tests_properties(window/labels_200 PROPERTIES ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QT_SCALE_FACTOR=2"
         FAIL_REGULAR_EXPRESSION "${ran_nothing}" TIMEOUT 600)

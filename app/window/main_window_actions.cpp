@@ -1,6 +1,7 @@
 // This file holds the table of the window's actions, and the providers of the entries that change.
+#include "app/course/course.h"
+#include "app/course/lesson_file.h"
 #include "app/desktop/menu_entry.h"
-#include "app/session/lesson_catalog.h"
 #include "app/window/containers/browser_button.h"
 #include "app/window/containers/container_pages.h"
 #include "app/window/course/browser/course_connections.h"
@@ -436,11 +437,12 @@ void MainWindow::fillSelected(QMenu& menu) {
 }
 
 void MainWindow::fillLessons(QMenu& menu) {
-    for (const QStringList& ids : {welcomeLessons(), nodeLessons(), workloadLessons()}) {
-        for (const QString& id : ids)
-            if (const auto lesson = loadLesson(id.toStdString()))
-                menu.addAction(views::inLanguage(lesson->title), this,
-                               [this, id] { startLesson(id); });
+    for (const Chapter& chapter : builtInCourse().chapters) {
+        for (const CourseEntry& entry : chapter.entries)
+            if (const auto lesson = loadLesson(entry.name))
+                menu.addAction(views::inLanguage(lesson->title), this, [this, id = entry.name] {
+                    startLesson(QString::fromStdString(id));
+                });
         menu.addSeparator();
     }
 }

@@ -1,5 +1,6 @@
 // These are the commands of the window itself: finding, copying, preferences and lessons.
-#include "app/session/lesson_catalog.h"
+#include "app/course/course.h"
+#include "app/course/lesson_file.h"
 #include "app/window/dialogs/clients_box.h"
 #include "app/window/dialogs/find_action.h"
 #include "app/window/dialogs/glossary_box.h"
@@ -176,10 +177,10 @@ void MainWindow::startLesson(const QString& id) {
 
 void MainWindow::makeLessonCards() {
     QVector<views::LessonCard> cards;
-    for (const QString& id : welcomeLessons())
-        if (const auto lesson = loadLesson(id.toStdString()))
-            cards.append(
-                {id, views::inLanguage(lesson->title), views::inLanguage(lesson->subtitle)});
+    for (const std::string& id : welcomeLessons())
+        if (const auto lesson = loadLesson(id))
+            cards.append({QString::fromStdString(id), views::inLanguage(lesson->title),
+                          views::inLanguage(lesson->subtitle)});
     lessons_->setCards(cards);
     dock_->setLessonCards(cards);
 }

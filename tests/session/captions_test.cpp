@@ -1,5 +1,5 @@
 // What the strip below the picture says while somebody watches.
-#include "app/session/lesson_catalog.h"
+#include "app/course/lesson_file.h"
 #include "session/player_stage.h"
 #include "test_program.h"
 

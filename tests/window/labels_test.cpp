@@ -2,7 +2,8 @@
 // of screens: none is cut, none lies on another, none is too small to be read.
 //
 // ctest runs it twice: at 100 %, and as window/labels_200 with twice as many pixels.
-#include "app/session/lesson_catalog.h"
+#include "app/course/course.h"
+#include "app/course/lesson_file.h"
 #include "app/window/actions/acts.h"
 #include "app/window/dialogs/popover.h"
 #include "app/window/preferences/preferences_dialog.h"
@@ -232,8 +233,9 @@ private Q_SLOTS:
         strip.show();
         QVERIFY(QTest::qWaitForWindowExposed(&strip));
         int asked = 0;
-        for (const QString& id : app::welcomeLessons()) {
-            const auto lesson = app::loadLesson(id.toStdString());
+        for (const std::string& name : app::welcomeLessons()) {
+            const QString id = QString::fromStdString(name);
+            const auto lesson = app::loadLesson(name);
             QVERIFY(lesson.ok());
             for (const lessons::ScriptBeat& beat : lesson->beats) {
                 if (!beat.question) continue;

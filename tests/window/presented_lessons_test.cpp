@@ -1,7 +1,7 @@
 // Every lesson as a class sees it at 1366x768: at each beat, at each question and in between, no
 // word is cut or covered.
+#include "app/course/lesson_file.h"
 #include "app/playback/player.h"
-#include "app/session/lesson_catalog.h"
 #include "test_program.h"
 #include "views/canvas/canvas_scene.h"
 #include "window/word_checks.h"
