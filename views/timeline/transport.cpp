@@ -142,6 +142,12 @@ void Transport::setShape(int height, bool presenting) {
     place();
 }
 
+void Transport::hideRunUntil() {
+    runsUntil_ = false;
+    until_->hide();
+    place();
+}
+
 void Transport::place() {
     const double larger = (presenting_ ? buttonsEnlarge : 1) * boxScale();
     const auto px = [&](double units) { return int(std::lround(units * larger)); };
@@ -157,7 +163,7 @@ void Transport::place() {
     put(speed_, 168, 100, 27);
     const int width = QFontMetrics(textFont(13)).horizontalAdvance(until_->text()) + 22;
     put(until_, 274, width, 27);
-    setFixedWidth(px(274 + width + 2));
+    setFixedWidth(px(runsUntil_ ? 274 + width + 2 : 270));
 }
 
 void Transport::setState(bool playing, diagram::Pacing pacing, double rate) {

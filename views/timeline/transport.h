@@ -41,6 +41,7 @@ public:
     void setState(bool playing, diagram::Pacing pacing, double rate);
     void setTheme(Theme theme);
     void setShape(int height, bool presenting);
+    void hideRunUntil(); // A replay ends where its run ended.
     QRect playButton() const { return play_->geometry(); }
 
 public Q_SLOTS:
@@ -69,6 +70,7 @@ private:
     TransportButton* until_;
     int height_ = 52;
     bool presenting_ = false;
+    bool runsUntil_ = true;
     bool playing_ = false;
     diagram::Pacing pacing_ = diagram::Pacing::Story;
     double rate_ = 1;
