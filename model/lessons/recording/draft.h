@@ -1,0 +1,85 @@
+// A draft is what a teacher adds to a run to make a lesson of it. It is plain data, and may be
+// unfinished in any way. Its words and parts stand as people see them: they hold no {fields}.
+#pragma once
+
+#include "lessons/lesson.h"
+
+#include <map>
+
+namespace maqueta::lessons {
+
+inline constexpr int draftFormat = 1;
+
+// An anchor says where a pin is, so that it follows its beat when the run changes.
+struct Anchor {
+    std::optional<cluster::BeatPattern> beat = {}; // Without one it holds on to power-on.
+    int skip = 0;                                  // So many such beats pass from power-on.
+    sim::Duration after = {};                      // The pin stands so long after its beat.
+    sim::Time was = {};                            // It was put at this moment.
+    std::string object = {};                       // Its beat was about this object then.
+};
+
+struct Pin {
+    // A draft has one turn at most, and one end, at which the goals are judged.
+    enum class Kind : std::uint8_t { Sentence, Question, Turn, End };
+
+    std::string id; // No other pin of the draft has it.
+    Kind kind = Kind::Sentence;
+    Anchor anchor = {};
+    // A question has a sentence, too. It is told when the cluster shows the answer.
+    Words bold = {};
+    Words rest = {};
+    std::vector<std::string> eye = {}; // It names parts of the canvas: "machine worker-2".
+    Question question = {};
+    std::optional<cluster::Subject> subject = {};
+    // It maps the texts of an opened lesson, as they are shown, to what its file has.
+    std::map<std::string, std::string> written = {};
+};
+
+struct Origin;
+
+struct Draft {
+    Words title;
+    Words subtitle;
+    Words introBold;
+    Words introRest;
+    Words note;
+    Words nowYou;
+    Words task;
+    cluster::Subject subject = cluster::Subject::ControlPlane;
+    int minutes = 0;
+    sim::Time begin;       // The class sees nothing before it, unless a pin stands earlier.
+    std::vector<Pin> pins; // Pins at one beat are told in this order.
+    std::vector<Goal> goals;
+    std::vector<Goal> rules;
+    std::vector<Hint> hints;
+    std::optional<Tools> tools;           // Until the teacher chooses, they follow the solution.
+    std::shared_ptr<const Origin> origin; // It is set when a lesson was opened to be changed.
+
+    const Pin* pin(std::string_view id) const;
+    Pin* pin(std::string_view id);
+    const Pin* first(Pin::Kind kind) const;
+    // Removes a goal, and renumbers the goals and hints that name one.
+    void removeGoal(std::size_t index);
+};
+
+// It keeps what the teacher cannot touch, and how an opened lesson was performed.
+struct Origin {
+    struct Act {
+        sim::Time at;
+        base::Json what; // Its fields are filled.
+    };
+    Lesson lesson;
+    Words introBold; // These two are filled.
+    Words introRest;
+    sim::Time begin;
+    sim::Time turn;
+    std::vector<sim::Time> beats;
+    std::vector<Act> acts; // They stand in the order in which they were done.
+};
+
+// Document::recording holds this. Every draft can be written and read back.
+base::Json toJson(const Draft& draft);
+base::Result<Draft> draftFromJson(const base::Json& json);
+
+} // namespace maqueta::lessons
