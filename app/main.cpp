@@ -1,6 +1,7 @@
 // The one binary: a subcommand of the table, or the window.
 #include "app/console/arguments.h"
 #include "app/console/commands.h"
+#include "app/course/lesson_command.h"
 #include "app/platform/process.h"
 #include "app/platform/signals.h"
 #include "base/recover.h"
@@ -28,6 +29,8 @@ constexpr const char* help =
                                            why the scheduler puts a pod where it does
        maqueta snapshot save|status|restore ...
                                            snapshots of etcd as files
+       maqueta lesson list|check|try|grade|export ...
+                                           lessons, exercises and hand-ins
        maqueta bench [OPTION]...           measure how fast it is on this machine
        maqueta desktop add|remove          put it into your applications menu, or take it out
        maqueta --version | --help
@@ -44,6 +47,7 @@ constexpr Command commands[] = {
     {"serve", serveCommand},
     {"explain", explainCommand},
     {"snapshot", snapshotCommand},
+    {"lesson", [](const std::vector<std::string>& words) { return lessonCommand(words); }},
     {"desktop", desktopCommand},
 #ifdef MAQUETA_GUI
     {"bench",

@@ -25,13 +25,22 @@ ProgressLine::~ProgressLine() {
     if (shown_ && terminal_) std::fputs(clearLine, stderr);
 }
 
-bool ProgressLine::operator()(sim::Duration done, sim::Duration all) {
-    if (++calls_ % stepsBetweenLooks != 0 || platform::processSeconds() < due_) return true;
+bool ProgressLine::beginsLine() {
+    if (platform::processSeconds() < due_) return false;
     due_ = platform::processSeconds() + (terminal_ ? nextOnTerminal : nextInLog);
     // Only a short line is written over: one that wraps would leave its beginning behind.
     if (!shown_) print(stderr, "maqueta: %s; Ctrl+C cancels\n", doing_.c_str());
     shown_ = true;
     if (terminal_) std::fputs(clearLine, stderr);
+    return true;
+}
+
+void ProgressLine::count(std::size_t done, std::size_t all) {
+    if (beginsLine()) print(stderr, "maqueta: %zu of %zu%s", done, all, terminal_ ? "" : "\n");
+}
+
+bool ProgressLine::operator()(sim::Duration done, sim::Duration all) {
+    if (++calls_ % stepsBetweenLooks != 0 || !beginsLine()) return true;
     print(stderr, "maqueta: %d %%, %s of %s simulated%s",
           static_cast<int>(100 * done.seconds() / all.seconds()),
           sim::clockText(sim::Time{} + done, 0).c_str(),

@@ -1,4 +1,4 @@
-// Says on standard error how far a long replay is. A short one prints nothing.
+// Says on standard error how far long work is. Short work prints nothing.
 #pragma once
 
 #include "sim/time.h"
@@ -18,8 +18,11 @@ public:
     // As a document::Progress. It never cancels: Ctrl+C ends the program, which has written
     // nothing.
     bool operator()(sim::Duration done, sim::Duration all);
+    void count(std::size_t done, std::size_t all);
 
 private:
+    bool beginsLine(); // It returns false while no line is due.
+
     std::string doing_;
     bool terminal_;
     bool shown_ = false;

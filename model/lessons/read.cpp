@@ -118,12 +118,7 @@ base::Status checkFormat(const Json& json, Fields& f) {
         return base::refusal(
             {MAQUETA_TEXT("Refusals", "this is a document or a hand-in, not a lesson")});
     if (!f.has("stage")) return base::refusal({MAQUETA_TEXT("Refusals", "this is not a lesson")});
-    const std::int64_t format = f.number("format", 1, 1, INT32_MAX);
-    if (format <= formatVersion) return {};
-    return base::refusal(
-        {MAQUETA_TEXT("Refusals", "it is of format {version}, and this program reads up to "
-                                  "{most}: open it with a newer Maqueta"),
-         {{"version", std::to_string(format)}, {"most", std::to_string(formatVersion)}}});
+    return checkFormatNumber(f, formatVersion);
 }
 
 base::Result<Lesson> readWhole(const Json& json) {

@@ -91,4 +91,13 @@ std::vector<ScriptAct> Reader::timedActs(Fields& f, const char* name) {
     return out;
 }
 
+base::Status checkFormatNumber(Fields& f, int newest) {
+    const std::int64_t format = f.number("format", 1, 1, INT32_MAX);
+    if (format <= newest) return {};
+    return base::refusal(
+        {MAQUETA_TEXT("Refusals", "it is of format {version}, and this program reads up to "
+                                  "{most}: open it with a newer Maqueta"),
+         {{"version", std::to_string(format)}, {"most", std::to_string(newest)}}});
+}
+
 } // namespace maqueta::lessons

@@ -35,6 +35,9 @@ private:
     std::optional<base::Error> error_;
 };
 
+// Refuses a "format" above the newest that this program reads.
+base::Status checkFormatNumber(base::Fields& f, int newest);
+
 Exercise readExercise(Reader& reader, base::Fields& f);
 
 } // namespace maqueta::lessons

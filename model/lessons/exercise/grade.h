@@ -45,9 +45,10 @@ struct Grade {
     std::shared_ptr<const document::Document> replay; // It is the run that was judged.
 };
 
-// The lesson must be an exercise, and `start` must be its start.
-Grade grade(const Lesson& lesson, const Start& start, const document::Document& handIn,
+// `start` must be the lesson's start.
+Grade grade(const Lesson& lesson, const Start& start, const document::Document& document,
             Stop stop = nullptr);
+base::Error noExercise(const Lesson& lesson);
 Grade ungraded(const Lesson& lesson, base::Error why);
 
 // An attempt plays a student without a window. Acts that are refused are passed over.
@@ -55,7 +56,7 @@ struct Attempt {
     document::Document handIn;
     std::vector<base::Error> refusals;
 };
-Attempt attempt(const Lesson& lesson, const Start& start, const Solution& acts, std::string name,
-                Stop stop = nullptr);
+base::Result<Attempt> attempt(const Lesson& lesson, const Start& start, const Solution& acts,
+                              std::string name);
 
 } // namespace maqueta::lessons

@@ -64,9 +64,14 @@ private:
         std::vector<RuleTrack> rules;
         std::vector<bool> truths; // The goals' conditions had them when they were last asked.
     };
-    void look(Track& track, bool changed) const;
-    void lookAtGoal(Track& track, std::size_t index, bool changed) const;
-    void lookAtRule(Track& track, std::size_t index, bool changed) const;
+    // It says which conditions may have another answer than at the last look.
+    struct Due {
+        bool changed = true; // The store has changed, or there was a beat.
+        bool all = true;     // Those goals are asked too whose past decides nothing.
+    };
+    void look(Track& track, Due due) const;
+    void lookAtGoal(Track& track, std::size_t index, Due due) const;
+    void lookAtRule(Track& track, std::size_t index, Due due) const;
 
     const Exercise* exercise_;
     std::shared_ptr<const cluster::World> start_;
@@ -74,6 +79,7 @@ private:
     Track track_;
     std::int64_t looks_ = 0;
     std::int64_t revision_ = 0; // The store had it at the last look.
+    sim::Time stirred_;         // The last beat or act came then.
     std::uint64_t lastAct_ = 0;
     PodReferences pods_;
 };

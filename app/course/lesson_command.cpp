@@ -1,0 +1,273 @@
+#include "app/course/lesson_command.h"
+
+#include "app/cli/script.h"
+#include "app/console/arguments.h"
+#include "app/console/output.h"
+#include "app/console/progress_line.h"
+#include "app/course/course.h"
+#include "app/course/grading.h"
+#include "app/course/lesson_file.h"
+#include "app/storage/document_file.h"
+#include "lessons/exercise/check.h"
+#include "manifest/read_file.h"
+
+#include <algorithm>
+#include <filesystem>
+
+namespace maqueta::app {
+namespace {
+
+using base::Json;
+using lessons::Language;
+using lessons::Lesson;
+
+constexpr const char* lessonHelp = R"(Usage: maqueta lesson list [--format text|json]
+       maqueta lesson check LESSON [--verbose]
+       maqueta lesson try LESSON [--script FILE | --solution] [--for 10m] [--name TEXT]
+                          --out HANDIN
+       maqueta lesson grade LESSON HANDIN_OR_FOLDER... [--format text|csv|json]
+       maqueta lesson export LESSON --to OUT [--language en|es]
+
+Lessons and exercises without a window. LESSON is a .maqueta-lesson file, or the id of a
+built-in one.
+
+list    names the built-in ones in the order of the course
+
+check   passes when every moment comes, the solution meets every goal with 20 seeds, and
+        doing nothing does not
+  --verbose       also print each sentence with its moment
+
+try     plays a student and writes the hand-in. An act that is refused is told and passed over
+  --script FILE   acts as for maqueta run; they count from the student's turn. Without a
+                  script the student does nothing
+  --solution      the acts of the exercise's own solution
+  --for LENGTH    when the student hands in (10m, or the end of a longer solution; 6h at most)
+  --name TEXT     the student's name
+  --out HANDIN    the .maqueta file to write
+
+grade   runs each hand-in again from the exercise's own start, and prints a row for it. A file
+        that cannot be judged is a row with its reason. A folder stands for the .maqueta files
+        in it and below it; 2,000 at most
+  --format F      text, csv or json
+
+export  writes OUT.html to watch in a browser, or OUT.maqueta-lesson for the class, which has
+        no solution
+  --language L    the language of the page: en or es (en)
+
+Exit status: 0 success, 1 the check or the work failed, 2 wrong usage.
+)";
+
+int wrongLessonUsage(const std::string& message) {
+    return complainUsage("lesson", message);
+}
+
+// Returns nothing for a format that is not among the known ones.
+std::optional<std::string> formatOf(const Arguments& arguments,
+                                    std::initializer_list<std::string_view> known) {
+    std::string format = arguments.value("--format").value_or("text");
+    if (std::find(known.begin(), known.end(), format) == known.end()) return std::nullopt;
+    return format;
+}
+
+int listLessons(const Arguments& arguments) {
+    const auto format = formatOf(arguments, {"text", "json"});
+    if (!format) return wrongLessonUsage("--format can be text or json");
+    Json all = Json::array();
+    for (const auto& chapter : builtInCourse().chapters)
+        for (const auto& entry : chapter.entries) {
+            const std::string& id = entry.name;
+            const auto lesson = loadLesson(id);
+            if (!lesson) return complain(lesson.error(), workFailed);
+            const char* kind = lesson->exercise ? "exercise" : "lesson";
+            const std::string& title = lesson->title.in(Language::English);
+            all.push_back({{"id", id},
+                           {"title", title},
+                           {"kind", kind},
+                           {"goals", lesson->exercise ? lesson->exercise->goals.size() : 0}});
+            if (format == "text") print(stdout, "%-26s %-9s %s\n", id.c_str(), kind, title.c_str());
+        }
+    if (format == "json") printJson(all);
+    return success;
+}
+
+void printSentences(const lessons::Performance& performance) {
+    for (const lessons::PerformedBeat& beat : performance.beats)
+        print(stdout, "%9.3f s  %s %s\n", (beat.at - performance.begin).seconds(),
+              oneLine(beat.bold.in(Language::English)).c_str(),
+              oneLine(beat.rest.in(Language::English)).c_str());
+}
+
+int checkLesson(const Lesson& lesson, const Arguments& arguments) {
+    if (arguments.has("--verbose"))
+        if (const auto performance = lessons::perform(lesson)) printSentences(*performance);
+    const auto tell = [](const lessons::Finding& finding) {
+        constexpr std::array levels{"ok", "note", "FAILED"};
+        print(stdout, "%-7s %s\n", levels.at(static_cast<std::size_t>(finding.level)),
+              oneLine(finding.says.text()).c_str());
+        std::fflush(stdout);
+    };
+    return lessons::passed(lessons::check(lesson, {.found = tell})) ? success : workFailed;
+}
+
+base::Result<lessons::Solution> actsOfScript(const std::string& path, sim::Duration length) {
+    const auto script = readScript(path);
+    if (!script) return script.error();
+    if (const base::Status fits = script->fitsInto(length, "--for"); !fits) return fits.error();
+    lessons::Solution out;
+    for (const ScriptEntry& entry : script->entries)
+        if (const auto* act = std::get_if<cluster::Intervention>(&entry.what))
+            out.acts.push_back({{.beat = {}, .after = entry.after}, document::toJson(*act)});
+        else
+            print(stderr,
+                  "%s:%d: only the exercise's goals count, so this expectation is passed over\n",
+                  path.c_str(), entry.line);
+    return out;
+}
+
+int tryLesson(const Lesson& lesson, const Arguments& arguments) {
+    const auto out = arguments.value("--out");
+    const auto script = arguments.value("--script");
+    if (!out) return wrongLessonUsage("try: --out is missing: where shall the hand-in go?");
+    if (script && arguments.has("--solution"))
+        return wrongLessonUsage("try: give --script or --solution, not both");
+    auto length = sim::parseDuration(arguments.value("--for").value_or("10m"));
+    if (!length) return wrongLessonUsage("--for: " + length.error().message);
+    if (*length > lessons::longestLesson) return wrongLessonUsage("--for can be 6h at most");
+    if (!lesson.exercise) return complain(lessons::noExercise(lesson), workFailed);
+
+    auto acts = script ? actsOfScript(*script, *length) : lessons::Solution{};
+    if (!acts) return complain(acts.error(), workFailed);
+    if (arguments.has("--solution")) {
+        if (!lesson.exercise->solution)
+            return complain({.message = "this file has no solution: it is the one for the class"},
+                            workFailed);
+        *acts = *lesson.exercise->solution;
+        if (!arguments.has("--for")) *length = std::max(*length, acts->length);
+        std::erase_if(acts->acts, [&](const auto& act) { return act.at.after > *length; });
+    }
+    acts->length = *length;
+    const auto start = lessons::startOf(lesson);
+    if (!start) return complain(start.error(), workFailed);
+    const auto attempt =
+        lessons::attempt(lesson, *start, *acts, arguments.value("--name").value_or(""));
+    if (!attempt) return complain(attempt.error(), workFailed);
+    for (const base::Error& refusal : attempt->refusals)
+        print(stderr, "refused: %s\n", oneLine(refusal.message).c_str());
+    const base::Status saved = saveDocument(attempt->handIn, *out);
+    return saved ? success : complain(saved.error(), workFailed);
+}
+
+Json rowAsJson(const lessons::Grade& grade) {
+    Json goals = Json::array();
+    for (const lessons::Grade::Goal& goal : grade.goals) goals.push_back(goal.met);
+    return {{"file", grade.file},
+            {"name", grade.name},
+            {"solved", grade.solved},
+            {"goals", goals},
+            {"broken_rules", grade.brokenRules},
+            {"hints", grade.hints.size()},
+            {"acts", grade.steps.size()},
+            {"error", grade.error ? Json(grade.error->message) : Json()}};
+}
+
+void printGrades(const std::vector<lessons::Grade>& grades) {
+    print(stdout, "SOLVED  GOALS  BROKEN RULES  HINTS  ACTS  HAND-IN\n");
+    for (const lessons::Grade& grade : grades) {
+        std::string goals;
+        for (const lessons::Grade::Goal& goal : grade.goals) goals += goal.met ? '+' : '-';
+        const std::string who =
+            oneLine(grade.name.empty()
+                        ? grade.file
+                        : std::string(grade.name).append(" (").append(grade.file).append(")"));
+        if (grade.error)
+            print(stdout, "%-41s %s: %s\n", "no", who.c_str(),
+                  oneLine(grade.error->message).c_str());
+        else
+            print(stdout, "%-7s %-6s %-13zu %-6zu %-5zu %s\n", grade.solved ? "yes" : "no",
+                  goals.c_str(), grade.brokenRules, grade.hints.size(), grade.steps.size(),
+                  who.c_str());
+    }
+    print(stdout, "%td of %zu solved it. A + is a goal that is met.\n",
+          std::count_if(grades.begin(), grades.end(), [](const auto& g) { return g.solved; }),
+          grades.size());
+}
+
+int gradeLesson(const Lesson& lesson, const Arguments& arguments) {
+    const auto format = formatOf(arguments, {"text", "csv", "json"});
+    if (!format) return wrongLessonUsage("--format can be text, csv or json");
+    const std::vector<std::string>& words = arguments.positional();
+    if (words.size() < 2) return wrongLessonUsage("grade: name a hand-in, or a folder of them");
+    const auto files = handInFiles({words.begin() + 1, words.end()});
+    if (!files) return complain(files.error(), workFailed);
+    if (files->empty())
+        return complain({.message = "there is no .maqueta file in it", .file = words[1]},
+                        workFailed);
+    const auto grades = [&] {
+        ProgressLine progress("grading");
+        std::size_t done = 0;
+        return gradeFiles(lesson, *files,
+                          [&](const auto&) { progress.count(++done, files->size()); });
+    }();
+    if (!grades) return complain(grades.error(), workFailed);
+    if (format == "text") printGrades(*grades);
+    if (format == "csv") std::fputs(gradesAsCsv(lesson, *grades).c_str(), stdout);
+    if (format != "json") return success;
+    Json rows = Json::array();
+    for (const lessons::Grade& grade : *grades) rows.push_back(rowAsJson(grade));
+    printJson(rows);
+    return success;
+}
+
+int exportLesson(const Lesson& lesson, const Arguments& arguments, WriteLessonPage writePage) {
+    const auto to = arguments.value("--to");
+    const std::string language = arguments.value("--language").value_or("en");
+    if (!to) return wrongLessonUsage("export: --to is missing: where shall the lesson go?");
+    if (language != "en" && language != "es") return wrongLessonUsage("--language can be en or es");
+    std::error_code unknown;
+    if (std::filesystem::equivalent(*to, arguments.positional().front(), unknown))
+        return wrongLessonUsage(
+            "export: --to names the lesson itself, which would lose its solution");
+    if (manifest::endsIn(*to, {".html", ".htm"}))
+        return writePage ? writePage(lesson, *to, language)
+                         : wrongLessonUsage("export: pictures are not part of this build");
+    if (!manifest::endsIn(*to, {lessons::fileEnding}))
+        return wrongLessonUsage("export: --to must end in .html or .maqueta-lesson");
+    const base::Status saved = saveLesson(lessons::forClass(lesson), *to);
+    return saved ? success : complain(saved.error(), workFailed);
+}
+
+base::Result<Arguments> argumentsOf(const std::string& verb,
+                                    const std::vector<std::string>& words) {
+    if (verb == "list" || verb == "grade") return Arguments::parse(words, {{"--format"}});
+    if (verb == "check") return Arguments::parse(words, {{"--verbose", false}});
+    if (verb == "export") return Arguments::parse(words, {{"--to"}, {"--language"}});
+    if (verb == "try")
+        return Arguments::parse(
+            words, {{"--script"}, {"--solution", false}, {"--for"}, {"--name"}, {"--out"}});
+    return base::Error{.message = "it is none of list, check, try, grade and export"};
+}
+
+} // namespace
+
+int lessonCommand(const std::vector<std::string>& words, WriteLessonPage writePage) {
+    if (std::any_of(words.begin(), words.end(), [](auto& w) { return w == "--help" || w == "-h"; }))
+        return std::fputs(lessonHelp, stdout), success;
+    if (words.empty()) return wrongLessonUsage("say what to do: list, check, try, grade or export");
+    const std::string& verb = words.front();
+    const auto arguments = argumentsOf(verb, {words.begin() + 1, words.end()});
+    if (!arguments) return wrongLessonUsage(verb + ": " + arguments.error().message);
+    const std::vector<std::string>& names = arguments->positional();
+    const std::size_t most = verb == "list" ? 0 : 1;
+    if (verb != "grade" && names.size() > most)
+        return wrongLessonUsage(verb + ": " + names[most] + " is one word too many");
+    if (verb == "list") return listLessons(*arguments);
+    if (names.empty()) return wrongLessonUsage(verb + ": LESSON is missing");
+    const auto lesson = loadLesson(names.front());
+    if (!lesson) return complain(lesson.error(), workFailed);
+    if (verb == "check") return checkLesson(*lesson, *arguments);
+    if (verb == "try") return tryLesson(*lesson, *arguments);
+    if (verb == "grade") return gradeLesson(*lesson, *arguments);
+    return exportLesson(*lesson, *arguments, writePage);
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,45 @@
+// A StudentRun does acts from an exercise's start and comes to a grade. Hand-ins, scripts and
+// solutions all go through it.
+#pragma once
+
+#include "lessons/exercise/grade.h"
+
+namespace maqueta::lessons {
+
+// A class-sized cluster has about 30,000 events a minute.
+inline constexpr std::uint64_t mostEvents = 100'000'000;
+
+class StudentRun {
+public:
+    // The lesson and its exercise must outlive the run.
+    StudentRun(const Lesson& lesson, const Exercise& exercise, const Start& start, Stop stop);
+
+    const Referee& referee() const { return referee_; }
+    sim::Duration length() const { return referee_.world().now() - turn_; }
+    document::Document document() const; // Its cursor stands where the run does.
+
+    // It fails when it is stopped, and for a run that is too long or too large.
+    base::Status runTo(sim::Duration afterTurn);
+    base::Status act(cluster::Intervention what);
+    // Runs to the last of the acts, and passes over those that are refused.
+    base::Status play(const std::vector<ScriptAct>& acts, std::vector<base::Error>& refusals);
+
+    // Returns false when the verdict is certain to be "not solved". It runs no trial.
+    bool maySolve() const;
+    // Judges the run as it stands. The grade has no name, answers or hints.
+    Grade verdict() const;
+
+private:
+    Grade::Goal tried(const expectations::Expectation& expected) const;
+
+    const Exercise& exercise_;
+    Stop stop_;
+    sim::Time turn_;
+    Referee referee_;
+    Values values_;
+    document::Document document_;
+    std::vector<Grade::Step> steps_;
+    std::set<std::string> sessions_; // Each has its step already.
+};
+
+} // namespace maqueta::lessons

@@ -1,0 +1,54 @@
+#include "lessons/exercise/tools.h"
+
+namespace maqueta::lessons {
+namespace {
+
+template <class... Acts>
+bool isOneOf(const cluster::Intervention& act) {
+    return (std::holds_alternative<Acts>(act) || ...);
+}
+
+// `kubectl auth can-i` posts a question, which changes nothing.
+bool onlyAsks(const cluster::Intervention& act) {
+    const auto* request = std::get_if<cluster::ClientRequest>(&act);
+    return request && (request->path.starts_with("/apis/authorization.k8s.io/") ||
+                       request->path.starts_with("/apis/authentication.k8s.io/"));
+}
+
+// Whoever may look after machines or break them needs these.
+bool isSwitch(const cluster::Intervention& act) {
+    using namespace cluster;
+    return isOneOf<PowerOff, PowerOn, StartProcess, PlugCable>(act);
+}
+
+} // namespace
+
+Tools toolsFor(const cluster::Intervention& act) {
+    using namespace cluster;
+    Tools needed{.workloads = isRequest(act) && !onlyAsks(act),
+                 .terminal = isOneOf<ClientRequest, ExecInContainer, WriteToContainer>(act),
+                 .machines = isSwitch(act) ||
+                             isOneOf<AddMachine, RemoveMachine, ChangeMachine, SaveSnapshot,
+                                     LoadSnapshot, RestoreSnapshot, MoveLeader>(act)};
+    // An act that nobody has sorted yet counts as a fault, which most exercises refuse.
+    needed.faults = !needed.workloads && !needed.terminal && !needed.machines &&
+                    !isOneOf<SendRequest, ConnectToPod>(act);
+    return needed;
+}
+
+base::Status allowed(const cluster::Intervention& act, const Tools& tools) {
+    const Tools needed = toolsFor(act);
+    const char* why = nullptr;
+    if (needed.terminal && !tools.terminal)
+        why = MAQUETA_TEXT("Refusals", "Not in this exercise: it is solved without a terminal");
+    else if (needed.workloads && !tools.workloads)
+        why = MAQUETA_TEXT("Refusals", "Not in this exercise: the objects stay as they are");
+    else if (needed.machines && !tools.machines && !(tools.faults && isSwitch(act)))
+        why = MAQUETA_TEXT("Refusals", "Not in this exercise: the machines stay as they are");
+    else if (needed.faults && !tools.faults)
+        why = MAQUETA_TEXT("Refusals",
+                           "Not in this exercise: faults, load and visitors stay as they are");
+    return why ? base::Status(base::refusal({why})) : base::Status();
+}
+
+} // namespace maqueta::lessons
