@@ -114,6 +114,7 @@ void MainWindow::connectSession() {
 
 void MainWindow::connectFiles() {
     connect(files_, &DocumentFiles::opened, this, [this] {
+        layout_->showBoard();
         wasRecorded_ = saidRecorded_ = false;
         caption_->notify({}, false); // what was said of the cluster before
         if (!readsCommands())
@@ -161,6 +162,8 @@ void MainWindow::connectDock() {
 
 void MainWindow::connectViews() {
     connectCanvas();
+    connect(layout_, &WindowLayout::pageChanged, this,
+            [this] { status_->setVisible(!presenting_ && !layout_->shownPage()); });
     connect(caption_, &views::CaptionStrip::previousWanted, &session_, &Session::stepBack);
     connect(caption_, &views::CaptionStrip::nextWanted, &session_, &Session::stepForward);
     connect(lessons_, &views::LessonStrip::chosen, this, &MainWindow::startLesson);
@@ -270,7 +273,7 @@ void MainWindow::openInspectorBeside() {
     const bool edited = dock_->isOpen(DockPages::Page::Edit) ||
                         (canvas_->subject() == cluster::Subject::Application &&
                          inspected_.kind != views::Part::Kind::Visitors);
-    if (inspected_ && room && !edited) inspector_->show();
+    if (inspected_ && room && !edited && !layout_->showsSidePanel()) inspector_->show();
 }
 
 // The part need not be on this subject.
@@ -342,6 +345,10 @@ void MainWindow::changeEvent(QEvent* event) {
 
 // What nobody else wanted.
 void MainWindow::keyPressEvent(QKeyEvent* event) {
+    if (layout_->shownPage()) {
+        if (event->key() == Qt::Key_Escape) layout_->showBoard();
+        return;
+    }
     if (event->key() == Qt::Key_Escape) {
         if (presenting_) return registry_->action("present")->trigger();
         if (canvas_->selection().isEmpty()) session_.closeRequest();

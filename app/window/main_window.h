@@ -114,6 +114,8 @@ private:
     void connectFiles();
     void setPresenting(bool presenting);
     void showPreferences();
+    // Returns what first brings the board back from behind a page.
+    Action::Run withBoard(Action::Run run);
     void findAction();
     void focusPanel(bool next);
     void copySelected();

@@ -46,6 +46,16 @@ void changeMenuEntry(QAction* action, QWidget* window) {
     thread->start();
 }
 
+// These actions have nothing to do with the board, which a page such as the course hides.
+bool leavesPageOpen(const Action& row) {
+    constexpr std::array<std::string_view, 15> ids{
+        "open",       "menuEntry",     "quit",    "find",   "preferences",
+        "nextPanel",  "previousPanel", "present", "course", "openLesson",
+        "openCourse", "results",       "keys",    "signs",  "about"};
+    return row.menu == "theme" || row.menu == "motion" || row.menu == "language" ||
+           std::ranges::find(ids, row.id) != ids.end();
+}
+
 } // namespace
 
 std::vector<Action> MainWindow::actionTable() {
@@ -388,7 +398,10 @@ std::vector<Action> MainWindow::actionTable() {
 void MainWindow::makeTopBar() {
     top_ = new views::TopBar(this);
     setMenuWidget(top_);
-    registry_ = new ActionRegistry(actionTable(), top_, this);
+    std::vector<Action> table = actionTable();
+    for (Action& row : table)
+        if (row.run && !leavesPageOpen(row)) row.run = withBoard(std::move(row.run));
+    registry_ = new ActionRegistry(std::move(table), top_, this);
     registry_->action("menuEntry")->setVisible(menuEntry() != MenuEntry::OfSystem);
     for (const char* id : {"undo", "redo"}) registry_->action(id)->setEnabled(false);
     top_->addSeparator();

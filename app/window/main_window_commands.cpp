@@ -38,8 +38,16 @@ void MainWindow::openEmpty() {
     canvas_->setFocus();
 }
 
+Action::Run MainWindow::withBoard(Action::Run run) {
+    return [this, run = std::move(run)] {
+        layout_->showBoard();
+        run();
+    };
+}
+
 void MainWindow::findAction() {
     std::vector<Findable> all = registry_->findables();
+    const auto actions = std::ssize(all);
     for (const views::PaletteGroup& group : views::paletteGroups())
         for (const views::PaletteEntry& entry : group.entries) {
             const bool object =
@@ -52,7 +60,7 @@ void MainWindow::findAction() {
             const auto twin = std::ranges::find(all, entry.name, &Findable::name);
             const Findable line{entry.name, tr("in the palette"), use, entry.keywords};
             if (object && twin != all.end())
-                *twin = line;
+                *twin = {line.name, line.detail, withBoard(use), line.keywords};
             else
                 all.push_back(line);
         }
@@ -78,13 +86,15 @@ void MainWindow::findAction() {
         return findChildren<GlossaryBox*>().last();
     };
     for (Findable& word : GlossaryBox::findables(openGlossary)) all.push_back(std::move(word));
+    for (auto line = all.begin() + actions; line != all.end(); ++line)
+        line->run = withBoard(std::move(line->run));
     (new FindAction(std::move(all), this))->openOver(this);
 }
 
 void MainWindow::focusPanel(bool next) {
-    focusNextPanel({top_, lessons_, recovery_, palette_, canvas_, compare_, inspector_, question_,
-                    running_, timeline_, dock_, status_},
-                   focusWidget(), next);
+    const QList<QWidget*> own{top_,       lessons_,  recovery_, palette_,  canvas_, compare_,
+                              inspector_, question_, running_,  timeline_, dock_};
+    focusNextPanel(own + layout_->addedPanels() << status_, focusWidget(), next);
 }
 
 void MainWindow::copySelected() {

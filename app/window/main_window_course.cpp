@@ -8,9 +8,9 @@
 namespace maqueta::app {
 
 void MainWindow::connectCourse() {
-    const CourseViews views{this, &session_, &preferences_, files_,   layout_,   dock_,
-                            top_, palette_,  canvas_,       caption_, question_, timeline_};
-    course_ = new CourseConnections(views);
+    CourseViews views{this, &session_, &preferences_, files_,   layout_,   dock_,
+                      top_, palette_,  canvas_,       caption_, question_, timeline_};
+    views.course = course_ = new CourseConnections(views);
     exercise_ = new ExerciseConnections(views);
     recording_ = new RecordingConnections(views);
     results_ = new ResultsConnections(views);

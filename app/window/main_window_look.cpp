@@ -35,6 +35,7 @@ void MainWindow::applyTheme() {
     lessons_->setTheme(theme);
     dock_->setTheme(theme);
     containers_->setTheme(theme);
+    layout_->setLook(theme, presenting_);
 }
 
 void MainWindow::applyMotion() {
@@ -76,8 +77,7 @@ void MainWindow::setPresenting(bool presenting) {
     timeline_->setPresenting(presenting);
     palette_->setVisible(!presenting);
     top_->setVisible(!presenting);
-    statusBar()->setVisible(!presenting);
-    layout_->setPresenting(presenting);
+    statusBar()->setVisible(!presenting && !layout_->shownPage());
     if (presenting) {
         closeInspector();
         dock_->close();

@@ -14,6 +14,7 @@ class TopBar;
 
 namespace maqueta::app {
 
+class CourseConnections;
 class DockPages;
 class DocumentFiles;
 class Preferences;
@@ -33,6 +34,7 @@ struct CourseViews {
     views::CaptionStrip* caption;
     views::QuestionBar* question;
     views::TimelineBar* timeline;
+    CourseConnections* course = nullptr; // It knows the lessons that there are, and their order.
 };
 
 } // namespace maqueta::app

@@ -2,7 +2,7 @@
 
 #include "views/style/fonts.h"
 
-#include <QEvent>
+#include <QKeyEvent>
 
 #include <algorithm>
 
@@ -17,6 +17,7 @@ constexpr int usualFormHeight = 224; // It holds a head and three rows of fields
 constexpr int usefulDockHeight = 140;
 constexpr int usefulDockWidth = 320;
 constexpr int highWindow = 780;
+constexpr int canvasBesidePanel = 940; // An exercise needs the board more than the palette's names.
 
 const QLatin1String lessonsKey("lessons"), besideKey("dockBeside"), dockHeightKey("dockHeight"),
     dockWidthKey("dockWidth");
@@ -38,7 +39,11 @@ QSize roomTakenBy(const QList<QWidget*>& widgets) {
 } // namespace
 
 WindowLayout::WindowLayout(QWidget* centre, const Views& views, QSettings& settings)
-    : QObject(centre), centre_(centre), views_(views), settings_(settings) {
+    : QObject(centre)
+    , centre_(centre)
+    , board_(new QWidget(centre))
+    , views_(views)
+    , settings_(settings) {
     canvasRow_->addWidget(views.canvas, 1);
     auto* board = new QVBoxLayout;
     board->addWidget(views.subjects);
@@ -55,7 +60,11 @@ WindowLayout::WindowLayout(QWidget* centre, const Views& views, QSettings& setti
     // The palette keeps its height when a panel opens.
     body_->addWidget(views.palette);
     body_->addLayout(rows_, 1);
-    all_ = new QVBoxLayout(centre);
+    auto* whole = new QVBoxLayout(centre);
+    whole->setContentsMargins(0, 0, 0, 0);
+    whole->addWidget(board_);
+    board_->setMinimumHeight(leastCanvas.height());
+    all_ = new QVBoxLayout(board_);
     all_->setContentsMargins(0, 0, 0, 0);
     all_->setSpacing(0); // The layouts inside it inherit this.
     all_->addWidget(views.lessons);
@@ -69,12 +78,38 @@ WindowLayout::WindowLayout(QWidget* centre, const Views& views, QSettings& setti
     connect(views.dock, &views::Dock::dragged, this, &WindowLayout::dragDock);
     connect(views.dock, &views::Dock::besideWanted, this, &WindowLayout::setDockBeside);
     centre->installEventFilter(this);
+    board_->installEventFilter(this);
 }
 
 // Qt asks for a layout whenever a view comes, goes or wants another size.
-bool WindowLayout::eventFilter(QObject*, QEvent* event) {
+bool WindowLayout::eventFilter(QObject* watched, QEvent* event) {
+    if (watched != centre_ && watched != board_)
+        return filterPage(static_cast<QWidget*>(watched), event);
     if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest) share();
     return false;
+}
+
+bool WindowLayout::filterPage(QWidget* page, QEvent* event) {
+    switch (event->type()) {
+    case QEvent::ShowToParent:
+        for (QWidget* other : std::as_const(pages_))
+            if (other != page) other->hide();
+        [[fallthrough]];
+    case QEvent::HideToParent:
+        if (board_->isHidden() == (shownPage() != nullptr)) return false;
+        board_->setHidden(shownPage() != nullptr);
+        if (!board_->isHidden()) views_.canvas->setFocus();
+        Q_EMIT pageChanged();
+        return false;
+    case QEvent::ShortcutOverride: {
+        const auto* key = static_cast<QKeyEvent*>(event);
+        const bool function = key->key() >= Qt::Key_F1 && key->key() <= Qt::Key_F35;
+        if (function || key->modifiers() & (Qt::ControlModifier | Qt::AltModifier)) return false;
+        event->accept();
+        return true;
+    }
+    default: return false;
+    }
 }
 
 void WindowLayout::addSidePanel(QWidget* panel) {
@@ -89,15 +124,38 @@ void WindowLayout::addBottomPanel(QWidget* panel) {
     bottomPanels_.append(panel);
 }
 
+void WindowLayout::addBar(QWidget* bar) {
+    bar->hide();
+    rows_->insertWidget(rows_->indexOf(views_.timeline), bar);
+    bars_.append(bar);
+}
+
 void WindowLayout::addPage(QWidget* page) {
     page->setParent(centre_);
+    page->hide();
     page->setAutoFillBackground(true);
     page->setGeometry(centre_->rect());
+    page->installEventFilter(this);
     pages_.append(page);
 }
 
-void WindowLayout::setPresenting(bool presenting) {
+void WindowLayout::showBoard() {
+    if (QWidget* page = shownPage()) page->hide();
+}
+
+QWidget* WindowLayout::shownPage() const {
+    const auto shown = std::ranges::find(pages_, false, &QWidget::isHidden);
+    return shown == pages_.end() ? nullptr : *shown;
+}
+
+bool WindowLayout::showsSidePanel() const {
+    return !std::ranges::all_of(sidePanels_, &QWidget::isHidden);
+}
+
+void WindowLayout::setLook(views::Theme theme, bool presenting) {
+    theme_ = theme;
     presenting_ = presenting;
+    Q_EMIT lookChanged();
     share();
 }
 
@@ -162,7 +220,8 @@ void WindowLayout::shareWidth(int canvasWidth) {
         dock->setBeside(beside);
     }
     const int forDock = beside && !dock->isHidden() ? useful : 0;
-    views_.palette->setCramped(views_.palette->wantedWidth() > spare - forDock);
+    const int forBoard = showsSidePanel() ? std::max(0, canvasBesidePanel - canvasWidth) : 0;
+    views_.palette->setCramped(views_.palette->wantedWidth() > spare - forDock - forBoard);
     if (!beside) return;
     const int wanted = settings_.value(dockWidthKey, centre_->width() * 2 / 5).toInt();
     dock->setLength(
@@ -182,9 +241,9 @@ void WindowLayout::shareHeight(int leastHeight) {
     int height = centre_->height() - timeline - bottom; // The canvas and the dock share it.
     for (const QWidget* bar : {views_.recovery, views_.subjects, views_.request, views_.caption})
         height -= roomTakenBy(bar).height();
+    height -= roomTakenBy(bars_).height();
 
-    const bool welcome = cards_ == Cards::WhereRoomIs && !building_ &&
-                         roomTakenBy(sidePanels_).isNull() &&
+    const bool welcome = cards_ == Cards::WhereRoomIs && !building_ && !showsSidePanel() &&
                          height - cards - (below ? wanted : 0) >= canvasBelowCards;
     const bool withCards = !presenting_ && (welcome || cards_ == Cards::AskedFor);
     views_.lessons->setHidden(!withCards);

@@ -9,5 +9,11 @@ CourseConnections::CourseConnections(const CourseViews& views)
 
 void CourseConnections::browse() {}
 void CourseConnections::markFinished(const QString&) {}
+std::optional<PlaceInCourse> CourseConnections::placeOf(const QString& id) const {
+    return placeIn(builtInCourse(), id.toStdString());
+}
+QStringList CourseConnections::lessonFiles() const {
+    return {};
+}
 
 } // namespace maqueta::app

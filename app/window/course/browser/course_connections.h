@@ -1,8 +1,8 @@
 // It shows the course, and remembers what was finished.
 #pragma once
 
+#include "app/course/course.h"
 #include "app/window/course/course_views.h"
-#include "lessons/lesson.h"
 
 #include <QObject>
 #include <QStringList>
@@ -17,6 +17,10 @@ public:
 
     void browse();
     void markFinished(const QString& id);
+    // It counts in the course that has this lesson. A lesson of no course has no place.
+    std::optional<PlaceInCourse> placeOf(const QString& id) const;
+    // Returns the paths of the lessons that were opened lately, and of those in course folders.
+    QStringList lessonFiles() const;
 
 Q_SIGNALS:
     void lessonWanted(const QString& lesson); // It is the id of a built-in one, or a path.
