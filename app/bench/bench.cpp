@@ -38,6 +38,8 @@ takes minutes to fill.
   checkpoint_class, checkpoint_full   a copy of the world
   seek_class, seek_full               to any moment of the last ten minutes
   script_10k                          10,000 acts of a script, in processor time
+  grade_100                           100 hand-ins of ten minutes each are read and judged,
+                                      in processor time
   layout_50, layout_500               the graph and the board of so many workloads, in
                                       processor time
   boot_full, fill_full                all nodes Ready; then all pods Ready
@@ -211,6 +213,7 @@ constexpr auto benches = std::to_array<Bench>({
     {"checkpoint_class", checkpointClass},
     {"seek_class", seekClass},
     {"script_10k", script10k},
+    {"grade_100", grade100},
     {"layout_50", layout50},
     {"layout_500", layout500},
     {"boot_full", [](Lab& lab) { return inSeconds(lab.full.bootSeconds()); }},

@@ -77,6 +77,9 @@ std::optional<Figure> speedupScripts(Lab& lab);
 // Acts, one after another (script.cpp).
 std::optional<Figure> script10k(Lab& lab);
 
+// A hundred hand-ins of the built-in exercises are judged (grading.cpp).
+std::optional<Figure> grade100(Lab& lab);
+
 // How much longer `maqueta run` takes for ten times the work (growth.cpp).
 std::span<const Bench> growthBenches();
 

@@ -36,8 +36,9 @@ std::string withFields(std::string_view text, const ValueOf& valueOf) {
     std::string out;
     for (std::size_t i = 0; i < text.size(); ++i) {
         const std::size_t close =
-            text[i] == '{' ? text.find_first_of("{} \n\"", i + 1) : std::string_view::npos;
-        const bool field = close != std::string_view::npos && text[close] == '}' && close > i + 1;
+            text[i] == '{' ? text.find_first_of("{}\n\"", i + 1) : std::string_view::npos;
+        const bool field = close != std::string_view::npos && text[close] == '}' && close > i + 1 &&
+                           text[i + 1] != ' ';
         const std::optional<std::string> value =
             field ? valueOf(text.substr(i + 1, close - i - 1)) : std::nullopt;
         out += value.value_or(std::string(1, text[i]));
@@ -137,13 +138,17 @@ std::string Values::valueOf(std::string_view name, Language language) {
 std::optional<std::string> Values::fill(std::string_view pattern, Language language,
                                         std::string& missing) {
     bool whole = true;
-    std::string out = withFields(pattern, [&](std::string_view name) {
+    const auto lookUp = [&](std::string_view name) {
         std::string value = valueOf(name, language);
         if (value.empty()) {
             whole = false;
             missing = name;
         }
-        return std::optional(std::move(value));
+        return value;
+    };
+    std::string out = withFields(pattern, [&](std::string_view field) {
+        return std::optional(
+            base::fillSentence(std::string("{").append(field).append("}"), lookUp));
     });
     if (!whole) return std::nullopt;
     return out;

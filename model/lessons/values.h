@@ -9,6 +9,7 @@
 //                     (in truth), waiting (without a node), most and least (of a rolling update)
 //   {pods.web:v1}     pods of that image that are not ending
 //   {pod.default/web} a pod of that workload (pod_references.h)
+//   {to|pod|pods}     the first form where the value is 1, and else the second
 //   {brace}           an opening brace that begins no field
 #pragma once
 

@@ -1,32 +1,17 @@
-// Runs that do not change: a change of the code that means to keep the model's behaviour keeps
-// every fingerprint in tests/data/fixed_runs.json. One that means to change it raises the number in
-// model/cluster/model_number.cpp, so that saved documents know, and writes the fingerprints anew:
-// UPDATE_GOLDEN=1 build/dev/tests/history_tests fixed_runs. A new run, and a lesson whose file was
-// edited, get their fingerprint that way without a new number.
-#include "cluster/etcd/snapshot_bytes.h"
-#include "cluster/model_number.h"
+// These runs do not change: see fixed_runs.h.
 #include "document/document.h"
+#include "history/fixed_runs.h"
 #include "history/history.h"
 #include "manifest/manifest.h"
 #include "test_program.h"
 
-#include <QDir>
-#include <QFile>
 #include <QTest>
 
 using namespace maqueta;
 using base::Json;
 
-class FixedRunsTest : public QObject {
+class FixedRunsTest : public QObject, tests::FixedRuns {
     Q_OBJECT
-
-    static QString path() { return tests::sourcePath("tests/data/fixed_runs.json"); }
-    static std::string contentOf(const QString& path) {
-        QFile file(path);
-        if (!file.open(QIODevice::ReadOnly)) qFatal("%s cannot be read", qPrintable(path));
-        return file.readAll().toStdString();
-    }
-    static Json all() { return Json::parse(contentOf(path())); }
 
     // An apply may name a file of tests/data/fixed_runs in the place of its objects.
     static base::Result<cluster::Intervention> actOf(Json act) {
@@ -73,30 +58,6 @@ class FixedRunsTest : public QObject {
         }
         return fingerprint.text();
     }
-
-    // `entry` is a part of `known`. `isNew`: what was run is not what the entry was made of.
-    void compare(Json& known, Json& entry, const std::string& fingerprint, bool isNew) {
-        QVERIFY2(fingerprint.size() == 32 && fingerprint.find(' ') == std::string::npos,
-                 fingerprint.c_str());
-        const int model = cluster::modelNumber();
-        const bool same = entry["fingerprint"] == fingerprint;
-        if (qEnvironmentVariableIsSet("UPDATE_GOLDEN")) {
-            raised_ = raised_ || model > known["model"].get<int>();
-            QVERIFY2(same || isNew || raised_,
-                     "the model behaves otherwise: raise its number first");
-            known["model"] = model;
-            entry["fingerprint"] = fingerprint;
-            QFile file(path());
-            QVERIFY(file.open(QIODevice::WriteOnly));
-            QVERIFY(file.write(QByteArray::fromStdString(known.dump(1) + "\n")) > 0);
-            return;
-        }
-        QVERIFY2(same, isNew ? "it is new or was edited: see the top of this file"
-                             : "the model behaves otherwise: see the top of this file");
-        QCOMPARE(model, known["model"].get<int>());
-    }
-
-    bool raised_ = false; // the number was seen to be higher than the file's
 
 private Q_SLOTS:
     void eachEndsAsItAlwaysDid_data() {

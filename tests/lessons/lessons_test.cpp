@@ -1,9 +1,8 @@
-// Every lesson that the window offers, performed without one: its beats come in the order of its
-// script, and each sentence is whole and short enough to be read. history/fixed_runs holds the
-// fingerprint of each lesson against a fixed value.
-#include "document/document.h"
-#include "lessons/performance.h"
-#include "test_program.h"
+// Every built-in lesson and exercise is performed without a window. Its beats come in order, its
+// sentences are short enough to be read, and it passes the check that a teacher's own file gets.
+#include "cluster/etcd/snapshot_bytes.h"
+#include "history/fixed_runs.h"
+#include "lessons/exercise/check.h"
 
 #include <QDir>
 #include <QFile>
@@ -29,7 +28,7 @@ std::string sentence(const std::string& bold, const std::string& rest) {
 
 } // namespace
 
-class LessonsTest : public QObject {
+class LessonsTest : public QObject, tests::FixedRuns {
     Q_OBJECT
 
 private:
@@ -38,7 +37,9 @@ private:
         const QDir folder(tests::sourcePath("resources/lessons"));
         const QStringList files =
             folder.entryList({QStringLiteral("*.maqueta-lesson")}, QDir::Files);
-        for (const QString& file : files) QTest::newRow(qPrintable(file)) << folder.filePath(file);
+        for (const QString& file : files)
+            QTest::newRow(qPrintable(file.section('.', 0, 0))) << folder.filePath(file);
+        QVERIFY(files.size() >= 19);
     }
 
 private Q_SLOTS:
@@ -49,6 +50,8 @@ private Q_SLOTS:
         QVERIFY2(lesson.ok(), lesson.ok() ? "" : lesson.error().text().c_str());
         const auto played = lessons::perform(*lesson);
         QVERIFY2(played.ok(), played.ok() ? "" : played.error().text().c_str());
+        QCOMPARE(lesson->id, std::string(QTest::currentDataTag()));
+        QVERIFY(lesson->minutes > 0);
         QCOMPARE(played->beats.size(), lesson->beats.size());
         // Also what the script does after its last beat.
         QCOMPARE(played->acts.size() - played->stageActs, lesson->acts.size());
@@ -63,8 +66,42 @@ private Q_SLOTS:
                 QVERIFY2(text.find('{') == std::string::npos, (place + text).c_str());
             QVERIFY2(!beat.eye.empty(), (place + "nothing to look at").c_str());
             if (i > 0) QVERIFY(beat.seq > played->beats[i - 1].seq);
-            qInfo("%8.3f  %s | %s", (beat.at - played->begin).seconds(), en.c_str(), es.c_str());
         }
+        Json known = all();
+        Json& entry = known["lessons"][QTest::currentDataTag()];
+        const std::string hash = cluster::hexText(base::hashBytes(contentOf(path)));
+        const bool edited = std::exchange(entry["file"], hash) != hash;
+        compare(known, entry, played->fingerprint, edited, "modelOfLessons");
+    }
+
+    // A note would mean a missing language, or a solution that needs one particular start.
+    void everyOnePassesItsCheckWithoutANote_data() { eachLesson(); }
+    void everyOnePassesItsCheckWithoutANote() {
+        QFETCH(QString, path);
+        const auto lesson = load(path);
+        QVERIFY(lesson.ok());
+        const std::vector<lessons::Finding> findings = lessons::check(*lesson);
+        QVERIFY(!findings.empty());
+        for (const lessons::Finding& finding : findings)
+            QVERIFY2(finding.level == lessons::Finding::Level::Passed, finding.says.text().c_str());
+        if (const auto& exercise = lesson->exercise) {
+            QCOMPARE(exercise->hints.size(), 3U);
+            QVERIFY(exercise->solution && !exercise->mistakes.empty());
+        } else {
+            QVERIFY(!lesson->nowYou.empty());
+        }
+    }
+
+    void everyOneIsWrittenAsItWasRead_data() { eachLesson(); }
+    void everyOneIsWrittenAsItWasRead() {
+        QFETCH(QString, path);
+        const auto lesson = load(path);
+        QVERIFY(lesson.ok());
+        const auto text = lessons::checkedFileText(*lesson, {});
+        QVERIFY(text.ok());
+        const auto again = lessons::readLesson(*text, {});
+        QVERIFY(lessons::toJson(*again) == lessons::toJson(*lesson));
+        QCOMPARE(lessons::perform(*again)->fingerprint, lessons::perform(*lesson)->fingerprint);
     }
 };
 

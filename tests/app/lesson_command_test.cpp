@@ -1,0 +1,75 @@
+// A teacher hands an exercise out, students hand it in, and the table says how they did.
+#include "app/program.h"
+#include "test_program.h"
+
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+class LessonCommandTest : public maqueta::tests::ProgramTest {
+    Q_OBJECT
+
+    const QString exercise_ =
+        maqueta::tests::sourcePath("tests/data/lessons/format-1.maqueta-lesson");
+
+    QJsonArray listed(const QStringList& words) {
+        return QJsonDocument::fromJson(start(words + QStringList{"--format", "json"}).out.toUtf8())
+            .array();
+    }
+
+private Q_SLOTS:
+    void theCourseHasTwentyExercises() {
+        int exercises = 0;
+        for (const auto& entry : listed({"lesson", "list"})) {
+            const QJsonObject row = entry.toObject();
+            QCOMPARE(row["kind"] == "exercise", row["goals"].toInt() > 0);
+            exercises += row["kind"] == "exercise" ? 1 : 0;
+        }
+        QVERIFY(exercises >= 20);
+        QVERIFY(
+            start({"lesson", "check", "node-drian"}).errors.contains("did you mean node-drain?"));
+    }
+
+    void theFileForTheClassHasNoSolution() {
+        QCOMPARE(start({"lesson", "export", exercise_, "--to", "class.maqueta-lesson"}).status, 0);
+        const QByteArray file = read("class.maqueta-lesson");
+        QVERIFY(file.contains("\"goals\"") && !file.contains("solution") &&
+                !file.contains("mistakes"));
+        QCOMPARE(
+            start({"lesson", "try", "class.maqueta-lesson", "--solution", "--out", "x.maqueta"})
+                .status,
+            1);
+    }
+
+    void everyFileGetsItsRow() {
+        QVERIFY(QDir(folder_.path()).mkdir("in"));
+        write("cheat.jsonl", R"({"at": "1s", "act": "power-off", "machine": "worker-1"})");
+        write("in/c.maqueta", R"({"format": "maqueta", "vers)");
+        write("in/.hidden.maqueta", "");
+        QCOMPARE(start({"lesson", "try", exercise_, "--solution", "--for", "1m", "--name",
+                        "=1+1 \"x\"", "--out", "in/a.maqueta"})
+                     .status,
+                 0);
+        const auto cheated = start({"lesson", "try", "class.maqueta-lesson", "--script",
+                                    "cheat.jsonl", "--for", "1m", "--out", "in/b.maqueta"});
+        QCOMPARE(cheated.status, 0);
+        QVERIFY2(cheated.errors.contains("Not in this exercise"), qPrintable(cheated.errors));
+        QVERIFY(!read("in/a.maqueta").contains("\"solution\""));
+        QCOMPARE(start({"run", "in/a.maqueta", "--for", "1s"}).status, 0);
+
+        const QJsonArray rows = listed({"lesson", "grade", exercise_, "in"});
+        QCOMPARE(rows.size(), 3);
+        QVERIFY(rows[0]["solved"].toBool() && rows[0]["error"].isNull());
+        QCOMPARE(rows[0]["goals"].toArray(), QJsonArray({true, true}));
+        QVERIFY(!rows[1]["solved"].toBool() && rows[1]["error"].isNull());
+        QCOMPARE(rows[1]["acts"].toInt(-1), 0);
+        QVERIFY(!rows[2]["solved"].toBool() && rows[2]["error"].isString());
+
+        const QString csv = start({"lesson", "grade", exercise_, "in", "--format", "csv"}).out;
+        QVERIFY2(csv.contains(R"("in/a.maqueta","'=1+1 ""x""",yes,yes,yes,0,)"), qPrintable(csv));
+    }
+};
+
+MAQUETA_TEST(LessonCommandTest)
+#include "lesson_command_test.moc"
