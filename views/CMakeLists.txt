@@ -7,6 +7,8 @@ target_include_directories(maqueta_views PUBLIC ${CMAKE_SOURCE_DIR})
 target_compile_definitions(maqueta_views PUBLIC QT_NO_KEYWORDS)
 # Most of a frame's time goes by in Qt: more optimization only takes time to compile. So it is for the window.
 target_compile_options(maqueta_views PRIVATE $<$<CONFIG:Release>:-O1>)
+maqueta_embed(maqueta_views maqueta::views webPageFiles ${CMAKE_CURRENT_SOURCE_DIR}/export/web/page.css
+    ${CMAKE_CURRENT_SOURCE_DIR}/export/web/page.js)
 # GIF is left out where libgif is not there; whoever asks for one is told.
 find_package(GIF QUIET)
 if(GIF_FOUND)

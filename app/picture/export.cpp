@@ -6,6 +6,8 @@
 #include "app/input/manifests.h"
 #include "app/picture/design.h"
 #include "app/picture/export_options.h"
+#include "app/picture/film_page.h"
+#include "app/picture/offscreen_application.h"
 #include "app/picture/picture_document.h"
 #include "app/platform/files.h"
 #include "app/playback/player.h"
@@ -14,8 +16,6 @@
 #include "views/export/figure/figure_frame.h"
 #include "views/export/picture_export.h"
 #include "views/export/sheets.h"
-
-#include <QApplication>
 
 #include <algorithm>
 #include <cstdio>
@@ -45,6 +45,7 @@ Draws a cluster at a moment of its run, or the application that manifests descri
                     .png  pixels
                     .gif, .webm, .mp4
                                 a film from that moment on
+                    .html       that film as a web page, with a step for each sentence
                     .drawio     shapes to edit, each where it stands
                     .mmd, .dot  text that Mermaid and Graphviz draw
                     .json       the application: its boxes, arrows and problems
@@ -63,8 +64,14 @@ How it is drawn, where it is (--subject and --only: the text formats, too, but .
   --no-legend     without the legend of tokens and signs
   --no-caption    without the sentence below
 
-  --film LENGTH   how long the film plays, up to 2m (8s)
+  --film LENGTH   how long the film plays, up to 2m; of an .html up to 60m (8s)
   --fps N         its pictures a second, up to 25 (10)
+
+An .html needs nothing else, and prints as a worksheet. Its pictures have 1120x640 pixels. It keeps
+under 3 MB: where they do not all fit, some steps keep the picture before. It takes --title, and
+without --theme it is light or dark as the reader's system is:
+
+  --language L    en or es (en)
 
 A figure for a document has a title, a legend, a foot and no text under 8 pt; a .png has 300 dpi.
 The application is always a figure. The other subjects are one with --title or --page:
@@ -86,17 +93,12 @@ pods are ready, and the cluster gets the workers that they need.
 An .svg and a .png of a run hold the document, so that they can be opened again:
 
   --no-document   without it
+  --with-document  an .html holds it, too; it does not otherwise, unless --with-secrets is given
   --with-secrets  with the values of Secrets. Without them, the picture has their names and keys,
                   and opens from its saved state
 
 Needs no display. Exit status: 0 success, 1 the work failed, 2 wrong usage.
 )";
-
-// Qt says where it puts the files of a session when nobody told it; a picture needs none.
-void withoutSessionNoise(QtMsgType type, const QMessageLogContext& context, const QString& text) {
-    if (text.contains(QLatin1String("XDG_RUNTIME_DIR"))) return;
-    print(stderr, "%s\n", qPrintable(qFormatLogMessage(type, context, text)));
-}
 
 const char* secretsNotice(bool withValues, const history::Journal& journal) {
     if (!withValues)
@@ -108,22 +110,6 @@ const char* secretsNotice(bool withValues, const history::Journal& journal) {
         return "The picture holds the values of Secrets, but for those that were left out before.";
     return "The picture holds the values of Secrets.";
 }
-
-// A scene needs an application, though no window opens.
-class OffscreenApplication {
-public:
-    OffscreenApplication() {
-        if (!qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
-        qInstallMessageHandler(withoutSessionNoise);
-        application_.emplace(argc_, argv_);
-    }
-
-private:
-    int argc_ = 1;
-    char name_[8] = "maqueta";
-    char* argv_[2] = {name_, nullptr};
-    std::optional<QApplication> application_;
-};
 
 void tellLines(const QString& lines) {
     if (!lines.isEmpty()) print(stderr, "%s\n", qPrintable(lines));
@@ -171,6 +157,14 @@ void tellOfPicture(const views::Frame& frame, const ExportWish& wish) {
         tellLines(views::Sheets(frame, wish.options).remark());
 }
 
+views::ExportOutcome exportAsPage(Player& player, const views::ExportSource& source,
+                                  const ExportWish& wish) {
+    views::WebPage page = filmPage(player, wish.film, wish.options.subject);
+    page.theme = wish.theme;
+    page.document = source.documentText(wish.options.secrets);
+    return views::exportWebPage(page, wish.options, wish.path, platform::replaceFile);
+}
+
 // Writes the file, and says on standard error what it lacks. The document is that of the run,
 // and is empty when nothing ran.
 int writeExport(const views::ExportSource& source, ExportWish& wish,
@@ -184,7 +178,9 @@ int writeExport(const views::ExportSource& source, ExportWish& wish,
     if (views::infoOf(wish.format).nature == views::Nature::Film) {
         const auto played = filmPlayer(document, wish.film);
         if (!played) return complain(played.error(), workFailed);
-        outcome = exportFilm(**played, wish.options, wish.film, wish.format, wish.path);
+        outcome = wish.format == views::PictureFormat::Html
+                      ? exportAsPage(**played, source, wish)
+                      : exportFilm(**played, wish.options, wish.film, wish.format, wish.path);
     } else {
         outcome = views::exportPicture(source, wish.options, wish.format, wish.path,
                                        platform::replaceFile);
@@ -263,7 +259,7 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
         checks = *std::move(run);
     }
 
-    const OffscreenApplication application;
+    const OffscreenApplication application(wish.language);
     document::Document document = plan.document;
     document.journal = history.journal();
     document.cursor = history.now();

@@ -53,6 +53,10 @@ const char* uselessFor(const views::FormatInfo& info, const Arguments& arguments
         return firstGiven(arguments, names);
     };
     const bool film = info.nature == views::Nature::Film;
+    if (info.format == views::PictureFormat::Html)
+        return given({"--fps", "--page", "--namespace", "--group-by", "--no-state", "--transparent",
+                      "--no-caption"});
+    if (const char* name = given({"--language", "--with-document"})) return name;
     if (!film)
         if (const char* name = given({"--film", "--fps"})) return name;
     if (film || info.nature == views::Nature::Objects)
@@ -85,6 +89,7 @@ QString sourceText(const Arguments& arguments) {
 // Returns why the options of a figure do not go with the others, or nothing when they do.
 std::string whyNoFigure(const Arguments& arguments, const views::FormatInfo& info,
                         bool application) {
+    if (info.format == views::PictureFormat::Html) return {};
     if (!application) {
         if (info.format == views::PictureFormat::Json)
             return "a .json file describes the application, so it needs --subject application";
@@ -149,7 +154,9 @@ base::Result<Arguments> exportArguments(const std::vector<std::string>& words) {
                                     {"--no-legend", false},
                                     {"--no-caption", false},
                                     {"--no-document", false},
+                                    {"--with-document", false},
                                     {"--with-secrets", false},
+                                    {"--language"},
                                     {"--film"},
                                     {"--fps"},
                                     {"--help", false}});
@@ -175,6 +182,10 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
     if (theme != "light" && theme != "dark")
         return Error{.message = "--theme is light or dark, not \"" + theme + "\""};
     options.theme = theme == "dark" ? views::Theme::Dark : views::Theme::Light;
+    if (arguments.has("--theme")) wish.theme = options.theme;
+    wish.language = arguments.value("--language").value_or("en");
+    if (wish.language != "en" && wish.language != "es")
+        return Error{.message = "--language is en or es, not \"" + wish.language + "\""};
     const std::string subject = arguments.value("--subject").value_or("control-plane");
     const auto named = cluster::subjectNamed(subject);
     if (!named)
@@ -185,8 +196,11 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
     const bool application = *named == cluster::Subject::Application;
     if (const std::string why = whyNoFigure(arguments, *info, application); !why.empty())
         return Error{.message = why};
-    if ((application && info->nature != views::Nature::Film) ||
-        firstGiven(arguments, {"--title", "--page"})) {
+    const bool web = info->format == views::PictureFormat::Html;
+    if (web) {
+        wish.film.title = views::toQString(arguments.value("--title").value_or(""));
+    } else if ((application && info->nature != views::Nature::Film) ||
+               firstGiven(arguments, {"--title", "--page"})) {
         auto figure = figureWish(arguments);
         if (!figure) return figure.error();
         options.figure = *std::move(figure);
@@ -194,7 +208,8 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
     options.transparent = arguments.has("--transparent");
     options.legend = !arguments.has("--no-legend");
     options.caption = !arguments.has("--no-caption");
-    options.document = !arguments.has("--no-document");
+    options.document = !arguments.has("--no-document") &&
+                       (!web || firstGiven(arguments, {"--with-document", "--with-secrets"}));
     options.secrets = arguments.has("--with-secrets");
     wish.only = arguments.values("--only");
     if (const auto text = arguments.value("--view")) {
@@ -214,7 +229,7 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
             return Error{.message = "--size is WIDTHxHEIGHT, each from 16 to 16384, not \"" +
                                     *text + "\""};
         options.size = *size;
-    } else if (wish.only.empty() && options.view.isNull()) {
+    } else if (!web && wish.only.empty() && options.view.isNull()) {
         options.size = info->nature == views::Nature::Film ? QSize(960, 600) : QSize(1600, 1000);
     }
     if (const auto text = arguments.value("--scale")) {
@@ -229,8 +244,10 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
     }
     if (const auto text = arguments.value("--film")) {
         const auto length = sim::parseDuration(*text);
-        if (!length || length->seconds() <= 0 || length->seconds() > FilmOptions::longest)
-            return Error{.message = "--film is how long it plays, up to 2m, not \"" + *text + "\""};
+        const double longest = web ? FilmOptions::longestPage : FilmOptions::longest;
+        if (!length || length->seconds() <= 0 || length->seconds() > longest)
+            return Error{.message = "--film is how long it plays, up to " +
+                                    std::to_string(int(longest) / 60) + "m, not \"" + *text + "\""};
         wish.film.seconds = length->seconds();
     }
     if (const auto text = arguments.value("--fps")) {

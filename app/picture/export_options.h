@@ -17,7 +17,9 @@ struct ExportWish {
     views::PictureFormat format{};
     views::PictureOptions options;
     FilmOptions film;
-    std::vector<std::string> only; // names of machines, NAMESPACE/NAME of pods
+    std::vector<std::string> only;     // names of machines, NAMESPACE/NAME of pods
+    std::optional<views::Theme> theme; // Without one a web page follows the reader's system.
+    std::string language = "en";
 };
 
 // Its words taken apart; an error is a wrong usage, here and below.

@@ -14,11 +14,13 @@ namespace maqueta::app {
 class Player;
 
 struct FilmOptions {
-    static constexpr double longest = 120; // seconds
-    static constexpr int mostFrames = 25;  // a second
+    static constexpr double longest = 120;      // seconds
+    static constexpr double longestPage = 3600; // A web page has a picture for each sentence only.
+    static constexpr int mostFrames = 25;       // a second
 
     double seconds = 8;
     int framesPerSecond = 10;
+    QString title = {}; // Only a web page has one.
 };
 
 // A player that knows all of the stretch before its first picture is asked for. The long part of

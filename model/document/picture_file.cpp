@@ -180,14 +180,30 @@ private:
     std::string text_;
 };
 
+Result<std::string> documentInBase64(std::string_view letters) {
+    const auto bytes = base::decodeBase64(letters);
+    auto text = bytes ? unpacked(*bytes) : std::nullopt;
+    if (!text) return refusal({damaged});
+    return *std::move(text);
+}
+
 Result<std::string> documentInSvg(std::string_view svg) {
     SvgReader reader;
     reader.read(svg);
     if (!reader.found()) return refusal({noDocument});
-    const auto bytes = base::decodeBase64(*reader.found());
-    auto text = bytes ? unpacked(*bytes) : std::nullopt;
-    if (!text) return refusal({damaged});
-    return *std::move(text);
+    return documentInBase64(*reader.found());
+}
+
+// --- HTML
+
+// A browser neither runs nor shows an element of this type.
+constexpr std::string_view htmlDocumentTag = R"(<script type="application/x-maqueta">)";
+
+Result<std::string> documentInHtml(std::string_view html) {
+    const std::size_t tag = html.rfind(htmlDocumentTag);
+    if (tag == std::string_view::npos) return refusal({noDocument});
+    html.remove_prefix(tag + htmlDocumentTag.size());
+    return documentInBase64(html.substr(0, html.find('<')));
 }
 
 } // namespace
@@ -221,14 +237,22 @@ std::string embedInPng(std::string_view png, std::string_view document) {
     return out += png.substr(end);
 }
 
+std::string embedInHtml(std::string_view html, std::string_view document) {
+    std::string out(html);
+    return out.insert(std::min(out.rfind("</body>"), out.size()),
+                      std::string(htmlDocumentTag) + base::encodeBase64(packed(document)) +
+                          "</script>\n");
+}
+
 bool looksLikePicture(std::string_view bytes) {
-    if (bytes.starts_with(pngSignature)) return true;
+    if (bytes.starts_with(pngSignature) || bytes.starts_with(htmlBeginning)) return true;
     SvgReader reader(true);
     reader.read(bytes.substr(0, pictureBeginning));
     return reader.isSvg();
 }
 
 Result<std::string> documentInPicture(std::string_view picture) {
+    if (picture.starts_with(htmlBeginning)) return documentInHtml(picture);
     return picture.starts_with(pngSignature) ? documentInPng(picture) : documentInSvg(picture);
 }
 

@@ -140,23 +140,25 @@ ExportOutcome exportPicture(const ExportSource& source, const PictureOptions& op
     if (!why.isEmpty())
         return {Kind::Failed, ExportText::tr("%1 is not written: %2").arg(path, why)};
     QString remark;
-    if (infoOf(format).opens && options.document && !source.document.empty()) {
-        const std::string_view bare(bytes.constData(), std::size_t(bytes.size()));
-        const std::string& inside = options.secrets || source.withoutSecrets.empty()
-                                        ? source.document
-                                        : source.withoutSecrets;
-        const std::string whole = format == PictureFormat::Png ? document::embedInPng(bare, inside)
-                                                               : document::embedInSvg(bare, inside);
-        if (const base::Status opens = opensAgain(whole, path.toStdString()); opens)
-            bytes = QByteArray::fromStdString(whole);
-        else
-            remark = ExportText::tr("%1 is written without its document, which could not be opened "
-                                    "again: %2")
-                         .arg(path, reasonText(opens.error()));
-    }
+    if (infoOf(format).opens && options.document && !source.document.empty())
+        remark = addDocument(bytes, format, source.documentText(options.secrets), path);
     ExportOutcome outcome = writeFile(path, bytes, replace);
     if (outcome.kind == Kind::Done) outcome.why = remark;
     return outcome;
+}
+
+QString addDocument(QByteArray& bytes, PictureFormat format, const std::string& inside,
+                    const QString& path) {
+    const auto embed = format == PictureFormat::Png    ? document::embedInPng
+                       : format == PictureFormat::Html ? document::embedInHtml
+                                                       : document::embedInSvg;
+    const std::string whole = embed({bytes.constData(), std::size_t(bytes.size())}, inside);
+    if (const base::Status opens = opensAgain(whole, path.toStdString()); !opens)
+        return ExportText::tr("%1 is written without its document, which could not be opened "
+                              "again: %2")
+            .arg(path, reasonText(opens.error()));
+    bytes = QByteArray::fromStdString(whole);
+    return {};
 }
 
 QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFormat format) {

@@ -25,6 +25,10 @@ struct ExportSource {
     std::string objects = {};        // what was deployed, as YAML; empty = nothing
     std::string document = {};       // its text, for pictures that can be opened again
     std::string withoutSecrets = {}; // the same without the values of Secrets; empty = it has none
+
+    const std::string& documentText(bool withSecrets) const {
+        return withSecrets || withoutSecrets.empty() ? document : withoutSecrets;
+    }
 };
 
 // What became of an export.
@@ -63,6 +67,10 @@ QByteArray writeText(const ExportSource& source, const PictureOptions& options,
                      PictureFormat format);
 // What is deployed and not in a picture, and why; empty = nothing.
 QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFormat format);
+// Puts the document into the bytes of a format that opens. When it could not be opened again, they
+// stay as they are, and the result says why.
+QString addDocument(QByteArray& bytes, PictureFormat format, const std::string& inside,
+                    const QString& path);
 // Tells a failure in words for the person who asked.
 ExportOutcome writeFile(const QString& path, const QByteArray& bytes, FileWriter replace);
 

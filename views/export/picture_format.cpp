@@ -29,7 +29,7 @@ Encoded encodePng(const ExportSource& source, const PictureOptions& options,
     return renderPng(source.frame, options, progress);
 }
 
-// A film is written frame by frame (film_writer.h).
+// A film is written frame by frame (film_writer.h), or step by step (web/web_page.h).
 Encoded refuseFilm(const ExportSource&, const PictureOptions&, const Progress&) {
     return {.why = ExportText::tr("a film is not one picture")};
 }
@@ -95,6 +95,13 @@ constexpr FormatInfo formatTable[] = {
      .says = QT_TRANSLATE_NOOP("ExportText", "Video (MP4)"),
      .nature = Nature::Film,
      .pixels = true},
+    {.format = Html,
+     .write = refuseFilm,
+     .name = "html",
+     .otherEnd = "htm",
+     .says = QT_TRANSLATE_NOOP("ExportText", "Web page, step by step (HTML)"),
+     .nature = Nature::Film,
+     .opens = true},
     {.format = DrawIo,
      .write = encodeOutline<diagram::writeDrawIo>,
      .name = "drawio",
@@ -138,7 +145,7 @@ std::vector<FormatInfo> pictureFormats() {
 }
 
 QString whyNotWritten(const FormatInfo& info) {
-    if (info.nature != Nature::Film || canFilm(info.format)) return {};
+    if (info.nature != Nature::Film || !info.pixels || canFilm(info.format)) return {};
     return info.format == Gif
                ? ExportText::tr("this program was built without libgif, and writes no GIF")
                : ExportText::tr("this program was built without FFmpeg's libraries, or they lack "

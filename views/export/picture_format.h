@@ -22,6 +22,7 @@ enum class PictureFormat : quint8 {
     Gif,
     Webm,
     Mp4,
+    Html,
     DrawIo,
     Mermaid,
     Dot,
@@ -32,7 +33,7 @@ enum class PictureFormat : quint8 {
 // What a file of a format is made of.
 enum class Nature : quint8 {
     Drawn,   // the picture
-    Film,    // many of them: they move
+    Film,    // many of them: they move, or follow one another on a web page
     Outline, // text about its boxes and lines
     Objects  // text: what was deployed
 };

@@ -1,6 +1,7 @@
 #include "views/export/screen_sheet.h"
 
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/words.h"
 #include "views/style/trace_words.h"
 
 #include <cmath>
@@ -89,6 +90,19 @@ public:
         drawCaption(d, frame_.caption,
                     {0, page_.bottom(), double(size_.width()), size_.height() - page_.bottom()});
         return true;
+    }
+
+    std::vector<SpokenPart> spoken() const override {
+        std::vector<SpokenPart> parts;
+        for (const Part& part : scene_.walk()) {
+            const QRectF box = scene_.boxOf(part);
+            if (!scene_.shows(part) || !box.intersects(source_)) continue;
+            const QString words = scene_.spoken(part);
+            parts.push_back({words.isEmpty() ? partName(part) : words,
+                             {(box.topLeft() - source_.topLeft()) * scale_, box.size() * scale_},
+                             frame_.focus.contains(part)});
+        }
+        return parts;
     }
 
 private:

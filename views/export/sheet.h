@@ -3,11 +3,21 @@
 
 #include "views/canvas/progress.h"
 
-#include <QSizeF>
+#include <QRectF>
+#include <QString>
+
+#include <vector>
 
 class QPainter;
 
 namespace maqueta::views {
+
+// A part of the cluster is on a sheet, and a screen reader says these words of it.
+struct SpokenPart {
+    QString words;
+    QRectF box;
+    bool focused = false; // The frame asks to look at it.
+};
 
 class Sheet {
 public:
@@ -16,6 +26,8 @@ public:
     virtual QSizeF size() const = 0;
     // Draws from the origin on. Returns false when `progress` cancelled it.
     virtual bool draw(QPainter& painter, const Progress& progress) = 0;
+    // Returns the parts in the order in which one reads them. Only a sheet of the screen has any.
+    virtual std::vector<SpokenPart> spoken() const { return {}; }
 };
 
 } // namespace maqueta::views

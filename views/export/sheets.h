@@ -22,6 +22,7 @@ public:
     std::size_t count() const { return pages_.size(); }
     const QString& title() const { return title_; }
     void keepFirst();
+    std::vector<SpokenPart> spoken() const { return pages_.front()->spoken(); }
     // Returns the size of the largest sheet.
     QSizeF millimetres() const;
     // Tells where a figure is not one page of the size that was asked for. It is empty otherwise.

@@ -2,6 +2,7 @@
 
 #include "views/export/figure/figure_frame.h"
 #include "views/export/sheets.h"
+#include "views/export/web/web_page.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
 
@@ -15,6 +16,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace maqueta::app {
 namespace {
@@ -88,7 +90,7 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     addField(tr("Scale"), scale_);
     addField(tr("Length"), length_);
     namespaces_->setFixedHeight(namespaceRows * namespaces_->fontMetrics().height() * 3 / 2);
-    length_->setRange(1, int(FilmOptions::longest));
+    length_->setRange(1, int(FilmOptions::longestPage));
     length_->setSuffix(tr(" s of film"));
     for (QCheckBox* box : {stateless_, transparent_, legend_, caption_, document_, secrets_})
         form_->addRow(QString(), box);
@@ -173,16 +175,21 @@ void ExportDialog::recall() {
     choose(what_, what_->findData(kept.value(keyOf("form"), int(What::Figure)).toInt()));
     page_->setCurrentIndex(int(lastPage(kept)));
     choose(theme_, theme_->findData(kept.value(keyOf("theme")).toString()));
-    recallScale();
     transparent_->setChecked(kept.value(keyOf("transparent"), false).toBool());
     legend_->setChecked(kept.value(keyOf("legend"), true).toBool());
     caption_->setChecked(kept.value(keyOf("caption"), true).toBool());
     length_->setValue(kept.value(keyOf("length"), int(FilmOptions().seconds)).toInt());
     document_->setChecked(kept.value(keyOf("document"), true).toBool());
+    recallForFormat();
 }
 
-// A film with twice the pixels is rarely meant: it begins at one.
-void ExportDialog::recallScale() {
+void ExportDialog::recallForFormat() {
+    // A web page goes to many people, so it holds the document only when that is ticked for it.
+    if (std::exchange(wasWebPage_, isWebPage()) != isWebPage())
+        document_->setChecked(!isWebPage() &&
+                              preferences_.settings().value(keyOf("document"), true).toBool());
+    length_->setMaximum(int(isWebPage() ? FilmOptions::longestPage : FilmOptions::longest));
+    // A film with twice the pixels is rarely meant: it begins at one.
     const bool film = views::infoOf(format()).nature == views::Nature::Film;
     const int kept = preferences_.settings().value(keyOf("scale"), 2).toInt();
     scale_->setCurrentIndex(std::max(0, scale_->findData(film ? scales[0] : kept)));
@@ -202,7 +209,7 @@ void ExportDialog::accept() {
     kept.setValue(keyOf("legend"), legend_->isChecked());
     kept.setValue(keyOf("caption"), caption_->isChecked());
     kept.setValue(keyOf("length"), length_->value());
-    kept.setValue(keyOf("document"), document_->isChecked());
+    if (!isWebPage()) kept.setValue(keyOf("document"), document_->isChecked());
     QDialog::accept();
 }
 
@@ -242,7 +249,8 @@ views::PictureOptions ExportDialog::options() const {
     options.transparent =
         transparent_->isChecked() && views::infoOf(format()).nature == views::Nature::Drawn;
     options.legend = legend_->isChecked();
-    options.caption = caption_->isChecked();
+    options.caption = caption_->isChecked() && !isWebPage();
+    if (isWebPage() && what() == What::Everything) options.size = views::webPictureSize;
     options.document = document_->isChecked();
     options.secrets = views::infoOf(format()).opens && secrets_->isChecked();
     return options;
@@ -296,12 +304,13 @@ void ExportDialog::offerWhat() {
 FilmOptions ExportDialog::film() const {
     FilmOptions film;
     film.seconds = length_->value();
+    film.title = title();
     return film;
 }
 
 void ExportDialog::changed() {
     if (sender() == format_ || sender() == subject_) offerWhat();
-    if (sender() == format_) recallScale();
+    if (sender() == format_) recallForFormat();
     showRows();
     secrets_->setEnabled(document_->isChecked());
     later_.start(previewDelay);
@@ -316,17 +325,17 @@ void ExportDialog::showRows() {
     form_->setRowVisible(subject_, info.nature != views::Nature::Objects);
     subject_->setEnabled(info.format != views::PictureFormat::Json);
     form_->setRowVisible(what_, info.nature != views::Nature::Objects);
-    form_->setRowVisible(title_, paper && drawn);
+    form_->setRowVisible(title_, (paper && drawn) || isWebPage());
     form_->setRowVisible(page_, paper);
     form_->setRowVisible(namespaces_, board && namespaces_->count() > 1);
     form_->setRowVisible(stateless_, board);
-    form_->setRowVisible(theme_, drawn && !paper);
+    form_->setRowVisible(theme_, drawn && !paper && !isWebPage());
     form_->setRowVisible(scale_, info.pixels && !paper);
     form_->setRowVisible(length_, film);
     form_->setRowVisible(transparent_, drawn && !film);
     // A selection is drawn without what surrounds it.
     form_->setRowVisible(legend_, drawn && what() != What::Selected);
-    form_->setRowVisible(caption_, drawn && !paper);
+    form_->setRowVisible(caption_, drawn && !paper && !isWebPage());
     form_->setRowVisible(document_, info.opens);
     form_->setRowVisible(secrets_, info.opens);
     // No namespace at all would mean every one, so the last that is ticked stays ticked.
@@ -364,6 +373,10 @@ void ExportDialog::showText() {
 }
 
 void ExportDialog::showSize(const views::Sheets& sheets, const views::PictureOptions& shown) {
+    title_->setPlaceholderText(sheets.title());
+    if (isWebPage())
+        return size_->setText(
+            tr("Each sentence of the film gets a picture. The page keeps under 3 MB."));
     if (const QSize pixels = sheets.pixels(shown.pixelRatio); !shown.figure)
         return size_->setText(tr("%1 × %2 pixels").arg(pixels.width()).arg(pixels.height()));
     const QSize paper = sheets.millimetres().toSize();
@@ -372,7 +385,6 @@ void ExportDialog::showSize(const views::Sheets& sheets, const views::PictureOpt
         size = tr("%1 at %2 dpi").arg(size).arg(views::printDotsAnInch);
     size_->setText(size);
     leftOut_->setText(sheets.remark()); // The figure's foot tells what is left out.
-    title_->setPlaceholderText(sheets.title());
 }
 
 void ExportDialog::showPicture() {

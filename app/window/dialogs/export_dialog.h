@@ -68,7 +68,8 @@ private:
     void addPreviews();
     void fill();
     void recall();
-    void recallScale();
+    void recallForFormat();
+    bool isWebPage() const { return format() == views::PictureFormat::Html; }
     What what() const;
     cluster::Subject subject() const;
     views::FigureOptions figure() const;
@@ -103,6 +104,7 @@ private:
     QStackedWidget* previews_;
     QLabel* preview_;
     QPlainTextEdit* text_;
+    bool wasWebPage_ = false;
     QTimer later_; // a preview is drawn once nothing changes any more
 };
 

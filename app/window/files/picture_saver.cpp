@@ -1,8 +1,12 @@
 #include "app/window/files/picture_saver.h"
 
+#include "app/course/lesson_file.h"
+#include "app/picture/film_page.h"
+#include "app/picture/lesson_page.h"
 #include "app/platform/files.h"
 #include "app/playback/player.h"
 #include "app/window/dialogs/export_dialog.h"
+#include "base/recover.h"
 #include "views/export/sheets.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -69,38 +73,72 @@ private:
     QElapsedTimer since_;
 };
 
-// A film that is being found: shared with the thread that does it, which may outlive the wish.
-struct FilmSearch {
-    std::atomic<bool> stop = false;
-    std::atomic<bool> done = false; // the rest is read after it
-    std::unique_ptr<Player> player;
-    base::Error error;
-};
+// Runs the work on another thread, which may outlive the wish. Returns nothing when it was
+// cancelled.
+template <class Value>
+std::optional<base::Result<Value>>
+foundAside(ExportProgress& progress, std::function<base::Result<Value>(lessons::Stop)> work) {
+    struct Search {
+        std::atomic<bool> stop = false;
+        std::atomic<bool> done = false; // The result is read after it.
+        std::optional<base::Result<Value>> result;
+    };
+    const auto search = std::make_shared<Search>();
+    QThreadPool::globalInstance()->start([search, work = std::move(work)] {
+        base::recover([&] { search->result.emplace(work(&search->stop)); });
+        search->done = true;
+    });
+    if (progress.waitFor([&] { return search->done.load(); })) return std::move(search->result);
+    search->stop = true;
+    return std::nullopt;
+}
 
-// The film of the document that the picture is of.
+// Returns the player for the film of the document that the picture is of.
+base::Result<std::unique_ptr<Player>> playerOfText(const std::string& text, const QString& path,
+                                                   const FilmOptions& film, lessons::Stop stop) {
+    auto document = document::fromText(text, path.toStdString());
+    if (!document) return document.error();
+    auto player = filmPlayer(*std::move(document), film, stop);
+    if (player && !*player) return lessons::cancelled();
+    return player;
+}
+
 views::ExportOutcome filmOf(const views::ExportSource& source, const views::PictureOptions& options,
                             const FilmOptions& film, views::PictureFormat format,
                             const QString& path, ExportProgress& progress) {
     using Kind = views::ExportOutcome::Kind;
-    const auto search = std::make_shared<FilmSearch>();
-    QThreadPool::globalInstance()->start(
-        [search, film, text = source.document, file = path.toStdString()] {
-            auto document = document::fromText(text, file);
-            auto player = document ? filmPlayer(*std::move(document), film, &search->stop)
-                                   : base::Result<std::unique_ptr<Player>>(document.error());
-            if (player)
-                search->player = *std::move(player);
-            else
-                search->error = player.error();
-            search->done = true;
+    const auto player = foundAside<std::unique_ptr<Player>>(
+        progress, [text = source.document, path, film](lessons::Stop stop) {
+            return playerOfText(text, path, film, stop);
         });
-    if (!progress.waitFor([&] { return search->done.load(); })) {
-        search->stop = true;
-        return {Kind::Cancelled};
-    }
-    if (!search->player) return {Kind::Failed, views::errorText(search->error)};
-    return exportFilm(*search->player, options, film, format, path,
-                      [&](double part) { return progress(part); });
+    if (!player) return {Kind::Cancelled};
+    if (!*player) return {Kind::Failed, views::errorText(player->error())};
+    return exportFilm(***player, options, film, format, path, std::ref(progress));
+}
+
+using PageWork = std::function<base::Result<views::WebPage>(lessons::Stop)>;
+
+// The cluster runs on another thread. A scene needs this one, which handles events as it draws.
+views::ExportOutcome webPageOf(PageWork work, const views::PictureOptions& options,
+                               const QString& path, ExportProgress& progress) {
+    using Kind = views::ExportOutcome::Kind;
+    const auto page = foundAside(progress, std::move(work));
+    if (!page) return {Kind::Cancelled};
+    if (!*page) return {Kind::Failed, views::errorText(page->error())};
+    return views::exportWebPage(**page, options, path, platform::replaceFile, std::ref(progress));
+}
+
+PageWork pageWorkOf(const views::ExportSource& source, const views::PictureOptions& options,
+                    const FilmOptions& film, const QString& path) {
+    return [text = source.document, path, film, subject = options.subject,
+            inside = options.document ? source.documentText(options.secrets) : std::string()](
+               lessons::Stop stop) -> base::Result<views::WebPage> {
+        const auto player = playerOfText(text, path, film, stop);
+        if (!player) return player.error();
+        views::WebPage page = filmPage(**player, film, subject, stop);
+        page.document = inside;
+        return page;
+    };
 }
 
 } // namespace
@@ -145,21 +183,37 @@ void PictureSaver::ask(std::shared_ptr<const views::ExportSource> source) {
     dialog->open();
 }
 
-void PictureSaver::write(const views::ExportSource& source, const ExportDialog& wish) {
-    views::PictureOptions options = wish.options();
-    title_ = wish.title();
-    const FilmOptions film = wish.film();
-    const views::FormatInfo& info = views::infoOf(wish.format());
+QString PictureSaver::askForPath(const QString& title, const views::FormatInfo& info,
+                                 const QString& name) {
     const QString ending = QLatin1String(info.name);
     QSettings& kept = preferences_.settings();
-    QFileDialog dialog(window_, tr("Export the picture"),
-                       kept.value(QStringLiteral("export/folder")).toString(),
+    QFileDialog dialog(window_, title, kept.value(QStringLiteral("export/folder")).toString(),
                        views::ExportText::tr(info.says) + QStringLiteral(" (*.%1)").arg(ending));
     dialog.setAcceptMode(QFileDialog::AcceptSave);
     dialog.setDefaultSuffix(ending);
-    dialog.selectFile((name_.isEmpty() ? tr("cluster") : name_) + '.' + ending);
-    if (dialog.exec() != QDialog::Accepted) return;
-    const QString path = dialog.selectedFiles().constFirst();
+    dialog.selectFile(name + '.' + ending);
+    if (dialog.exec() != QDialog::Accepted) return {};
+    QString path = dialog.selectedFiles().constFirst();
+    kept.setValue(QStringLiteral("export/folder"), QFileInfo(path).absolutePath());
+    return path;
+}
+
+void PictureSaver::tellOutcome(const views::ExportOutcome& outcome, const QString& written) {
+    if (outcome.kind == views::ExportOutcome::Kind::Cancelled)
+        Q_EMIT told(tr("Nothing was written."));
+    else if (outcome.why.isEmpty())
+        Q_EMIT told(written);
+    else
+        Q_EMIT refused(outcome.why);
+}
+
+void PictureSaver::write(const views::ExportSource& source, const ExportDialog& wish) {
+    views::PictureOptions options = wish.options();
+    title_ = wish.title();
+    FilmOptions film = wish.film();
+    const QString path = askForPath(tr("Export the picture"), views::infoOf(wish.format()),
+                                    name_.isEmpty() ? tr("cluster") : name_);
+    if (path.isEmpty()) return;
     // Who types another ending means it.
     const views::FormatInfo* typed = views::formatOfFile(path);
     if (!typed) {
@@ -170,28 +224,42 @@ void PictureSaver::write(const views::ExportSource& source, const ExportDialog& 
         Q_EMIT refused(lacks);
         return;
     }
-    kept.setValue(QStringLiteral("export/folder"), QFileInfo(path).absolutePath());
     if (typed->nature == views::Nature::Film) options.figure.reset();
     ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), window_);
-    const auto outcome =
-        typed->nature == views::Nature::Film
-            ? filmOf(source, options, film, typed->format, path, progress)
-            : views::exportPicture(source, options, typed->format, path, platform::replaceFile,
-                                   [&](double part) { return progress(part); });
-    using Kind = views::ExportOutcome::Kind;
-    switch (outcome.kind) {
-    case Kind::Done:
-        if (!outcome.why.isEmpty())
-            Q_EMIT refused(outcome.why);
-        else if (typed->opens && options.document && !options.secrets &&
-                 !source.withoutSecrets.empty())
-            Q_EMIT told(tr("Written to %1, without the values of Secrets").arg(path));
-        else
-            Q_EMIT told(tr("Written to %1").arg(path));
-        break;
-    case Kind::Cancelled: Q_EMIT told(tr("Nothing was written.")); break;
-    case Kind::Failed: Q_EMIT refused(outcome.why); break;
+    views::ExportOutcome outcome;
+    if (typed->format == views::PictureFormat::Html) {
+        // The box that was ticked for a picture does not put the document on a web page.
+        options.document = options.document && wish.format() == typed->format;
+        outcome = webPageOf(pageWorkOf(source, options, film, path), options, path, progress);
+    } else if (typed->nature == views::Nature::Film) {
+        film.seconds = std::min(film.seconds, FilmOptions::longest);
+        outcome = filmOf(source, options, film, typed->format, path, progress);
+    } else {
+        outcome = views::exportPicture(source, options, typed->format, path, platform::replaceFile,
+                                       std::ref(progress));
     }
+    const bool withheld =
+        typed->opens && options.document && !options.secrets && !source.withoutSecrets.empty();
+    tellOutcome(outcome, withheld ? tr("Written to %1, without the values of Secrets").arg(path)
+                                  : tr("Written to %1").arg(path));
+}
+
+void PictureSaver::exportLesson(const QString& name) {
+    const views::FormatInfo& html = views::infoOf(views::PictureFormat::Html);
+    const QString path =
+        askForPath(tr("Export the lesson as a web page"), html, QFileInfo(name).completeBaseName());
+    if (path.isEmpty()) return;
+    if (views::formatOfFile(path) != &html) {
+        Q_EMIT refused(tr("A web page's name ends in .html."));
+        return;
+    }
+    const PageWork work = [name](lessons::Stop stop) -> base::Result<views::WebPage> {
+        const auto lesson = loadLesson(name.toStdString());
+        if (!lesson) return lesson.error();
+        return lessonPage(*lesson, stop);
+    };
+    ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), window_);
+    tellOutcome(webPageOf(work, {}, path, progress), tr("Written to %1").arg(path));
 }
 
 void PictureSaver::copy() {

@@ -24,6 +24,9 @@ public:
     void setName(const QString& name);
     // The clipboard gets a figure, unless the last export was a picture of the screen.
     void copy();
+    // Asks for a file, and writes the lesson there as a web page. `name` is the id of a built-in
+    // lesson, or a path.
+    void exportLesson(const QString& name);
 
 Q_SIGNALS:
     void told(const QString& what);
@@ -32,6 +35,9 @@ Q_SIGNALS:
 private:
     void ask(std::shared_ptr<const views::ExportSource> source);
     void write(const views::ExportSource& source, const ExportDialog& wish);
+    // Returns an empty path when the person cancelled.
+    QString askForPath(const QString& title, const views::FormatInfo& info, const QString& name);
+    void tellOutcome(const views::ExportOutcome& outcome, const QString& written);
 
     Session& session_;
     Preferences& preferences_;

@@ -1,0 +1,62 @@
+#include "app/picture/film_page.h"
+
+#include "app/playback/player.h"
+#include "diagram/motion/pose.h"
+#include "views/canvas/words.h"
+#include "views/style/texts.h"
+
+namespace maqueta::app {
+namespace {
+
+// A page has no room for more, and each frame holds a whole cluster until it is drawn.
+constexpr std::size_t mostPagePictures = 300;
+
+// Returns the movie times after `begin` at which a sentence appears.
+std::vector<double> sentenceTimes(Player& player, double begin, double end) {
+    player.scrub(end);
+    const auto moment = player.moment();
+    std::vector<double> times;
+    for (const auto& [seq, text] : *moment->captions)
+        if (const auto at = moment->frame.film->movieOf(seq); at && *at > begin && *at <= end)
+            times.push_back(*at);
+    return times;
+}
+
+} // namespace
+
+views::WebPage filmPage(Player& player, const FilmOptions& film, cluster::Subject subject,
+                        const std::atomic<bool>* stop) {
+    using views::ExportText;
+    const double begin = player.displayed().movie;
+    const double end = std::min(begin + film.seconds * 1000, player.shown());
+    const std::vector<double> told = sentenceTimes(player, begin, end);
+    std::vector<double> stops{begin};
+    for (std::size_t i = 0; i < told.size(); ++i) {
+        const double last = i + 1 < told.size() ? told[i + 1] - 1 : end;
+        stops.push_back(std::max(told[i], std::min(told[i] + diagram::flashMs, last)));
+    }
+    stops.push_back(end);
+    views::WebPage page{.title = film.title.trimmed().isEmpty()
+                                     ? ExportText::tr("A Kubernetes cluster")
+                                     : film.title};
+    for (std::size_t i = 0; i < stops.size() && !(stop && *stop); ++i) {
+        player.scrub(stops[i]);
+        views::Frame frame = player.moment()->frame;
+        frame.invitation = {};
+        const QString clock = views::clockText(player.displayed().at);
+        views::Caption said = frame.caption;
+        if (i + 1 == stops.size())
+            said = {ExportText::tr("The film ends at %1.").arg(clock), {}};
+        else if (said.bold.isEmpty())
+            said.bold = ExportText::tr("The film begins at %1.").arg(clock);
+        if (!views::isEvenlyKept(i, stops.size(), mostPagePictures)) frame = {};
+        page.steps.push_back({.frame = std::move(frame),
+                              .subject = subject,
+                              .heading = clock,
+                              .bold = said.bold,
+                              .rest = said.rest});
+    }
+    return page;
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,183 @@
+#include "app/picture/lesson_page.h"
+
+#include "app/console/commands.h"
+#include "app/console/output.h"
+#include "app/picture/offscreen_application.h"
+#include "app/platform/files.h"
+#include "app/playback/player.h"
+#include "cluster/defaults.h"
+#include "diagram/motion/pose.h"
+#include "views/canvas/words.h"
+#include "views/export/web/web_page.h"
+#include "views/lessons/lesson_words.h"
+#include "views/style/texts.h"
+#include "views/style/trace_words.h"
+
+namespace maqueta::app {
+namespace {
+
+using views::ExportText;
+using views::inLanguage;
+using views::WebStep;
+
+// The film is known so far beyond the last beat, whose picture needs a moment to come to rest.
+constexpr sim::Duration afterLastBeat = sim::seconds(2);
+
+// It walks through the film of a lesson, and stops where the window's steps stop.
+class LessonSteps {
+public:
+    LessonSteps(const lessons::Lesson& lesson, const lessons::Performance& performance,
+                Player& player)
+        : lesson_(lesson), performance_(performance), player_(player), subject_(lesson.subject) {}
+
+    // Returns false when `stop` ended the work.
+    bool gather(lessons::Stop stop) {
+        if (!performance_.introBold.empty() || !performance_.introRest.empty())
+            tell(performance_.introBold, performance_.introRest);
+        const auto& beats = performance_.beats;
+        player_.seek(std::max(beats.empty() ? performance_.begin : beats.back().at + afterLastBeat,
+                              performance_.turn));
+        const auto film = player_.moment()->frame.film;
+        const auto movieOf = [&](std::size_t i) {
+            return film->movieOf(beats[i].seq).value_or(film->movieAt(beats[i].at));
+        };
+        for (std::size_t i = 0; i < beats.size(); ++i) {
+            if (stop && *stop) return false;
+            if (beats[i].question) ask(beats[i], movieOf(i));
+            subject_ = lesson_.beats[i].subject.value_or(subject_);
+            double settled = movieOf(i) + diagram::flashMs;
+            if (i + 1 < beats.size()) settled = std::min(settled, movieOf(i + 1) - 1);
+            player_.scrub(std::max(settled, movieOf(i)));
+            tell(beats[i].bold, beats[i].rest);
+        }
+        if (lesson_.exercise)
+            giveTask(*lesson_.exercise);
+        else
+            conclude();
+        return true;
+    }
+
+    std::vector<WebStep> steps;
+
+private:
+    WebStep& add(const QString& heading) {
+        steps.push_back(
+            {.frame = player_.moment()->frame, .subject = subject_, .heading = heading});
+        steps.back().frame.invitation = {};
+        return steps.back();
+    }
+
+    void tell(const lessons::Words& bold, const lessons::Words& rest) {
+        WebStep& step = add(views::clockText(player_.displayed().at));
+        step.bold = inLanguage(bold);
+        step.rest = inLanguage(rest);
+    }
+
+    void ask(const lessons::PerformedBeat& beat, double movie) {
+        player_.scrub(movie - 1);
+        // The film lingers on an instant with several beats, and its picture has all of them.
+        if (player_.displayed().at >= beat.at && beat.at > performance_.begin)
+            player_.seek(beat.at - sim::nanoseconds(1));
+        WebStep& step = add(ExportText::tr("Question"));
+        step.frame.asks = true;
+        step.frame.verdicts = false;
+        step.frame.transits = nullptr;
+        step.bold = inLanguage(beat.question->text);
+        step.question.emplace().why = inLanguage(beat.question->why);
+        QVector<views::Part> offered;
+        for (const lessons::Question::Answer& answer : beat.question->answers) {
+            step.question->answers << inLanguage(answer.text);
+            step.question->right << answer.right;
+            if (const views::Part part = views::partNamed(answer.part)) offered << part;
+        }
+        if (!offered.isEmpty()) step.frame.focus = offered;
+    }
+
+    // After the last sentence all of the cluster counts again.
+    WebStep& addLast(const QString& heading, const lessons::Words& words) {
+        WebStep& step = add(heading);
+        step.frame.focus.clear();
+        step.frame.transits = nullptr;
+        step.rest = inLanguage(words);
+        step.remark = inLanguage(lesson_.note);
+        return step;
+    }
+
+    void conclude() {
+        if (!lesson_.nowYou.empty())
+            addLast(ExportText::tr("Now you"), lesson_.nowYou);
+        else if (steps.empty())
+            addLast({}, lesson_.title);
+        else
+            steps.back().remark = inLanguage(lesson_.note);
+    }
+
+    static QStringList goalTexts(const std::vector<lessons::Goal>& goals) {
+        QStringList texts;
+        for (const lessons::Goal& goal : goals)
+            texts << (goal.text.empty() ? views::sentenceText(goal.expectation.what->sentence())
+                                        : inLanguage(goal.text));
+        return texts;
+    }
+
+    // The hints stay in the program, because a hand-in counts those that were opened.
+    void giveTask(const lessons::Exercise& exercise) {
+        player_.seek(performance_.turn);
+        WebStep& step = addLast(ExportText::tr("Your turn"), exercise.task);
+        step.lists = {{ExportText::tr("Goals"), goalTexts(exercise.goals), true},
+                      {ExportText::tr("All the time"), goalTexts(exercise.rules)}};
+        step.remark = (step.remark + ' ' +
+                       ExportText::tr("Open the exercise in Maqueta to solve it and hand it in."))
+                          .trimmed();
+    }
+
+    const lessons::Lesson& lesson_;
+    const lessons::Performance& performance_;
+    Player& player_;
+    cluster::Subject subject_;
+};
+
+// Returns the language of a lesson that has only one.
+QString onlyLanguageOf(const lessons::Lesson& lesson) {
+    return lesson.title.es.empty() ? "en" : lesson.title.en.empty() ? "es" : "";
+}
+
+} // namespace
+
+base::Result<views::WebPage> lessonPage(const lessons::Lesson& lesson, lessons::Stop stop) {
+    const auto performance = lessons::perform(lesson, stop);
+    if (!performance) return performance.error();
+    const auto configuration = cluster::configured(lesson.stage.cluster.settings.values);
+    if (!configuration) return configuration.error();
+    const auto wanted = [stop](sim::Duration, sim::Duration) { return !stop || !*stop; };
+    // The film of an exercise knows nothing of the stage, where its fault may have been planted.
+    Player player(lessons::documentOf(lesson, *performance), *configuration, {}, wanted,
+                  lesson.exercise ? performance->begin : sim::Time());
+    if (stop && *stop) return lessons::cancelled();
+    // The player gets the film alone, so that it never begins a student's turn.
+    lessons::Lesson film = lesson;
+    film.exercise.reset();
+    player.startLesson(std::move(film), *performance);
+    player.pause();
+    LessonSteps walk(lesson, *performance, player);
+    if (!walk.gather(stop)) return lessons::cancelled();
+    return views::WebPage{.title = inLanguage(lesson.title),
+                          .subtitle = inLanguage(lesson.subtitle),
+                          .language = onlyLanguageOf(lesson),
+                          .steps = std::move(walk.steps)};
+}
+
+int writeLessonPage(const lessons::Lesson& lesson, const std::string& path,
+                    const std::string& language) {
+    const OffscreenApplication application(language);
+    const auto page = lessonPage(lesson);
+    if (!page) return complain(page.error(), workFailed);
+    const views::ExportOutcome outcome =
+        views::exportWebPage(*page, {}, QString::fromStdString(path), platform::replaceFile);
+    const ExitStatus status =
+        outcome.kind == views::ExportOutcome::Kind::Done ? success : workFailed;
+    if (outcome.why.isEmpty()) return status;
+    return complain(base::Error{.message = outcome.why.toStdString()}, status);
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,21 @@
+// These functions tell a lesson as a web page. An exercise's page ends at the student's turn: it
+// has no solution, no hint, and nothing of how the stage was prepared.
+#pragma once
+
+#include "lessons/performance.h"
+
+namespace maqueta::views {
+struct WebPage;
+}
+
+namespace maqueta::app {
+
+// Performs the lesson and gathers its steps in the language that is shown, on any thread.
+base::Result<views::WebPage> lessonPage(const lessons::Lesson& lesson,
+                                        lessons::Stop stop = nullptr);
+
+// It serves the command line, and returns the exit status. `language` is "en" or "es".
+int writeLessonPage(const lessons::Lesson& lesson, const std::string& path,
+                    const std::string& language);
+
+} // namespace maqueta::app

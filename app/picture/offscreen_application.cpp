@@ -1,0 +1,24 @@
+#include "app/picture/offscreen_application.h"
+
+#include "app/console/output.h"
+
+namespace maqueta::app {
+namespace {
+
+// Qt says where it puts the files of a session when nobody told it; a picture needs none.
+void withoutSessionNoise(QtMsgType type, const QMessageLogContext& context, const QString& text) {
+    if (text.contains(QLatin1String("XDG_RUNTIME_DIR"))) return;
+    print(stderr, "%s\n", qPrintable(qFormatLogMessage(type, context, text)));
+}
+
+} // namespace
+
+OffscreenApplication::OffscreenApplication(const std::string& language) {
+    if (!qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
+    qInstallMessageHandler(withoutSessionNoise);
+    application_.emplace(argc_, argv_);
+    if (translator_.load(QString::fromStdString(":/i18n/maqueta_" + language + ".qm")))
+        QCoreApplication::installTranslator(&translator_);
+}
+
+} // namespace maqueta::app
