@@ -31,6 +31,7 @@
   <provides>
     <binary>maqueta</binary>
     <mediatype>application/vnd.maqueta+json</mediatype>
+    <mediatype>application/vnd.maqueta.lesson+json</mediatype>
   </provides>
   <categories>
     <category>Education</category>

@@ -6,6 +6,12 @@
     <sub-class-of type="application/json"/>
     <glob pattern="*.maqueta"/>
   </mime-type>
+  <mime-type type="application/vnd.maqueta.lesson+json">
+    <comment>Maqueta lesson</comment>
+    <comment xml:lang="es">lección de Maqueta</comment>
+    <sub-class-of type="application/json"/>
+    <glob pattern="*.maqueta-lesson"/>
+  </mime-type>
   <mime-type type="application/vnd.maqueta.snapshot">
     <comment>Maqueta snapshot of etcd</comment>
     <comment xml:lang="es">snapshot de etcd de Maqueta</comment>

@@ -31,6 +31,26 @@ std::string lowerCaseName(std::string_view name) {
     return lower;
 }
 
+void describeEntry(CourseEntry& entry, const lessons::Lesson& lesson) {
+    const auto intro = [&](lessons::Language language) {
+        const std::string& bold = lesson.introBold.in(language);
+        const std::string& rest = lesson.introRest.in(language);
+        return bold.empty() || rest.empty() ? bold + rest : bold + " " + rest;
+    };
+    entry.exercise = lesson.exercise.has_value();
+    entry.id = lesson.id;
+    entry.title = lesson.title;
+    entry.subtitle = lesson.subtitle;
+    entry.about = {intro(lessons::Language::English), intro(lessons::Language::Spanish)};
+    entry.minutes = lesson.minutes;
+    entry.questions = static_cast<int>(std::ranges::count_if(
+        lesson.beats, [](const lessons::ScriptBeat& beat) { return beat.question.has_value(); }));
+    if (!lesson.exercise) return;
+    entry.about = lesson.exercise->task;
+    entry.goals = static_cast<int>(lesson.exercise->goals.size());
+    entry.hints = static_cast<int>(lesson.exercise->hints.size());
+}
+
 struct ChapterFinder {
     Course& course;
     const std::atomic<bool>* stop;
@@ -76,7 +96,7 @@ Course builtInCourse() {
             for (const base::Json& entry : listed.at(exercise ? "exercises" : "lessons"))
                 if (const std::string id = entry;
                     lessonFiles().contains(id + std::string(lessons::fileEnding)))
-                    chapter.entries.push_back({id, exercise});
+                    chapter.entries.push_back({id, exercise, id});
         if (!chapter.entries.empty()) course.chapters.push_back(std::move(chapter));
     }
     return course;
@@ -112,11 +132,7 @@ void describe(Course& course, const std::atomic<bool>* stop) {
                 entry.fault = lesson.error();
                 continue;
             }
-            entry.exercise = lesson->exercise.has_value();
-            entry.id = lesson->id;
-            entry.title = lesson->title;
-            entry.subtitle = lesson->subtitle;
-            entry.minutes = lesson->minutes;
+            describeEntry(entry, *lesson);
         }
 }
 

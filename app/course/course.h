@@ -13,11 +13,15 @@ inline constexpr std::size_t mostCourseEntries = 1000;
 struct CourseEntry {
     std::string name; // loadLesson() takes it: it is the id of a built-in lesson, or a path.
     bool exercise = false;
-    // describe() fills in the rest.
     std::string id = {};
+    // describe() fills in the rest, and all of a file but its name.
     lessons::Words title = {};
     lessons::Words subtitle = {};
+    lessons::Words about = {}; // It is a lesson's first sentence, or an exercise's task.
     int minutes = 0;
+    int questions = 0;
+    int goals = 0;
+    int hints = 0;
     std::optional<base::Error> fault = {}; // It says why the file does not open.
 };
 

@@ -1,12 +1,12 @@
 #include "app/window/main_window.h"
 
 #include "app/window/containers/container_pages.h"
+#include "app/window/course/browser/path_sorter.h"
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
 
 #include <QApplication>
 #include <QCloseEvent>
-#include <QFileInfo>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QPushButton>
@@ -58,7 +58,11 @@ MainWindow::MainWindow(Preferences& preferences, const QString& file)
     session_.setScope(scope_);
     connectFiles();
     connectCourse();
-    openFirst(file);
+    connectPaths();
+    if (file.isEmpty())
+        session_.openDefault();
+    else
+        paths_->open({file});
     qApp->installEventFilter(this);
 }
 
@@ -106,41 +110,6 @@ void MainWindow::connectSession() {
             [this](const QString& what) { caption_->notify(what, false); });
     connect(acts_, &Acts::refused, this,
             [this](const QString& why) { caption_->notify(why, true); });
-    connect(pictures_, &PictureSaver::refused, this,
-            [this](const QString& why) { caption_->notify(why, true); });
-    connect(pictures_, &PictureSaver::told, this,
-            [this](const QString& what) { caption_->notify(what, false); });
-}
-
-void MainWindow::connectFiles() {
-    connect(files_, &DocumentFiles::opened, this, [this] {
-        layout_->showBoard();
-        wasRecorded_ = saidRecorded_ = false;
-        caption_->notify({}, false); // what was said of the cluster before
-        if (!readsCommands())
-            caption_->notify(tr("In this document containers do not run their commands. The "
-                                "Cluster menu turns that on."),
-                             false);
-        canvas_->select({});
-        select({});
-    });
-    connect(&session_, &Session::openedWhileBuilding, this,
-            [this] { showSubject(cluster::Subject::Application); });
-    connect(files_, &DocumentFiles::pathChanged, this, [this] {
-        showMoment(); // The status line says whether the document has a file.
-        setTitle();
-    });
-    // As if it were dropped: a manifest is applied to the cluster, a snapshot comes to the shelf.
-    connect(files_, &DocumentFiles::chosen, this, [this](const QString& path) {
-        acts_->use(views::itemOfFile(path), {}, centreOfCanvas());
-    });
-    connect(files_, &DocumentFiles::refused, this,
-            [this](const QString& why) { caption_->notify(why, true); });
-    connect(files_, &DocumentFiles::told, this,
-            [this](const QString& what) { caption_->notify(what, false); });
-    // Not to what is next to the bar.
-    connect(files_, &DocumentFiles::recoveryOver, canvas_, [this] { canvas_->setFocus(); });
-    files_->begin();
 }
 
 void MainWindow::connectDock() {
@@ -154,7 +123,6 @@ void MainWindow::connectDock() {
         canvas_->select({pod});
         inspector_->show();
     });
-    connect(dock_, &DockPages::lessonWanted, this, &MainWindow::startLesson);
     connect(dock_, &DockPages::timeWanted, this, [this](double seconds) {
         session_.seek(sim::Time{static_cast<std::int64_t>(seconds * 1e9)});
     });
@@ -166,12 +134,10 @@ void MainWindow::connectViews() {
             [this] { status_->setVisible(!presenting_ && !layout_->shownPage()); });
     connect(caption_, &views::CaptionStrip::previousWanted, &session_, &Session::stepBack);
     connect(caption_, &views::CaptionStrip::nextWanted, &session_, &Session::stepForward);
-    connect(lessons_, &views::LessonStrip::chosen, this, &MainWindow::startLesson);
     connect(lessons_, &views::LessonStrip::hideWanted, this,
             [this] { layout_->setLessonsShown(false); });
     connect(question_, &views::QuestionBar::answered, &session_, &Session::answerQuestion);
     connect(question_, &views::QuestionBar::skipped, &session_, &Session::skipQuestion);
-    connect(question_, &views::QuestionBar::lessonWanted, this, &MainWindow::startLesson);
     connect(question_, &views::QuestionBar::roomTaken, caption_, &views::CaptionStrip::keepFree);
     connectDock();
     connect(request_, &views::RequestPanel::momentWanted, &session_, &Session::seek);
@@ -208,6 +174,8 @@ void MainWindow::showMoment() {
     editing_->setMoment(*moment);
     lessons_->setPlaying(moment->lesson.id);
     question_->setState(moment->lesson);
+    const QString lesson = moment->lesson.title;
+    if (std::exchange(lessonTitle_, lesson) != lesson) setTitle();
     showTime(*moment);
     dock_->setMoment(*moment);
     status_->setMoment(*moment, !files_->path().isEmpty());
@@ -305,14 +273,6 @@ void MainWindow::jumpTo(quint64 seq) {
     const auto moment = session_.latest();
     if (!moment) return;
     if (const auto movie = moment->frame.film->movieOf(seq)) session_.scrub(*movie);
-}
-
-void MainWindow::setTitle() {
-    const QString& path = files_->path();
-    const QString name = path.isEmpty() ? tr("New cluster") : QFileInfo(path).fileName();
-    pictures_->setName(path.isEmpty() ? QString() : QFileInfo(path).completeBaseName());
-    setWindowTitle(QStringLiteral("%1[*] – Maqueta").arg(name));
-    setWindowModified(wasChanged_);
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {

@@ -36,6 +36,7 @@ class BrowserButton;
 class ContainerPages;
 class CourseConnections;
 class ExerciseConnections;
+class PathSorter;
 class RecordingConnections;
 class ResultsConnections;
 
@@ -46,6 +47,9 @@ public:
     // Opens the file, or the default cluster when there is none. Manifests get an empty cluster.
     MainWindow(Preferences& preferences, const QString& file);
     ~MainWindow() override;
+
+    // It opens them as if they were dropped, once the first cluster stands.
+    void openAfterStart(const QStringList& paths);
 
     Session& session() { return session_; }
     const ActionRegistry& registry() const { return *registry_; }
@@ -81,12 +85,10 @@ private:
     void fillNamespaces(QMenu& menu);
     void fillLabels(QMenu& menu);
     void fillSelected(QMenu& menu);
-    void fillLessons(QMenu& menu);
 
     void showMoment();
     void showRequest(const cluster::Picture& picture);
     void makeLessonCards();
-    void startLesson(const QString& id);
     void showWhereRecorded(const Moment& moment);
     void showTime(const Moment& moment);
     void select(const QVector<views::Part>& parts);
@@ -98,7 +100,7 @@ private:
     void contextMenu(const views::Part& part, QPoint at);
     void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at);
     void useOnSelection(const QString& item);
-    void openFirst(const QString& file);
+    void openOthers(const QStringList& paths);
     void openEmpty();
     void jumpTo(quint64 seq);
     void applyTheme();
@@ -112,6 +114,7 @@ private:
     void showGlossary();
     void setTitle();
     void connectFiles();
+    void connectPaths();
     void setPresenting(bool presenting);
     void showPreferences();
     // Returns what first brings the board back from behind a page.
@@ -156,6 +159,7 @@ private:
     BrowserButton* browserPorts_ = nullptr;
     RecoveryBar* recovery_ = nullptr;
     DocumentFiles* files_ = nullptr;
+    PathSorter* paths_ = nullptr;
     PictureSaver* pictures_ = nullptr;
     StatusLine* status_ = nullptr;
     views::TopBar* top_ = nullptr;
@@ -163,6 +167,7 @@ private:
     cluster::PictureScope scope_;             // what the picture has
     sim::Time followed_ = sim::Time::never(); // the beginning of the request that was shown last
     std::size_t edits_ = 0;                   // The moment before had so many.
+    QString lessonTitle_; // It names the lesson or exercise that is on the table.
     bool wasChanged_ = false;
     bool wasRecorded_ = false;  // the moment before lay in a part that another version ran
     bool saidRecorded_ = false; // that the beginning of this document is a recording

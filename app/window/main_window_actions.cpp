@@ -1,16 +1,14 @@
 // This file holds the table of the window's actions, and the providers of the entries that change.
-#include "app/course/course.h"
-#include "app/course/lesson_file.h"
 #include "app/desktop/menu_entry.h"
 #include "app/window/containers/browser_button.h"
 #include "app/window/containers/container_pages.h"
 #include "app/window/course/browser/course_connections.h"
+#include "app/window/course/browser/path_sorter.h"
 #include "app/window/course/recording/recording_connections.h"
 #include "app/window/course/results/results_connections.h"
 #include "app/window/dialogs/keys_sheet.h"
 #include "app/window/dialogs/signs_sheet.h"
 #include "app/window/main_window.h"
-#include "views/lessons/lesson_words.h"
 #include "views/style/as_is.h"
 #include "views/style/trace_words.h"
 
@@ -334,13 +332,16 @@ std::vector<Action> MainWindow::actionTable() {
         {"wholeRun", "lanes", tr("The whole run"), {}, [this] { timeline_->lane()->showWhole(); }},
 
         submenu("lessons", "", tr("&Lessons")),
-        {"course", "lessons", tr("The course…"), {}, [this] { course_->browse(); }},
+        {.id = "course", .menu = "lessons", .text = tr("The course…"),
+         .run = [this] { course_->browse(); }, .keywords = "lessons exercises"},
+        provider("lessons", [this](QMenu& menu) { course_->fillMenu(menu); }),
+        separator("lessons"),
+        {"openLesson", "lessons", tr("Open a lesson…"), {}, [this] { course_->chooseLesson(); }},
+        {"openCourse", "lessons", tr("Open a course folder…"), {},
+         [this] { course_->chooseFolder(); }},
+        separator("lessons"),
         {"record", "lessons", tr("Record"), {}, [this] { recording_->record(); }},
         {"results", "lessons", tr("Results of a class…"), {}, [this] { results_->choose(); }},
-        separator("lessons"),
-        provider("lessons", [this](QMenu& menu) { fillLessons(menu); }),
-        {"startUp", "lessons", tr("Start-up: from power-on"), {},
-         [this] { startLesson("start-up"); }},
         separator("lessons"),
         {"lessonStrip", "lessons", tr("Show the lessons under the menus"), {},
          [this] { layout_->setLessonsShown(lessons_->isHidden()); },
@@ -391,6 +392,8 @@ std::vector<Action> MainWindow::actionTable() {
         handledByView(tr("← →, Tab and S"), tr("Drawing a cut: its line, its sides")),
         handledByView(tr("O, Enter"), tr("Drawing a cut: one way, apply")),
         handledByView("+, -, 0", tr("Timeline: zoom in, out, show all")),
+        handledByView("H", tr("Exercise: open a hint")),
+        handledByView("N, Q, G, H", tr("Add a sentence, question, goal, hint")),
     };
     // clang-format on
 }
@@ -415,7 +418,10 @@ void MainWindow::fillRecentFiles(QMenu& menu) {
     for (const QString& path : preferences_.recentFiles()) {
         const QFileInfo file(path);
         menu.addAction(views::menuAsIs(file.fileName() + "  –  " + file.path()), this,
-                       [this, path] { files_->leave([this, path] { session_.open(path); }); });
+                       [this, path] {
+                           if (isLessonFile(path)) return course_->start(path);
+                           files_->leave([this, path] { session_.open(path); });
+                       });
     }
 }
 
@@ -447,17 +453,6 @@ void MainWindow::fillSelected(QMenu& menu) {
     if (!part) return;
     menu.addSeparator();
     fillPartMenu(*menu.addMenu(tr("What is selected")), part, centreOfCanvas());
-}
-
-void MainWindow::fillLessons(QMenu& menu) {
-    for (const Chapter& chapter : builtInCourse().chapters) {
-        for (const CourseEntry& entry : chapter.entries)
-            if (const auto lesson = loadLesson(entry.name))
-                menu.addAction(views::inLanguage(lesson->title), this, [this, id = entry.name] {
-                    startLesson(QString::fromStdString(id));
-                });
-        menu.addSeparator();
-    }
 }
 
 } // namespace maqueta::app

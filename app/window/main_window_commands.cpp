@@ -1,6 +1,7 @@
 // These are the commands of the window itself: finding, copying, preferences and lessons.
 #include "app/course/course.h"
 #include "app/course/lesson_file.h"
+#include "app/window/course/browser/course_connections.h"
 #include "app/window/dialogs/clients_box.h"
 #include "app/window/dialogs/find_action.h"
 #include "app/window/dialogs/glossary_box.h"
@@ -17,18 +18,6 @@
 #include <QClipboard>
 
 namespace maqueta::app {
-
-void MainWindow::openFirst(const QString& file) {
-    if (file.isEmpty()) return session_.openDefault();
-    const views::DragItem item = views::itemOfFile(file);
-    if (std::get<views::DroppedFile>(item).holds != views::DroppedFile::Holds::Manifests)
-        return session_.open(file);
-    session_.openEmpty();
-    showSubject(cluster::Subject::Application);
-    connect(
-        files_, &DocumentFiles::opened, this, [this, file] { acts_->applyFiles({file}); },
-        Qt::SingleShotConnection);
-}
 
 // The panel is open from the start, so that the board keeps its size while one builds.
 void MainWindow::openEmpty() {
@@ -47,6 +36,7 @@ Action::Run MainWindow::withBoard(Action::Run run) {
 
 void MainWindow::findAction() {
     std::vector<Findable> all = registry_->findables();
+    for (Findable& lesson : course_->findables()) all.push_back(std::move(lesson));
     const auto actions = std::ssize(all);
     for (const views::PaletteGroup& group : views::paletteGroups())
         for (const views::PaletteEntry& entry : group.entries) {
@@ -177,14 +167,6 @@ void MainWindow::showGlossary() {
     box->activateWindow();
 }
 
-void MainWindow::startLesson(const QString& id) {
-    files_->leave([this, id] {
-        const auto lesson = loadLesson(id.toStdString());
-        showSubject(lesson ? lesson->subject : cluster::Subject::ControlPlane);
-        session_.openLesson(id);
-    });
-}
-
 void MainWindow::makeLessonCards() {
     QVector<views::LessonCard> cards;
     for (const std::string& id : welcomeLessons())
@@ -192,7 +174,6 @@ void MainWindow::makeLessonCards() {
             cards.append({QString::fromStdString(id), views::inLanguage(lesson->title),
                           views::inLanguage(lesson->subtitle)});
     lessons_->setCards(cards);
-    dock_->setLessonCards(cards);
 }
 
 } // namespace maqueta::app

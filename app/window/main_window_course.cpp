@@ -14,7 +14,17 @@ void MainWindow::connectCourse() {
     exercise_ = new ExerciseConnections(views);
     recording_ = new RecordingConnections(views);
     results_ = new ResultsConnections(views);
-    connect(course_, &CourseConnections::lessonWanted, this, &MainWindow::startLesson);
+    connect(lessons_, &views::LessonStrip::chosen, course_, &CourseConnections::start);
+    connect(question_, &views::QuestionBar::lessonWanted, course_,
+            &CourseConnections::startVariant);
+    connect(dock_, &DockPages::courseWanted, course_, &CourseConnections::browse);
+    const auto tell = [this](const QString& what) { course_->notify(what, false); };
+    const auto refuse = [this](const QString& why) { course_->notify(why, true); };
+    connect(files_, &DocumentFiles::told, this, tell);
+    connect(files_, &DocumentFiles::refused, this, refuse);
+    connect(pictures_, &PictureSaver::told, this, tell);
+    connect(pictures_, &PictureSaver::refused, this, refuse);
+    connect(course_, &CourseConnections::subjectWanted, this, &MainWindow::showSubject);
     connect(course_, &CourseConnections::editWanted, recording_, &RecordingConnections::edit);
     connect(exercise_, &ExerciseConnections::solved, course_, &CourseConnections::markFinished);
     connect(exercise_, &ExerciseConnections::subjectWanted, this, &MainWindow::setSubject);

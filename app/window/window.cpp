@@ -2,6 +2,7 @@
 #include "app/window/window.h"
 #include "app/console/arguments.h"
 #include "app/console/commands.h"
+#include "app/window/course/browser/path_sorter.h"
 #include "app/window/main_window.h"
 #include "base/recover.h"
 #include "views/chrome/caption_strip.h"
@@ -50,6 +51,12 @@ void dress(QApplication& application) {
 }
 
 int windowCommand(const std::vector<std::string>& words) {
+    QStringList paths;
+    for (const std::string& word : words) paths << QString::fromStdString(word);
+    const bool several = paths.size() > 1;
+    if (several && !holdHandIns(paths))
+        return complainUsage("", "one FILE at most, unless they are hand-ins; " + words[1] +
+                                     " is more");
     if (!hasDisplay())
         return complain({.message =
                              "there is no display to open a window on: maqueta run and maqueta "
@@ -62,7 +69,8 @@ int windowCommand(const std::vector<std::string>& words) {
     dress(application);
     Preferences preferences;
     preferences.applyLanguage();
-    MainWindow window(preferences, words.empty() ? QString() : QString::fromStdString(words[0]));
+    MainWindow window(preferences, several ? QString() : paths.value(0));
+    if (several) window.openAfterStart(paths);
     application.captions = window.captionStrip();
     window.show();
     return QApplication::exec();

@@ -96,6 +96,7 @@ private Q_SLOTS:
             "\nExec=\"" + top + "/a \\\\\"b\\\\\" \\\\$c\\\\\\\\d/maqueta\" %f\n";
         QVERIFY2(read(launcher_).contains(exec), read(launcher_).constData());
         QVERIFY(read("data/mime/packages/org.maqueta.Maqueta.xml").contains("*.maqueta"));
+        QVERIFY(read("data/mime/packages/org.maqueta.Maqueta.xml").contains("*.maqueta-lesson"));
         QVERIFY(read("data/icons/hicolor/scalable/apps/org.maqueta.Maqueta.svg").contains("<svg"));
         QCOMPARE(read("renewed").count("/data/mime\n"), 1);
 

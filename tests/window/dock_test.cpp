@@ -225,10 +225,10 @@ private Q_SLOTS:
             std::abs(stage_.session().latest()->frame.picture->now.seconds() - 40) < 1, waitMs);
     }
 
-    void theLessonPageHasTheLessonsAndThenTheirSentences() {
+    void theLessonPageHasTheCourseAndThenTheSentences() {
         auto* page = child<views::LessonPage>();
         stage_.window().dock()->open(page);
-        QTRY_VERIFY_WITH_TIMEOUT(page->toPlainText().contains("Node failure"), waitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(page->toPlainText().contains("of the course"), waitMs);
         stage_.session().openLesson("node-failure");
         QTRY_VERIFY_WITH_TIMEOUT(page->toPlainText().contains("web runs"), waitMs);
         stage_.session().pause();

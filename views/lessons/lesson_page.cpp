@@ -14,13 +14,8 @@ LessonPage::LessonPage(QWidget* parent) : QTextBrowser(parent) {
         if (url.scheme() == QLatin1String("beat"))
             Q_EMIT beatWanted(url.path().toULongLong());
         else
-            Q_EMIT lessonWanted(url.path());
+            Q_EMIT courseWanted();
     });
-    write();
-}
-
-void LessonPage::setCards(const QVector<LessonCard>& cards) {
-    cards_ = cards;
     write();
 }
 
@@ -45,16 +40,8 @@ void LessonPage::write() {
     };
     QString html;
     if (state_.id.isEmpty()) {
-        html =
-            QStringLiteral("<p style=\"color:%1\">%2</p>")
-                .arg(
-                    soft,
-                    tr("No lesson runs: this cluster is yours. Lessons to watch:").toHtmlEscaped());
-        for (const LessonCard& card : cards_)
-            html += QStringLiteral("<p style=\"margin:3px 0\">%1 <span style=\"color:%2\">– "
-                                   "%3</span></p>")
-                        .arg(link(QStringLiteral("lesson:") + card.id, card.title), soft,
-                             card.subtitle.toHtmlEscaped());
+        html = QStringLiteral("<p style=\"color:%1\">%2</p>")
+                   .arg(soft, tr("No lesson runs: this cluster is yours.").toHtmlEscaped());
     } else {
         html = QStringLiteral("<p><big><b>%1</b></big></p>").arg(state_.title.toHtmlEscaped());
         if (!state_.note.isEmpty())
@@ -65,7 +52,14 @@ void LessonPage::write() {
                                    "Mono'\">%1</span>&nbsp; %2</p>")
                         .arg(link(QStringLiteral("beat:%1").arg(said.seq), said.time),
                              said.text.toHtmlEscaped());
+        if (!state_.nowYou.isEmpty())
+            html += QStringLiteral("<p><b>%1</b>&nbsp; %2</p>")
+                        .arg(tr("Now you"), state_.nowYou.toHtmlEscaped());
     }
+    if (state_.id.isEmpty() || state_.finished)
+        html += QStringLiteral("<p>%1</p>")
+                    .arg(link(QStringLiteral("course:"),
+                              tr("Choose a lesson or an exercise of the course")));
     const int place = verticalScrollBar()->value();
     const bool atEnd = place == verticalScrollBar()->maximum();
     setHtml(html);

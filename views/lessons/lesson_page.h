@@ -1,9 +1,8 @@
 // The lesson that runs, as a page to read: what it is about and every sentence that was told so
-// far, each a link to its moment; or the lessons that there are.
+// far, each a link to its moment. It also leads to the course.
 #pragma once
 
 #include "views/lessons/lesson_state.h"
-#include "views/lessons/lesson_strip.h"
 #include "views/style/theme.h"
 
 #include <QTextBrowser>
@@ -23,13 +22,12 @@ class LessonPage final : public QTextBrowser {
 public:
     explicit LessonPage(QWidget* parent = nullptr);
 
-    void setCards(const QVector<LessonCard>& cards);
     void setState(const LessonState& state, const QVector<ToldSentence>& told);
     void setTheme(Theme theme);
 
 Q_SIGNALS:
     void beatWanted(quint64 seq);
-    void lessonWanted(const QString& id);
+    void courseWanted();
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -37,7 +35,6 @@ protected:
 private:
     void write();
 
-    QVector<LessonCard> cards_;
     LessonState state_;
     QVector<ToldSentence> told_;
     Theme theme_ = Theme::Light;

@@ -202,12 +202,11 @@ void DocumentFiles::askAboutReadOnly(const QString& path) {
 }
 
 void DocumentFiles::chooseAndOpen() {
-    const QString path =
-        QFileDialog::getOpenFileName(window_, tr("Open"), {},
-                                     tr("Documents, manifests, and pictures that hold a document "
-                                        "(*.maqueta *.yaml *.yml *.json *.svg *.png)") +
-                                         QStringLiteral(";;") + documentFilter());
-    if (!path.isEmpty()) Q_EMIT chosen(path);
+    Q_EMIT chosen(QFileDialog::getOpenFileNames(
+        window_, tr("Open"), {},
+        tr("Documents, lessons, manifests, and pictures that hold a document "
+           "(*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.svg *.png)") +
+            QStringLiteral(";;") + documentFilter()));
 }
 
 void DocumentFiles::save() {

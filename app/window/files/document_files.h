@@ -45,7 +45,7 @@ public:
 Q_SIGNALS:
     void opened();      // another cluster is shown
     void pathChanged(); // also when the list of recent files has changed
-    void chosen(const QString& path);
+    void chosen(const QStringList& paths);
     void told(const QString& what);
     void refused(const QString& why);
     void recoveryOver(); // the bar has gone, and may have had the focus

@@ -52,7 +52,7 @@ DockPages::DockPages(Session& session, QWidget* parent)
     connect(events_, &views::EventList::chosen, this, &DockPages::beatWanted);
     connect(queue_, &views::QueuePanel::chosen, this, &DockPages::podChosen);
     connect(lesson_, &views::LessonPage::beatWanted, this, &DockPages::beatWanted);
-    connect(lesson_, &views::LessonPage::lessonWanted, this, &DockPages::lessonWanted);
+    connect(lesson_, &views::LessonPage::courseWanted, this, &DockPages::courseWanted);
     connect(charts_, &views::ChartsPage::momentChosen, this, &DockPages::timeWanted);
     terminal_->setCompleter([&session](const QString& line) {
         const auto moment = session.latest();

@@ -26,7 +26,6 @@ public:
     bool isOpen(Page page) const { return openPage() == widgetOf(page); }
     void showPage(Page page) { open(widgetOf(page)); }
     void togglePage(Page page);
-    void setLessonCards(const QVector<views::LessonCard>& cards) { lesson_->setCards(cards); }
     void setSelection(const views::Part& part) { selected_ = part; }
     void setTheme(views::Theme theme);
     // Shows it on the open page alone: the others are filled when they are opened.
@@ -35,7 +34,7 @@ public:
 Q_SIGNALS:
     void beatWanted(quint64 seq);
     void podChosen(const maqueta::views::Part& pod);
-    void lessonWanted(const QString& id);
+    void courseWanted();
     void timeWanted(double seconds);
 
 protected:

@@ -1,19 +1,230 @@
 #include "app/window/course/browser/course_connections.h"
 
+#include "app/course/lesson_file.h"
+#include "app/window/files/document_files.h"
+#include "app/window/panels/window_layout.h"
+#include "views/canvas/canvas_view.h"
+#include "views/chrome/caption_strip.h"
+#include "views/lessons/browser/course_browser.h"
+#include "views/lessons/browser/now_you_bar.h"
+#include "views/lessons/lesson_words.h"
+#include "views/style/as_is.h"
+#include "views/style/trace_words.h"
+
+#include <QFileDialog>
 #include <QMainWindow>
+#include <QMessageBox>
 
 namespace maqueta::app {
 
 CourseConnections::CourseConnections(const CourseViews& views)
-    : QObject(views.window), views_(views) {}
-
-void CourseConnections::browse() {}
-void CourseConnections::markFinished(const QString&) {}
-std::optional<PlaceInCourse> CourseConnections::placeOf(const QString& id) const {
-    return placeIn(builtInCourse(), id.toStdString());
+    : QObject(views.window)
+    , views_(views)
+    , shelf_(views.preferences->settings())
+    , nowYou_(new views::NowYouBar) {
+    WindowLayout* layout = views.layout;
+    layout->addBar(nowYou_);
+    const auto dress = [this, layout] {
+        nowYou_->setLook(layout->theme(), layout->isPresenting());
+        if (browser_) browser_->setTheme(layout->theme());
+    };
+    dress();
+    connect(layout, &WindowLayout::lookChanged, this, dress);
+    connect(nowYou_, &views::NowYouBar::nextWanted, this, [this] {
+        if (const auto ended = running(endedId_))
+            if (const CourseEntry* next = shelf_.nextAfter(ended))
+                start(QString::fromStdString(next->name));
+    });
+    const auto closeNowYou = [this] {
+        if (nowYou_->isAncestorOf(views_.window->focusWidget())) views_.canvas->setFocus();
+        nowYou_->hide();
+    };
+    connect(nowYou_, &views::NowYouBar::closeWanted, this, closeNowYou);
+    connect(views.files, &DocumentFiles::opened, this, [this, closeNowYou] {
+        endedId_.clear();
+        closeNowYou();
+    });
+    // The first cluster comes first.
+    connect(views.files, &DocumentFiles::opened, &shelf_, &CourseShelf::read,
+            Qt::SingleShotConnection);
+    connect(views.session, &Session::changed, this, &CourseConnections::followLesson);
+    connect(views.session, &Session::refused, this, [this](const QString& why) {
+        if (!views_.session->latest()) refuse(why);
+    });
+    connect(&shelf_, &CourseShelf::changed, this, [this] {
+        if (browser_) browser_->setState(shelf_.state());
+    });
+    connect(&shelf_, &CourseShelf::folderAdded, this, &CourseConnections::browse);
+    connect(&shelf_, &CourseShelf::refused, this, &CourseConnections::refuse);
 }
+
+void CourseConnections::makeBrowser() {
+    using views::CourseBrowser;
+    using views::EntryDetails;
+    browser_ = new CourseBrowser;
+    views_.layout->addPage(browser_);
+    browser_->setTheme(views_.layout->theme());
+    browser_->setState(shelf_.state());
+    connect(browser_, &CourseBrowser::languageChanged, &shelf_, &CourseShelf::changed);
+    connect(browser_, &CourseBrowser::startWanted, this, &CourseConnections::start);
+    connect(browser_, &CourseBrowser::courseChosen, this,
+            [this](int index) { shelf_.show(index); });
+    connect(browser_, &CourseBrowser::fileWanted, this, &CourseConnections::chooseLesson);
+    connect(browser_, &CourseBrowser::folderWanted, this, &CourseConnections::chooseFolder);
+    connect(browser_, &CourseBrowser::resetWanted, this, &CourseConnections::askAboutReset);
+    connect(browser_, &CourseBrowser::forgetWanted, &shelf_, &CourseShelf::removeShown);
+    connect(browser_, &CourseBrowser::closeWanted, this, [this] {
+        browser_->hide();
+        if (resumes_) views_.session->play();
+    });
+    const EntryDetails* details = browser_->details();
+    connect(details, &EntryDetails::editWanted, this, &CourseConnections::editWanted);
+    connect(details, &EntryDetails::pageWanted, this, &CourseConnections::pageWanted);
+    connect(details, &EntryDetails::finishedChosen, this,
+            [this](const QString& name, bool is) { shelf_.setFinished(shelf_.named(name), is); });
+}
+
+void CourseConnections::browse() {
+    if (!browser_) makeBrowser();
+    if (browser_->isHidden()) {
+        const auto moment = views_.session->latest();
+        resumes_ = moment && moment->playing;
+        views_.session->pause();
+        shelf_.read(); // A teacher may have changed a folder meanwhile.
+    }
+    browser_->show();
+    browser_->begin();
+}
+
+void CourseConnections::start(const QString& name) {
+    errands_.run([name](const std::atomic<bool>*) { return loadLesson(name.toStdString()); },
+                 [this, name, wish = ++starts_](const base::Result<lessons::Lesson>& loaded) {
+                     if (wish != starts_) return;
+                     if (!loaded) return refuse(views::errorText(loaded.error()));
+                     views_.files->leave([this, name, lesson = *loaded] { begin(name, lesson); });
+                 });
+}
+
+void CourseConnections::begin(const QString& name, const lessons::Lesson& lesson) {
+    startedName_ = name;
+    startedId_ = QString::fromStdString(lesson.id);
+    if (const auto found = shelf_.named(name)) shelf_.show(*found.course);
+    if (QDir::isAbsolutePath(name)) views_.preferences->addRecentFile(name);
+    views_.layout->showBoard();
+    Q_EMIT subjectWanted(lesson.subject);
+    views_.caption->notify(tr("Preparing “%1”…").arg(views::inLanguage(lesson.title)), false);
+    views_.session->openLesson(lesson);
+}
+
+void CourseConnections::startVariant(const QString& id) {
+    const auto found = shelf_.withId(id);
+    start(found ? QString::fromStdString(found.entry->name) : id);
+}
+
+void CourseConnections::refuse(const QString& why) {
+    if (views_.layout->shownPage() != browser_) views_.layout->showBoard();
+    notify(why, true);
+    if (views_.session->latest()) return;
+    // Opening a cluster clears the notice, so the reason is said after it.
+    connect(
+        views_.files, &DocumentFiles::opened, this, [this, why] { notify(why, true); },
+        Qt::SingleShotConnection);
+    views_.session->openDefault();
+}
+
+void CourseConnections::notify(const QString& text, bool refusal) {
+    views_.caption->notify(text, refusal);
+    if (browser_ && !browser_->isHidden()) browser_->notify(text, refusal);
+}
+
+void CourseConnections::chooseLesson() {
+    const QString path = QFileDialog::getOpenFileName(
+        views_.window, tr("Open a lesson"), QFileInfo(lessonFiles().value(0)).path(),
+        tr("Lessons and exercises (*.maqueta-lesson *.json);;All files (*)"));
+    if (!path.isEmpty()) start(path);
+}
+
+void CourseConnections::chooseFolder() {
+    const QString folder = QFileDialog::getExistingDirectory(
+        views_.window, tr("Open a course folder"), QString::fromStdString(shelf_.shown().folder));
+    if (!folder.isEmpty()) openFolder(folder);
+}
+
+void CourseConnections::askAboutReset() {
+    QMessageBox box(QMessageBox::Question, tr("Maqueta"),
+                    tr("Mark every lesson and exercise of this course as not finished?"),
+                    QMessageBox::Cancel, views_.window);
+    const QPushButton* reset = box.addButton(tr("&Reset"), QMessageBox::DestructiveRole);
+    box.setDefaultButton(QMessageBox::Cancel);
+    box.exec();
+    if (box.clickedButton() != reset) return;
+    shelf_.resetShown();
+    browser_->begin();
+}
+
+CourseShelf::Found CourseConnections::running(const QString& id) const {
+    if (id.isEmpty()) return {};
+    return id == startedId_ ? shelf_.named(startedName_) : shelf_.withId(id);
+}
+
+void CourseConnections::markFinished(const QString& id) {
+    shelf_.setFinished(running(id), true);
+}
+
+std::optional<PlaceInCourse> CourseConnections::placeOf(const QString& id) const {
+    const auto found = running(id);
+    return found ? placeIn(*found.course, found.entry->name) : std::nullopt;
+}
+
+void CourseConnections::followLesson() {
+    const auto moment = views_.session->latest();
+    if (!moment) return;
+    const views::LessonState& lesson = moment->lesson;
+    if (lesson.finished && !lesson.isExercise && !moment->recording) {
+        task_ = lesson.nowYou;
+        if (std::exchange(endedId_, lesson.id) != lesson.id) {
+            markFinished(lesson.id);
+            return showNowYou();
+        }
+    }
+    if (!nowYou_->isHidden()) showNowYou(); // The language may have changed.
+}
+
+void CourseConnections::showNowYou() {
+    const auto ended = running(endedId_);
+    const CourseEntry* next = ended ? shelf_.nextAfter(ended) : nullptr;
+    nowYou_->setWords(task_, next ? views::inLanguage(next->title) : QString());
+    nowYou_->setVisible(next || !task_.isEmpty());
+}
+
 QStringList CourseConnections::lessonFiles() const {
-    return {};
+    QStringList paths;
+    for (const QString& path : views_.preferences->recentFiles())
+        if (!path.endsWith(QLatin1String(".maqueta"))) paths << path;
+    for (const auto& [course, entry] : shelf_.all())
+        if (!course->folder.empty()) paths << QString::fromStdString(entry->name);
+    paths.removeDuplicates();
+    return paths;
+}
+
+void CourseConnections::fillMenu(QMenu& menu) {
+    const CourseEntry* next = shelf_.nextIn(shelf_.shown());
+    if (!next || next->title.empty()) return;
+    menu.addAction(views::menuAsIs(tr("Next: %1").arg(views::inLanguage(next->title))), this,
+                   [this, name = QString::fromStdString(next->name)] { start(name); });
+}
+
+std::vector<Findable> CourseConnections::findables() {
+    std::vector<Findable> lines;
+    for (const auto& [course, entry] : shelf_.all()) {
+        QString where = entry->exercise ? tr("Exercise") : tr("Lesson");
+        if (!course->folder.empty())
+            where += QStringLiteral(" · ") + views::inLanguage(course->title);
+        if (!entry->title.empty())
+            lines.push_back({views::inLanguage(entry->title), where,
+                             [this, name = QString::fromStdString(entry->name)] { start(name); }});
+    }
+    return lines;
 }
 
 } // namespace maqueta::app

@@ -1,11 +1,14 @@
-// It shows the course, and remembers what was finished.
+// It shows the course, starts its lessons and those of files, and offers what comes next.
 #pragma once
 
-#include "app/course/course.h"
+#include "app/window/actions/action_registry.h"
+#include "app/window/course/browser/course_shelf.h"
 #include "app/window/course/course_views.h"
 
-#include <QObject>
-#include <QStringList>
+namespace maqueta::views {
+class CourseBrowser;
+class NowYouBar;
+} // namespace maqueta::views
 
 namespace maqueta::app {
 
@@ -16,19 +19,50 @@ public:
     explicit CourseConnections(const CourseViews& views);
 
     void browse();
+    // `name` is the id of a built-in lesson, or a path.
+    void start(const QString& name);
+    // It starts a lesson that the running one names, which may be another file of its course.
+    void startVariant(const QString& id);
+    void chooseLesson();
+    void chooseFolder();
+    void openFolder(const QString& folder) { shelf_.addFolder(folder); }
     void markFinished(const QString& id);
+    // The browser says it, too, while it covers the captions.
+    void notify(const QString& text, bool refusal);
+
     // It counts in the course that has this lesson. A lesson of no course has no place.
     std::optional<PlaceInCourse> placeOf(const QString& id) const;
     // Returns the paths of the lessons that were opened lately, and of those in course folders.
     QStringList lessonFiles() const;
+    // It adds the entry that comes next, if there is one.
+    void fillMenu(QMenu& menu);
+    std::vector<Findable> findables();
 
 Q_SIGNALS:
-    void lessonWanted(const QString& lesson); // It is the id of a built-in one, or a path.
+    void subjectWanted(maqueta::cluster::Subject subject);
     void editWanted(const QString& lesson);
     void pageWanted(const QString& lesson);
 
 private:
+    void makeBrowser();
+    void begin(const QString& name, const lessons::Lesson& lesson);
+    void refuse(const QString& why);
+    void askAboutReset();
+    void followLesson();
+    void showNowYou();
+    CourseShelf::Found running(const QString& id) const;
+
     CourseViews views_;
+    CourseShelf shelf_;
+    views::CourseBrowser* browser_ = nullptr; // It is made when it is first shown.
+    views::NowYouBar* nowYou_;
+    QString startedName_; // These two tell a file from a built-in lesson with the same id.
+    QString startedId_;
+    QString endedId_;      // The lesson on the table has told its last beat.
+    QString task_;         // It is that lesson's "now you".
+    bool resumes_ = false; // The film played when the browser opened.
+    int starts_ = 0;       // Only the last of several wishes counts.
+    Errands errands_;
 };
 
 } // namespace maqueta::app

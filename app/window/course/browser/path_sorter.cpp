@@ -1,0 +1,135 @@
+#include "app/window/course/browser/path_sorter.h"
+
+#include "app/course/course.h"
+#include "app/course/grading.h"
+#include "app/platform/files.h"
+#include "base/encoding.h"
+#include "base/saved_json.h"
+
+#include <QApplication>
+#include <QDir>
+#include <QDropEvent>
+#include <QMimeData>
+#include <QTimer>
+#include <QWidget>
+
+namespace maqueta::app {
+namespace {
+
+enum class PathsHold : std::uint8_t { Others, Lesson, Course, HandIns };
+
+// So many documents are looked into before they count as no hand-ins.
+constexpr std::size_t handInSamples = 20;
+
+// It counts up to two. The grader says what is wrong with each, so the member's name is enough.
+int handInsAmong(const std::vector<std::string>& files) {
+    int found = 0;
+    for (std::size_t i = 0; i < std::min(files.size(), handInSamples) && found < 2; ++i)
+        if (const auto bytes = platform::readPlainFile(files[i], largestHandIn))
+            found += bytes->find("\"handIn\"") != std::string::npos;
+    return found;
+}
+
+PathsHold whatFolderHolds(const QString& path, const std::atomic<bool>* stop) {
+    const QDir folder(path);
+    const auto has = [&](const QStringList& names) {
+        return folder.entryList(names, QDir::Files).size();
+    };
+    if (has({"Chart.yaml", "kustomization.yaml", "kustomization.yml", "Kustomization"}) > 0)
+        return PathsHold::Others;
+    std::size_t lessons = 0;
+    const auto course = courseInFolder(folder.absolutePath().toStdString(), stop);
+    if (course)
+        for (const Chapter& chapter : course->chapters) lessons += chapter.entries.size();
+    // A teacher keeps the exercise with its hand-ins, and may keep hand-ins below a course.
+    if (lessons > 1 && has({"*.maqueta"}) < qsizetype(lessons)) return PathsHold::Course;
+    const auto documents = handInFiles({path.toStdString()});
+    const int handIns = documents ? handInsAmong(*documents) : 0;
+    const bool manifests = has({"*.yaml", "*.yml", "*.json"}) > 0;
+    if (handIns > 1 || (handIns == 1 && !manifests)) return PathsHold::HandIns;
+    return lessons > 0 ? PathsHold::Course : PathsHold::Others;
+}
+
+PathsHold whatPathsHold(const QStringList& paths, const std::atomic<bool>* stop) {
+    if (paths.size() == 1) return whatFolderHolds(paths.constFirst(), stop);
+    std::vector<std::string> documents;
+    for (const QString& path : paths) {
+        if (QFileInfo(path).isDir() && whatFolderHolds(path, stop) == PathsHold::HandIns)
+            return PathsHold::HandIns;
+        if (path.endsWith(QLatin1String(".maqueta"), Qt::CaseInsensitive))
+            documents.push_back(path.toStdString());
+    }
+    if (handInsAmong(documents) > 0) return PathsHold::HandIns;
+    if (std::ranges::all_of(paths, isLessonFile)) return PathsHold::Course;
+    return isLessonFile(paths.constFirst()) ? PathsHold::Lesson : PathsHold::Others;
+}
+
+QStringList localPathsOf(const QMimeData& data) {
+    QStringList paths;
+    for (const QUrl& url : data.urls())
+        if (url.isLocalFile()) paths << url.toLocalFile();
+    return paths;
+}
+
+} // namespace
+
+bool isLessonFile(const QString& path) {
+    if (QFileInfo(path).isDir()) return false;
+    if (path.endsWith(QLatin1String(lessons::fileEnding.data()), Qt::CaseInsensitive)) return true;
+    const auto bytes = platform::readPlainFile(path.toStdString(), lessons::largestFile);
+    if (!bytes) return false;
+    std::string converted;
+    const std::string_view text = base::asUtf8(*bytes, converted);
+    if (text.find("\"stage\"") == std::string_view::npos) return false;
+    const auto json = base::parseSavedJson(text, {});
+    return json && json->contains("stage") && !json->contains("kind");
+}
+
+bool holdHandIns(const QStringList& paths) {
+    return whatPathsHold(paths, nullptr) == PathsHold::HandIns;
+}
+
+PathSorter::PathSorter(QWidget* window) : QObject(window), window_(window) {
+    window->setAcceptDrops(true);
+    qApp->installEventFilter(this);
+}
+
+void PathSorter::open(const QStringList& paths) {
+    if (paths.isEmpty()) return;
+    const QFileInfo first(paths.constFirst());
+    const auto tell = [this, paths, first](PathsHold holds) {
+        switch (holds) {
+        case PathsHold::Others: return Q_EMIT others(paths);
+        case PathsHold::Lesson: return Q_EMIT lesson(first.absoluteFilePath());
+        case PathsHold::HandIns: return Q_EMIT handIns(paths);
+        case PathsHold::Course: break;
+        }
+        Q_EMIT course(first.isDir() ? first.absoluteFilePath() : first.absolutePath());
+    };
+    if (paths.size() == 1 && !first.isDir())
+        return tell(isLessonFile(paths.constFirst()) ? PathsHold::Lesson : PathsHold::Others);
+    errands_.run([paths](const std::atomic<bool>* stop) { return whatPathsHold(paths, stop); },
+                 tell);
+}
+
+bool PathSorter::eventFilter(QObject* watched, QEvent* event) {
+    const QEvent::Type type = event->type();
+    if (type != QEvent::DragEnter && type != QEvent::DragMove && type != QEvent::Drop) return false;
+    const auto* widget = qobject_cast<QWidget*>(watched);
+    if (!widget || widget->window() != window_) return false;
+    auto* drag = static_cast<QDropEvent*>(event);
+    const QStringList paths = localPathsOf(*drag->mimeData());
+    if (paths.isEmpty()) return false;
+    // The canvas says what it would do with one document or manifest, so it keeps those.
+    if (type == QEvent::DragEnter)
+        takesDrag_ = widget == window_ || paths.size() > 1 || QFileInfo(paths[0]).isDir() ||
+                     isLessonFile(paths[0]);
+    if (!takesDrag_) return false;
+    drag->setDropAction(Qt::CopyAction);
+    drag->accept();
+    // A question about unsaved work must not keep the file manager waiting in its drag.
+    if (type == QEvent::Drop) QTimer::singleShot(0, this, [this, paths] { open(paths); });
+    return true;
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,221 @@
+#include "views/lessons/browser/course_browser.h"
+
+#include "views/style/as_is.h"
+#include "views/style/colours.h"
+#include "views/style/fonts.h"
+
+#include <QApplication>
+#include <QKeyEvent>
+#include <QVBoxLayout>
+
+namespace maqueta::views {
+namespace {
+
+constexpr int chapterColumn = 290;
+constexpr int detailsColumn = 364;
+constexpr int leastEntryColumn = 460;
+
+QString summaryOfCourse(const CourseState& state) {
+    int lessons = 0;
+    int exercises = 0;
+    int finished = 0;
+    for (const CourseChapter& chapter : state.chapters)
+        for (const CourseRow& row : chapter.rows) {
+            if (row.fault.isEmpty()) ++(row.exercise ? exercises : lessons);
+            finished += row.finished;
+        }
+    QStringList parts;
+    if (lessons == 1) parts << CourseBrowser::tr("1 lesson");
+    if (lessons > 1) parts << CourseBrowser::tr("%1 lessons").arg(lessons);
+    if (exercises == 1) parts << CourseBrowser::tr("1 exercise");
+    if (exercises > 1) parts << CourseBrowser::tr("%1 exercises").arg(exercises);
+    if (!parts.isEmpty())
+        parts << CourseBrowser::tr("%1 of %2 finished").arg(finished).arg(lessons + exercises);
+    return parts.join(QStringLiteral(" · "));
+}
+
+} // namespace
+
+CourseBrowser::CourseBrowser(QWidget* parent)
+    : QWidget(parent)
+    , title_(plainCourseLabel("courseTitle", this))
+    , summary_(plainCourseLabel("soft", this))
+    , notice_(plainCourseLabel("courseNotice", this))
+    , empty_(plainCourseLabel("soft", this))
+    , courses_(new QComboBox(this))
+    , chapters_(new ChapterList(this))
+    , entries_(new EntryList(this))
+    , details_(new EntryDetails(this))
+    , file_(new QPushButton(this))
+    , folder_(new QPushButton(this))
+    , close_(new QPushButton(this))
+    , reset_(new QToolButton(this))
+    , forget_(new QToolButton(this))
+    , keys_(plainCourseLabel("courseSmall", this)) {
+    setObjectName(QStringLiteral("page"));
+    setAttribute(Qt::WA_StyledBackground);
+    reset_->setObjectName(QStringLiteral("resetCourse"));
+    forget_->setObjectName(QStringLiteral("forgetCourse"));
+    courses_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    courses_->setMinimumContentsLength(20);
+    empty_->setAlignment(Qt::AlignCenter);
+    keys_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    title_->setWordWrap(false);
+    notice_->hide();
+
+    auto* titles = new QVBoxLayout;
+    titles->setSpacing(2);
+    titles->addWidget(title_);
+    titles->addWidget(summary_);
+    auto* head = new QWidget(this);
+    head->setObjectName(QStringLiteral("courseHead"));
+    auto* top = new QHBoxLayout(head);
+    top->setContentsMargins(22, 12, 18, 12);
+    top->setSpacing(8);
+    top->addLayout(titles, 1);
+    for (QWidget* one : QList<QWidget*>{courses_, file_, folder_, close_}) top->addWidget(one);
+
+    auto* lists = new QHBoxLayout;
+    lists->setSpacing(14);
+    lists->addWidget(chapters_);
+    lists->addWidget(entries_, 1);
+    lists->addWidget(empty_, 1);
+    auto* foot = new QHBoxLayout;
+    foot->addWidget(reset_);
+    foot->addWidget(forget_);
+    foot->addWidget(keys_, 1);
+    auto* left = new QVBoxLayout;
+    left->setContentsMargins(12, 8, 12, 6);
+    left->setSpacing(4);
+    left->addWidget(notice_);
+    left->addLayout(lists, 1);
+    left->addLayout(foot);
+    auto* body = new QHBoxLayout;
+    body->addLayout(left, 1);
+    body->addWidget(details_);
+    auto* all = new QVBoxLayout(this);
+    all->setContentsMargins(0, 0, 0, 0);
+    all->setSpacing(0);
+    all->addWidget(head);
+    all->addLayout(body, 1);
+
+    connect(entries_, &QListWidget::currentRowChanged, this, &CourseBrowser::showChosen);
+    connect(chapters_, &QListWidget::currentRowChanged, entries_, &EntryList::chooseChapter);
+    connect(chapters_, &QListWidget::clicked, this,
+            [this] { entries_->chooseChapter(chapters_->currentRow()); });
+    connect(entries_, &EntryList::startWanted, this, &CourseBrowser::startWanted);
+    connect(details_, &EntryDetails::startWanted, this, &CourseBrowser::startWanted);
+    connect(courses_, &QComboBox::activated, this, &CourseBrowser::courseChosen);
+    connect(file_, &QPushButton::clicked, this, &CourseBrowser::fileWanted);
+    connect(folder_, &QPushButton::clicked, this, &CourseBrowser::folderWanted);
+    connect(close_, &QPushButton::clicked, this, &CourseBrowser::closeWanted);
+    connect(reset_, &QToolButton::clicked, this, &CourseBrowser::resetWanted);
+    connect(forget_, &QToolButton::clicked, this, &CourseBrowser::forgetWanted);
+}
+
+void CourseBrowser::setState(const CourseState& state) {
+    const QString title = state.courses.value(state.shown);
+    setAccessibleName(title);
+    title_->setText(title);
+    title_->setToolTip(shownAsIs(state.folder));
+    summary_->setText(summaryOfCourse(state));
+    courses_->clear();
+    courses_->addItems(state.courses);
+    courses_->setCurrentIndex(state.shown);
+    courses_->setHidden(state.courses.size() < 2);
+    courses_->setAccessibleName(tr("Course"));
+    chapters_->setAccessibleName(tr("Chapters"));
+    entries_->setAccessibleName(tr("Lessons and exercises"));
+    file_->setText(tr("Open a lesson…"));
+    folder_->setText(tr("Open a course folder…"));
+    close_->setText(tr("Back to the cluster"));
+    reset_->setText(tr("Reset what was finished…"));
+    forget_->setText(tr("Take this folder off the list"));
+    forget_->setHidden(state.folder.isEmpty());
+    keys_->setText(tr("↑ ↓ chooses · Enter starts · Esc goes back"));
+    reset_->setEnabled(std::ranges::any_of(state.chapters, [](const CourseChapter& chapter) {
+        return std::ranges::any_of(chapter.rows, &CourseRow::finished);
+    }));
+
+    const bool filled = entries_->isHidden() && !state.chapters.isEmpty();
+    empty_->setText(state.reading ? tr("Reading the lessons…") : state.fault);
+    empty_->setHidden(!state.chapters.isEmpty());
+    entries_->setHidden(state.chapters.isEmpty());
+    chapters_->setChapters(state.chapters);
+    entries_->setChapters(state.chapters);
+    showChosen();
+    shareRoom();
+    if (filled && isVisible()) entries_->setFocus();
+}
+
+void CourseBrowser::begin() {
+    notify({}, false);
+    entries_->chooseNext();
+    (entries_->isHidden() ? static_cast<QWidget*>(close_) : entries_)->setFocus();
+}
+
+void CourseBrowser::notify(const QString& text, bool refusal) {
+    notice_->setText(refusal ? QStringLiteral("✗  ") + text : text);
+    notice_->setHidden(text.isEmpty());
+}
+
+void CourseBrowser::showChosen() {
+    const QSignalBlocker quiet(chapters_);
+    chapters_->setCurrentRow(entries_->chosenChapter());
+    details_->setEntry(entries_->chosen());
+}
+
+void CourseBrowser::setTheme(Theme theme) {
+    const auto px = [](double size) { return QString::number(qRound(panelPixels(size))); };
+    const auto tone = [theme](Tone which) { return colour(which, theme).name(); };
+    setStyleSheet(
+        QStringLiteral("#courseTitle { font-size: %1px; font-weight: 600; }"
+                       "#courseSubtitle { font-size: %2px; color: %4; }"
+                       "#courseText { font-size: %2px; }"
+                       "#courseSmall, QToolButton { font-size: %3px; }"
+                       "#courseSmall { color: %4; }"
+                       "#courseHead { border-bottom: 1px solid %5; }"
+                       "#courseNotice { background: %6; border-radius: 7px; padding: 8px 12px; }"
+                       "#startEntry:enabled { background: %7; color: %8; border-color: %7;"
+                       "    font-weight: 600; padding: 8px 14px; }"
+                       "#markEntry { border-color: transparent; }")
+            .arg(px(19), px(14), px(12), tone(Tone::InkSoft), tone(Tone::Line), tone(Tone::Hover),
+                 tone(Tone::Ink), tone(Tone::Canvas)));
+    chapters_->setTheme(theme);
+    entries_->setTheme(theme);
+    shareRoom();
+}
+
+// The chapters give way first, because the entries have their headings, too.
+void CourseBrowser::shareRoom() {
+    const int details = std::min(scaled(detailsColumn), width() * 2 / 5);
+    details_->setFixedWidth(details);
+    chapters_->setFixedWidth(scaled(chapterColumn));
+    chapters_->setHidden(chapters_->count() < 2 ||
+                         width() - details < scaled(chapterColumn + leastEntryColumn));
+}
+
+void CourseBrowser::resizeEvent(QResizeEvent*) {
+    shareRoom();
+}
+
+void CourseBrowser::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Escape) return Q_EMIT closeWanted();
+    if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter)
+        return QWidget::keyPressEvent(event);
+    // Qt's buttons take Enter only in a dialog.
+    if (auto* button = qobject_cast<QPushButton*>(QApplication::focusWidget()))
+        button->click();
+    else if (chapters_->hasFocus())
+        entries_->setFocus();
+}
+
+void CourseBrowser::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) {
+        notify({}, false);
+        Q_EMIT languageChanged();
+    }
+    QWidget::changeEvent(event);
+}
+
+} // namespace maqueta::views

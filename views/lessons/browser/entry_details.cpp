@@ -1,0 +1,113 @@
+#include "views/lessons/browser/entry_details.h"
+
+#include <QScrollArea>
+#include <QVBoxLayout>
+
+namespace maqueta::views {
+
+QLabel* plainCourseLabel(const char* name, QWidget* parent) {
+    auto* label = new QLabel(parent);
+    label->setObjectName(QLatin1String(name));
+    label->setTextFormat(Qt::PlainText);
+    label->setWordWrap(true);
+    label->setMinimumWidth(1); // One long word must not push the others out of the window.
+    return label;
+}
+
+EntryDetails::EntryDetails(QWidget* parent) : QWidget(parent) {
+    setObjectName(QStringLiteral("side"));
+    setAttribute(Qt::WA_StyledBackground);
+    auto* scroll = new QScrollArea(this);
+    scroll->setWidgetResizable(true);
+    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    auto* words = new QWidget(scroll);
+    auto* lines = new QVBoxLayout(words);
+    lines->setContentsMargins(0, 0, 0, 0);
+    lines->setSpacing(4);
+    const auto line = [&](const char* name, int above = 0) {
+        QLabel* label = plainCourseLabel(name, words);
+        label->setContentsMargins(0, above, 0, 0);
+        lines->addWidget(label);
+        return label;
+    };
+    place_ = line("courseSmall");
+    title_ = line("courseTitle");
+    subtitle_ = line("courseSubtitle");
+    aboutHeading_ = line("heading", 18);
+    about_ = line("courseText");
+    howHeading_ = line("heading", 18);
+    how_ = line("courseText");
+    lines->addStretch(1);
+    scroll->setWidget(words);
+
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(19, 16, 18, 14);
+    column->setSpacing(8);
+    column->addWidget(scroll, 1);
+    const auto button = [&](const char* name, const auto& pressed) {
+        auto* made = new QPushButton(this);
+        made->setObjectName(QLatin1String(name));
+        connect(made, &QPushButton::clicked, this,
+                [this, pressed] { pressed(QString(row_.name)); });
+        column->addWidget(made);
+        return made;
+    };
+    start_ = button("startEntry", [this](const QString& name) { Q_EMIT startWanted(name); });
+    edit_ = button("editEntry", [this](const QString& name) { Q_EMIT editWanted(name); });
+    page_ = button("exportEntry", [this](const QString& name) { Q_EMIT pageWanted(name); });
+    mark_ = button("markEntry",
+                   [this](const QString& name) { Q_EMIT finishedChosen(name, !row_.finished); });
+}
+
+void EntryDetails::setEntry(const CourseRow* row) {
+    row_ = row ? *row : CourseRow();
+    const bool opens = row && row_.fault.isEmpty();
+    const auto say = [](QLabel* label, const QString& text) {
+        label->setText(text);
+        label->setHidden(text.isEmpty());
+    };
+    QStringList place;
+    QStringList how;
+    if (opens) {
+        place << (row_.exercise ? tr("Exercise %1 of %2") : tr("Lesson %1 of %2"))
+                     .arg(row_.number)
+                     .arg(row_.of);
+        if (row_.minutes > 0)
+            place << (row_.minutes == 1 ? tr("about a minute")
+                                        : tr("about %1 minutes").arg(row_.minutes));
+        if (row_.finished) place << (row_.exercise ? tr("solved") : tr("finished"));
+        if (!row_.exercise)
+            how << tr("You watch a running cluster, one sentence at a time. You can pause, go back "
+                      "and step in.");
+        else if (row_.goals == 1)
+            how << tr("You work on a running cluster, and it checks one goal.");
+        else
+            how << tr("You work on a running cluster, and it checks %1 goals.").arg(row_.goals);
+        if (row_.questions == 1) how << tr("It stops for one question.");
+        if (row_.questions > 1) how << tr("It stops for %1 questions.").arg(row_.questions);
+        if (row_.hints == 1) how << tr("You can ask for a hint.");
+        if (row_.hints > 1) how << tr("You can ask for %1 hints.").arg(row_.hints);
+    }
+    say(place_, place.join(QStringLiteral(" · ")));
+    say(title_, row_.title);
+    say(subtitle_, row_.subtitle);
+    say(about_, opens ? row_.about : row_.fault);
+    say(aboutHeading_, about_->isHidden() ? QString()
+                       : !opens           ? tr("Why it does not open")
+                       : row_.exercise    ? tr("Your task")
+                                          : tr("How it begins"));
+    say(howHeading_, opens ? tr("What you do") : QString());
+    say(how_, how.join(' '));
+    start_->setText(row_.finished   ? tr("Start again")
+                    : row_.exercise ? tr("Start the exercise")
+                                    : tr("Start the lesson"));
+    edit_->setText(tr("Open and change"));
+    page_->setText(tr("Export as a web page…"));
+    mark_->setText(row_.finished ? tr("Mark as not finished") : tr("Mark as finished"));
+    for (QPushButton* one : {start_, edit_, page_, mark_}) one->setEnabled(opens);
+    auto* scroll = findChild<QScrollArea*>();
+    scroll->setAccessibleName(row ? row_.title : tr("Lesson"));
+    scroll->setAccessibleDescription(about_->text() + ' ' + how_->text());
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,43 @@
+// This panel tells of the chosen lesson or exercise, and offers what can be done with it.
+#pragma once
+
+#include "views/lessons/browser/course_state.h"
+
+#include <QLabel>
+#include <QPushButton>
+
+namespace maqueta::views {
+
+class EntryDetails final : public QWidget {
+    Q_OBJECT
+
+public:
+    explicit EntryDetails(QWidget* parent);
+    // Null shows nothing.
+    void setEntry(const CourseRow* row);
+
+Q_SIGNALS:
+    void startWanted(const QString& name);
+    void editWanted(const QString& name);
+    void pageWanted(const QString& name);
+    void finishedChosen(const QString& name, bool finished);
+
+private:
+    CourseRow row_;
+    QLabel* place_;
+    QLabel* title_;
+    QLabel* subtitle_;
+    QLabel* aboutHeading_;
+    QLabel* about_;
+    QLabel* howHeading_;
+    QLabel* how_;
+    QPushButton* mark_;
+    QPushButton* start_;
+    QPushButton* edit_;
+    QPushButton* page_;
+};
+
+// Returns a label that wraps, and that shows what it gets as plain text.
+QLabel* plainCourseLabel(const char* name, QWidget* parent);
+
+} // namespace maqueta::views
