@@ -393,7 +393,10 @@ std::vector<Action> MainWindow::actionTable() {
         handledByView(tr("O, Enter"), tr("Drawing a cut: one way, apply")),
         handledByView("+, -, 0", tr("Timeline: zoom in, out, show all")),
         handledByView("H", tr("Exercise: open a hint")),
-        handledByView("N, Q, G, H", tr("Add a sentence, question, goal, hint")),
+        handledByView("N, Q, G, H", tr("Record: sentence, question, goal, hint")),
+        handledByView("T", tr("Record: the student’s turn")),
+        handledByView("Ctrl+B", tr("Record: end the bold words")),
+        handledByView("Ctrl + ← →", tr("Record: move a card by a beat")),
     };
     // clang-format on
 }

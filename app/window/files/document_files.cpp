@@ -205,11 +205,12 @@ void DocumentFiles::chooseAndOpen() {
     Q_EMIT chosen(QFileDialog::getOpenFileNames(
         window_, tr("Open"), {},
         tr("Documents, lessons, manifests, and pictures that hold a document "
-           "(*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.svg *.png)") +
+           "(*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)") +
             QStringLiteral(";;") + documentFilter()));
 }
 
 void DocumentFiles::save() {
+    Q_EMIT documentNeeded();
     if (path_.isEmpty())
         saveAs();
     else
@@ -217,6 +218,7 @@ void DocumentFiles::save() {
 }
 
 void DocumentFiles::saveAs() {
+    Q_EMIT documentNeeded();
     QFileDialog dialog(window_, tr("Save as"), {}, documentFilter());
     dialog.setAcceptMode(QFileDialog::AcceptSave);
     dialog.setDefaultSuffix(QString::fromLatin1(ownEnding).mid(1));
@@ -279,6 +281,7 @@ void DocumentFiles::bringBack(const QString& copy) {
 }
 
 bool DocumentFiles::mayLeave(std::function<void()> onceSaved) {
+    Q_EMIT documentNeeded();
     if (!changed_) return true;
     const auto answer = QMessageBox::question(
         window_, tr("Maqueta"), tr("Save what was changed?"),

@@ -46,6 +46,7 @@ Q_SIGNALS:
     void opened();      // another cluster is shown
     void pathChanged(); // also when the list of recent files has changed
     void chosen(const QStringList& paths);
+    void documentNeeded(); // It is about to be saved or left.
     void told(const QString& what);
     void refused(const QString& why);
     void recoveryOver(); // the bar has gone, and may have had the focus

@@ -44,7 +44,7 @@ CourseBrowser::CourseBrowser(QWidget* parent)
     , empty_(plainCourseLabel("soft", this))
     , courses_(new QComboBox(this))
     , chapters_(new ChapterList(this))
-    , entries_(new EntryList(this))
+    , entries_(new LessonList(this))
     , details_(new EntryDetails(this))
     , file_(new QPushButton(this))
     , folder_(new QPushButton(this))
@@ -100,10 +100,10 @@ CourseBrowser::CourseBrowser(QWidget* parent)
     all->addLayout(body, 1);
 
     connect(entries_, &QListWidget::currentRowChanged, this, &CourseBrowser::showChosen);
-    connect(chapters_, &QListWidget::currentRowChanged, entries_, &EntryList::chooseChapter);
+    connect(chapters_, &QListWidget::currentRowChanged, entries_, &LessonList::chooseChapter);
     connect(chapters_, &QListWidget::clicked, this,
             [this] { entries_->chooseChapter(chapters_->currentRow()); });
-    connect(entries_, &EntryList::startWanted, this, &CourseBrowser::startWanted);
+    connect(entries_, &LessonList::startWanted, this, &CourseBrowser::startWanted);
     connect(details_, &EntryDetails::startWanted, this, &CourseBrowser::startWanted);
     connect(courses_, &QComboBox::activated, this, &CourseBrowser::courseChosen);
     connect(file_, &QPushButton::clicked, this, &CourseBrowser::fileWanted);

@@ -49,7 +49,7 @@ private:
     QLabel* empty_;
     QComboBox* courses_;
     ChapterList* chapters_;
-    EntryList* entries_;
+    LessonList* entries_;
     EntryDetails* details_;
     QPushButton* file_;
     QPushButton* folder_;

@@ -39,8 +39,8 @@ struct ChapterTally {
 };
 
 QString kindOfCourseRow(const CourseRow& row) {
-    if (!row.fault.isEmpty()) return EntryList::tr("Does not open");
-    return row.exercise ? EntryList::tr("Exercise") : EntryList::tr("Lesson");
+    if (!row.fault.isEmpty()) return LessonList::tr("Does not open");
+    return row.exercise ? LessonList::tr("Exercise") : LessonList::tr("Lesson");
 }
 
 void drawSignOfCourseRow(Drawing& d, QPointF centre, const CourseRow& row) {
@@ -128,7 +128,7 @@ void ChapterList::draw(Drawing& d, const QRectF& box, int row) const {
     writeInRow(d, line.translated(0, scaled(18)), facts, panelFont(12), Tone::InkSoft);
 }
 
-void EntryList::setChapters(const QVector<CourseChapter>& chapters) {
+void LessonList::setChapters(const QVector<CourseChapter>& chapters) {
     const QString before = chosen() ? chosen()->name : QString();
     const int scrolled = verticalScrollBar()->value();
     int again = -1;
@@ -161,13 +161,13 @@ void EntryList::setChapters(const QVector<CourseChapter>& chapters) {
     setCurrentRow(again);
 }
 
-void EntryList::chooseNext() {
+void LessonList::chooseNext() {
     int row = 0;
     while (row < count() && !(entryAt(row) && entryAt(row)->next)) ++row;
     if (count() > 0) chooseUnderHeading(row < count() ? row : 1);
 }
 
-void EntryList::chooseChapter(int chapter) {
+void LessonList::chooseChapter(int chapter) {
     int first = -1;
     for (int row = 0; row < count(); ++row) {
         if (lines_[row].chapter != chapter || !entryAt(row)) continue;
@@ -177,55 +177,55 @@ void EntryList::chooseChapter(int chapter) {
     if (first >= 0) chooseUnderHeading(first);
 }
 
-void EntryList::chooseUnderHeading(int row) {
+void LessonList::chooseUnderHeading(int row) {
     scrollToItem(item(row - lines_[row].entry - 1), PositionAtTop);
     setCurrentRow(row);
     scrollToItem(item(row));
 }
 
-const CourseRow* EntryList::entryAt(int row) const {
+const CourseRow* LessonList::entryAt(int row) const {
     if (row < 0 || row >= lines_.size() || lines_[row].entry < 0) return nullptr;
     return &chapters_[lines_[row].chapter].rows[lines_[row].entry];
 }
 
-const CourseRow* EntryList::chosen() const {
+const CourseRow* LessonList::chosen() const {
     return entryAt(currentRow());
 }
 
-int EntryList::chosenChapter() const {
+int LessonList::chosenChapter() const {
     return chosen() ? lines_[currentRow()].chapter : -1;
 }
 
-void EntryList::start(int row) {
+void LessonList::start(int row) {
     if (const CourseRow* entry = entryAt(row); entry && entry->fault.isEmpty())
         Q_EMIT startWanted(QString(entry->name));
 }
 
-void EntryList::keyPressEvent(QKeyEvent* event) {
+void LessonList::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) return start(currentRow());
     if (event->key() == Qt::Key_Home && count() > 0) return chooseUnderHeading(1);
     DrawnList::keyPressEvent(event);
     if (currentRow() == 1) scrollToTop(); // No key can reach the first heading.
 }
 
-void EntryList::mouseReleaseEvent(QMouseEvent* event) {
+void LessonList::mouseReleaseEvent(QMouseEvent* event) {
     DrawnList::mouseReleaseEvent(event);
     if (event->button() == Qt::LeftButton && indexAt(event->pos()) == currentIndex() &&
         event->pos().x() > viewport()->width() - scaled(startSignRoom))
         start(currentRow());
 }
 
-void EntryList::mouseDoubleClickEvent(QMouseEvent* event) {
+void LessonList::mouseDoubleClickEvent(QMouseEvent* event) {
     if (event->button() == Qt::LeftButton &&
         event->pos().x() <= viewport()->width() - scaled(startSignRoom))
         start(indexAt(event->pos()).row());
 }
 
-int EntryList::heightOf(int row) const {
+int LessonList::heightOf(int row) const {
     return scaled(entryAt(row) ? 50 : 42);
 }
 
-void EntryList::draw(Drawing& d, const QRectF& box, int row) const {
+void LessonList::draw(Drawing& d, const QRectF& box, int row) const {
     const CourseRow* entry = entryAt(row);
     if (!entry) {
         const int chapter = lines_[row].chapter;

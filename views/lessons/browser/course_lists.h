@@ -42,11 +42,11 @@ private:
     QVector<CourseChapter> chapters_;
 };
 
-class EntryList final : public DrawnList {
+class LessonList final : public DrawnList {
     Q_OBJECT
 
 public:
-    explicit EntryList(QWidget* parent) : DrawnList(parent) {}
+    explicit LessonList(QWidget* parent) : DrawnList(parent) {}
     // The chosen entry stays so while it is there. Otherwise the next one is chosen.
     void setChapters(const QVector<CourseChapter>& chapters);
     // It goes to the chapter's first entry that is not finished.
