@@ -92,6 +92,11 @@ std::vector<Action> MainWindow::actionTable() {
             run();
         };
     };
+    const auto lessonKeys = [](const QString& keys, const QString& text) {
+        Action row = Action::handledByView(keys, text);
+        row.menu = "lessons"; // The sheet of keys has it under this heading.
+        return row;
+    };
     const auto note = [this](NoteKind kind) { return [=, this] { editing_->addNote(kind); }; };
     const auto page = [this](Page which) { return [=, this] { dock_->togglePage(which); }; };
     const auto arranged = [this](Arrangement how) { return [=, this] { arrange(how); }; };
@@ -346,6 +351,11 @@ std::vector<Action> MainWindow::actionTable() {
         {"lessonStrip", "lessons", tr("Show the lessons under the menus"), {},
          [this] { layout_->setLessonsShown(lessons_->isHidden()); },
          [this] { return !lessons_->isHidden(); }},
+        lessonKeys("H", tr("Exercise: open a hint")),
+        lessonKeys("N, Q, G, H", tr("Record: sentence, question, goal, hint")),
+        lessonKeys("T", tr("Record: the student’s turn")),
+        lessonKeys("Ctrl+B", tr("Record: end the bold words")),
+        lessonKeys("Ctrl + ← →", tr("Record: move a card by a beat")),
 
         submenu("help", "", tr("&Help")),
         {"keys", "help", tr("Keys"), {QKeySequence::HelpContents},
@@ -392,11 +402,6 @@ std::vector<Action> MainWindow::actionTable() {
         handledByView(tr("← →, Tab and S"), tr("Drawing a cut: its line, its sides")),
         handledByView(tr("O, Enter"), tr("Drawing a cut: one way, apply")),
         handledByView("+, -, 0", tr("Timeline: zoom in, out, show all")),
-        handledByView("H", tr("Exercise: open a hint")),
-        handledByView("N, Q, G, H", tr("Record: sentence, question, goal, hint")),
-        handledByView("T", tr("Record: the student’s turn")),
-        handledByView("Ctrl+B", tr("Record: end the bold words")),
-        handledByView("Ctrl + ← →", tr("Record: move a card by a beat")),
     };
     // clang-format on
 }

@@ -194,7 +194,8 @@ private Q_SLOTS:
                     if (button->text() == "&Reset") QTest::mouseClick(button, Qt::LeftButton);
             }));
         QCOMPARE(heard(), fresh);
-        child<QPushButton>("markEntry")->click();
+        QTest::mouseClick(child<QPushButton>("markEntry"), Qt::LeftButton);
+        QCOMPARE(heard().value(1), "First, Lesson, finished");
 
         // The built-in lesson of the same id was never finished.
         QTest::mouseClick(child<QToolButton>("forgetCourse"), Qt::LeftButton);

@@ -12,8 +12,10 @@
 namespace maqueta::views {
 namespace {
 
-// The canvas, the timeline and the tabs show the focus on one of their parts.
+// The canvas, the timeline, the tabs and the lists of the course show the focus on one of their
+// parts.
 bool isStandardControl(const QWidget& widget) {
+    if (widget.inherits("maqueta::views::DrawnList")) return false;
     constexpr std::array kinds{
         "QToolButton",      "QPushButton", "QCheckBox", "QRadioButton",      "QLineEdit",
         "QAbstractSpinBox", "QComboBox",   "QSlider",   "QAbstractItemView", "QTextEdit",

@@ -138,7 +138,7 @@ void ActionRegistry::refresh(std::string_view id) {
         if (below->objectName().isEmpty()) delete below;
     for (std::size_t i = 0; i < table_.size(); ++i) {
         const Action& row = table_[i];
-        if (row.menu != id) continue;
+        if (row.menu != id || row.kind == Action::Kind::ViewKeys) continue;
         if (row.fill)
             row.fill(*menu);
         else

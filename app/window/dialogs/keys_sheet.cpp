@@ -9,20 +9,25 @@
 namespace maqueta::app {
 
 KeysSheet::KeysSheet(const ActionRegistry& registry, QWidget* parent) : QDialog(parent) {
-    // Short columns let a small screen show every key. A column ends only where a menu does.
+    // Short columns let a small screen show every key. A menu goes whole into the first that has
+    // room.
     constexpr qsizetype maxRows = 29;
     const std::vector<ActionRegistry::KeyHelp> lines = registry.keyHelp();
-    std::vector<QStringList> columns(1);
+    std::vector<QStringList> columns;
+    std::size_t column = 0;
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const auto& [menu, keys, does] = lines[i];
         if (i == 0 || menu != lines[i - 1].menu) {
             const auto count = std::ranges::count(lines, menu, &ActionRegistry::KeyHelp::menu);
-            if (columns.back().size() + 1 + count > maxRows) columns.emplace_back();
-            columns.back() << QStringLiteral("<td colspan=2><big><b>%1</b></big></td>")
-                                  .arg(menu.isEmpty() ? tr("Canvas and timeline") : menu);
+            column = 0;
+            while (column < columns.size() && columns[column].size() + 1 + count > maxRows)
+                ++column;
+            if (column == columns.size()) columns.emplace_back();
+            columns[column] << QStringLiteral("<td colspan=2><big><b>%1</b></big></td>")
+                                   .arg(menu.isEmpty() ? tr("Canvas and timeline") : menu);
         }
-        columns.back() << QStringLiteral("<td><b>%1</b>&nbsp;</td><td>%2&nbsp;&nbsp;&nbsp;</td>")
-                              .arg(keys.toHtmlEscaped(), does.toHtmlEscaped());
+        columns[column] << QStringLiteral("<td><b>%1</b>&nbsp;</td><td>%2&nbsp;&nbsp;&nbsp;</td>")
+                               .arg(keys.toHtmlEscaped(), does.toHtmlEscaped());
     }
     QString text = QStringLiteral("<table style=\"white-space:nowrap\"><tr>");
     for (const QStringList& rows : columns)

@@ -43,16 +43,6 @@ QString kindOfCourseRow(const CourseRow& row) {
     return row.exercise ? LessonList::tr("Exercise") : LessonList::tr("Lesson");
 }
 
-void drawSignOfCourseRow(Drawing& d, QPointF centre, const CourseRow& row) {
-    using enum GoalSign::Shape;
-    const double radius = scaled(12);
-    drawGoalSign(d, centre, radius, {row.finished ? Met : row.fault.isEmpty() ? Open : Broken});
-    if (row.finished || !row.fault.isEmpty()) return;
-    if (!row.exercise) return d.dot(centre, radius * 0.22, d(Tone::InkFaint));
-    d.dot(centre, radius * 0.52, d(Tone::Panel), d(Tone::Ink), 1.5);
-    d.dot(centre, radius * 0.2, d(Tone::Ink));
-}
-
 } // namespace
 
 class DrawnList::Painter final : public QStyledItemDelegate {
@@ -70,7 +60,8 @@ public:
         painter->setRenderHint(QPainter::Antialiasing);
         const QRectF box = QRectF(option.rect).adjusted(3, 2, -3, -2);
         if (index == list_->currentIndex())
-            d.box(box, 8, d(Tone::Hover), d(list_->hasFocus() ? Tone::Ink : Tone::Line), 1.5);
+            d.box(box, 8, d(Tone::Hover), d(list_->hasFocus() ? Tone::Leader : Tone::Border),
+                  list_->hasFocus() ? 2 : 1);
         else if (option.state & QStyle::State_MouseOver && index.flags() & Qt::ItemIsEnabled)
             d.box(box, 8, d(Tone::Hover));
         list_->draw(d, box, index.row());
@@ -239,7 +230,11 @@ void LessonList::draw(Drawing& d, const QRectF& box, int row) const {
         return;
     }
     const double middle = box.center().y();
-    drawSignOfCourseRow(d, {box.left() + scaled(22), middle}, *entry);
+    using enum GoalSign::Shape;
+    drawGoalSign(d, {box.left() + scaled(22), middle}, scaled(11),
+                 {entry->finished          ? Met
+                  : entry->fault.isEmpty() ? Open
+                                           : Broken});
 
     // The columns are placed from the right end on.
     double right = box.right() - scaled(startSignRoom) + 3;
@@ -274,7 +269,7 @@ void LessonList::draw(Drawing& d, const QRectF& box, int row) const {
         pill(kindOfCourseRow(*entry), Tone::Ink, Tone::Ink);
     else
         pill(kindOfCourseRow(*entry), Tone::Line, Tone::InkSoft);
-    if (entry->next) pill(tr("Comes next"), Tone::Leader, Tone::Ink);
+    if (entry->next) pill(tr("Comes next"), Tone::Running, Tone::Ink);
 
     const QString second = entry->fault.isEmpty() ? entry->subtitle : entry->fault;
     QRectF line(box.left() + scaled(45), middle - scaled(second.isEmpty() ? 10 : 19), 0,
