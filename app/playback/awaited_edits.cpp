@@ -149,6 +149,10 @@ bool AwaitedEdits::tryOut(const history::History& history, const cluster::EditOb
     return answered(answerOfApi(act, *listener.answer));
 }
 
+void AwaitedEdits::refuse(const cluster::EditObjects& act, const base::Error& why) {
+    edits_.push_back({.answer = answerOfTerminal(act, why)});
+}
+
 void AwaitedEdits::await(const history::History& history, cluster::EditObjects act) {
     edits_.push_back({.act = std::move(act), .number = history.journal().nextNumber() - 1});
 }

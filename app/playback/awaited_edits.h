@@ -18,6 +18,7 @@ public:
     // Tries the act on a copy of the world. Returns false, and has its answer, when the act is not
     // worth doing: it changes nothing, or one of its objects is refused for what it says.
     bool tryOut(const history::History& history, const cluster::EditObjects& act);
+    void refuse(const cluster::EditObjects& act, const base::Error& why);
     // The act was done at the cursor, as the last one of the journal.
     void await(const history::History& history, cluster::EditObjects act);
     bool empty() const { return edits_.empty(); }

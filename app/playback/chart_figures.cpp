@@ -14,8 +14,11 @@ using history::Usage;
 template <class Row, class Make>
 std::vector<Row> rowsOfTrack(const Moment& moment, const ObjectId& id, Make make) {
     std::vector<Row> rows;
-    for (const Usage::Point& point : moment.usage.of(id.kind, id.ns, id.name))
-        rows.push_back(make(point.at.seconds(), point.values));
+    const sim::Time begin = moment.frame.film->begin();
+    for (const Usage::Point& point : moment.usage.of(id.kind, id.ns, id.name)) {
+        if (point.at <= begin) rows.clear(); // Only the values that hold there are shown.
+        rows.push_back(make(std::max(point.at, begin).seconds(), point.values));
+    }
     if (rows.empty() || moment.series->empty()) return rows;
     if (const double end = moment.series->back().at.seconds(); end > rows.back().seconds)
         rows.emplace_back(Row(rows.back())).seconds = end;
@@ -68,7 +71,8 @@ std::vector<views::ChartSample> chartSamplesOf(const Moment& moment) {
     double before = 0;
     for (const history::Series::Sample& sample : samples) {
         const double seconds = sample.at.seconds();
-        const double length = seconds - before;
+        const double length = seconds - std::exchange(before, seconds);
+        if (sample.at < moment.frame.film->begin()) continue;
         const auto rate = [&](cluster::TransitKind kind) {
             return sample.messages[static_cast<std::size_t>(kind)] / length;
         };
@@ -87,7 +91,6 @@ std::vector<views::ChartSample> chartSamplesOf(const Moment& moment) {
                        .lostASecond = double(sample.lostVisits) / visited,
                        .medianMs = sample.median.seconds() * 1000,
                        .p99Ms = sample.p99.seconds() * 1000});
-        before = seconds;
     }
     return out;
 }

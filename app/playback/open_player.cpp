@@ -4,19 +4,24 @@ namespace maqueta::app {
 
 std::unique_ptr<Player> openPlayer(document::Document document,
                                    const cluster::Configuration& configuration,
-                                   const document::Progress& progress) {
+                                   const document::Progress& progress,
+                                   std::optional<sim::Time> begin) {
+    if (!begin && !document.handIn.is_null())
+        if (const auto handIn = lessons::handInOf(document)) begin = handIn->turn;
+    document.cursor = std::max(document.cursor, begin.value_or(sim::Time{}));
     auto replayed =
         document::replay(document, configuration, [&](sim::Duration done, sim::Duration all) {
             return progress(done, all * 2);
         });
     if (!replayed) return nullptr;
     bool wanted = true;
-    auto player =
-        std::make_unique<Player>(std::move(document), configuration, std::move(replayed->history),
-                                 [&](sim::Duration done, sim::Duration all) {
-                                     wanted = progress(all + done, all * 2);
-                                     return wanted;
-                                 });
+    auto player = std::make_unique<Player>(
+        std::move(document), configuration, std::move(replayed->history),
+        [&](sim::Duration done, sim::Duration all) {
+            wanted = progress(all + done, all * 2);
+            return wanted;
+        },
+        begin.value_or(sim::Time{}));
     return wanted ? std::move(player) : nullptr;
 }
 

@@ -8,8 +8,10 @@
 namespace maqueta::app {
 
 // Null when `progress` cancelled. It hears of the replay and of making the film as of one work.
+// The film begins at `begin`, or else at the turn of a student whose work it is.
 std::unique_ptr<Player> openPlayer(document::Document document,
                                    const cluster::Configuration& configuration,
-                                   const document::Progress& progress);
+                                   const document::Progress& progress,
+                                   std::optional<sim::Time> begin = {});
 
 } // namespace maqueta::app

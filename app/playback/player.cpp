@@ -1,4 +1,4 @@
-// Time: playing, steps, seeking, speed, lessons and "Run until…".
+// Time: playing, steps, seeking, speed and "Run until…".
 #include "app/playback/player.h"
 
 #include "diagram/motion/pose.h"
@@ -65,6 +65,7 @@ document::Document Player::document() const {
     document::Document out = document_;
     out.journal = history_.journal();
     out.cursor = history_.now();
+    if (exercise_) out.handIn = exercise_->handIn(history_);
     if (recording_) out.recording = *recording_;
     return out;
 }
@@ -101,6 +102,15 @@ void Player::prepare(std::vector<base::Json> objects, std::string title, sim::Ti
 // --- playing
 
 bool Player::tick(double wallMs) {
+    const bool moved = moveOn(wallMs);
+    if (!exercise_) return moved;
+    if (exercise_->begun()) return exercise_->work(history_, rests() && !moved) || moved;
+    if (history_.now() <= exercise_->turn()) return moved;
+    skipToTurn();
+    return true;
+}
+
+bool Player::moveOn(double wallMs) {
     if (run_) {
         workOnRun();
         return true;
@@ -132,6 +142,13 @@ bool Player::tick(double wallMs) {
         lesson_->ask(film(), movie_);
         pause();
     }
+    if (const auto turn = movieOfTurn(); turn && next >= *turn) {
+        next = *turn;
+        if (movie_ >= *turn) {
+            if (!lesson_->lingers(told(), movie_, step)) skipToTurn();
+            return true;
+        }
+    }
     if (pauseAt_ && next >= *pauseAt_) {
         next = *pauseAt_;
         pauseAt_.reset();
@@ -140,7 +157,8 @@ bool Player::tick(double wallMs) {
     if (next <= movie_) return false;
     movie_ = next;
     lookahead_.show(movie_);
-    const sim::Time at = film().simulatedAt(movie_);
+    sim::Time at = film().simulatedAt(movie_);
+    if (movieOfTurn()) at = std::min(at, exercise_->turn()); // Rounding must not pass the turn.
     if (at > history_.now()) history_.advance(at);
     return true;
 }
@@ -387,39 +405,6 @@ void Player::workOnRun() {
 
 std::optional<Reply> Player::takeNews() {
     return std::exchange(news_, std::nullopt);
-}
-
-// --- lessons
-
-void Player::startLesson(lessons::Lesson lesson, lessons::Performance performance) {
-    setBuilding(false);
-    lesson_.emplace(std::move(lesson), std::move(performance));
-    lookahead_.setScript(lesson_->cues());
-    // The stage is where the story begins: nothing of it can be undone.
-    edits_.clear();
-    touched_ = true;
-    changed_ = false;
-    playing_ = true;
-}
-
-// What the person does now happens in their own world: the script acts no more.
-void Player::endLesson() {
-    if (!lesson_ || lesson_->over()) return;
-    lesson_->end();
-    history_.forgetActsAfter(history_.end());
-    lookahead_.endScript(history_.world().nextSeq());
-    // What the script did until now can be taken back like one's own acts.
-    const auto path = history_.journal().path();
-    for (std::size_t i = lesson_->stageActs(); i < path.size(); ++i)
-        edits_.add({.act = path[i]->number});
-}
-
-void Player::answer(std::size_t number) {
-    if (lesson_ && lesson_->answer(number)) playing_ = true;
-}
-
-void Player::skipQuestion() {
-    if (lesson_) lesson_->skipQuestion();
 }
 
 } // namespace maqueta::app

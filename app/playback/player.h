@@ -9,6 +9,7 @@
 #include "app/playback/compared_branch.h"
 #include "app/playback/edit_list.h"
 #include "app/playback/goal_run.h"
+#include "app/playback/lessons/exercise_work.h"
 #include "app/playback/lessons/lesson_show.h"
 #include "app/playback/lookahead.h"
 #include "app/playback/moment.h"
@@ -44,6 +45,20 @@ public:
     void answer(std::size_t number);
     void skipQuestion();
 
+    // An exercise's film ends at the student's turn, and nothing before that is shown afterwards.
+    void skipToTurn();
+    // The player must begin at the hand-in's turn. Returns false when `progress` cancels.
+    bool resumeExercise(lessons::HandIn handIn, const document::Progress& progress = {});
+    const ExerciseWork* exercise() const { return exercise_.get(); } // It may be null.
+    // Every act is asked this first. Only an exercise refuses.
+    base::Status permits(const cluster::Intervention& what) const;
+    void openHint();
+    void setStudent(std::string name);
+    // Each starts a branch, and keeps the old try.
+    Reply startAgain();
+    Reply goBackBefore(std::size_t rule);
+    std::optional<FailedCopy> failedCopy(std::size_t goal) const;
+
     // Moves the picture on by that many milliseconds of wall time; false when nothing moved.
     bool tick(double wallMs);
     void play();
@@ -68,6 +83,7 @@ public:
     std::optional<Reply> takeNews();
 
     Displayed displayed() const { return {movie_, history_.now()}; }
+    sim::Time begin() const { return film().begin(); } // Nothing earlier is shown.
     double shown() const { return lookahead_.shown(); }
     Reply act(cluster::Intervention what, const Displayed& seen);
     // They are done at one moment, as far as they can be, and are undone in one step.
@@ -155,8 +171,14 @@ private:
     bool inLesson() const { return lesson_ && lesson_->goesOn(told()); }
     double settled(const diagram::Director::Told& told) const; // in movie time
     std::optional<double> nextStop() const; // of a step by beats, as far as the film is known
-    void endLesson();
+    bool rests() const { return !playing_ && !pauseAt_ && !run_ && !hurried_; }
+    bool moveOn(double wallMs);
     void workOnRun();
+
+    // lessons/player_lessons.cpp defines these.
+    void endLesson();
+    std::optional<double> movieOfTurn() const; // It is known while an exercise's film nears it.
+    Reply tryAgain(std::size_t acts, sim::Time at); // So many acts of the path stay.
 
     // What was done (player_acts.cpp).
     base::Status perform(cluster::Intervention what, const Displayed& seen, Reply& told);
@@ -164,6 +186,8 @@ private:
     Reply undoAct(std::uint64_t number);
     Reply redoAct(std::uint64_t number);
     void showBranch(std::uint32_t branch, sim::Time at);
+    void nameNewBranch(std::uint32_t branch);
+    std::string forkText(std::uint32_t kept, sim::Time at) const;
     std::string nameOf(std::uint32_t branch) const;
 
     // player_edits.cpp defines these.
@@ -204,6 +228,7 @@ private:
     bool changed_ = false;
     std::uint64_t changes_ = 0;
     std::optional<LessonShow> lesson_;
+    std::unique_ptr<ExerciseWork> exercise_;
     EditList edits_;
     std::map<std::uint32_t, Lookahead::BranchFilm>
         branchFilms_; // by branch, of those that are not shown

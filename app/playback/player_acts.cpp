@@ -41,13 +41,18 @@ Reply Player::act(cluster::Intervention what, const Displayed& seen) {
 
 Reply Player::actTogether(std::vector<cluster::Intervention> acts, const Displayed& seen) {
     if (acts.empty()) return {};
+    for (const cluster::Intervention& what : acts)
+        if (const base::Status status = permits(what); !status)
+            return {.ok = false, .text = views::errorText(status.error()).toStdString()};
     // A renewal that came since the frame that the person saw does not put them into the past.
     const history::Journal& journal = history_.journal();
     const bool overtaken = !knowsWhatComes() && journal.forksAt(seen.at) &&
                            renewsLease(journal.pathAct(journal.pathLength() - 1)->what);
+    // The frame may be one of an exercise's film, which has ended since.
+    const bool ofEndedFilm = exercise_ && (seen.at < begin() || seen.movie > shown());
     Reply told;
     if (const base::Status status =
-            perform(std::move(acts.front()), overtaken ? displayed() : seen, told);
+            perform(std::move(acts.front()), overtaken || ofEndedFilm ? displayed() : seen, told);
         !status)
         return {.ok = false, .text = views::errorText(status.error()).toStdString()};
     for (std::size_t i = 1; i < acts.size(); ++i)
@@ -67,6 +72,7 @@ base::Status Player::renewLease(cluster::Intervention what) {
 }
 
 base::Status Player::actForClient(cluster::Intervention what) {
+    if (base::Status status = permits(what); !status) return status;
     if (renewsLease(what) && !knowsWhatComes()) return renewLease(std::move(what));
     Reply told;
     base::Status status = perform(std::move(what), displayed(), told);
@@ -91,20 +97,26 @@ base::Status Player::perform(cluster::Intervention what, const Displayed& seen, 
     const bool forked = journal.current() != branch;
     if (forked && old) {
         branchFilms_.insert_or_assign(branch, *std::move(old));
-        history_.renameBranch(journal.current(), QCoreApplication::translate("Player", "branch %1")
-                                                     .arg(journal.branches().size())
-                                                     .toStdString());
+        nameNewBranch(journal.current());
     }
     reshoot(seen.movie);
     edits_.addAct(journal.path().back()->number, journal);
     touched_ = true;
     setChanged();
-    if (forked)
-        told.text = QCoreApplication::translate("Player", "%1 starts at %2; %3 is kept.")
-                        .arg(QString::fromStdString(nameOf(journal.current())),
-                             wholeSeconds(seen.at), QString::fromStdString(nameOf(branch)))
-                        .toStdString();
+    if (forked) told.text = forkText(branch, seen.at);
     return {};
+}
+
+void Player::nameNewBranch(std::uint32_t branch) {
+    history_.renameBranch(
+        branch, QCoreApplication::translate("Player", "branch %1").arg(branch + 1).toStdString());
+}
+
+std::string Player::forkText(std::uint32_t kept, sim::Time at) const {
+    return QCoreApplication::translate("Player", "%1 starts at %2; %3 is kept.")
+        .arg(QString::fromStdString(nameOf(history_.journal().current())), wholeSeconds(at),
+             QString::fromStdString(nameOf(kept)))
+        .toStdString();
 }
 
 Reply Player::undo() {
@@ -137,7 +149,8 @@ Reply Player::undoAct(std::uint64_t number) {
     assert(taken);
     reshoot(film().movieAt(history_.now()));
     const history::Branch& own = journal.branches()[branch];
-    if (branch != 0 && own.undone == own.acts.size()) showBranch(own.parent, at);
+    if (branch != 0 && own.undone == own.acts.size() && own.forkedAt == at)
+        showBranch(own.parent, at);
     return {.text =
                 QCoreApplication::translate("Player", "Back to %1, before: %2.")
                     .arg(wholeSeconds(taken->at),

@@ -32,6 +32,10 @@ CanvasChange afterRenaming(const document::Document& document, const cluster::Ed
 } // namespace
 
 Reply Player::edit(cluster::EditObjects what) {
+    if (const base::Status status = permits(what); !status) {
+        awaitedEdits_.refuse(what, status.error());
+        return {};
+    }
     cancelRun();
     history_.advance(history_.now()); // An act comes after every event of its moment.
     if (!awaitedEdits_.tryOut(history_, what)) return {};

@@ -30,6 +30,8 @@ views::Caption Player::caption(const cluster::Picture& picture) const {
                     "Player", "Switch a machine off, drop something on it, or pick a lesson.")};
     const diagram::Director::Told* last = told();
     const views::Caption said = captionOf(last);
+    if (exercise_ && exercise_->begun())
+        return last && !lookahead_.director().isOld(*last, movie_) ? said : symptomCaption(picture);
     if (!last || !last->rule || (lesson_ && !lesson_->over())) return said;
     std::optional<views::Caption> instead = stuckCaption(picture, last->beat);
     if (lookahead_.director().isOld(*last, movie_)) instead = presentCaption(picture);
@@ -37,8 +39,11 @@ views::Caption Player::caption(const cluster::Picture& picture) const {
 }
 
 views::Caption Player::captionOf(const diagram::Director::Told* told) const {
-    if (!lesson_ || (lesson_->over() && told && told->rule))
-        return told ? views::captionText(*told) : views::Caption{};
+    if (!lesson_ || (lesson_->over() && told && told->rule)) {
+        views::Caption said = told ? views::captionText(*told) : views::Caption{};
+        if (exercise_ && told && told->rule->advises) said.rest.clear();
+        return said;
+    }
     views::Caption said = lesson_->caption(told);
     // A bold half that is no whole sentence needs the other one.
     const bool fast = pacing_ == diagram::Pacing::Story && rate_ >= shortCaptionsFrom;
@@ -71,7 +76,9 @@ std::vector<BranchInfo> Player::branchList() const {
                         .forkedAt = branch.forkedAt,
                         .parting = {},
                         .reached = {},
-                        .acts = branch.acts.size() - branch.undone,
+                        .acts = static_cast<std::size_t>(std::count_if(
+                            branch.acts.begin(), branch.acts.end() - std::ptrdiff_t(branch.undone),
+                            [&](const history::Act& act) { return act.at >= begin(); })),
                         .whyKept = {}};
         if (i != journal.current()) info.parting = journal.parting(journal.current(), i);
         const auto branchFilm = branchFilms_.find(i);
@@ -101,7 +108,6 @@ std::shared_ptr<const Moment> Player::moment() {
     if (picture->now < closedRequest_) closedRequest_ = sim::Time::never();
     if (!picture->request.empty() && picture->request.front().began == closedRequest_)
         picture->request.clear();
-    const bool rests = !playing_ && !pauseAt_ && !run_ && !hurried_;
     const sim::Time trail = trailBegin();
     const auto& transits = history_.transits();
     auto from = transits.end();
@@ -110,6 +116,7 @@ std::shared_ptr<const Moment> Player::moment() {
     views::Frame& frame = out->frame;
     frame.invitation = invitation(*picture);
     frame.application = graphs_.make(history_.world().storeRoot(), picture->scope);
+    if (exercise_) frame.application = exercise_->withoutRemedies(frame.application);
     frame.picture = std::move(picture);
     frame.transits = std::make_shared<const std::vector<cluster::Transit>>(from, transits.end());
     frame.film = std::make_shared<const diagram::MovieMap>(film());
@@ -121,14 +128,14 @@ std::shared_ptr<const Moment> Player::moment() {
     frame.asks = lesson_ && lesson_->asks();
     if (frame.asks) frame.transits = nullptr; // nothing moves while people think
     frame.layout = layout_;
-    frame.settled = rests;
+    frame.settled = rests();
     frame.speed = pacing_ == diagram::Pacing::Story ? rate_ : 1;
-    lists_.put(*out, history_, lookahead_, rests,
+    lists_.put(*out, history_, lookahead_, rests(),
                [this](const diagram::Director::Told& one) { return captionOf(&one); });
     out->shown = shown();
     out->playing = playing_ || hurried_;
     out->readsCommands = history_.world().configuration().kubelet.readsCommands;
-    out->rests = rests;
+    out->rests = rests();
     out->pacing = pacing_;
     out->rate = rate_;
     if (history_.journal().begin()) {
@@ -137,6 +144,7 @@ std::shared_ptr<const Moment> Player::moment() {
         out->recorded = movie_ < movieOfBegin();
     }
     if (lesson_) out->lesson = lesson_->state(told());
+    if (exercise_ && exercise_->begun()) out->exercise = exercise_->state(history_, rests());
     const history::Journal& journal = history_.journal();
     if (!edits_.done().empty()) out->undoText = EditList::nameOf(edits_.done().back(), journal);
     if (const auto next = edits_.nextRedo(journal))

@@ -54,6 +54,18 @@ std::optional<views::Caption> unfitCaption(const cluster::Picture& picture,
     return {};
 }
 
+views::Caption calmCaption(const cluster::Picture& picture) {
+    if (const cluster::VisitsPicture visits = picture.visits(); visits.perSecond > 0)
+        return {PresentText::tr("Visitors keep coming, %1 a second.").arg(visits.perSecond),
+                visits.answeredOfThousand == 1000 ? PresentText::tr("All of them get an answer.")
+                                                  : PresentText::tr("Some of them get no answer.")};
+    const std::size_t pods = picture.podCounts().running;
+    return {PresentText::tr("The cluster is calm."),
+            pods == 0   ? PresentText::tr("None of your pods is running.")
+            : pods == 1 ? PresentText::tr("One pod is running.")
+                        : PresentText::tr("%1 pods are running.").arg(pods)};
+}
+
 } // namespace
 
 views::Caption presentCaption(const cluster::Picture& picture) {
@@ -70,15 +82,18 @@ views::Caption presentCaption(const cluster::Picture& picture) {
         if (pod.look != cluster::PodLook::Ready && pod.phase != "Failed")
             if (const cluster::Trouble trouble = picture.troubleOf(pod); !trouble.empty())
                 return troubleCaption(pod.workload, trouble);
-    if (const cluster::VisitsPicture visits = picture.visits(); visits.perSecond > 0)
-        return {PresentText::tr("Visitors keep coming, %1 a second.").arg(visits.perSecond),
-                visits.answeredOfThousand == 1000 ? PresentText::tr("All of them get an answer.")
-                                                  : PresentText::tr("Some of them get no answer.")};
-    const std::size_t pods = picture.podCounts().running;
-    return {PresentText::tr("The cluster is calm."),
-            pods == 0   ? PresentText::tr("None of your pods is running.")
-            : pods == 1 ? PresentText::tr("One pod is running.")
-                        : PresentText::tr("%1 pods are running.").arg(pods)};
+    return calmCaption(picture);
+}
+
+views::Caption symptomCaption(const cluster::Picture& picture) {
+    const cluster::PodCounts pods = picture.podCounts();
+    const std::size_t others = pods.starting + pods.waiting + pods.unready;
+    const cluster::VisitsPicture visits = picture.visits();
+    if (visits.perSecond > 0 && (others == 0 || visits.answeredOfThousand < 1000))
+        return calmCaption(picture);
+    return {PresentText::tr("The cluster runs."), PresentText::tr("Pods that are ready: %1 of %2.")
+                                                      .arg(pods.running)
+                                                      .arg(pods.running + others)};
 }
 
 std::optional<views::Caption> stuckCaption(const cluster::Picture& picture,

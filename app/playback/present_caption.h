@@ -10,6 +10,8 @@ namespace maqueta::app {
 
 // Tells the first thing that is wrong, or that all is well.
 views::Caption presentCaption(const cluster::Picture& picture);
+// An exercise says this instead. It names no cause and no remedy.
+views::Caption symptomCaption(const cluster::Picture& picture);
 // Tells plainly why the rollout or the pod of that beat is stuck. The beat cannot: a quota's
 // refusal is not in the trace. Returns nothing when the picture shows no cause.
 std::optional<views::Caption> stuckCaption(const cluster::Picture& picture,

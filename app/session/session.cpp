@@ -45,6 +45,7 @@ Session::~Session() {
         const std::lock_guard lock(mutex_);
         quit_ = true;
         newerWish_ = true;
+        openingCancelled_ = true;
     }
     wake_.notify_one();
     thread_.join();
@@ -164,6 +165,10 @@ void Session::inspectAgain() {
     const auto moment = latest();
     Inspection inspection = app::inspect(player_->history(), reasons_, inspected_,
                                          moment ? moment->frame.application.get() : nullptr);
+    const sim::Time begin = player_->begin();
+    std::erase_if(inspection.events, [&](const cluster::Beat& beat) { return beat.at < begin; });
+    std::erase_if(inspection.because,
+                  [&](const cluster::Cause& cause) { return cause.beat.at < begin; });
     if (sameFacts(inspection, lastInspection_)) return;
     lastInspection_ = inspection;
     Q_EMIT inspected(inspection);

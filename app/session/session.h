@@ -38,7 +38,9 @@ namespace maqueta::app {
 class BrowserPort;
 struct ContainerDesk;
 class EmbeddedServer;
+struct Opening;
 class Player;
+struct Resumed;
 namespace kubectl {
 class Prompt;
 }
@@ -67,7 +69,8 @@ public:
     void openEmpty();
     // The cluster begins at power-on, and nothing is deployed.
     void openNew(cluster::Topology topology);
-    // Performs a built-in lesson or a file, and shows it from its beginning.
+    // Performs a built-in lesson or a file, and shows it from its beginning. It is answered as
+    // open() is, with the title for a path and without a length.
     void openLesson(const QString& name);
     void openLesson(lessons::Lesson lesson);
     // Shows a run that has no file, paused at its cursor. Its timeline begins at `begin`.
@@ -215,7 +218,7 @@ Q_SIGNALS:
                   const std::shared_ptr<const maqueta::manifest::Review>& review);
     void talkKnown(const std::shared_ptr<const maqueta::cluster::WhoTalks>& rules);
     void pictureReady(const std::shared_ptr<const maqueta::views::ExportSource>& source);
-    // The copy is worth seeing from `begin` on.
+    // The copy is worth seeing from `begin` to its cursor.
     void failedCopyReady(const std::shared_ptr<const maqueta::document::Document>& copy,
                          maqueta::sim::Time begin, const QString& says);
     void restoreJudged(std::uint32_t snapshot, const maqueta::cluster::RestoreCost& cost);
@@ -239,10 +242,11 @@ private:
     void tellEditAnswers(bool giveUp = false);
     void openPrepared(std::vector<base::Json> objects, const QString& title);
     void take(std::unique_ptr<Player> player);
-    std::unique_ptr<Player> read(const QString& path); // null: a signal tells why
+    void showLesson(const lessons::Lesson& lesson);
+    Resumed read(const QString& path); // Without a player, a signal tells why.
+    void tellResumed(const Resumed& resumed);
     // Returns what tells opening() of long work, and ends it when the person cancels.
-    std::function<bool(sim::Duration, sim::Duration)> openingOf(const QString& name,
-                                                                sim::Time length);
+    Opening openingOf(const QString& name, const QString& length);
     base::Status writeCopy();
     void dropCopy();
     void tellRefusedActs();

@@ -69,6 +69,8 @@ void Session::tellFiles() {
 void Session::setReadsCommands(bool reads) {
     post([this, reads] {
         if (!player_) return;
+        if (player_->exercise())
+            return Q_EMIT refused(tr("Not in this exercise: its settings stay as they are"));
         auto document = document::withSetting(player_->documentToKeep(), "kubelet.readsCommands",
                                               reads ? 1 : 0);
         if (!document) return Q_EMIT refused(views::errorText(document.error()));

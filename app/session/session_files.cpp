@@ -1,7 +1,6 @@
 // Documents as files: opened, saved, and copied for the case that the program ends unexpectedly.
 #include "app/platform/files.h"
-#include "app/playback/open_player.h"
-#include "app/playback/player.h"
+#include "app/playback/lessons/open_lesson.h"
 #include "app/session/session.h"
 #include "app/storage/document_file.h"
 #include "app/storage/recovery_copy.h"
@@ -32,53 +31,71 @@ bool endsWithEdit(const history::Journal& journal) {
 
 } // namespace
 
-std::unique_ptr<Player> Session::read(const QString& path) {
+Opening Session::openingOf(const QString& name, const QString& length) {
+    {
+        const std::lock_guard lock(mutex_);
+        openingCancelled_ = quit_;
+    }
+    auto progress = [this, name, length, quiet = QDeadlineTimer(openingUntold)](
+                        sim::Duration done, sim::Duration all) mutable {
+        if (quiet.hasExpired()) {
+            Q_EMIT opening(name, done.seconds() / all.seconds(), length);
+            quiet.setRemainingTime(openingToldEvery);
+        }
+        return !openingCancelled_;
+    };
+    return {progress, &openingCancelled_};
+}
+
+Resumed Session::read(const QString& path) {
     auto document = loadDocument(path.toStdString());
     if (!document) {
         Q_EMIT openFailed(path, views::errorText(document.error()));
-        return nullptr;
+        return {};
     }
     auto configuration = cluster::configured(document->settings.values);
     if (!configuration) {
         Q_EMIT openFailed(path, views::errorText(configuration.error()));
-        return nullptr;
+        return {};
     }
-    openingCancelled_ = false;
-    QDeadlineTimer quiet(openingUntold);
     const QString length = QString::fromStdString(sim::clockText(document->cursor, 0));
-    auto player = openPlayer(*std::move(document), *configuration,
-                             [&](sim::Duration done, sim::Duration all) {
-                                 if (quiet.hasExpired()) {
-                                     Q_EMIT opening(path, done.seconds() / all.seconds(), length);
-                                     quiet.setRemainingTime(openingToldEvery);
-                                 }
-                                 const std::lock_guard lock(mutex_);
-                                 return !quit_ && !openingCancelled_;
-                             });
-    if (!player) Q_EMIT openCancelled();
-    return player;
+    Resumed resumed = resumedPlayer(*std::move(document), *configuration, openingOf(path, length));
+    if (!resumed.player) Q_EMIT openCancelled();
+    return resumed;
+}
+
+void Session::tellResumed(const Resumed& resumed) {
+    if (resumed.whyPlain)
+        Q_EMIT refused(tr("The document is open without its exercise: %1")
+                           .arg(views::errorText(*resumed.whyPlain)));
+    if (resumed.redone)
+        Q_EMIT told(tr("Another version of Maqueta saved this work, so the acts of its last branch "
+                       "were done again. Its file stays as it is."));
+    if (!player_->exercise() && endsWithEdit(player_->history().journal()))
+        Q_EMIT openedWhileBuilding();
 }
 
 void Session::open(const QString& path) {
     post([this, path] {
         SeenFile seen = SeenFile::at(path); // before it is read: a later change is noticed
-        auto player = read(path);
-        if (!player) return;
-        take(std::move(player));
+        Resumed resumed = read(path);
+        if (!resumed.player) return;
+        take(std::move(resumed.player));
         player_->play();
         publish();
-        // A picture stays one: what is saved goes to a document of its own.
-        const bool picture = isPictureFile(path.toStdString());
-        if (!picture) file_ = std::move(seen);
-        Q_EMIT opened(picture ? QString() : path, false);
-        if (endsWithEdit(player_->history().journal())) Q_EMIT openedWhileBuilding();
+        // A picture stays one, and work that was done again lacks the file's other branches. What
+        // is saved goes to a document of its own.
+        const bool apart = isPictureFile(path.toStdString()) || resumed.redone;
+        if (!apart) file_ = std::move(seen);
+        Q_EMIT opened(apart ? QString() : path, false);
+        tellResumed(resumed);
     });
 }
 
 void Session::openKept(const QString& path, const QString& before) {
     post([this, path, before] {
-        auto player = read(path);
-        if (!player) return;
+        Resumed resumed = read(path);
+        if (!resumed.player) return;
         if (player_ && !before.isEmpty()) {
             const base::Status kept = platform::replaceFile(
                 before.toStdString(), document::fileText(player_->document()));
@@ -87,7 +104,7 @@ void Session::openKept(const QString& path, const QString& before) {
                 return;
             }
         }
-        take(std::move(player));
+        take(std::move(resumed.player));
         player_->setChanged();
         // It is one copy or the other's at every moment.
         const bool taken =
@@ -96,7 +113,7 @@ void Session::openKept(const QString& path, const QString& before) {
         if (taken) autosaved_ = player_->changes();
         publish();
         Q_EMIT opened({}, true);
-        if (endsWithEdit(player_->history().journal())) Q_EMIT openedWhileBuilding();
+        tellResumed(resumed);
     });
 }
 

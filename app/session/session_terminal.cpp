@@ -2,6 +2,8 @@
 #include "app/kubectl/prompt.h"
 #include "app/playback/player.h"
 #include "app/session/session.h"
+#include "lessons/exercise/tools.h"
+#include "views/style/trace_words.h"
 
 namespace maqueta::app {
 
@@ -16,6 +18,13 @@ void Session::command(const QString& line) {
     };
     post([this, line, perform] {
         if (!player_) return Q_EMIT commandEnded();
+        // The prompt's acts are those of the board, so they do not show that a terminal made them.
+        if (const ExerciseWork* work = player_->exercise())
+            if (const auto status = lessons::allowed(cluster::ExecInContainer{}, work->tools());
+                !status) {
+                Q_EMIT printed(views::errorText(status.error()) + '\n');
+                return Q_EMIT commandEnded();
+            }
         if (!prompt_)
             prompt_ = std::make_unique<kubectl::Prompt>(
                 player_->history(),

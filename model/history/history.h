@@ -71,6 +71,7 @@ public:
     // Goes to that moment of another branch. What is left behind keeps its beats and its journal;
     // everything else is computed again when somebody comes back.
     void switchTo(std::uint32_t branch, sim::Time to);
+    std::uint32_t fork(std::size_t acts, sim::Time at) { return journal_.fork(acts, at); }
     void renameBranch(std::uint32_t branch, std::string name) {
         journal_.rename(branch, std::move(name));
     }

@@ -68,20 +68,23 @@ bool Journal::forksAt(sim::Time at) const {
     return length > 0 && pathAct(length - 1)->at > at;
 }
 
+std::uint32_t Journal::fork(std::size_t acts, sim::Time at) {
+    branches_.push_back({.name = freeName(),
+                         .parent = current_,
+                         .inherited = acts,
+                         .forkedAt = at,
+                         .acts = {},
+                         .begin = branches_[current_].begin});
+    return static_cast<std::uint32_t>(branches_.size() - 1);
+}
+
 std::uint64_t Journal::add(sim::Time at, cluster::Intervention what) {
     const std::uint64_t number = nextNumber_++;
     if (forksAt(at)) {
         const std::vector<const Act*> before = path();
         const auto kept = static_cast<std::size_t>(
             std::count_if(before.begin(), before.end(), [&](const Act* a) { return a->at <= at; }));
-        Branch fork{.name = freeName(),
-                    .parent = current_,
-                    .inherited = kept,
-                    .forkedAt = at,
-                    .acts = {},
-                    .begin = branches_[current_].begin};
-        branches_.push_back(std::move(fork));
-        current_ = static_cast<std::uint32_t>(branches_.size() - 1);
+        current_ = fork(kept, at);
     }
     branches_[current_].ended = {};
     branches_[current_].acts.push_back({.number = number, .at = at, .what = std::move(what)});

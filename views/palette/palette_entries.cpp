@@ -1,5 +1,6 @@
 #include "views/palette/palette_entries.h"
 
+#include "lessons/exercise/tools.h"
 #include "views/canvas/drag/drag_item.h"
 #include "views/canvas/words.h"
 
@@ -164,6 +165,21 @@ std::vector<PaletteGroup> paletteGroups() {
         {paletteText(QT_TRANSLATE_NOOP("Palette", "Break it")), true, breakingEntries()},
         {paletteText(QT_TRANSLATE_NOOP("Palette", "Examples")), true, entriesOfRows(examplesRows)},
     };
+}
+
+bool isAllowed(const PaletteEntry& entry, const lessons::Tools& tools) {
+    const DragItem item = itemNamed(entry.item);
+    if (std::holds_alternative<NewNote>(item)) return true;
+    cluster::Intervention act = cluster::InjectFault{};
+    if (std::holds_alternative<NewMachine>(item))
+        act = cluster::AddMachine{};
+    else if (item == DragItem(Tool::PowerCut))
+        act = cluster::PowerOff{};
+    else if (std::holds_alternative<NewVisitors>(item))
+        act = cluster::SetVisitors{};
+    else if (std::holds_alternative<NewObject>(item) || isWorkload(item))
+        act = cluster::ApplyObjects{};
+    return lessons::allowed(act, tools).ok();
 }
 
 } // namespace maqueta::views

@@ -1,6 +1,8 @@
 // This is what the palette offers, in its order: what makes comes before what breaks.
 #pragma once
 
+#include "lessons/lesson.h"
+
 #include <QString>
 
 #include <vector>
@@ -22,5 +24,7 @@ struct PaletteGroup {
 
 // The texts are in the language of this moment.
 std::vector<PaletteGroup> paletteGroups();
+// Returns whether an exercise with these tools allows what the entry does.
+bool isAllowed(const PaletteEntry& entry, const lessons::Tools& tools);
 
 } // namespace maqueta::views

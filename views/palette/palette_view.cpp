@@ -164,6 +164,12 @@ void PaletteView::setTheme(Theme theme) {
     fill();
 }
 
+void PaletteView::setTools(const std::optional<lessons::Tools>& tools) {
+    if (std::exchange(tools_, tools) == tools) return;
+    disarm();
+    fill();
+}
+
 void PaletteView::setOpen(bool open) {
     open_ = open;
     yields_ = false; // A person who asks for the names gets them.
@@ -203,7 +209,14 @@ void PaletteView::fill() {
     const QFontMetrics letters(panelFont(13));
     namesWidth_ = scaled(listWidth);
     int index = 0;
-    for (const PaletteGroup& group : paletteGroups()) {
+    for (PaletteGroup& group : paletteGroups()) {
+        std::erase_if(group.entries, [this](const PaletteEntry& entry) {
+            return tools_ && !isAllowed(entry, *tools_);
+        });
+        if (group.entries.empty()) {
+            ++index;
+            continue;
+        }
         if (showsNames()) addHeading(group, index);
         if (!group.folds) unfolded_.insert(index);
         foldedRows_ += group.folds ? 1 : 1 + int(group.entries.size());

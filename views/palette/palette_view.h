@@ -3,6 +3,7 @@
 // what is selected.
 #pragma once
 
+#include "lessons/lesson.h"
 #include "views/style/theme.h"
 
 #include <QListWidget>
@@ -42,6 +43,8 @@ public:
     explicit PaletteView(QWidget* parent = nullptr);
 
     void setTheme(Theme theme);
+    // In an exercise it offers only what these tools allow.
+    void setTools(const std::optional<lessons::Tools>& tools);
     void setOpen(bool open);
     bool isOpen() const { return open_; }
     // The picture needs the room, so an open palette shows its icons alone for the while.
@@ -76,6 +79,7 @@ private:
     PaletteList* list_;
     QToolButton* fold_;
     Theme theme_ = Theme::Light;
+    std::optional<lessons::Tools> tools_;
     bool cramped_ = false;
     bool yields_ = false;
     int namesWidth_ = 0;

@@ -44,6 +44,7 @@ void TimelineLane::paintEvent(QPaintEvent*) {
     p.drawPixmap(0, 0, ground_);
     p.setRenderHint(QPainter::Antialiasing);
     p.scale(enlarged_, enlarged_);
+    paintGoals(p);
     paintCursor(p);
     if (!hasFocus()) return;
     p.setBrush(Qt::NoBrush);

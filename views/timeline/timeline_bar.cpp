@@ -53,6 +53,12 @@ void TimelineBar::setTheme(Theme theme) {
     update();
 }
 
+void TimelineBar::addButton(QWidget* button) {
+    // A margin of the layout would stay while the button is hidden.
+    button->setStyleSheet(QStringLiteral("QAbstractButton { margin-right: 12px; }"));
+    layout()->addWidget(button);
+}
+
 void TimelineBar::setLanes(Lanes lanes) {
     lanes_ = lanes;
     fit();

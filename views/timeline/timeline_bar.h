@@ -19,6 +19,7 @@ public:
 
     void setState(const TimelineState& state);
     void setTheme(Theme theme);
+    void addButton(QWidget* button); // It stands at the right of the lane.
     void setLanes(Lanes lanes);
     Lanes lanes() const { return lanes_; }
     void setPresenting(bool presenting); // larger, for a projector

@@ -192,6 +192,9 @@ void TimelineLane::mousePressEvent(QMouseEvent* event) {
         return;
     }
     if (event->button() != Qt::LeftButton) return QWidget::mousePressEvent(event);
+    // The cursor may lie on a goal's sign, and must stay within reach.
+    const bool onCursor = std::abs(scale().x(state_.movieMs) - at.x()) <= hitRadius;
+    if (const GoalMark* goal = onCursor ? nullptr : goalAt(at)) return Q_EMIT goalChosen(goal->id);
     if (const ForkMark* fork = forkAt(at)) {
         Q_EMIT forkChosen(fork->branch, event->globalPosition().toPoint());
         return;
@@ -290,7 +293,9 @@ bool TimelineLane::event(QEvent* event) {
     if (type != QEvent::ToolTip) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
     const QPoint at = inUnits(help->pos());
-    if (const ForkMark* fork = forkAt(at)) {
+    if (const GoalMark* goal = goalAt(at)) {
+        QToolTip::showText(help->globalPos(), shownAsIs(goal->says), this);
+    } else if (const ForkMark* fork = forkAt(at)) {
         QToolTip::showText(help->globalPos(),
                            shownAsIs(tr("%1 goes another way from here").arg(fork->name)), this);
     } else if (const Mark* mark = markAt(at)) {

@@ -6,6 +6,7 @@
 // shown run, in seconds.
 #pragma once
 
+#include "views/lessons/goal_marks.h"
 #include "views/style/theme.h"
 #include "views/timeline/marks.h"
 #include "views/timeline/ruler.h"
@@ -29,6 +30,11 @@ struct TimelineState {
     std::vector<ForkMark> forks = {}; // of other branches
 };
 
+struct TimelineGoal {
+    GoalMark mark;
+    sim::Time at;
+};
+
 class TimelineLane : public QWidget {
     Q_OBJECT
 
@@ -36,6 +42,8 @@ public:
     explicit TimelineLane(QWidget* parent = nullptr);
 
     void setState(const TimelineState& state);
+    void setGoals(std::vector<TimelineGoal> goals);
+    void revealGoal(int id);
     void setTheme(Theme theme);
     void setLanes(bool five);
     // Everything larger, for a projector.
@@ -63,6 +71,7 @@ Q_SIGNALS:
     void stepEvent();
     void stepEventBack();
     void forkChosen(quint32 branch, QPoint at); // at: global
+    void goalChosen(int id);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -89,6 +98,9 @@ private:
     // A branch's pill, or its sign above the lane.
     const ForkMark* forkAt(QPoint p) const;
     double forkSignX(const ForkMark& fork) const;
+    std::vector<std::pair<const GoalMark*, QPointF>> goalPlaces() const;
+    const GoalMark* goalAt(QPoint p) const;
+    void paintGoals(QPainter& p) const;
     void paintGround(QPainter& p) const;
     void paintMarks(QPainter& p) const;
     void paintForks(QPainter& p) const;
@@ -108,6 +120,7 @@ private:
     bool paging_ = false;  // by the bar that shows which part of the run this is
     QPoint panFrom_;
     std::vector<Mark> marks_;
+    std::vector<TimelineGoal> goals_; // They are sorted by time.
     std::vector<RulerLabel> labels_;
     // Everything but the cursor, kept while only the cursor moves.
     QPixmap ground_;

@@ -82,6 +82,17 @@ bool LessonShow::explains(double wallMs) {
     return true;
 }
 
+double LessonShow::movieOfLastBeat(const diagram::MovieMap& film) const {
+    return performance_.beats.empty() ? 0 : film.movieOf(performance_.beats.back().seq).value_or(0);
+}
+
+bool LessonShow::lingers(const Told* told, double movie, double wallMs) {
+    lingeredMs_ += wallMs;
+    const views::Caption said = caption(told);
+    const double readingMs = diagram::MovieMap::readingMs(int(said.bold.size() + said.rest.size()));
+    return movie + lingeredMs_ < (told ? told->movie : 0) + readingMs;
+}
+
 void LessonShow::skipQuestion() {
     if (!asking_) return;
     passed_ = *asking_ + 1;

@@ -37,6 +37,11 @@ public:
     bool answer(std::size_t number); // false: nothing is asked, or there is no such answer
     // The film holds while people read why an answer is right or wrong; false once they have.
     bool explains(double wallMs);
+    const std::string& answeredBeat() const { return lesson_.beats[answered_].id; }
+    double movieOfLastBeat(const diagram::MovieMap& film) const;
+    // The film holds at an exercise's turn while people read its last sentence; false once they
+    // have.
+    bool lingers(const Told* told, double movie, double wallMs);
     bool asks() const { return asking_.has_value(); }
 
     views::Caption caption(const Told* told) const;
@@ -57,6 +62,7 @@ private:
     std::optional<std::size_t> verdict_; // the answer that was given, while its reason is read
     std::size_t answered_ = 0;           // the beat of the verdict
     double readingMs_ = 0;               // what is left of it
+    double lingeredMs_ = 0;
 };
 
 } // namespace maqueta::app

@@ -159,8 +159,19 @@ private:
              {}});
     }
 
+    // Returns whether the request has got its refusal.
+    bool forbade(RequestNumber number, const cluster::Intervention& act) {
+        const base::Status status = cluster_.permits(act);
+        if (!status)
+            writer_.respond(number,
+                            failureResponse({403, "Forbidden", status.error().message, {}}));
+        return !status;
+    }
+
     void askKubelet(RequestNumber number, const RequestInfo& asked, const HttpRequest& http) {
         const std::string way = asked.route.sub.substr(0, asked.route.sub.find('/'));
+        if ((way == "exec" || way == "attach") && forbade(number, cluster::ExecInContainer{}))
+            return;
         if (asked.container.pod)
             if (auto answer = withoutKubelet(*asked.container.pod, way == "log"))
                 return writer_.respond(number, *std::move(answer));
@@ -185,7 +196,7 @@ private:
             api::http::shiftDates(body, asked.resource.kind, sim::Duration{} - shown().ahead);
             act.body = std::make_shared<const base::Json>(std::move(body));
         }
-        if (answeredLease(number, asked, act)) return;
+        if (forbade(number, act) || answeredLease(number, asked, act)) return;
         const std::uint64_t actNumber = cluster_.history().journal().nextNumber();
         if (const base::Status status = cluster_.act(std::move(act)); !status)
             return writer_.respond(number, failureResponse(unavailable(status.error().message)));

@@ -27,6 +27,8 @@ public:
     }
     // Does it at the shown moment, as if a person had.
     virtual base::Status act(cluster::Intervention what) = 0;
+    // An exercise forbids some acts, and a client gets a 403 for them.
+    virtual base::Status permits(const cluster::Intervention&) const { return {}; }
     // What the clients' clocks show, in seconds since 1970: the shown moment is their now. The
     // system's clock, unless a test says otherwise.
     virtual std::int64_t clientsNow() const;

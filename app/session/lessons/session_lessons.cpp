@@ -1,8 +1,9 @@
-// This file opens lessons, and runs that have no file.
+// This file opens lessons and runs that have no file, and passes on what a student wishes.
 #include "app/course/lesson_file.h"
-#include "app/playback/player.h"
+#include "app/playback/lessons/open_lesson.h"
 #include "app/session/session.h"
 #include "cluster/defaults.h"
+#include "views/lessons/lesson_words.h"
 #include "views/style/trace_words.h"
 
 namespace maqueta::app {
@@ -11,25 +12,24 @@ void Session::openLesson(const QString& name) {
     post([this, name] {
         auto lesson = loadLesson(name.toStdString());
         if (lesson)
-            openLesson(*std::move(lesson));
+            showLesson(*lesson);
         else
             Q_EMIT refused(views::errorText(lesson.error()));
     });
 }
 
 void Session::openLesson(lessons::Lesson lesson) {
-    post([this, lesson = std::move(lesson)] {
-        auto performance = lessons::perform(lesson);
-        if (!performance) {
-            Q_EMIT refused(views::errorText(performance.error()));
-            return;
-        }
-        take(std::make_unique<Player>(lessons::documentOf(lesson, *performance),
-                                      *cluster::configured(lesson.stage.cluster.settings.values)));
-        player_->startLesson(lesson, *std::move(performance));
-        publish();
-        Q_EMIT opened({}, false);
-    });
+    post([this, lesson = std::move(lesson)] { showLesson(lesson); });
+}
+
+void Session::showLesson(const lessons::Lesson& lesson) {
+    const QString title = views::inLanguage(lesson.title);
+    auto player = lessonPlayer(lesson, openingOf(title, {}));
+    if (!player) return Q_EMIT openFailed(title, views::errorText(player.error()));
+    if (!*player) return Q_EMIT openCancelled();
+    take(*std::move(player));
+    publish();
+    Q_EMIT opened({}, false);
 }
 
 void Session::openRun(document::Document document, sim::Time begin) {
@@ -50,6 +50,45 @@ void Session::setRecording(base::Json recording) {
     post([this, recording = std::move(recording)]() mutable {
         if (player_) player_->setRecording(std::move(recording)), dirty_ = true;
     });
+}
+
+void Session::skipToTurn() {
+    post([this] {
+        if (player_) player_->skipToTurn(), dirty_ = true;
+    });
+}
+
+void Session::openHint() {
+    post([this] {
+        if (player_) player_->openHint(), dirty_ = true;
+    });
+}
+
+void Session::startAgain() {
+    post([this] {
+        if (player_) answer(player_->startAgain());
+    });
+}
+
+void Session::goBackBefore(std::size_t rule) {
+    post([this, rule] {
+        if (player_) answer(player_->goBackBefore(rule));
+    });
+}
+
+void Session::askFailedCopy(std::size_t goal) {
+    post([this, goal] {
+        if (auto copy = player_ ? player_->failedCopy(goal) : std::nullopt)
+            Q_EMIT failedCopyReady(std::make_shared<const document::Document>(std::move(copy->run)),
+                                   copy->begin, copy->says);
+    });
+}
+
+void Session::handIn(const QString& path, const QString& name) {
+    post([this, name] {
+        if (player_) player_->setStudent(name.toStdString());
+    });
+    save(path);
 }
 
 } // namespace maqueta::app

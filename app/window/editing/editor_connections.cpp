@@ -135,10 +135,10 @@ void EditorConnections::setMoment(const Moment& moment) {
     showCaption(moment);
 }
 
-// A lesson keeps the caption for itself.
+// A lesson keeps the caption for itself, and so does an exercise, which gives no advice.
 void EditorConnections::showCaption(const Moment& moment) {
     const Subject subject = views_.canvas->subject();
-    const SubjectCaption said = moment.lesson.id.isEmpty()
+    const SubjectCaption said = moment.lesson.id.isEmpty() && !moment.exercise
                                     ? captionOfSubject(subject, moment, part_)
                                     : SubjectCaption{moment.frame.caption};
     views_.caption->setCaption(said.caption, said.counts);

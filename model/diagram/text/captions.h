@@ -16,7 +16,8 @@ struct CaptionRule {
     bool (*applies)(const cluster::Beat&); // null = always
     const char* bold;
     const char* rest;
-    bool always = false; // told each time, not once a story
+    bool always = false;  // told each time, not once a story
+    bool advises = false; // Its second half says what to do, so an exercise leaves that out.
 };
 
 // The rule for a beat; null when it needs no sentence.

@@ -1,12 +1,236 @@
 #include "app/window/course/exercise/exercise_connections.h"
 
+#include "app/window/course/browser/course_connections.h"
+#include "app/window/course/results/replay_pane.h"
+#include "app/window/files/document_files.h"
+#include "app/window/panels/window_layout.h"
+#include "views/canvas/canvas_view.h"
+#include "views/lessons/exercise/exercise_panel.h"
+#include "views/lessons/exercise/hand_in_dialog.h"
+#include "views/style/fonts.h"
+#include "views/timeline/timeline_bar.h"
+
+#include <QAction>
+#include <QDir>
+#include <QFileDialog>
+#include <QLabel>
 #include <QMainWindow>
+#include <QPushButton>
+#include <QRegularExpression>
 
 namespace maqueta::app {
+namespace {
+
+const QLatin1String studentNameKey("studentName");
+// The copy plays a little beyond its failure, so that people see it last.
+constexpr sim::Duration afterFailure = sim::seconds(5);
+
+// The ids are those of ExercisePanel::chosen().
+QVector<views::GoalMark> boardMarksOf(const views::ExerciseState& state, int chosen) {
+    QVector<views::GoalMark> marks;
+    const auto add = [&](int id, const auto& one, const views::GoalSign& sign) {
+        marks.append({id, one.part, sign, one.text + QLatin1String(": ") + one.now, id == chosen});
+    };
+    int id = 0;
+    for (const auto& goal : state.goals) add(id++, goal, goal.sign);
+    for (const auto& rule : state.rules) {
+        if (rule.brokenAt) add(id, rule, {views::GoalSign::Shape::Broken});
+        ++id;
+    }
+    return marks;
+}
+
+// It leaves out what a file system may not take.
+QString handInFileName(const QString& exercise, const QString& student) {
+    static const QRegularExpression other(QStringLiteral("[^\\p{L}\\p{M}\\p{N}]+"));
+    return (exercise.left(40) + ' ' + student.left(40)).replace(other, QStringLiteral("-")) +
+           QLatin1String(".maqueta");
+}
+
+} // namespace
 
 ExerciseConnections::ExerciseConnections(const CourseViews& views)
-    : QObject(views.window), views_(views) {}
+    : QObject(views.window)
+    , views_(views)
+    , panel_(new views::ExercisePanel(views.window->centralWidget()))
+    , marks_(new views::GoalMarks(*views.canvas))
+    , skip_(new QToolButton)
+    , hint_(new QAction(this)) {
+    using views::ExercisePanel;
+    Session* session = views.session;
+    views.layout->addSidePanel(panel_);
+    skip_->setObjectName(QStringLiteral("offer"));
+    skip_->setFocusPolicy(Qt::TabFocus);
+    views.timeline->addButton(skip_);
+    skip_->hide();
+    hint_->setShortcut(Qt::Key_H);
+    hint_->setAutoRepeat(false); // A key that is held must not use up the hints.
+    hint_->setEnabled(false);
+    views.window->addAction(hint_);
+    const auto restyle = [this] {
+        panel_->setLook(views_.layout->theme(), views_.layout->isPresenting());
+    };
+    restyle();
+    retranslate();
+    skip_->installEventFilter(this);
 
-void ExerciseConnections::openHint() {}
+    connect(views.layout, &WindowLayout::lookChanged, this, restyle);
+    connect(session, &Session::changed, this, &ExerciseConnections::showMoment);
+    connect(session, &Session::failedCopyReady, this, &ExerciseConnections::showFailedCopy);
+    // The window has chosen its own subject for the document by then.
+    connect(views.files, &DocumentFiles::opened, this, &ExerciseConnections::showOpened,
+            Qt::QueuedConnection);
+    connect(skip_, &QToolButton::clicked, session, &Session::skipToTurn);
+    connect(hint_, &QAction::triggered, this, &ExerciseConnections::openHint);
+    connect(panel_, &ExercisePanel::hintWanted, this, &ExerciseConnections::openHint);
+    connect(panel_, &ExercisePanel::startAgainWanted, session, &Session::startAgain);
+    connect(panel_, &ExercisePanel::handInWanted, this, &ExerciseConnections::handIn);
+    connect(panel_, &ExercisePanel::goBackWanted, this,
+            [session](int rule) { session->goBackBefore(std::size_t(rule)); });
+    connect(panel_, &ExercisePanel::failedCopyWanted, this,
+            [session](int goal) { session->askFailedCopy(std::size_t(goal)); });
+    connect(panel_, &ExercisePanel::chosen, this, &ExerciseConnections::choose);
+    connect(marks_, &views::GoalMarks::clicked, this, &ExerciseConnections::choose);
+    connect(views.timeline->lane(), &views::TimelineLane::goalChosen, this,
+            &ExerciseConnections::choose);
+}
+
+bool ExerciseConnections::eventFilter(QObject*, QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) retranslate();
+    return false;
+}
+
+void ExerciseConnections::retranslate() {
+    skip_->setText(tr("Skip to your turn"));
+}
+
+void ExerciseConnections::openHint() {
+    views_.session->openHint();
+}
+
+void ExerciseConnections::showOpened() {
+    subject_.reset();
+    toldSolved_ = false;
+    chosen_ = -1;
+    panel_->setChosen(-1);
+    showMoment();
+    showState();
+}
+
+void ExerciseConnections::showMoment() {
+    const auto moment = views_.session->latest();
+    if (!moment) return;
+    skip_->setVisible(moment->lesson.isExercise);
+    if (std::exchange(state_, moment->exercise) != moment->exercise) showState();
+    // A student goes on with the subject that the film has ended with.
+    std::optional<cluster::Subject> subject = moment->lesson.subject;
+    if (state_ && !subject_) subject = state_->subject;
+    if (subject && std::exchange(subject_, subject) != subject) Q_EMIT subjectWanted(*subject);
+}
+
+void ExerciseConnections::showState() {
+    hint_->setEnabled(state_ != nullptr);
+    views_.palette->setTools(state_ ? std::optional(state_->tools) : std::nullopt);
+    showMarks();
+    if (!state_) return panel_->hide();
+    const auto place = views_.course->placeOf(state_->id);
+    panel_->setPlace(place ? place->number : 0, place ? place->of : 0);
+    panel_->setState(*state_);
+    panel_->show();
+    if (state_->solved() && !state_->trying && !std::exchange(toldSolved_, true))
+        Q_EMIT solved(state_->id);
+}
+
+void ExerciseConnections::showMarks() {
+    const auto marks = state_ ? boardMarksOf(*state_, chosen_) : QVector<views::GoalMark>();
+    marks_->setMarks(marks);
+    std::vector<views::TimelineGoal> onLane;
+    for (const views::GoalMark& mark : marks) {
+        const qsizetype rule = mark.id - state_->goals.size();
+        if (const auto at = rule < 0 ? state_->goals[mark.id].metAt : state_->rules[rule].brokenAt)
+            onLane.push_back({mark, *at});
+    }
+    views_.timeline->lane()->setGoals(std::move(onLane));
+}
+
+// The thing of a goal may stand on another subject's board alone.
+void ExerciseConnections::choose(int index) {
+    if (!state_) return;
+    chosen_ = index == chosen_ ? -1 : index;
+    panel_->setChosen(chosen_);
+    showMarks();
+    if (chosen_ < 0) return;
+    views_.timeline->lane()->revealGoal(index);
+    const qsizetype rule = index - state_->goals.size();
+    const views::Part part = rule < 0 ? state_->goals[index].part : state_->rules.value(rule).part;
+    if (!part) return;
+    using enum cluster::Subject;
+    const cluster::Subject before = views_.canvas->subject();
+    for (const cluster::Subject next : {Workloads, Traffic, Application, ControlPlane, before})
+        if (views_.canvas->boxOf(part).isNull()) views_.canvas->setSubject(next);
+    if (views_.canvas->subject() != before) Q_EMIT subjectWanted(views_.canvas->subject());
+    views_.canvas->reveal(views_.canvas->boxOf(part));
+}
+
+void ExerciseConnections::showFailedCopy(const std::shared_ptr<const document::Document>& copy,
+                                         sim::Time begin, const QString& says) {
+    auto* dialog = new QDialog(views_.window);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setObjectName(QStringLiteral("failedCopy"));
+    dialog->setWindowTitle(tr("The copy that failed"));
+    auto* heading = new QLabel(dialog);
+    heading->setObjectName(QStringLiteral("sideTitle"));
+    heading->setTextFormat(Qt::PlainText);
+    heading->setWordWrap(true);
+    heading->setText(tr("This copy failed: %1.").arg(says));
+    auto* note = new QLabel(tr("It is only a copy. Your own cluster stays as it is."), dialog);
+    note->setObjectName(QStringLiteral("soft"));
+    auto* pane = new ReplayPane(dialog);
+    auto* close = new QPushButton(tr("Close"), dialog);
+    connect(close, &QPushButton::clicked, dialog, &QDialog::reject);
+    pane->addButton(close);
+    pane->setSubject(views_.canvas->subject());
+    pane->setPresenting(views_.layout->isPresenting());
+    pane->setReducedMotion(views_.preferences->reducedMotion());
+    auto* column = new QVBoxLayout(dialog);
+    column->addWidget(heading);
+    column->addWidget(note);
+    column->addWidget(pane, 1);
+    const sim::Time end = copy->cursor + afterFailure;
+    pane->open(copy, {.begin = begin, .end = end, .acts = {begin}, .errors = {{copy->cursor, end}}},
+               copy->cursor);
+    dialog->resize(views_.window->size() * 0.85);
+    views_.session->pause();
+    dialog->open();
+}
+
+// Time stands still meanwhile, so that the file has what the dialog says.
+void ExerciseConnections::handIn() {
+    if (!state_) return;
+    Session* session = views_.session;
+    const bool played = session->latest()->playing;
+    session->pause();
+    QSettings& settings = views_.preferences->settings();
+    const QString exercise = state_->id;
+    views::HandInDialog asks(state_->student.isEmpty() ? settings.value(studentNameKey).toString()
+                                                       : state_->student,
+                             views_.window);
+    asks.setState(*state_);
+    connect(session, &Session::changed, &asks, [this, &asks] {
+        if (state_) asks.setState(*state_);
+    });
+    if (asks.exec() == QDialog::Accepted) {
+        settings.setValue(studentNameKey, asks.name());
+        QFileDialog where(views_.window, tr("Hand in"), {}, tr("Hand-ins (*.maqueta)"));
+        where.setAcceptMode(QFileDialog::AcceptSave);
+        where.setDefaultSuffix(QStringLiteral("maqueta"));
+        if (const QString& own = views_.files->path(); !own.isEmpty())
+            where.setDirectory(QFileInfo(own).dir());
+        where.selectFile(handInFileName(exercise, asks.name()));
+        if (where.exec() == QDialog::Accepted)
+            return session->handIn(where.selectedFiles().constFirst(), asks.name());
+    }
+    if (played) session->play();
+}
 
 } // namespace maqueta::app

@@ -1,0 +1,27 @@
+// These functions make the player of a lesson, and of a student's saved work. Both may take long.
+#pragma once
+
+#include "app/playback/player.h"
+
+namespace maqueta::app {
+
+struct Opening {
+    document::Progress progress;
+    lessons::Stop stop = nullptr; // It is set when `progress` has cancelled.
+};
+
+// The player is null when the work was cancelled.
+base::Result<std::unique_ptr<Player>> lessonPlayer(const lessons::Lesson& lesson,
+                                                   const Opening& how);
+
+struct Resumed {
+    std::unique_ptr<Player> player; // It is null when the work was cancelled.
+    // Another model did the work, so the acts of the branch in front were done again.
+    bool redone = false;
+    std::optional<base::Error> whyPlain = {}; // The document is open without its exercise.
+};
+// A document without a `handIn` opens as it is.
+Resumed resumedPlayer(document::Document document, const cluster::Configuration& configuration,
+                      const Opening& how);
+
+} // namespace maqueta::app

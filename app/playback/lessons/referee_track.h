@@ -1,0 +1,48 @@
+// A track keeps a referee at the cursor of a history, through seeking, undo and branches.
+#pragma once
+
+#include "history/history.h"
+#include "lessons/exercise/referee.h"
+
+namespace maqueta::app {
+
+// It names a moment of one path. The numbers of acts are unique in a journal, so the last act
+// stands for all before it.
+struct PathMoment {
+    sim::Time at;
+    std::size_t acts = 0;
+    std::uint64_t lastAct = 0;
+
+    static PathMoment cursorOf(const history::History& history);
+    // Returns whether the history's branch passes through it.
+    bool liesOn(const history::History& history) const;
+    bool leadsTo(const history::History& history) const; // It also lies at or before the cursor.
+    friend bool operator==(const PathMoment&, const PathMoment&) = default;
+};
+
+class RefereeTrack {
+public:
+    // The exercise must outlive the track, and the history must have reached the turn.
+    RefereeTrack(const lessons::Exercise& exercise, const history::History& history,
+                 sim::Time turn);
+
+    // Returns the referee at the cursor, or at `until` if that comes first.
+    const lessons::Referee& follow(const history::History& history,
+                                   sim::Time until = sim::Time::never());
+    std::size_t actsBeforeTurn() const { return kept_.front().moment.acts; }
+
+private:
+    struct Point {
+        PathMoment moment;
+        lessons::Referee referee;
+    };
+    static Point atTurn(const lessons::Exercise& exercise, const history::History& history,
+                        sim::Time turn);
+    void runTo(sim::Time to);
+
+    Point now_;
+    std::vector<Point> kept_; // They lie on one path, in its order. The first is the turn.
+    sim::Duration keepEvery_ = sim::seconds(5);
+};
+
+} // namespace maqueta::app

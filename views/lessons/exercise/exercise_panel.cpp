@@ -1,0 +1,319 @@
+#include "views/lessons/exercise/exercise_panel.h"
+
+#include "views/lessons/exercise/goal_row.h"
+#include "views/style/as_is.h"
+#include "views/style/drawing.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <QLabel>
+#include <QPushButton>
+#include <QScrollArea>
+
+namespace maqueta::views {
+namespace {
+
+constexpr int exercisePanelWidth = 364;
+constexpr int besideRows = 10; // The ground of a chosen row reaches so near to the edge.
+constexpr int besideWords = 8; // Words stand so much further in.
+
+QLabel* exerciseLabel(const char* name, bool wraps = false) {
+    auto* label = new QLabel;
+    label->setObjectName(QLatin1String(name));
+    label->setTextFormat(Qt::PlainText);
+    label->setWordWrap(wraps);
+    if (wraps) label->setMinimumWidth(1); // A long word must not widen the panel.
+    return label;
+}
+
+QPushButton* exerciseButton(const char* name) {
+    auto* button = new QPushButton;
+    button->setObjectName(QLatin1String(name));
+    button->setFocusPolicy(Qt::TabFocus); // A click leaves the focus on the canvas.
+    button->setCursor(Qt::PointingHandCursor);
+    return button;
+}
+
+QHBoxLayout* exerciseLine(std::initializer_list<QWidget*> widgets, int stretched, QMargins air) {
+    auto* line = new QHBoxLayout;
+    line->setContentsMargins(air);
+    line->setSpacing(8);
+    for (QWidget* widget : widgets) line->addWidget(widget, line->count() == stretched ? 1 : 0);
+    return line;
+}
+
+QString exerciseSheet(Theme theme, double larger, int indent) {
+    QString sheet = QStringLiteral(R"(
+QLabel { color: @ink; font-size: @14px; }
+QLabel#about, QLabel#count, QLabel#note { color: @soft; font-size: @12px; }
+QLabel#earlier { color: @soft; font-size: @13px; }
+QLabel#title { font-size: @19px; font-weight: 700; }
+QLabel#head { font-size: @13px; font-weight: 700; }
+QFrame#hints { background: @canvas; border: 1px solid @line; border-radius: 9px; }
+QPushButton { font-size: @13px; font-weight: 500; padding: 7px 12px; }
+QPushButton:focus { border-color: @lead; }
+QPushButton#handIn { background: @ink; color: @canvas; border-color: @ink; }
+QPushButton#handIn:focus { border: 2px solid @lead; padding: 6px 11px; }
+QPushButton#nextHint, QPushButton#failedCopy, QPushButton#goBack { background: transparent;
+    border: 1px solid transparent; border-radius: 4px; padding: 1px 0; font-weight: 400;
+    text-decoration: underline; }
+QPushButton#failedCopy, QPushButton#goBack { margin: 0 0 4px @indentpx; }
+QPushButton#nextHint:focus, QPushButton#failedCopy:focus, QPushButton#goBack:focus {
+    border-color: @lead; }
+)");
+    sheet.replace(QLatin1String("@indent"), QString::number(indent - 1));
+    for (const int px : {12, 13, 14, 19})
+        sheet.replace('@' + QString::number(px), QString::number(qRound(panelPixels(px * larger))));
+    for (const auto& [word, tone] :
+         {std::pair("@ink", Tone::Ink), std::pair("@soft", Tone::InkSoft),
+          std::pair("@canvas", Tone::Canvas), std::pair("@line", Tone::Line),
+          std::pair("@lead", Tone::Leader)})
+        sheet.replace(QLatin1String(word), colour(tone, theme).name());
+    return sheet;
+}
+
+} // namespace
+
+ExercisePanel::ExercisePanel(QWidget* parent) : QWidget(parent), scroll_(new QScrollArea(this)) {
+    setObjectName(QStringLiteral("side"));
+    setAttribute(Qt::WA_StyledBackground);
+    auto* content = new QWidget;
+    auto* column = new QVBoxLayout(content);
+    column->setContentsMargins(besideRows, 14, besideRows, 4);
+    column->setSpacing(0);
+    const auto addLine = [column](std::initializer_list<QWidget*> widgets, int above, int below) {
+        column->addLayout(exerciseLine(widgets, 0, {besideWords, above, besideWords, below}));
+    };
+    addLine({about_ = exerciseLabel("about", true)}, 0, 2);
+    addLine({title_ = exerciseLabel("title", true)}, 0, 4);
+    addLine({task_ = exerciseLabel("task", true)}, 0, 0);
+    task_->setTextInteractionFlags(Qt::TextSelectableByMouse); // Its names go into a terminal.
+    addLine({goalsHead_ = exerciseLabel("head"), metCount_ = exerciseLabel("count")}, 18, 7);
+    column->addWidget(metGoals_ = new GoalRow(content));
+    metGoals_->setFocusPolicy(Qt::NoFocus);
+    metGoals_->unsetCursor();
+    addRows(column, goals_, lessons::mostGoals, false);
+    addLine({rulesHead_ = exerciseLabel("head")}, 12, 2);
+    addRows(column, rules_, lessons::mostRules, true);
+    addLine({hints_ = makeHints()}, 10, 0);
+    column->addStretch(1);
+    scroll_->setWidget(content);
+    scroll_->setWidgetResizable(true);
+    scroll_->setFrameShape(QFrame::NoFrame);
+    scroll_->setFocusPolicy(Qt::NoFocus);
+    scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    scroll_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+
+    auto* all = new QVBoxLayout(this);
+    all->setContentsMargins(1, 0, 0, 0);
+    all->setSpacing(0);
+    all->addWidget(scroll_, 1);
+    const int side = besideRows + besideWords;
+    all->addLayout(
+        exerciseLine({again_ = exerciseButton("again"), handIn_ = exerciseButton("handIn")}, 1,
+                     {side, 6, side, 14}));
+    connect(again_, &QPushButton::clicked, this, &ExercisePanel::startAgainWanted);
+    connect(handIn_, &QPushButton::clicked, this, &ExercisePanel::handInWanted);
+    setLook(Theme::Light, false);
+}
+
+void ExercisePanel::addRows(QBoxLayout* into, QVector<Row>& rows, std::size_t count, bool rules) {
+    for (int i = 0; i < int(count); ++i) {
+        const Row made{new GoalRow(nullptr), exerciseButton(rules ? "goBack" : "failedCopy")};
+        into->addWidget(made.row);
+        into->addWidget(made.link, 0, Qt::AlignLeft);
+        connect(made.row, &GoalRow::clicked, this,
+                [this, i, rules] { Q_EMIT chosen(rules ? int(state_.goals.size()) + i : i); });
+        connect(made.link, &QPushButton::clicked, this,
+                [this, i, rules] { rules ? Q_EMIT goBackWanted(i) : Q_EMIT failedCopyWanted(i); });
+        rows.append(made);
+    }
+}
+
+QWidget* ExercisePanel::makeHints() {
+    auto* box = new QFrame;
+    box->setObjectName(QStringLiteral("hints"));
+    auto* column = new QVBoxLayout(box);
+    column->setContentsMargins(12, 9, 12, 8);
+    column->setSpacing(5);
+    column->addWidget(earlierHints_ = exerciseLabel("earlier", true));
+    column->addLayout(
+        exerciseLine({bulb_ = exerciseLabel("bulb"), hintHead_ = exerciseLabel("head"),
+                      hintFor_ = exerciseLabel("count")},
+                     1, {}));
+    column->addWidget(hint_ = exerciseLabel("hint", true));
+    hint_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    column->addLayout(exerciseLine(
+        {nextHint_ = exerciseButton("nextHint"), hintNote_ = exerciseLabel("note", true)}, 1, {}));
+    hintNote_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    connect(nextHint_, &QPushButton::clicked, this, &ExercisePanel::hintWanted);
+    return box;
+}
+
+void ExercisePanel::setState(const ExerciseState& state) {
+    const bool hintCame = state.id == state_.id && state.hints.size() > state_.hints.size();
+    state_ = state;
+    fit();
+    if (hintCame)
+        QMetaObject::invokeMethod(
+            this, [this] { scroll_->ensureWidgetVisible(hintNote_); }, Qt::QueuedConnection);
+}
+
+void ExercisePanel::setPlace(int number, int of) {
+    if (std::exchange(place_, {number, of}) != std::pair(number, of)) fit();
+}
+
+void ExercisePanel::setChosen(int index) {
+    chosen_ = index;
+    fit();
+    const int rule = index - int(state_.goals.size());
+    if (index >= 0 && rule < rules_.size())
+        scroll_->ensureWidgetVisible((rule < 0 ? goals_[index] : rules_[rule]).row, 0, 0);
+}
+
+void ExercisePanel::setLook(Theme theme, bool presenting) {
+    const double larger = presenting ? 1.25 : 1;
+    metGoals_->setLook(theme, larger);
+    for (const Row& one : goals_ + rules_) one.row->setLook(theme, larger);
+    setStyleSheet(exerciseSheet(theme, larger, metGoals_->indent()));
+    setFixedWidth(qRound(scaled(exercisePanelWidth) * larger));
+    const int side = qRound(scaled(18) * larger);
+    QPixmap bulb(QSize(side, side) * devicePixelRatioF());
+    bulb.setDevicePixelRatio(devicePixelRatioF());
+    bulb.fill(Qt::transparent);
+    {
+        QPainter p(&bulb);
+        p.setRenderHint(QPainter::Antialiasing);
+        const Look look{.theme = theme};
+        Drawing d(p, look);
+        drawPanelGlyph(d, QPointF(side, side) / 2, PanelGlyph::Bulb, side / 20.0);
+    }
+    bulb_->setPixmap(bulb);
+    fit();
+}
+
+void ExercisePanel::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) fit();
+    QWidget::changeEvent(event);
+}
+
+void ExercisePanel::resizeEvent(QResizeEvent*) {
+    fit();
+}
+
+void ExercisePanel::fit() {
+    // A button that is hidden for a moment would lose the focus.
+    QWidget* focused = isAncestorOf(window()->focusWidget()) ? window()->focusWidget() : nullptr;
+    QLayout* column = scroll_->widget()->layout();
+    for (const GivenWay given : {GivenWay::Nothing, GivenWay::SecondLines, GivenWay::EarlierHints,
+                                 GivenWay::MetGoals, GivenWay::Task}) {
+        givenWay_ = given;
+        fill();
+        for (QLayout* layout : scroll_->findChildren<QLayout*>()) layout->invalidate();
+        hints_->updateGeometry();
+        if (column->totalHeightForWidth(width() - 1) <= scroll_->height()) break;
+    }
+    if (focused && focused->isVisible()) focused->setFocus();
+}
+
+void ExercisePanel::fill() {
+    setAccessibleName(tr("Exercise"));
+    const QString kind = place_.first == 0
+                             ? tr("Exercise")
+                             : tr("Exercise %1 of %2").arg(place_.first).arg(place_.second);
+    about_->setText(state_.minutes == 0
+                        ? kind
+                        : tr("%1 · about %n minute(s)", nullptr, state_.minutes).arg(kind));
+    title_->setText(state_.title);
+    title_->setToolTip(givenWay_ >= GivenWay::Task ? paragraphAsIs(state_.task) : QString());
+    title_->setAccessibleDescription(state_.task);
+    task_->setText(state_.task);
+    task_->setHidden(givenWay_ >= GivenWay::Task);
+    fillGoals();
+    fillRules();
+    fillHints();
+    again_->setText(tr("Start again"));
+    again_->setToolTip(tr("A new try begins at your turn. This one stays as a branch."));
+    handIn_->setText(tr("Hand in with %1 of %2…").arg(state_.met()).arg(state_.goals.size()));
+}
+
+void ExercisePanel::fillGoals() {
+    goalsHead_->setText(tr("Goals"));
+    metCount_->setText(state_.solved() && !state_.goals.isEmpty()
+                           ? tr("Solved: all are met")
+                           : tr("%1 of %2 met").arg(state_.met()).arg(state_.goals.size()));
+    const auto open = std::ranges::find_if(state_.goals, [](const ExerciseState::Goal& goal) {
+        return goal.sign.shape == GoalSign::Shape::Open;
+    });
+    const int standsOut = chosen_ >= 0                 ? chosen_
+                          : open == state_.goals.end() ? -1
+                                                       : int(open - state_.goals.begin());
+    QStringList folded;
+    for (int i = 0; i < goals_.size(); ++i) {
+        const ExerciseState::Goal goal = state_.goals.value(i);
+        const auto [row, link] = goals_[i];
+        const bool yields = goal.metAt && i != chosen_;
+        const bool folds = yields && givenWay_ >= GivenWay::MetGoals && state_.met() > 1;
+        const bool tight = yields && givenWay_ >= GivenWay::SecondLines;
+        if (folds) folded.append(goal.text);
+        row->setHidden(i >= state_.goals.size() || folds);
+        row->setContent({goal.text, goal.now, goal.sign, {}, i == standsOut, tight});
+        row->setToolTip(tight ? paragraphAsIs(goal.now) : QString());
+        row->setAccessibleName((goal.metAt ? tr("Goal %1, met: %2") : tr("Goal %1, open: %2"))
+                                   .arg(QString::number(i + 1), goal.text));
+        row->setAccessibleDescription(goal.now);
+        link->setText(tr("Show the copy that failed"));
+        link->setHidden(!goal.hasFailedCopy);
+    }
+    const QString all = tr("%n goal(s) met", nullptr, int(folded.size()));
+    metGoals_->setHidden(folded.isEmpty());
+    metGoals_->setContent({.text = all, .sign = {GoalSign::Shape::Met}, .tight = true});
+    metGoals_->setAccessibleName(all);
+    metGoals_->setAccessibleDescription(folded.join('\n'));
+    metGoals_->setToolTip(paragraphAsIs(folded.join('\n')));
+}
+
+void ExercisePanel::fillRules() {
+    rulesHead_->setText(tr("All the time"));
+    rulesHead_->setHidden(state_.rules.isEmpty());
+    for (int i = 0; i < rules_.size(); ++i) {
+        const ExerciseState::Rule rule = state_.rules.value(i);
+        const auto [row, link] = rules_[i];
+        GoalRow::Content content{.text = rule.text,
+                                 .now = rule.now,
+                                 .sign = {GoalSign::Shape::Broken},
+                                 .chosen = chosen_ == state_.goals.size() + i};
+        if (!rule.brokenAt)
+            content.glyph = rule.aboutVisitors ? PanelGlyph::Person : PanelGlyph::Shield;
+        row->setHidden(i >= state_.rules.size());
+        row->setContent(content);
+        row->setAccessibleName(rule.text);
+        row->setAccessibleDescription(rule.now);
+        link->setText(tr("Go back to before it"));
+        link->setHidden(!rule.brokenAt);
+    }
+}
+
+void ExercisePanel::fillHints() {
+    hints_->setHidden(state_.allHints == 0);
+    const int opened = int(state_.hints.size());
+    const ExerciseState::Hint last = state_.hints.value(opened - 1);
+    QStringList earlier;
+    for (int i = 0; i < opened - 1; ++i)
+        earlier.append(QString::number(i + 1) + QLatin1String(". ") + state_.hints[i].text);
+    const bool yield = givenWay_ >= GivenWay::EarlierHints;
+    earlierHints_->setText(earlier.join('\n'));
+    earlierHints_->setHidden(earlier.isEmpty() || yield);
+    hints_->setToolTip(yield ? paragraphAsIs(earlier.join('\n')) : QString());
+    hintHead_->setText(opened == 0 ? tr("%n hint(s)", nullptr, state_.allHints)
+                                   : tr("Hint %1 of %2").arg(opened).arg(state_.allHints));
+    hintFor_->setText(last.goal == 0 ? QString() : tr("for goal %1").arg(last.goal));
+    hint_->setText(last.text);
+    hint_->setHidden(opened == 0);
+    nextHint_->setText(opened == 0 ? tr("First hint") : tr("Next hint"));
+    nextHint_->setToolTip(tr("The key H opens it, too."));
+    nextHint_->setHidden(opened >= state_.allHints);
+    hintNote_->setText(tr("Your teacher sees how many you open."));
+}
+
+} // namespace maqueta::views

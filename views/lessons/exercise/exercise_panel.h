@@ -1,0 +1,75 @@
+// The panel of a student has, always in this order: title, task, goals, what must hold all the
+// time, hints, and the way to hand in. It draws and asks, and decides nothing.
+#pragma once
+
+#include "views/lessons/exercise/exercise_state.h"
+#include "views/style/theme.h"
+
+#include <QWidget>
+
+class QBoxLayout;
+class QLabel;
+class QPushButton;
+class QScrollArea;
+
+namespace maqueta::views {
+
+class GoalRow;
+
+class ExercisePanel final : public QWidget {
+    Q_OBJECT
+
+public:
+    // These give way in this order when room is short. What still does not fit scrolls.
+    enum class GivenWay : quint8 { Nothing, SecondLines, EarlierHints, MetGoals, Task };
+
+    explicit ExercisePanel(QWidget* parent = nullptr);
+
+    void setState(const ExerciseState& state);
+    void setPlace(int number, int of); // They make "Exercise 3 of 6", and 0 leaves them out.
+    // The goals count from 0, and the rules follow them. With -1 the first open goal stands out.
+    void setChosen(int index);
+    void setLook(Theme theme, bool presenting);
+    GivenWay givenWay() const { return givenWay_; }
+
+Q_SIGNALS:
+    void chosen(int index);
+    void hintWanted();
+    void failedCopyWanted(int goal);
+    void goBackWanted(int rule);
+    void startAgainWanted();
+    void handInWanted();
+
+protected:
+    void changeEvent(QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    struct Row {
+        GoalRow* row;
+        QPushButton* link; // It stands below the row.
+    };
+    void addRows(QBoxLayout* into, QVector<Row>& rows, std::size_t count, bool rules);
+    QWidget* makeHints();
+    void fit();
+    void fill();
+    void fillGoals();
+    void fillRules();
+    void fillHints();
+
+    ExerciseState state_;
+    std::pair<int, int> place_;
+    int chosen_ = -1;
+    GivenWay givenWay_ = GivenWay::Nothing;
+    QScrollArea* scroll_ = nullptr;
+    QLabel *about_ = nullptr, *title_ = nullptr, *task_ = nullptr;
+    QLabel *goalsHead_ = nullptr, *metCount_ = nullptr, *rulesHead_ = nullptr;
+    GoalRow* metGoals_ = nullptr;
+    QVector<Row> goals_, rules_;
+    QWidget* hints_ = nullptr;
+    QLabel *bulb_ = nullptr, *hintHead_ = nullptr, *hintFor_ = nullptr;
+    QLabel *earlierHints_ = nullptr, *hint_ = nullptr, *hintNote_ = nullptr;
+    QPushButton *nextHint_ = nullptr, *again_ = nullptr, *handIn_ = nullptr;
+};
+
+} // namespace maqueta::views

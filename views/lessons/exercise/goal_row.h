@@ -1,0 +1,56 @@
+// A row of the student's panel has a sign, a sentence, and below it what is true now.
+#pragma once
+
+#include "views/lessons/goal_marks.h"
+#include "views/style/theme.h"
+
+#include <QAbstractButton>
+
+namespace maqueta::views {
+
+enum class PanelGlyph : quint8 { Person, Shield, Bulb };
+// The glyph is 20 units wide and high at a scale of 1.
+void drawPanelGlyph(Drawing& d, QPointF centre, PanelGlyph glyph, double scale);
+
+class GoalRow final : public QAbstractButton {
+public:
+    struct Content {
+        QString text = {};
+        QString now = {};
+        GoalSign sign = {};
+        std::optional<PanelGlyph> glyph = {}; // It stands in the place of the sign.
+        bool chosen = false;
+        bool tight = false; // The second line has given way.
+        friend bool operator==(const Content&, const Content&) = default;
+    };
+
+    explicit GoalRow(QWidget* parent);
+
+    void setContent(const Content& content);
+    const Content& content() const { return content_; }
+    // `larger` is 1, or more on a projector.
+    void setLook(Theme theme, double larger);
+    int indent() const; // The words begin so far from the left edge.
+
+    int heightForWidth(int width) const override;
+    QSize sizeHint() const override { return {200, heightForWidth(width())}; }
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    struct Lines {
+        QFont font;
+        QString text;
+        int height = 0;
+    };
+    // Returns the sentence and the second line.
+    std::pair<Lines, Lines> linesIn(int width) const;
+    double unit() const;
+
+    Content content_;
+    Theme theme_ = Theme::Light;
+    double larger_ = 1;
+};
+
+} // namespace maqueta::views
