@@ -79,10 +79,8 @@ public:
         for (const lessons::Breach& breach : standings.breaches)
             if (breach.rule == index) failures += breach.failures;
         out.brokenAt = first->from;
-        out.now = failures == 0
-                      ? tr("broken at %1").arg(clock(first->from))
-                      : tr("broken at %1, with %n error(s) so far", nullptr, int(failures))
-                            .arg(clock(first->from));
+        out.now = tr("broken at %1").arg(clock(first->from));
+        if (failures > 1) out.now = tr("%1, with %2 errors so far").arg(out.now).arg(failures);
         return out;
     }
 };

@@ -221,9 +221,8 @@ void ExercisePanel::fill() {
     const QString kind = place_.first == 0
                              ? tr("Exercise")
                              : tr("Exercise %1 of %2").arg(place_.first).arg(place_.second);
-    about_->setText(state_.minutes == 0
-                        ? kind
-                        : tr("%1 · about %n minute(s)", nullptr, state_.minutes).arg(kind));
+    about_->setText(state_.minutes < 2 ? kind
+                                       : tr("%1 · about %2 minutes").arg(kind).arg(state_.minutes));
     title_->setText(state_.title);
     title_->setToolTip(givenWay_ >= GivenWay::Task ? paragraphAsIs(state_.task) : QString());
     title_->setAccessibleDescription(state_.task);
@@ -248,12 +247,13 @@ void ExercisePanel::fillGoals() {
     const int standsOut = chosen_ >= 0                 ? chosen_
                           : open == state_.goals.end() ? -1
                                                        : int(open - state_.goals.begin());
+    const int yielding = state_.met() - (state_.goals.value(chosen_).metAt ? 1 : 0);
     QStringList folded;
     for (int i = 0; i < goals_.size(); ++i) {
         const ExerciseState::Goal goal = state_.goals.value(i);
         const auto [row, link] = goals_[i];
         const bool yields = goal.metAt && i != chosen_;
-        const bool folds = yields && givenWay_ >= GivenWay::MetGoals && state_.met() > 1;
+        const bool folds = yields && givenWay_ >= GivenWay::MetGoals && yielding > 1;
         const bool tight = yields && givenWay_ >= GivenWay::SecondLines;
         if (folds) folded.append(goal.text);
         row->setHidden(i >= state_.goals.size() || folds);
@@ -265,7 +265,7 @@ void ExercisePanel::fillGoals() {
         link->setText(tr("Show the copy that failed"));
         link->setHidden(!goal.hasFailedCopy);
     }
-    const QString all = tr("%n goal(s) met", nullptr, int(folded.size()));
+    const QString all = tr("%1 goals are met").arg(folded.size());
     metGoals_->setHidden(folded.isEmpty());
     metGoals_->setContent({.text = all, .sign = {GoalSign::Shape::Met}, .tight = true});
     metGoals_->setAccessibleName(all);
@@ -305,7 +305,7 @@ void ExercisePanel::fillHints() {
     earlierHints_->setText(earlier.join('\n'));
     earlierHints_->setHidden(earlier.isEmpty() || yield);
     hints_->setToolTip(yield ? paragraphAsIs(earlier.join('\n')) : QString());
-    hintHead_->setText(opened == 0 ? tr("%n hint(s)", nullptr, state_.allHints)
+    hintHead_->setText(opened == 0 ? tr("Hints: %1").arg(state_.allHints)
                                    : tr("Hint %1 of %2").arg(opened).arg(state_.allHints));
     hintFor_->setText(last.goal == 0 ? QString() : tr("for goal %1").arg(last.goal));
     hint_->setText(last.text);

@@ -43,7 +43,7 @@ QVector<views::GoalMark> boardMarksOf(const views::ExerciseState& state, int cho
 // It leaves out what a file system may not take.
 QString handInFileName(const QString& exercise, const QString& student) {
     static const QRegularExpression other(QStringLiteral("[^\\p{L}\\p{M}\\p{N}]+"));
-    return (exercise.left(40) + ' ' + student.left(40)).replace(other, QStringLiteral("-")) +
+    return QString(exercise.left(40) + ' ' + student.left(40)).replace(other, QStringLiteral("-")) +
            QLatin1String(".maqueta");
 }
 
