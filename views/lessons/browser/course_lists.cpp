@@ -114,6 +114,7 @@ void ChapterList::draw(Drawing& d, const QRectF& box, int row) const {
     line.setRight(box.right() - 8);
     writeInRow(d, line, chapter.title, panelFont(13, row == currentRow() ? semiBold : medium),
                Tone::Ink);
+    if (tally.all == 0) return;
     QString facts = tr("%1 of %2 finished").arg(tally.finished).arg(tally.all);
     if (tally.minutes > 0) facts += QStringLiteral(" · ") + tr("%1 min").arg(tally.minutes);
     writeInRow(d, line.translated(0, scaled(18)), facts, panelFont(12), Tone::InkSoft);

@@ -39,9 +39,9 @@ views::CourseRow rowOfEntry(const CourseEntry& entry) {
     row.goals = entry.goals;
     row.hints = entry.hints;
     if (!entry.fault) return row;
-    base::Error fault = *entry.fault;
-    fault.file = fault.line > 0 ? entry.title.en : std::string();
-    row.fault = views::errorText(fault);
+    const base::Error& fault = *entry.fault;
+    row.fault = views::errorText({.message = fault.message, .sentence = fault.sentence});
+    if (fault.line > 0) row.fault = CourseShelf::tr("Line %1: %2").arg(fault.line).arg(row.fault);
     return row;
 }
 
