@@ -3,6 +3,7 @@
 #include "app/window/containers/container_pages.h"
 #include "app/window/course/browser/path_sorter.h"
 #include "views/canvas/words.h"
+#include "views/lessons/exercise/exercise_state.h"
 #include "views/style/as_is.h"
 
 #include <QApplication>
@@ -174,7 +175,7 @@ void MainWindow::showMoment() {
     editing_->setMoment(*moment);
     lessons_->setPlaying(moment->lesson.id);
     question_->setState(moment->lesson);
-    const QString lesson = moment->lesson.title;
+    const QString lesson = moment->exercise ? moment->exercise->title : moment->lesson.title;
     if (std::exchange(lessonTitle_, lesson) != lesson) setTitle();
     showTime(*moment);
     dock_->setMoment(*moment);

@@ -24,7 +24,6 @@ void MainWindow::connectCourse() {
     connect(files_, &DocumentFiles::refused, this, refuse);
     connect(pictures_, &PictureSaver::told, this, tell);
     connect(pictures_, &PictureSaver::refused, this, refuse);
-    connect(course_, &CourseConnections::subjectWanted, this, &MainWindow::showSubject);
     connect(course_, &CourseConnections::editWanted, layout_, &WindowLayout::showBoard);
     connect(course_, &CourseConnections::editWanted, recording_, &RecordingConnections::edit);
     connect(course_, &CourseConnections::pageWanted, pictures_, &PictureSaver::exportLesson);

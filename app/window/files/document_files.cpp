@@ -80,8 +80,7 @@ void DocumentFiles::begin() {
     connect(&session_, &Session::openFailed, this, [this](const QString&, const QString& why) {
         endOpening();
         onceBroughtBack_ = nullptr;
-        Q_EMIT refused(why);
-        if (!session_.latest()) session_.openDefault();
+        refuseOpening(why);
     });
     connect(&session_, &Session::saved, this, [this](const QString& path) {
         path_ = path;
@@ -112,14 +111,25 @@ void DocumentFiles::begin() {
     showKeptWork();
 }
 
+void DocumentFiles::refuseOpening(const QString& why) {
+    if (session_.latest()) return Q_EMIT refused(why);
+    // A cluster that opens clears what was said before it.
+    connect(
+        this, &DocumentFiles::opened, this, [this, why] { Q_EMIT refused(why); },
+        Qt::SingleShotConnection);
+    session_.openDefault();
+}
+
+// A lesson has no length, and its title stands in the place of the path.
 void DocumentFiles::showOpening(const QString& path, double part, const QString& length) {
     if (!opening_) {
         opening_ = new QProgressDialog(window_);
         opening_->setObjectName(QStringLiteral("opening"));
         opening_->setWindowTitle(tr("Open"));
-        auto* label = new QLabel(views::shownAsIs(tr("Opening %1: its run of %2 is replayed.")
-                                                      .arg(QFileInfo(path).fileName(), length)),
-                                 opening_);
+        const QString says = length.isEmpty() ? tr("Preparing “%1”…").arg(path)
+                                              : tr("Opening %1: its run of %2 is replayed.")
+                                                    .arg(QFileInfo(path).fileName(), length);
+        auto* label = new QLabel(views::shownAsIs(says), opening_);
         opening_->setLabel(label);
         opening_->setCancelButtonText(tr("Cancel"));
         opening_->setRange(0, openingSteps);

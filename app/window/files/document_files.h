@@ -30,6 +30,8 @@ public:
     void setChanged(bool changed) { changed_ = changed; }
 
     void chooseAndOpen();
+    // It says why. At the program's start the default cluster opens instead.
+    void refuseOpening(const QString& why);
     void saveAs();
     void save();
     void saveAsManifests();

@@ -48,9 +48,6 @@ CourseConnections::CourseConnections(const CourseViews& views)
     connect(views.files, &DocumentFiles::opened, &shelf_, &CourseShelf::read,
             Qt::SingleShotConnection);
     connect(views.session, &Session::changed, this, &CourseConnections::followLesson);
-    connect(views.session, &Session::refused, this, [this](const QString& why) {
-        if (!views_.session->latest()) refuse(why);
-    });
     connect(&shelf_, &CourseShelf::changed, this, [this] {
         if (browser_) browser_->setState(shelf_.state());
     });
@@ -111,8 +108,7 @@ void CourseConnections::begin(const QString& name, const lessons::Lesson& lesson
     if (const auto found = shelf_.named(name)) shelf_.show(*found.course);
     if (QDir::isAbsolutePath(name)) views_.preferences->addRecentFile(name);
     views_.layout->showBoard();
-    Q_EMIT subjectWanted(lesson.subject);
-    views_.caption->notify(tr("Preparing “%1”…").arg(views::inLanguage(lesson.title)), false);
+    views_.canvas->setFocus();
     views_.session->openLesson(lesson);
 }
 
@@ -123,13 +119,7 @@ void CourseConnections::startVariant(const QString& id) {
 
 void CourseConnections::refuse(const QString& why) {
     if (views_.layout->shownPage() != browser_) views_.layout->showBoard();
-    notify(why, true);
-    if (views_.session->latest()) return;
-    // Opening a cluster clears the notice, so the reason is said after it.
-    connect(
-        views_.files, &DocumentFiles::opened, this, [this, why] { notify(why, true); },
-        Qt::SingleShotConnection);
-    views_.session->openDefault();
+    views_.files->refuseOpening(why);
 }
 
 void CourseConnections::notify(const QString& text, bool refusal) {

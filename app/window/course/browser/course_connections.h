@@ -39,7 +39,6 @@ public:
     std::vector<Findable> findables();
 
 Q_SIGNALS:
-    void subjectWanted(maqueta::cluster::Subject subject);
     void editWanted(const QString& lesson);
     void pageWanted(const QString& lesson);
 
