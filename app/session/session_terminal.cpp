@@ -2,13 +2,16 @@
 #include "app/kubectl/prompt.h"
 #include "app/playback/player.h"
 #include "app/session/session.h"
-#include "lessons/exercise/tools.h"
 #include "views/style/trace_words.h"
 
 namespace maqueta::app {
 
 void Session::command(const QString& line) {
     const auto perform = [this](cluster::Intervention what, sim::Time at) -> base::Status {
+        // Some acts of the prompt are those of the board, and do not show that a terminal made
+        // them.
+        if (const base::Status status = player_->permits(cluster::ExecInContainer{}); !status)
+            return base::Error{views::errorText(status.error()).toStdString()};
         if (at > player_->history().now()) player_->seek(at);
         const Reply reply = player_->act(std::move(what), player_->displayed());
         dirty_ = true;
@@ -18,13 +21,6 @@ void Session::command(const QString& line) {
     };
     post([this, line, perform] {
         if (!player_) return Q_EMIT commandEnded();
-        // The prompt's acts are those of the board, so they do not show that a terminal made them.
-        if (const ExerciseWork* work = player_->exercise())
-            if (const auto status = lessons::allowed(cluster::ExecInContainer{}, work->tools());
-                !status) {
-                Q_EMIT printed(views::errorText(status.error()) + '\n');
-                return Q_EMIT commandEnded();
-            }
         if (!prompt_)
             prompt_ = std::make_unique<kubectl::Prompt>(
                 player_->history(),

@@ -1,0 +1,127 @@
+// A student solves the sample exercise in the window, and the panel gives way in its order.
+#include "app/course/lesson_file.h"
+#include "app/storage/document_file.h"
+#include "app/window/course/exercise/exercise_connections.h"
+#include "lessons/exercise/grade.h"
+#include "test_program.h"
+#include "views/lessons/exercise/exercise_panel.h"
+#include "views/lessons/exercise/goal_row.h"
+#include "views/lessons/lesson_words.h"
+#include "views/palette/palette_view.h"
+#include "window/window_stage.h"
+
+#include <QFileDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QSignalSpy>
+
+using namespace maqueta;
+
+class ExercisePanelTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aPartHasOneName() {
+        for (const std::string name :
+             {"machine worker-1", "process control-plane-1 etcd", "pod shop/web-1", "rail", "tray",
+              "object Service shop/web", "object Namespace shop", "object Tea.example.com a/b",
+              "visitors v1"})
+            QCOMPARE(views::nameOfPart(views::partNamed(name)), name);
+    }
+
+    void thePanelGivesWayInItsOrder() {
+        using GivenWay = views::ExercisePanel::GivenWay;
+        const QString longText = QStringLiteral("<b>word</b> ").repeated(12);
+        const views::ExerciseState::Goal met{.text = "met", .now = "so", .metAt = sim::Time{}};
+        views::ExercisePanel panel;
+        panel.setState({.title = "Title",
+                        .task = longText,
+                        .goals = {met, met, met, {.text = "open", .now = "not so"}},
+                        .rules = {{.text = "rule", .now = "broken", .brokenAt = sim::Time{}}},
+                        .hints = {{longText}, {"second"}},
+                        .allHints = 3});
+        panel.show();
+        std::vector<GivenWay> order;
+        for (int height = 800; height >= 300; height -= 10) {
+            panel.resize(panel.width(), height);
+            QTest::qWait(0);
+            if (order.empty() || order.back() != panel.givenWay())
+                order.push_back(panel.givenWay());
+        }
+        QVERIFY(order == (std::vector{GivenWay::Nothing, GivenWay::SecondLines,
+                                      GivenWay::EarlierHints, GivenWay::MetGoals, GivenWay::Task}));
+        QStringList shown;
+        for (const auto* button : panel.findChildren<QAbstractButton*>())
+            if (const auto* row = dynamic_cast<const views::GoalRow*>(button);
+                row && row->isVisible())
+                shown << row->content().text;
+        QCOMPARE(shown, (QStringList{"3 goals are met", "open", "rule"}));
+        QVERIFY(panel.rect().contains(panel.findChild<QPushButton*>("handIn")->geometry()));
+    }
+
+    void aStudentSolvesItAndHandsItIn() {
+        const lessons::Lesson lesson = *app::loadLesson(
+            tests::sourcePath("tests/data/lessons/format-1.maqueta-lesson").toStdString());
+        qInfo("seed %d", static_cast<int>(lesson.stage.cluster.seed));
+        tests::WindowStage stage;
+        stage.open();
+        app::Session& session = stage.session();
+        auto* panel = stage.window().findChild<views::ExercisePanel*>();
+        auto* palette = stage.window().findChild<views::PaletteView*>();
+        const QSignalSpy solved(stage.window().findChild<app::ExerciseConnections*>(),
+                                &app::ExerciseConnections::solved);
+        session.openLesson(lesson);
+        QTRY_VERIFY_WITH_TIMEOUT(stage.now().lesson.isExercise, tests::waitMs);
+        QVERIFY(panel->isHidden());
+        session.skipToTurn();
+        session.pause();
+        stage.settle();
+        QVERIFY(panel->isVisible() && panel->width() == 364);
+        QVERIFY(stage.canvas()->subject() == cluster::Subject::Workloads);
+        QVERIFY(palette->reveal("power-cut").isNull() && !palette->reveal("service").isNull());
+
+        stage.key(Qt::Key_H);
+        session.command("kubectl scale deployment web --replicas=3");
+        stage.settle();
+        session.pause();
+        stage.goTo(stage.picture().now + sim::seconds(50));
+        QCOMPARE(panel->findChild<QLabel*>("hint")->text(), "Look at its replicas.");
+        QCOMPARE(solved.size(), 1);
+        auto* marks = stage.canvas()->findChild<views::GoalMarks*>();
+        QTest::mouseClick(stage.canvas()->viewport(), Qt::LeftButton, {},
+                          marks->boxOf(0).center().toPoint());
+        QVERIFY(marks->marks().front().chosen);
+
+        auto* handIn = panel->findChild<QPushButton*>("handIn");
+        QCOMPARE(handIn->text(), "Hand in with 2 of 2…");
+        const QString path = stage.folder() + "/work.maqueta";
+        QTimer answers;
+        connect(&answers, &QTimer::timeout, this, [&] {
+            auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
+            if (!dialog) return;
+            const bool asksWhere = qobject_cast<QFileDialog*>(dialog) != nullptr;
+            dialog->findChild<QLineEdit*>(asksWhere ? "fileNameEdit" : QString())
+                ->setText(asksWhere ? path : "Ana & Bo");
+            dialog->accept();
+        });
+        answers.start(20);
+        handIn->click();
+        answers.stop();
+        stage.settle();
+        const auto file = app::loadDocument(path.toStdString());
+        QVERIFY(file.ok() && !stage.now().changed);
+        const lessons::Grade grade = lessons::grade(lesson, *lessons::startOf(lesson), *file);
+        QVERIFY(grade.solved && grade.name == "Ana & Bo" && grade.hints.size() == 1);
+
+        session.openEmpty();
+        stage.settle();
+        QVERIFY(panel->isHidden() && !palette->reveal("power-cut").isNull());
+        session.open(path);
+        QTRY_VERIFY_WITH_TIMEOUT(panel->isVisible(), tests::waitMs);
+        stage.close();
+    }
+};
+
+MAQUETA_TEST(ExercisePanelTest)
+#include "exercise_panel_test.moc"
