@@ -52,6 +52,18 @@ std::string dumped(const Json& value) {
 class ApiHandlerTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void whatAnExerciseRefusesIsForbiddenAndReadingGoesOn() {
+        HandlerStage stage;
+        stage.permission = base::Error{"Not in this exercise"};
+        const app::HttpResponse refused = stage.ask("POST", maps, configMap("a", "1"));
+        QCOMPARE(refused.status, 403);
+        const Json status = Json::parse(refused.body);
+        QCOMPARE(status["reason"], "Forbidden");
+        QCOMPARE(status["message"], "Not in this exercise");
+        QCOMPARE(stage.ask("GET", maps).status, 200);
+        QCOMPARE(stage.history().journal().pathLength(), 0U);
+    }
+
     void aWriteIsAnActThatTheClusterAnswers() {
         HandlerStage stage;
         const auto number = stage.send("POST", deployments, web());

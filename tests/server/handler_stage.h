@@ -15,6 +15,9 @@ public:
         run(sim::seconds(30));
     }
 
+    base::Status permits(const cluster::Intervention&) const override { return permission; }
+    base::Status permission;
+
     // --- the client
 
     std::string accountToken; // The administrator asks while it is empty.

@@ -180,7 +180,7 @@ private Q_SLOTS:
         QVERIFY(before.solved() && before.hints.size() == 1);
         base::Json file = document::toJson(fileOf(*player));
         for (const bool other : {false, true}) {
-            if (other) file["model"] = 1;
+            if (other) file["model"] = file["model"].get<int>() + 1;
             const app::Resumed again =
                 app::resumedPlayer(*document::fromJson(file, "file"), {}, patiently());
             QCOMPARE(again.redone, other);

@@ -42,15 +42,20 @@ base::Result<std::unique_ptr<Player>> lessonPlayer(const lessons::Lesson& lesson
     auto performance = awaitedWork(how, [&] { return lessons::perform(lesson, how.stop); });
     if (how.stop && *how.stop) return std::unique_ptr<Player>();
     if (!performance) return performance.error();
+    return lessonPlayer(lesson, *std::move(performance), how);
+}
+
+base::Result<std::unique_ptr<Player>>
+lessonPlayer(const lessons::Lesson& lesson, lessons::Performance performance, const Opening& how) {
     const auto configuration = cluster::configured(lesson.stage.cluster.settings.values);
     if (!configuration) return configuration.error();
     // The stage of an exercise may plant a fault up to its last moment.
     const sim::Time begin =
-        lesson.exercise ? std::min(performance->begin + sim::nanoseconds(1), performance->turn)
+        lesson.exercise ? std::min(performance.begin + sim::nanoseconds(1), performance.turn)
                         : sim::Time{};
     auto player =
-        openPlayer(lessons::documentOf(lesson, *performance), *configuration, how.progress, begin);
-    if (player) player->startLesson(lesson, *std::move(performance));
+        openPlayer(lessons::documentOf(lesson, performance), *configuration, how.progress, begin);
+    if (player) player->startLesson(lesson, std::move(performance));
     return player;
 }
 

@@ -13,6 +13,8 @@ struct Opening {
 // The player is null when the work was cancelled.
 base::Result<std::unique_ptr<Player>> lessonPlayer(const lessons::Lesson& lesson,
                                                    const Opening& how);
+base::Result<std::unique_ptr<Player>>
+lessonPlayer(const lessons::Lesson& lesson, lessons::Performance performance, const Opening& how);
 
 struct Resumed {
     std::unique_ptr<Player> player; // It is null when the work was cancelled.
