@@ -1,7 +1,6 @@
 #include "app/picture/lesson_page.h"
 
-#include "app/console/commands.h"
-#include "app/console/output.h"
+#include "app/console/arguments.h"
 #include "app/picture/offscreen_application.h"
 #include "app/platform/files.h"
 #include "app/playback/player.h"
@@ -152,7 +151,9 @@ base::Result<views::WebPage> lessonPage(const lessons::Lesson& lesson, lessons::
     const auto wanted = [stop](sim::Duration, sim::Duration) { return !stop || !*stop; };
     // The film of an exercise knows nothing of the stage, where its fault may have been planted.
     Player player(lessons::documentOf(lesson, *performance), *configuration, {}, wanted,
-                  lesson.exercise ? performance->begin : sim::Time());
+                  lesson.exercise
+                      ? std::min(performance->begin + sim::nanoseconds(1), performance->turn)
+                      : sim::Time());
     if (stop && *stop) return lessons::cancelled();
     // The player gets the film alone, so that it never begins a student's turn.
     lessons::Lesson film = lesson;
