@@ -35,6 +35,7 @@ ReplayPane::ReplayPane(QWidget* parent)
     caption_->setWordWrap(true);
     caption_->setAlignment(Qt::AlignTop);
     caption_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    transport_->hideRunUntil();
     auto* frame = new QFrame(this);
     frame->setObjectName(QStringLiteral("popover"));
     auto* framed = new QVBoxLayout(frame);
@@ -91,7 +92,7 @@ void ReplayPane::openWanted() {
     document::Document run = *std::exchange(wanted_, nullptr);
     run.cursor = openedAt_ = now_;
     opening_ = true;
-    session_->openRun(std::move(run));
+    session_->openRun(std::move(run), marks_.begin);
 }
 
 void ReplayPane::seek(sim::Time to) {

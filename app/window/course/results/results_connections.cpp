@@ -1,13 +1,271 @@
 #include "app/window/course/results/results_connections.h"
 
+#include "app/course/grading.h"
+#include "app/platform/files.h"
+#include "app/window/course/browser/course_connections.h"
+#include "app/window/course/results/class_grading.h"
+#include "app/window/course/results/replay_pane.h"
+#include "app/window/files/document_files.h"
+#include "app/window/panels/window_layout.h"
+#include "views/chrome/caption_strip.h"
+#include "views/lessons/lesson_words.h"
+#include "views/lessons/results/results_page.h"
+#include "views/style/trace_words.h"
+
+#include <QDropEvent>
+#include <QFileDialog>
 #include <QMainWindow>
+#include <QMimeData>
+#include <QPushButton>
 
 namespace maqueta::app {
+namespace {
+
+// Returns the folders, hand-ins and lessons of a drag.
+QStringList classPathsIn(const QMimeData& mime) {
+    QStringList paths;
+    for (const QUrl& url : mime.urls())
+        if (const QFileInfo file(url.toLocalFile());
+            url.isLocalFile() &&
+            (file.isDir() || file.suffix().startsWith(u"maqueta", Qt::CaseInsensitive)))
+            paths << file.filePath();
+    return paths;
+}
+
+// Returns the subject that the students had in front when their turn began.
+cluster::Subject subjectAtTurn(const lessons::Lesson& lesson) {
+    cluster::Subject subject = lesson.subject;
+    for (const lessons::ScriptBeat& beat : lesson.beats) subject = beat.subject.value_or(subject);
+    return subject;
+}
+
+} // namespace
 
 ResultsConnections::ResultsConnections(const CourseViews& views)
     : QObject(views.window), views_(views) {}
 
-void ResultsConnections::choose() {}
-void ResultsConnections::open(const QStringList&) {}
+void ResultsConnections::choose() {
+    if (page_ && page_->isHidden() && !grading_->files().isEmpty()) return showPage();
+    askForClass();
+}
+
+void ResultsConnections::open(const QStringList& paths) {
+    if (!page_) makePage();
+    grading_->clear();
+    grading_->add(paths, views_.course->lessonFiles());
+    showPage();
+}
+
+void ResultsConnections::makePage() {
+    using views::ResultsPage;
+    grading_ = new ClassGrading(this);
+    replay_ = new ReplayPane;
+    page_ = new ResultsPage(replay_, views_.window);
+    replay_->addButton(page_->panel().firstErrorButton());
+    views_.layout->addPage(page_);
+    page_->setAcceptDrops(true);
+    page_->installEventFilter(this);
+    connect(views_.layout, &WindowLayout::lookChanged, page_, [this] { showLook(); });
+    connect(page_, &ResultsPage::boardWanted, views_.layout, &WindowLayout::showBoard);
+    connect(page_, &ResultsPage::addWanted, this, &ResultsConnections::askForHandIns);
+    connect(page_, &ResultsPage::csvWanted, this, &ResultsConnections::saveCsv);
+    connect(page_, &ResultsPage::classWanted, this, &ResultsConnections::askForClass);
+    connect(page_, &ResultsPage::exerciseWanted, this, &ResultsConnections::askForExercise);
+    connect(page_, &ResultsPage::noticeAnswered, this, &ResultsConnections::answerNotice);
+    connect(page_, &ResultsPage::namesChanged, this, &ResultsConnections::showState);
+    connect(page_, &ResultsPage::openWanted, this, &ResultsConnections::openOnBoard);
+    connect(page_, &ResultsPage::playWanted, this, [this] {
+        if (page_->shownGrade()) replay_->togglePlay();
+    });
+    connect(page_, &ResultsPage::runShown, this, [this](bool sameMoment) {
+        const lessons::Grade& grade = *page_->shownGrade();
+        replay_->setReducedMotion(views_.preferences->reducedMotion());
+        replay_->setSubject(subjectAtTurn(*page_->results().lesson()));
+        replay_->open(grade.replay, views::marksOf(grade),
+                      sameMoment ? replay_->now() : lessons::momentToShow(grade));
+    });
+    connect(&page_->panel(), &views::HandInPanel::momentWanted, replay_, &ReplayPane::seek);
+    connect(replay_, &ReplayPane::moved, &page_->panel(), &views::HandInPanel::setNow);
+    connectGrading();
+    showLook();
+}
+
+void ResultsConnections::connectGrading() {
+    connect(grading_, &ClassGrading::exerciseChanged, page_,
+            [this] { page_->results().reset(grading_->exercise().lesson); });
+    connect(grading_, &ClassGrading::graded, page_,
+            [this](const std::vector<lessons::Grade>& grades) {
+                page_->results().numberFiles(grading_->files());
+                page_->results().add(grades);
+                if (grading_->waiting() == 0) page_->chooseFirstRow();
+            });
+    connect(grading_, &ClassGrading::solutionGraded, page_, &views::ResultsPage::setSolution);
+    connect(grading_, &ClassGrading::changed, page_, [this] {
+        said_.clear();
+        showState();
+    });
+}
+
+void ResultsConnections::showPage() {
+    views_.session->pause();
+    page_->show();
+    page_->setFocus();
+}
+
+void ResultsConnections::showLook() {
+    page_->setLook(views_.layout->theme(), views_.layout->isPresenting());
+    replay_->setPresenting(views_.layout->isPresenting());
+}
+
+void ResultsConnections::showState() {
+    const FoundExercise& exercise = grading_->exercise();
+    const int all = int(grading_->files().size()), done = all - int(grading_->waiting());
+    const bool hidden = page_->results().namesHidden();
+    views::ResultsPage::Notice notice;
+    if (!said_.isEmpty()) {
+        notice = {said_, tr("OK")};
+    } else if (grading_->working() && !exercise.lesson) {
+        notice = {
+            tr("The exercise of these hand-ins is being looked for."), tr("Cancel"), {{0, 0}}};
+    } else if (grading_->working()) {
+        notice = {tr("Each hand-in is run again: %1 of %2.").arg(done).arg(all),
+                  tr("Cancel"),
+                  {{done, all}}};
+    } else if (grading_->failure()) {
+        notice = {views::errorText(*grading_->failure()),
+                  all == 0 ? tr("Another class…") : tr("Choose the exercise…")};
+    } else if (grading_->cancelled()) {
+        notice = {tr("You cancelled after %1 of %2 hand-ins.").arg(done).arg(all), tr("Go on")};
+    } else if (all == 0) {
+        notice = {tr("There is no hand-in here. Its file would end in .maqueta."),
+                  tr("Another class…")};
+    } else if (!exercise.lesson) {
+        notice = {exercise.claimedTitle.empty()
+                      ? tr("None of these files is a hand-in that can be read. With the exercise, "
+                           "each gets a row with the reason.")
+                      : tr("These hand-ins say that they are of “%1”. Choose your own file of that "
+                           "exercise, because nothing in a hand-in is believed.")
+                            .arg(views::inLanguage(exercise.claimedTitle).simplified()),
+                  tr("Choose the exercise…")};
+    }
+    page_->setNotice(notice);
+
+    QString files = all == 1 ? tr("1 file") : tr("%1 files").arg(all);
+    // A folder may have the name of a student.
+    if (const QFileInfo folder(grading_->paths().value(0));
+        grading_->paths().size() == 1 && folder.isDir() && !hidden)
+        files = tr("%1 in the folder %2").arg(files, QDir(folder.filePath()).dirName());
+    const QFileInfo file(exercise.name);
+    page_->setSources(files, !exercise.lesson ? QString()
+                             : file.isAbsolute()
+                                 ? tr("Each was run again from %1")
+                                       .arg(hidden ? file.fileName()
+                                                   : file.dir().dirName() + '/' + file.fileName())
+                                 : tr("Each was run again from the built-in exercise"));
+}
+
+void ResultsConnections::answerNotice() {
+    if (!std::exchange(said_, {}).isEmpty()) return showState();
+    if (grading_->working()) return grading_->cancel();
+    if (grading_->cancelled()) return grading_->goOn();
+    grading_->files().isEmpty() ? askForClass() : askForExercise();
+}
+
+QString ResultsConnections::nearFolder() const {
+    if (!grading_ || grading_->paths().isEmpty()) return {};
+    const QFileInfo first(grading_->paths().constFirst());
+    return first.isDir() ? first.filePath() : first.path();
+}
+
+void ResultsConnections::askForClass() {
+    const QString folder = QFileDialog::getExistingDirectory(
+        views_.window, tr("The folder with the hand-ins"), nearFolder());
+    if (!folder.isEmpty()) open({folder});
+}
+
+void ResultsConnections::askForHandIns() {
+    const QStringList files = QFileDialog::getOpenFileNames(
+        views_.window, tr("Add hand-ins"), nearFolder(), tr("Hand-ins (*.maqueta)"));
+    if (!files.isEmpty()) grading_->add(files, views_.course->lessonFiles());
+}
+
+void ResultsConnections::askForExercise() {
+    const QString file =
+        QFileDialog::getOpenFileName(views_.window, tr("Your own file of the exercise"),
+                                     nearFolder(), tr("Exercises (*.maqueta-lesson)"));
+    if (!file.isEmpty()) grading_->useExercise(file);
+}
+
+// A folder is another class. Single files join the class that is shown.
+void ResultsConnections::drop(const QStringList& paths) {
+    if (std::ranges::any_of(paths, [](const QString& path) { return QFileInfo(path).isDir(); }))
+        return open(paths);
+    grading_->add(paths, views_.course->lessonFiles());
+}
+
+void ResultsConnections::saveCsv() {
+    QFileDialog dialog(views_.window, tr("Save as CSV"), nearFolder(), tr("Tables (*.csv)"));
+    dialog.setAcceptMode(QFileDialog::AcceptSave);
+    dialog.setDefaultSuffix(QStringLiteral("csv"));
+    dialog.selectFile(QFileInfo(grading_->exercise().name).completeBaseName() + ".csv");
+    if (dialog.exec() != QDialog::Accepted || !page_->results().lesson()) return;
+    const QString path = dialog.selectedFiles().constFirst();
+    std::vector<lessons::Grade> grades = page_->results().grades();
+    std::ranges::sort(grades, {}, &lessons::Grade::file);
+    const base::Status saved =
+        platform::replaceFile(path.toStdString(), gradesAsCsv(*page_->results().lesson(), grades));
+    said_ = !saved ? views::errorText(saved.error())
+            : grading_->waiting() > 0
+                ? tr("%1 has only the %2 hand-ins that are checked so far, with their names.")
+                      .arg(QFileInfo(path).fileName(), QString::number(grades.size()))
+                : tr("%1 has all rows, with their names.").arg(QFileInfo(path).fileName());
+    showState();
+}
+
+void ResultsConnections::openOnBoard() {
+    const lessons::Grade* grade = page_->shownGrade();
+    if (!grade) return;
+    document::Document run = *grade->replay;
+    run.cursor = replay_->now();
+    const QString says =
+        tr("This is a copy of the run of %1. Lessons › Results of a class leads back.")
+            .arg(page_->shownName());
+    const cluster::Subject subject = subjectAtTurn(*page_->results().lesson());
+    views_.files->leave([=, this] {
+        // The window clears the caption's notice when a run opens, so this one comes after that.
+        connect(
+            views_.files, &DocumentFiles::opened, this,
+            [=, this] {
+                Q_EMIT subjectWanted(subject);
+                views_.caption->notify(says, false);
+            },
+            Qt::SingleShotConnection);
+        views_.session->openRun(run);
+    });
+}
+
+bool ResultsConnections::eventFilter(QObject*, QEvent* event) {
+    switch (event->type()) {
+    case QEvent::KeyPress: {
+        const auto& key = *static_cast<QKeyEvent*>(event);
+        if (!page_->shownGrade() || !replay_->takeKey(key)) return false;
+        page_->revealReplay();
+        event->accept();
+        return true;
+    }
+    case QEvent::DragEnter:
+    case QEvent::Drop: {
+        auto* drag = static_cast<QDropEvent*>(event);
+        const QStringList paths = classPathsIn(*drag->mimeData());
+        if (paths.isEmpty()) return false;
+        drag->setDropAction(Qt::CopyAction);
+        drag->accept();
+        if (event->type() == QEvent::Drop) drop(paths);
+        return true;
+    }
+    case QEvent::LanguageChange: said_.clear(), showState(); return false;
+    default: return false;
+    }
+}
 
 } // namespace maqueta::app

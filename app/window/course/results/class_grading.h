@@ -1,0 +1,69 @@
+// It lists the hand-ins of a class, finds their exercise and grades them, all on a worker thread.
+// Its members and signals belong to the window's thread.
+#pragma once
+
+#include "app/window/course/results/exercise_search.h"
+#include "lessons/exercise/grade.h"
+
+#include <QObject>
+#include <QTimer>
+
+namespace maqueta::app {
+
+class ClassGrading final : public QObject {
+    Q_OBJECT
+
+public:
+    explicit ClassGrading(QObject* parent);
+    ~ClassGrading() override;
+
+    // Forgets the class, and with it its exercise.
+    void clear();
+    // The paths are hand-ins, folders of them, or the exercise. A known file is graded again.
+    // `knownLessons` are the teacher's files, among which the exercise is looked for.
+    void add(const QStringList& paths, const QStringList& knownLessons);
+    void useExercise(const QString& path);
+    void cancel();
+    void goOn(); // It does what was cancelled.
+
+    bool working() const { return stop_ != nullptr; }
+    bool cancelled() const { return cancelled_; }
+    const QStringList& paths() const { return paths_; }
+    const QStringList& files() const { return files_; }
+    qsizetype waiting() const { return waiting_.size(); }
+    const FoundExercise& exercise() const { return exercise_; }
+    const std::optional<base::Error>& failure() const { return failure_; }
+
+Q_SIGNALS:
+    void changed();
+    void exerciseChanged(); // No grade that came before counts.
+    void graded(const std::vector<maqueta::lessons::Grade>& grades);
+    void solutionGraded(const maqueta::lessons::Grade& grade);
+
+private:
+    using StopFlag = std::shared_ptr<std::atomic<bool>>;
+    // Stops the work that runs, and starts this on a thread of its own.
+    void start(std::function<void(const StopFlag&)> work);
+    // A worker hands its results over by this. They are dropped once it has been stopped.
+    void post(const StopFlag& stop, std::function<void()> result);
+    void finish(std::optional<base::Error> failure);
+
+    void grade();
+    void tellGrades();
+
+    QStringList paths_;
+    QStringList unlisted_; // These paths have not been looked into yet.
+    QStringList knownLessons_;
+    QString given_; // The teacher has named this exercise, and it is not read yet.
+    QStringList files_;
+    QStringList waiting_;
+    FoundExercise exercise_;
+    std::optional<base::Error> failure_;
+    std::vector<lessons::Grade> fresh_;
+    QTimer tellSoon_;
+    StopFlag stop_;
+    bool cancelled_ = false;
+    bool solutionDue_ = false;
+};
+
+} // namespace maqueta::app

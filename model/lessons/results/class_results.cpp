@@ -1,0 +1,104 @@
+#include "lessons/results/class_results.h"
+
+#include <algorithm>
+#include <tuple>
+
+namespace maqueta::lessons {
+namespace {
+
+using TroubleKey = std::tuple<Trouble::Kind, std::size_t, std::string>;
+
+TroubleKey troubleKey(const Trouble& trouble) {
+    return {trouble.kind, trouble.index, trouble.act.text()};
+}
+
+// Each one has an `alike` of 1 when it has a detail that others may share.
+std::vector<Trouble> troublesOfOne(const Grade& grade) {
+    std::vector<Trouble> out;
+    if (grade.error) return out;
+    if (!grade.breaches.empty()) {
+        const Breach& first = grade.breaches.front();
+        const Grade::Step* step = stepOf(grade, first.act);
+        out.push_back({Trouble::Kind::Error, first.rule, step ? step->alike : base::Sentence{}});
+    }
+    for (std::size_t i = 0; i < grade.goals.size(); ++i) {
+        const Grade::Goal& goal = grade.goals[i];
+        if (goal.met) continue;
+        out.push_back({.index = i, .alike = goal.now.empty() ? 0U : 1U, .now = goal.now});
+        break;
+    }
+    for (std::size_t i = 0; i < grade.answers.size(); ++i)
+        if (const Grade::Answer& answer = grade.answers[i]; !answer.right)
+            out.push_back({.kind = Trouble::Kind::Question,
+                           .index = i,
+                           .alike = answer.given ? 1U : 0U,
+                           .answer = answer.given.value_or(0)});
+    return out;
+}
+
+} // namespace
+
+std::vector<const Question*> questionsOf(const Lesson& lesson) {
+    std::vector<const Question*> out;
+    for (const ScriptBeat& beat : lesson.beats)
+        if (beat.question) out.push_back(&*beat.question);
+    return out;
+}
+
+std::size_t goalsMet(const Grade& grade) {
+    return std::size_t(std::ranges::count(grade.goals, true, &Grade::Goal::met));
+}
+
+std::size_t rightAnswers(const Grade& grade) {
+    return std::size_t(std::ranges::count(grade.answers, true, &Grade::Answer::right));
+}
+
+bool brokeRule(const Grade& grade, std::size_t rule) {
+    return std::ranges::find(grade.breaches, rule, &Breach::rule) != grade.breaches.end();
+}
+
+const Grade::Step* stepOf(const Grade& grade, std::uint64_t act) {
+    const Grade::Step* found = nullptr;
+    for (const Grade::Step& step : grade.steps)
+        if (act > 0 && step.number <= act && (!found || step.number > found->number)) found = &step;
+    return found;
+}
+
+int placeForHelp(const Grade& grade) {
+    constexpr std::size_t perGoal = mostRules + 1, unjudged = (mostGoals + 1) * perGoal;
+    if (grade.error) return int(unjudged);
+    if (grade.solved) return int(unjudged + 1);
+    return int(goalsMet(grade) * perGoal + mostRules - std::min(grade.brokenRules, mostRules));
+}
+
+bool Trouble::sameAs(const Trouble& other) const {
+    return troubleKey(*this) == troubleKey(other);
+}
+
+bool Trouble::concerns(const Grade& grade) const {
+    return std::ranges::any_of(troublesOfOne(grade),
+                               [this](const Trouble& one) { return sameAs(one); });
+}
+
+std::vector<Trouble> commonTroubles(const std::vector<Grade>& grades) {
+    std::map<TroubleKey, std::vector<Trouble>> groups;
+    for (const Grade& grade : grades)
+        for (Trouble& one : troublesOfOne(grade)) groups[troubleKey(one)].push_back(std::move(one));
+    std::vector<Trouble> out;
+    for (const auto& [key, group] : groups) {
+        std::map<std::pair<std::string, std::size_t>, Trouble> details;
+        for (const Trouble& one : group)
+            if (const auto [at, first] = details.try_emplace({one.now.text(), one.answer}, one);
+                !first)
+                at->second.alike += one.alike;
+        const auto alike = [](const auto& detail) { return detail.second.alike; };
+        out.push_back(std::ranges::max_element(details, {}, alike)->second);
+        out.back().count = group.size();
+    }
+    std::stable_sort(out.begin(), out.end(),
+                     [](const Trouble& a, const Trouble& b) { return a.count > b.count; });
+    out.resize(std::min(out.size(), mostTroubles));
+    return out;
+}
+
+} // namespace maqueta::lessons

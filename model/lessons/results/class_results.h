@@ -1,0 +1,44 @@
+// These functions say what the grades of a class have in common, and who needs help.
+#pragma once
+
+#include "lessons/exercise/grade.h"
+
+namespace maqueta::lessons {
+
+inline constexpr std::size_t mostTroubles = 3;
+
+// They stand in the order of a grade's answers.
+std::vector<const Question*> questionsOf(const Lesson& lesson);
+std::size_t goalsMet(const Grade& grade);
+std::size_t rightAnswers(const Grade& grade);
+bool brokeRule(const Grade& grade, std::size_t rule);
+// Returns the step that has the act with this number, or null.
+const Grade::Step* stepOf(const Grade& grade, std::uint64_t act);
+
+// The lower place comes first: fewer goals, then more broken rules, then the files that could not
+// be judged, and last those who solved it.
+int placeForHelp(const Grade& grade);
+
+// Several hand-ins went wrong in this way.
+struct Trouble {
+    enum class Kind : std::uint8_t {
+        Error,   // The first error broke the rule `index`, and came after `act`.
+        Goal,    // The goal `index` is the first one that is open.
+        Question // The question `index` has no right answer.
+    } kind = Kind::Goal;
+    std::size_t index = 0;
+    base::Sentence act = {}; // It is empty when no act came before the error.
+    std::size_t count = 0;
+    // So many of them ended with `now` below their goal, or gave `answer`.
+    std::size_t alike = 0;
+    base::Sentence now = {};
+    std::size_t answer = 0;
+
+    bool sameAs(const Trouble& other) const;
+    bool concerns(const Grade& grade) const;
+};
+
+// Returns the most frequent ones first. Their order does not depend on that of the grades.
+std::vector<Trouble> commonTroubles(const std::vector<Grade>& grades);
+
+} // namespace maqueta::lessons

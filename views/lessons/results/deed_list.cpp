@@ -1,0 +1,174 @@
+#include "views/lessons/results/deed_list.h"
+
+#include "views/lessons/lesson_words.h"
+#include "views/lessons/results/results_words.h"
+#include "views/style/as_is.h"
+#include "views/style/drawing.h"
+#include "views/style/glyphs.h"
+#include "views/style/trace_words.h"
+
+#include <QKeyEvent>
+#include <QScopedValueRollback>
+#include <QStyledItemDelegate>
+
+namespace maqueta::views {
+namespace {
+
+using DeedKind = lessons::Deed::Kind;
+
+class DeedRows final : public QStyledItemDelegate {
+public:
+    explicit DeedRows(DeedList* list) : QStyledItemDelegate(list), list_(list) {}
+    void paint(QPainter* painter, const QStyleOptionViewItem& option,
+               const QModelIndex& index) const override {
+        painter->save();
+        list_->paintDeed(*painter, option.rect, index.row());
+        painter->restore();
+    }
+    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override {
+        return {1, list_->rowHeight()};
+    }
+
+private:
+    const DeedList* list_;
+};
+
+QPainterPath deedGlyph(DeedKind kind) {
+    if (kind == DeedKind::Step) return promptGlyph();
+    QPainterPath path;
+    if (kind == DeedKind::Hint) {
+        path.addEllipse(QPointF(0, -2), 4.5, 4.5);
+        path.addPolygon(QPolygonF({{-2, 2.5}, {-2, 6}, {2, 6}, {2, 2.5}}));
+        return path;
+    }
+    path.addEllipse(QPointF(), 6.5, 6.5);
+    if (kind != DeedKind::Answer) {
+        path.addEllipse(QPointF(), 2.8, 2.8);
+        return path;
+    }
+    path.moveTo(-2, -1.6);
+    path.cubicTo(-1.6, -4.4, 4, -3, 0, 0.6);
+    path.addEllipse(QPointF(0, 3.2), 0.1, 0.1);
+    return path;
+}
+
+QString deedClock(sim::Time at) {
+    return QString::fromStdString(sim::clockText(at, 0));
+}
+
+} // namespace
+
+DeedList::DeedList(QWidget* parent) : QListWidget(parent) {
+    setItemDelegate(new DeedRows(this));
+    setUniformItemSizes(true);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    const auto go = [this](int at) {
+        if (!following_ && at >= 0) Q_EMIT momentWanted(lines_[std::size_t(at)].at);
+    };
+    connect(this, &QListWidget::itemSelectionChanged, this, [=, this] { go(currentRow()); });
+    connect(this, &QListWidget::clicked, this, [go](const QModelIndex& at) { go(at.row()); });
+}
+
+DeedList::Line DeedList::lineOf(const lessons::Deed& deed, const lessons::Lesson& lesson,
+                                const lessons::Grade& grade) {
+    const lessons::Exercise& exercise = *lesson.exercise;
+    const std::size_t index = deed.index;
+    Line line{deed.kind, deed.at};
+    switch (deed.kind) {
+    case DeedKind::Answer: {
+        const lessons::Grade::Answer& answer = grade.answers[index];
+        const auto& answers = lessons::questionsOf(lesson)[index]->answers;
+        line.what = tr("Answered “%1”").arg(inLanguage(answers.at(answer.given.value_or(0)).text));
+        line.outcomes.append(answer.right ? std::pair(Verdict::Met, tr("right"))
+                                          : std::pair(Verdict::NotMet, tr("not right")));
+        break;
+    }
+    case DeedKind::Step:
+        line.what = sentenceText(grade.steps[index].what);
+        if (!line.what.startsWith(QLatin1String("kubectl")))
+            line.what = line.what.left(1).toUpper() + line.what.mid(1);
+        break;
+    case DeedKind::Hint: {
+        const std::size_t goal = index < exercise.hints.size() ? exercise.hints[index].goal : 0;
+        line.what = goal > 0 ? tr("Opened hint %1 for goal %2").arg(index + 1).arg(goal)
+                             : tr("Opened hint %1").arg(index + 1);
+        break;
+    }
+    case DeedKind::Goal: line.what = wordingOf(exercise.goals[index]); break;
+    case DeedKind::Rule: line.what = wordingOf(exercise.rules[index]); break;
+    }
+    QStringList goals;
+    for (const std::size_t goal : deed.goals) goals << QString::number(goal + 1);
+    if (!goals.isEmpty())
+        line.outcomes.append({Verdict::Met, (goals.size() == 1 ? tr("goal %1") : tr("goals %1"))
+                                                .arg(goals.join(QLatin1String(", ")))});
+    if (deed.broke)
+        line.outcomes.append({Verdict::Broken, deed.failures == 0 ? tr("rule broken")
+                                               : deed.failures == 1
+                                                   ? tr("1 error")
+                                                   : tr("%1 errors").arg(deed.failures)});
+    return line;
+}
+
+void DeedList::setGrade(const lessons::Lesson& lesson, const lessons::Grade& grade) {
+    const QScopedValueRollback following(following_, true);
+    clear();
+    lines_.clear();
+    begin_ = grade.turn;
+    for (const lessons::Deed& deed : lessons::deedsOf(*lesson.exercise, grade)) {
+        const Line& line = lines_.emplace_back(lineOf(deed, lesson, grade));
+        QStringList said{deedClock(line.at), line.what};
+        for (const auto& outcome : line.outcomes) said << outcome.second;
+        auto* item = new QListWidgetItem(said.join(QStringLiteral(" · ")), this);
+        item->setToolTip(paragraphAsIs(item->text()));
+    }
+}
+
+void DeedList::setNow(sim::Time now) {
+    const QScopedValueRollback following(following_, true);
+    const auto momentOf = [this](int at) { return std::max(begin_, lines_[std::size_t(at)].at); };
+    int reached = -1;
+    while (reached + 1 < count() && momentOf(reached + 1) <= now + sim::milliseconds(2)) ++reached;
+    // Of several deeds at one moment, the one that a person chose stays marked.
+    if (reached < 0 || currentRow() < 0 || momentOf(currentRow()) != momentOf(reached))
+        setCurrentRow(reached);
+}
+
+void DeedList::setLook(const ResultsLook& look) {
+    look_ = look;
+    setMinimumHeight(2 * rowHeight());
+    doItemsLayout();
+}
+
+void DeedList::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Space || event->key() == Qt::Key_Left ||
+        event->key() == Qt::Key_Right)
+        return event->ignore();
+    QListWidget::keyPressEvent(event);
+}
+
+void DeedList::paintDeed(QPainter& p, const QRect& box, int at) const {
+    const Line& line = lines_[std::size_t(at)];
+    const Look look{.theme = look_.theme};
+    Drawing d(p, look);
+    p.setRenderHint(QPainter::Antialiasing);
+    const bool on = item(at)->isSelected();
+    if (on) d.box(box, 7, look(Tone::Hover));
+    QRect rest = box.adjusted(look_.px(6), 0, -look_.px(6), 0);
+    const double y = QRectF(box).center().y();
+    rest.setLeft(
+        rest.left() + look_.px(30) +
+        look_.drawLine(p, rest, deedClock(line.at), panelMono(12 * look_.larger), Tone::InkSoft));
+    d.strokeAt(QPointF(rest.left() - look_.px(15), y), deedGlyph(line.kind), look(Tone::Ink), 1.5,
+               look_.px(20) / 20.0);
+    for (auto outcome = line.outcomes.rbegin(); outcome != line.outcomes.rend(); ++outcome) {
+        const int width =
+            look_.drawLine(p, rest, outcome->second, look_.font(12), Tone::Ink, Qt::AlignRight);
+        look_.drawVerdict(p, QPointF(rest.right() - width - look_.px(13), y), outcome->first);
+        rest.setRight(rest.right() - width - look_.px(29));
+    }
+    look_.drawLine(p, rest, line.what, look_.font(13, on ? semiBold : regular));
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,45 @@
+// The list says what one student did, and marks the deed that the replay has reached.
+#pragma once
+
+#include "lessons/results/deeds.h"
+#include "views/lessons/results/results_look.h"
+
+#include <QListWidget>
+
+namespace maqueta::views {
+
+class DeedList final : public QListWidget {
+    Q_OBJECT
+
+public:
+    explicit DeedList(QWidget* parent);
+
+    void setGrade(const lessons::Lesson& lesson, const lessons::Grade& grade);
+    void setNow(sim::Time now);
+    void setLook(const ResultsLook& look);
+    void paintDeed(QPainter& painter, const QRect& box, int row) const;
+    int rowHeight() const { return look_.px(30); }
+
+Q_SIGNALS:
+    void momentWanted(maqueta::sim::Time at);
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    struct Line {
+        lessons::Deed::Kind kind;
+        sim::Time at;
+        QString what = {};
+        QList<std::pair<Verdict, QString>> outcomes = {};
+    };
+    static Line lineOf(const lessons::Deed& deed, const lessons::Lesson& lesson,
+                       const lessons::Grade& grade);
+
+    std::vector<Line> lines_;
+    ResultsLook look_;
+    sim::Time begin_;
+    bool following_ = false; // The replay moves the mark, and nobody has asked for that deed.
+};
+
+} // namespace maqueta::views

@@ -1,0 +1,157 @@
+#include "views/lessons/results/hand_in_panel.h"
+
+#include "views/lessons/results/results_words.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QToolButton>
+
+namespace maqueta::views {
+
+HandInPanel::HandInPanel(QWidget* replay, QWidget* parent)
+    : QWidget(parent)
+    , name_(new LineLabel("sideTitle", this))
+    , standing_(new LineLabel("soft", this))
+    , clock_(new QLabel(this))
+    , close_(new QToolButton(this))
+    , words_(new QLabel(this))
+    , body_(new QWidget(this))
+    , heading_(new LineLabel("heading", this))
+    , howTo_(new LineLabel("soft", this))
+    , deeds_(new DeedList(this))
+    , firstError_(new QPushButton(this))
+    , compare_(new QPushButton(this))
+    , open_(new QPushButton(this))
+    , buttons_(new QHBoxLayout) {
+    setObjectName(QStringLiteral("side"));
+    setAttribute(Qt::WA_StyledBackground);
+    clock_->setObjectName(QStringLiteral("replayClock"));
+    close_->setText(QStringLiteral("✕"));
+    words_->setTextFormat(Qt::PlainText);
+    words_->setWordWrap(true);
+    words_->setAlignment(Qt::AlignTop);
+    words_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    firstError_->setObjectName(QStringLiteral("firstError"));
+    compare_->setObjectName(QStringLiteral("compareSolution"));
+    compare_->setCheckable(true);
+    open_->setObjectName(QStringLiteral("openOnBoard"));
+
+    auto* head = new QHBoxLayout;
+    head->setSpacing(8);
+    head->addWidget(name_);
+    head->addWidget(standing_, 1);
+    head->addWidget(clock_);
+    head->addWidget(close_);
+    auto* above = new QHBoxLayout;
+    above->addWidget(heading_, 1);
+    above->addWidget(howTo_);
+    // With large letters on a low screen, replay and list scroll between head and buttons.
+    auto* middle = new QWidget;
+    auto* parts = new QVBoxLayout(middle);
+    parts->setContentsMargins(0, 0, 0, 0);
+    parts->setSpacing(4);
+    parts->addWidget(replay, 5);
+    parts->addLayout(above);
+    parts->addWidget(deeds_, 2);
+    auto* scroll = new QScrollArea(body_);
+    scroll->setWidget(middle);
+    scroll->setWidgetResizable(true);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    buttons_->setSpacing(8);
+    buttons_->addWidget(compare_);
+    buttons_->addWidget(open_, 1);
+    auto* body = new QVBoxLayout(body_);
+    body->setContentsMargins(0, 0, 0, 0);
+    body->setSpacing(8);
+    body->addWidget(scroll, 1);
+    body->addLayout(buttons_);
+    auto* rows = new QVBoxLayout(this);
+    rows->setSizeConstraint(QLayout::SetNoConstraint);
+    rows->setContentsMargins(16, 14, 16, 10);
+    rows->setSpacing(10);
+    rows->addLayout(head);
+    rows->addWidget(words_, 1);
+    rows->addWidget(body_, 1);
+
+    connect(deeds_, &DeedList::momentWanted, this, &HandInPanel::momentWanted);
+    connect(firstError_, &QPushButton::clicked, this, [this] { Q_EMIT momentWanted(errorAt_); });
+    connect(open_, &QPushButton::clicked, this, &HandInPanel::openWanted);
+    connect(close_, &QToolButton::clicked, this, &HandInPanel::closeWanted);
+    connect(compare_, &QPushButton::toggled, this, &HandInPanel::retranslate);
+    retranslate();
+}
+
+void HandInPanel::showGrade(const QString& name, const lessons::Lesson& lesson,
+                            const lessons::Grade& grade) {
+    name_->setText(name);
+    standing_->setText(standingOf(grade));
+    deeds_->setGrade(lesson, grade);
+    deeds_->setNow(now_);
+    idle_ = grade.steps.empty();
+    errorAt_ = lessons::momentToShow(grade);
+    firstError_->setVisible(!grade.breaches.empty());
+    words_->hide();
+    body_->show();
+    clock_->show();
+    retranslate();
+}
+
+void HandInPanel::showWords(const QString& title, const QString& words) {
+    name_->setText(title);
+    standing_->clear();
+    words_->setText(words);
+    body_->hide();
+    clock_->hide();
+    words_->show();
+}
+
+void HandInPanel::setNow(sim::Time now) {
+    now_ = now;
+    clock_->setText(QString::fromStdString(sim::clockText(now, 1)));
+    deeds_->setNow(now);
+}
+
+void HandInPanel::setLook(const ResultsLook& look) {
+    deeds_->setLook(look);
+    fit();
+}
+
+void HandInPanel::setClosable(bool closable) {
+    close_->setVisible(closable);
+}
+
+void HandInPanel::retranslate() {
+    setAccessibleName(tr("The chosen hand-in"));
+    heading_->setText(compare_->isChecked() ? tr("What your solution does")
+                      : idle_               ? tr("This student changed nothing")
+                                            : tr("What this student did"));
+    deeds_->setAccessibleName(heading_->text());
+    howTo_->setText(deeds_->count() > 0 ? tr("a click goes there") : QString());
+    close_->setToolTip(tr("Close the replay"));
+    close_->setAccessibleName(close_->toolTip());
+    firstError_->setText(tr("Go to the first error"));
+    compare_->setText(tr("Compare with my solution"));
+    compare_->setToolTip(tr("Shows your solution at the same moment, until you press it again."));
+    open_->setText(tr("Open on the board"));
+    open_->setToolTip(tr("Opens a copy of this run. The file never changes."));
+    fit();
+}
+
+void HandInPanel::fit() {
+    const int wanted = compare_->sizeHint().width() + open_->sizeHint().width() + 40;
+    buttons_->setDirection(wanted > width() ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    name_->setMaximumWidth(width() * 2 / 5);
+}
+
+void HandInPanel::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) retranslate();
+    QWidget::changeEvent(event);
+}
+
+void HandInPanel::resizeEvent(QResizeEvent*) {
+    fit();
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,59 @@
+// The panel beside the table shows one hand-in: its replay, and what its student did.
+#pragma once
+
+#include "views/lessons/results/deed_list.h"
+
+class QBoxLayout;
+class QPushButton;
+class QToolButton;
+
+namespace maqueta::views {
+
+class HandInPanel final : public QWidget {
+    Q_OBJECT
+
+public:
+    // The panel takes `replay` as its child, and only gives it its place.
+    HandInPanel(QWidget* replay, QWidget* parent);
+
+    void showGrade(const QString& name, const lessons::Lesson& lesson, const lessons::Grade& grade);
+    // These words stand in the place of a replay.
+    void showWords(const QString& title, const QString& words);
+    void setNow(sim::Time now);
+    void setLook(const ResultsLook& look);
+    void setClosable(bool closable);
+    QPushButton* compareButton() const { return compare_; }
+    QPushButton* firstErrorButton() const { return firstError_; } // The replay gives it its place.
+
+Q_SIGNALS:
+    void momentWanted(maqueta::sim::Time at);
+    void openWanted();
+    void closeWanted();
+
+protected:
+    void changeEvent(QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    void retranslate();
+    void fit();
+
+    LineLabel* name_;
+    LineLabel* standing_;
+    QLabel* clock_;
+    QToolButton* close_;
+    QLabel* words_;
+    QWidget* body_;
+    LineLabel* heading_;
+    LineLabel* howTo_;
+    DeedList* deeds_;
+    QPushButton* firstError_;
+    QPushButton* compare_;
+    QPushButton* open_;
+    QBoxLayout* buttons_;
+    sim::Time now_;
+    sim::Time errorAt_;
+    bool idle_ = false; // The student did nothing.
+};
+
+} // namespace maqueta::views

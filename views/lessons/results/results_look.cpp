@@ -1,0 +1,57 @@
+#include "views/lessons/results/results_look.h"
+
+#include "views/style/as_is.h"
+#include "views/style/drawing.h"
+#include "views/style/glyphs.h"
+
+#include <QEvent>
+
+namespace maqueta::views {
+
+void ResultsLook::drawVerdict(QPainter& painter, QPointF centre, Verdict verdict) const {
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.translate(centre);
+    painter.scale(px(20) / 20.0, px(20) / 20.0);
+    const Look look{.theme = theme};
+    Drawing d(painter, look);
+    switch (verdict) {
+    case Verdict::Met: d.stroke(tickGlyph(5.5), look(Tone::Running), 2.4); break;
+    case Verdict::NotMet: d.pill({-5, -1, 10, 2}, look(Tone::InkFaint)); break;
+    case Verdict::Broken:
+        d.dot({}, 8.5, look(Tone::Panel), look(Tone::Failed), 2);
+        d.stroke(crossGlyph(3.2), look(Tone::Failed), 2);
+        break;
+    case Verdict::None: break;
+    }
+    painter.restore();
+}
+
+int ResultsLook::drawLine(QPainter& painter, const QRect& box, const QString& text,
+                          const QFont& letters, Tone tone, Qt::Alignment align) const {
+    const QFontMetrics metrics(letters);
+    const QString shown = metrics.elidedText(text.simplified(), Qt::ElideRight, box.width() + 1);
+    painter.setFont(letters);
+    painter.setPen((*this)(tone));
+    painter.drawText(box, int(align | Qt::AlignVCenter) | Qt::TextDontClip, shown);
+    return metrics.horizontalAdvance(shown);
+}
+
+LineLabel::LineLabel(const char* name, QWidget* parent) : QLabel(parent) {
+    setObjectName(QLatin1String(name));
+    setTextFormat(Qt::PlainText);
+}
+
+bool LineLabel::event(QEvent* event) {
+    if (event->type() == QEvent::ToolTip)
+        setToolTip(sizeHint().width() > width() ? paragraphAsIs(text()) : QString());
+    return QLabel::event(event);
+}
+
+void LineLabel::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    p.drawText(rect(), int(alignment()),
+               fontMetrics().elidedText(text(), Qt::ElideRight, width() + 1));
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,364 @@
+#include "views/lessons/results/results_page.h"
+
+#include "views/chrome/chrome.h"
+#include "views/lessons/lesson_words.h"
+#include "views/style/as_is.h"
+
+#include <QBoxLayout>
+#include <QKeyEvent>
+#include <QMenu>
+#include <QPainter>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QToolButton>
+
+namespace maqueta::views {
+namespace {
+
+constexpr double resultsEnlarge = 1.25; // While presenting, 13 px become 16.
+constexpr int resultsMargin = 20;
+
+QBoxLayout* resultsRow(std::initializer_list<QWidget*> widgets, QWidget* owner = nullptr) {
+    auto* row = new QHBoxLayout(owner);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(8);
+    for (QWidget* widget : widgets) widget ? row->addWidget(widget) : row->addStretch(1);
+    return row;
+}
+
+QString resultsStyleSheet(const ResultsLook& look) {
+    return (look.larger > 1 ? chromeStyleSheet(look.theme, look.larger) : QString()) +
+           QStringLiteral(R"(
+QLabel#resultsTitle, QLabel#sideTitle { font-size: %1px; font-weight: 600; }
+QLabel#replayClock { font-family: "JetBrains Mono"; }
+QTableView#results { padding: 0; }
+QPushButton:checked, QPushButton#openOnBoard { background: %3; color: %4; border-color: %3; }
+QWidget#resultsFoot { border-top: 1px solid %5; }
+QLabel#small, QToolButton#small { font-size: %2px; color: %6; }
+QToolButton#small { padding: 2px 6px; }
+QToolButton#link { font-size: %2px; color: %3; padding: 2px 6px; text-decoration: underline; })")
+               .arg(look.font(18).pixelSize())
+               .arg(look.font(12).pixelSize())
+               .arg(look(Tone::Ink).name(), look(Tone::Canvas).name(), look(Tone::Line).name(),
+                    look(Tone::InkSoft).name());
+}
+
+} // namespace
+
+ResultsPage::ResultsPage(QWidget* replay, QWidget* parent)
+    : QWidget(parent)
+    , results_(new ResultsModel(this))
+    , main_(new QWidget(this))
+    , board_(new QPushButton(main_))
+    , hide_(new QPushButton(main_))
+    , add_(new QPushButton(main_))
+    , csv_(new QPushButton(main_))
+    , title_(new LineLabel("resultsTitle", main_))
+    , totals_(new LineLabel("soft", main_))
+    , notice_(new QWidget(main_))
+    , panel_(new HandInPanel(replay, this))
+    , foot_(new QWidget(this)) {
+    compose();
+    connectParts();
+    retranslate();
+}
+
+void ResultsPage::compose() {
+    setObjectName(QStringLiteral("page"));
+    setAttribute(Qt::WA_StyledBackground);
+    hide_->setObjectName(QStringLiteral("hideNames"));
+    hide_->setCheckable(true);
+    add_->setObjectName(QStringLiteral("addHandIns"));
+    csv_->setObjectName(QStringLiteral("saveCsv"));
+    head_ = resultsRow({});
+    head_->addLayout(resultsRow({board_, title_, totals_, nullptr}), 1);
+    head_->addLayout(resultsRow({hide_, add_, csv_}));
+
+    notice_->setObjectName(QStringLiteral("shellNotice"));
+    notice_->setStyleSheet(QStringLiteral("QWidget#shellNotice { margin: 0; }"));
+    noticeText_ = new QLabel(notice_);
+    noticeText_->setObjectName(QStringLiteral("resultsNotice"));
+    noticeText_->setTextFormat(Qt::PlainText);
+    noticeText_->setWordWrap(true);
+    noticeText_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    progress_ = new QProgressBar(notice_);
+    noticeButton_ = new QPushButton(notice_);
+    QBoxLayout* told = resultsRow({noticeText_, progress_, noticeButton_}, notice_);
+    told->setContentsMargins(12, 6, 6, 6);
+    told->setStretch(0, 2);
+    told->setStretch(1, 1);
+
+    QBoxLayout* cards = resultsRow({});
+    for (TroubleCard*& card : cards_) cards->addWidget(card = new TroubleCard(main_), 1);
+    table_ = new ResultsTable(results_, main_);
+    setFocusProxy(table_);
+
+    legend_ = new QWidget(main_);
+    QBoxLayout* legend = resultsRow({}, legend_);
+    legend->setSpacing(3);
+    for (std::size_t i = 0; i < signs_.size(); ++i) {
+        legend->addWidget(signs_[i] = new QLabel(legend_));
+        legend->addWidget(signNames_[i] = new LineLabel("small", legend_));
+        legend->addSpacing(10);
+    }
+    legend->addStretch(1);
+    legend->addWidget(order_ = new QToolButton(legend_));
+    order_->setObjectName(QStringLiteral("small"));
+    order_->setPopupMode(QToolButton::InstantPopup);
+    order_->setMenu(new QMenu(order_));
+
+    auto* rows = new QVBoxLayout(main_);
+    rows->setSizeConstraint(QLayout::SetNoConstraint);
+    rows->setContentsMargins(resultsMargin, 12, resultsMargin, 4);
+    rows->setSpacing(8);
+    rows->addLayout(head_);
+    rows->addWidget(notice_);
+    rows->addLayout(cards);
+    rows->addWidget(table_, 1);
+    rows->addWidget(legend_);
+
+    foot_->setObjectName(QStringLiteral("resultsFoot"));
+    for (LineLabel** label : {&handIns_, &exercise_, &keys_})
+        *label = new LineLabel("small", foot_);
+    for (QToolButton** button : {&otherClass_, &otherExercise_}) {
+        *button = new QToolButton(foot_);
+        (*button)->setObjectName(QStringLiteral("link"));
+    }
+    QBoxLayout* foot =
+        resultsRow({handIns_, otherClass_, exercise_, otherExercise_, nullptr, keys_}, foot_);
+    foot->setSizeConstraint(QLayout::SetNoConstraint);
+    foot->setContentsMargins(12, 3, 12, 2);
+}
+
+void ResultsPage::connectParts() {
+    connect(board_, &QPushButton::clicked, this, &ResultsPage::boardWanted);
+    connect(add_, &QPushButton::clicked, this, &ResultsPage::addWanted);
+    connect(csv_, &QPushButton::clicked, this, &ResultsPage::csvWanted);
+    connect(noticeButton_, &QPushButton::clicked, this, &ResultsPage::noticeAnswered);
+    connect(otherClass_, &QToolButton::clicked, this, &ResultsPage::classWanted);
+    connect(otherExercise_, &QToolButton::clicked, this, &ResultsPage::exerciseWanted);
+    connect(hide_, &QPushButton::toggled, this, [this](bool hidden) {
+        results_->hideNames(hidden);
+        Q_EMIT namesChanged();
+    });
+    // After a click the arrows and Space go on working on the rows.
+    for (QWidget* button : {board_, hide_, add_, csv_, noticeButton_, panel_->compareButton(),
+                            panel_->firstErrorButton()})
+        button->setFocusPolicy(Qt::TabFocus);
+    for (std::size_t i = 0; i < cards_.size(); ++i)
+        connect(cards_[i], &TroubleCard::clicked, this, [this, i](bool on) {
+            table_->order().setFilter(on ? std::optional(troubles_[i]) : std::nullopt);
+            showTotals();
+            chooseFirstRow();
+        });
+    connect(order_->menu(), &QMenu::aboutToShow, this, [this] {
+        order_->menu()->clear();
+        table_->fillOrders(*order_->menu());
+    });
+    const auto refresh = [this] {
+        showTotals();
+        showChosen();
+    };
+    connect(results_, &QAbstractItemModel::headerDataChanged, this, refresh);
+    connect(results_, &QAbstractItemModel::modelReset, this, [this, refresh] {
+        solution_.reset();
+        refresh();
+        place();
+    });
+    connect(table_, &ResultsTable::orderChanged, this, &ResultsPage::showTotals);
+    connect(table_, &ResultsTable::rowChosen, this, [this] { showChosen(); });
+    connect(table_, &QAbstractItemView::clicked, this, &ResultsPage::revealReplay);
+    connect(table_, &ResultsTable::playWanted, this, &ResultsPage::playWanted);
+    connect(table_, &ResultsTable::openWanted, this, &ResultsPage::openWanted);
+    connect(panel_, &HandInPanel::openWanted, this, &ResultsPage::openWanted);
+    connect(panel_->compareButton(), &QPushButton::clicked, this, [this] { showChosen(true); });
+    connect(panel_, &HandInPanel::closeWanted, this, [this] {
+        revealed_ = false;
+        table_->setFocus();
+        place();
+    });
+}
+
+void ResultsPage::setLook(Theme theme, bool presenting) {
+    if (std::exchange(presenting_, presenting) != presenting) {
+        if (presenting) hiddenBefore_ = hide_->isChecked();
+        hide_->setChecked(presenting || hiddenBefore_);
+    }
+    look_ = {theme, presenting ? resultsEnlarge : 1};
+    setStyleSheet(resultsStyleSheet(look_));
+    table_->setLook(look_);
+    panel_->setLook(look_);
+    for (TroubleCard* card : cards_) card->setLook(look_);
+    showLegend();
+    place();
+}
+
+void ResultsPage::setNotice(const Notice& notice) {
+    if (notice.button.isEmpty() && noticeButton_->hasFocus()) table_->setFocus();
+    noticeText_->setText(notice.text);
+    noticeButton_->setText(notice.button);
+    noticeButton_->setVisible(!notice.button.isEmpty());
+    progress_->setVisible(notice.progress.has_value());
+    if (notice.progress) {
+        progress_->setMaximum(notice.progress->second);
+        progress_->setValue(notice.progress->first);
+    }
+    notice_->setVisible(!notice.text.isEmpty());
+}
+
+void ResultsPage::setSources(const QString& handIns, const QString& exercise) {
+    handIns_->setText(handIns);
+    exercise_->setText(exercise);
+    otherExercise_->setVisible(!exercise.isEmpty());
+}
+
+void ResultsPage::setSolution(std::optional<lessons::Grade> solution) {
+    solution_ = std::move(solution);
+    showChosen();
+}
+
+const lessons::Grade* ResultsPage::shownGrade() const {
+    if (chosen_ < 0 || results_->grade(chosen_).error) return nullptr;
+    return solution_ && panel_->compareButton()->isChecked() ? &*solution_
+                                                             : &results_->grade(chosen_);
+}
+
+QString ResultsPage::shownName() const {
+    return panel_->compareButton()->isChecked() ? tr("My solution") : results_->nameOf(chosen_);
+}
+
+void ResultsPage::chooseFirstRow() {
+    if (table_->chosen() < 0) table_->selectRow(0);
+}
+
+void ResultsPage::revealReplay() {
+    revealed_ = overlay_;
+    place();
+}
+
+void ResultsPage::showChosen(bool sameMoment) {
+    const int row = table_->chosen();
+    if (std::exchange(chosen_, row) != row) panel_->compareButton()->setChecked(false);
+    panel_->compareButton()->setVisible(solution_.has_value());
+    const lessons::Grade* grade = shownGrade();
+    if (row < 0)
+        panel_->showWords({}, results_->rowCount() > 0 ? tr("Choose a row to see its replay.")
+                                                       : QString());
+    else if (!grade)
+        panel_->showWords(results_->nameOf(row),
+                          results_->reasonOf(row) + QStringLiteral("\n\n") + results_->fileOf(row));
+    else if (grade->replay != shownRun_ || shownTitle_ != shownName())
+        panel_->showGrade(shownName(), *results_->lesson(), *grade);
+    shownTitle_ = grade ? shownName() : QString();
+    const auto run = grade ? grade->replay : nullptr;
+    if (std::exchange(shownRun_, run) != run && run) Q_EMIT runShown(sameMoment);
+}
+
+void ResultsPage::showTotals() {
+    const lessons::Lesson* lesson = results_->lesson();
+    const int all = results_->rowCount(), unjudged = all - results_->judged();
+    title_->setText(lesson ? inLanguage(lesson->title).simplified() : tr("Results of a class"));
+    const auto solved = std::ranges::count(results_->grades(), true, &lessons::Grade::solved);
+    QStringList totals{all == 1 ? tr("1 hand-in") : tr("%1 hand-ins").arg(all),
+                       tr("%n solved it", nullptr, int(solved))};
+    if (unjudged > 0) totals << tr("%1 not checked").arg(unjudged);
+    totals_->setText(all > 0 ? totals.join(QStringLiteral(" · ")) : QString());
+    csv_->setEnabled(all > 0);
+    legend_->setVisible(all > 0);
+
+    ResultsOrder& order = table_->order();
+    troubles_ = lessons::commonTroubles(results_->grades());
+    const auto filters = [&](const lessons::Trouble& one) {
+        return order.filter() && order.filter()->sameAs(one);
+    };
+    if (order.filter() && std::ranges::none_of(troubles_, filters)) order.setFilter({});
+    for (std::size_t i = 0; i < cards_.size(); ++i) {
+        cards_[i]->setVisible(i < troubles_.size());
+        if (i >= troubles_.size()) continue;
+        const auto [what, more] = wordingOf(troubles_[i], *lesson);
+        cards_[i]->setWords(int(troubles_[i].count), what, more);
+        cards_[i]->setChecked(filters(troubles_[i]));
+    }
+    QString sorted = tr("Those who need help come first.");
+    if (lesson && order.sortedBy() != ResultsOrder::byNeed)
+        sorted = tr("Sorted by: %1")
+                     .arg(fontMetrics().elidedText(results_->titleOf(order.sortedBy()),
+                                                   Qt::ElideRight, look_.px(220)));
+    if (order.filter())
+        sorted.prepend(tr("%1 of %2 are shown.").arg(order.rowCount()).arg(all) + ' ');
+    order_->setText(menuAsIs(sorted) + QStringLiteral(" ▾"));
+}
+
+void ResultsPage::showLegend() {
+    const std::array<std::pair<Verdict, QString>, 3> signs{{{Verdict::Met, tr("met")},
+                                                            {Verdict::NotMet, tr("not met")},
+                                                            {Verdict::Broken, tr("broken")}}};
+    for (std::size_t i = 0; i < signs.size(); ++i) {
+        const int side = look_.px(20);
+        QPixmap sign(QSize(side, side) * devicePixelRatio());
+        sign.setDevicePixelRatio(devicePixelRatio());
+        sign.fill(Qt::transparent);
+        QPainter p(&sign);
+        look_.drawVerdict(p, QPointF(side, side) / 2, signs[i].first);
+        p.end();
+        signs_[i]->setPixmap(sign);
+        signNames_[i]->setText(signs[i].second);
+    }
+}
+
+void ResultsPage::retranslate() {
+    setAccessibleName(tr("Results of a class"));
+    table_->setAccessibleName(tr("Hand-ins"));
+    progress_->setAccessibleName(tr("Hand-ins"));
+    board_->setText(QStringLiteral("‹ ") + tr("Board"));
+    board_->setAccessibleName(tr("Back to the board"));
+    board_->setToolTip(board_->accessibleName() + QStringLiteral(" (Esc)"));
+    hide_->setText(tr("Hide names"));
+    add_->setText(tr("Add hand-ins…"));
+    csv_->setText(tr("Save as CSV…"));
+    order_->setToolTip(tr("Sort the rows"));
+    otherClass_->setText(tr("Another class…"));
+    otherExercise_->setText(tr("Another exercise file…"));
+    keys_->setText(tr("↑ ↓ choose a row · Space plays it · Enter opens it"));
+    table_->setAccessibleDescription(keys_->text());
+    shownTitle_.clear();
+    showLegend();
+    results_->retell();
+    showTotals();
+    showChosen();
+    place();
+}
+
+void ResultsPage::place() {
+    const int foot = foot_->sizeHint().height(), high = height() - foot;
+    const int side = std::min(width(), std::clamp(width() * 5 / 16, look_.px(420), look_.px(520)));
+    const bool any = results_->lesson() != nullptr;
+    overlay_ = width() - side < table_->leastWidth() + 2 * resultsMargin;
+    main_->setGeometry(0, 0, overlay_ || !any ? width() : width() - side, high);
+    panel_->setGeometry(width() - side, 0, side, high);
+    panel_->setClosable(overlay_);
+    panel_->setVisible(any && (!overlay_ || revealed_));
+    foot_->setGeometry(0, high, width(), foot);
+    keys_->setVisible(any && width() >= look_.px(1300));
+    int buttons = 0;
+    for (const QWidget* button : {board_, hide_, add_, csv_}) buttons += button->sizeHint().width();
+    head_->setDirection(main_->width() - buttons < look_.px(380) ? QBoxLayout::TopToBottom
+                                                                 : QBoxLayout::LeftToRight);
+}
+
+void ResultsPage::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) retranslate();
+    QWidget::changeEvent(event);
+}
+
+void ResultsPage::resizeEvent(QResizeEvent*) {
+    place();
+}
+
+void ResultsPage::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Escape && overlay_ && revealed_)
+        return Q_EMIT panel_->closeWanted();
+    QWidget::keyPressEvent(event);
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,348 @@
+#include "views/lessons/results/results_table.h"
+
+#include "views/style/as_is.h"
+#include "views/style/drawing.h"
+
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QMenu>
+#include <QStyledItemDelegate>
+#include <QTextLayout>
+
+#include <numeric>
+
+namespace maqueta::views {
+namespace {
+
+using ColumnKind = ResultsColumn::Kind;
+
+constexpr int leastNameColumn = 116, wordyColumn = 88, numberColumn = 46, runColumn = 160,
+              playColumn = 34, mostHeadLines = 3;
+
+class ResultsHead final : public QHeaderView {
+public:
+    explicit ResultsHead(ResultsTable* table) : QHeaderView(Qt::Horizontal, table), table_(table) {}
+    QSize sizeHint() const override { return {length(), minimumHeight()}; }
+
+protected:
+    void paintSection(QPainter* painter, const QRect& box, int column) const override {
+        table_->paintHead(*painter, box, column);
+    }
+
+private:
+    const ResultsTable* table_;
+};
+
+class ResultsCells final : public QStyledItemDelegate {
+public:
+    explicit ResultsCells(ResultsTable* table) : QStyledItemDelegate(table), table_(table) {}
+    void paint(QPainter* painter, const QStyleOptionViewItem& option,
+               const QModelIndex& cell) const override {
+        painter->save();
+        painter->setClipRect(option.rect);
+        table_->paintCell(*painter, option.rect, cell);
+        painter->restore();
+    }
+
+private:
+    const ResultsTable* table_;
+};
+
+// The last line has all that is left.
+QStringList headLinesOf(const QString& text, const QFont& font, int width) {
+    QTextLayout layout(text, font);
+    QStringList lines;
+    layout.beginLayout();
+    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
+        line.setLineWidth(width);
+        const bool last = lines.size() + 1 == mostHeadLines;
+        lines << text.mid(line.textStart(), last ? -1 : line.textLength()).trimmed();
+        if (last) break;
+    }
+    layout.endLayout();
+    return lines;
+}
+
+QString headWordsOf(const ResultsModel& results, int column) {
+    const auto [kind, index] = results.column(column);
+    return (kind == ColumnKind::Goal ? QString::number(index + 1) + QChar(QChar::Nbsp)
+                                     : QString()) +
+           results.titleOf(column);
+}
+
+} // namespace
+
+ResultsTable::ResultsTable(ResultsModel* results, QWidget* parent)
+    : QTableView(parent), results_(results), order_(new ResultsOrder(results, this)) {
+    setObjectName(QStringLiteral("results"));
+    setHorizontalHeader(new ResultsHead(this));
+    setItemDelegate(new ResultsCells(this));
+    setModel(order_);
+    setSelectionBehavior(SelectRows);
+    setSelectionMode(SingleSelection);
+    setEditTriggers(NoEditTriggers);
+    setTabKeyNavigation(false);
+    setShowGrid(false);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    verticalHeader()->hide();
+    verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
+    QHeaderView* head = horizontalHeader();
+    head->setSectionResizeMode(QHeaderView::Fixed);
+    head->setMinimumSectionSize(1);
+    head->setSectionsClickable(true);
+    head->setCursor(Qt::PointingHandCursor);
+    // The second click turns the order round, and the third goes back to who needs help.
+    connect(head, &QHeaderView::sectionClicked, this, [this](int column) {
+        const bool again = column == order_->sortedBy();
+        if (results_->column(column).kind == ColumnKind::Play) return;
+        if (again && order_->descending()) return sortBy(ResultsOrder::byNeed);
+        sortBy(column, again);
+    });
+    connect(results, &QAbstractItemModel::modelReset, this, &ResultsTable::fitColumns);
+    connect(results, &QAbstractItemModel::headerDataChanged, this, &ResultsTable::fitColumns);
+    connect(selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &ResultsTable::rowChosen);
+    connect(this, &QAbstractItemView::clicked, this, [this](const QModelIndex& cell) {
+        if (results_->column(cell.column()).kind == ColumnKind::Play) Q_EMIT playWanted();
+    });
+    connect(this, &QAbstractItemView::doubleClicked, this, [this](const QModelIndex& cell) {
+        if (results_->column(cell.column()).kind != ColumnKind::Play) Q_EMIT openWanted();
+    });
+}
+
+void ResultsTable::setLook(const ResultsLook& look) {
+    look_ = look;
+    verticalHeader()->setDefaultSectionSize(look_.px(34));
+    fitColumns();
+}
+
+int ResultsTable::chosen() const {
+    const QItemSelection rows = selectionModel()->selection();
+    return rows.isEmpty() ? -1 : order_->mapToSource(rows.constFirst().topLeft()).row();
+}
+
+void ResultsTable::sortBy(int column, bool descending) {
+    order_->sortBy(column, descending);
+    fitColumns();
+    scrollToTop();
+    Q_EMIT orderChanged();
+}
+
+void ResultsTable::fillOrders(QMenu& menu) {
+    const auto offer = [&](int column, const QString& text) {
+        const QString cut = menu.fontMetrics().elidedText(text, Qt::ElideRight, look_.px(420));
+        QAction* entry = menu.addAction(menuAsIs(cut), this, [this, column] {
+            sortBy(column, column == order_->sortedBy() && !order_->descending());
+        });
+        entry->setCheckable(true);
+        entry->setChecked(column == order_->sortedBy());
+    };
+    offer(ResultsOrder::byNeed, tr("Who needs help"));
+    for (int column = 0; column + 1 < results_->columnCount(); ++column)
+        offer(column, results_->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString());
+}
+
+int ResultsTable::leastWidth() const {
+    int units = leastNameColumn + playColumn + 16;
+    for (int column = 0; column < results_->columnCount(); ++column)
+        if (results_->column(column).hasVerdicts()) units += numberColumn;
+    return look_.px(units);
+}
+
+void ResultsTable::fitColumns() {
+    const int count = results_->columnCount();
+    if (count == 0) return;
+    const int play = count - 1, run = count - 2, minutes = count - 3, hints = count - 4;
+    const int verdicts = hints - 1;
+    const QFontMetrics letters(look_.font(12, semiBold));
+    std::vector<int> widths(std::size_t(count), look_.px(wordyColumn));
+    const auto width = [&](int column) -> int& { return widths[std::size_t(column)]; };
+    const auto spare = [&] {
+        return viewport()->width() - std::accumulate(widths.begin(), widths.end(), 0);
+    };
+    width(0) = look_.px(leastNameColumn);
+    width(play) = look_.px(playColumn);
+    width(run) = look_.px(runColumn + 24);
+    for (const int column : {hints, minutes})
+        width(column) = letters.horizontalAdvance(results_->titleOf(column)) + look_.px(18);
+    for (const int column : {minutes, hints, run})
+        if (spare() < 0) width(column) = 0;
+    const bool words = spare() >= 0;
+    if (!words)
+        for (int column = 1; column <= verdicts; ++column) width(column) = look_.px(numberColumn);
+    // Names and heads get a share of what is left, and the runs get the rest.
+    width(0) += std::min(spare() / 3, look_.px(110));
+    const int more =
+        width(run) > 0 ? std::min(spare() / 2 / verdicts, look_.px(44)) : spare() / verdicts;
+    for (int column = 1; column <= verdicts; ++column) width(column) += more;
+    width(width(run) > 0 ? run : 0) += spare();
+
+    headLines_ = 0;
+    for (int column = 0; column < count; ++column) {
+        setColumnHidden(column, width(column) <= 0);
+        if (width(column) > 0) setColumnWidth(column, width(column));
+        if (!words || !results_->column(column).hasVerdicts()) continue;
+        const QStringList lines = headLinesOf(headWordsOf(*results_, column),
+                                              look_.font(12, medium), width(column) - look_.px(8));
+        headLines_ = std::max(headLines_, int(lines.size()));
+    }
+    const int height = look_.px(15 * std::max(headLines_, 1) + 42);
+    if (horizontalHeader()->minimumHeight() != height) {
+        horizontalHeader()->setFixedHeight(height);
+        updateGeometries();
+    }
+    horizontalHeader()->viewport()->update();
+    viewport()->update();
+}
+
+void ResultsTable::resizeEvent(QResizeEvent* event) {
+    QTableView::resizeEvent(event);
+    fitColumns();
+}
+
+// The replay gets the keys that move time.
+void ResultsTable::keyPressEvent(QKeyEvent* event) {
+    const int rows = order_->rowCount();
+    switch (event->key()) {
+    case Qt::Key_Return:
+    case Qt::Key_Enter: return Q_EMIT openWanted();
+    case Qt::Key_Home: return selectRow(0);
+    case Qt::Key_End: return selectRow(rows - 1);
+    case Qt::Key_Space:
+    case Qt::Key_Left:
+    case Qt::Key_Right:
+    case Qt::Key_BracketLeft:
+    case Qt::Key_BracketRight: return event->ignore();
+    default: QTableView::keyPressEvent(event);
+    }
+}
+
+void ResultsTable::paintHead(QPainter& p, const QRect& box, int column) const {
+    p.fillRect(box, look_(Tone::Panel));
+    p.fillRect(box.left(), box.bottom(), box.width(), 1, look_(Tone::Border));
+    p.setRenderHint(QPainter::Antialiasing);
+    const QRect inner = box.adjusted(look_.px(4), 0, -look_.px(4), -look_.px(7));
+    const QRect foot(inner.left() + look_.px(4), inner.bottom() - look_.px(15),
+                     inner.width() - look_.px(8), look_.px(16));
+    const bool sorted = column == order_->sortedBy();
+    const auto title = [&](const QRect& at, Qt::Alignment align) {
+        look_.drawLine(p, at, results_->titleOf(column), look_.font(12, semiBold),
+                       sorted ? Tone::Ink : Tone::InkSoft, align);
+    };
+    switch (results_->column(column).kind) {
+    case ColumnKind::Name: title(foot, Qt::AlignLeft); break;
+    case ColumnKind::Hints:
+    case ColumnKind::Minutes: title(foot, Qt::AlignRight); break;
+    case ColumnKind::Run:
+        title(foot.adjusted(look_.px(8), -look_.px(18), look_.px(8), -look_.px(18)), Qt::AlignLeft);
+        paintRunKey(p, foot.adjusted(look_.px(8), 0, look_.px(8), 0));
+        break;
+    case ColumnKind::Play: break;
+    default: paintVerdictHead(p, inner, column);
+    }
+    if (!sorted) return;
+    const double side = look_.px(5), x = box.center().x();
+    const double top = box.bottom() - side, bottom = box.bottom();
+    const auto [base, tip] = order_->descending() ? std::pair(top, bottom) : std::pair(bottom, top);
+    p.setPen(Qt::NoPen);
+    p.setBrush(look_(Tone::Ink));
+    p.drawPolygon(QPolygonF({{x - side, base}, {x + side, base}, {x, tip}}));
+}
+
+void ResultsTable::paintVerdictHead(QPainter& p, const QRect& box, int column) const {
+    const auto [kind, index] = results_->column(column);
+    const int ticks = results_->ticksIn(column), all = results_->judged();
+    QRect line(box.left(), box.bottom() - look_.px(15), box.width(), look_.px(16));
+    const QFont plain = look_.font(12, medium), bold = look_.font(12, semiBold);
+    // The number that begins a line is bold.
+    const auto write = [&](const QString& number, const QString& rest) {
+        const int lead = QFontMetrics(bold).horizontalAdvance(number) +
+                         (number.isEmpty() || rest.isEmpty() ? 0 : look_.px(4));
+        const int width = lead + QFontMetrics(plain).horizontalAdvance(rest);
+        const QRect at = line.adjusted(std::max(0, (line.width() - width) / 2), 0, 0, 0);
+        look_.drawLine(p, at, number, bold);
+        look_.drawLine(p, at.adjusted(lead, 0, 0, 0), rest, plain);
+    };
+    write(QString::number(ticks), headLines_ > 0 ? tr("of %1").arg(all) : QString());
+    const Look look{.theme = look_.theme};
+    Drawing d(p, look);
+    const double width = std::min(look_.px(72), box.width());
+    QRectF bar(box.center().x() + 1 - width / 2, line.top() - look_.px(11), width, look_.px(8));
+    d.pill(bar, look(Tone::Line));
+    bar.setWidth(std::max(bar.height(), width * ticks / std::max(all, 1)));
+    if (ticks > 0) d.pill(bar, look(Tone::Bar));
+    line.translate(0, -look_.px(31));
+    const QString number = QString::number(index + 1);
+    if (headLines_ == 0)
+        return write(kind == ColumnKind::Goal   ? number
+                     : kind == ColumnKind::Rule ? tr("R%1", "rule, in short").arg(number)
+                                                : QStringLiteral("?"),
+                     {});
+    const QStringList lines = headLinesOf(headWordsOf(*results_, column), plain, box.width());
+    for (qsizetype i = lines.size() - 1; i >= 0; --i, line.translate(0, -look_.px(15)))
+        if (i == 0 && kind == ColumnKind::Goal)
+            write(number, lines[i].mid(number.size() + 1));
+        else
+            write({}, lines[i]);
+}
+
+void ResultsTable::paintRunKey(QPainter& p, const QRect& box) const {
+    const Look look{.theme = look_.theme};
+    Drawing d(p, look);
+    QRect rest = box;
+    const double unit = look_.px(10) / 10.0, y = box.center().y() + 1;
+    const auto name = [&](int signWidth, const QString& text) {
+        rest.setLeft(rest.left() + look_.px(signWidth + 4));
+        const int width = look_.drawLine(p, rest, text, look_.font(12), Tone::InkSoft);
+        rest.setLeft(rest.left() + width + look_.px(8));
+    };
+    d.dot({rest.left() + 3.2 * unit, y}, 3.2 * unit, look(Tone::Ink));
+    name(6, tr("act"));
+    d.box(QRectF(rest.left(), y - 5 * unit, 12 * unit, 10 * unit), 2, look(Tone::Failed, 0.19),
+          look(Tone::Failed), 1.2);
+    name(12, tr("errors"));
+    d.dot({rest.left() + 4.5 * unit, y}, 4.5 * unit, look(Tone::Running));
+    name(9, tr("done"));
+}
+
+// What spans a row is drawn in each of its cells, which cut their piece from it.
+void ResultsTable::paintCell(QPainter& p, const QRect& box, const QModelIndex& cell) const {
+    const int row = order_->mapToSource(cell).row(), column = cell.column();
+    const lessons::Grade& grade = results_->grade(row);
+    const ColumnKind kind = results_->column(column).kind;
+    const bool on = selectionModel()->isSelected(cell);
+    const QRect whole(0, box.top(), horizontalHeader()->length(), box.height());
+    const Look look{.theme = look_.theme};
+    Drawing d(p, look);
+    p.fillRect(box, look(Tone::Panel));
+    p.fillRect(box.left(), box.bottom(), box.width(), 1, look(Tone::Line));
+    p.setRenderHint(QPainter::Antialiasing);
+    if (on) d.box(QRectF(whole).adjusted(1, 1, -1, -1), 6, look(Tone::Hover), look(Tone::Ink), 2);
+    const QFont font = look_.font(13, on ? semiBold : regular);
+    const int air = look_.px(8);
+    const QRect inner = box.adjusted(air, 0, -air, 0);
+    const QString text = cell.data().toString();
+    const QPointF centre = QRectF(box).center();
+    if (kind == ColumnKind::Name) {
+        look_.drawLine(p, inner, text, font);
+    } else if (grade.error) {
+        look_.drawLine(p, whole.adjusted(columnWidth(0) + air, 0, -air, 0), results_->reasonOf(row),
+                       look_.font(13), Tone::InkSoft);
+    } else if (kind == ColumnKind::Run) {
+        paintRun(p,
+                 QRectF(box.left() + 2 * air, centre.y() - look_.px(7), box.width() - 3 * air,
+                        look_.px(14)),
+                 marksOf(grade), results_->longest(), look_.theme);
+    } else if (kind == ColumnKind::Play) {
+        QPainterPath play;
+        play.addPolygon(QPolygonF({{-4, -5.5}, {5, 0}, {-4, 5.5}, {-4, -5.5}}));
+        d.strokeAt(centre, play, look(on ? Tone::Ink : Tone::InkSoft), 1.6, look_.px(20) / 20.0);
+    } else if (!text.isEmpty()) {
+        look_.drawLine(p, inner, text, font, Tone::Ink,
+                       kind == ColumnKind::Questions ? Qt::AlignHCenter : Qt::AlignRight);
+    } else {
+        look_.drawVerdict(p, centre, results_->verdictOf(row, column));
+    }
+}
+
+} // namespace maqueta::views
