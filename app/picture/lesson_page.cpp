@@ -3,8 +3,7 @@
 #include "app/console/arguments.h"
 #include "app/picture/offscreen_application.h"
 #include "app/platform/files.h"
-#include "app/playback/player.h"
-#include "cluster/defaults.h"
+#include "app/playback/lessons/open_lesson.h"
 #include "diagram/motion/pose.h"
 #include "views/canvas/words.h"
 #include "views/export/web/web_page.h"
@@ -34,8 +33,7 @@ public:
         if (!performance_.introBold.empty() || !performance_.introRest.empty())
             tell(performance_.introBold, performance_.introRest);
         const auto& beats = performance_.beats;
-        player_.seek(std::max(beats.empty() ? performance_.begin : beats.back().at + afterLastBeat,
-                              performance_.turn));
+        if (!beats.empty()) player_.seek(beats.back().at + afterLastBeat);
         const auto film = player_.moment()->frame.film;
         const auto movieOf = [&](std::size_t i) {
             return film->movieOf(beats[i].seq).value_or(film->movieAt(beats[i].at));
@@ -121,7 +119,8 @@ private:
 
     // The hints stay in the program, because a hand-in counts those that were opened.
     void giveTask(const lessons::Exercise& exercise) {
-        player_.seek(performance_.turn);
+        player_.skipToTurn();
+        player_.pause();
         WebStep& step = addLast(ExportText::tr("Your turn"), exercise.task);
         step.lists = {{ExportText::tr("Goals"), goalTexts(exercise.goals), true},
                       {ExportText::tr("All the time"), goalTexts(exercise.rules)}};
@@ -146,21 +145,12 @@ QString onlyLanguageOf(const lessons::Lesson& lesson) {
 base::Result<views::WebPage> lessonPage(const lessons::Lesson& lesson, lessons::Stop stop) {
     const auto performance = lessons::perform(lesson, stop);
     if (!performance) return performance.error();
-    const auto configuration = cluster::configured(lesson.stage.cluster.settings.values);
-    if (!configuration) return configuration.error();
     const auto wanted = [stop](sim::Duration, sim::Duration) { return !stop || !*stop; };
-    // The film of an exercise knows nothing of the stage, where its fault may have been planted.
-    Player player(lessons::documentOf(lesson, *performance), *configuration, {}, wanted,
-                  lesson.exercise
-                      ? std::min(performance->begin + sim::nanoseconds(1), performance->turn)
-                      : sim::Time());
-    if (stop && *stop) return lessons::cancelled();
-    // The player gets the film alone, so that it never begins a student's turn.
-    lessons::Lesson film = lesson;
-    film.exercise.reset();
-    player.startLesson(std::move(film), *performance);
-    player.pause();
-    LessonSteps walk(lesson, *performance, player);
+    const auto player = lessonPlayer(lesson, *performance, {wanted, stop});
+    if (!player) return player.error();
+    if (!*player) return lessons::cancelled();
+    (*player)->pause();
+    LessonSteps walk(lesson, *performance, **player);
     if (!walk.gather(stop)) return lessons::cancelled();
     return views::WebPage{.title = inLanguage(lesson.title),
                           .subtitle = inLanguage(lesson.subtitle),
