@@ -6,6 +6,7 @@
 #include "app/platform/signals.h"
 #include "base/recover.h"
 #ifdef MAQUETA_GUI
+#include "app/picture/lesson_page.h"
 #include "app/window_bench/window_bench.h"
 #endif
 
@@ -21,7 +22,8 @@ namespace {
 using namespace maqueta::app;
 
 constexpr const char* help =
-    R"(Usage: maqueta [FILE]                     the window, on a running default cluster or on FILE
+    R"(Usage: maqueta [FILE|FOLDER]              the window: on a running cluster, a document, a lesson,
+                                           a course or hand-ins
        maqueta run [FILE] [OPTION]...      simulate without a window, print a summary
        maqueta serve [FILE] [OPTION]...    let kubectl and other clients in
        maqueta export [FILE] [OPTION]...   draw a picture of it, without a window
@@ -47,7 +49,6 @@ constexpr Command commands[] = {
     {"serve", serveCommand},
     {"explain", explainCommand},
     {"snapshot", snapshotCommand},
-    {"lesson", [](const std::vector<std::string>& words) { return lessonCommand(words); }},
     {"desktop", desktopCommand},
 #ifdef MAQUETA_GUI
     {"bench",
@@ -55,11 +56,12 @@ constexpr Command commands[] = {
          if (words == std::vector<std::string>{"--first-frame"}) return firstFrameCommand();
          return benchCommand(words, windowBenches());
      }},
+    {"export", exportCommand},
+    {"lesson",
+     [](const std::vector<std::string>& words) { return lessonCommand(words, writeLessonPage); }},
 #else
     {"bench", [](const std::vector<std::string>& words) { return benchCommand(words); }},
-#endif
-#ifdef MAQUETA_GUI
-    {"export", exportCommand},
+    {"lesson", [](const std::vector<std::string>& words) { return lessonCommand(words); }},
 #endif
 };
 
@@ -88,7 +90,6 @@ int perform(const std::vector<std::string>& words) {
         if (!std::filesystem::exists(words[0], none)) return complainOfWord(words[0]);
     }
 #ifdef MAQUETA_GUI
-    if (words.size() > 1) return complainUsage("", "one FILE at most; " + words[1] + " is more");
     return windowCommand(words);
 #else
     return complainUsage("", "the window is not part of this build");

@@ -74,7 +74,7 @@ public:
         else if (!lesson_.beats.empty())
             say(Level::Passed, MAQUETA_TEXT("Findings", "The moment of every sentence comes."));
         if (start && lesson_.exercise) checkExercise(*lesson_.exercise, *start);
-        checkLanguages();
+        for (Finding& finding : checkWords(lesson_)) tell(std::move(finding));
         if (stopped()) findings_.push_back({Level::Failed, sentenceOf(cancelled())});
         return std::move(findings_);
     }
@@ -82,11 +82,14 @@ public:
 private:
     bool stopped() const { return how_.stop && *how_.stop; }
 
-    void say(Level level, const char* pattern, Sentence why = {}, std::size_t number = 0) {
+    void tell(Finding finding) {
         if (stopped()) return;
-        findings_.push_back(
-            {level, {pattern, {{"number", std::to_string(number)}}, {{"why", std::move(why)}}}});
-        if (how_.found) how_.found(findings_.back());
+        if (how_.found) how_.found(finding);
+        findings_.push_back(std::move(finding));
+    }
+
+    void say(Level level, const char* pattern, Sentence why = {}, std::size_t number = 0) {
+        tell({level, {pattern, {{"number", std::to_string(number)}}, {{"why", std::move(why)}}}});
     }
 
     // A refused act is an error here: nobody wrote it in order to be refused.
@@ -200,23 +203,6 @@ private:
                 *elsewhere);
     }
 
-    void checkLanguages() {
-        std::size_t noSpanish = 0;
-        std::size_t noEnglish = 0;
-        for (const Words* words : textsOf(lesson_)) {
-            noSpanish += !words->empty() && words->es.empty() ? 1U : 0U;
-            noEnglish += !words->empty() && words->en.empty() ? 1U : 0U;
-        }
-        if (noSpanish > 0)
-            say(Level::Note,
-                MAQUETA_TEXT("Findings", "{number} {number|text has|texts have} no Spanish yet."),
-                {}, noSpanish);
-        if (noEnglish > 0)
-            say(Level::Note,
-                MAQUETA_TEXT("Findings", "{number} {number|text has|texts have} no English yet."),
-                {}, noEnglish);
-    }
-
     const Lesson& lesson_;
     const Checking& how_;
     std::vector<Finding> findings_;
@@ -226,6 +212,23 @@ private:
 
 std::vector<Finding> check(const Lesson& lesson, const Checking& how) {
     return Checker(lesson, how).run();
+}
+
+std::vector<Finding> checkWords(const Lesson& lesson) {
+    const std::vector<const Words*> texts = textsOf(lesson);
+    std::vector<Finding> notes;
+    const auto note = [&](std::string Words::*language, const char* pattern) {
+        const auto missing = std::count_if(texts.begin(), texts.end(), [&](const Words* words) {
+            return !words->empty() && (words->*language).empty();
+        });
+        if (missing > 0)
+            notes.push_back({Level::Note, {pattern, {{"number", std::to_string(missing)}}}});
+    };
+    note(&Words::es,
+         MAQUETA_TEXT("Findings", "{number} {number|text has|texts have} no Spanish yet."));
+    note(&Words::en,
+         MAQUETA_TEXT("Findings", "{number} {number|text has|texts have} no English yet."));
+    return notes;
 }
 
 bool passed(const std::vector<Finding>& findings) {

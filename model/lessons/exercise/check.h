@@ -21,6 +21,8 @@ struct Checking {
 
 // A lesson passes when no finding has failed. A check that was stopped has failed.
 std::vector<Finding> check(const Lesson& lesson, const Checking& how = {});
+// It runs nothing. check() ends with these findings.
+std::vector<Finding> checkWords(const Lesson& lesson);
 bool passed(const std::vector<Finding>& findings);
 
 } // namespace maqueta::lessons
