@@ -25,7 +25,10 @@ std::vector<Deed> deedsOf(const Exercise& exercise, const Grade& grade) {
         deed.failures += breach.failures;
     }
     for (std::size_t i = 0; i < grade.goals.size(); ++i) {
-        if (!grade.goals[i].met) continue;
+        if (!grade.goals[i].met) {
+            out.push_back({Deed::Kind::OpenGoal, i, grade.end});
+            continue;
+        }
         const sim::Time since = grade.goals[i].since;
         const auto before = std::size_t(std::ranges::count_if(
             grade.steps, [&](const Grade::Step& step) { return step.at <= since; }));

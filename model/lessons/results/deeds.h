@@ -7,8 +7,8 @@ namespace maqueta::lessons {
 
 struct Deed {
     // `index` counts the grade's answers, steps or hints, or the exercise's goals or rules. A goal
-    // or a rule is a deed of its own when no step explains it.
-    enum class Kind : std::uint8_t { Answer, Step, Hint, Goal, Rule } kind = Kind::Step;
+    // or a rule is a deed of its own when no step explains it. An open goal stands at the end.
+    enum class Kind : std::uint8_t { Answer, Step, Hint, Goal, Rule, OpenGoal } kind = Kind::Step;
     std::size_t index = 0;
     sim::Time at = {};
     std::vector<std::size_t> goals = {}; // They were met after it.

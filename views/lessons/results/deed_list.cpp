@@ -97,6 +97,12 @@ DeedList::Line DeedList::lineOf(const lessons::Deed& deed, const lessons::Lesson
     }
     case DeedKind::Goal: line.what = wordingOf(exercise.goals[index]); break;
     case DeedKind::Rule: line.what = wordingOf(exercise.rules[index]); break;
+    case DeedKind::OpenGoal:
+        line.what = wordingOf(exercise.goals[index]);
+        if (const base::Sentence& now = grade.goals[index].now; !now.empty())
+            line.what += QStringLiteral(" · ") + sentenceText(now);
+        line.outcomes.append({Verdict::NotMet, tr("goal %1").arg(index + 1)});
+        break;
     }
     QStringList goals;
     for (const std::size_t goal : deed.goals) goals << QString::number(goal + 1);
