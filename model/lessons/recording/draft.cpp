@@ -19,6 +19,15 @@ const Pin* Draft::first(Pin::Kind kind) const {
     return found == pins.end() ? nullptr : &*found;
 }
 
+// The {fields} of an opened lesson may still name a pin that was removed, so its id stays taken.
+std::string Draft::freePinId() const {
+    for (int number = 1;; ++number) {
+        const std::string id = "pin-" + std::to_string(number);
+        if (!pin(id) && (!origin || std::ranges::count(origin->lesson.beats, id, &ScriptBeat::id) == 0))
+            return id;
+    }
+}
+
 void Draft::removeGoal(std::size_t index) {
     goals.erase(goals.begin() + static_cast<std::ptrdiff_t>(index));
     const auto renumber = [gone = index + 1](std::size_t& number) {

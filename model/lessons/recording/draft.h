@@ -10,13 +10,22 @@ namespace maqueta::lessons {
 
 inline constexpr int draftFormat = 1;
 
+// A spot is a moment of the run. Its record tells the beats of one instant apart.
+struct Spot {
+    sim::Time at;
+    cluster::RecordSeq seq = 0; // It is 0 between beats.
+    friend bool operator==(const Spot&, const Spot&) = default;
+};
+
+enum class ActRole : std::uint8_t { Hidden, Watched, Solution };
+
 // An anchor says where a pin is, so that it follows its beat when the run changes.
 struct Anchor {
     std::optional<cluster::BeatPattern> beat = {}; // Without one it holds on to power-on.
     int skip = 0;                                  // So many such beats pass from power-on.
     sim::Duration after = {};                      // The pin stands so long after its beat.
     sim::Time was = {};                            // It was put at this moment.
-    std::string object = {};                       // Its beat was about this object then.
+    std::string object = {};                       // Its beat was about this generated pod then.
 };
 
 struct Pin {
@@ -59,6 +68,7 @@ struct Draft {
     const Pin* pin(std::string_view id) const;
     Pin* pin(std::string_view id);
     const Pin* first(Pin::Kind kind) const;
+    std::string freePinId() const;
     // Removes a goal, and renumbers the goals and hints that name one.
     void removeGoal(std::size_t index);
 };
@@ -67,14 +77,16 @@ struct Draft {
 struct Origin {
     struct Act {
         sim::Time at;
-        base::Json what; // Its fields are filled.
+        ActRole role = ActRole::Hidden;
+        base::Json done;   // Its fields are filled.
+        ScriptAct written; // The stage is kept as a whole, so a hidden act has none.
     };
     Lesson lesson;
     Words introBold; // These two are filled.
     Words introRest;
     sim::Time begin;
     sim::Time turn;
-    std::vector<sim::Time> beats;
+    std::vector<Spot> beats;
     std::vector<Act> acts; // They stand in the order in which they were done.
 };
 

@@ -7,13 +7,6 @@ namespace maqueta::lessons {
 
 struct Take;
 
-// A spot is a moment of the run. Its record tells the beats of one instant apart.
-struct Spot {
-    sim::Time at;
-    cluster::RecordSeq seq = 0; // It is 0 between beats.
-    friend bool operator==(const Spot&, const Spot&) = default;
-};
-
 struct Outline {
     struct Place {
         enum class State : std::uint8_t {
@@ -28,7 +21,7 @@ struct Outline {
     };
     // The acts of one command or one shell are one step.
     struct Step {
-        enum class Role : std::uint8_t { Hidden, Watched, Solution };
+        using Role = ActRole;
         Spot spot;
         Role role = Role::Watched;
         base::Sentence what; // It names workloads in the place of generated pods.
@@ -39,6 +32,7 @@ struct Outline {
     std::optional<Spot> end;   // It is never before the last act.
     std::vector<Place> places; // Each pin has one. They stand in the order of time.
     std::vector<Step> steps;
+    std::vector<ActRole> roles; // Each act of the take has one.
     Tools needed; // The solution needs these.
     Tools tools;  // Students may use these.
 
@@ -46,5 +40,11 @@ struct Outline {
 };
 
 Outline outlineOf(const Draft& draft, const Take& take);
+
+// Returns whether the class sees this record: it does not come before the lesson begins.
+bool isSeen(const Spot& record, const Outline& outline, const Take& take);
+
+// Returns a hint that says where the solution acts, and then one for each of its steps.
+std::vector<base::Sentence> hintsFrom(const Outline& outline, std::size_t most);
 
 } // namespace maqueta::lessons

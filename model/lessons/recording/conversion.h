@@ -1,0 +1,20 @@
+// These functions turn a draft and its run into a lesson, and a lesson back into the two.
+#pragma once
+
+#include "lessons/recording/take.h"
+
+namespace maqueta::lessons {
+
+// The lesson's id is none of `builtIn`, unless that one is being changed under its own title.
+// The error says what the draft lacks.
+base::Result<Lesson> lessonOf(const Draft& draft, const Take& take,
+                              const std::vector<std::string>& builtIn = {});
+
+struct Recording {
+    document::Document run; // It has the solution's acts, too.
+    Draft draft;
+    sim::Time end; // Every pin and every act has come by then.
+};
+base::Result<Recording> draftOf(const Lesson& lesson, Stop stop = nullptr);
+
+} // namespace maqueta::lessons
