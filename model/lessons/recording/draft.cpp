@@ -23,7 +23,8 @@ const Pin* Draft::first(Pin::Kind kind) const {
 std::string Draft::freePinId() const {
     for (int number = 1;; ++number) {
         const std::string id = "pin-" + std::to_string(number);
-        if (!pin(id) && (!origin || std::ranges::count(origin->lesson.beats, id, &ScriptBeat::id) == 0))
+        if (!pin(id) &&
+            (!origin || std::ranges::count(origin->lesson.beats, id, &ScriptBeat::id) == 0))
             return id;
     }
 }

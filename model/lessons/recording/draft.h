@@ -62,6 +62,8 @@ struct Draft {
     std::vector<Goal> goals;
     std::vector<Goal> rules;
     std::vector<Hint> hints;
+    // The first hints were put at these moments, and the others stand at the end.
+    std::vector<sim::Time> hintTimes;
     std::optional<Tools> tools;           // Until the teacher chooses, they follow the solution.
     std::shared_ptr<const Origin> origin; // It is set when a lesson was opened to be changed.
 

@@ -46,14 +46,21 @@ Json drafted(const Hint& hint) {
     return {{"text", drafted(hint.text)}, {"goal", hint.goal}};
 }
 
+Json drafted(sim::Time at) {
+    return {{"atNs", at.ns}};
+}
+
 Json drafted(const Spot& spot) {
     return {{"atNs", spot.at.ns}, {"record", spot.seq}};
 }
 
 Json drafted(const Origin::Act& act) {
-    return {{"atNs", act.at.ns},           {"role", nameIn(actRoleNames, act.role)},
-            {"done", act.done},            {"do", act.written.what},
-            {"after", act.written.at.beat}, {"afterNs", act.written.at.after.ns}};
+    return {{"atNs", act.at.ns},
+            {"role", nameIn(actRoleNames, act.role)},
+            {"done", act.done},
+            {"do", act.written.what},
+            {"after", act.written.at.beat},
+            {"afterNs", act.written.at.after.ns}};
 }
 
 Json drafted(const Pin& pin);
@@ -92,7 +99,8 @@ public:
         Fields f(json, {MAQUETA_TEXT("Recording", "recording")});
         if (f.number("format", 1, 1, INT32_MAX) > draftFormat)
             return base::refusal({MAQUETA_TEXT(
-                "Recording", "This recording is of a newer format. Open it with a newer Maqueta.")});
+                "Recording",
+                "This recording is of a newer format. Open it with a newer Maqueta.")});
         Draft out;
         for (const auto& [name, member] : draftWords) out.*member = words(f, name);
         out.subject = cluster::subjectNamed(f.text("subject")).value_or(out.subject);
@@ -107,7 +115,10 @@ public:
         });
         each(f, "goals", [&](Fields& g) { out.goals.push_back(goal(g)); });
         each(f, "rules", [&](Fields& g) { out.rules.push_back(goal(g)); });
-        each(f, "hints", [&](Fields& h) { out.hints.push_back({words(h, "text"), count(h, "goal")}); });
+        each(f, "hints", [&](Fields& h) {
+            out.hints.push_back({words(h, "text"), count(h, "goal")});
+        });
+        each(f, "hintTimes", [&](Fields& t) { out.hintTimes.push_back({nanoseconds(t, "atNs")}); });
         reader_.object(f, "tools", [&](Fields& t) {
             Tools& tools = out.tools.emplace();
             for (const auto& [name, tool] : toolNames)
@@ -144,7 +155,8 @@ private:
         const std::string given = f.needText(name);
         const auto found = std::ranges::find(names, given);
         if (found != names.end()) return static_cast<Enum>(found - names.begin());
-        f.fail(Fields::about(MAQUETA_TEXT("Refusals", "there is no field called \"{name}\""), given));
+        f.fail(
+            Fields::about(MAQUETA_TEXT("Refusals", "there is no field called \"{name}\""), given));
         return {};
     }
     template <class T>
@@ -168,7 +180,8 @@ private:
         out.question.text = words(f, "question");
         out.question.why = words(f, "why");
         each(f, "answers", [&](Fields& a) {
-            out.question.answers.push_back({words(a, "text"), a.text("part"), a.flag("right", false)});
+            out.question.answers.push_back(
+                {words(a, "text"), a.text("part"), a.flag("right", false)});
         });
         each(f, "written", [&](Fields& w) { out.written[w.text("shown")] = w.text("text"); });
         return out;
@@ -189,8 +202,9 @@ private:
         out.introRest = words(f, "introRest");
         out.begin = {nanoseconds(f, "beginNs")};
         out.turn = {nanoseconds(f, "turnNs")};
-        each(f, "beats",
-             [&](Fields& b) { out.beats.push_back({{nanoseconds(b, "atNs")}, count(b, "record")}); });
+        each(f, "beats", [&](Fields& b) {
+            out.beats.push_back({{nanoseconds(b, "atNs")}, count(b, "record")});
+        });
         out.beats.resize(out.lesson.beats.size());
         each(f, "acts", [&](Fields& a) {
             out.acts.push_back({{nanoseconds(a, "atNs")},
@@ -214,7 +228,8 @@ Json toJson(const Draft& draft) {
               {"pins", drafted(draft.pins)},
               {"goals", drafted(draft.goals)},
               {"rules", drafted(draft.rules)},
-              {"hints", drafted(draft.hints)}};
+              {"hints", drafted(draft.hints)},
+              {"hintTimes", drafted(draft.hintTimes)}};
     for (const auto& [name, member] : draftWords) json[name] = drafted(draft.*member);
     if (draft.tools)
         for (const auto& [name, tool] : toolNames)

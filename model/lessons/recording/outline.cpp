@@ -82,8 +82,8 @@ void addSteps(Outline& outline, const Take& take) {
             for (const auto& [name, tool] : toolNames)
                 outline.needed.*tool = outline.needed.*tool || toolsFor(act.done).*tool;
         const std::string before = std::exchange(session, cluster::sessionOf(act.done));
-        const bool goesOn = cluster::continuesSession(act.done) ||
-                            (!session.empty() && session == before);
+        const bool goesOn =
+            cluster::continuesSession(act.done) || (!session.empty() && session == before);
         if (goesOn && !outline.steps.empty() && outline.steps.back().role == role) continue;
         outline.steps.push_back({.spot = {act.spot.at},
                                  .role = role,
@@ -124,8 +124,8 @@ Outline outlineOf(const Draft& draft, const Take& take) {
 
     // A file may let the class watch acts without a sentence, and that stays as it is.
     const Origin* origin = draft.origin.get();
-    const bool watched = firstTold || !out.turn ||
-                         (origin && origin->beats.empty() && origin->turn == out.turn->at);
+    const bool watched =
+        firstTold || !out.turn || (origin && origin->beats.empty() && origin->turn == out.turn->at);
     out.begin = watched ? draft.begin : out.turn->at;
     if (out.turn) out.begin = std::min(out.begin, out.turn->at);
     out.roles = rolesOf(draft, take, out, watched);
@@ -136,7 +136,8 @@ Outline outlineOf(const Draft& draft, const Take& take) {
 
     out.needed = {.workloads = false, .terminal = false};
     addSteps(out, take);
-    for (const auto& [name, tool] : toolNames) out.tools.*tool = out.tools.*tool || out.needed.*tool;
+    for (const auto& [name, tool] : toolNames)
+        out.tools.*tool = out.tools.*tool || out.needed.*tool;
     out.tools = draft.tools.value_or(out.tools);
 
     if (!out.turn) {

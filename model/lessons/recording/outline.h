@@ -33,8 +33,8 @@ struct Outline {
     std::vector<Place> places; // Each pin has one. They stand in the order of time.
     std::vector<Step> steps;
     std::vector<ActRole> roles; // Each act of the take has one.
-    Tools needed; // The solution needs these.
-    Tools tools;  // Students may use these.
+    Tools needed;               // The solution needs these.
+    Tools tools;                // Students may use these.
 
     const Place* placeOf(std::string_view pin) const;
 };

@@ -16,9 +16,8 @@ std::vector<ScriptAct> scriptInOrder(const Lesson& lesson, const Performance& pe
         return performance.begin + act.at.after;
     };
     std::vector<ScriptAct> out = lesson.acts;
-    std::stable_sort(out.begin(), out.end(), [&](const ScriptAct& a, const ScriptAct& b) {
-        return due(a) < due(b);
-    });
+    std::stable_sort(out.begin(), out.end(),
+                     [&](const ScriptAct& a, const ScriptAct& b) { return due(a) < due(b); });
     return out;
 }
 
@@ -34,16 +33,15 @@ Origin originOf(const Lesson& lesson, const Performance& performance) {
     const std::vector<ScriptAct> script = scriptInOrder(lesson, performance);
     for (const PerformedAct& act : performance.acts) {
         const bool hidden = out.acts.size() < performance.stageActs;
-        out.acts.push_back({act.at, hidden ? ActRole::Hidden : ActRole::Watched,
-                            document::toJson(act.what),
-                            hidden ? ScriptAct() : script[out.acts.size() - performance.stageActs]});
+        out.acts.push_back(
+            {act.at, hidden ? ActRole::Hidden : ActRole::Watched, document::toJson(act.what),
+             hidden ? ScriptAct() : script[out.acts.size() - performance.stageActs]});
     }
     return out;
 }
 
 // An act that is refused is left out, so that the teacher can open the lesson and mend it.
-void playSolution(const Solution& solution, Start& start, Origin& origin,
-                  document::Document& run) {
+void playSolution(const Solution& solution, Start& start, Origin& origin, document::Document& run) {
     cluster::BlindObserver nobody;
     for (const ScriptAct& act : solution.acts) {
         const sim::Time at = origin.turn + act.at.after;
@@ -129,7 +127,8 @@ base::Result<Recording> draftOf(const Lesson& lesson, Stop stop) {
         draft.pins.push_back(pinOfBeat(lesson.beats[i], performance.beats[i], take));
     draft.origin = std::make_shared<const Origin>(std::move(origin));
     const auto addPin = [&](Pin::Kind kind, sim::Time at) {
-        draft.pins.push_back({.id = draft.freePinId(), .kind = kind, .anchor = anchorAt({at}, take)});
+        draft.pins.push_back(
+            {.id = draft.freePinId(), .kind = kind, .anchor = anchorAt({at}, take)});
     };
     if (lesson.exercise) addPin(Pin::Kind::Turn, performance.turn);
     if (solved) addPin(Pin::Kind::End, out.end);

@@ -205,9 +205,9 @@ private:
     // A message may come a little later in another run, so times count from beats alone.
     Timing timingOf(const Spot& spot) const {
         for (auto told = told_.rbegin(); told != told_.rend(); ++told)
-            if (told->beat && (told->record.at < spot.at ||
-                               (told->record.at == spot.at &&
-                                (spot.seq == 0 || told->record.seq < spot.seq))))
+            if (told->beat &&
+                (told->record.at < spot.at ||
+                 (told->record.at == spot.at && (spot.seq == 0 || told->record.seq < spot.seq))))
                 return {told->id, spot.at - told->record.at};
         return {{}, spot.at - outline_.begin};
     }
@@ -241,9 +241,9 @@ private:
         told.asInOrigin = index && origin_->beats[*index] == told.record;
         if (!told.asInOrigin) return;
         const ScriptBeat& old = origin_->lesson.beats[*index];
-        const bool sameStart = *index == 0 ? told_.empty() && stillHolds({})
-                                           : !told_.empty() &&
-                                                 told_.back().record == origin_->beats[*index - 1];
+        const bool sameStart =
+            *index == 0 ? told_.empty() && stillHolds({})
+                        : !told_.empty() && told_.back().record == origin_->beats[*index - 1];
         if (old.when ? !sameStart || !canBeFilled(toJson(*old.when).dump()) : !stillHolds(old.at))
             return;
         beat.when = old.when;
@@ -377,7 +377,8 @@ private:
         }
         out.length = std::max(outline_.end.value_or(Spot()).at, turn) - turn;
         // A solution that was opened has its time for lasting goals in it already.
-        const Exercise* old = origin_ && origin_->lesson.exercise ? &*origin_->lesson.exercise : nullptr;
+        const Exercise* old =
+            origin_ && origin_->lesson.exercise ? &*origin_->lesson.exercise : nullptr;
         const sim::Duration lasting = longestLasting(draft_.goals);
         if (!old)
             out.length = out.length + lasting + graceOfSolution;
