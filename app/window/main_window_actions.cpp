@@ -410,8 +410,16 @@ void MainWindow::makeTopBar() {
     top_ = new views::TopBar(this);
     setMenuWidget(top_);
     std::vector<Action> table = actionTable();
-    for (Action& row : table)
+    for (Action& row : table) {
         if (row.run && !leavesPageOpen(row)) row.run = withBoard(std::move(row.run));
+        if (!row.fill) continue;
+        row.fill = [this, fill = std::move(row.fill)](QMenu& menu) {
+            fill(menu);
+            for (const QAction* entry : menu.findChildren<QAction*>())
+                connect(entry, &QAction::triggered, layout_, &WindowLayout::showBoard,
+                        Qt::UniqueConnection);
+        };
+    }
     registry_ = new ActionRegistry(std::move(table), top_, this);
     registry_->action("menuEntry")->setVisible(menuEntry() != MenuEntry::OfSystem);
     for (const char* id : {"undo", "redo"}) registry_->action(id)->setEnabled(false);

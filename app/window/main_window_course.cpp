@@ -29,6 +29,7 @@ void MainWindow::connectCourse() {
     connect(course_, &CourseConnections::pageWanted, pictures_, &PictureSaver::exportLesson);
     connect(exercise_, &ExerciseConnections::solved, course_, &CourseConnections::markFinished);
     connect(exercise_, &ExerciseConnections::subjectWanted, this, &MainWindow::setSubject);
+    connect(results_, &ResultsConnections::subjectWanted, this, &MainWindow::setSubject);
     connect(recording_, &RecordingConnections::subjectWanted, this, &MainWindow::setSubject);
 }
 

@@ -14,6 +14,7 @@ namespace {
 constexpr int chapterColumn = 290;
 constexpr int detailsColumn = 364;
 constexpr int leastEntryColumn = 460;
+constexpr int leastFullHead = 1000;
 
 QString summaryOfCourse(const CourseState& state) {
     int lessons = 0;
@@ -60,7 +61,6 @@ CourseBrowser::CourseBrowser(QWidget* parent)
     courses_->setMinimumContentsLength(20);
     empty_->setAlignment(Qt::AlignCenter);
     keys_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    title_->setWordWrap(false);
     notice_->hide();
 
     auto* titles = new QVBoxLayout;
@@ -186,10 +186,11 @@ void CourseBrowser::setTheme(Theme theme) {
     shareRoom();
 }
 
-// The chapters give way first, because the entries have their headings, too.
+// What gives way is elsewhere, too: the chapters among the entries, and two buttons in the menu.
 void CourseBrowser::shareRoom() {
     const int details = std::min(scaled(detailsColumn), width() * 2 / 5);
     details_->setFixedWidth(details);
+    for (QPushButton* button : {file_, folder_}) button->setHidden(width() < scaled(leastFullHead));
     chapters_->setFixedWidth(scaled(chapterColumn));
     chapters_->setHidden(chapters_->count() < 2 ||
                          width() - details < scaled(chapterColumn + leastEntryColumn));

@@ -11,6 +11,7 @@
 namespace maqueta::views {
 namespace {
 
+constexpr int leastFullRow = 520; // A narrower row names only the kinds that are no lesson.
 constexpr int startSignRoom = 44; // A click into so much of a row's right end starts it.
 
 // Writes one line in the middle of the box's height, and returns its width.
@@ -268,7 +269,7 @@ void LessonList::draw(Drawing& d, const QRectF& box, int row) const {
         pill(kindOfCourseRow(*entry), Tone::Failed, Tone::Ink);
     else if (entry->exercise)
         pill(kindOfCourseRow(*entry), Tone::Ink, Tone::Ink);
-    else
+    else if (box.width() >= scaled(leastFullRow))
         pill(kindOfCourseRow(*entry), Tone::Line, Tone::InkSoft);
     if (entry->next) pill(tr("Comes next"), Tone::Running, Tone::Ink);
 
