@@ -69,7 +69,7 @@ QRectF GoalMarks::boxOf(int id) const {
         mark + 1, marks_.end(), [&](const GoalMark& other) { return other.part == mark->part; });
     const double inset = box.width() > 8 * radius ? 2.2 * radius : 0;
     const QPointF centre(box.right() - inset - double(behind) * 2.5 * radius,
-                         box.top() < 0 ? box.top() : std::max(box.top(), radius + 2));
+                         box.top() < 0 ? box.top() : std::max(box.top() - radius / 4, radius + 2));
     return {centre - QPointF(radius, radius), QSizeF(2 * radius, 2 * radius)};
 }
 

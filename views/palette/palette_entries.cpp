@@ -170,6 +170,7 @@ std::vector<PaletteGroup> paletteGroups() {
 bool isAllowed(const PaletteEntry& entry, const lessons::Tools& tools) {
     const DragItem item = itemNamed(entry.item);
     if (std::holds_alternative<NewNote>(item)) return true;
+    if (std::holds_alternative<Example>(item)) return false; // An exercise has its own application.
     cluster::Intervention act = cluster::InjectFault{};
     if (std::holds_alternative<NewMachine>(item))
         act = cluster::AddMachine{};

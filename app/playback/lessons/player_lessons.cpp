@@ -63,6 +63,7 @@ void Player::skipToTurn() {
     lookahead_.beginAt(turn);
     reshoot(0);
     exercise_->begin(history_);
+    setBuilding(building_); // The film had its own pace.
     play();
 }
 
