@@ -95,7 +95,7 @@ private:
 
 sim::Duration ScriptEntry::until() const {
     const auto* expected = std::get_if<Expected>(&what);
-    return expected ? after + expected->within : after;
+    return expected ? after + expected->within + expected->lasting : after;
 }
 
 base::Status Script::fitsInto(sim::Duration length, std::string_view option) const {

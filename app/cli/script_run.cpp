@@ -8,18 +8,25 @@
 namespace maqueta::app {
 
 ScriptRun::ScriptRun(history::History& history, const Script& script)
-    : history_(history), script_(script), begin_(history.now()) {}
+    : history_(history), script_(script), begin_(history.now()) {
+    const auto expects = [](const ScriptEntry& e) {
+        return std::holds_alternative<Expected>(e.what);
+    };
+    if (std::ranges::any_of(script.entries, expects)) start_ = history.world().toKeep();
+}
 
 base::Status ScriptRun::runTo(sim::Time until) {
     for (; next_ < script_.entries.size(); ++next_) {
         const ScriptEntry& entry = script_.entries[next_];
         if (begin_ + entry.after > until) break;
         advance(begin_ + entry.after);
-        if (const auto* expected = std::get_if<Expected>(&entry.what))
-            expect(next_, *expected);
-        else if (base::Status status = act(entry, std::get<cluster::Intervention>(entry.what));
-                 !status)
+        if (const auto* expected = std::get_if<Expected>(&entry.what)) {
+            open_.push_back({next_, {*expected, history_.now()}});
+            lookAgain();
+        } else if (base::Status status = act(entry, std::get<cluster::Intervention>(entry.what));
+                   !status) {
             return status;
+        }
     }
     advance(until);
     return {};
@@ -42,28 +49,12 @@ base::Status ScriptRun::act(const ScriptEntry& entry, const cluster::Interventio
                        .line = entry.line};
 }
 
-void ScriptRun::expect(std::size_t entry, const Expected& expected) {
-    if (expected.within.ns == 0 || expected.what->holds({.world = &history_.world()}))
-        judge(entry);
-    else
-        open_.push_back({entry, history_.now() + expected.within});
-}
-
-void ScriptRun::judge(std::size_t entry) {
-    const ScriptEntry& e = script_.entries[entry];
-    const expectations::Judgement judgement =
-        expectations::judge(*std::get<Expected>(e.what).what, {.world = &history_.world()});
-    verdicts_.push_back({e.number, {e.line, judgement.ok, judgement.message.text()}});
-}
-
-// While something may still become true the run goes from event to event, and looks each time.
+// While something is not decided the run goes from event to event, and looks each time.
 void ScriptRun::advance(sim::Time until) {
     while (!open_.empty() && history_.now() < until) {
-        const sim::Time next =
-            std::min_element(open_.begin(), open_.end(), [](const Open& a, const Open& b) {
-                return a.until < b.until;
-            })->until;
-        history_.advanceToEvent(std::min(next, until));
+        sim::Time next = until;
+        for (const Open& open : open_) next = std::min(next, open.watch.due());
+        history_.advanceToEvent(next);
         lookAgain();
     }
     history_.advance(until);
@@ -84,18 +75,21 @@ void ScriptRun::takeOutputs() {
     }
 }
 
-// Most answers change only with the store or with a beat, so they are not asked after each event.
 void ScriptRun::lookAgain() {
-    const std::pair now{history_.world().storeRoot().revision, history_.beats().size()};
-    const bool same = std::exchange(seen_, now) == now;
-    std::erase_if(open_, [&](const Open& o) {
-        const cluster::Predicate& what = *std::get<Expected>(script_.entries[o.entry].what).what;
-        const bool asked = !same || what.changesSilently();
-        const bool over =
-            history_.now() >= o.until || (asked && what.holds({.world = &history_.world()}));
-        if (over) judge(o.entry);
-        return over;
-    });
+    using State = expectations::Watch::State;
+    const cluster::Observation seen{.world = &history_.world(),
+                                    .start = start_ ? &*start_ : nullptr};
+    for (auto open = open_.begin(); open != open_.end();) {
+        const State state = open->watch.look(seen);
+        if (state != State::Met && state != State::Failed) {
+            ++open;
+            continue;
+        }
+        const ScriptEntry& e = script_.entries[open->entry];
+        verdicts_.push_back(
+            {e.number, {e.line, state == State::Met, open->watch.message(seen).text()}});
+        open = open_.erase(open);
+    }
 }
 
 std::vector<Checked> ScriptRun::checked() const {

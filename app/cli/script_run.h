@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/cli/script.h"
+#include "expectations/watch.h"
 #include "history/history.h"
 
 #include <string>
@@ -36,14 +37,12 @@ public:
     const std::vector<RanCommand>& commands() const { return commands_; }
 
 private:
-    // An expectation that may still become true.
+    // An expectation that is not decided yet.
     struct Open {
         std::size_t entry;
-        sim::Time until;
+        expectations::Watch watch;
     };
     base::Status act(const ScriptEntry& entry, const cluster::Intervention& what);
-    void expect(std::size_t entry, const Expected& expected);
-    void judge(std::size_t entry);
     void advance(sim::Time until);
     void lookAgain();
     void takeOutputs();
@@ -51,10 +50,10 @@ private:
     history::History& history_;
     const Script& script_;
     sim::Time begin_;
+    std::optional<cluster::World> start_; // It is kept only for a script that expects something.
     std::size_t next_ = 0;
     std::vector<Open> open_;
     std::vector<RanCommand> commands_;
-    std::pair<std::int64_t, std::size_t> seen_; // the store's revision and the beats, at that look
     struct Judged {
         std::size_t number;
         Checked checked;

@@ -25,12 +25,13 @@ struct Reading {
 class Condition : public cluster::Predicate {
 public:
     virtual base::Sentence sentence() const = 0;
-    virtual Mismatch explain(const cluster::Observation& seen) const = 0;
-    virtual Reading read(const cluster::Observation& seen) const {
-        return holds(seen) ? Reading{.part = 1} : Reading{.now = explain(seen).was};
-    }
+    virtual Reading read(const cluster::Observation& seen) const = 0;
+    // It is asked only while the condition does not hold.
+    virtual Mismatch explain(const cluster::Observation& seen) const { return {read(seen).now}; }
     // A condition about failures never becomes true again. This number grows while they go on.
     virtual std::optional<std::int64_t> failures(const cluster::Observation&) const { return {}; }
+    // Returns true when waiting cannot help any more.
+    virtual bool lostForGood(const cluster::Observation&) const { return false; }
 };
 
 enum class Loss : std::uint8_t { AnyWorker, AnyControlPlane, AnyZone };
@@ -46,12 +47,7 @@ struct Expectation {
 
 // Reads "expect" and its fields, "within" and "for". `f` remembers what is wrong.
 Expectation readExpectation(base::Fields& f);
-
-struct Judgement {
-    bool ok = false;
-    // "expected: every node is Ready; but 1 of 7 is not, first worker-2: NodeStatusUnknown"
-    base::Sentence message = {};
-};
-Judgement judge(const Condition& expected, const cluster::Observation& seen);
+// Returns the condition's sentence with its "for".
+base::Sentence sentenceOf(const Expectation& expected);
 
 } // namespace maqueta::expectations

@@ -27,50 +27,121 @@ std::string ageText(const Json& time, sim::Time now) {
     return humanDuration(now - then);
 }
 
-// `0`, or `?(@.type=="Ready")`: what stands in the brackets of a path.
-const Json* elementOf(const Json& list, std::string_view wish) {
-    std::size_t index = 0;
-    const auto [end, error] = std::from_chars(wish.data(), wish.data() + wish.size(), index);
-    if (error == std::errc() && end == wish.data() + wish.size())
-        return list.is_array() && index < list.size() ? &list[index] : nullptr;
+using Values = std::vector<const Json*>;
+
+void addMember(const Json& parent, const std::string& name, Values& out) {
+    if (const Json& member = at(parent, name.c_str()); !member.is_null()) out.push_back(&member);
+}
+
+void addChildren(const Json& parent, Values& out) {
+    if (!parent.is_structured()) return;
+    for (const Json& child : parent) out.push_back(&child);
+}
+
+// Takes a name from the front of a path. A point inside a name is written with a backslash.
+std::string takeName(std::string_view& path, std::string_view ends) {
+    std::string name;
+    while (!path.empty() && ends.find(path.front()) == std::string_view::npos) {
+        if (path.front() == '\\' && path.size() > 1) path.remove_prefix(1);
+        name += path.front();
+        path.remove_prefix(1);
+    }
+    return name;
+}
+
+// The filter is written as `?(@.type=="Ready")`.
+bool addFiltered(const Json& list, std::string_view wish, Values& out) {
     const std::size_t name = wish.find("@."), equals = wish.find("==");
-    if (name == std::string_view::npos || equals == std::string_view::npos) return nullptr;
+    if (name == std::string_view::npos || equals == std::string_view::npos) return false;
     std::string_view field = wish.substr(name + 2, equals - name - 2);
     while (field.ends_with(' ')) field.remove_suffix(1);
     const std::string_view rest = wish.substr(equals + 2);
     const std::size_t first = rest.find_first_of("\"'"), last = rest.find_last_of("\"'");
-    if (first == std::string_view::npos || last <= first) return nullptr;
+    if (first == std::string_view::npos || last <= first) return false;
     const std::string value(rest.substr(first + 1, last - first - 1));
     for (const Json& element : list)
-        if (textAt(element, std::string(field).c_str()) == value) return &element;
-    return nullptr;
+        if (textAt(element, std::string(field).c_str()) == value) out.push_back(&element);
+    return true;
+}
+
+// The wish is an index or a slice: "0", "-1", "1:3", "::2".
+bool addSlice(const Json& list, std::string_view wish, Values& out) {
+    const std::int64_t size = list.is_array() ? std::ssize(list) : 0;
+    std::int64_t numbers[] = {0, size, 1};
+    std::size_t colons = 0;
+    for (std::string_view rest = wish; !rest.empty();) {
+        if (rest.front() == ':') {
+            if (++colons == std::size(numbers)) return false;
+            rest.remove_prefix(1);
+            continue;
+        }
+        std::int32_t number = 0;
+        const auto [end, error] = std::from_chars(rest.data(), rest.data() + rest.size(), number);
+        if (error != std::errc()) return false;
+        numbers[colons] = number < 0 && colons < 2 ? size + number : number;
+        rest.remove_prefix(static_cast<std::size_t>(end - rest.data()));
+        if (!rest.empty() && rest.front() != ':') return false;
+    }
+    if (wish.empty() || numbers[2] <= 0) return false;
+    const std::int64_t end = std::min(colons == 0 ? numbers[0] + 1 : numbers[1], size);
+    for (std::int64_t i = std::max<std::int64_t>(numbers[0], 0); i < end; i += numbers[2])
+        out.push_back(&list[static_cast<std::size_t>(i)]);
+    return true;
+}
+
+// Adds what the brackets of a path choose. Returns false when they are malformed.
+bool addChosen(const Json& parent, std::string_view wishes, Values& out) {
+    if (wishes.starts_with('?')) return addFiltered(parent, wishes, out);
+    for (std::size_t from = 0; from <= wishes.size();) {
+        std::string_view wish = wishes.substr(from, wishes.find(',', from) - from);
+        from += wish.size() + 1;
+        while (wish.starts_with(' ')) wish.remove_prefix(1);
+        while (wish.ends_with(' ')) wish.remove_suffix(1);
+        if (wish == "*") {
+            addChildren(parent, out);
+        } else if (wish.size() > 1 && (wish[0] == '\'' || wish[0] == '"') &&
+                   wish.back() == wish[0]) {
+            wish = wish.substr(1, wish.size() - 2);
+            addMember(parent, takeName(wish, ""), out);
+        } else if (!addSlice(parent, wish, out)) {
+            return false;
+        }
+    }
+    return true;
 }
 
 } // namespace
 
-Json valueAtPath(const Json& tree, std::string_view path) {
-    const Json* here = &tree;
-    while (here && !path.empty()) {
+std::optional<std::vector<const Json*>> valuesAtPath(const Json& tree, std::string_view path) {
+    constexpr std::size_t mostValues = 100'000; // Each ".." may multiply them.
+    if (path.starts_with('{') && path.ends_with('}')) path = path.substr(1, path.size() - 2);
+    while (path.starts_with(' ') || path.starts_with('$')) path.remove_prefix(1);
+    while (path.ends_with(' ')) path.remove_suffix(1);
+    Values here{&tree};
+    while (!path.empty()) {
+        if (path.starts_with(".."))
+            for (std::size_t i = 0; i < here.size() && here.size() < mostValues; ++i)
+                addChildren(*here[i], here);
+        while (path.starts_with('.')) path.remove_prefix(1);
+        if (path.empty()) break;
+        Values next;
         if (path.front() == '[') {
             const std::size_t end = path.find(']');
-            if (end == std::string_view::npos) return {};
-            here = elementOf(*here, path.substr(1, end - 1));
+            if (end == std::string_view::npos) return std::nullopt;
+            const std::string_view wishes = path.substr(1, end - 1);
+            if (!addChosen(Json(), wishes, next)) return std::nullopt;
+            for (const Json* parent : here)
+                if (next.size() < mostValues) addChosen(*parent, wishes, next);
             path.remove_prefix(end + 1);
-            continue;
+        } else if (const std::string name = takeName(path, ".[]{} "); name.empty()) {
+            return std::nullopt;
+        } else {
+            for (const Json* parent : here)
+                name == "*" ? addChildren(*parent, next) : addMember(*parent, name, next);
         }
-        if (path.front() == '.') path.remove_prefix(1);
-        std::string name;
-        while (!path.empty() && path.front() != '.' && path.front() != '[') {
-            // A point inside a name is written with a backslash.
-            if (path.front() == '\\' && path.size() > 1) path.remove_prefix(1);
-            name += path.front();
-            path.remove_prefix(1);
-        }
-        if (name.empty()) continue;
-        const Json& next = at(*here, name.c_str());
-        here = next.is_null() ? nullptr : &next;
+        here = std::move(next);
     }
-    return here ? *here : Json();
+    return here;
 }
 
 Json customColumnDefinitions(const Json& columns) {
@@ -87,7 +158,8 @@ std::vector<Json> customCells(const Json& object, const Json& columns, sim::Time
     const Json& meta = at(object, "metadata");
     std::vector<Json> cells{textAt(meta, "name").view()};
     for (const Json& column : columns) {
-        Json value = valueAtPath(object, textAt(column, "jsonPath").view());
+        const auto values = valuesAtPath(object, textAt(column, "jsonPath").view());
+        Json value = values && !values->empty() ? *values->front() : Json();
         if (textAt(column, "type") == "date" && !value.is_null()) value = ageText(value, now);
         if (value.is_structured()) value = value.dump();
         cells.push_back(std::move(value));

@@ -5,6 +5,7 @@
 #include "base/json.h"
 #include "sim/time.h"
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -15,8 +16,9 @@ base::Json customColumnDefinitions(const base::Json& columns);
 std::vector<base::Json> customCells(const base::Json& object, const base::Json& columns,
                                     sim::Time now);
 
-// The first value that a path leads to: ".spec.size", ".spec.ports[0].port",
-// `.status.conditions[?(@.type=="Ready")].status`. Null when there is none.
-base::Json valueAtPath(const base::Json& tree, std::string_view path);
+// Returns all values that a JSONPath leads to, or nothing when it is malformed: ".spec.size",
+// "{.spec.ports[*].port}", `.status.conditions[?(@.type=="Ready")].status`.
+std::optional<std::vector<const base::Json*>> valuesAtPath(const base::Json& tree,
+                                                           std::string_view path);
 
 } // namespace maqueta::api::http

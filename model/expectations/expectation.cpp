@@ -1,0 +1,159 @@
+// This file holds the table of all expectations, and reads those that hold others.
+#include "expectations/expectation.h"
+
+#include "expectations/conditions.h"
+#include "sim/duration_text.h"
+
+namespace maqueta::expectations {
+namespace {
+
+constexpr std::size_t mostParts = 20;
+constexpr int deepestPart = 4;
+constexpr sim::Duration longestTrial = sim::minutes(60);
+
+Expectation readAt(base::Fields& f, Place place);
+
+// Reads an expectation that stands inside another one, and tells `outer` what is wrong with it.
+Expectation readInner(base::Fields& outer, const base::Json& json, std::string where, Place place) {
+    base::Fields f(json, base::verbatim(std::move(where)));
+    ++place.depth;
+    Expectation inner = readAt(f, place);
+    f.nothingElse();
+    if (const auto& error = f.error()) outer.fail(error->sentence);
+    return inner;
+}
+
+struct AllOf final : Condition {
+    std::vector<std::shared_ptr<const Condition>> parts;
+
+    AllOf(base::Fields& f, Place place) {
+        const base::Json* list = f.find("of");
+        if (!list || !list->is_array() || list->empty() || list->size() > mostParts ||
+            place.depth >= deepestPart) {
+            f.fail(
+                {MAQUETA_TEXT("Refusals",
+                              "of must list 1 to {most} expectations, at most {deep} levels deep"),
+                 {{"most", std::to_string(mostParts)}, {"deep", std::to_string(deepestPart)}}});
+            return;
+        }
+        for (const base::Json& json : *list) {
+            const Expectation part =
+                readInner(f, json, "of " + std::to_string(parts.size() + 1), place);
+            if (part.within.ns > 0 || part.lasting.ns > 0)
+                f.fail(
+                    {MAQUETA_TEXT("Refusals", "within and for belong to all, not to its parts")});
+            parts.push_back(part.what);
+        }
+    }
+
+    const Condition* firstOpen(const cluster::Observation& seen) const {
+        for (const auto& part : parts)
+            if (!part->holds(seen)) return part.get();
+        return nullptr;
+    }
+    bool holds(const cluster::Observation& seen) const override { return !firstOpen(seen); }
+    bool changesSilently() const override {
+        return std::ranges::any_of(parts, [](const auto& part) { return part->changesSilently(); });
+    }
+    bool lostForGood(const cluster::Observation& seen) const override {
+        return std::ranges::any_of(parts,
+                                   [&](const auto& part) { return part->lostForGood(seen); });
+    }
+    std::optional<std::int64_t> failures(const cluster::Observation& seen) const override {
+        std::int64_t sum = 0;
+        for (const auto& part : parts) {
+            const auto its = part->failures(seen);
+            if (!its) return std::nullopt;
+            sum += *its;
+        }
+        return sum;
+    }
+    Sentence sentence() const override {
+        Sentence said;
+        for (const auto& part : parts)
+            said = said.empty() ? part->sentence()
+                                : Sentence{MAQUETA_TEXT("Expectations", "{first}, and {second}"),
+                                           {},
+                                           {{"first", said}, {"second", part->sentence()}}};
+        return said;
+    }
+    static Sentence notSo(const Condition& part, Sentence now) {
+        return {MAQUETA_TEXT("Expectations", "it is not so that {part} ({now})"),
+                {},
+                {{"part", part.sentence()}, {"now", std::move(now)}}};
+    }
+    // A teacher may have given the goal other words, so the reading does not spell its parts out.
+    Reading read(const cluster::Observation& seen) const override {
+        std::size_t met = 0;
+        double done = 0;
+        for (const auto& part : parts) {
+            const bool good = part->holds(seen);
+            met += good;
+            done += good ? 1 : part->read(seen).part;
+        }
+        return {{MAQUETA_TEXT("Expectations", "{count} of {all} conditions {count|is|are} met"),
+                 {{"count", std::to_string(met)}, {"all", std::to_string(parts.size())}}},
+                done / static_cast<double>(parts.size())};
+    }
+    Mismatch explain(const cluster::Observation& seen) const override {
+        const Condition* open = firstOpen(seen);
+        if (!open) return {};
+        const Mismatch found = open->explain(seen);
+        return {notSo(*open, found.was), found.why};
+    }
+};
+
+void readTrial(base::Fields& f, Place place, Expectation& out) {
+    const auto lose =
+        static_cast<Loss>(needChoice(f, "lose", {"any-worker", "any-control-plane", "any-zone"}));
+    const base::Json* json = f.find("then");
+    if (place.depth > 0)
+        return f.fail(
+            {MAQUETA_TEXT("Refusals", "survives cannot stand inside another expectation")});
+    if (!json)
+        return f.fail(base::Fields::about(MAQUETA_TEXT("Refusals", "{name} is missing"), "then"));
+    out.lose = lose;
+    out.then =
+        std::make_shared<const Expectation>(readInner(f, *json, "then", {.afterLoss = true}));
+    out.what = survival(lose, out.then);
+    if (std::max(out.then->within, out.then->lasting) > longestTrial)
+        f.fail({MAQUETA_TEXT("Refusals", "within and for of a trial are at most {most}"),
+                {{"most", sim::durationText(longestTrial)}}});
+}
+
+Expectation readAt(base::Fields& f, Place place) {
+    const std::pair<std::string_view, Maker> table[] = {
+        {"available", makeAvailable}, {"ready", makeReady},
+        {"leader", makeLeader},       {"pods", makePods},
+        {"field", makeField},         {"reaches", makeReaches},
+        {"visitors", makeVisitors},   {"log", makeLog},
+        {"survives", nullptr},        {"all", make<AllOf>},
+        {"exists", makeExists},       {"members", makeMembers},
+        {"nodes", makeNodes},         {"can", makeCan},
+        {"spread", makeSpread},       {"file", makeFile}};
+    std::vector<std::string_view> known;
+    for (const auto& row : table) known.push_back(row.first);
+    Expectation out;
+    if (const Maker maker = table[needChoice(f, "expect", known)].second)
+        out.what = maker(f, place);
+    else
+        readTrial(f, place, out);
+    if (f.has("within")) out.within = sim::readDuration(f, "within");
+    if (f.has("for")) out.lasting = sim::readDuration(f, "for");
+    return out;
+}
+
+} // namespace
+
+Expectation readExpectation(base::Fields& f) {
+    return readAt(f, {});
+}
+
+Sentence sentenceOf(const Expectation& expected) {
+    if (expected.lasting.ns == 0) return expected.what->sentence();
+    return {MAQUETA_TEXT("Expectations", "{what} for {length}"),
+            {{"length", sim::durationText(expected.lasting)}},
+            {{"what", expected.what->sentence()}}};
+}
+
+} // namespace maqueta::expectations

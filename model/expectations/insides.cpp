@@ -1,0 +1,135 @@
+// These conditions look into containers: at what they have printed, and at their files.
+#include "expectations/conditions.h"
+#include "expectations/objects.h"
+
+namespace maqueta::expectations {
+namespace {
+
+using namespace cluster;
+
+// It never repeats the text that it has read, which may hold a Secret's value.
+struct TextInPods : Condition {
+    ObjectName object;
+    std::string container; // Without a name, any container of the pod will do.
+    Pattern pattern;
+    bool every, negated;
+
+    struct Found {
+        std::int64_t pods = 0; // So many could be looked into.
+        std::int64_t matching = 0;
+    };
+
+    explicit TextInPods(base::Fields& f)
+        : object(ObjectName::readWorkload(f, "object"))
+        , container(f.text("container"))
+        , pattern(f)
+        , every(f.flag("every", false))
+        , negated(f.flag("not", false)) {
+        if (every && negated) f.fail({MAQUETA_TEXT("Refusals", "every does not go with not")});
+    }
+
+    // Returns nothing when the container cannot be looked into.
+    virtual std::optional<bool> matchesIn(const World& w, const PodPlace& pod,
+                                          const node::ContainerRecord& its) const = 0;
+
+    Found search(const World& w) const {
+        Found found;
+        const store::Root root = w.storeRoot();
+        for (const api::Pod* pod : object.pods(root)) {
+            const PodPlace place = placeOf(w, *pod);
+            if (!place.record) continue;
+            std::optional<bool> matches;
+            for (const node::ContainerRecord& its : place.record->containers)
+                if (matches != true && (container.empty() || its.name == container))
+                    if (const auto answer = matchesIn(w, place, its)) matches = answer;
+            found.pods += matches.has_value();
+            found.matching += matches == true;
+        }
+        return found;
+    }
+    bool enough(Found found) const {
+        return found.pods > 0 &&
+               (every ? found.matching == found.pods : (found.matching == 0) == negated);
+    }
+    bool holds(const Observation& seen) const override {
+        return seen.world && enough(search(*seen.world));
+    }
+    bool changesSilently() const override { return true; }
+    Reading read(const Observation& seen) const override {
+        const Found found = search(*seen.world);
+        if (found.pods == 0)
+            return {{MAQUETA_TEXT("Expectations", "{name} has no pod that runs"),
+                     {{"name", object.shortName()}}}};
+        return {
+            {found.matching == 0
+                 ? MAQUETA_TEXT("Expectations", "nothing matches")
+                 : MAQUETA_TEXT("Expectations", "it matches in {count} of {all} {all|pod|pods}"),
+             {{"count", std::to_string(found.matching)}, {"all", std::to_string(found.pods)}}},
+            enough(found) ? 1
+            : negated     ? 0
+                          : share(found.matching, found.pods)};
+    }
+    Sentence says(Sentence text) const {
+        return {negated ? MAQUETA_TEXT("Expectations", "{text} does not match \"{value}\"")
+                : every ? MAQUETA_TEXT("Expectations", "{text} matches \"{value}\" in every pod")
+                        : MAQUETA_TEXT("Expectations", "{text} matches \"{value}\""),
+                {{"value", pattern.text()}},
+                {{"text", std::move(text)}}};
+    }
+};
+
+struct LogMatches final : TextInPods {
+    LogMatches(base::Fields& f, Place) : TextInPods(f) {}
+
+    std::optional<bool> matchesIn(const World&, const PodPlace& pod,
+                                  const node::ContainerRecord& its) const override {
+        if (!its.current.happened()) return std::nullopt;
+        const shell::Session* own = pod.sandbox ? pod.sandbox->session(its.name.view()) : nullptr;
+        return own && own->output.end() > 0 && pattern.isIn(own->output.text());
+    }
+    Sentence sentence() const override {
+        return says(
+            {MAQUETA_TEXT("Expectations", "the log of {name}"), {{"name", object.shortName()}}});
+    }
+};
+
+struct FileMatches final : TextInPods {
+    std::string path;
+
+    FileMatches(base::Fields& f, Place) : TextInPods(f), path(needWord(f, "path")) {}
+
+    std::optional<bool> matchesIn(const World& w, const PodPlace& pod,
+                                  const node::ContainerRecord& its) const override {
+        if (!its.current.running(w.localTime(pod.machine))) return std::nullopt;
+        if (pod.sandbox && pod.sandbox->container(its.name.view()))
+            return readIn(w, pod, its.name.view());
+        // A container gets its files when somebody first looks into it, which a copy does here.
+        World copy = w;
+        BlindObserver nobody;
+        const ExecInContainer look{
+            .ns = pod.record->ns.str(), .pod = pod.record->name.str(), .container = its.name.str()};
+        if (!copy.apply(look, 0, nobody)) return std::nullopt;
+        return readIn(copy, findPod(copy, look.ns, look.pod), look.container);
+    }
+    std::optional<bool> readIn(const World& w, const PodPlace& pod, std::string_view name) const {
+        constexpr std::size_t mostBytes = 1 << 20;
+        if (!pod.sandbox) return std::nullopt;
+        shell::Sandbox sandbox = *pod.sandbox;
+        shell::Volumes volumes = w.volumes();
+        const auto files = sandbox.files(name, {w.now(), w.localTime(pod.machine), volumes});
+        if (!files) return std::nullopt;
+        const auto content = files->read(path, 0, mostBytes);
+        return content && pattern.isIn(*content);
+    }
+    Sentence sentence() const override {
+        return says({MAQUETA_TEXT("Expectations", "the file {path} of {name}"),
+                     {{"path", path}, {"name", object.shortName()}}});
+    }
+};
+
+} // namespace
+
+const Maker makeLog = make<LogMatches>;
+const Maker makeFile = make<FileMatches>;
+
+} // namespace maqueta::expectations

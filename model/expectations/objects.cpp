@@ -1,0 +1,160 @@
+#include "expectations/objects.h"
+
+#include "api/codec/parts.h"
+#include "api/discovery.h"
+
+namespace maqueta::expectations {
+namespace {
+
+std::vector<std::string> partsOfName(std::string_view text) {
+    std::vector<std::string> parts(1);
+    for (const char c : text) c == '/' ? void(parts.emplace_back()) : parts.back().push_back(c);
+    return parts;
+}
+
+// Returns "deployments.apps" for "Deployments.v1.apps".
+std::string withoutVersion(std::string_view spelled) {
+    std::string word = api::lowerCase(spelled);
+    const std::size_t dot = word.find('.');
+    if (dot != std::string::npos && dot + 2 < word.size() && word[dot + 1] == 'v' &&
+        word[dot + 2] >= '0' && word[dot + 2] <= '9')
+        word.erase(dot, word.find('.', dot + 1) - dot);
+    return word;
+}
+
+bool answersTo(const api::Object& definition, const api::CustomKind& kind, std::string_view word) {
+    const std::size_t dot = word.find('.');
+    if (dot != std::string_view::npos && !kind.group.starts_with(word.substr(dot + 1)))
+        return false;
+    const std::string name(word.substr(0, dot));
+    const base::Json& names =
+        api::codec::at(api::codec::at(definition.rest->value, "spec"), "names");
+    const base::Json& shortNames = api::codec::at(names, "shortNames");
+    return name == kind.plural || name == api::lowerCase(kind.kind) ||
+           api::codec::textAt(names, "singular") == name ||
+           std::find(shortNames.begin(), shortNames.end(), base::Json(name)) != shortNames.end();
+}
+
+} // namespace
+
+const api::Node* storedNode(const store::Root& root, std::string_view name) {
+    const auto* kv = root.table.find(api::keyOf(api::Kind::Node, {}, name));
+    return kv ? &api::objectAs<api::Node>(*kv->value) : nullptr;
+}
+
+bool isOn(const cluster::World& world, std::string_view machine) {
+    const network::MachineId id = world.findMachine(machine);
+    return id.valid() && world.machine(id).on;
+}
+
+std::string_view phaseOf(const cluster::World& world, const store::Root& root,
+                         const api::Pod& pod) {
+    if (pod.status.phase != api::PodPhase::Running) return api::text(pod.status.phase);
+    const api::Node* node = storedNode(root, pod.nodeName.view());
+    return isOn(world, pod.nodeName.view()) && node && node->ready() ? "Running" : "Unknown";
+}
+
+bool isReady(const cluster::World& world, const store::Root& root, const api::Pod& pod) {
+    return pod.ready() && !pod.meta.terminating() && phaseOf(world, root, pod) == "Running";
+}
+
+cluster::PodPlace placeOf(const cluster::World& world, const api::Pod& pod) {
+    const network::MachineId machine = world.findMachine(pod.nodeName.view());
+    if (!machine.valid() || !world.machine(machine).on) return {};
+    const node::PodRecord* record = world.runtime(machine).find(pod.meta.uid);
+    return {machine, record, record ? world.runtime(machine).sandboxOf(*record) : nullptr};
+}
+
+base::Text Resource::key(std::string_view ns, std::string_view object) const {
+    if (!namespaced) ns = {};
+    if (kind == api::Kind::Other) return api::keyOfOther(group + "/v1", name, plural, ns, object);
+    return object.empty() ? api::prefixOf(kind, ns) : api::keyOf(kind, ns, object);
+}
+
+KindName::KindName(std::string spelled)
+    : word(std::move(spelled)), builtIn(api::findKindByWord(withoutVersion(word))) {}
+
+std::optional<Resource> KindName::in(const store::Table& table) const {
+    if (builtIn != api::Kind::Other) {
+        const api::KindInfo& k = api::info(builtIn);
+        return Resource{builtIn, std::string(k.name), std::string(k.group), std::string(k.plural),
+                        k.namespaced};
+    }
+    std::optional<Resource> found;
+    const std::string plain = withoutVersion(word);
+    api::forEachObject(table, api::Kind::CustomResourceDefinition, {}, [&](const api::Object& d) {
+        const auto custom = found ? std::nullopt : api::definedBy(d);
+        if (custom && answersTo(d, *custom, plain))
+            found = {builtIn, custom->kind, custom->group, custom->plural, custom->namespaced};
+    });
+    return found;
+}
+
+std::string KindName::shown() const {
+    return builtIn == api::Kind::Other ? word : std::string(api::info(builtIn).name);
+}
+
+ObjectName ObjectName::read(base::Fields& f, const char* field) {
+    const std::vector<std::string> parts = partsOfName(needWord(f, field));
+    if (parts.size() < 2 || parts.size() > 3 || parts.front().empty() || parts.back().empty())
+        f.fail(base::Fields::about(
+            MAQUETA_TEXT("Refusals", "write {name} as KIND/NAMESPACE/NAME or KIND/NAME"), field));
+    return {KindName(parts.front()), parts.size() == 3 && !parts[1].empty() ? parts[1] : "default",
+            parts.back()};
+}
+
+ObjectName ObjectName::readWorkload(base::Fields& f, const char* field, std::string ns) {
+    const std::vector<std::string> parts = partsOfName(needWord(f, field));
+    if (parts.size() > 2 || parts.back().empty()) return read(f, field);
+    if (parts.size() == 1) return {KindName(), std::move(ns), parts[0]};
+    // A namespace has no capitals, and hardly the name of a kind that has pods.
+    using enum api::Kind;
+    const KindName kind(parts[0]);
+    for (const api::Kind one : {Pod, Deployment, StatefulSet, DaemonSet, ReplicaSet, Job, CronJob})
+        if (kind.builtIn == one && parts[0] != api::info(one).plural)
+            return {kind, std::move(ns), parts[1]};
+    return {KindName(), parts[0], parts[1]};
+}
+
+api::Versioned ObjectName::find(const store::Table& table) const {
+    const auto resource = kind.in(table);
+    const auto* kv = resource ? table.find(resource->key(ns, name)) : nullptr;
+    if (!kv) return {};
+    return {api::ObjectRef(static_cast<const api::Object*>(kv->value.get())), kv->modRevision};
+}
+
+bool ObjectName::owns(const store::Table& table, const api::Pod& pod) const {
+    const auto is = [&](api::Kind its, const base::Text& called) {
+        return called == name && (kind.word.empty() || kind.builtIn == its);
+    };
+    if (is(api::Kind::Pod, pod.meta.name)) return true;
+    const api::OwnerReference* owner = pod.meta.controller();
+    // What a Deployment or a CronJob makes begins with its name, which saves most look-ups.
+    if (!owner || !owner->name.view().starts_with(name)) return false;
+    const api::Kind ownerKind = api::findKind(owner->apiVersion.view(), owner->kind.view());
+    if (is(ownerKind, owner->name)) return true;
+    if (ownerKind == api::Kind::ReplicaSet)
+        return is(api::Kind::Deployment, api::workloadName(pod));
+    const auto* job = table.find(api::keyOf(api::Kind::Job, pod.meta.ns, owner->name));
+    const api::OwnerReference* above =
+        job ? static_cast<const api::Object&>(*job->value).meta.controller() : nullptr;
+    return ownerKind == api::Kind::Job && above && is(api::Kind::CronJob, above->name);
+}
+
+std::vector<const api::Pod*> ObjectName::pods(const store::Root& root) const {
+    std::vector<const api::Pod*> found;
+    eachObject<api::Pod>(root, ns, [&](const api::Pod& pod) {
+        if (owns(root.table, pod)) found.push_back(&pod);
+    });
+    return found;
+}
+
+std::string ObjectName::shortName() const {
+    return ns.empty() || ns == "default" ? name : ns + "/" + name;
+}
+
+std::string ObjectName::shown() const {
+    return kind.word.empty() ? shortName() : kind.shown() + " " + shortName();
+}
+
+} // namespace maqueta::expectations

@@ -1,0 +1,71 @@
+// These functions find the objects and the pods that a condition names.
+#pragma once
+
+#include "api/kinds/node.h"
+#include "api/kinds/pod.h"
+#include "api/names.h"
+#include "api/walk.h"
+#include "cluster/containers/places.h"
+#include "expectations/terms.h"
+
+namespace maqueta::expectations {
+
+// An empty `wanted` means all namespaces but kube-system.
+inline bool inSight(std::string_view wanted, std::string_view ns) {
+    return wanted.empty() ? ns != api::names::systemNamespace : ns == wanted;
+}
+
+template <class T>
+void eachObject(const store::Root& root, std::string_view ns, auto&& f) {
+    api::forEach(root.table, T::kindOf, ns, [&](const api::Versioned& v) { f(v.as<T>()); });
+}
+
+const api::Node* storedNode(const store::Root& root, std::string_view name);
+bool isOn(const cluster::World& world, std::string_view machine);
+// A pod on a machine that is off or not Ready is "Unknown", as in Picture::phaseOf().
+std::string_view phaseOf(const cluster::World& world, const store::Root& root, const api::Pod& pod);
+// A pod that is ending, or whose phase is Unknown, is not ready, whatever the API believes.
+bool isReady(const cluster::World& world, const store::Root& root, const api::Pod& pod);
+// Its record is missing when the pod's machine is off or does not have it.
+cluster::PodPlace placeOf(const cluster::World& world, const api::Pod& pod);
+
+// A resource is a kind as the API serves it.
+struct Resource {
+    api::Kind kind = api::Kind::Other;
+    std::string name, group, plural;
+    bool namespaced = true;
+
+    // Without a name it is the beginning of all keys of that namespace.
+    base::Text key(std::string_view ns, std::string_view object) const;
+};
+
+// A kind is spelled in any way that kubectl takes: "deploy", "Deployment", "deployments.v1.apps".
+struct KindName {
+    std::string word;
+    api::Kind builtIn = api::Kind::Other;
+
+    explicit KindName(std::string spelled = {});
+    // A custom kind is there only while its definition is.
+    std::optional<Resource> in(const store::Table& table) const;
+    std::string shown() const;
+};
+
+struct ObjectName {
+    KindName kind; // A workload of any kind has an empty word.
+    std::string ns = "default";
+    std::string name;
+
+    // The field is "KIND/NAMESPACE/NAME" or "KIND/NAME".
+    static ObjectName read(base::Fields& f, const char* field);
+    // The field is also "NAMESPACE/NAME" or "NAME". The last form leaves `ns` as it is given.
+    static ObjectName readWorkload(base::Fields& f, const char* field, std::string ns = "default");
+
+    api::Versioned find(const store::Table& table) const;
+    // Returns true when it is that pod, or controls it directly or through another object.
+    bool owns(const store::Table& table, const api::Pod& pod) const;
+    std::vector<const api::Pod*> pods(const store::Root& root) const;
+    std::string shortName() const; // It leaves out the namespace "default".
+    std::string shown() const;     // "Deployment shop/web"
+};
+
+} // namespace maqueta::expectations
