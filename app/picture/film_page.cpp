@@ -11,31 +11,32 @@ namespace {
 // A page has no room for more, and each frame holds a whole cluster until it is drawn.
 constexpr std::size_t mostPagePictures = 300;
 
-// Returns the movie times after `begin` at which a sentence appears.
-std::vector<double> sentenceTimes(Player& player, double begin, double end) {
+// Returns the movie time of each step.
+std::vector<double> stepTimes(Player& player, double begin, double end) {
     player.scrub(end);
     const auto moment = player.moment();
-    std::vector<double> times;
+    const diagram::MovieMap& film = *moment->frame.film;
+    std::vector<double> times{begin};
     for (const auto& [seq, text] : *moment->captions)
-        if (const auto at = moment->frame.film->movieOf(seq); at && *at > begin && *at <= end)
-            times.push_back(*at);
+        if (const auto at = film.movieOf(seq); at && *at > begin && *at <= end)
+            times.push_back(std::min(stillAfter(film, *at), end));
+    times.push_back(end);
     return times;
 }
 
 } // namespace
+
+double stillAfter(const diagram::MovieMap& film, double movie) {
+    const double next = film.nextBeat(movie).value_or(film.end());
+    return std::max(movie, std::min(movie + diagram::flashMs, next - 1));
+}
 
 views::WebPage filmPage(Player& player, const FilmOptions& film, cluster::Subject subject,
                         const std::atomic<bool>* stop) {
     using views::ExportText;
     const double begin = player.displayed().movie;
     const double end = std::min(begin + film.seconds * 1000, player.shown());
-    const std::vector<double> told = sentenceTimes(player, begin, end);
-    std::vector<double> stops{begin};
-    for (std::size_t i = 0; i < told.size(); ++i) {
-        const double last = i + 1 < told.size() ? told[i + 1] - 1 : end;
-        stops.push_back(std::max(told[i], std::min(told[i] + diagram::flashMs, last)));
-    }
-    stops.push_back(end);
+    const std::vector<double> stops = stepTimes(player, begin, end);
     views::WebPage page{.title = film.title.trimmed().isEmpty()
                                      ? ExportText::tr("A Kubernetes cluster")
                                      : film.title};

@@ -1,10 +1,14 @@
-// This function tells a stretch of a cluster's film as a web page, with a step for each sentence.
+// These functions tell a stretch of a cluster's film as a web page, with a step for each sentence.
 #pragma once
 
 #include "app/picture/film.h"
 #include "views/export/web/web_page.h"
 
 namespace maqueta::app {
+
+// Returns the movie time of the picture for a sentence that appears at `movie`. Its beat has come
+// to rest there, and the next one has not come, so the picture tells no more than the sentence.
+double stillAfter(const diagram::MovieMap& film, double movie);
 
 // The player is the one that filmPlayer() made for this film. It works on any thread, and returns
 // what it has when `stop` ends the work. A stretch without a sentence has its two ends as steps.

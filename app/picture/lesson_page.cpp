@@ -1,10 +1,10 @@
 #include "app/picture/lesson_page.h"
 
 #include "app/console/arguments.h"
+#include "app/picture/film_page.h"
 #include "app/picture/offscreen_application.h"
 #include "app/platform/files.h"
 #include "app/playback/lessons/open_lesson.h"
-#include "diagram/motion/pose.h"
 #include "views/canvas/words.h"
 #include "views/export/web/web_page.h"
 #include "views/lessons/lesson_words.h"
@@ -21,7 +21,7 @@ using views::WebStep;
 // The film is known so far beyond the last beat, whose picture needs a moment to come to rest.
 constexpr sim::Duration afterLastBeat = sim::seconds(2);
 
-// It walks through the film of a lesson, and stops where the window's steps stop.
+// It walks through the film of a lesson, and makes a step of each sentence and question.
 class LessonSteps {
 public:
     LessonSteps(const lessons::Lesson& lesson, const lessons::Performance& performance,
@@ -32,19 +32,17 @@ public:
     bool gather(lessons::Stop stop) {
         if (!performance_.introBold.empty() || !performance_.introRest.empty())
             tell(performance_.introBold, performance_.introRest);
+        const double begin = player_.displayed().movie;
         const auto& beats = performance_.beats;
         if (!beats.empty()) player_.seek(beats.back().at + afterLastBeat);
         const auto film = player_.moment()->frame.film;
-        const auto movieOf = [&](std::size_t i) {
-            return film->movieOf(beats[i].seq).value_or(film->movieAt(beats[i].at));
-        };
+        player_.scrub(begin);
         for (std::size_t i = 0; i < beats.size(); ++i) {
             if (stop && *stop) return false;
-            if (beats[i].question) ask(beats[i], movieOf(i));
+            if (beats[i].question) ask(beats[i]);
             subject_ = lesson_.beats[i].subject.value_or(subject_);
-            double settled = movieOf(i) + diagram::flashMs;
-            if (i + 1 < beats.size()) settled = std::min(settled, movieOf(i + 1) - 1);
-            player_.scrub(std::max(settled, movieOf(i)));
+            const double movie = film->movieOf(beats[i].seq).value_or(film->movieAt(beats[i].at));
+            player_.scrub(stillAfter(*film, movie));
             tell(beats[i].bold, beats[i].rest);
         }
         if (lesson_.exercise)
@@ -70,8 +68,9 @@ private:
         step.rest = inLanguage(rest);
     }
 
-    void ask(const lessons::PerformedBeat& beat, double movie) {
-        player_.scrub(movie - 1);
+    // A question stays at the moment of the sentence before it, because what leads up to its own
+    // beat often shows the answer.
+    void ask(const lessons::PerformedBeat& beat) {
         // The film lingers on an instant with several beats, and its picture has all of them.
         if (player_.displayed().at >= beat.at && beat.at > performance_.begin)
             player_.seek(beat.at - sim::nanoseconds(1));
@@ -101,6 +100,7 @@ private:
     }
 
     void conclude() {
+        player_.scrub(player_.shown());
         if (!lesson_.nowYou.empty())
             addLast(ExportText::tr("Now you"), lesson_.nowYou);
         else if (steps.empty())

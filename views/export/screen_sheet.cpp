@@ -100,12 +100,18 @@ public:
             const QString words = scene_.spoken(part);
             parts.push_back({words.isEmpty() ? partName(part) : words,
                              {(box.topLeft() - source_.topLeft()) * scale_, box.size() * scale_},
-                             frame_.focus.contains(part)});
+                             isFocused(part)});
         }
         return parts;
     }
 
 private:
+    // A process without a machine stands for all of its kind.
+    bool isFocused(const Part& part) const {
+        Part everywhere = part;
+        if (part.kind == Part::Kind::Process) everywhere.machine.clear();
+        return frame_.focus.contains(part) || frame_.focus.contains(everywhere);
+    }
     bool isWhole() const { return options_.view.isNull() && options_.only.isEmpty(); }
     QRectF wanted() const {
         if (!options_.view.isNull()) return options_.view;
