@@ -5,6 +5,7 @@
 #include "views/style/glyphs.h"
 
 #include <QEvent>
+#include <QTextLayout>
 
 namespace maqueta::views {
 
@@ -35,6 +36,20 @@ int ResultsLook::drawLine(QPainter& painter, const QRect& box, const QString& te
     painter.setPen((*this)(tone));
     painter.drawText(box, int(align | Qt::AlignVCenter) | Qt::TextDontClip, shown);
     return metrics.horizontalAdvance(shown);
+}
+
+QStringList wrappedLines(const QString& text, const QFont& font, int width, int most) {
+    QTextLayout layout(text, font);
+    QStringList lines;
+    layout.beginLayout();
+    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
+        line.setLineWidth(width);
+        const bool last = lines.size() + 1 == most;
+        lines << text.mid(line.textStart(), last ? -1 : line.textLength()).trimmed();
+        if (last) break;
+    }
+    layout.endLayout();
+    return lines;
 }
 
 LineLabel::LineLabel(const char* name, QWidget* parent) : QLabel(parent) {

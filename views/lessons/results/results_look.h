@@ -25,6 +25,9 @@ struct ResultsLook {
                  Tone tone = Tone::Ink, Qt::Alignment align = Qt::AlignLeft) const;
 };
 
+// Breaks a text into `most` lines at most. The last one has all that is left.
+QStringList wrappedLines(const QString& text, const QFont& font, int width, int most);
+
 // It shows one line of plain text. Where that is cut, the tooltip has all of it.
 class LineLabel final : public QLabel {
 public:

@@ -32,6 +32,7 @@ QString resultsStyleSheet(const ResultsLook& look) {
 QLabel#resultsTitle, QLabel#sideTitle { font-size: %1px; font-weight: 600; }
 QLabel#replayClock { font-family: "JetBrains Mono"; }
 QTableView#results { padding: 0; }
+QPushButton#firstError { padding: 6px 9px; }
 QPushButton:checked, QPushButton#openOnBoard { background: %3; color: %4; border-color: %3; }
 QWidget#resultsFoot { border-top: 1px solid %5; }
 QLabel#small, QToolButton#small { font-size: %2px; color: %6; }
@@ -331,7 +332,7 @@ void ResultsPage::retranslate() {
 
 void ResultsPage::place() {
     const int foot = foot_->sizeHint().height(), high = height() - foot;
-    const int side = std::min(width(), std::clamp(width() * 5 / 16, look_.px(420), look_.px(520)));
+    const int side = std::min(width(), std::clamp(width() * 5 / 16, look_.px(452), look_.px(520)));
     const bool any = results_->lesson() != nullptr;
     overlay_ = width() - side < table_->leastWidth() + 2 * resultsMargin;
     main_->setGeometry(0, 0, overlay_ || !any ? width() : width() - side, high);

@@ -7,7 +7,6 @@
 #include <QKeyEvent>
 #include <QMenu>
 #include <QStyledItemDelegate>
-#include <QTextLayout>
 
 #include <numeric>
 
@@ -16,8 +15,8 @@ namespace {
 
 using ColumnKind = ResultsColumn::Kind;
 
-constexpr int leastNameColumn = 116, wordyColumn = 88, numberColumn = 46, runColumn = 160,
-              playColumn = 34, mostHeadLines = 3;
+constexpr int leastNameColumn = 96, widestNameColumn = 150, wordyColumn = 84, numberColumn = 46,
+              runColumn = 176, playColumn = 34, mostHeadLines = 3;
 
 class ResultsHead final : public QHeaderView {
 public:
@@ -47,21 +46,6 @@ public:
 private:
     const ResultsTable* table_;
 };
-
-// The last line has all that is left.
-QStringList headLinesOf(const QString& text, const QFont& font, int width) {
-    QTextLayout layout(text, font);
-    QStringList lines;
-    layout.beginLayout();
-    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
-        line.setLineWidth(width);
-        const bool last = lines.size() + 1 == mostHeadLines;
-        lines << text.mid(line.textStart(), last ? -1 : line.textLength()).trimmed();
-        if (last) break;
-    }
-    layout.endLayout();
-    return lines;
-}
 
 QString headWordsOf(const ResultsModel& results, int column) {
     const auto [kind, index] = results.column(column);
@@ -160,9 +144,12 @@ void ResultsTable::fitColumns() {
     const auto spare = [&] {
         return viewport()->width() - std::accumulate(widths.begin(), widths.end(), 0);
     };
-    width(0) = look_.px(leastNameColumn);
+    qsizetype longestName = 0;
+    for (int row = 0; row < results_->rowCount(); ++row)
+        longestName = std::max(longestName, results_->nameOf(row).size());
+    width(0) = look_.px(std::clamp(16 + 7 * int(longestName), leastNameColumn, widestNameColumn));
     width(play) = look_.px(playColumn);
-    width(run) = look_.px(runColumn + 24);
+    width(run) = look_.px(runColumn);
     for (const int column : {hints, minutes})
         width(column) = letters.horizontalAdvance(results_->titleOf(column)) + look_.px(18);
     for (const int column : {minutes, hints, run})
@@ -182,8 +169,9 @@ void ResultsTable::fitColumns() {
         setColumnHidden(column, width(column) <= 0);
         if (width(column) > 0) setColumnWidth(column, width(column));
         if (!words || !results_->column(column).hasVerdicts()) continue;
-        const QStringList lines = headLinesOf(headWordsOf(*results_, column),
-                                              look_.font(12, medium), width(column) - look_.px(8));
+        const QStringList lines =
+            wrappedLines(headWordsOf(*results_, column), look_.font(12, medium),
+                         width(column) - look_.px(8), mostHeadLines);
         headLines_ = std::max(headLines_, int(lines.size()));
     }
     const int height = look_.px(15 * std::max(headLines_, 1) + 42);
@@ -278,7 +266,8 @@ void ResultsTable::paintVerdictHead(QPainter& p, const QRect& box, int column) c
                      : kind == ColumnKind::Rule ? tr("R%1", "rule, in short").arg(number)
                                                 : QStringLiteral("?"),
                      {});
-    const QStringList lines = headLinesOf(headWordsOf(*results_, column), plain, box.width());
+    const QStringList lines =
+        wrappedLines(headWordsOf(*results_, column), plain, box.width(), mostHeadLines);
     for (qsizetype i = lines.size() - 1; i >= 0; --i, line.translate(0, -look_.px(15)))
         if (i == 0 && kind == ColumnKind::Goal)
             write(number, lines[i].mid(number.size() + 1));

@@ -11,7 +11,7 @@ TroubleCard::TroubleCard(QWidget* parent) : QAbstractButton(parent) {
     setFocusPolicy(Qt::TabFocus);
     setCursor(Qt::PointingHandCursor);
     setAttribute(Qt::WA_Hover);
-    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Minimum);
 }
 
 void TroubleCard::setWords(int count, const QString& what, const QString& more) {
@@ -21,6 +21,7 @@ void TroubleCard::setWords(int count, const QString& what, const QString& more) 
     setAccessibleName(count_ + ' ' + what_ + '\n' + more_);
     setAccessibleDescription(tr("It shows only these hand-ins."));
     setToolTip(paragraphAsIs(accessibleName()));
+    updateGeometry();
     update();
 }
 
@@ -28,6 +29,21 @@ void TroubleCard::setLook(const ResultsLook& look) {
     look_ = look;
     updateGeometry();
     update();
+}
+
+int TroubleCard::wordsLeft() const {
+    return look_.px(24) + QFontMetrics(look_.font(26, semiBold)).horizontalAdvance(count_);
+}
+
+std::pair<QStringList, QStringList> TroubleCard::lines() const {
+    const int room = width() - wordsLeft() - look_.px(8);
+    const QStringList bold = wrappedLines(what_, look_.font(13, semiBold), room, 2);
+    return {bold, wrappedLines(more_, look_.font(13), room, 3 - int(bold.size()))};
+}
+
+QSize TroubleCard::sizeHint() const {
+    const auto [bold, soft] = lines();
+    return {look_.px(120), look_.px(bold.size() + soft.size() > 2 ? 72 : 54)};
 }
 
 void TroubleCard::paintEvent(QPaintEvent*) {
@@ -38,12 +54,15 @@ void TroubleCard::paintEvent(QPaintEvent*) {
     p.setPen(QPen(look_(border), pen));
     p.setBrush(look_(isChecked() || underMouse() ? Tone::Hover : Tone::Canvas));
     p.drawRoundedRect(QRectF(rect()).adjusted(pen / 2, pen / 2, -pen / 2, -pen / 2), 9, 9);
-    QRect box = rect().adjusted(look_.px(12), look_.px(9), -look_.px(10), -look_.px(9));
-    box.setLeft(box.left() + look_.px(12) +
-                look_.drawLine(p, box, count_, look_.font(26, semiBold)));
-    box.setHeight(box.height() / 2);
-    look_.drawLine(p, box, what_, look_.font(13, semiBold));
-    look_.drawLine(p, box.translated(0, box.height()), more_, look_.font(13), Tone::InkSoft);
+    QRect box(look_.px(12), look_.px(9), width(), look_.px(36));
+    look_.drawLine(p, box, count_, look_.font(26, semiBold));
+    box = QRect(wordsLeft(), box.top(), width() - wordsLeft() - look_.px(8), look_.px(18));
+    const auto [bold, soft] = lines();
+    for (qsizetype i = 0; i < bold.size() + soft.size(); ++i, box.translate(0, box.height()))
+        if (i < bold.size())
+            look_.drawLine(p, box, bold[i], look_.font(13, semiBold));
+        else
+            look_.drawLine(p, box, soft[i - bold.size()], look_.font(13), Tone::InkSoft);
 }
 
 } // namespace maqueta::views

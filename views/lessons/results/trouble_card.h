@@ -15,12 +15,17 @@ public:
 
     void setWords(int count, const QString& what, const QString& more);
     void setLook(const ResultsLook& look);
-    QSize sizeHint() const override { return {look_.px(120), look_.px(56)}; }
+    QSize sizeHint() const override;
 
 protected:
     void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent*) override { updateGeometry(); }
 
 private:
+    int wordsLeft() const;
+    // Returns the bold lines and the others. They are three at most.
+    std::pair<QStringList, QStringList> lines() const;
+
     ResultsLook look_;
     QString count_, what_, more_;
 };
