@@ -67,7 +67,9 @@ QRectF GoalMarks::boxOf(int id) const {
     const double radius = 12 * (scene().look().presenting ? 4.0 / 3 : 1) * boxScale();
     const auto behind = std::count_if(
         mark + 1, marks_.end(), [&](const GoalMark& other) { return other.part == mark->part; });
-    const double inset = box.width() > 8 * radius ? 2.2 * radius : 0;
+    double inset = box.width() > 8 * radius ? 2.2 * radius : 0;
+    // A flat card has words at both ends of its upper edge.
+    if (inset > 0 && box.height() < 5 * radius) inset = box.width() * 0.4;
     const QPointF centre(box.right() - inset - double(behind) * 2.5 * radius,
                          box.top() < 0 ? box.top() : std::max(box.top() - radius / 4, radius + 2));
     return {centre - QPointF(radius, radius), QSizeF(2 * radius, 2 * radius)};

@@ -67,21 +67,20 @@ public:
         }
     }
 
-    static ExerciseState::Rule rule(const lessons::Goal& rule, std::size_t index,
-                                    const lessons::Standings& standings,
-                                    const cluster::Observation& seen) {
-        ExerciseState::Rule out{
-            .text = of(rule), .now = tr("kept so far"), .part = views::partNamed(rule.part)};
+    static void tellRule(ExerciseState::Rule& out, const lessons::Goal& rule, std::size_t index,
+                         const lessons::Standings& standings, const cluster::Observation& seen) {
+        out.text = of(rule);
+        out.now = tr("kept so far");
+        out.part = views::partNamed(rule.part);
         out.aboutVisitors = rule.expectation.what->failures(seen).has_value();
         const lessons::Breach* first = standings.firstBreachOf(index);
-        if (!first) return out;
+        if (!first) return;
         std::int64_t failures = 0;
         for (const lessons::Breach& breach : standings.breaches)
             if (breach.rule == index) failures += breach.failures;
         out.brokenAt = first->from;
         out.now = tr("broken at %1").arg(clock(first->from));
         if (failures > 1) out.now = tr("%1, with %2 errors so far").arg(out.now).arg(failures);
-        return out;
     }
 };
 
@@ -167,8 +166,8 @@ ExerciseState ExerciseWork::stateAt(const history::History& history, bool rests)
         out.goals.append(std::move(shown));
     }
     for (std::size_t i = 0; i < exercise().rules.size(); ++i)
-        out.rules.append(
-            ExerciseText::rule(exercise().rules[i], i, standings, referee.observation()));
+        ExerciseText::tellRule(out.rules.emplace_back(), exercise().rules[i], i, standings,
+                               referee.observation());
     for (std::size_t i = 0; i < std::min(handIn_.hints.size(), exercise().hints.size()); ++i)
         out.hints.append({inLanguage(exercise().hints[i].text), int(exercise().hints[i].goal)});
     return out;
