@@ -29,7 +29,7 @@ QString aboutObject(const cluster::Beat& beat, const QString& pattern,
 // Sentences hold one another: a refusal may name a fault.
 std::string modelText(const char* pattern) {
     for (const char* context : {"Refusals", "Warnings", "Reasons", "Trouble", "Treatment", "Drains",
-                                "Application", "Board", "Findings"})
+                                "Application", "Board", "Findings", "Expectations"})
         if (std::string text = translated(context, pattern); text != pattern) return text;
     return translated("Interventions", pattern);
 }
