@@ -89,6 +89,7 @@ CaptionStrip::CaptionStrip(QWidget* parent)
     noticeOver_.setSingleShot(true);
     connect(&noticeOver_, &QTimer::timeout, this, [this] {
         notice_.clear();
+        placeButtons();
         update();
     });
     retranslate();
@@ -108,6 +109,12 @@ void CaptionStrip::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
 }
 
+// The field asks for another height when its sentence takes another line.
+bool CaptionStrip::event(QEvent* event) {
+    if (event->type() == QEvent::LayoutRequest) placeButtons();
+    return QWidget::event(event);
+}
+
 void CaptionStrip::step(int by) {
     if (counts_ == Counts::Problems) return Q_EMIT problemWanted(by);
     by > 0 ? Q_EMIT nextWanted() : Q_EMIT previousWanted();
@@ -121,7 +128,25 @@ void CaptionStrip::setOffer(const QString& text) {
     update();
 }
 
+void CaptionStrip::setPrompt(const Caption& prompt, const QString& keys) {
+    if (prompt.bold == prompt_.bold && prompt.rest == prompt_.rest && keys == keys_) return;
+    prompt_ = prompt;
+    keys_ = keys;
+    setAccessibleName(text());
+    placeButtons();
+    update();
+}
+
+void CaptionStrip::setField(QWidget* field) {
+    if (field == field_) return;
+    if (field_) field_->hide();
+    field_ = field;
+    placeButtons();
+    update();
+}
+
 int CaptionStrip::numberWidth() const {
+    if (!keys_.isEmpty()) return QFontMetrics(panelFont(12)).size(0, keys_).width() + 2 * margin;
     return counterWidth(presenting_) + (counts_ == Counts::Problems ? scaled(56) : 0);
 }
 
@@ -154,6 +179,7 @@ void CaptionStrip::notify(const QString& text, bool refusal) {
     noticeOver_.stop(); // its time begins when it is seen: a window takes a while to open
 
     setAccessibleName(this->text());
+    placeButtons();
     update();
 }
 
@@ -163,7 +189,7 @@ void CaptionStrip::keepFree(int width) {
 }
 
 QString CaptionStrip::text() const {
-    return notice_.isEmpty() ? caption_.bold + ' ' + caption_.rest : notice_;
+    return notice_.isEmpty() ? shown().bold + ' ' + shown().rest : notice_;
 }
 
 void CaptionStrip::resizeEvent(QResizeEvent*) {
@@ -177,6 +203,12 @@ void CaptionStrip::placeButtons() {
     const int y = (height() - 30) / 2;
     next_->setGeometry(width() - 44, y, 30, 30);
     previous_->setGeometry(width() - 76, y, 30, 30);
+    for (QToolButton* arrow : {previous_, next_}) arrow->setVisible(keys_.isEmpty());
+    if (!field_) return;
+    const int wide = width() - margin - numberWidth();
+    const int high = std::min(field_->heightForWidth(wide), height() - 2);
+    field_->setGeometry(margin - 2, (height() - high + 1) / 2, wide, high);
+    field_->setVisible(notice_.isEmpty());
 }
 
 void CaptionStrip::paintEvent(QPaintEvent*) {
@@ -190,8 +222,8 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
     double px = presenting_ ? 28 : 19;
     const double room =
         width() - margin - numberWidth() - keptFree_ - (offer_->isHidden() ? 0 : offer_->width());
-    const QString bold = notice_.isEmpty() ? caption_.bold : notice_;
-    const QString rest = notice_.isEmpty() ? caption_.rest : QString();
+    const QString bold = !notice_.isEmpty() ? notice_ : field_ ? QString() : shown().bold;
+    const QString rest = notice_.isEmpty() && !field_ ? shown().rest : QString();
     const auto widthAt = [&](double size) {
         return widthOfWords(bold + ' ', panelFont(size, semiBold)) +
                widthOfWords(rest, panelFont(size));
@@ -222,7 +254,11 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
     while (sentence.px > least && !drawSentence(nullptr, sentence))
         sentence.px = std::max(least, sentence.px - 0.5);
     whole_ = drawSentence(&p, sentence);
-    if (caption_.beat > 0) {
+    if (!keys_.isEmpty()) {
+        p.setFont(panelFont(12));
+        p.setPen(colour(Tone::InkSoft, theme_));
+        p.drawText(rect().adjusted(0, 0, -margin, 0), Qt::AlignVCenter | Qt::AlignRight, keys_);
+    } else if (caption_.beat > 0) {
         p.setFont(panelFont(presenting_ ? 16 : 12));
         p.setPen(colour(Tone::InkSoft, theme_));
         const QString beat =

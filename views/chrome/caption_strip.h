@@ -24,6 +24,10 @@ public:
     void setCaption(const Caption& caption, Counts counts = Counts::Beats);
     // A button behind the sentence offers what it speaks of. An empty text takes it away.
     void setOffer(const QString& text);
+    // It takes the place of the caption until it is empty, and `keys` that of the beat's number.
+    void setPrompt(const Caption& prompt, const QString& keys = {});
+    // A sentence is typed in this field in the place of the caption, until it is null.
+    void setField(QWidget* field);
     void setTheme(Theme theme);
     void setPresenting(bool presenting);
     void notify(const QString& text, bool refusal);
@@ -43,6 +47,7 @@ Q_SIGNALS:
     void offerTaken();
 
 protected:
+    bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void changeEvent(QEvent* event) override;
@@ -52,8 +57,11 @@ private:
     void step(int by);
     int numberWidth() const;
     void placeButtons();
+    const Caption& shown() const { return prompt_.bold.isEmpty() ? caption_ : prompt_; }
 
-    Caption caption_;
+    Caption caption_, prompt_;
+    QString keys_;
+    QWidget* field_ = nullptr;
     Counts counts_ = Counts::Beats;
     Theme theme_ = Theme::Light;
     bool presenting_ = false;

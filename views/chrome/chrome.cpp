@@ -163,12 +163,36 @@ QLabel#heading { font-weight: 600; }
 QToolButton#fold, QToolButton#foldFirst { padding: 0 3px; font-size: 12.5px; color: @ink; }
 QToolButton#foldFirst { font-weight: 600; }
 QToolButton#fold:checked, QToolButton#foldFirst:checked { background: transparent; color: @ink; }
+QWidget#topBar QToolButton#recordingSign { border: 1px solid @line2; color: @ink;
+    padding: 4px 9px 4px 24px; }
+QFrame#segments { border: 1px solid @line2; border-radius: 8px; }
+QToolButton#segment { padding: 4px 6px; }
+QToolButton#underlined { padding: 1px 0; font-size: 12px; text-decoration: underline; }
+QToolButton#cross { padding: 0 1px; border-radius: 4px; }
+QToolButton#tool { border: 1px dashed @line2; padding: 4px 2px; font-size: 12px; }
+QToolButton#tool:checked { border: 1px solid @ink; background: @panel; color: @ink; }
+QLabel#aside, QLabel#pinClock { font-size: 12px; color: @ink2; }
+QLabel#pinClock { font-family: "JetBrains Mono"; }
+QLabel#pinTrouble { font-size: 12px; font-weight: 600; }
+QLabel#nextStep { background: @road; border-radius: 8px; padding: 6px 7px; }
+QLabel#offerTitle { font-size: 14px; font-weight: 600; padding-left: 8px; }
+QFrame#offers { background: @panel; border: 2px solid @ink; border-radius: 12px; }
+QFrame#findings { background: @canvas; border: 1px solid @line; border-radius: 10px; }
+QFrame#addHere { border: 1px dashed @line2; border-radius: 11px; }
+maqueta--views--WordsEdit { background: transparent; border-radius: 6px;
+    selection-background-color: @road; }
+maqueta--views--WordsEdit:hover { border-color: @line2; }
+QTextEdit#boxed { border-color: @line2; padding: 4px 6px; }
+QTextEdit#boldInPlace { font-weight: 600; }
+QTextEdit#sentence { font-size: 15px; }
+QTextEdit#captionField { font-size: 17px; }
+QTextEdit#lessonTitle { font-size: 19px; font-weight: 600; }
 )");
     const std::pair<const char*, Tone> words[] = {
         {"@canvas", Tone::Canvas}, {"@panel", Tone::Panel},  {"@line2", Tone::Border},
         {"@line", Tone::Line},     {"@ink2", Tone::InkSoft}, {"@ink3", Tone::InkFaint},
         {"@ink", Tone::Ink},       {"@hover", Tone::Hover},  {"@lead", Tone::Leader},
-        {"@fail", Tone::Failed},
+        {"@fail", Tone::Failed},   {"@road", Tone::Road},
     };
     for (const auto& [word, tone] : words)
         sheet.replace(QLatin1String(word), colour(tone, theme).name());

@@ -48,6 +48,16 @@ void TopBar::addSeparator() {
     spare_.append(line);
 }
 
+void TopBar::addStretch() {
+    stretchAt_ = row_->count();
+    row_->addStretch(1);
+}
+
+void TopBar::addSign(QWidget* sign) {
+    sign->hide();
+    row_->insertWidget(stretchAt_, sign, 0, Qt::AlignVCenter);
+}
+
 void TopBar::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     fit();
@@ -60,6 +70,7 @@ void TopBar::fit() {
     int wanted = row_->contentsMargins().left() + row_->contentsMargins().right();
     for (int i = 0; i < row_->count(); ++i) {
         const QLayoutItem* item = row_->itemAt(i);
+        if (item->widget() && item->isEmpty() && !spare_.contains(item->widget())) continue;
         wanted += row_->spacing() + (item->widget() ? item->widget()->sizeHint().width()
                                                     : item->minimumSize().width());
     }

@@ -19,7 +19,9 @@ public:
     QMenu* addMenu(const QString& name);
     QToolButton* addAction(QAction* action);
     void addSeparator();
-    void addStretch() { row_->addStretch(1); }
+    void addStretch();
+    // It stands before the stretch. Its owner shows and hides it, and the buttons give way to it.
+    void addSign(QWidget* sign);
     // Hides the buttons that have no room. Call it when the texts or their size have changed.
     void fit();
 
@@ -32,6 +34,7 @@ protected:
 private:
     QHBoxLayout* row_;
     QMenuBar* menus_;
+    int stretchAt_ = -1;
     QVector<QWidget*> spare_; // hidden where there is no room: the menus have it all
 };
 

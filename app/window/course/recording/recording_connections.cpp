@@ -1,13 +1,273 @@
 #include "app/window/course/recording/recording_connections.h"
 
+#include "app/course/lesson_file.h"
+#include "app/window/course/recording/goal_connections.h"
+#include "app/window/course/recording/pin_connections.h"
+#include "app/window/files/document_files.h"
+#include "app/window/panels/dock_pages.h"
+#include "app/window/panels/window_layout.h"
+#include "views/canvas/canvas_view.h"
+#include "views/chrome/caption_strip.h"
+#include "views/chrome/top_bar.h"
+#include "views/lessons/lesson_words.h"
+#include "views/style/trace_words.h"
+
+#include <QFileDialog>
 #include <QMainWindow>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QStatusBar>
 
 namespace maqueta::app {
 
-RecordingConnections::RecordingConnections(const CourseViews& views)
-    : QObject(views.window), views_(views) {}
+using views::RecordingPanel;
 
-void RecordingConnections::record() {}
-void RecordingConnections::edit(const QString&) {}
+RecordingConnections::RecordingConnections(const CourseViews& views)
+    : QObject(views.window)
+    , views_(views)
+    , recorder_(new Recorder(*views.session, this))
+    , edits_(new DraftEdits(*recorder_, *views.session, this))
+    , sign_(new views::RecordingSign(views.top))
+    , panel_(new RecordingPanel(views.window))
+    , bar_(new views::RecordingBar(views.window))
+    , pins_(new PinConnections(views, *recorder_, *edits_, *bar_))
+    , goals_(new GoalConnections(views, *recorder_, *edits_, *panel_)) {
+    views.top->addSign(sign_);
+    views.layout->addSidePanel(panel_);
+    views.layout->addBottomPanel(bar_);
+    connect(recorder_, &Recorder::activeChanged, this, &RecordingConnections::showPanels);
+    connect(recorder_, &Recorder::changed, this, &RecordingConnections::showDraft);
+    connect(recorder_, &Recorder::checkChanged, this, &RecordingConnections::showCheck);
+    connect(recorder_, &Recorder::failed, this,
+            [this](const QString& why) { views_.caption->notify(why, true); });
+    connect(edits_, &DraftEdits::changed, this, [this] {
+        savesWhenChecked_ = false;
+        showDraft();
+    });
+    connect(pins_, &PinConnections::goalWanted, goals_, &GoalConnections::ask);
+    connect(pins_, &PinConnections::subjectWanted, this, &RecordingConnections::subjectWanted);
+    connect(views.layout, &WindowLayout::lookChanged, this, &RecordingConnections::showPanels);
+    connect(views.dock, &views::Dock::pageChanged, this, &RecordingConnections::shareHeight);
+    connect(views.files, &DocumentFiles::opened, edits_, &DraftEdits::forget);
+    connect(views.files, &DocumentFiles::documentNeeded, this, &RecordingConnections::comeBack);
+    connect(sign_, &QToolButton::clicked, this, [this] {
+        if (recorder_->trying()) return comeBack();
+        QMenu menu(sign_);
+        fillSignMenu(menu);
+        menu.exec(sign_->mapToGlobal(sign_->rect().bottomLeft()));
+    });
+    connectPanel();
+    views.window->installEventFilter(this);
+}
+
+void RecordingConnections::connectPanel() {
+    connect(panel_, &RecordingPanel::edited, this,
+            [this](const lessons::Draft& draft, const QString& what, const QString& field) {
+                edits_->set(what, draft, field);
+            });
+    connect(panel_, &RecordingPanel::languageChosen, this, &RecordingConnections::showDraft);
+    connect(panel_, &RecordingPanel::goalWanted, this,
+            [this] { pins_->add(views::PinSign::Goals); });
+    connect(panel_, &RecordingPanel::tryWanted, this, &RecordingConnections::tryAsStudent);
+    connect(panel_, &RecordingPanel::saveForClassWanted, this, &RecordingConnections::saveForClass);
+    connect(panel_, &RecordingPanel::saveOwnWanted, this, [this] { save(Copy::Own); });
+}
+
+void RecordingConnections::fillSignMenu(QMenu& menu) {
+    menu.addAction(tr("Save the recording, to go on later"), views_.files, &DocumentFiles::save);
+    menu.addAction(tr("Save for the class…"), this, &RecordingConnections::saveForClass);
+    menu.addSeparator();
+    menu.addAction(tr("End the recording…"), this, &RecordingConnections::end);
+}
+
+bool RecordingConnections::eventFilter(QObject*, QEvent* event) {
+    if (event->type() == QEvent::Resize) shareHeight();
+    if (event->type() == QEvent::LanguageChange) showDraft();
+    return false;
+}
+
+bool RecordingConnections::isRecording() const {
+    return recorder_->active();
+}
+
+QString RecordingConnections::undoText() const {
+    return edits_->undoText();
+}
+
+QString RecordingConnections::redoText() const {
+    return edits_->redoText();
+}
+
+bool RecordingConnections::undo() {
+    return edits_->undo();
+}
+
+bool RecordingConnections::redo() {
+    return edits_->redo();
+}
+
+void RecordingConnections::record() {
+    const auto moment = views_.session->latest();
+    if (!moment) return;
+    if (recorder_->trying()) return comeBack();
+    if (recorder_->active()) return end();
+    // The run of an exercise holds what was done to the cluster before the student's turn.
+    if (moment->exercise || moment->lesson.isExercise)
+        return views_.caption->notify(
+            tr("Not in this exercise: open another cluster to record one of your own."), true);
+    recorder_->start(views_.canvas->subject());
+}
+
+void RecordingConnections::edit(const QString& lesson) {
+    auto loaded = loadLesson(lesson.toStdString());
+    if (!loaded) return views_.caption->notify(views::errorText(loaded.error()), true);
+    views_.files->leave([this, opened = *std::move(loaded)] {
+        views_.layout->showBoard();
+        Q_EMIT subjectWanted(opened.subject);
+        recorder_->edit(opened);
+    });
+}
+
+void RecordingConnections::end() {
+    const lessons::Draft& draft = recorder_->draft();
+    if (!draft.pins.empty() || !draft.title.empty() || !draft.goals.empty()) {
+        QMessageBox box(QMessageBox::Question, tr("End the recording"),
+                        tr("Throw the sentences, goals and hints of this recording away?"),
+                        QMessageBox::Cancel, views_.window);
+        box.setInformativeText(tr("The cluster and its run stay, and so do the lesson files that "
+                                  "you have saved."));
+        const QPushButton* away = box.addButton(tr("&Throw away"), QMessageBox::DestructiveRole);
+        box.setDefaultButton(QMessageBox::Cancel);
+        box.exec();
+        if (box.clickedButton() != away) return;
+    }
+    recorder_->discard();
+}
+
+// A projector must not show the solution, so the panels go while somebody presents.
+void RecordingConnections::showPanels() {
+    const bool active = recorder_->active();
+    if (std::exchange(wasActive_, active) != active) {
+        edits_->forget();
+        // A draft that has only the other language opens in that one.
+        const lessons::Words& title = recorder_->draft().title;
+        panel_->setLanguage(title.en.empty() == title.es.empty() ? views::windowLanguage()
+                            : title.en.empty()                   ? lessons::Language::Spanish
+                                                                 : lessons::Language::English);
+    }
+    const bool shown = active && !recorder_->trying() && !views_.layout->isPresenting();
+    const QWidget* focus = views_.window->focusWidget();
+    if (!shown && (panel_->isAncestorOf(focus) || bar_->isAncestorOf(focus)))
+        views_.canvas->setFocus();
+    savesWhenChecked_ = false;
+    sign_->setVisible(active);
+    panel_->setVisible(shown);
+    bar_->setVisible(shown);
+    pins_->setShown(shown);
+    goals_->setShown(shown);
+    shareHeight();
+    showDraft();
+    showCheck();
+    views_.top->fit();
+}
+
+// The board keeps half of the window's height, and an open dock gets what the cards can spare.
+void RecordingConnections::shareHeight() {
+    constexpr int dockRoom = 150;
+    const bool dockBelow = !views_.dock->isHidden() && !views_.dock->isBeside();
+    bar_->setRoom(views_.window->height() / 2 - views_.top->height() -
+                  views_.caption->sizeHint().height() -
+                  views_.window->statusBar()->sizeHint().height() -
+                  (dockBelow ? views::scaled(dockRoom) : 0));
+}
+
+void RecordingConnections::showDraft() {
+    if (!recorder_->active()) return;
+    const lessons::Draft& draft = recorder_->draft();
+    const QString says = recorder_->trying()                     ? tr("Back to the recording")
+                         : draft.first(lessons::Pin::Kind::Turn) ? tr("Recording an exercise")
+                                                                 : tr("Recording a lesson");
+    if (says != sign_->text()) {
+        sign_->setText(says);
+        views_.top->fit();
+    }
+    panel_->setDraft(draft, recorder_->outline().tools);
+    panel_->setNextStep(RecordingWords::nextStep(*recorder_), recorder_->check().passed());
+    pins_->setLanguage(panel_->language());
+    goals_->showDraft();
+}
+
+void RecordingConnections::showCheck() {
+    const LessonCheck& check = recorder_->check();
+    panel_->setCheck(check.findings,
+                     check.running ? std::optional(double(check.done) / std::max(1, check.all))
+                                   : std::nullopt);
+    panel_->setNextStep(RecordingWords::nextStep(*recorder_), check.passed());
+    if (savesWhenChecked_ && !check.running) {
+        savesWhenChecked_ = false;
+        QMetaObject::invokeMethod(this, &RecordingConnections::saveForClass, Qt::QueuedConnection);
+    }
+}
+
+void RecordingConnections::tryAsStudent() {
+    if (const auto lesson = recorder_->lesson(); !lesson)
+        return views_.caption->notify(views::errorText(lesson.error()), true);
+    changedBeforeTrying_ = views_.session->latest()->changed;
+    recorder_->tryAsStudent();
+}
+
+// Whoever saves or leaves asks at once whether something has changed, before the session answers.
+void RecordingConnections::comeBack() {
+    if (!recorder_->trying()) return;
+    recorder_->backToRecording();
+    views_.files->setChanged(changedBeforeTrying_);
+}
+
+void RecordingConnections::saveForClass() {
+    const LessonCheck& check = recorder_->check();
+    if (check.passed()) return save(Copy::ForClass);
+    const QString why = RecordingWords::failure(check);
+    savesWhenChecked_ = why.isEmpty();
+    views_.caption->notify(
+        why.isEmpty()
+            ? tr("It is saved as soon as its check has passed.")
+            : tr("It is not ready for a class: %1 Ctrl+S saves the recording as it is.").arg(why),
+        !why.isEmpty());
+}
+
+// A draft that is no lesson yet can only be saved in its document.
+void RecordingConnections::save(Copy copy) {
+    const auto lesson = recorder_->lesson();
+    if (!lesson) return views_.files->save();
+    const bool own = copy == Copy::Own;
+    const QString ending =
+        QString::fromUtf8(lessons::fileEnding.data(), lessons::fileEnding.size());
+    const QString folderKey =
+        own ? QStringLiteral("recording/ownFolder") : QStringLiteral("recording/classFolder");
+    QSettings& settings = views_.preferences->settings();
+    QFileDialog dialog(views_.window, own ? tr("Save your own copy") : tr("Save for the class"),
+                       settings.value(folderKey).toString(), tr("Lessons (*.maqueta-lesson)"));
+    dialog.setAcceptMode(QFileDialog::AcceptSave);
+    dialog.setDefaultSuffix(ending.mid(1));
+    const QString name = QString::fromStdString(lesson->id);
+    dialog.selectFile((own ? tr("%1-with-solution").arg(name) : name) + ending);
+    if (dialog.exec() != QDialog::Accepted) return;
+    QString path = dialog.selectedFiles().constFirst();
+    if (!path.endsWith(ending)) {
+        path += ending;
+        if (QFileInfo::exists(path))
+            return views_.caption->notify(tr("%1 is there already.").arg(path), true);
+    }
+    settings.setValue(folderKey, QFileInfo(path).absolutePath());
+    const base::Status saved =
+        saveLesson(own ? *lesson : lessons::forClass(*lesson), path.toStdString());
+    if (!saved) return views_.caption->notify(views::errorText(saved.error()), true);
+    const QString file = QFileInfo(path).fileName();
+    views_.caption->notify(!lesson->exercise ? tr("%1 is saved.").arg(file)
+                           : own
+                               ? tr("%1 is saved. It holds your solution, so keep it.").arg(file)
+                               : tr("%1 is saved for the class, without your solution.").arg(file),
+                           false);
+}
 
 } // namespace maqueta::app

@@ -1,0 +1,44 @@
+// Every change of a draft goes through here, so that it can be undone. Undo takes back whatever
+// came last, an act or such a change.
+#pragma once
+
+#include "app/session/lessons/recorder.h"
+
+namespace maqueta::app {
+
+class DraftEdits final : public QObject {
+    Q_OBJECT
+
+public:
+    DraftEdits(Recorder& recorder, Session& session, QObject* parent);
+
+    // `work` changes the recorder's draft. Changes of one `field` in a row are one step.
+    void step(const QString& what, const std::function<void()>& work, const QString& field = {});
+    void set(const QString& what, const lessons::Draft& draft, const QString& field = {});
+    void forget();
+
+    // These return nothing, or false, when it is the session's turn.
+    QString undoText() const;
+    QString redoText() const;
+    bool undo();
+    bool redo();
+
+Q_SIGNALS:
+    void changed();
+
+private:
+    struct Step {
+        lessons::Draft other; // The draft becomes this when the step is taken.
+        QString what;
+        QString field;
+        std::ptrdiff_t actsBefore = 0;
+    };
+    std::ptrdiff_t actsDone() const;
+    bool take(std::vector<Step>& from, std::vector<Step>& to);
+
+    Recorder& recorder_;
+    Session& session_;
+    std::vector<Step> done_, undone_;
+};
+
+} // namespace maqueta::app

@@ -1,0 +1,123 @@
+#include "app/window/course/recording/goal_connections.h"
+
+#include "app/session/session.h"
+#include "views/canvas/canvas_view.h"
+#include "views/chrome/caption_strip.h"
+#include "views/lessons/lesson_words.h"
+#include "views/style/trace_words.h"
+
+#include <QMainWindow>
+
+namespace maqueta::app {
+
+using views::GoalPopover;
+using views::GoalSign;
+
+GoalConnections::GoalConnections(const CourseViews& views, Recorder& recorder, DraftEdits& edits,
+                                 views::RecordingPanel& panel)
+    : QObject(&panel)
+    , views_(views)
+    , recorder_(recorder)
+    , edits_(edits)
+    , panel_(panel)
+    , marks_(new views::GoalMarks(*views.canvas)) {
+    connect(&recorder, &Recorder::offered, this, &GoalConnections::offer);
+    connect(marks_, &views::GoalMarks::clicked, &panel, &views::RecordingPanel::typeOverGoal);
+}
+
+void GoalConnections::setShown(bool shown) {
+    shown_ = shown;
+    if (!shown) asked_.reset();
+    if (!shown && popover_) popover_->close();
+    showDraft();
+}
+
+void GoalConnections::ask(const views::Part& part) {
+    asked_ = part;
+    views_.session->pause();
+    views_.caption->notify({}, false);
+    recorder_.askOffers(part);
+}
+
+void GoalConnections::offer(const views::Part& part, const lessons::Offers& offers) {
+    if (asked_ != part) return;
+    const QString thing = views::sentenceText(offers.about);
+    if (offers.list.empty()) {
+        if (offers.complete)
+            views_.caption->notify(
+                tr("This has no goal to offer. Try a machine, a workload or a Service."), false);
+        return;
+    }
+    offers_ = offers;
+    QVector<views::OfferLine> lines;
+    for (const lessons::Offer& one : offers.list)
+        lines.append({views::sentenceText(one.says), views::sentenceText(one.atStart), one.changed,
+                      one.mayLast, one.mayBeRule});
+    if (popover_) return popover_->setLines(lines);
+    popover_ = new GoalPopover(thing, views_.window);
+    popover_->setLines(lines);
+    connect(popover_, &GoalPopover::changed, this, &GoalConnections::showDraft);
+    connect(popover_, &GoalPopover::taken, this, &GoalConnections::take);
+    connect(popover_, &GoalPopover::closed, this, [this] {
+        popover_.clear();
+        asked_.reset();
+        showDraft();
+    });
+    const QWidget* surface = views_.canvas->viewport();
+    const QRect room(surface->mapToGlobal(QPoint()), surface->size());
+    const QRectF box = views_.canvas->boxOf(part);
+    popover_->openAt(
+        box.isNull() ? room
+                     : views_.canvas->mapFromScene(box).boundingRect().translated(room.topLeft()),
+        {room.topLeft(), QPoint(room.right(), views_.window->geometry().bottom())});
+    showDraft();
+}
+
+const lessons::Offer* GoalConnections::offered() const {
+    const int line = popover_ ? popover_->line() : -1;
+    return line >= 0 && line < std::ssize(offers_.list) ? &offers_.list[std::size_t(line)]
+                                                        : nullptr;
+}
+
+lessons::Holding GoalConnections::holding() const {
+    const bool lasts = popover_->when() == GoalPopover::When::ForSeconds;
+    return {popover_->when() == GoalPopover::When::Always,
+            sim::seconds(lasts ? popover_->seconds() : 0)};
+}
+
+void GoalConnections::take() {
+    const lessons::Offer* chosen = offered();
+    if (!chosen) return;
+    edits_.step(tr("add a goal"), [&] {
+        if (const base::Status added = recorder_.addGoal(*chosen, holding()); !added)
+            views_.caption->notify(views::errorText(added.error()), true);
+    });
+}
+
+void GoalConnections::showDraft() {
+    QVector<views::GoalMark> marks;
+    std::optional<views::GoalRow::Facts> row;
+    if (shown_) {
+        for (const lessons::Goal& goal : recorder_.draft().goals) {
+            const int index = int(marks.size());
+            marks.append({index,
+                          views::partNamed(goal.part),
+                          {GoalSign::Shape::Solid, index + 1},
+                          goal.text.empty() ? views::sentenceText(goal.expectation.what->sentence())
+                                            : views::inLanguage(goal.text)});
+        }
+    }
+    if (const lessons::Offer* chosen = offered()) {
+        const int number = holding().always ? 0 : int(marks.size()) + 1;
+        row = {.number = number,
+               .own = views::sentenceText(chosen->whole),
+               .note = tr("Enter adds it"),
+               .offered = true};
+        if (number > 0)
+            marks.append({-1, views::partNamed(chosen->part), {GoalSign::Shape::Open, number}});
+    }
+    marks_->setMarks(marks);
+    panel_.setOffered(row);
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,41 @@
+// This lets a teacher choose goals in the popover, and shows them on the board.
+#pragma once
+
+#include "app/window/course/course_views.h"
+#include "app/window/course/recording/draft_edits.h"
+#include "views/lessons/recording/goal_popover.h"
+#include "views/lessons/recording/recording_panel.h"
+
+#include <QPointer>
+
+namespace maqueta::app {
+
+class GoalConnections final : public QObject {
+    Q_OBJECT
+
+public:
+    GoalConnections(const CourseViews& views, Recorder& recorder, DraftEdits& edits,
+                    views::RecordingPanel& panel);
+
+    void setShown(bool shown);
+    void showDraft();
+    void ask(const views::Part& part); // No part means the whole cluster.
+
+private:
+    void offer(const views::Part& part, const lessons::Offers& offers);
+    const lessons::Offer* offered() const; // It is null while the popover has no line chosen.
+    lessons::Holding holding() const;
+    void take();
+
+    CourseViews views_;
+    Recorder& recorder_;
+    DraftEdits& edits_;
+    views::RecordingPanel& panel_;
+    views::GoalMarks* marks_;
+    QPointer<views::GoalPopover> popover_;
+    std::optional<views::Part> asked_; // It lasts until the popover closes.
+    lessons::Offers offers_;
+    bool shown_ = false;
+};
+
+} // namespace maqueta::app

@@ -1,0 +1,369 @@
+#include "app/window/course/recording/pin_connections.h"
+
+#include "app/session/session.h"
+#include "views/canvas/canvas_view.h"
+#include "views/chrome/caption_strip.h"
+#include "views/lessons/lesson_words.h"
+#include "views/timeline/timeline_bar.h"
+
+#include <QMainWindow>
+#include <QMenu>
+
+#include <algorithm>
+
+namespace maqueta::app {
+
+using lessons::Draft;
+using lessons::Pin;
+using views::PinSign;
+
+PinConnections::PinConnections(const CourseViews& views, Recorder& recorder, DraftEdits& edits,
+                               views::RecordingBar& bar)
+    : QObject(&bar)
+    , views_(views)
+    , recorder_(recorder)
+    , edits_(edits)
+    , bar_(bar)
+    , picker_(new views::BoardPicker(*views.canvas))
+    , field_(new views::WordsEdit("captionField", views.caption)) {
+    using views::PinLane, views::TimelineBar, views::Transport;
+    field_->hide();
+    connect(bar.transport(), &Transport::playToggled, views.timeline, &TimelineBar::playToggled);
+    connect(bar.transport(), &Transport::stepForward, views.timeline, &TimelineBar::stepForward);
+    connect(bar.transport(), &Transport::stepBack, views.timeline, &TimelineBar::stepBack);
+    connect(bar.transport(), &Transport::toBegin, views.timeline, &TimelineBar::toBegin);
+    connect(bar.transport(), &Transport::speedChosen, views.timeline, &TimelineBar::speedChosen);
+    connect(bar.transport(), &Transport::runUntilWanted, views.timeline,
+            &TimelineBar::runUntilWanted);
+    connect(bar.lane(), &PinLane::scrubbed, views.session, &Session::scrub);
+    connect(bar.lane(), &PinLane::moved, this, &PinConnections::move);
+    connect(bar.lane(), &PinLane::chosen, this, [this](const QString& id) {
+        choose(id);
+        if (views::PinCard* card = bar_.card(id)) card->setFocus();
+    });
+    connect(&bar, &views::RecordingBar::cardMade, this, &PinConnections::connectCard);
+    connect(&bar, &views::RecordingBar::addWanted, this, &PinConnections::add);
+    connect(views.session, &Session::changed, this, &PinConnections::showMoment);
+    connect(picker_, &views::BoardPicker::left, this, &PinConnections::leave);
+    connect(picker_, &views::BoardPicker::picked, this, [this](const views::Part& part, bool also) {
+        chosen_ == CardId::goals ? Q_EMIT goalWanted(part) : pointAt(part, also);
+    });
+    connect(field_, &views::WordsEdit::typed, this, [this] {
+        const views::PinCard* card = bar_.card(chosen_);
+        if (!card) return;
+        views::PinFacts facts = card->facts();
+        facts.bold = field_->bold();
+        facts.rest = field_->words();
+        write(facts, QStringLiteral("sentence"));
+    });
+    connect(field_, &views::WordsEdit::finished, this, [this] { views_.canvas->setFocus(); });
+    for (const PinSign sign :
+         {PinSign::Sentence, PinSign::Question, PinSign::Turn, PinSign::Goals, PinSign::Hint}) {
+        keys_.append(new QAction(this));
+        keys_.back()->setShortcut(views::pinSignKey(sign));
+        keys_.back()->setAutoRepeat(false);
+        connect(keys_.back(), &QAction::triggered, this, [this, sign] { add(sign); });
+    }
+}
+
+void PinConnections::connectCard(views::PinCard* card) {
+    using views::PinCard;
+    connect(card, &PinCard::chosen, this, [this, card] { choose(card->facts().id); });
+    connect(card, &PinCard::edited, this, &PinConnections::write);
+    connect(card, &PinCard::left, this, &PinConnections::leave);
+    connect(card, &PinCard::removeWanted, this,
+            [this, card] { remove(QString(card->facts().id)); });
+    connect(card, &PinCard::stepWanted, this, [this, card](int step) {
+        const QString id = card->facts().id;
+        const std::optional<double> from = movieOf(id);
+        if (const auto to = from ? bar_.lane()->beatBeside(*from, step) : std::nullopt)
+            move(id, *to);
+    });
+    connect(card, &PinCard::footClicked, this, [this, card](QPoint at) {
+        if (const auto hint = CardId::hintOf(card->facts().id)) return askGoalOfHint(*hint, at);
+        const std::size_t before = recorder_.draft().hints.size();
+        edits_.step(tr("make hints"), [this] { recorder_.makeHints(); });
+        if (recorder_.draft().hints.size() > before) return choose(CardId::ofHint(before));
+        views_.caption->notify(tr("There is no further hint to make of these acts."), false);
+    });
+}
+
+void PinConnections::setShown(bool shown) {
+    if (std::exchange(shown_, shown) == shown) return;
+    chosen_.clear();
+    // An exercise has the key H, too.
+    for (QAction* key : std::as_const(keys_))
+        shown ? views_.window->addAction(key) : views_.window->removeAction(key);
+    showDraft();
+    showMoment();
+}
+
+void PinConnections::setLanguage(lessons::Language language) {
+    language_ = language;
+    showDraft();
+}
+
+std::optional<double> PinConnections::movieOf(const QString& id) const {
+    const auto pin = std::ranges::find(row_.pins, id, &views::LanePin::id);
+    return id.isEmpty() || pin == row_.pins.end() ? std::nullopt : std::optional(pin->movie);
+}
+
+void PinConnections::showDraft() {
+    using Mode = views::BoardPicker::Mode;
+    row_ = shown_ ? RecordingWords::row(recorder_, chosen_) : RecordingWords::Row{};
+    if (std::ranges::count(row_.cards, chosen_, &views::PinFacts::id) == 0) chosen_.clear();
+    bar_.setHasTurn(shown_ && recorder_.draft().first(Pin::Kind::Turn));
+    bar_.setCards(row_.cards, language_, chosen_);
+    bar_.lane()->setPins(row_.pins, chosen_);
+    const Pin* pin = chosen_.isEmpty() ? nullptr : recorder_.draft().pin(CardId::pinOf(chosen_));
+    const bool points = pin && pin->kind != Pin::Kind::Turn;
+    picker_->setMode(chosen_ == CardId::goals ? Mode::Choosing
+                     : points                 ? Mode::Pointing
+                                              : Mode::Off);
+    QVector<views::Part> lit;
+    if (points)
+        for (const std::string& part : pin->eye) lit.append(views::partNamed(part));
+    views_.canvas->light(lit);
+    // The cursor follows a chosen pin that has moved.
+    if (const auto movie = movieOf(chosen_); movie && *movie != target_ && chosen_ != CardId::goals)
+        goTo(*movie);
+    showCaption();
+}
+
+void PinConnections::showMoment() {
+    const auto moment = views_.session->latest();
+    if (!shown_ || !moment) return;
+    bar_.setTime({.film = moment->frame.film,
+                  .beats = moment->beats,
+                  .movieMs = moment->frame.movieMs,
+                  .shown = moment->shown,
+                  .playing = moment->playing,
+                  .pacing = moment->pacing,
+                  .rate = moment->rate});
+    const bool acted = std::exchange(acts_, moment->edits.size()) < moment->edits.size();
+    const bool there = !moment->playing && std::abs(moment->frame.movieMs - target_) < 1;
+    const bool gone = std::exchange(arrived_, arrived_ || there) && !there;
+    if (!chosen_.isEmpty() && (acted || (gone && chosen_ != CardId::goals))) return choose({});
+    // A pin beyond the film's end gets its place when the film reaches it.
+    if (!row_.pins.isEmpty() && row_.pins.back().movie > moment->shown) {
+        row_.pins = RecordingWords::row(recorder_, chosen_).pins;
+        bar_.lane()->setPins(row_.pins, chosen_);
+    }
+    showCaption();
+}
+
+// Without a chosen card the strip tells the teacher's sentences as the cursor passes them.
+void PinConnections::showCaption() {
+    const auto tells = [](const views::PinFacts& card) {
+        return card.sign == PinSign::Sentence || card.sign == PinSign::Question ||
+               card.sign == PinSign::Begin;
+    };
+    const auto chosen = std::ranges::find(row_.cards, chosen_, &views::PinFacts::id);
+    const bool typing = chosen != row_.cards.end() && tells(*chosen);
+    if (!typing && field_->hasFocus()) views_.canvas->setFocus();
+    views_.caption->setField(typing ? field_ : nullptr);
+    if (typing) {
+        field_->setSentence(chosen->bold, chosen->rest, language_);
+        field_->setInvitation(tr("Type the sentence here, or in its card."));
+        const QString bold = tr("Ctrl+B ends the bold half");
+        return views_.caption->setPrompt({}, chosen->sign == PinSign::Begin
+                                                 ? bold
+                                                 : bold + '\n' + tr("A click on the board points"));
+    }
+    if (chosen_ == CardId::goals)
+        return views_.caption->setPrompt({tr("Click what must be true at the end."),
+                                          tr("Free ground stands for the whole cluster.")},
+                                         tr("Space lets time run") + '\n' +
+                                             tr("Esc stops choosing"));
+    views::Caption told;
+    const auto moment = views_.session->latest();
+    for (const views::PinFacts& card : std::as_const(row_.cards)) {
+        if (!moment || !tells(card) || !card.trouble.isEmpty()) continue;
+        const views::Caption its{QString::fromStdString(card.bold.in(language_)),
+                                 QString::fromStdString(card.rest.in(language_))};
+        const double since = moment->frame.movieMs - movieOf(card.id).value_or(0);
+        if (since >= 0 && since < diagram::MovieMap::readingMs(int((its.bold + its.rest).size())))
+            told = its;
+    }
+    views_.caption->setPrompt(told);
+}
+
+void PinConnections::goTo(double movie) {
+    const auto moment = views_.session->latest();
+    target_ = movie;
+    arrived_ = false;
+    views_.session->pause();
+    if (moment->playing || moment->frame.movieMs != movie) return views_.session->scrub(movie);
+    arrived_ = true;
+}
+
+void PinConnections::choose(const QString& id) {
+    const bool other = std::exchange(chosen_, id) != id;
+    if (!id.isEmpty()) views_.caption->notify({}, false);
+    if (const auto movie = movieOf(id)) goTo(*movie);
+    const Pin* pin = recorder_.draft().pin(CardId::pinOf(id));
+    if (other && pin && pin->subject) Q_EMIT subjectWanted(*pin->subject);
+    showDraft();
+}
+
+void PinConnections::leave() {
+    views_.canvas->setFocus();
+    choose({});
+}
+
+void PinConnections::add(PinSign sign) {
+    const auto moment = views_.session->latest();
+    const double movie = moment->frame.movieMs;
+    if (sign == PinSign::Goals) return chooseGoals();
+    if (sign == PinSign::Hint) return addHint(movie);
+    const Pin::Kind kind = sign == PinSign::Turn       ? Pin::Kind::Turn
+                           : sign == PinSign::Question ? Pin::Kind::Question
+                                                       : Pin::Kind::Sentence;
+    std::string id;
+    edits_.step(kind == Pin::Kind::Turn ? tr("place the student’s turn") : tr("add a card"), [&] {
+        id = recorder_.addPin(kind, movie);
+        Draft draft = recorder_.draft();
+        Pin* pin = draft.pin(id);
+        if (!pin) return;
+        // The class starts with the subject that the teacher had in front.
+        if (draft.pins.size() == 1 && !draft.origin) draft.subject = views_.canvas->subject();
+        if (kind != Pin::Kind::Turn) pin->subject = views_.canvas->subject();
+        recorder_.setDraft(std::move(draft));
+    });
+    if (kind == Pin::Kind::Turn) return leave();
+    choose(CardId::ofPin(id));
+    if (views::PinCard* card = bar_.card(chosen_)) card->typeOver();
+}
+
+// Goals are chosen where the solution is over. The cursor stays if it is there already.
+void PinConnections::chooseGoals() {
+    const auto moment = views_.session->latest();
+    double over = movieOf(CardId::goals).value_or(0);
+    for (const views::LanePin& pin : std::as_const(row_.pins))
+        if (pin.sign == PinSign::Acts && pin.movie > std::max(over, moment->frame.movieMs))
+            over = moment->shown;
+    chosen_ = CardId::goals;
+    views_.caption->notify({}, false);
+    goTo(std::max(over, moment->frame.movieMs));
+    views_.canvas->setFocus();
+    showDraft();
+}
+
+// Hints open in the order of their pins. It returns the hint's index.
+std::size_t PinConnections::placeHint(Draft& draft, lessons::Hint hint, double movie) const {
+    const sim::Time at = views_.session->latest()->frame.film->simulatedAt(movie);
+    const auto index = std::ranges::upper_bound(draft.hintTimes, at) - draft.hintTimes.begin();
+    draft.hintTimes.insert(draft.hintTimes.begin() + index, at);
+    draft.hints.insert(draft.hints.begin() + index, std::move(hint));
+    return std::size_t(index);
+}
+
+void PinConnections::addHint(double movie) {
+    Draft draft = recorder_.draft();
+    if (!draft.first(Pin::Kind::Turn))
+        return views_.caption->notify(
+            tr("A hint belongs to an exercise. Press T where the students take over."), true);
+    if (draft.hints.size() >= lessons::mostHints)
+        return views_.caption->notify(
+            tr("An exercise has %1 hints at most.").arg(lessons::mostHints), true);
+    draft.hintTimes = RecordingWords::hintTimes(recorder_);
+    const std::size_t index = placeHint(draft, {}, movie);
+    chosen_.clear();
+    edits_.set(tr("add a card"), draft);
+    choose(CardId::ofHint(index));
+    if (views::PinCard* card = bar_.card(chosen_)) card->typeOver();
+}
+
+void PinConnections::write(const views::PinFacts& facts, const QString& field) {
+    Draft draft = recorder_.draft();
+    if (Pin* pin = draft.pin(CardId::pinOf(facts.id))) {
+        pin->bold = facts.bold;
+        pin->rest = facts.rest;
+        pin->question = facts.question;
+    } else if (const auto hint = CardId::hintOf(facts.id); hint && *hint < draft.hints.size()) {
+        draft.hints[*hint].text = facts.rest;
+    } else if (facts.id == CardId::begin) {
+        draft.introBold = facts.bold;
+        draft.introRest = facts.rest;
+    }
+    edits_.set(tr("change a card"), draft, field.isEmpty() ? field : facts.id + field);
+}
+
+void PinConnections::move(const QString& id, double movie) {
+    QString moved = id;
+    chosen_.clear();
+    edits_.step(tr("move a pin"), [&] {
+        Draft draft = recorder_.draft();
+        if (const auto index = CardId::hintOf(id); index && *index < draft.hints.size()) {
+            const lessons::Hint hint = draft.hints[*index];
+            draft.hintTimes = RecordingWords::hintTimes(recorder_);
+            draft.hints.erase(draft.hints.begin() + std::ptrdiff_t(*index));
+            draft.hintTimes.erase(draft.hintTimes.begin() + std::ptrdiff_t(*index));
+            moved = CardId::ofHint(placeHint(draft, hint, movie));
+            recorder_.setDraft(std::move(draft));
+        } else if (id == CardId::begin) {
+            draft.begin = views_.session->latest()->frame.film->simulatedAt(movie);
+            recorder_.setDraft(std::move(draft));
+        } else if (id == CardId::goals) {
+            recorder_.addPin(Pin::Kind::End, movie);
+        } else if (draft.pin(CardId::pinOf(id))) {
+            recorder_.movePin(CardId::pinOf(id), movie);
+        }
+    });
+    choose(moved);
+    if (moved == CardId::goals) goTo(movie);
+    if (views::PinCard* card = bar_.card(moved)) card->setFocus();
+}
+
+void PinConnections::remove(const QString& id) {
+    Draft draft = recorder_.draft();
+    if (const auto index = CardId::hintOf(id); index && *index < draft.hints.size()) {
+        draft.hintTimes = RecordingWords::hintTimes(recorder_);
+        draft.hints.erase(draft.hints.begin() + std::ptrdiff_t(*index));
+        draft.hintTimes.erase(draft.hintTimes.begin() + std::ptrdiff_t(*index));
+    } else if (id == CardId::goals) {
+        while (!draft.goals.empty()) draft.removeGoal(0);
+        draft.rules.clear();
+        std::erase_if(draft.pins, [](const Pin& pin) { return pin.kind == Pin::Kind::End; });
+    } else {
+        std::erase_if(draft.pins, [&](const Pin& pin) { return pin.id == CardId::pinOf(id); });
+    }
+    // A second Delete must not reach what is selected on the board.
+    bar_.lane()->setFocus();
+    chosen_.clear();
+    edits_.set(tr("remove a card"), draft);
+}
+
+// A second click on the same thing takes it back, and a click on free ground leaves the card.
+void PinConnections::pointAt(const views::Part& part, bool also) {
+    if (!part) return leave();
+    Draft draft = recorder_.draft();
+    Pin* pin = draft.pin(CardId::pinOf(chosen_));
+    const std::string name = views::nameOfPart(part);
+    if (!pin || name.empty()) return;
+    if (also || pin->eye == std::vector{name}) {
+        if (std::erase(pin->eye, name) == 0) pin->eye.push_back(name);
+    } else {
+        pin->eye = {name};
+    }
+    pin->subject = views_.canvas->subject();
+    edits_.set(tr("point at a thing"), draft);
+}
+
+void PinConnections::askGoalOfHint(std::size_t index, QPoint at) {
+    QMenu menu(&bar_);
+    for (std::size_t goal = 0; goal <= recorder_.draft().goals.size(); ++goal) {
+        QAction* entry = menu.addAction(goal == 0 ? tr("The whole task") : tr("Goal %1").arg(goal));
+        entry->setCheckable(true);
+        entry->setChecked(recorder_.draft().hints[index].goal == goal);
+        connect(entry, &QAction::triggered, this, [this, index, goal] {
+            Draft draft = recorder_.draft();
+            if (index >= draft.hints.size()) return;
+            draft.hints[index].goal = goal;
+            edits_.set(tr("change a card"), draft);
+        });
+    }
+    menu.exec(at - QPoint(0, menu.sizeHint().height()));
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,65 @@
+// This joins the pins and cards of a recording to its draft, to the cursor, to the caption strip
+// and to the board.
+//
+// One card at most is chosen. It stays so while the cursor rests at its pin. The card of the goals
+// also stays while time runs, because a solution may need some more.
+#pragma once
+
+#include "app/window/course/course_views.h"
+#include "app/window/course/recording/draft_edits.h"
+#include "app/window/course/recording/recording_words.h"
+#include "views/lessons/recording/board_picker.h"
+#include "views/lessons/recording/recording_bar.h"
+
+namespace maqueta::app {
+
+class PinConnections final : public QObject {
+    Q_OBJECT
+
+public:
+    PinConnections(const CourseViews& views, Recorder& recorder, DraftEdits& edits,
+                   views::RecordingBar& bar);
+
+    void setShown(bool shown);
+    void setLanguage(lessons::Language language);
+    void showDraft();
+    void add(views::PinSign sign);
+
+Q_SIGNALS:
+    void goalWanted(const maqueta::views::Part& part); // No part means the whole cluster.
+    void subjectWanted(maqueta::cluster::Subject subject);
+
+private:
+    void connectCard(views::PinCard* card);
+    void showMoment();
+    void showCaption();
+    std::optional<double> movieOf(const QString& id) const;
+    void choose(const QString& id);
+    void leave();
+    void goTo(double movie);
+    void addHint(double movie);
+    void chooseGoals();
+    void write(const views::PinFacts& facts, const QString& field);
+    void move(const QString& id, double movie);
+    std::size_t placeHint(lessons::Draft& draft, lessons::Hint hint, double movie) const;
+    void remove(const QString& id);
+    void pointAt(const views::Part& part, bool also);
+    void askGoalOfHint(std::size_t index, QPoint at);
+
+    CourseViews views_;
+    Recorder& recorder_;
+    DraftEdits& edits_;
+    views::RecordingBar& bar_;
+    views::BoardPicker* picker_;
+    views::WordsEdit* field_; // It stands in the caption strip.
+    QList<QAction*> keys_;
+    RecordingWords::Row row_;
+    lessons::Language language_ = lessons::Language::English;
+    bool shown_ = false;
+    QString chosen_;
+    double target_ = 0;    // The cursor was sent here for the chosen card.
+    bool arrived_ = false; // It has been there since.
+    std::size_t acts_ = 0;
+};
+
+} // namespace maqueta::app

@@ -1,0 +1,196 @@
+#include "app/window/course/recording/recording_words.h"
+
+#include "views/canvas/words.h"
+#include "views/lessons/lesson_words.h"
+#include "views/style/trace_words.h"
+
+#include <algorithm>
+
+namespace maqueta::app {
+namespace {
+
+using lessons::Outline;
+using lessons::Pin;
+using views::PinFacts;
+using views::PinSign;
+
+lessons::Words saidAsIs(const QString& text) {
+    return {text.toStdString(), {}};
+}
+
+bool hasSolution(const Outline& outline) {
+    return std::ranges::count(outline.steps, Outline::Step::Role::Solution, &Outline::Step::role) >
+           0;
+}
+
+} // namespace
+
+std::string CardId::pinOf(const QString& id) {
+    return id.startsWith(QLatin1String("pin ")) ? id.section(' ', 1).toStdString() : std::string();
+}
+
+std::optional<std::size_t> CardId::hintOf(const QString& id) {
+    if (!id.startsWith(QLatin1String("hint "))) return std::nullopt;
+    return id.section(' ', 1).toUInt();
+}
+
+PinFacts RecordingWords::cardOf(const Pin& pin, const Outline::Place* place) {
+    PinFacts card{.id = CardId::ofPin(pin.id), .bold = pin.bold, .rest = pin.rest};
+    if (pin.kind == Pin::Kind::Turn) {
+        card.sign = PinSign::Turn;
+        card.bold = saidAsIs(tr("The task and the goals appear."));
+        card.rest = saidAsIs(tr("Each student starts from this moment."));
+        card.foot = tr("drag it to start earlier or later");
+    } else if (pin.kind == Pin::Kind::Question) {
+        card.sign = PinSign::Question;
+        card.question = pin.question;
+        card.foot = tr("time stands still until it is answered");
+    } else {
+        QStringList names;
+        for (const std::string& part : pin.eye) names << views::partName(views::partNamed(part));
+        card.foot = names.isEmpty() ? tr("click the board to point")
+                                    : tr("points at %1").arg(names.join(QStringLiteral(", ")));
+    }
+    if (place && place->state == Outline::Place::State::Lost)
+        card.trouble = tr("Its beat does not come in this run. Drag its pin to another.");
+    if (place && place->state == Outline::Place::State::AfterTurn)
+        card.trouble = tr("The class will not see it: it stands after the student’s turn.");
+    return card;
+}
+
+PinFacts RecordingWords::actsCard(const Outline& outline) {
+    PinFacts card{.id = CardId::acts, .sign = PinSign::Acts, .removable = false};
+    for (const Outline::Step& step : outline.steps) {
+        if (step.role != Outline::Step::Role::Solution) continue;
+        QString text = views::sentenceText(step.what);
+        card.acts.append(
+            {views::clockText(step.spot.at), text.replace(0, 1, text.left(1).toUpper())});
+    }
+    if (card.acts.isEmpty()) {
+        card.bold = saidAsIs(tr("Solve it yourself."));
+        card.rest = saidAsIs(tr("What you do after the student’s turn is listed here."));
+        return card;
+    }
+    card.title = card.acts.size() == 1 ? tr("Your act") : tr("Your %1 acts").arg(card.acts.size());
+    card.foot = tr("Make hints of them");
+    return card;
+}
+
+PinFacts RecordingWords::goalsCard(const lessons::Draft& draft, bool chosen) {
+    const int count = int(draft.goals.size() + draft.rules.size());
+    return {.id = CardId::goals,
+            .sign = PinSign::Goals,
+            .title = tr("Goals"),
+            .foot = tr("on the board"),
+            .removable = count > 0,
+            .bold = saidAsIs(count == 0 ? tr("None yet.") : tr("%n chosen.", nullptr, count)),
+            .rest = saidAsIs(chosen ? tr("Click on the board to add one.")
+                                    : tr("Your solution is judged at this moment."))};
+}
+
+std::vector<sim::Time> RecordingWords::hintTimes(const Recorder& recorder) {
+    const Outline& outline = recorder.outline();
+    std::vector<sim::Time> times = recorder.draft().hintTimes;
+    times.resize(recorder.draft().hints.size(), outline.end.value_or(lessons::Spot{}).at);
+    sim::Time earliest = outline.turn ? outline.turn->at : outline.begin;
+    for (sim::Time& at : times) earliest = at = std::max(at, earliest);
+    return times;
+}
+
+RecordingWords::Row RecordingWords::row(const Recorder& recorder, const QString& chosen) {
+    const lessons::Draft& draft = recorder.draft();
+    const Outline& outline = recorder.outline();
+    Row row;
+    std::vector<std::pair<double, PinFacts>> cards;
+    const auto add = [&](PinFacts card, const lessons::Spot& spot, const QString& beat = {}) {
+        if (card.title.isEmpty()) card.title = views::pinSignName(card.sign);
+        card.clock = views::clockText(spot.at);
+        row.pins.append({.id = card.id,
+                         .sign = card.sign,
+                         .movie = recorder.movieOf(spot),
+                         .says = (card.clock + "  " + card.title + "  " + beat).trimmed()});
+        cards.emplace_back(row.pins.back().movie, std::move(card));
+    };
+    if (!outline.turn || outline.begin < outline.turn->at) {
+        add({.id = CardId::begin,
+             .sign = PinSign::Begin,
+             .foot = tr("the class sees nothing before it"),
+             .removable = false,
+             .bold = draft.introBold,
+             .rest = draft.introRest},
+            {outline.begin});
+        if (outline.turn && draft.introBold.empty() && chosen != CardId::begin) cards.pop_back();
+    }
+    // The outline may be a moment behind the draft, so it only gives the order and the places.
+    for (const Outline::Place& place : outline.places)
+        if (const Pin* pin = draft.pin(place.pin); pin && pin->kind != Pin::Kind::End)
+            add(cardOf(*pin, &place), place.spot,
+                place.beat ? views::beatSentence(*place.beat) : QString());
+    for (const Pin& pin : draft.pins)
+        if (!outline.placeOf(pin.id) && pin.kind != Pin::Kind::End)
+            add(cardOf(pin, nullptr), {pin.anchor.was});
+
+    double acted = outline.turn ? recorder.movieOf(*outline.turn) : 0;
+    for (const Outline::Step& step : outline.steps) {
+        const bool solves = step.role == Outline::Step::Role::Solution;
+        row.pins.append({solves ? CardId::acts : QLatin1String(), PinSign::Acts,
+                         recorder.movieOf(step.spot), false,
+                         views::clockText(step.spot.at) + "  " + views::sentenceText(step.what)});
+        if (solves) acted = row.pins.back().movie;
+    }
+    if (outline.turn) {
+        PinFacts acts = actsCard(outline);
+        if (acts.title.isEmpty()) acts.title = views::pinSignName(PinSign::Acts);
+        cards.emplace_back(acted, std::move(acts));
+    }
+    if (outline.end && (!draft.goals.empty() || !draft.rules.empty()))
+        add(goalsCard(draft, chosen == CardId::goals), *outline.end);
+    else if (chosen == CardId::goals)
+        cards.emplace_back(std::numeric_limits<double>::max(), goalsCard(draft, true));
+    const std::vector<sim::Time> times = hintTimes(recorder);
+    for (std::size_t i = 0; i < times.size(); ++i) {
+        const lessons::Hint& hint = draft.hints[i];
+        add({.id = CardId::ofHint(i),
+             .sign = PinSign::Hint,
+             .title = tr("Hint %1").arg(i + 1),
+             .foot = hint.goal > 0 ? tr("helps with goal %1").arg(hint.goal)
+                                   : tr("helps with the whole task"),
+             .rest = hint.text},
+            outline.end && outline.end->at == times[i] ? *outline.end : lessons::Spot{times[i]});
+    }
+    std::ranges::stable_sort(row.pins, {}, &views::LanePin::movie);
+    std::ranges::stable_sort(cards, {}, &std::pair<double, PinFacts>::first);
+    for (auto& card : cards) row.cards.append(std::move(card.second));
+    return row;
+}
+
+QString RecordingWords::failure(const LessonCheck& check) {
+    const auto failed = std::ranges::find(check.findings, lessons::Finding::Level::Failed,
+                                          &lessons::Finding::level);
+    return failed == check.findings.end() ? QString() : views::sentenceText(failed->says);
+}
+
+QString RecordingWords::nextStep(const Recorder& recorder) {
+    const lessons::Draft& draft = recorder.draft();
+    const bool exercise = draft.first(Pin::Kind::Turn) != nullptr;
+    if (draft.pins.empty())
+        return tr("Next: act on the cluster as always. For an exercise, press T where the "
+                  "students take over. For a lesson, press N to add a sentence.");
+    if (exercise && !hasSolution(recorder.outline()))
+        return tr("Next: solve it yourself, and let time run until it has worked.");
+    if (exercise && draft.goals.empty())
+        return tr("Next: let time run until your solution has worked. Then press G, and click on "
+                  "the board what must be true.");
+    if (draft.title.empty()) return tr("Next: type a title, at the top of this panel.");
+    if (exercise && draft.task.empty()) return tr("Next: type the task, below the title.");
+    if (const QString why = failure(recorder.check()); !why.isEmpty())
+        return tr("To be mended: %1").arg(why);
+    if (!recorder.check().passed()) return tr("It is being checked. You can go on meanwhile.");
+    if (exercise && draft.hints.empty())
+        return tr("It works. Add hints with H or with “Make hints of them”, and save it.");
+    if (!exercise && draft.nowYou.empty())
+        return tr("It works. Write under “Now you” what to try afterwards, and save it.");
+    return tr("It is ready. Try it, and save it for the class.");
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,40 @@
+#include "views/lessons/recording/board_picker.h"
+
+#include "views/canvas/canvas_view.h"
+
+#include <QApplication>
+#include <QKeyEvent>
+
+namespace maqueta::views {
+
+bool BoardPicker::press(const QMouseEvent& event) {
+    pressedAt_ = event.position().toPoint();
+    return mode_ == Mode::Choosing;
+}
+
+bool BoardPicker::release(const QMouseEvent& event) {
+    const std::optional<QPoint> at = std::exchange(pressedAt_, {});
+    if (mode_ == Mode::Off || !at) return false;
+    const bool choosing = mode_ == Mode::Choosing;
+    if ((event.position().toPoint() - *at).manhattanLength() < QApplication::startDragDistance())
+        Q_EMIT picked(view().partAt(*at),
+                      event.modifiers().testAnyFlags(Qt::ShiftModifier | Qt::ControlModifier));
+    return choosing;
+}
+
+bool BoardPicker::key(const QKeyEvent& event) {
+    if (mode_ == Mode::Off) return false;
+    if (event.key() == Qt::Key_Escape)
+        Q_EMIT left();
+    else if (event.key() == Qt::Key_Return || event.key() == Qt::Key_Enter)
+        Q_EMIT picked(view().current(), event.modifiers().testFlag(Qt::ShiftModifier));
+    else
+        return false;
+    return true;
+}
+
+std::optional<Qt::CursorShape> BoardPicker::cursorAt(QPoint) const {
+    return mode_ == Mode::Choosing ? std::optional(Qt::PointingHandCursor) : std::nullopt;
+}
+
+} // namespace maqueta::views

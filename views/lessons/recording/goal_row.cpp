@@ -1,0 +1,88 @@
+#include "views/lessons/recording/goal_row.h"
+
+#include "views/style/drawing.h"
+
+#include <QBoxLayout>
+#include <QKeyEvent>
+
+namespace maqueta::views {
+
+GoalRow::GoalRow(QWidget* parent)
+    : QFrame(parent)
+    , words_(new WordsEdit("inPlace", this))
+    , note_(plainLabel("aside", this))
+    , remove_(namedButton("cross", this)) {
+    setFocusPolicy(Qt::ClickFocus);
+    remove_->setText(QStringLiteral("×"));
+    note_->setIndent(2);
+    note_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    auto* texts = new QVBoxLayout;
+    texts->setSpacing(0);
+    texts->addWidget(words_);
+    texts->addWidget(note_);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(2, 1, 2, 3);
+    row->setSpacing(7);
+    row->addWidget(new SignBox(
+        26, [this](QPainter& p, const QRectF& box) { paintSign(p, box); }, this));
+    row->addLayout(texts, 1);
+    row->addWidget(remove_);
+    connect(words_, &WordsEdit::typed, this, [this] {
+        lessons::Words words = facts_.words;
+        const auto which =
+            language_ == lessons::Language::Spanish ? &lessons::Words::es : &lessons::Words::en;
+        words.*which = words_->words().*which;
+        Q_EMIT typed(words);
+    });
+    connect(words_, &WordsEdit::entered, this, &GoalRow::entered);
+    connect(words_, &WordsEdit::finished, this, [this] {
+        setFocus();
+        setFacts(facts_, language_);
+    });
+    connect(remove_, &QToolButton::clicked, this, &GoalRow::removeWanted);
+}
+
+void GoalRow::setFacts(const Facts& facts, lessons::Language language) {
+    facts_ = facts;
+    language_ = language;
+    lessons::Words shown = facts.words;
+    // Somebody who has emptied the field is about to type.
+    if (shown.empty() && !(words_->hasFocus() && words_->document()->isEmpty()))
+        (windowLanguage() == lessons::Language::Spanish ? shown.es : shown.en) =
+            facts.own.toStdString();
+    words_->setWords(shown, language);
+    words_->setInvitation(facts.own);
+    words_->setReadOnly(facts.offered);
+    note_->setText(facts.note);
+    remove_->setVisible(!facts.offered);
+    remove_->setToolTip(facts.number > 0 ? tr("Remove goal %1").arg(facts.number)
+                                         : tr("Remove this rule"));
+    remove_->setAccessibleName(remove_->toolTip());
+    update();
+}
+
+void GoalRow::paintSign(QPainter& p, const QRectF& box) const {
+    if (facts_.number == 0)
+        return paintPinSign(p, PinSign::Turn, box.center(), box.width() * 0.8,
+                            paletteColour(Tone::Ink));
+    const Look look{.theme = paletteTheme(), .letters = boxScale()};
+    Drawing d(p, look);
+    drawGoalSign(d, box.center(), box.width() / 2 - 1.5,
+                 {facts_.offered ? GoalSign::Shape::Open : GoalSign::Shape::Solid, facts_.number});
+}
+
+void GoalRow::paintEvent(QPaintEvent*) {
+    if (!facts_.offered && !hasFocus()) return;
+    QPainter p(this);
+    p.setRenderHint(QPainter::Antialiasing);
+    p.setPen(Qt::NoPen);
+    p.setBrush(paletteColour(Tone::Hover));
+    p.drawRoundedRect(rect(), 9, 9);
+}
+
+void GoalRow::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Delete) return Q_EMIT removeWanted();
+    event->ignore();
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,45 @@
+// A goal or a rule has this row in the teacher's panel. Its words are typed over in place.
+#pragma once
+
+#include "views/lessons/goal_marks.h"
+#include "views/lessons/recording/pin_signs.h"
+#include "views/lessons/recording/words_edit.h"
+
+namespace maqueta::views {
+
+class GoalRow final : public QFrame {
+    Q_OBJECT
+
+public:
+    struct Facts {
+        int number = 0; // A rule has none.
+        lessons::Words words = {};
+        QString own = {};     // The goal says this until somebody gives it words.
+        QString note = {};    // "at the end · 2 hints"
+        bool offered = false; // It is being chosen, and is not in the draft.
+    };
+
+    explicit GoalRow(QWidget* parent);
+    void setFacts(const Facts& facts, lessons::Language language);
+    void typeOver() { words_->typeOver(); }
+
+Q_SIGNALS:
+    void typed(const maqueta::lessons::Words& words);
+    void removeWanted();
+    void entered();
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    void paintSign(QPainter& p, const QRectF& box) const;
+
+    Facts facts_;
+    lessons::Language language_ = lessons::Language::English;
+    WordsEdit* words_;
+    QLabel* note_;
+    QToolButton* remove_;
+};
+
+} // namespace maqueta::views

@@ -1,0 +1,246 @@
+#include "views/lessons/recording/recording_bar.h"
+
+#include "views/style/fonts.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <QPainter>
+#include <QPainterPath>
+#include <QScrollArea>
+#include <QScrollBar>
+
+#include <algorithm>
+
+namespace maqueta::views {
+namespace {
+
+constexpr int pinLaneHeight = 68;
+constexpr int cardGap = 10;
+constexpr int cardsInset = 14;
+constexpr int fullCard = 162, cardWithoutFoot = 140, cardOfOneLine = 30;
+constexpr int widthOfOneLine = 170;
+constexpr int mostWireRoom = 52, leastWireRoom = 12;
+
+// The wire goes down, across and down again, with round corners.
+QPainterPath pinWire(QPointF from, double across, QPointF to) {
+    const double round = std::min({8.0, std::abs(to.x() - from.x()) / 2, to.y() - across});
+    const double side = to.x() > from.x() ? round : -round;
+    QPainterPath path(from);
+    path.lineTo(from.x(), across - round);
+    path.quadTo(from.x(), across, from.x() + side, across);
+    path.lineTo(to.x() - side, across);
+    path.quadTo(to.x(), across, to.x(), across + round);
+    path.lineTo(to);
+    return path;
+}
+
+} // namespace
+
+RecordingBar::RecordingBar(QWidget* parent)
+    : QWidget(parent)
+    , transport_(new Transport(this))
+    , lane_(new PinLane(this))
+    , scroll_(new QScrollArea(this))
+    , empty_(plainLabel("soft", this, true))
+    , adding_(new QFrame(this))
+    , addTitle_(plainLabel("heading", adding_)) {
+    scroll_->setWidget(new QWidget);
+    scroll_->setFocusPolicy(Qt::NoFocus);
+    scroll_->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    empty_->setAlignment(Qt::AlignCenter);
+    adding_->setObjectName(QStringLiteral("addHere"));
+    auto* list = new QBoxLayout(QBoxLayout::TopToBottom, adding_);
+    list->setSizeConstraint(QLayout::SetNoConstraint);
+    list->setSpacing(0);
+    list->addWidget(addTitle_);
+    for (const PinSign sign :
+         {PinSign::Sentence, PinSign::Question, PinSign::Turn, PinSign::Goals, PinSign::Hint}) {
+        addButtons_.append(new AddPinButton(sign, adding_));
+        list->addWidget(addButtons_.back());
+        connect(addButtons_.back(), &QToolButton::clicked, this,
+                [this, sign] { Q_EMIT addWanted(sign); });
+    }
+    connect(lane_, &PinLane::placesChanged, this, qOverload<>(&QWidget::update));
+    connect(scroll_->horizontalScrollBar(), &QScrollBar::valueChanged, this,
+            qOverload<>(&QWidget::update));
+    retranslate();
+}
+
+void RecordingBar::retranslate() {
+    setAccessibleName(tr("The recording"));
+    lane_->setAccessibleName(tr("Timeline with pins"));
+    addTitle_->setText(tr("Add here"));
+    addTitle_->setToolTip(tr("It goes where the cursor of the timeline is."));
+    empty_->setText(tr("Move the cursor to a moment, and add something there."));
+    for (AddPinButton* button : std::as_const(addButtons_)) {
+        button->setText(pinSignName(button->sign()));
+        button->setToolTip(button->text());
+    }
+    place();
+}
+
+PinCard* RecordingBar::card(const QString& id) const {
+    for (PinCard* one : cards_)
+        if (one->facts().id == id) return one;
+    return nullptr;
+}
+
+void RecordingBar::setTime(const TimelineState& time) {
+    transport_->setState(time.playing, time.pacing, time.rate);
+    lane_->setTime(time);
+}
+
+// A card stays the same widget for as long as its pin lives, because somebody may be typing in it.
+void RecordingBar::setCards(const QVector<PinFacts>& cards, lessons::Language language,
+                            const QString& chosen) {
+    QVector<PinCard*> row;
+    for (const PinFacts& facts : cards) {
+        PinCard* one = card(facts.id);
+        if (!one || one->facts().sign != facts.sign) {
+            one = new PinCard(facts.sign, scroll_->widget());
+            one->show();
+            Q_EMIT cardMade(one);
+        }
+        one->setFacts(facts, language, facts.id == chosen);
+        row.append(one);
+    }
+    const QVector<PinCard*> before = std::exchange(cards_, row);
+    for (PinCard* gone : before) {
+        if (row.contains(gone)) continue;
+        // Qt would give the focus to the next card, which would move the cursor.
+        if (gone->hasFocus() || gone->isAncestorOf(window()->focusWidget())) lane_->setFocus();
+        gone->disconnect();
+        gone->hide();
+        gone->deleteLater();
+    }
+    if (row != before) chainFocus();
+    place();
+    if (PinCard* shown = card(chosen))
+        scroll_->ensureVisible(shown->geometry().center().x(), 0, shown->width() / 2, 0);
+}
+
+void RecordingBar::chainFocus() {
+    QWidget* last = transport_->findChildren<QAbstractButton*>().constLast();
+    QList<QWidget*> all;
+    for (PinCard* one : std::as_const(cards_)) all << one << one->findChildren<QWidget*>();
+    for (QWidget* next : all + adding_->findChildren<QWidget*>())
+        if (next->focusPolicy() & Qt::TabFocus && !next->focusProxy())
+            setTabOrder(std::exchange(last, next), next);
+}
+
+void RecordingBar::setRoom(int height) {
+    if (std::exchange(room_, height) != height) place();
+}
+
+void RecordingBar::setHasTurn(bool has) {
+    if (std::exchange(hasTurn_, has) != has) place();
+}
+
+void RecordingBar::place() {
+    const int lane = scaled(pinLaneHeight);
+    const int spare = room_ - lane - leastWireRoom - cardGap;
+    const bool oneLine =
+        spare < scaled(cardWithoutFoot) && std::ranges::none_of(cards_, &PinCard::isChosen);
+    const int cards = oneLine ? scaled(cardOfOneLine)
+                              : std::clamp(spare, scaled(cardWithoutFoot), scaled(fullCard));
+    const int wires = std::clamp(room_ - lane - cards - cardGap, leastWireRoom,
+                                 oneLine ? leastWireRoom : mostWireRoom);
+    setFixedHeight(lane + wires + cards + cardGap);
+    transport_->setTheme(paletteTheme());
+    transport_->setShape(lane - 8, false);
+    transport_->setGeometry(0, 8, transport_->width(), lane - 8);
+    lane_->setGeometry(transport_->width(), 0, width() - transport_->width(), lane);
+
+    placeAdding(oneLine);
+    const int add = adding_->sizeHint().width();
+    adding_->setGeometry(width() - cardsInset - add, lane + wires, add, cards);
+    // The scroll bar has the margin below the cards.
+    scroll_->setGeometry(cardsInset, lane + wires, adding_->x() - cardGap - cardsInset,
+                         cards + cardGap);
+    empty_->setGeometry(scroll_->geometry());
+    empty_->setVisible(cards_.isEmpty());
+    placeCards(cards, oneLine, cards >= scaled(fullCard));
+    update();
+}
+
+void RecordingBar::placeAdding(bool oneLine) {
+    auto* list = static_cast<QBoxLayout*>(adding_->layout());
+    list->setDirection(oneLine ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    list->setContentsMargins(8, oneLine ? 0 : 6, 8, oneLine ? 0 : 6);
+    for (AddPinButton* button : std::as_const(addButtons_)) {
+        button->setShort(oneLine);
+        button->setVisible(button->sign() != PinSign::Turn || !hasTurn_);
+    }
+}
+
+// Cards of one line stand below each other, in the order of time, as far as the height allows.
+void RecordingBar::placeCards(int height, bool oneLine, bool withFoot) {
+    const int room = scroll_->width() - 2;
+    int least = -cardGap, wanted = -cardGap;
+    for (const PinCard* one : std::as_const(cards_)) {
+        least += one->leastWidth() + cardGap;
+        wanted += one->wantedWidth() + cardGap;
+    }
+    const bool folds = oneLine || least > room;
+    const double more =
+        folds ? 1 : std::min(1.0, double(room - least) / std::max(1, wanted - least));
+    const int lines = std::max(1, (height + 4) / (scaled(cardOfOneLine) + 4));
+    const int step = (height + 4) / lines;
+    int x = 0, line = 0;
+    const auto endColumn = [&] {
+        if (std::exchange(line, 0) > 0) x += scaled(widthOfOneLine) + cardGap;
+    };
+    for (PinCard* one : std::as_const(cards_)) {
+        const bool folded = folds && !one->isChosen();
+        one->setShape(folded, withFoot);
+        if (folded) {
+            one->setGeometry(x, line * step, scaled(widthOfOneLine), step - 4);
+            if (++line == lines) endColumn();
+            continue;
+        }
+        endColumn();
+        const int wide = one->leastWidth() + int(more * (one->wantedWidth() - one->leastWidth()));
+        one->setGeometry(x, 0, wide, height);
+        x += wide + cardGap;
+    }
+    endColumn();
+    scroll_->widget()->resize(std::max(0, x - cardGap), height);
+}
+
+QSize RecordingBar::sizeHint() const {
+    return {0, height()};
+}
+
+void RecordingBar::resizeEvent(QResizeEvent*) {
+    place();
+}
+
+void RecordingBar::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) retranslate();
+    if (event->type() == QEvent::StyleChange && isVisible()) place();
+    QWidget::changeEvent(event);
+}
+
+// Wires that run the same way get heights at which they do not cross.
+void RecordingBar::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    p.fillRect(rect(), paletteColour(Tone::Panel));
+    p.setPen(paletteColour(Tone::Line));
+    p.drawLine(0, 0, width(), 0);
+    p.setRenderHint(QPainter::Antialiasing);
+    const double top = lane_->height() + 2, room = scroll_->y() - top - 2;
+    for (qsizetype i = 0; i < cards_.size(); ++i) {
+        const PinCard* one = cards_[i];
+        const std::optional<QPointF> pin = lane_->placeOf(one->facts().id);
+        const QPoint to = one->mapTo(this, QPoint(one->width() / 2, 0));
+        if (!pin || one->y() > 0 || to.x() < scroll_->x() || to.x() > scroll_->geometry().right())
+            continue;
+        const QPointF from = *pin + lane_->pos();
+        const double order = (double(i) + 0.5) / double(cards_.size());
+        p.strokePath(pinWire(from, top + room * (to.x() < from.x() ? order : 1 - order), to),
+                     one->isChosen() ? QPen(paletteColour(Tone::Ink), 2)
+                                     : QPen(paletteColour(Tone::RoadLine), 1.2));
+    }
+}
+
+} // namespace maqueta::views

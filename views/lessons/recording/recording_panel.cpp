@@ -1,0 +1,322 @@
+#include "views/lessons/recording/recording_panel.h"
+
+#include "views/style/fonts.h"
+#include "views/style/glyphs.h"
+#include "views/style/trace_words.h"
+
+#include <QEvent>
+#include <QPainter>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace maqueta::views {
+namespace {
+
+using lessons::Draft;
+
+constexpr int recordingPanelWidth = 372;
+constexpr int recordingInset = 16;
+
+QWidget* findingLine(const lessons::Finding& finding, QWidget* parent) {
+    using Level = lessons::Finding::Level;
+    const auto paint = [level = finding.level](QPainter& p, const QRectF& box) {
+        p.translate(box.center());
+        QPen pen(paletteColour(level == Level::Passed ? Tone::Running
+                               : level == Level::Note ? Tone::Pending
+                                                      : Tone::Failed),
+                 1.8);
+        if (level == Level::Note) pen.setDashPattern({0.4, 2});
+        p.setPen(pen);
+        const double radius = box.width() * 0.3;
+        if (level == Level::Note) return p.drawEllipse(QPointF(), radius + 1, radius + 1);
+        p.drawPath(level == Level::Passed ? tickGlyph(radius) : crossGlyph(radius - 1));
+    };
+    auto* line = new QWidget(parent);
+    QLabel* says = plainLabel("finding", line, true);
+    says->setText(sentenceText(finding.says));
+    says->setMinimumWidth(1); // A long word must not widen the panel.
+    auto* row = new QHBoxLayout(line);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(8);
+    row->addWidget(new SignBox(16, paint, line), 0, Qt::AlignTop);
+    row->addWidget(says, 1);
+    return line;
+}
+
+} // namespace
+
+RecordingPanel::RecordingPanel(QWidget* parent) : QWidget(parent) {
+    setObjectName(QStringLiteral("side"));
+    setAttribute(Qt::WA_StyledBackground);
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
+    title_ = makeField(&Draft::title, "lessonTitle", this);
+    title_.label->hide();
+    languages_ = new SegmentSwitch(2, this);
+    languages_->segment(0)->setText(QStringLiteral("EN"));
+    languages_->segment(1)->setText(QStringLiteral("ES"));
+    connect(languages_, &SegmentSwitch::chosen, this, &RecordingPanel::languageChosen);
+    auto* head = new QHBoxLayout;
+    head->setContentsMargins(recordingInset - 2, 0, recordingInset, 4);
+    head->setSpacing(8);
+    head->addWidget(title_.edit, 1);
+    head->addWidget(languages_, 0, Qt::AlignTop);
+
+    scroll_ = new QScrollArea(this);
+    scroll_->setWidgetResizable(true);
+    scroll_->setFocusPolicy(Qt::NoFocus);
+    scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    auto* body = new QWidget;
+    scroll_->setWidget(body);
+    auto* rows = new QVBoxLayout(body);
+    rows->setContentsMargins(recordingInset, 0, recordingInset, 4);
+    rows->setSpacing(3);
+    task_ = makeField(&Draft::task, "boxed", body);
+    subtitle_ = makeField(&Draft::subtitle, "boxed", body);
+    nowYou_ = makeField(&Draft::nowYou, "boxed", body);
+    note_ = makeField(&Draft::note, "boxed", body);
+    for (const Field& field : {task_, subtitle_, nowYou_, note_}) {
+        rows->addWidget(field.label);
+        rows->addWidget(field.edit);
+    }
+    rows->addWidget(exercise_ = new QWidget(body));
+    auto* ofExercise = new QVBoxLayout(exercise_);
+    ofExercise->setContentsMargins(0, 4, 0, 0);
+    ofExercise->setSpacing(2);
+    makeGoals(*ofExercise);
+    makeTools(*ofExercise);
+    auto* checking = new QHBoxLayout;
+    checking->setContentsMargins(0, 6, 0, 2);
+    checking->addWidget(checkTitle_ = plainLabel("heading", body), 1);
+    checking->addWidget(progress_ = new QProgressBar(body));
+    progress_->setFixedWidth(90);
+    rows->addLayout(checking);
+    rows->addWidget(findings_ = new QFrame(body));
+    findings_->setObjectName(QStringLiteral("findings"));
+    (new QVBoxLayout(findings_))->setSpacing(3);
+    findings_->layout()->setContentsMargins(11, 8, 8, 8);
+    rows->addStretch(1);
+
+    auto* all = new QVBoxLayout(this);
+    all->setContentsMargins(1, 10, 0, 10);
+    all->setSpacing(0);
+    all->addLayout(head);
+    all->addWidget(scroll_, 1);
+    makeFoot(*all);
+    retranslate();
+}
+
+QSize RecordingPanel::sizeHint() const {
+    return {scaled(recordingPanelWidth), 0};
+}
+
+RecordingPanel::Field RecordingPanel::makeField(lessons::Words Draft::*words, const char* name,
+                                                QWidget* parent) {
+    const Field field{words, plainLabel("aside", parent), new WordsEdit(name, parent)};
+    connect(field.edit, &WordsEdit::typed, this, [this, field] {
+        Draft draft = draft_;
+        draft.*field.words = field.edit->words();
+        Q_EMIT edited(draft, tr("change a text"), field.label->text());
+    });
+    // The keys that add pins work again when no field has the focus.
+    connect(field.edit, &WordsEdit::finished, this, [this] { setFocus(); });
+    return field;
+}
+
+void RecordingPanel::makeGoals(QVBoxLayout& rows) {
+    auto* head = new QHBoxLayout;
+    head->addWidget(goalsTitle_ = plainLabel("heading", exercise_), 1);
+    head->addWidget(addGoal_ = namedButton("underlined", exercise_));
+    connect(addGoal_, &QToolButton::clicked, this, &RecordingPanel::goalWanted);
+    rows.addLayout(head);
+    for (std::size_t i = 0; i < lessons::mostGoals + lessons::mostRules; ++i) {
+        auto* row = new GoalRow(exercise_);
+        goals_.append(row);
+        rows.addWidget(row);
+        connect(row, &GoalRow::typed, this, [this, i](const lessons::Words& words) {
+            Draft draft = draft_;
+            const std::size_t goals = draft.goals.size();
+            if (i >= goals + draft.rules.size()) return;
+            (i < goals ? draft.goals[i] : draft.rules[i - goals]).text = words;
+            Q_EMIT edited(draft, tr("change a text"), QStringLiteral("goal %1").arg(i));
+        });
+        connect(row, &GoalRow::removeWanted, this, [this, i] { removeGoal(i); });
+        connect(row, &GoalRow::entered, this, [this, row] { scroll_->ensureWidgetVisible(row); });
+    }
+    rows.addWidget(offeredRow_ = new GoalRow(exercise_));
+}
+
+void RecordingPanel::removeGoal(std::size_t index) {
+    Draft draft = draft_;
+    const std::size_t goals = draft.goals.size();
+    if (index >= goals + draft.rules.size()) return;
+    setFocus();
+    if (index < goals)
+        draft.removeGoal(index);
+    else
+        draft.rules.erase(draft.rules.begin() + std::ptrdiff_t(index - goals));
+    Q_EMIT edited(draft, tr("remove a goal"), {});
+}
+
+void RecordingPanel::makeTools(QVBoxLayout& rows) {
+    rows.addSpacing(4);
+    rows.addWidget(toolsTitle_ = plainLabel("heading", exercise_));
+    auto* row = new QHBoxLayout;
+    row->setContentsMargins(0, 3, 0, 0);
+    row->setSpacing(4);
+    for (const auto& named : lessons::toolNames) {
+        QToolButton* button = namedButton("tool", exercise_);
+        button->setCheckable(true);
+        toolButtons_.append(button);
+        row->addWidget(button);
+        connect(button, &QToolButton::clicked, this, [this, tool = named.second](bool on) {
+            Draft draft = draft_;
+            draft.tools.emplace(tools_).*tool = on;
+            Q_EMIT edited(draft, tr("change what students may use"), {});
+        });
+    }
+    row->addStretch(1);
+    rows.addLayout(row);
+}
+
+void RecordingPanel::makeFoot(QVBoxLayout& rows) {
+    auto* foot = new QVBoxLayout;
+    foot->setContentsMargins(recordingInset, 4, recordingInset, 0);
+    foot->setSpacing(6);
+    foot->addWidget(next_ = plainLabel("nextStep", this, true));
+    auto* buttons = new QHBoxLayout;
+    buttons->setSpacing(6);
+    buttons->addWidget(try_ = new QPushButton(this));
+    buttons->addWidget(save_ = new QPushButton(this), 1);
+    foot->addLayout(buttons);
+    foot->addWidget(saveOwn_ = namedButton("underlined", this), 0, Qt::AlignRight);
+    rows.addLayout(foot);
+    try_->setObjectName(QStringLiteral("tryAsStudent"));
+    save_->setObjectName(QStringLiteral("saveForClass"));
+    for (QPushButton* button : {try_, save_}) button->setFocusPolicy(Qt::TabFocus);
+    connect(try_, &QPushButton::clicked, this, &RecordingPanel::tryWanted);
+    connect(save_, &QPushButton::clicked, this, &RecordingPanel::saveForClassWanted);
+    connect(saveOwn_, &QToolButton::clicked, this, &RecordingPanel::saveOwnWanted);
+}
+
+void RecordingPanel::retranslate() {
+    setAccessibleName(tr("The lesson that is being recorded"));
+    const auto name = [](const Field& field, const QString& label, const QString& invitation) {
+        field.label->setText(label);
+        field.edit->setInvitation(invitation);
+        field.edit->setAccessibleName(label);
+    };
+    name(title_, tr("Title"), tr("Type a title"));
+    name(task_, tr("Task"), tr("Tell the students in two sentences what they must achieve."));
+    name(subtitle_, tr("Subtitle"), tr("Say in one line what the lesson shows."));
+    name(nowYou_, tr("Now you"), tr("What should the students try when the film is over?"));
+    name(note_, tr("Closing note"), {});
+    languages_->segment(0)->setToolTip(tr("Write the English texts. One language is enough."));
+    languages_->segment(1)->setToolTip(tr("Write the Spanish texts. One language is enough."));
+    goalsTitle_->setText(tr("Goals"));
+    addGoal_->setText(tr("add one on the board (G)"));
+    toolsTitle_->setText(tr("Students may use"));
+    checkTitle_->setText(tr("Checked as you work"));
+    progress_->setAccessibleName(checkTitle_->text());
+    try_->setText(tr("Try as a student"));
+    save_->setText(tr("Save for the class…"));
+    saveOwn_->setText(tr("Save your own copy, with the solution…"));
+    setDraft(draft_, tools_);
+}
+
+void RecordingPanel::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) retranslate();
+    if (event->type() == QEvent::StyleChange) updateGeometry();
+    QWidget::changeEvent(event);
+}
+
+void RecordingPanel::setLanguage(lessons::Language language) {
+    languages_->segment(int(language))->setChecked(true);
+}
+
+void RecordingPanel::setDraft(const Draft& draft, const lessons::Tools& tools) {
+    draft_ = draft;
+    tools_ = tools;
+    const bool exercise = draft.first(lessons::Pin::Kind::Turn) != nullptr;
+    const auto show = [&](const Field& field, bool wanted) {
+        const lessons::Words& words = draft_.*field.words;
+        field.edit->setWords(words, language());
+        field.edit->setVisible(wanted || !words.empty() || field.edit->hasFocus());
+        field.label->setVisible(!field.edit->isHidden());
+    };
+    title_.edit->setWords(draft_.title, language());
+    show(task_, exercise);
+    show(subtitle_, !exercise);
+    show(nowYou_, !exercise);
+    show(note_, false);
+    saveOwn_->setVisible(exercise);
+    const QString names[] = {tr("Workloads"), tr("Terminal"), tr("Machines"), tr("Faults")};
+    for (std::size_t i = 0; i < lessons::toolNames.size(); ++i) {
+        const bool on = tools_.*lessons::toolNames[i].second;
+        QToolButton* button = toolButtons_[qsizetype(i)];
+        button->setChecked(on);
+        button->setText((on ? QStringLiteral("✓ ") : QString()) + names[i]);
+        button->setAccessibleName(names[i]);
+    }
+    showGoals();
+}
+
+void RecordingPanel::setOffered(const std::optional<GoalRow::Facts>& offered) {
+    offered_ = offered;
+    showGoals();
+}
+
+void RecordingPanel::showGoals() {
+    const std::size_t goals = draft_.goals.size(), all = goals + draft_.rules.size();
+    exercise_->setVisible(draft_.first(lessons::Pin::Kind::Turn) || all > 0 || offered_);
+    for (std::size_t i = 0; i < std::size_t(goals_.size()); ++i) {
+        GoalRow* row = goals_[qsizetype(i)];
+        row->setVisible(i < all);
+        if (i >= all) continue;
+        const lessons::Goal& goal = i < goals ? draft_.goals[i] : draft_.rules[i - goals];
+        const expectations::Expectation& expected = goal.expectation;
+        QStringList note{i >= goals                ? tr("all the time")
+                         : expected.lasting.ns > 0 ? tr("for %1 s").arg(expected.lasting.seconds())
+                                                   : tr("at the end")};
+        if (goal.needs > 0) note << tr("after goal %1").arg(goal.needs);
+        const auto hints = int(std::ranges::count(draft_.hints, i + 1, &lessons::Hint::goal));
+        if (i < goals && hints > 0) note << tr("%n hint(s)", nullptr, hints);
+        row->setFacts({.number = i < goals ? int(i + 1) : 0,
+                       .words = goal.text,
+                       .own = expected.what ? sentenceText(expected.what->sentence()) : QString(),
+                       .note = note.join(QStringLiteral(" · "))},
+                      language());
+    }
+    offeredRow_->setVisible(offered_.has_value());
+    if (offered_) offeredRow_->setFacts(*offered_, language());
+}
+
+void RecordingPanel::typeOverGoal(int index) {
+    if (GoalRow* row = goals_.value(index)) row->typeOver();
+}
+
+// What fails stands first, because the end of the panel may be out of sight.
+void RecordingPanel::setCheck(const std::vector<lessons::Finding>& findings,
+                              std::optional<double> part) {
+    progress_->setVisible(part.has_value());
+    progress_->setValue(int(part.value_or(0) * 100));
+    qDeleteAll(findings_->findChildren<QWidget*>(Qt::FindDirectChildrenOnly));
+    for (const bool failed : {true, false})
+        for (const lessons::Finding& finding : findings)
+            if ((finding.level == lessons::Finding::Level::Failed) == failed) {
+                QWidget* line = findingLine(finding, findings_);
+                findings_->layout()->addWidget(line);
+                line->show();
+            }
+    findings_->setVisible(!findings.empty());
+}
+
+void RecordingPanel::setNextStep(const QString& text, bool maySave) {
+    next_->setText(text);
+    save_->setDefault(maySave);
+}
+
+} // namespace maqueta::views
