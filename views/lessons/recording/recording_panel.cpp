@@ -133,20 +133,21 @@ void RecordingPanel::makeGoals(QVBoxLayout& rows) {
     connect(addGoal_, &QToolButton::clicked, this, &RecordingPanel::goalWanted);
     rows.addLayout(head);
     for (std::size_t i = 0; i < lessons::mostGoals + lessons::mostRules; ++i) {
-        auto* row = new GoalRow(exercise_);
+        auto* row = new DraftGoalRow(exercise_);
         goals_.append(row);
         rows.addWidget(row);
-        connect(row, &GoalRow::typed, this, [this, i](const lessons::Words& words) {
+        connect(row, &DraftGoalRow::typed, this, [this, i](const lessons::Words& words) {
             Draft draft = draft_;
             const std::size_t goals = draft.goals.size();
             if (i >= goals + draft.rules.size()) return;
             (i < goals ? draft.goals[i] : draft.rules[i - goals]).text = words;
             Q_EMIT edited(draft, tr("change a text"), QStringLiteral("goal %1").arg(i));
         });
-        connect(row, &GoalRow::removeWanted, this, [this, i] { removeGoal(i); });
-        connect(row, &GoalRow::entered, this, [this, row] { scroll_->ensureWidgetVisible(row); });
+        connect(row, &DraftGoalRow::removeWanted, this, [this, i] { removeGoal(i); });
+        connect(row, &DraftGoalRow::entered, this,
+                [this, row] { scroll_->ensureWidgetVisible(row); });
     }
-    rows.addWidget(offeredRow_ = new GoalRow(exercise_));
+    rows.addWidget(offeredRow_ = new DraftGoalRow(exercise_));
 }
 
 void RecordingPanel::removeGoal(std::size_t index) {
@@ -264,7 +265,7 @@ void RecordingPanel::setDraft(const Draft& draft, const lessons::Tools& tools) {
     showGoals();
 }
 
-void RecordingPanel::setOffered(const std::optional<GoalRow::Facts>& offered) {
+void RecordingPanel::setOffered(const std::optional<DraftGoalRow::Facts>& offered) {
     offered_ = offered;
     showGoals();
 }
@@ -273,7 +274,7 @@ void RecordingPanel::showGoals() {
     const std::size_t goals = draft_.goals.size(), all = goals + draft_.rules.size();
     exercise_->setVisible(draft_.first(lessons::Pin::Kind::Turn) || all > 0 || offered_);
     for (std::size_t i = 0; i < std::size_t(goals_.size()); ++i) {
-        GoalRow* row = goals_[qsizetype(i)];
+        DraftGoalRow* row = goals_[qsizetype(i)];
         row->setVisible(i < all);
         if (i >= all) continue;
         const lessons::Goal& goal = i < goals ? draft_.goals[i] : draft_.rules[i - goals];
@@ -283,7 +284,7 @@ void RecordingPanel::showGoals() {
                                                    : tr("at the end")};
         if (goal.needs > 0) note << tr("after goal %1").arg(goal.needs);
         const auto hints = int(std::ranges::count(draft_.hints, i + 1, &lessons::Hint::goal));
-        if (i < goals && hints > 0) note << tr("%n hint(s)", nullptr, hints);
+        if (i < goals && hints > 0) note << (hints == 1 ? tr("1 hint") : tr("%1 hints").arg(hints));
         row->setFacts({.number = i < goals ? int(i + 1) : 0,
                        .words = goal.text,
                        .own = expected.what ? sentenceText(expected.what->sentence()) : QString(),
@@ -295,7 +296,7 @@ void RecordingPanel::showGoals() {
 }
 
 void RecordingPanel::typeOverGoal(int index) {
-    if (GoalRow* row = goals_.value(index)) row->typeOver();
+    if (DraftGoalRow* row = goals_.value(index)) row->typeOver();
 }
 
 // What fails stands first, because the end of the panel may be out of sight.

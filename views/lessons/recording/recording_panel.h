@@ -4,7 +4,7 @@
 
 #include "lessons/exercise/check.h"
 #include "lessons/recording/draft.h"
-#include "views/lessons/recording/goal_row.h"
+#include "views/lessons/recording/draft_goal_row.h"
 
 class QProgressBar;
 class QPushButton;
@@ -23,7 +23,7 @@ public:
     void setLanguage(lessons::Language language);
     void setDraft(const lessons::Draft& draft, const lessons::Tools& tools);
     // The row of a goal that is being chosen stands below the others.
-    void setOffered(const std::optional<GoalRow::Facts>& offered);
+    void setOffered(const std::optional<DraftGoalRow::Facts>& offered);
     // `part` goes from 0 to 1 while the check runs.
     void setCheck(const std::vector<lessons::Finding>& findings, std::optional<double> part);
     void setNextStep(const QString& text, bool maySave);
@@ -59,15 +59,15 @@ private:
 
     lessons::Draft draft_;
     lessons::Tools tools_;
-    std::optional<GoalRow::Facts> offered_;
+    std::optional<DraftGoalRow::Facts> offered_;
     SegmentSwitch* languages_;
     QScrollArea* scroll_;
     Field title_{}, task_{}, subtitle_{}, nowYou_{}, note_{};
     QWidget* exercise_; // It holds what only an exercise has.
     QLabel *goalsTitle_ = nullptr, *toolsTitle_ = nullptr, *checkTitle_, *next_ = nullptr;
     QToolButton *addGoal_ = nullptr, *saveOwn_ = nullptr;
-    QVector<GoalRow*> goals_;
-    GoalRow* offeredRow_ = nullptr;
+    QVector<DraftGoalRow*> goals_;
+    DraftGoalRow* offeredRow_ = nullptr;
     QVector<QToolButton*> toolButtons_;
     QFrame* findings_;
     QProgressBar* progress_;

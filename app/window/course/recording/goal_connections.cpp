@@ -96,7 +96,7 @@ void GoalConnections::take() {
 
 void GoalConnections::showDraft() {
     QVector<views::GoalMark> marks;
-    std::optional<views::GoalRow::Facts> row;
+    std::optional<views::DraftGoalRow::Facts> row;
     if (shown_) {
         for (const lessons::Goal& goal : recorder_.draft().goals) {
             const int index = int(marks.size());

@@ -231,7 +231,8 @@ void RecordingConnections::saveForClass() {
     views_.caption->notify(
         why.isEmpty()
             ? tr("It is saved as soon as its check has passed.")
-            : tr("It is not ready for a class: %1 Ctrl+S saves the recording as it is.").arg(why),
+            : tr("It is not ready for a class, but Ctrl+S saves the recording as it is. %1")
+                  .arg(why),
         !why.isEmpty());
 }
 
@@ -263,11 +264,11 @@ void RecordingConnections::save(Copy copy) {
         saveLesson(own ? *lesson : lessons::forClass(*lesson), path.toStdString());
     if (!saved) return views_.caption->notify(views::errorText(saved.error()), true);
     const QString file = QFileInfo(path).fileName();
-    views_.caption->notify(!lesson->exercise ? tr("%1 is saved.").arg(file)
-                           : own
-                               ? tr("%1 is saved. It holds your solution, so keep it.").arg(file)
-                               : tr("%1 is saved for the class, without your solution.").arg(file),
-                           false);
+    views_.caption->notify(
+        !lesson->exercise ? tr("%1 is saved.").arg(file)
+        : own ? tr("%1 is saved. It holds your solution, so do not hand it out.").arg(file)
+              : tr("%1 is saved for the class, without your solution.").arg(file),
+        false);
 }
 
 } // namespace maqueta::app

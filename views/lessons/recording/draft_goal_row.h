@@ -7,7 +7,7 @@
 
 namespace maqueta::views {
 
-class GoalRow final : public QFrame {
+class DraftGoalRow final : public QFrame {
     Q_OBJECT
 
 public:
@@ -19,7 +19,7 @@ public:
         bool offered = false; // It is being chosen, and is not in the draft.
     };
 
-    explicit GoalRow(QWidget* parent);
+    explicit DraftGoalRow(QWidget* parent);
     void setFacts(const Facts& facts, lessons::Language language);
     void typeOver() { words_->typeOver(); }
 

@@ -1,4 +1,4 @@
-#include "views/lessons/recording/goal_row.h"
+#include "views/lessons/recording/draft_goal_row.h"
 
 #include "views/style/drawing.h"
 
@@ -7,7 +7,7 @@
 
 namespace maqueta::views {
 
-GoalRow::GoalRow(QWidget* parent)
+DraftGoalRow::DraftGoalRow(QWidget* parent)
     : QFrame(parent)
     , words_(new WordsEdit("inPlace", this))
     , note_(plainLabel("aside", this))
@@ -34,15 +34,15 @@ GoalRow::GoalRow(QWidget* parent)
         words.*which = words_->words().*which;
         Q_EMIT typed(words);
     });
-    connect(words_, &WordsEdit::entered, this, &GoalRow::entered);
+    connect(words_, &WordsEdit::entered, this, &DraftGoalRow::entered);
     connect(words_, &WordsEdit::finished, this, [this] {
         setFocus();
         setFacts(facts_, language_);
     });
-    connect(remove_, &QToolButton::clicked, this, &GoalRow::removeWanted);
+    connect(remove_, &QToolButton::clicked, this, &DraftGoalRow::removeWanted);
 }
 
-void GoalRow::setFacts(const Facts& facts, lessons::Language language) {
+void DraftGoalRow::setFacts(const Facts& facts, lessons::Language language) {
     facts_ = facts;
     language_ = language;
     lessons::Words shown = facts.words;
@@ -61,7 +61,7 @@ void GoalRow::setFacts(const Facts& facts, lessons::Language language) {
     update();
 }
 
-void GoalRow::paintSign(QPainter& p, const QRectF& box) const {
+void DraftGoalRow::paintSign(QPainter& p, const QRectF& box) const {
     if (facts_.number == 0)
         return paintPinSign(p, PinSign::Turn, box.center(), box.width() * 0.8,
                             paletteColour(Tone::Ink));
@@ -71,7 +71,7 @@ void GoalRow::paintSign(QPainter& p, const QRectF& box) const {
                  {facts_.offered ? GoalSign::Shape::Open : GoalSign::Shape::Solid, facts_.number});
 }
 
-void GoalRow::paintEvent(QPaintEvent*) {
+void DraftGoalRow::paintEvent(QPaintEvent*) {
     if (!facts_.offered && !hasFocus()) return;
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
@@ -80,7 +80,7 @@ void GoalRow::paintEvent(QPaintEvent*) {
     p.drawRoundedRect(rect(), 9, 9);
 }
 
-void GoalRow::keyPressEvent(QKeyEvent* event) {
+void DraftGoalRow::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Delete) return Q_EMIT removeWanted();
     event->ignore();
 }
