@@ -134,6 +134,7 @@ if(TARGET maqueta_api)
     maqueta_embed(maqueta_api maqueta::api timeZoneFiles model/api/time_zones/zones.txt)
 endif()
 target_link_libraries(maqueta_shell PRIVATE PkgConfig::RE2 ZLIB::ZLIB)
+target_link_libraries(maqueta_expectations PRIVATE PkgConfig::RE2)
 # g++ takes an empty std::optional that a vector moves for one that was never set (GCC bug 80635).
 target_compile_options(maqueta_shell PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 if(TARGET maqueta_manifest)

@@ -45,7 +45,7 @@ private Q_SLOTS:
     void everyFileGetsItsRow() {
         QVERIFY(QDir(folder_.path()).mkdir("in"));
         write("cheat.jsonl", R"({"at": "1s", "act": "power-off", "machine": "worker-1"})");
-        write("in/c.maqueta", R"({"format": "maqueta", "vers)");
+        write("in/c.maqueta", "{\"format\": \"maqueta\", \"vers");
         write("in/.hidden.maqueta", "");
         QCOMPARE(start({"lesson", "try", exercise_, "--solution", "--for", "1m", "--name",
                         "=1+1 \"x\"", "--out", "in/a.maqueta"})
@@ -67,7 +67,8 @@ private Q_SLOTS:
         QVERIFY(!rows[2]["solved"].toBool() && rows[2]["error"].isString());
 
         const QString csv = start({"lesson", "grade", exercise_, "in", "--format", "csv"}).out;
-        QVERIFY2(csv.contains(R"("in/a.maqueta","'=1+1 ""x""",yes,yes,yes,0,)"), qPrintable(csv));
+        const QString row = "\"in/a.maqueta\",\"'=1+1 \"\"x\"\"\",yes,yes,yes,0,";
+        QVERIFY2(csv.contains(row), qPrintable(csv));
     }
 };
 

@@ -21,6 +21,24 @@ base::Sentence withWorkloads(base::Sentence sentence, const PodReferences& pods)
     return sentence;
 }
 
+// A script's apply has no title, and a teacher would read "apply 1 objects".
+std::string titleOf(const std::vector<base::Json>& objects) {
+    constexpr std::size_t mostNames = 3;
+    const auto textAt = [](const base::Json& object, const char* place) {
+        const base::Json::json_pointer pointer(place);
+        return object.contains(pointer) && object[pointer].is_string()
+                   ? object[pointer].get<std::string>()
+                   : "";
+    };
+    std::string title;
+    for (std::size_t i = 0; i < std::min(objects.size(), mostNames); ++i)
+        title.append(i > 0 ? ", " : "")
+            .append(textAt(objects[i], "/kind"))
+            .append(" ")
+            .append(textAt(objects[i], "/metadata/name"));
+    return objects.size() > mostNames ? title + ", …" : title;
+}
+
 } // namespace
 
 StudentRun::StudentRun(const Lesson& lesson, const Exercise& exercise, const Start& start,
@@ -55,6 +73,8 @@ base::Status StudentRun::runTo(sim::Duration afterTurn) {
 base::Status StudentRun::act(cluster::Intervention what) {
     const std::uint64_t number = document_.journal.nextNumber();
     const sim::Time now = referee_.world().now();
+    if (auto* apply = std::get_if<cluster::ApplyObjects>(&what); apply && apply->title.empty())
+        apply->title = titleOf(apply->objects);
     const base::Sentence says = cluster::sentenceOf(what);
     if (const base::Status status = referee_.act(what, number); !status)
         return base::refusal({MAQUETA_TEXT("Refusals", "{where}: {what}"),
