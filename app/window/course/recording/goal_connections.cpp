@@ -14,8 +14,8 @@ using views::GoalPopover;
 using views::GoalSign;
 
 GoalConnections::GoalConnections(const CourseViews& views, Recorder& recorder, DraftEdits& edits,
-                                 views::RecordingPanel& panel)
-    : QObject(&panel)
+                                 views::RecordingPanel& panel, QObject* parent)
+    : QObject(parent)
     , views_(views)
     , recorder_(recorder)
     , edits_(edits)

@@ -15,7 +15,7 @@ class GoalConnections final : public QObject {
 
 public:
     GoalConnections(const CourseViews& views, Recorder& recorder, DraftEdits& edits,
-                    views::RecordingPanel& panel);
+                    views::RecordingPanel& panel, QObject* parent);
 
     void setShown(bool shown);
     void showDraft();

@@ -18,8 +18,8 @@ using lessons::Pin;
 using views::PinSign;
 
 PinConnections::PinConnections(const CourseViews& views, Recorder& recorder, DraftEdits& edits,
-                               views::RecordingBar& bar)
-    : QObject(&bar)
+                               views::RecordingBar& bar, QObject* parent)
+    : QObject(parent)
     , views_(views)
     , recorder_(recorder)
     , edits_(edits)

@@ -18,7 +18,7 @@ class PinConnections final : public QObject {
 
 public:
     PinConnections(const CourseViews& views, Recorder& recorder, DraftEdits& edits,
-                   views::RecordingBar& bar);
+                   views::RecordingBar& bar, QObject* parent);
 
     void setShown(bool shown);
     void setLanguage(lessons::Language language);

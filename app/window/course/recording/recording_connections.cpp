@@ -30,8 +30,8 @@ RecordingConnections::RecordingConnections(const CourseViews& views)
     , sign_(new views::RecordingSign(views.top))
     , panel_(new RecordingPanel(views.window))
     , bar_(new views::RecordingBar(views.window))
-    , pins_(new PinConnections(views, *recorder_, *edits_, *bar_))
-    , goals_(new GoalConnections(views, *recorder_, *edits_, *panel_)) {
+    , pins_(new PinConnections(views, *recorder_, *edits_, *bar_, this))
+    , goals_(new GoalConnections(views, *recorder_, *edits_, *panel_, this)) {
     views.top->addSign(sign_);
     views.layout->addSidePanel(panel_);
     views.layout->addBottomPanel(bar_);
