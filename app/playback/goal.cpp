@@ -1,7 +1,9 @@
 #include "app/playback/goal.h"
 
 #include "cluster/query/beat_pattern.h"
+#include "expectations/expectation.h"
 #include "views/canvas/words.h"
+#include "views/style/trace_words.h"
 
 #include <QCoreApplication>
 
@@ -36,15 +38,19 @@ const GoalInfo& goalInfo(const Goal& goal) {
         {QT_TRANSLATE_NOOP("Goal", "the clock shows %1"), ""},
         {QT_TRANSLATE_NOOP("Goal", "%1 changes"),
          QT_TRANSLATE_NOOP("Goal", "For the next hour, nothing changes about %1.")},
+        {"%1", QT_TRANSLATE_NOOP("Goal", "For the next hour, this does not come true: %1.")},
+        {"%1", QT_TRANSLATE_NOOP("Goal", "This is true already: %1.")},
     };
     return rows[static_cast<std::size_t>(goal.kind)];
 }
 
 QString inGoalWords(const char* text, const Goal& goal) {
     return QCoreApplication::translate("Goal", text)
-        .replace(QLatin1String("%1"), goal.kind == Goal::Kind::Moment
-                                          ? QString::fromStdString(sim::clockText(goal.at, 0))
-                                          : views::partName(goal.part));
+        .replace(QLatin1String("%1"),
+                 goal.expected ? views::sentenceText(expectations::sentenceOf(*goal.expected))
+                 : goal.kind == Goal::Kind::Moment
+                     ? QString::fromStdString(sim::clockText(goal.at, 0))
+                     : views::partName(goal.part));
 }
 
 } // namespace

@@ -1,4 +1,5 @@
-// What "Run until…" waits for: the next beat of a kind, a moment, or the next change of one part.
+// What "Run until…" waits for: the next beat of a kind, a moment, the next change of one part,
+// or an expectation.
 #pragma once
 
 #include "cluster/picture/picture.h"
@@ -6,6 +7,10 @@
 #include "views/canvas/part.h"
 
 #include <QString>
+
+namespace maqueta::expectations {
+struct Expectation;
+}
 
 namespace maqueta::app {
 
@@ -16,11 +21,14 @@ struct Goal {
         NodeNotReady,
         RolloutDone, // or given up
         Moment,
-        PartChanges
+        PartChanges,
+        Expected,
+        AlreadySo // The search has found that the expectation is met at its very beginning.
     };
     Kind kind = Kind::PodReady;
     sim::Time at = {};     // of Moment
     views::Part part = {}; // of PartChanges
+    std::shared_ptr<const expectations::Expectation> expected = {};
 };
 
 // In the person's language: "a pod is Ready".

@@ -1,5 +1,7 @@
 #include "app/playback/goal_run.h"
 
+#include "app/playback/until/goal_search.h"
+
 #include <algorithm>
 #include <chrono>
 
@@ -19,7 +21,21 @@ GoalRun::GoalRun(const Goal& goal, const history::History& history)
     , from_(history.now())
     , limit_(goal.kind == Goal::Kind::Moment ? goal.at : from_ + longestWait) {}
 
+GoalRun::State GoalRun::search(history::History& history) {
+    if (!search_) search_ = std::make_shared<GoalSearch>(*goal_.expected, history, longestWait);
+    const auto until = std::chrono::steady_clock::now() + workATick;
+    while (!search_->over() && std::chrono::steady_clock::now() < until) search_->step(history);
+    if (!search_->over()) return State::Runs;
+    if (!search_->met()) return State::Missed;
+    limit_ = search_->reached();
+    if (limit_ > from_) return State::Arrived;
+    goal_.kind = Goal::Kind::AlreadySo;
+    return State::Missed;
+}
+
 GoalRun::State GoalRun::work(Lookahead& lookahead, history::History& history) {
+    if (goal_.expected)
+        if (const State state = search(history); state != State::Arrived) return state;
     const auto until = std::chrono::steady_clock::now() + workATick;
     const auto inTime = [&] { return std::chrono::steady_clock::now() < until; };
     const auto look = [this](const cluster::Beat& beat) {
@@ -30,7 +46,7 @@ GoalRun::State GoalRun::work(Lookahead& lookahead, history::History& history) {
     while (!found_ && lookahead.reached() < limit_ && inTime())
         lookahead.runTo(history, std::min(limit_, lookahead.reached() + searchSlice), look);
     if (!found_ && lookahead.reached() >= limit_) {
-        if (goal_.kind != Goal::Kind::Moment) return State::Missed;
+        if (goal_.kind != Goal::Kind::Moment && !goal_.expected) return State::Missed;
         found_ = limit_;
     }
     if (!found_) return State::Runs;
@@ -41,6 +57,7 @@ GoalRun::State GoalRun::work(Lookahead& lookahead, history::History& history) {
 
 void GoalRun::lookAgain() {
     found_.reset();
+    search_.reset();
     beat_ = 0;
 }
 
@@ -50,6 +67,7 @@ RunInfo GoalRun::info(const Lookahead& lookahead, const history::History& histor
         return std::clamp((at - from_).seconds() / (to - from_).seconds(), 0.0, 1.0);
     };
     const bool moment = goal_.kind == Goal::Kind::Moment;
+    if (search_ && !search_->over()) info.reached = search_->reached();
     if (found_) {
         info.reached = history.now();
         info.part = part(history.now(), *found_);

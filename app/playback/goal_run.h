@@ -8,6 +8,8 @@
 
 namespace maqueta::app {
 
+class GoalSearch;
+
 class GoalRun {
 public:
     GoalRun(const Goal& goal, const history::History& history);
@@ -26,8 +28,12 @@ public:
     RunInfo info(const Lookahead& lookahead, const history::History& history) const;
 
 private:
+    // Works on the search for the expectation. Its moment becomes the limit once it is found.
+    State search(history::History& history);
+
     Goal goal_;
     cluster::PredicateRef predicate_;
+    std::shared_ptr<GoalSearch> search_; // Only an expectation has one.
     sim::Time from_;
     sim::Time limit_;
     std::optional<sim::Time> found_;

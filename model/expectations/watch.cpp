@@ -10,15 +10,20 @@ Watch::Watch(Expectation expected, sim::Time begin)
 
 Watch::State Watch::look(const cluster::Observation& seen) {
     const sim::Time now = seen.world->now();
-    const Condition& what = *expected_.what;
     const std::int64_t revision = seen.world->storeRoot().revision;
     const bool changed = std::exchange(revision_, revision) != revision;
     // A trial is too costly to be run after each change.
     if (state_ == State::Failed || (now < due_ && (!changed || expected_.lose))) return state_;
+    return take(seen, expected_.what->holds(seen));
+}
+
+Watch::State Watch::take(const cluster::Observation& seen, bool truth) {
+    const sim::Time now = seen.world->now();
+    const Condition& what = *expected_.what;
     due_ = now + (expected_.lose           ? sim::seconds(30)
                   : what.changesSilently() ? sim::milliseconds(100)
                                            : sim::seconds(1));
-    if (what.holds(seen)) {
+    if (truth) {
         if (!since_) since_ = now;
         const sim::Time end = *since_ + expected_.lasting;
         if (now < end) due_ = std::min(due_, end);

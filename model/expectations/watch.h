@@ -20,6 +20,8 @@ public:
     // It may be called after every event, because it asks the condition only when the store has
     // changed or a look is due.
     State look(const cluster::Observation& seen);
+    // It takes the place of look() for a caller who has run a trial step by step.
+    State take(const cluster::Observation& seen, bool truth);
     // The caller must not run past this moment without a look.
     sim::Time due() const { return due_; }
     // Says what was expected. After a failure in that observation it adds what was so, and why:

@@ -1,6 +1,7 @@
 #include "app/window/actions/time_acts.h"
 
 #include "app/window/dialogs/popover.h"
+#include "app/window/dialogs/run_until_form.h"
 #include "views/style/as_is.h"
 
 #include <QLineEdit>
@@ -49,7 +50,17 @@ void TimeActs::fillRunUntil(QMenu& menu, const views::Part& selected) {
                        (selected ? tr("nothing is noted of it") : tr("nothing is selected")))
             ->setEnabled(false);
     menu.addSeparator();
+    menu.addAction(tr("Something is true…"), this, [this] { askExpectation(); });
     menu.addAction(tr("A moment…"), this, [this] { askMoment(); });
+}
+
+void TimeActs::askExpectation() {
+    const auto moment = now();
+    if (!moment || !moment->frame.picture) return;
+    auto* form = new RunUntilForm(moment->frame, window_);
+    connect(form, &RunUntilForm::chosen, this,
+            [this](const Goal& goal) { session_.runUntil(goal); });
+    form->openOver(*window_);
 }
 
 void TimeActs::askMoment() {

@@ -30,6 +30,7 @@ Q_SIGNALS:
     void compareWanted(quint32 branch);
 
 private:
+    void askExpectation();
     void askMoment();
     void askName(std::uint32_t branch);
     void askRemoval(std::uint32_t branch);

@@ -1,0 +1,32 @@
+// A search runs a copy of the world on from the shown moment until an expectation is met. It makes
+// no film, so an hour in which nothing comes true costs little.
+#pragma once
+
+#include "expectations/trial.h"
+#include "history/history.h"
+
+namespace maqueta::app {
+
+class GoalSearch {
+public:
+    GoalSearch(expectations::Expectation expected, const history::History& history,
+               sim::Duration longest);
+
+    // Does a small piece of the work.
+    void step(history::History& history);
+    bool met() const { return state_ == expectations::Watch::State::Met; }
+    bool over() const { return met() || state_ == expectations::Watch::State::Failed; }
+    sim::Time reached() const { return world_.now(); }
+
+private:
+    void runTo(history::History& history, sim::Time until);
+
+    expectations::Expectation expected_;
+    cluster::World start_, world_;
+    std::size_t done_; // The copy has done so many acts of the path.
+    expectations::Watch watch_;
+    expectations::Watch::State state_ = expectations::Watch::State::Waiting;
+    std::optional<expectations::Trial> trial_;
+};
+
+} // namespace maqueta::app

@@ -1,0 +1,51 @@
+// This form lets a person put an expectation together from the names of the cluster. It says below
+// its fields what "Run until…" will wait for.
+#pragma once
+
+#include "app/playback/goal.h"
+#include "app/window/dialogs/popover.h"
+#include "base/json.h"
+#include "views/canvas/frame.h"
+
+class QComboBox;
+
+namespace maqueta::app {
+
+class RunUntilForm : public Popover {
+    Q_OBJECT
+
+public:
+    RunUntilForm(const views::Frame& frame, QWidget* parent);
+
+Q_SIGNALS:
+    void chosen(const maqueta::app::Goal& goal);
+
+private:
+    // An option adds its fields to the expectation.
+    using Options = std::vector<std::pair<QString, base::Json>>;
+
+    void collectNames(const views::Frame& frame);
+    void addQuestions();
+    void showQuestion(int index);
+    void addRow(const QString& label, QWidget* field, std::function<void(base::Json&)> write);
+    QComboBox* addChoice(const QString& label, Options options);
+    // A person may choose one of the names or type another one.
+    void addText(const QString& label, const char* field, const QStringList& names,
+                 const QString& example = {});
+    void addCount(const char* field, int value);
+    void addBounds(int value);
+    void addComparison();
+    void addTextInPods();
+    base::Result<Goal> goal() const;
+    void sayGoal();
+
+    std::vector<std::pair<QString, std::function<void()>>> questions_;
+    base::Json fixed_; // The chosen question always has these fields.
+    std::vector<std::function<void(base::Json&)>> writers_;
+    Options workloads_, available_, nodes_, visitors_;
+    QStringList objects_, addresses_, doors_, accounts_;
+    QSpinBox* lasting_;
+    QLabel* says_;
+};
+
+} // namespace maqueta::app
