@@ -8,8 +8,8 @@
 #include "views/canvas/words.h"
 #include "views/export/web/web_page.h"
 #include "views/lessons/lesson_words.h"
+#include "views/lessons/results/results_words.h"
 #include "views/style/texts.h"
-#include "views/style/trace_words.h"
 
 namespace maqueta::app {
 namespace {
@@ -111,9 +111,7 @@ private:
 
     static QStringList goalTexts(const std::vector<lessons::Goal>& goals) {
         QStringList texts;
-        for (const lessons::Goal& goal : goals)
-            texts << (goal.text.empty() ? views::sentenceText(goal.expectation.what->sentence())
-                                        : inLanguage(goal.text));
+        for (const lessons::Goal& goal : goals) texts << views::wordingOf(goal);
         return texts;
     }
 

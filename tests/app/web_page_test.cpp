@@ -38,7 +38,7 @@ class WebPageTest : public maqueta::tests::ProgramTest {
                 "solution": {"acts": [{"do": {"act": "power-on", "machine": "worker-2"}}]}}})");
     }
     static QStringList picturesOf(const QByteArray& page) {
-        static const QRegularExpression packed(R"(data-svg="([^"]+))");
+        static const QRegularExpression packed("data-svg=.([A-Za-z0-9+/=]+)");
         QStringList pictures;
         for (const auto& match : packed.globalMatch(QString::fromUtf8(page)))
             pictures << QString::fromUtf8(qUncompress(
@@ -100,7 +100,7 @@ private Q_SLOTS:
         const QStringList film{"export", "--apply", "secret.yaml", "--at", "2m", "--film", "2s"};
         QCOMPARE(start(film + QStringList{"--to", "bare.html", "--language", "es"}).status, 0);
         QCOMPARE(picturesOf(read("bare.html")).size(), 2);
-        QVERIFY(read("bare.html").contains(R"(<html lang="es">)"));
+        QVERIFY(read("bare.html").contains("<html lang=\"es\">"));
         QVERIFY(read("bare.html").contains("Paso 1 de 2"));
         QVERIFY(start({"run", "bare.html"}).errors.contains("there is no Maqueta document"));
         for (const bool secrets : {false, true}) {
