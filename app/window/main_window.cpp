@@ -2,6 +2,7 @@
 
 #include "app/window/containers/container_pages.h"
 #include "app/window/course/browser/path_sorter.h"
+#include "app/window/course/recording/recording_connections.h"
 #include "views/canvas/words.h"
 #include "views/lessons/exercise/exercise_state.h"
 #include "views/style/as_is.h"
@@ -69,6 +70,8 @@ MainWindow::MainWindow(Preferences& preferences, const QString& file)
 
 MainWindow::~MainWindow() {
     qApp->removeEventFilter(this);
+    // Its threads talk to the session, which goes before the window's children.
+    delete std::exchange(recording_, nullptr);
 }
 
 void MainWindow::compose() {

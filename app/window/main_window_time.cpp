@@ -1,4 +1,5 @@
 // This part of the window has to do with time: the timeline, branches and undo.
+#include "app/window/course/recording/recording_connections.h"
 #include "app/window/main_window.h"
 #include "views/style/as_is.h"
 
@@ -52,13 +53,15 @@ void MainWindow::showTime(const Moment& moment) {
                 {branch.id, QString::fromStdString(branch.name), *branch.parting});
     timeline_->setState(state);
     compare_->setMoment(moment);
-    const auto offer = [this](std::string_view id, const QString& tip, const std::string& edit) {
+    const auto offer = [this](std::string_view id, const QString& tip, const QString& ofDraft,
+                              const std::string& ofRun) {
+        const QString edit = ofDraft.isEmpty() ? QString::fromStdString(ofRun) : ofDraft;
         QAction* action = registry_->action(id);
-        action->setEnabled(!edit.empty());
-        action->setToolTip(views::shownAsIs(tip.arg(QString::fromStdString(edit))));
+        action->setEnabled(!edit.isEmpty());
+        action->setToolTip(views::shownAsIs(tip.arg(edit)));
     };
-    offer("undo", tr("Undo: %1"), moment.undoText);
-    offer("redo", tr("Redo: %1"), moment.redoText);
+    offer("undo", tr("Undo: %1"), recording_->undoText(), moment.undoText);
+    offer("redo", tr("Redo: %1"), recording_->redoText(), moment.redoText);
     if (moment.run) {
         const auto clock = [](sim::Time at) {
             return QString::fromStdString(sim::clockText(at, 0));
