@@ -45,7 +45,9 @@ void MainWindow::connectPaths() {
         overCluster([this, folder] { course_->openFolder(folder); });
     });
     connect(paths_, &PathSorter::handIns, this, [this, overCluster](const QStringList& paths) {
-        overCluster([this, paths] { results_->open(paths); });
+        overCluster([this, paths] {
+            course_->whenFilesAreKnown([this, paths] { results_->open(paths); });
+        });
     });
     connect(paths_, &PathSorter::others, this, &MainWindow::openOthers);
 }

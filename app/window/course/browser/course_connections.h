@@ -34,6 +34,8 @@ public:
     std::optional<PlaceInCourse> placeOf(const QString& id) const;
     // Returns the paths of the lessons that were opened lately, and of those in course folders.
     QStringList lessonFiles() const;
+    // Those in course folders are known a moment after the program has started.
+    void whenFilesAreKnown(const std::function<void()>& then) { shelf_.whenRead(then); }
     // It adds the entry that comes next, if there is one.
     void fillMenu(QMenu& menu);
     std::vector<Findable> findables();

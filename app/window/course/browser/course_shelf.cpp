@@ -90,6 +90,13 @@ void CourseShelf::read() {
     }
 }
 
+void CourseShelf::whenRead(const std::function<void()>& then) {
+    if (std::ranges::all_of(courses_, &Shelved::read)) return then();
+    connect(
+        this, &CourseShelf::changed, this, [this, then] { whenRead(then); },
+        Qt::ConnectionType(Qt::QueuedConnection | Qt::SingleShotConnection));
+}
+
 void CourseShelf::addFolder(const QString& folder) {
     const QString path = QDir::cleanPath(QDir(folder).absolutePath());
     readFolder(path.toStdString(), [this](base::Result<Course> course) {

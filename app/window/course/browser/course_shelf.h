@@ -25,6 +25,8 @@ public:
 
     // Reads every course anew, off the GUI thread.
     void read();
+    // Calls `then` as soon as every course has been read once, which may be at once.
+    void whenRead(const std::function<void()>& then);
     // The folder is shown and remembered once it is read. One without lessons is refused.
     void addFolder(const QString& folder);
     void removeShown();
