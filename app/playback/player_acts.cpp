@@ -137,7 +137,7 @@ Reply Player::undo() {
 }
 
 // Time moves to just before the act. A branch that began with it has nothing of its own then: the
-// one that it grew out of is shown again, with its future.
+// one that it grew out of is shown again, with its future. But a student stays in the new try.
 Reply Player::undoAct(std::uint64_t number) {
     const history::Journal& journal = history_.journal();
     const std::uint32_t branch = *journal.branchOf(number);
@@ -149,8 +149,7 @@ Reply Player::undoAct(std::uint64_t number) {
     assert(taken);
     reshoot(film().movieAt(history_.now()));
     const history::Branch& own = journal.branches()[branch];
-    if (branch != 0 && own.undone == own.acts.size() && own.forkedAt == at)
-        showBranch(own.parent, at);
+    if (branch != 0 && own.undone == own.acts.size() && !exercise_) showBranch(own.parent, at);
     return {.text =
                 QCoreApplication::translate("Player", "Back to %1, before: %2.")
                     .arg(wholeSeconds(taken->at),

@@ -1,9 +1,10 @@
 // Lessons in the player: the film tells the script's beats and nothing else, holds at its
 // questions, and is the person's own from the first act on.
+#include "app/course/course.h"
 #include "app/playback/player.h"
+#include "cluster/defaults.h"
 #include "test_program.h"
 
-#include <QDir>
 #include <QFile>
 #include <QTest>
 
@@ -25,8 +26,9 @@ class LessonPlayed : public QObject {
         const auto lesson = lessons::readLesson(file.readAll().toStdString(), id.toStdString());
         const auto performance = lessons::perform(*lesson);
         Played out{*lesson, *performance, nullptr};
-        out.player = std::make_unique<Player>(lessons::documentOf(*lesson, *performance),
-                                              cluster::Configuration{});
+        out.player =
+            std::make_unique<Player>(lessons::documentOf(*lesson, *performance),
+                                     *cluster::configured(lesson->stage.cluster.settings.values));
         out.player->startLesson(*lesson, *performance);
         return out;
     }
@@ -72,9 +74,10 @@ private Q_SLOTS:
 
     void theCaptionsAreThoseOfTheScriptInItsOrder_data() {
         QTest::addColumn<QString>("id");
-        const QDir folder(tests::sourcePath("resources/lessons"));
-        for (const QString& file : folder.entryList({QStringLiteral("*.json")}))
-            QTest::newRow(qPrintable(file)) << file.chopped(5);
+        for (const app::Chapter& chapter : app::builtInCourse().chapters)
+            for (const app::CourseEntry& entry : chapter.entries)
+                if (!entry.exercise)
+                    QTest::newRow(entry.name.c_str()) << QString::fromStdString(entry.name);
     }
     void theCaptionsAreThoseOfTheScriptInItsOrder() {
         QFETCH(QString, id);

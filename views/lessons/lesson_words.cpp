@@ -1,6 +1,7 @@
 #include "views/lessons/lesson_words.h"
 
 #include "views/style/texts.h"
+#include "views/style/trace_words.h"
 
 #include <QStringList>
 
@@ -25,6 +26,14 @@ QString inLanguage(const lessons::Words& words) {
     const bool spanish = LessonText::tr("en") == QLatin1String("es");
     return QString::fromStdString(
         words.in(spanish ? lessons::Language::Spanish : lessons::Language::English));
+}
+
+QString goalText(const lessons::Goal& goal) {
+    if (!goal.text.empty()) return inLanguage(goal.text);
+    QString text = sentenceText(expectations::sentenceOf(goal.expectation));
+    const bool beginsWithName =
+        modelText(goal.expectation.what->sentence().pattern).starts_with('{');
+    return beginsWithName ? text : text.replace(0, 1, text.left(1).toUpper());
 }
 
 Part partNamed(const std::string& text) {

@@ -9,6 +9,8 @@
 namespace maqueta::views {
 
 QString inLanguage(const lessons::Words& words);
+// Returns the teacher's words for a goal or a rule, or else the sentence of its expectation.
+QString goalText(const lessons::Goal& goal);
 
 // "machine worker-4", "process control-plane-1 etcd", "pod default/web-1", "rail" (every etcd
 // member), "tray", "network", "shelf", "object Service default/web", "object Namespace shop",

@@ -21,13 +21,6 @@ struct ExerciseText {
 public:
     static QString clock(sim::Time at) { return QString::fromStdString(sim::clockText(at, 0)); }
 
-    static QString of(const lessons::Goal& goal) {
-        if (!goal.text.empty()) return inLanguage(goal.text);
-        const QString own = views::sentenceText(goal.expectation.what->sentence());
-        const auto seconds = qint64(goal.expectation.lasting.seconds());
-        return seconds == 0 ? own : tr("%1, for %2 s").arg(own).arg(seconds);
-    }
-
     static void tellTrial(ExerciseState::Goal& out, const GoalTrial& trial) {
         const auto& verdict = trial.verdict();
         if (verdict && verdict->failure) {
@@ -69,7 +62,7 @@ public:
 
     static void tellRule(ExerciseState::Rule& out, const lessons::Goal& rule, std::size_t index,
                          const lessons::Standings& standings, const cluster::Observation& seen) {
-        out.text = of(rule);
+        out.text = views::goalText(rule);
         out.now = tr("kept so far");
         out.part = views::partNamed(rule.part);
         out.aboutVisitors = rule.expectation.what->failures(seen).has_value();
@@ -149,7 +142,7 @@ ExerciseState ExerciseWork::stateAt(const history::History& history, bool rests)
                       .tooLong = history.now() - turn() > lessons::longestLesson};
     for (std::size_t i = 0; i < exercise().goals.size(); ++i) {
         const lessons::Goal& goal = exercise().goals[i];
-        ExerciseState::Goal shown{.text = ExerciseText::of(goal),
+        ExerciseState::Goal shown{.text = views::goalText(goal),
                                   .sign = {.number = int(i) + 1},
                                   .part = views::partNamed(goal.part)};
         if (standings_[i].state == lessons::Standing::State::Trial) {
