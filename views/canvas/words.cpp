@@ -2,6 +2,7 @@
 
 #include "api/client/client.h"
 #include "diagram/layout/word_width.h"
+#include "views/style/speaking.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
@@ -320,12 +321,11 @@ Caption captionText(const diagram::Director::Told& told) {
         local = told.beat;
         for (cluster::BeatField& one : local.fields)
             if (one.name == cluster::field::lacks.name)
-                one.text = QCoreApplication::translate("Treatment", lacks->c_str()).toStdString();
+                one.text = translatedPattern("Treatment", lacks->c_str());
     }
     const auto fill = [&](const char* pattern) {
-        const QString translated = QCoreApplication::translate("Captions", pattern);
-        return toQString(
-            diagram::fillCaption(translated.toStdString(), lacks ? local : told.beat, says));
+        return toQString(diagram::fillCaption(translatedPattern("Captions", pattern),
+                                              lacks ? local : told.beat, says));
     };
     return {
         .bold = fill(told.rule->bold), .rest = fill(told.rule->rest), .beat = told.number, .of = 0};

@@ -1,66 +1,331 @@
-#include "app/session/lessons/recorder.h"
+// This file keeps the recorder in step with the session, and opens and tries lessons.
+#include "app/course/lesson_file.h"
+#include "app/playback/lessons/open_lesson.h"
+#include "app/server/handler/leases.h"
+#include "app/session/lessons/recorder_state.h"
+#include "lessons/recording/conversion.h"
+#include "views/style/trace_words.h"
+
+#include <QPointer>
 
 namespace maqueta::app {
+namespace {
 
-struct Recorder::State {
-    bool active = false;
-    lessons::Draft draft;
-    lessons::Outline outline;
-    LessonCheck check;
-};
+constexpr int lookAtRunMs = 200;
+// The take is so far ahead of the film, so that a pin at the cursor finds it there.
+constexpr sim::Duration leadOfTake = sim::seconds(3);
 
-Recorder::Recorder(Session&, QObject* parent) : QObject(parent), state_(new State) {}
+sim::Time lastPinOf(const lessons::Draft& draft) {
+    sim::Time out;
+    for (const lessons::Pin& pin : draft.pins) out = std::max(out, pin.anchor.was);
+    return std::min(out, sim::Time{} + lessons::longestLesson);
+}
+
+// The class joins shortly before the teacher's first act. What was done while the cluster came up
+// only set the stage.
+sim::Time usualBegin(const Moment& moment) {
+    constexpr sim::Time stageIsSet = sim::Time{} + sim::seconds(20);
+    sim::Time out = moment.frame.picture->now;
+    for (const EditInfo& edit : moment.edits)
+        if (edit.at && !edit.undone && *edit.at > stageIsSet)
+            out = std::min(out, *edit.at - sim::seconds(2));
+    return out;
+}
+
+bool samePlaces(const lessons::Outline& one, const lessons::Outline& other) {
+    return std::ranges::equal(one.places, other.places, [](const auto& a, const auto& b) {
+        return a.spot == b.spot && a.state == b.state;
+    });
+}
+
+Errand::Failed failureTo(Recorder& recorder) {
+    return [&recorder](const base::Error& error) {
+        QMetaObject::invokeMethod(
+            &recorder, [&recorder, error] { Q_EMIT recorder.failed(views::errorText(error)); },
+            Qt::QueuedConnection);
+    };
+}
+
+} // namespace
+
+Recorder::State::State(Recorder& recorder, Session& of)
+    : session(of)
+    , check([&recorder] { Q_EMIT recorder.checkChanged(); })
+    , following(failureTo(recorder))
+    , offering(failureTo(recorder))
+    , opening(failureTo(recorder)) {}
+
+Recorder::Recorder(Session& session, QObject* parent)
+    : QObject(parent), state_(std::make_unique<State>(*this, session)) {
+    QTimer& look = state_->look;
+    look.setSingleShot(true);
+    look.setInterval(lookAtRunMs);
+    look.callOnTimeout(this, &Recorder::readRun);
+    connect(&session, &Session::changed, this, [this] {
+        if (state_->active && !state_->look.isActive()) state_->look.start();
+    });
+    connect(&session, &Session::opened, this, &Recorder::sessionOpened);
+    connect(&session, &Session::saved, this, [this](const QString& path) {
+        if (state_->trying)
+            state_->handedIn = true;
+        else
+            state_->path = path;
+    });
+}
+
 Recorder::~Recorder() = default;
+
 bool Recorder::active() const {
     return state_->active;
 }
-void Recorder::start(cluster::Subject) {
-    state_->active = true;
-    Q_EMIT activeChanged();
-}
-void Recorder::edit(lessons::Lesson) {}
-void Recorder::discard() {
-    state_->active = false;
-    Q_EMIT activeChanged();
-}
-void Recorder::tryAsStudent() {}
+
 bool Recorder::trying() const {
-    return false;
+    return state_->trying;
 }
-void Recorder::backToRecording() {}
+
 const lessons::Draft& Recorder::draft() const {
     return state_->draft;
 }
-void Recorder::setDraft(lessons::Draft draft) {
-    state_->draft = std::move(draft);
-    Q_EMIT changed();
-}
+
 const lessons::Outline& Recorder::outline() const {
     return state_->outline;
 }
-double Recorder::movieOf(const lessons::Spot&) const {
-    return 0;
-}
-std::vector<lessons::Spot> Recorder::stops() const {
-    return {};
-}
-lessons::Spot Recorder::snap(lessons::Pin::Kind, double) const {
-    return {};
-}
-std::string Recorder::addPin(lessons::Pin::Kind, double) {
-    return {};
-}
-void Recorder::movePin(const std::string&, double) {}
-void Recorder::askOffers(const views::Part&) {}
-base::Status Recorder::addGoal(const lessons::Offer&, const lessons::Holding&) {
-    return {};
-}
-void Recorder::makeHints() {}
-base::Result<lessons::Lesson> Recorder::lesson() const {
-    return lessons::cancelled();
-}
+
 const LessonCheck& Recorder::check() const {
-    return state_->check;
+    return state_->check.result();
+}
+
+std::function<void(std::function<void()>)> Recorder::wayBack(QObject* through) {
+    return [self = QPointer(this), through,
+            generation = state_->generation](std::function<void()> work) {
+        QMetaObject::invokeMethod(
+            through,
+            [self, generation, work = std::move(work)] {
+                if (self && self->state_->generation == generation) work();
+            },
+            Qt::QueuedConnection);
+    };
+}
+
+void Recorder::start(cluster::Subject subject) {
+    const auto moment = state_->session.latest();
+    if (!moment || state_->active) return;
+    lessons::Draft draft;
+    draft.subject = subject;
+    draft.begin = usualBegin(*moment);
+    state_->session.setRecording(lessons::toJson(draft));
+    activate(std::move(draft));
+}
+
+void Recorder::discard() {
+    backToRecording();
+    state_->session.setRecording(nullptr);
+    activate(std::nullopt);
+}
+
+void Recorder::activate(std::optional<lessons::Draft> draft) {
+    State& s = *state_;
+    if (!s.active && !draft) return;
+    ++s.generation;
+    s.following.cancel();
+    s.offering.cancel();
+    s.active = draft.has_value();
+    s.trying = false;
+    s.draft = std::move(draft).value_or(lessons::Draft());
+    s.footage = s.takeOf = nullptr;
+    s.take = std::make_shared<lessons::Take>();
+    s.early.clear();
+    s.outline = lessons::outlineOf(s.draft, *s.take);
+    // No pin is called lost before the run is known.
+    for (auto& place : s.outline.places) place.state = lessons::Outline::Place::State::Held;
+    if (s.active && s.builtIn.empty()) s.builtIn = builtInLessonIds();
+    s.session.post([desk = s.desk] { desk->footage = nullptr; });
+    s.check.ask(std::nullopt, {});
+    readRun();
+    Q_EMIT activeChanged();
+    Q_EMIT changed();
+}
+
+void Recorder::sessionOpened(const QString& path) {
+    State& s = *state_;
+    s.path = path;
+    if (s.trying)
+        s.session.post([&session = s.session, desk = s.desk] {
+            if (std::exchange(desk->player, nullptr)) session.copy_ = desk->copy;
+        });
+    const auto moment = s.session.latest();
+    if (!moment || !moment->recording) return activate(std::nullopt);
+    auto draft = lessons::draftFromJson(*moment->recording);
+    if (!draft) {
+        activate(std::nullopt);
+        return Q_EMIT failed(views::errorText(draft.error()));
+    }
+    // The timeline must reach every pin and act, wherever the cursor was saved.
+    s.session.post([&session = s.session, last = lastPinOf(*draft)] {
+        Player& player = *session.player_;
+        const sim::Time cursor = player.history().now();
+        const sim::Time end = std::max(last, player.history().lastMoment());
+        if (end <= player.history().end()) return;
+        player.seek(end);
+        player.seek(cursor);
+        session.publish();
+    });
+    activate(*std::move(draft));
+}
+
+void Recorder::readRun() {
+    State& s = *state_;
+    if (!s.active || s.trying) return;
+    s.session.post([this, &session = s.session, desk = s.desk, back = wayBack(&s.session)] {
+        if (!session.player_ || desk->player) return;
+        const history::History& history = session.player_->history();
+        const std::tuple key(session.player_->changes(), history.journal().current(),
+                             history.journal().pathLength());
+        if (!desk->footage || std::exchange(desk->footageOf, key) != key) {
+            lessons::Footage footage = lessons::footageOf(session.player_->document());
+            footage.isRoutine = renewsLease;
+            if (!desk->footage || desk->footage->acts != footage.acts ||
+                desk->footage->cluster != footage.cluster)
+                desk->footage = std::make_shared<const lessons::Footage>(std::move(footage));
+        }
+        back([this, footage = desk->footage, shown = history.lastMoment()] {
+            follow(footage, shown);
+        });
+    });
+}
+
+void Recorder::follow(std::shared_ptr<const lessons::Footage> footage, sim::Time shown) {
+    State& s = *state_;
+    const sim::Time wanted = std::max(shown, lastPinOf(s.draft)) + leadOfTake;
+    if (footage == s.takeOf && s.take->end >= wanted) return;
+    if (footage != s.footage) s.following.cancel();
+    s.footage = footage;
+    s.following.post([this, &s, footage = std::move(footage), shown, wanted,
+                      back = wayBack(this)](lessons::Stop stop) {
+        if (!lessons::Follower::follow(s.shown, *footage, shown, stop)) return;
+        if (std::exchange(s.followed, footage) != footage) s.ahead = s.shown;
+        const sim::Time end = std::max(wanted, s.ahead->take().end);
+        if (!lessons::Follower::follow(s.ahead, *footage, end, stop)) return;
+        back([this, footage, take = std::make_shared<const lessons::Take>(s.ahead->take())] {
+            takeCame(take, footage);
+        });
+    });
+}
+
+void Recorder::takeCame(std::shared_ptr<const lessons::Take> take,
+                        std::shared_ptr<const lessons::Footage> of) {
+    State& s = *state_;
+    const bool otherRun = s.takeOf != of;
+    s.take = std::move(take);
+    s.takeOf = std::move(of);
+    if (!s.early.empty() && !s.trying) {
+        lessons::Draft draft = s.draft;
+        for (const State::Early& one : std::exchange(s.early, {}))
+            if (lessons::Pin* pin = draft.pin(one.id)) put(*pin, one.movie, one.fresh);
+        return setDraft(std::move(draft));
+    }
+    lessons::Outline outline = lessons::outlineOf(s.draft, *s.take);
+    if (!otherRun && samePlaces(outline, s.outline)) return;
+    s.outline = std::move(outline);
+    checkAgain();
+    Q_EMIT changed();
+}
+
+void Recorder::setDraft(lessons::Draft draft) {
+    State& s = *state_;
+    if (!s.active || s.trying) return;
+    s.draft = std::move(draft);
+    s.session.setRecording(lessons::toJson(s.draft));
+    s.outline = lessons::outlineOf(s.draft, *s.take);
+    checkAgain();
+    Q_EMIT changed();
+}
+
+base::Result<lessons::Lesson> Recorder::lesson() const {
+    if (!state_->takeOf)
+        return base::refusal({MAQUETA_TEXT("Recording", "The run is still being read.")});
+    return lessons::lessonOf(state_->draft, *state_->take, state_->builtIn);
+}
+
+void Recorder::checkAgain() {
+    using Level = lessons::Finding::Level;
+    State& s = *state_;
+    if (!s.takeOf) return;
+    std::vector<lessons::Finding> remarks;
+    auto made = lesson();
+    if (!made) {
+        remarks.push_back({Level::Failed, lessons::sentenceOf(made.error())});
+        // A solution can be tried before the exercise has a title and a task.
+        lessons::Draft named = s.draft;
+        for (lessons::Words* words : {&named.title, &named.task})
+            if (words->empty()) *words = {"…", "…"};
+        made = lessons::lessonOf(named, *s.take);
+    }
+    using Place = lessons::Outline::Place;
+    if (std::ranges::count(s.outline.places, Place::State::AfterTurn, &Place::state) > 0)
+        remarks.push_back(
+            {Level::Note,
+             {MAQUETA_TEXT("Recording", "The class does not see the pins after the turn.")}});
+    s.check.ask(made ? std::optional(*std::move(made)) : std::nullopt, std::move(remarks));
+}
+
+void Recorder::edit(lessons::Lesson lesson) {
+    State& s = *state_;
+    backToRecording();
+    s.opening.cancel();
+    s.opening.post([this, lesson = std::move(lesson), back = wayBack(this)](lessons::Stop stop) {
+        auto recording = lessons::draftOf(lesson, stop);
+        if (*stop) return;
+        if (!recording)
+            return back([this, why = recording.error()] { Q_EMIT failed(views::errorText(why)); });
+        recording->run.recording = lessons::toJson(recording->draft);
+        back([this, run = std::move(recording->run)] { state_->session.openRun(run); });
+    });
+}
+
+void Recorder::tryAsStudent() {
+    State& s = *state_;
+    if (!s.active || s.trying) return;
+    const auto made = lesson();
+    if (!made) return Q_EMIT failed(views::errorText(made.error()));
+    s.trying = true;
+    s.handedIn = false;
+    s.session.post([this, &session = s.session, desk = s.desk, copy = lessons::forClass(*made),
+                    back = wayBack(&s.session)] {
+        auto player = lessonPlayer(copy, {});
+        if (!player)
+            return back([this, why = player.error()] {
+                backToRecording();
+                Q_EMIT failed(views::errorText(why));
+            });
+        // The recording's copy must outlast the try, so the session forgets where that is.
+        if (session.player_->changed()) static_cast<void>(session.writeCopy());
+        session.tellEditAnswers(true);
+        desk->copy = std::exchange(session.copy_, {});
+        desk->autosaved = std::exchange(session.autosaved_, 0);
+        desk->file = session.file_;
+        desk->player = std::move(session.player_);
+        desk->player->pause();
+        session.take(*std::move(player));
+        session.publish();
+    });
+    Q_EMIT activeChanged();
+}
+
+void Recorder::backToRecording() {
+    State& s = *state_;
+    if (!std::exchange(s.trying, false)) return;
+    s.session.post([&session = s.session, desk = s.desk, handedIn = s.handedIn, path = s.path] {
+        if (!desk->player) return;
+        session.take(std::move(desk->player));
+        session.copy_ = desk->copy;
+        session.autosaved_ = desk->autosaved;
+        session.file_ = desk->file;
+        session.player_->languageChanged();
+        session.publish();
+        if (handedIn) Q_EMIT session.opened(path, false);
+    });
+    Q_EMIT activeChanged();
 }
 
 } // namespace maqueta::app

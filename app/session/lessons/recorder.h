@@ -1,5 +1,5 @@
 // The recorder keeps a teacher's draft beside the session's run, and makes the lesson of the two.
-// It lives on the window's thread. Two threads of its own follow the run and check the lesson.
+// It lives on the window's thread. Threads of its own follow the run and check the lesson.
 #pragma once
 
 #include "lessons/exercise/check.h"
@@ -8,6 +8,10 @@
 #include "views/canvas/part.h"
 
 #include <QObject>
+
+namespace maqueta::lessons {
+struct Footage;
+}
 
 namespace maqueta::app {
 
@@ -85,6 +89,24 @@ Q_SIGNALS:
 
 private:
     struct State;
+
+    // recorder.cpp defines these.
+    void sessionOpened(const QString& path);
+    void activate(std::optional<lessons::Draft> draft);
+    void readRun();
+    void follow(std::shared_ptr<const lessons::Footage> footage, sim::Time shown);
+    void takeCame(std::shared_ptr<const lessons::Take> take,
+                  std::shared_ptr<const lessons::Footage> of);
+    void checkAgain();
+    // Returns a function that any thread may call. It does work on the window's thread, unless the
+    // recorder is gone or another run was opened meanwhile.
+    std::function<void(std::function<void()>)> wayBack(QObject* through);
+
+    // recorder_pins.cpp defines these.
+    void put(lessons::Pin& pin, double movie, bool fresh);
+    lessons::Spot spotOfCaption(double movie) const;
+    lessons::Spot turnOrUsual() const;
+
     std::unique_ptr<State> state_;
 };
 

@@ -40,6 +40,10 @@ struct Holding {
     sim::Duration lasting = {};
 };
 
+base::Sentence sentenceOf(const Offer& offer, const Holding& holding);
+// The goal has no text yet, because the model cannot translate the sentence.
+base::Result<Goal> goalFrom(const Offer& offer, const Holding& holding);
+
 // What changed comes first. `early` hears of the offers before any trial is run.
 Offers offersFor(const Thing& thing, const cluster::World& atTurn, const cluster::World& now,
                  Stop stop = nullptr, const std::function<void(const Offers&)>& early = {});

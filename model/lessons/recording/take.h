@@ -63,11 +63,12 @@ public:
                                sim::Time to, Stop stop = nullptr, bool actsThen = true);
 
     Follower(const document::Document& cluster, cluster::Configuration configuration);
+    // Returns whether follow() would go on from here.
+    bool leadsTo(const Footage& footage, sim::Time to, bool actsThen) const;
     const Take& take() const { return take_; }
     const cluster::World& world() const { return world_; }
 
 private:
-    bool leadsTo(const Footage& footage, sim::Time to, bool actsThen) const;
     bool runTo(sim::Time to, Stop stop);
     void play(const history::Act& act, bool routine);
     void notePod(const cluster::Beat& beat);

@@ -1,0 +1,101 @@
+#include "app/session/lessons/draft_check.h"
+
+namespace maqueta::app {
+namespace {
+
+constexpr int calmBeforeCheckMs = 500;
+
+// Returns all of a lesson that can change the outcome of running it.
+base::Json withoutWords(const lessons::Lesson& whole) {
+    lessons::Lesson lesson;
+    lesson.stage = whole.stage;
+    lesson.stage.cluster.layout.clear();
+    lesson.stage.cluster.notes.clear();
+    lesson.acts = whole.acts;
+    lesson.beats = whole.beats;
+    for (lessons::ScriptBeat& beat : lesson.beats) {
+        beat.bold = beat.rest = {};
+        beat.question.reset();
+        beat.subject.reset();
+    }
+    lesson.exercise = whole.exercise;
+    if (auto& exercise = lesson.exercise) {
+        exercise->task = {};
+        exercise->hints.clear();
+        for (auto* list : {&exercise->goals, &exercise->rules})
+            for (lessons::Goal& goal : *list) goal.text = {};
+    }
+    return lessons::toJson(lesson);
+}
+
+} // namespace
+
+DraftCheck::DraftCheck(std::function<void()> changed)
+    : changed_(std::move(changed)), errand_([this](const base::Error& error) {
+        report(number_, [this, error] {
+            ofRuns_ = {{lessons::Finding::Level::Failed, lessons::sentenceOf(error)}};
+            result_.running = false;
+        });
+    }) {
+    calm_.setSingleShot(true);
+    calm_.setInterval(calmBeforeCheckMs);
+    calm_.callOnTimeout([this] { begin(); });
+}
+
+void DraftCheck::ask(std::optional<lessons::Lesson> lesson, std::vector<lessons::Finding> remarks) {
+    base::Json essence = lesson ? withoutWords(*lesson) : base::Json();
+    lesson_ = std::move(lesson);
+    remarks_ = std::move(remarks);
+    if (essence != essence_) {
+        essence_ = std::move(essence);
+        ++number_;
+        errand_.cancel();
+        ofRuns_.clear();
+        result_ = {.findings = {}, .running = lesson_.has_value()};
+        calm_.start();
+    }
+    show();
+}
+
+void DraftCheck::begin() {
+    if (!lesson_) return;
+    errand_.post([this, number = number_.load(), lesson = *lesson_](lessons::Stop stop) {
+        // The findings about words come last, and show() makes them anew for the newest words.
+        const std::vector<lessons::Finding> ofWords = lessons::checkWords(lesson);
+        const auto found = [&](const lessons::Finding& finding) {
+            const auto same = [&](const auto& one) {
+                return one.says.text() == finding.says.text();
+            };
+            if (std::ranges::none_of(ofWords, same))
+                report(number, [this, finding] { ofRuns_.push_back(finding); });
+        };
+        const auto progress = [&](int done, int all) {
+            report(number, [this, done, all] { result_.done = done, result_.all = all; });
+        };
+        lessons::check(lesson, {stop, found, progress});
+        report(number, [this] { result_.running = false; });
+    });
+}
+
+void DraftCheck::report(int number, std::function<void()> news) {
+    QMetaObject::invokeMethod(
+        &calm_,
+        [this, number, news = std::move(news)] {
+            if (number != number_) return;
+            news();
+            show();
+        },
+        Qt::QueuedConnection);
+}
+
+void DraftCheck::show() {
+    std::vector<lessons::Finding>& all = result_.findings;
+    all = remarks_;
+    all.insert(all.end(), ofRuns_.begin(), ofRuns_.end());
+    if (lesson_ && !result_.running)
+        for (lessons::Finding& finding : lessons::checkWords(*lesson_))
+            all.push_back(std::move(finding));
+    changed_();
+}
+
+} // namespace maqueta::app
