@@ -199,6 +199,8 @@ private:
     // What there is to see (player_moment.cpp).
     std::vector<BranchInfo> branchList() const;
     sim::Time trailBegin() const;
+    // A film of a student's work names no cause and no remedy, also where it is only played.
+    bool discreet() const { return exercise_ ? exercise_->begun() : !document_.handIn.is_null(); }
     views::Caption caption(const cluster::Picture& picture) const;
     views::Caption captionOf(const diagram::Director::Told* told) const;
     views::Invitation invitation(const cluster::Picture& picture) const;

@@ -30,7 +30,7 @@ views::Caption Player::caption(const cluster::Picture& picture) const {
                     "Player", "Switch a machine off, drop something on it, or pick a lesson.")};
     const diagram::Director::Told* last = told();
     const views::Caption said = captionOf(last);
-    if (exercise_ && exercise_->begun())
+    if (discreet())
         return last && !lookahead_.director().isOld(*last, movie_) ? said : symptomCaption(picture);
     if (!last || !last->rule || (lesson_ && !lesson_->over())) return said;
     std::optional<views::Caption> instead = stuckCaption(picture, last->beat);
@@ -41,7 +41,7 @@ views::Caption Player::caption(const cluster::Picture& picture) const {
 views::Caption Player::captionOf(const diagram::Director::Told* told) const {
     if (!lesson_ || (lesson_->over() && told && told->rule)) {
         views::Caption said = told ? views::captionText(*told) : views::Caption{};
-        if (exercise_ && told && told->rule->advises) said.rest.clear();
+        if (discreet() && told && told->rule->advises) said.rest.clear();
         return said;
     }
     views::Caption said = lesson_->caption(told);

@@ -101,6 +101,20 @@ private Q_SLOTS:
         QVERIFY(!player->moment()->frame.caption.bold.isEmpty());
     }
 
+    void aCaptionTellsWhatHappensAndNotWhatToDo() {
+        lessons::Lesson lesson = lesson_;
+        if (lesson.exercise) lesson.exercise->tools.faults = true;
+        const auto player = atTurn(lesson);
+        const auto fault = document::interventionFromJson(base::Json::parse(
+            R"({"act": "inject-fault", "fault": "slow-disk", "machine": "control-plane-1"})"));
+        QVERIFY(player->act(*fault, player->displayed()).ok);
+        wait(*player, 90);
+        const auto moment = player->moment();
+        QVERIFY(!moment->captions->empty() && !moment->frame.picture->faults.empty());
+        for (const auto& [seq, said] : *moment->captions) QVERIFY(!said.contains("Click"));
+        QVERIFY(!moment->frame.caption.rest.contains("disk"));
+    }
+
     void whatTheToolsDoNotAllowIsRefusedEverywhere() {
         lessons::Lesson lesson = lesson_;
         if (lesson.exercise) lesson.exercise->tools = {.workloads = false, .terminal = false};

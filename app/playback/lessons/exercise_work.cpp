@@ -196,7 +196,6 @@ std::optional<FailedCopy> ExerciseWork::failedCopy(std::size_t goal, document::D
     if (trial == trials_.end()) return std::nullopt;
     const auto& verdict = trial->second.verdict();
     if (!verdict || !verdict->failure) return std::nullopt;
-    run.handIn = nullptr;
     run.cursor = verdict->failure->at;
     run.journal.switchTo(run.journal.fork(verdict->of.acts, verdict->of.at));
     for (const cluster::Intervention& loss : verdict->failure->loss)

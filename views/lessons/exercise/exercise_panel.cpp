@@ -305,6 +305,7 @@ void ExercisePanel::fillHints() {
     earlierHints_->setText(earlier.join('\n'));
     earlierHints_->setHidden(earlier.isEmpty() || yield);
     hints_->setToolTip(yield ? paragraphAsIs(earlier.join('\n')) : QString());
+    hint_->setAccessibleDescription(earlier.join('\n'));
     hintHead_->setText(opened == 0 ? tr("Hints: %1").arg(state_.allHints)
                                    : tr("Hint %1 of %2").arg(opened).arg(state_.allHints));
     hintFor_->setText(last.goal == 0 ? QString() : tr("for goal %1").arg(last.goal));

@@ -22,6 +22,7 @@ namespace maqueta::app {
 namespace {
 
 const QLatin1String studentNameKey("studentName");
+const QLatin1String handInEnding(".maqueta");
 // The copy plays a little beyond its failure, so that people see it last.
 constexpr sim::Duration afterFailure = sim::seconds(5);
 
@@ -44,7 +45,7 @@ QVector<views::GoalMark> boardMarksOf(const views::ExerciseState& state, int cho
 QString handInFileName(const QString& exercise, const QString& student) {
     static const QRegularExpression other(QStringLiteral("[^\\p{L}\\p{M}\\p{N}]+"));
     return QString(exercise.left(40) + ' ' + student.left(40)).replace(other, QStringLiteral("-")) +
-           QLatin1String(".maqueta");
+           handInEnding;
 }
 
 } // namespace
@@ -200,6 +201,8 @@ void ExerciseConnections::showFailedCopy(const std::shared_ptr<const document::D
     pane->open(copy, {.begin = begin, .end = end, .acts = {begin}, .errors = {{copy->cursor, end}}},
                copy->cursor);
     dialog->resize(views_.window->size() * 0.85);
+    if (views_.session->latest()->playing)
+        connect(dialog, &QDialog::finished, views_.session, &Session::play);
     views_.session->pause();
     dialog->open();
 }
@@ -223,12 +226,16 @@ void ExerciseConnections::handIn() {
         settings.setValue(studentNameKey, asks.name());
         QFileDialog where(views_.window, tr("Hand in"), {}, tr("Hand-ins (*.maqueta)"));
         where.setAcceptMode(QFileDialog::AcceptSave);
-        where.setDefaultSuffix(QStringLiteral("maqueta"));
+        where.setDefaultSuffix(handInEnding.mid(1));
         if (const QString& own = views_.files->path(); !own.isEmpty())
             where.setDirectory(QFileInfo(own).dir());
         where.selectFile(handInFileName(exercise, asks.name()));
-        if (where.exec() == QDialog::Accepted)
-            return session->handIn(where.selectedFiles().constFirst(), asks.name());
+        while (where.exec() == QDialog::Accepted) {
+            const QString path = where.selectedFiles().constFirst();
+            if (path.endsWith(handInEnding, Qt::CaseInsensitive))
+                return session->handIn(path, asks.name());
+            where.selectFile(path + handInEnding); // The teacher's table reads no other files.
+        }
     }
     if (played) session->play();
 }
