@@ -5,6 +5,7 @@
 #include "app/platform/files.h"
 #include "base/encoding.h"
 #include "base/saved_json.h"
+#include "views/lessons/results/results_page.h"
 
 #include <QApplication>
 #include <QDir>
@@ -117,6 +118,8 @@ bool PathSorter::eventFilter(QObject* watched, QEvent* event) {
     if (type != QEvent::DragEnter && type != QEvent::DragMove && type != QEvent::Drop) return false;
     const auto* widget = qobject_cast<QWidget*>(watched);
     if (!widget || widget->window() != window_) return false;
+    // The results add what is dropped on them to the class that they show.
+    if (qobject_cast<const views::ResultsPage*>(widget)) return false;
     auto* drag = static_cast<QDropEvent*>(event);
     const QStringList paths = localPathsOf(*drag->mimeData());
     if (paths.isEmpty()) return false;
