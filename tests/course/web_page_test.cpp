@@ -1,11 +1,11 @@
 // The program writes lessons and stretches of time as web pages, and Chromium reads one of them.
-#include "app/browser.h"
 #include "app/program.h"
+#include "course/chromium.h"
 #include "test_program.h"
 
 #include <QRegularExpression>
 
-using maqueta::tests::Browser;
+using maqueta::tests::Chromium;
 using maqueta::tests::Ending;
 
 class WebPageTest : public maqueta::tests::ProgramTest {
@@ -45,21 +45,21 @@ class WebPageTest : public maqueta::tests::ProgramTest {
                 QByteArray("\0\0\0\1", 4) + QByteArray::fromBase64(match.captured(1).toLatin1())));
         return pictures;
     }
-    static QString textOf(Browser& browser, const QString& selector) {
+    static QString textOf(Chromium& browser, const QString& selector) {
         return browser.value("document.querySelector('" + selector + "').textContent").toString();
     }
-    static int countOf(Browser& browser, const QString& selector) {
+    static int countOf(Chromium& browser, const QString& selector) {
         return browser.value("document.querySelectorAll('" + selector + "').length").toInt();
     }
-    static QString styleOf(Browser& browser, const QString& selector, const QString& property) {
+    static QString styleOf(Chromium& browser, const QString& selector, const QString& property) {
         return browser
             .value("getComputedStyle(document.querySelector('" + selector + "'))." + property)
             .toString();
     }
-    static QString shownText(Browser& browser) {
+    static QString shownText(Chromium& browser) {
         return browser.value("document.body.innerText").toString();
     }
-    static void prefer(Browser& browser, const QString& feature, const QString& value) {
+    static void prefer(Chromium& browser, const QString& feature, const QString& value) {
         browser.call("Emulation.setEmulatedMedia",
                      {{"features", QJsonArray{QJsonObject{{"name", feature}, {"value", value}}}}});
     }
@@ -70,11 +70,10 @@ class WebPageTest : public maqueta::tests::ProgramTest {
         QTRY_COMPARE(countOf(*browser_, ".picture svg"), 4);
     }
 
-    std::optional<Browser> browser_;
+    std::optional<Chromium> browser_;
 
 private Q_SLOTS:
     void initTestCase() {
-        if (start({"export", "--help"}).status != 0) QSKIP("This build draws no pictures.");
         write("lost.maqueta-lesson", exercise());
         const Ending ending =
             start({"lesson", "export", "lost.maqueta-lesson", "--to", "lost.html"});
@@ -112,9 +111,9 @@ private Q_SLOTS:
     }
 
     void aStudentStepsAndAnswersByKeysAndTextsStayText() {
-        if (!Browser::isInstalled()) QSKIP("Chromium is not installed.");
+        if (!Chromium::isInstalled()) QSKIP("Chromium is not installed.");
         openExercise();
-        Browser& browser = *browser_;
+        Chromium& browser = *browser_;
         QCOMPARE(browser.value("document.title").toString(), hostile());
         QCOMPARE(textOf(browser, ".current .sentence"), hostile());
         QVERIFY(textOf(browser, ".picture svg").contains("</script>"));
@@ -146,9 +145,9 @@ private Q_SLOTS:
     }
 
     void itServesATelephoneAScreenReaderPaperAndABrowserWithoutScripts() {
-        if (!Browser::isInstalled()) QSKIP("Chromium is not installed.");
+        if (!Chromium::isInstalled()) QSKIP("Chromium is not installed.");
         openExercise();
-        Browser& browser = *browser_;
+        Chromium& browser = *browser_;
         browser.call("Emulation.setDeviceMetricsOverride",
                      {{"width", 360}, {"height", 640}, {"deviceScaleFactor", 1}, {"mobile", true}});
         for (const char* button : {"next", "next", "enlarge"}) {

@@ -12,11 +12,11 @@
 
 namespace maqueta::tests {
 
-class Browser {
+class Chromium {
 public:
     static bool isInstalled() { return !QStandardPaths::findExecutable("chromium").isEmpty(); }
 
-    Browser() {
+    Chromium() {
         // Chromium reads descriptor 3 and writes to 4. Its sandbox does not start in a container.
         process_.start("sh", {"-c", R"(exec chromium "$@" 3<&0 4>&1 >/dev/null 2>&1)", "sh",
                               "--headless", "--no-sandbox", "--disable-gpu", "--no-first-run",
@@ -31,12 +31,12 @@ public:
         for (const char* domain : {"Page", "Runtime", "Log", "Network"})
             call(domain + QStringLiteral(".enable"));
     }
-    ~Browser() {
+    ~Chromium() {
         session_.clear();
         call("Browser.close");
         process_.waitForFinished();
     }
-    Q_DISABLE_COPY_MOVE(Browser)
+    Q_DISABLE_COPY_MOVE(Chromium)
 
     // Returns an empty object when the browser does not answer.
     QJsonObject call(const QString& method, const QJsonObject& parameters = {}) {
