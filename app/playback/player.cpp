@@ -367,7 +367,7 @@ void Player::runUntil(const Goal& goal) {
     // What was shown already is known; what was filmed ahead is not, and is filmed again.
     const cluster::RecordSeq last = film().beatAt(movie_);
     for (const cluster::Beat& beat : history_.beats()) {
-        if (beat.seq <= last || beat.at > known || !run.sees(beat)) continue;
+        if (beat.seq <= last || beat.at < begin() || beat.at > known || !run.sees(beat)) continue;
         scrub(film().movieOf(beat.seq).value_or(movie_));
         return;
     }
