@@ -105,8 +105,8 @@ private Q_SLOTS:
         for (const bool secrets : {false, true}) {
             const char* flag = secrets ? "--with-secrets" : "--with-document";
             QCOMPARE(start(film + QStringList{"--to", "full.html", flag}).status, 0);
-            QCOMPARE(start({"export", "full.html", "--to", "back.yaml"}).status, int(!secrets));
-            QCOMPARE(read("back.yaml").contains(QByteArray("swordfish").toBase64()), secrets);
+            QCOMPARE(start({"export", "full.html", "--to", "back.yaml"}).status, 0);
+            QCOMPARE(read("back.yaml").contains("swordfish"), secrets);
         }
     }
 
@@ -168,8 +168,9 @@ private Q_SLOTS:
         const QString paper = shownText(browser);
         QVERIFY(paper.contains("Name:") && paper.contains("Nothing") && paper.contains("Bring it"));
         QVERIFY(!paper.contains("Its Lease") && !paper.contains("right answer"));
-        const QByteArray pdf =
-            QByteArray::fromBase64(browser.call("Page.printToPDF")["data"].toString().toLatin1());
+        const QJsonObject printed =
+            browser.call("Page.printToPDF", {{"paperWidth", 8.27}, {"paperHeight", 11.69}});
+        const QByteArray pdf = QByteArray::fromBase64(printed["data"].toString().toLatin1());
         QCOMPARE(pdf.count("/Type /Page\n"), 2);
 
         browser.call("Emulation.setEmulatedMedia", {{"media", ""}});
