@@ -8,8 +8,8 @@
 #include "views/lessons/results/results_page.h"
 #include "window/window_stage.h"
 
-#include <QFileDialog>
 #include <QHeaderView>
+#include <QLineEdit>
 #include <QPushButton>
 
 using namespace maqueta;
@@ -59,15 +59,12 @@ class ResultsTest : public QObject {
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }
     void answerFileDialog(QWidget* button, const QString& path) {
-        QVERIFY(stage_.withBox([&] { click(button); },
-                               [&](QWidget* box) {
-                                   auto* dialog = qobject_cast<QFileDialog*>(box);
-                                   QVERIFY(dialog);
-                                   QTest::keyClick(dialog->focusWidget(), Qt::Key_A,
-                                                   Qt::ControlModifier);
-                                   QTest::keyClicks(dialog->focusWidget(), path);
-                                   static_cast<QDialog*>(dialog)->accept();
-                               }));
+        const auto answer = [&](QWidget* box) {
+            auto* name = box->findChild<QLineEdit*>("fileNameEdit");
+            name->setText(path);
+            QTest::keyClick(name, Qt::Key_Return);
+        };
+        QVERIFY(stage_.withBox([&] { click(button); }, answer));
         stage_.window().activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&stage_.window()));
     }

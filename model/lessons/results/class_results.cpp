@@ -84,7 +84,7 @@ std::vector<Trouble> commonTroubles(const std::vector<Grade>& grades) {
     std::map<TroubleKey, std::vector<Trouble>> groups;
     for (const Grade& grade : grades)
         for (Trouble& one : troublesOfOne(grade)) groups[troubleKey(one)].push_back(std::move(one));
-    std::vector<Trouble> out;
+    std::vector<Trouble> all;
     for (const auto& [key, group] : groups) {
         std::map<std::pair<std::string, std::size_t>, Trouble> details;
         for (const Trouble& one : group)
@@ -92,13 +92,22 @@ std::vector<Trouble> commonTroubles(const std::vector<Grade>& grades) {
                 !first)
                 at->second.alike += one.alike;
         const auto alike = [](const auto& detail) { return detail.second.alike; };
-        out.push_back(std::ranges::max_element(details, {}, alike)->second);
-        out.back().count = group.size();
+        all.push_back(std::ranges::max_element(details, {}, alike)->second);
+        all.back().count = group.size();
     }
-    std::stable_sort(out.begin(), out.end(),
+    std::stable_sort(all.begin(), all.end(),
                      [](const Trouble& a, const Trouble& b) { return a.count > b.count; });
-    out.resize(std::min(out.size(), mostTroubles));
-    return out;
+    std::vector<Trouble> cards;
+    std::optional<Trouble> question;
+    for (Trouble& one : all) {
+        if (cards.size() + (question ? 1 : 0) == mostTroubles) break;
+        if (one.kind != Trouble::Kind::Question)
+            cards.push_back(std::move(one));
+        else if (!question)
+            question = std::move(one);
+    }
+    if (question) cards.push_back(*std::move(question));
+    return cards;
 }
 
 } // namespace maqueta::lessons

@@ -38,7 +38,8 @@ struct Trouble {
     bool concerns(const Grade& grade) const;
 };
 
-// Returns the most frequent ones first. Their order does not depend on that of the grades.
+// Returns the most frequent ones first. At most one is a question, and it stands last, because the
+// work matters more. Their order does not depend on that of the grades.
 std::vector<Trouble> commonTroubles(const std::vector<Grade>& grades);
 
 } // namespace maqueta::lessons

@@ -1,7 +1,7 @@
 #include "views/lessons/results/deed_list.h"
 
+#include "lessons/results/class_results.h"
 #include "views/lessons/lesson_words.h"
-#include "views/lessons/results/results_words.h"
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
@@ -80,8 +80,8 @@ DeedList::Line DeedList::lineOf(const lessons::Deed& deed, const lessons::Lesson
         const lessons::Grade::Answer& answer = grade.answers[index];
         const auto& answers = lessons::questionsOf(lesson)[index]->answers;
         line.what = tr("Answered “%1”").arg(inLanguage(answers.at(answer.given.value_or(0)).text));
-        line.outcomes.append(answer.right ? std::pair(Verdict::Met, tr("right"))
-                                          : std::pair(Verdict::NotMet, tr("not right")));
+        line.outcomes.append(answer.right ? Outcome{Verdict::Met, tr("right")}
+                                          : Outcome{Verdict::NotMet, tr("not right")});
         break;
     }
     case DeedKind::Step:
@@ -95,25 +95,29 @@ DeedList::Line DeedList::lineOf(const lessons::Deed& deed, const lessons::Lesson
                              : tr("Opened hint %1").arg(index + 1);
         break;
     }
-    case DeedKind::Goal: line.what = wordingOf(exercise.goals[index]); break;
-    case DeedKind::Rule: line.what = wordingOf(exercise.rules[index]); break;
+    case DeedKind::Goal: line.what = goalText(exercise.goals[index]); break;
+    case DeedKind::Rule: line.what = goalText(exercise.rules[index]); break;
     case DeedKind::OpenGoal:
-        line.what = wordingOf(exercise.goals[index]);
+        line.what = goalText(exercise.goals[index]);
         if (const base::Sentence& now = grade.goals[index].now; !now.empty())
             line.what += QStringLiteral(" · ") + sentenceText(now);
-        line.outcomes.append({Verdict::NotMet, tr("goal %1").arg(index + 1)});
+        line.outcomes.append(
+            {Verdict::NotMet, tr("goal %1").arg(index + 1), QString::number(index + 1)});
         break;
     }
     QStringList goals;
     for (const std::size_t goal : deed.goals) goals << QString::number(goal + 1);
     if (!goals.isEmpty())
-        line.outcomes.append({Verdict::Met, (goals.size() == 1 ? tr("goal %1") : tr("goals %1"))
-                                                .arg(goals.join(QLatin1String(", ")))});
+        line.outcomes.append({Verdict::Met,
+                              (goals.size() == 1 ? tr("goal %1") : tr("goals %1"))
+                                  .arg(goals.join(QLatin1String(", "))),
+                              goals.join(',')});
     if (deed.broke)
-        line.outcomes.append({Verdict::Broken, deed.failures == 0 ? tr("rule broken")
-                                               : deed.failures == 1
-                                                   ? tr("1 error")
-                                                   : tr("%1 errors").arg(deed.failures)});
+        line.outcomes.append({Verdict::Broken,
+                              deed.failures == 0   ? tr("rule broken")
+                              : deed.failures == 1 ? tr("1 error")
+                                                   : tr("%1 errors").arg(deed.failures),
+                              deed.failures == 0 ? QString() : QString::number(deed.failures)});
     return line;
 }
 
@@ -125,7 +129,7 @@ void DeedList::setGrade(const lessons::Lesson& lesson, const lessons::Grade& gra
     for (const lessons::Deed& deed : lessons::deedsOf(*lesson.exercise, grade)) {
         const Line& line = lines_.emplace_back(lineOf(deed, lesson, grade));
         QStringList said{deedClock(line.at), line.what};
-        for (const auto& outcome : line.outcomes) said << outcome.second;
+        for (const Outcome& outcome : line.outcomes) said << outcome.text;
         auto* item = new QListWidgetItem(said.join(QStringLiteral(" · ")), this);
         item->setToolTip(paragraphAsIs(item->text()));
     }
@@ -168,13 +172,18 @@ void DeedList::paintDeed(QPainter& p, const QRect& box, int at) const {
         look_.drawLine(p, rest, deedClock(line.at), panelMono(12 * look_.larger), Tone::InkSoft));
     d.strokeAt(QPointF(rest.left() - look_.px(15), y), deedGlyph(line.kind), look(Tone::Ink), 1.5,
                look_.px(20) / 20.0);
+    const QFont font = look_.font(13, on ? semiBold : regular);
+    int wanted = QFontMetrics(font).horizontalAdvance(line.what);
+    for (const Outcome& outcome : line.outcomes)
+        wanted += QFontMetrics(look_.font(12)).horizontalAdvance(outcome.text) + look_.px(29);
+    const auto said = wanted > rest.width() ? &Outcome::brief : &Outcome::text;
     for (auto outcome = line.outcomes.rbegin(); outcome != line.outcomes.rend(); ++outcome) {
         const int width =
-            look_.drawLine(p, rest, outcome->second, look_.font(12), Tone::Ink, Qt::AlignRight);
-        look_.drawVerdict(p, QPointF(rest.right() - width - look_.px(13), y), outcome->first);
+            look_.drawLine(p, rest, (*outcome).*said, look_.font(12), Tone::Ink, Qt::AlignRight);
+        look_.drawVerdict(p, QPointF(rest.right() - width - look_.px(13), y), outcome->verdict);
         rest.setRight(rest.right() - width - look_.px(29));
     }
-    look_.drawLine(p, rest, line.what, look_.font(13, on ? semiBold : regular));
+    look_.drawLine(p, rest, line.what, font);
 }
 
 } // namespace maqueta::views

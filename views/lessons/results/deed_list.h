@@ -27,11 +27,16 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
+    struct Outcome {
+        Verdict verdict;
+        QString text;
+        QString brief = {}; // It stands there when the deed's own words need the room.
+    };
     struct Line {
         lessons::Deed::Kind kind;
         sim::Time at;
         QString what = {};
-        QList<std::pair<Verdict, QString>> outcomes = {};
+        QList<Outcome> outcomes = {};
     };
     static Line lineOf(const lessons::Deed& deed, const lessons::Lesson& lesson,
                        const lessons::Grade& grade);

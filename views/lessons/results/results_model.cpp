@@ -1,5 +1,6 @@
 #include "views/lessons/results/results_model.h"
 
+#include "views/lessons/lesson_words.h"
 #include "views/style/as_is.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -126,8 +127,8 @@ QString ResultsModel::titleOf(int at) const {
     using Kind = ResultsColumn::Kind;
     switch (const auto [kind, index] = column(at); kind) {
     case Kind::Name: return tr("Hand-in");
-    case Kind::Goal: return wordingOf(lesson_->exercise->goals[index]);
-    case Kind::Rule: return wordingOf(lesson_->exercise->rules[index]);
+    case Kind::Goal: return goalText(lesson_->exercise->goals[index]).simplified();
+    case Kind::Rule: return goalText(lesson_->exercise->rules[index]).simplified();
     case Kind::Questions:
         return lessons::questionsOf(*lesson_).size() == 1 ? tr("Question") : tr("Questions");
     case Kind::Hints: return tr("Hints");

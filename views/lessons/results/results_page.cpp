@@ -72,7 +72,10 @@ void ResultsPage::compose() {
     add_->setObjectName(QStringLiteral("addHandIns"));
     csv_->setObjectName(QStringLiteral("saveCsv"));
     head_ = resultsRow({});
-    head_->addLayout(resultsRow({board_, title_, totals_, nullptr}), 1);
+    titles_ = resultsRow({title_, totals_, nullptr});
+    QBoxLayout* left = resultsRow({board_});
+    left->addLayout(titles_, 1);
+    head_->addLayout(left, 1);
     head_->addLayout(resultsRow({hide_, add_, csv_}));
 
     notice_->setObjectName(QStringLiteral("shellNotice"));
@@ -164,7 +167,6 @@ void ResultsPage::connectParts() {
     connect(results_, &QAbstractItemModel::modelReset, this, [this, refresh] {
         solution_.reset();
         refresh();
-        place();
     });
     connect(table_, &ResultsTable::orderChanged, this, &ResultsPage::showTotals);
     connect(table_, &ResultsTable::rowChosen, this, [this] { showChosen(); });
@@ -285,9 +287,9 @@ void ResultsPage::showTotals() {
         sorted = tr("Sorted by: %1")
                      .arg(fontMetrics().elidedText(results_->titleOf(order.sortedBy()),
                                                    Qt::ElideRight, look_.px(220)));
-    if (order.filter())
-        sorted.prepend(tr("%1 of %2 are shown.").arg(order.rowCount()).arg(all) + ' ');
+    if (order.filter()) sorted = tr("%1 of %2 are shown.").arg(order.rowCount()).arg(all);
     order_->setText(menuAsIs(sorted) + QStringLiteral(" ▾"));
+    place();
 }
 
 void ResultsPage::showLegend() {
@@ -327,7 +329,6 @@ void ResultsPage::retranslate() {
     results_->retell();
     showTotals();
     showChosen();
-    place();
 }
 
 void ResultsPage::place() {
@@ -343,8 +344,12 @@ void ResultsPage::place() {
     keys_->setVisible(any && width() >= look_.px(1300));
     int buttons = 0;
     for (const QWidget* button : {board_, hide_, add_, csv_}) buttons += button->sizeHint().width();
-    head_->setDirection(main_->width() - buttons < look_.px(380) ? QBoxLayout::TopToBottom
-                                                                 : QBoxLayout::LeftToRight);
+    const int room = main_->width() - buttons - 2 * resultsMargin - 48;
+    const int title = title_->sizeHint().width(), totals = totals_->sizeHint().width();
+    const bool twoRows = room < look_.px(260), stacked = !twoRows && title + totals > room;
+    head_->setDirection(twoRows ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    titles_->setDirection(stacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    titles_->setSpacing(stacked ? 0 : 8);
 }
 
 void ResultsPage::changeEvent(QEvent* event) {

@@ -66,7 +66,7 @@ private:
 
     ResultsModel* results_;
     QWidget* main_;
-    QBoxLayout* head_ = nullptr;
+    QBoxLayout *head_ = nullptr, *titles_ = nullptr;
     QPushButton *board_, *hide_, *add_, *csv_, *noticeButton_ = nullptr;
     LineLabel *title_, *totals_;
     QWidget* notice_;

@@ -15,8 +15,8 @@ namespace {
 
 using ColumnKind = ResultsColumn::Kind;
 
-constexpr int leastNameColumn = 96, widestNameColumn = 150, wordyColumn = 84, numberColumn = 46,
-              runColumn = 176, playColumn = 34, mostHeadLines = 3;
+constexpr int leastNameColumn = 96, widestNameColumn = 150, wordyColumn = 84, tightColumn = 70,
+              numberColumn = 46, runColumn = 176, playColumn = 34, mostHeadLines = 4;
 
 class ResultsHead final : public QHeaderView {
 public:
@@ -154,9 +154,12 @@ void ResultsTable::fitColumns() {
         width(column) = letters.horizontalAdvance(results_->titleOf(column)) + look_.px(18);
     for (const int column : {minutes, hints, run})
         if (spare() < 0) width(column) = 0;
+    const auto narrow = [&](int units) {
+        if (spare() < 0) std::fill_n(widths.begin() + 1, verdicts, look_.px(units));
+    };
+    narrow(tightColumn);
     const bool words = spare() >= 0;
-    if (!words)
-        for (int column = 1; column <= verdicts; ++column) width(column) = look_.px(numberColumn);
+    narrow(numberColumn);
     // Names and heads get a share of what is left, and the runs get the rest.
     width(0) += std::min(spare() / 3, look_.px(110));
     const int more =

@@ -6,9 +6,7 @@
 namespace maqueta::views {
 
 QString wordingOf(const lessons::Goal& goal) {
-    return (goal.text.empty() ? sentenceText(goal.expectation.what->sentence())
-                              : inLanguage(goal.text))
-        .simplified();
+    return goalText(goal);
 }
 
 QString standingOf(const lessons::Grade& grade) {
@@ -39,14 +37,14 @@ std::pair<QString, QString> wordingOf(const lessons::Trouble& trouble,
     const int count = int(trouble.count), alike = int(trouble.alike);
     const QString number = QString::number(trouble.index + 1);
     if (trouble.kind == Kind::Error) {
-        const QString rule = wordingOf(lesson.exercise->rules[trouble.index]);
+        const QString rule = goalText(lesson.exercise->rules[trouble.index]);
         if (trouble.act.empty())
             return {ResultsText::tr("broke a rule before any act", nullptr, count), rule};
         return {ResultsText::tr("did this: %1", nullptr, count).arg(sentenceText(trouble.act)),
                 ResultsText::tr("It broke the rule “%1”.").arg(rule)};
     }
     if (trouble.kind == Kind::Goal) {
-        const QString goal = wordingOf(lesson.exercise->goals[trouble.index]);
+        const QString goal = goalText(lesson.exercise->goals[trouble.index]);
         const QString stopped = ResultsText::tr("stopped at goal %1", nullptr, count).arg(number);
         if (alike == 0 || 2 * alike <= count) return {stopped, goal};
         const QString now = sentenceText(trouble.now);

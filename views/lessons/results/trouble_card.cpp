@@ -16,8 +16,8 @@ TroubleCard::TroubleCard(QWidget* parent) : QAbstractButton(parent) {
 
 void TroubleCard::setWords(int count, const QString& what, const QString& more) {
     count_ = QString::number(count);
-    what_ = what;
-    more_ = more;
+    what_ = what.simplified();
+    more_ = more.simplified();
     setAccessibleName(count_ + ' ' + what_ + '\n' + more_);
     setAccessibleDescription(tr("It shows only these hand-ins."));
     setToolTip(paragraphAsIs(accessibleName()));

@@ -60,6 +60,14 @@ ReplayPane::ReplayPane(QWidget* parent)
         if (playing_) session_->play();
         showMoment();
     });
+    connect(session_, &Session::opening, this, [this](const QString&, double part) {
+        if (wanted_) return session_->cancelOpening();
+        caption_->setText(tr("The run is being prepared…") +
+                          QStringLiteral(" %1 %").arg(int(100 * part)));
+    });
+    connect(session_, &Session::openCancelled, this, [this] {
+        if (wanted_) openWanted();
+    });
     connect(session_, &Session::refused, this, [this](const QString& why) {
         opening_ = false;
         caption_->setText(why.toHtmlEscaped());
