@@ -146,6 +146,9 @@ private Q_SLOTS:
             "expectation 2: at: 1m1s is after the end");
         row("may be true only after the end",
             R"({"at": "50s", "within": "11s", "expect": "ready", "node": "*"})", "after the end");
+        row("must last beyond the end",
+            R"({"at": "40s", "within": "10s", "for": "11s", "expect": "ready", "node": "*"})",
+            "after the end");
         row("an act after the end", R"({"at": "2m", "act": "heal-everything"})",
             "act 2: at: 2m is after the end of the run, which takes 1m: give it more time with "
             "--for");

@@ -1,5 +1,6 @@
 // A cluster played like a film: what plays, stops, steps and seeks.
 #include "app/storage/document_file.h"
+#include "expectations/expectation.h"
 #include "session/player_stage.h"
 #include "test_program.h"
 
@@ -162,6 +163,25 @@ private Q_SLOTS:
         const auto again = player.moment()->frame.transits;
         QCOMPARE(again->size(), played->size());
         QCOMPARE(again->front().seq, played->front().seq);
+    }
+
+    void runUntilAnExpectationWaitsForItsWholeLength() {
+        const base::Json json = {
+            {"expect", "nodes"}, {"ready", false}, {"count", 1}, {"for", "20s"}};
+        base::Fields f(json, {});
+        auto expected =
+            std::make_shared<expectations::Expectation>(expectations::readExpectation(f));
+        Player player = running();
+        QVERIFY(player.act(powerCut(), player.displayed()).ok);
+        const sim::Time cut = now(player);
+        player.runUntil({.kind = app::Goal::Kind::Expected, .expected = expected});
+        ticksToRun(player);
+        QVERIFY(std::abs((now(player) - cut).seconds() - 20) < 0.01);
+
+        expected->lasting = {};
+        player.runUntil({.kind = app::Goal::Kind::Expected, .expected = expected});
+        ticksToRun(player);
+        QVERIFY(player.takeNews().value_or(app::Reply()).text.starts_with("This is true already"));
     }
 
     void runUntilANodeIsNotReadyStopsAtThatBeat() {
