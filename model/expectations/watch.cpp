@@ -38,9 +38,9 @@ Watch::State Watch::take(const cluster::Observation& seen, bool truth) {
 base::Sentence Watch::message(const cluster::Observation& seen) const {
     if (state_ != State::Failed) return sentenceOf(expected_);
     Mismatch found = expected_.what->explain(seen);
-    if (lasted_.ns > 0)
-        found.was = {MAQUETA_TEXT("Expectations", "after {length} {was}"),
-                     {{"length", sim::durationText(sim::milliseconds(lasted_.ns / 1'000'000))}},
+    if (lasted_ >= sim::seconds(1))
+        found.was = {MAQUETA_TEXT("Expectations", "after {length}, {was}"),
+                     {{"length", sim::durationText(sim::seconds(lasted_.wholeSeconds()))}},
                      {{"was", found.was}}};
     return {found.why.text().empty()
                 ? MAQUETA_TEXT("Expectations", "expected: {expected}; but {was}")
