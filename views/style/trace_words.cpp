@@ -2,16 +2,11 @@
 
 #include "cluster/trace/beat_object.h"
 #include "diagram/text/sentences.h"
+#include "views/style/speaking.h"
 #include "views/style/texts.h"
-
-#include <QCoreApplication>
 
 namespace maqueta::views {
 namespace {
-
-std::string translated(const char* context, const char* pattern) {
-    return QCoreApplication::translate(context, pattern).toStdString();
-}
 
 // The kind of the beat's object, its name, and what became of it.
 QString aboutObject(const cluster::Beat& beat, const QString& pattern,
@@ -29,9 +24,9 @@ QString aboutObject(const cluster::Beat& beat, const QString& pattern,
 // Sentences hold one another: a refusal may name a fault.
 std::string modelText(const char* pattern) {
     for (const char* context : {"Refusals", "Warnings", "Reasons", "Trouble", "Treatment", "Drains",
-                                "Application", "Board", "Findings", "Expectations"})
-        if (std::string text = translated(context, pattern); text != pattern) return text;
-    return translated("Interventions", pattern);
+                                "Application", "Board", "Findings", "Recording", "Expectations"})
+        if (std::string text = translatedPattern(context, pattern); text != pattern) return text;
+    return translatedPattern("Interventions", pattern);
 }
 
 QString sentenceText(const base::Sentence& sentence) {
@@ -66,12 +61,12 @@ QString beatText(const cluster::Beat& beat) {
     // What a person did is said by the act's own sentence.
     const std::string* act = beat.field(cluster::field::sentence.name);
     const std::string* around = beat.field(cluster::field::around.name);
-    const std::string pattern = act ? translated("Interventions", act->c_str())
-                                    : translated("Beats", diagram::sentenceOf(beat));
+    const std::string pattern = act ? translatedPattern("Interventions", act->c_str())
+                                    : translatedPattern("Beats", diagram::sentenceOf(beat));
     std::string said = base::fillSentence(
         pattern, [&](std::string_view name) { return cluster::valueOf(name, beat); });
     if (around)
-        said = base::fillSentence(translated("Interventions", around->c_str()),
+        said = base::fillSentence(translatedPattern("Interventions", around->c_str()),
                                   [inner = said](std::string_view) { return inner; });
     return QString::fromStdString(said);
 }

@@ -292,7 +292,7 @@ void Recorder::tryAsStudent() {
     s.handedIn = false;
     s.session.post([this, &session = s.session, desk = s.desk, copy = lessons::forClass(*made),
                     back = wayBack(&s.session)] {
-        auto player = lessonPlayer(copy, {});
+        auto player = lessonPlayer(copy, {[](sim::Duration, sim::Duration) { return true; }});
         if (!player)
             return back([this, why = player.error()] {
                 backToRecording();

@@ -10,6 +10,12 @@ namespace maqueta::lessons {
 base::Result<Lesson> lessonOf(const Draft& draft, const Take& take,
                               const std::vector<std::string>& builtIn = {});
 
+// An eye and an answer may show one part that the file writes in two ways. So Pin::written has the
+// part of an answer under this key.
+inline std::string keyOfAnswerPart(const std::string& part) {
+    return "answer " + part;
+}
+
 struct Recording {
     document::Document run; // It has the solution's acts, too.
     Draft draft;

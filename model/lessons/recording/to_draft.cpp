@@ -76,8 +76,9 @@ Pin pinOfBeat(const ScriptBeat& script, const PerformedBeat& beat, const Take& t
     words(pin.question.text, script.question->text);
     words(pin.question.why, script.question->why);
     for (std::size_t i = 0; i < pin.question.answers.size(); ++i) {
-        words(pin.question.answers[i].text, script.question->answers[i].text);
-        text(pin.question.answers[i].part, script.question->answers[i].part);
+        const Question::Answer& shown = pin.question.answers[i];
+        words(shown.text, script.question->answers[i].text);
+        pin.written.emplace(keyOfAnswerPart(shown.part), script.question->answers[i].part);
     }
     return pin;
 }

@@ -289,13 +289,18 @@ private:
         const std::string text = asWritten(part, pin, &whole);
         return whole ? text : std::string();
     }
+    std::string answerPartAsWritten(const std::string& part, const Pin& pin) const {
+        const auto old = pin.written.find(keyOfAnswerPart(part));
+        const bool kept = old != pin.written.end() && canBeFilled(old->second);
+        return kept ? old->second : partAsWritten(part, pin);
+    }
 
     base::Status ask(const Pin& pin, const Spot& spot, ScriptBeat& beat) const {
         Question question{asWritten(pin.question.text, pin), {}, asWritten(pin.question.why, pin)};
         for (const Question::Answer& answer : pin.question.answers)
             if (!answer.text.empty())
-                question.answers.push_back(
-                    {asWritten(answer.text, pin), partAsWritten(answer.part, pin), answer.right});
+                question.answers.push_back({asWritten(answer.text, pin),
+                                            answerPartAsWritten(answer.part, pin), answer.right});
         if (question.text.empty())
             return lackOfPin(MAQUETA_TEXT("Recording", "Write the question at {time}."), spot);
         if (question.answers.size() < 2 || question.answers.size() > mostAnswers)
