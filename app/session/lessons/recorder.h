@@ -104,7 +104,7 @@ private:
 
     // recorder_pins.cpp defines these.
     void put(lessons::Pin& pin, double movie, bool fresh);
-    lessons::Spot spotOfCaption(double movie) const;
+    lessons::Spot spotOfCaption(const std::string& id, double movie) const;
     lessons::Spot turnOrUsual() const;
 
     std::unique_ptr<State> state_;

@@ -102,7 +102,7 @@ lessons::Spot Recorder::snap(Pin::Kind kind, double movie) const {
 }
 
 // A new sentence belongs to the caption that the teacher reads, unless that one has its pin.
-lessons::Spot Recorder::spotOfCaption(double movie) const {
+lessons::Spot Recorder::spotOfCaption(const std::string& id, double movie) const {
     const auto moment = state_->session.latest();
     const lessons::Spot before = snap(Pin::Kind::Turn, movie);
     if (!moment->captions || moment->runBegins) return before;
@@ -113,6 +113,7 @@ lessons::Spot Recorder::spotOfCaption(double movie) const {
         const double since = movie - movieOf(spot);
         if (since < -atTheCursor) continue;
         const bool free = std::ranges::none_of(state_->outline.places, [&](const auto& place) {
+            if (place.pin == id) return false;
             return place.spot.at > spot.at ? place.spot.at <= before.at : place.spot == spot;
         });
         return since <= (free ? reachOfCaption : reachOfSentence) ? spot : before;
@@ -132,7 +133,7 @@ void Recorder::put(Pin& pin, double movie, bool fresh) {
     }
     const auto old = pin.anchor.after.ns == 0 ? lessons::beatOf(pin.anchor, take) : nullptr;
     const bool told = hasSentence(pin.kind);
-    const lessons::Spot spot = fresh && told ? spotOfCaption(movie) : snap(pin.kind, movie);
+    const lessons::Spot spot = fresh && told ? spotOfCaption(pin.id, movie) : snap(pin.kind, movie);
     const auto beat = take.beat(spot.seq);
     if (beat && beat == old) return;
     pin.anchor = lessons::anchorAt(spot, take);
