@@ -93,11 +93,11 @@ Course builtInCourse() {
     for (const base::Json& listed : listing.at("chapters")) {
         Chapter chapter{titleInListing(listed), {}};
         for (const bool exercise : {false, true})
-            for (const base::Json& entry : listed.at(exercise ? "exercises" : "lessons"))
-                if (const std::string id = entry;
-                    lessonFiles().contains(id + std::string(lessons::fileEnding)))
-                    chapter.entries.push_back({id, exercise, id});
-        if (!chapter.entries.empty()) course.chapters.push_back(std::move(chapter));
+            for (const base::Json& entry : listed.at(exercise ? "exercises" : "lessons")) {
+                const std::string id = entry;
+                chapter.entries.push_back({id, exercise, id});
+            }
+        course.chapters.push_back(std::move(chapter));
     }
     return course;
 }

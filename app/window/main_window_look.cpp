@@ -90,7 +90,7 @@ void MainWindow::setPresenting(bool presenting) {
         showNormal();
     }
     applyTheme();
-    canvas_->setFocus();
+    if (!layout_->shownPage()) canvas_->setFocus();
 }
 
 } // namespace maqueta::app
