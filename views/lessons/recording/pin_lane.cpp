@@ -9,6 +9,7 @@
 #include <QToolTip>
 
 #include <algorithm>
+#include <cmath>
 
 namespace maqueta::views {
 namespace {
@@ -41,17 +42,29 @@ void PinLane::setPins(const QVector<LanePin>& pins, const QString& chosen) {
     Q_EMIT placesChanged();
 }
 
-double PinLane::length() const {
-    return std::max({shortestPinLane, time_.shown, pins_.isEmpty() ? 0 : pins_.back().movie});
+PinLane::Axis PinLane::axis() const {
+    constexpr double mostOfPreparation = 0.14;
+    const auto pin = std::ranges::find(pins_, true, &LanePin::movable);
+    Axis a{.left = double(scaled(pinLaneInset)), .first = pin == pins_.end() ? 0 : pin->movie};
+    a.right = std::max(a.left + 2, width() - a.left);
+    a.length = std::max(
+        {a.first + shortestPinLane, time_.shown, pins_.isEmpty() ? 0 : pins_.back().movie});
+    a.knee = a.left + (a.right - a.left) * std::min(a.first / a.length, mostOfPreparation);
+    return a;
 }
 
 double PinLane::xOf(double movie) const {
-    return scaled(pinLaneInset) + movie / length() * (width() - 2 * scaled(pinLaneInset));
+    const Axis a = axis();
+    if (movie < a.first) return std::lerp(a.left, a.knee, movie / a.first);
+    return std::lerp(a.knee, a.right, (movie - a.first) / (a.length - a.first));
 }
 
 double PinLane::movieAt(double x) const {
-    const double part = (x - xOf(0)) / std::max(1.0, xOf(length()) - xOf(0));
-    return std::clamp(part * length(), 0.0, time_.shown);
+    const Axis a = axis();
+    if (x <= a.left) return 0;
+    return std::min(time_.shown,
+                    x < a.knee ? a.first * (x - a.left) / (a.knee - a.left)
+                               : std::lerp(a.first, a.length, (x - a.knee) / (a.right - a.knee)));
 }
 
 double PinLane::trackY() const {
@@ -104,15 +117,6 @@ const Mark* PinLane::nearestMark(double movie) const {
     return nearest;
 }
 
-std::optional<double> PinLane::beatBeside(double movie, int step) const {
-    std::optional<double> before = movie > 0 ? std::optional(0.0) : std::nullopt;
-    for (const Mark& mark : marks_) {
-        if (mark.movie < movie) before = mark.movie;
-        if (step > 0 && mark.movie > movie && mark.movie <= time_.shown) return mark.movie;
-    }
-    return step < 0 ? before : std::nullopt;
-}
-
 QString PinLane::beatWords(const Mark& mark) const {
     const cluster::Beat& beat = (*time_.beats)[mark.beat];
     return views::clockText(beat.at) + "  " + beatSentence(beat);
@@ -135,10 +139,16 @@ void PinLane::mouseMoveEvent(QMouseEvent* event) {
         for (const LanePin& pin : std::as_const(pressed_->pins))
             if (pin.movable && (!dragged_ || dragged_->id != chosen_)) dragged_ = pin;
         if (!dragged_) return;
+        Q_EMIT dragBegins();
     }
-    const Mark* beat = nearestMark(movieAt(at.x()));
-    dragged_->movie = beat ? beat->movie : 0;
-    dragged_->says = beat ? beatWords(*beat) : tr("the beginning");
+    const double wanted = movieAt(at.x());
+    const auto stop = std::ranges::min_element(
+        stops_, {}, [wanted](double movie) { return std::abs(movie - wanted); });
+    dragged_->movie = stop == stops_.end() ? wanted : *stop;
+    const Mark* beat = nearestMark(dragged_->movie);
+    dragged_->says = beat && beat->movie == dragged_->movie
+                         ? beatWords(*beat)
+                         : views::clockText(time_.film->simulatedAt(dragged_->movie));
     update();
     Q_EMIT placesChanged();
 }

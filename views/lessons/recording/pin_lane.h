@@ -29,12 +29,13 @@ public:
     void setPins(const QVector<LanePin>& pins, const QString& chosen);
     // Returns where the last pin of that id stands, or nothing.
     std::optional<QPointF> placeOf(const QString& id) const;
-    // Returns the next beat before (-1) or after (1) a moment. The beginning counts as one.
-    std::optional<double> beatBeside(double movie, int step) const;
+    // A dragged pin snaps to these moments. Whoever hears of dragBegins() sets them.
+    void setStops(std::vector<double> movies) { stops_ = std::move(movies); }
 
 Q_SIGNALS:
     void scrubbed(double movie);
     void chosen(const QString& id);
+    void dragBegins();
     void moved(const QString& id, double movie);
     void placesChanged();
 
@@ -50,7 +51,12 @@ private:
         double x = 0;
         QVector<LanePin> pins = {};
     };
-    double length() const;
+    // What comes before the first pin is squeezed into a small part of the lane.
+    struct Axis {
+        double left = 0, knee = 0, right = 0; // These are pixels.
+        double first = 0, length = 0;         // These are the movie times at knee and right.
+    };
+    Axis axis() const;
     double xOf(double movie) const;
     double movieAt(double x) const;
     double trackY() const;
@@ -64,6 +70,7 @@ private:
 
     TimelineState time_;
     std::vector<Mark> marks_;
+    std::vector<double> stops_;
     QVector<LanePin> pins_;
     QString chosen_;
     std::optional<Group> pressed_;

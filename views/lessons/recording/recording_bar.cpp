@@ -17,9 +17,9 @@ namespace {
 constexpr int pinLaneHeight = 68;
 constexpr int cardGap = 10;
 constexpr int cardsInset = 14;
-constexpr int fullCard = 162, cardWithoutFoot = 140, cardOfOneLine = 30;
+constexpr int fullCard = 162, cardWithFoot = 150, cardWithoutFoot = 140, cardOfOneLine = 30;
 constexpr int widthOfOneLine = 170;
-constexpr int mostWireRoom = 52, leastWireRoom = 12;
+constexpr int mostWireRoom = 52, leastWireRoom = 20;
 
 // The wire goes down, across and down again, with round corners.
 QPainterPath pinWire(QPointF from, double across, QPointF to) {
@@ -159,7 +159,7 @@ void RecordingBar::place() {
                          cards + cardGap);
     empty_->setGeometry(scroll_->geometry());
     empty_->setVisible(cards_.isEmpty());
-    placeCards(cards, oneLine, cards >= scaled(fullCard));
+    placeCards(cards, oneLine, cards >= scaled(cardWithFoot));
     update();
 }
 

@@ -1,5 +1,6 @@
 #include "views/lessons/recording/recording_panel.h"
 
+#include "views/lessons/lesson_words.h"
 #include "views/style/fonts.h"
 #include "views/style/glyphs.h"
 #include "views/style/trace_words.h"
@@ -285,11 +286,12 @@ void RecordingPanel::showGoals() {
         if (goal.needs > 0) note << tr("after goal %1").arg(goal.needs);
         const auto hints = int(std::ranges::count(draft_.hints, i + 1, &lessons::Hint::goal));
         if (i < goals && hints > 0) note << (hints == 1 ? tr("1 hint") : tr("%1 hints").arg(hints));
-        row->setFacts({.number = i < goals ? int(i + 1) : 0,
-                       .words = goal.text,
-                       .own = expected.what ? sentenceText(expected.what->sentence()) : QString(),
-                       .note = note.join(QStringLiteral(" · "))},
-                      language());
+        row->setFacts(
+            {.number = i < goals ? int(i + 1) : 0,
+             .words = goal.text,
+             .own = goalText({.text = {}, .expect = {}, .expectation = expected, .part = {}}),
+             .note = note.join(QStringLiteral(" · "))},
+            language());
     }
     offeredRow_->setVisible(offered_.has_value());
     if (offered_) offeredRow_->setFacts(*offered_, language());

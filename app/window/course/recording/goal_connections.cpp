@@ -103,8 +103,7 @@ void GoalConnections::showDraft() {
             marks.append({index,
                           views::partNamed(goal.part),
                           {GoalSign::Shape::Solid, index + 1},
-                          goal.text.empty() ? views::sentenceText(goal.expectation.what->sentence())
-                                            : views::inLanguage(goal.text)});
+                          views::goalText(goal)});
         }
     }
     if (const lessons::Offer* chosen = offered()) {

@@ -36,6 +36,7 @@ PinConnections::PinConnections(const CourseViews& views, Recorder& recorder, Dra
     connect(bar.transport(), &Transport::runUntilWanted, views.timeline,
             &TimelineBar::runUntilWanted);
     connect(bar.lane(), &PinLane::scrubbed, views.session, &Session::scrub);
+    connect(bar.lane(), &PinLane::dragBegins, this, [this] { bar_.lane()->setStops(stops()); });
     connect(bar.lane(), &PinLane::moved, this, &PinConnections::move);
     connect(bar.lane(), &PinLane::chosen, this, [this](const QString& id) {
         choose(id);
@@ -76,8 +77,12 @@ void PinConnections::connectCard(views::PinCard* card) {
     connect(card, &PinCard::stepWanted, this, [this, card](int step) {
         const QString id = card->facts().id;
         const std::optional<double> from = movieOf(id);
-        if (const auto to = from ? bar_.lane()->beatBeside(*from, step) : std::nullopt)
-            move(id, *to);
+        if (!from) return;
+        const std::vector<double> all = stops();
+        const auto later = std::ranges::upper_bound(all, *from);
+        const auto here = std::ranges::lower_bound(all, *from);
+        if (step > 0 && later != all.end()) move(id, *later);
+        if (step < 0 && here != all.begin()) move(id, *std::prev(here));
     });
     connect(card, &PinCard::footClicked, this, [this, card](QPoint at) {
         if (const auto hint = CardId::hintOf(card->facts().id)) return askGoalOfHint(*hint, at);
@@ -106,6 +111,15 @@ void PinConnections::setLanguage(lessons::Language language) {
 std::optional<double> PinConnections::movieOf(const QString& id) const {
     const auto pin = std::ranges::find(row_.pins, id, &views::LanePin::id);
     return id.isEmpty() || pin == row_.pins.end() ? std::nullopt : std::optional(pin->movie);
+}
+
+// A pin may also stand at either end of the run, where there need not be a beat.
+std::vector<double> PinConnections::stops() const {
+    std::vector<double> movies{0};
+    for (const lessons::Spot& stop : recorder_.stops()) movies.push_back(recorder_.movieOf(stop));
+    movies.push_back(views_.session->latest()->shown);
+    std::ranges::sort(movies);
+    return movies;
 }
 
 void PinConnections::showDraft() {

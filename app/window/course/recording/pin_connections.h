@@ -34,6 +34,7 @@ private:
     void showMoment();
     void showCaption();
     std::optional<double> movieOf(const QString& id) const;
+    std::vector<double> stops() const;
     void choose(const QString& id);
     void leave();
     void goTo(double movie);

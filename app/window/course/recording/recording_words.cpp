@@ -34,7 +34,7 @@ std::optional<std::size_t> CardId::hintOf(const QString& id) {
     return id.section(' ', 1).toUInt();
 }
 
-PinFacts RecordingWords::cardOf(const Pin& pin, const Outline::Place* place) {
+PinFacts RecordingWords::cardOf(const Pin& pin, Outline::Place::State state) {
     PinFacts card{.id = CardId::ofPin(pin.id), .bold = pin.bold, .rest = pin.rest};
     if (pin.kind == Pin::Kind::Turn) {
         card.sign = PinSign::Turn;
@@ -51,9 +51,9 @@ PinFacts RecordingWords::cardOf(const Pin& pin, const Outline::Place* place) {
         card.foot = names.isEmpty() ? tr("click the board to point")
                                     : tr("points at %1").arg(names.join(QStringLiteral(", ")));
     }
-    if (place && place->state == Outline::Place::State::Lost)
+    if (state == Outline::Place::State::Lost)
         card.trouble = tr("Its beat does not come in this run. Drag its pin to another.");
-    if (place && place->state == Outline::Place::State::AfterTurn)
+    if (state == Outline::Place::State::AfterTurn)
         card.trouble = tr("The class will not see it: it stands after the student’s turn.");
     return card;
 }
@@ -121,14 +121,10 @@ RecordingWords::Row RecordingWords::row(const Recorder& recorder, const QString&
             {outline.begin});
         if (outline.turn && draft.introBold.empty() && chosen != CardId::begin) cards.pop_back();
     }
-    // The outline may be a moment behind the draft, so it only gives the order and the places.
     for (const Outline::Place& place : outline.places)
         if (const Pin* pin = draft.pin(place.pin); pin && pin->kind != Pin::Kind::End)
-            add(cardOf(*pin, &place), place.spot,
+            add(cardOf(*pin, place.state), place.spot,
                 place.beat ? views::beatSentence(*place.beat) : QString());
-    for (const Pin& pin : draft.pins)
-        if (!outline.placeOf(pin.id) && pin.kind != Pin::Kind::End)
-            add(cardOf(pin, nullptr), {pin.anchor.was});
 
     double acted = outline.turn ? recorder.movieOf(*outline.turn) : 0;
     for (const Outline::Step& step : outline.steps) {

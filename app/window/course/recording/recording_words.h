@@ -35,7 +35,7 @@ public:
     static std::vector<sim::Time> hintTimes(const Recorder& recorder);
 
 private:
-    static views::PinFacts cardOf(const lessons::Pin& pin, const lessons::Outline::Place* place);
+    static views::PinFacts cardOf(const lessons::Pin& pin, lessons::Outline::Place::State state);
     static views::PinFacts actsCard(const lessons::Outline& outline);
     static views::PinFacts goalsCard(const lessons::Draft& draft, bool chosen);
 };
