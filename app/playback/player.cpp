@@ -46,7 +46,8 @@ Player::Player(document::Document document, cluster::Configuration configuration
         recording_ = std::make_shared<const base::Json>(std::exchange(document_.recording, {}));
     const sim::Time cursor = std::max(document_.cursor, begin);
     if (replayed) history_ = *std::move(replayed);
-    history_.advance(cursor);
+    const auto advance = [this](sim::Time to) { history_.advance(to); };
+    if (!document::runInSteps(history_.now(), cursor, advance, progress)) return;
     touched_ = !history_.journal().path().empty();
     const auto shoot = [this](sim::Time to) { lookahead_.runTo(history_, to); };
     if (begin > lookahead_.reached()) {

@@ -39,8 +39,11 @@ void Session::openRun(document::Document document, sim::Time begin) {
             Q_EMIT refused(views::errorText(configuration.error()));
             return;
         }
-        take(std::make_unique<Player>(document, *configuration, std::nullopt, document::Progress(),
-                                      begin));
+        const Opening how = openingOf(tr("the run"), {});
+        auto player =
+            std::make_unique<Player>(document, *configuration, std::nullopt, how.progress, begin);
+        if (*how.stop) return Q_EMIT openCancelled();
+        take(std::move(player));
         publish();
         Q_EMIT opened({}, false);
     });
