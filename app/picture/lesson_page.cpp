@@ -8,7 +8,6 @@
 #include "views/canvas/words.h"
 #include "views/export/web/web_page.h"
 #include "views/lessons/lesson_words.h"
-#include "views/lessons/results/results_words.h"
 #include "views/style/texts.h"
 
 namespace maqueta::app {
@@ -111,7 +110,7 @@ private:
 
     static QStringList goalTexts(const std::vector<lessons::Goal>& goals) {
         QStringList texts;
-        for (const lessons::Goal& goal : goals) texts << views::wordingOf(goal);
+        for (const lessons::Goal& goal : goals) texts << views::goalText(goal);
         return texts;
     }
 
