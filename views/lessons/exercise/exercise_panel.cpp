@@ -8,6 +8,7 @@
 #include <QEvent>
 #include <QLabel>
 #include <QPushButton>
+#include <QScreen>
 #include <QScrollArea>
 
 namespace maqueta::views {
@@ -109,9 +110,9 @@ ExercisePanel::ExercisePanel(QWidget* parent) : QWidget(parent), scroll_(new QSc
     all->setSpacing(0);
     all->addWidget(scroll_, 1);
     const int side = besideRows + besideWords;
-    all->addLayout(
-        exerciseLine({again_ = exerciseButton("again"), handIn_ = exerciseButton("handIn")}, 1,
-                     {side, 6, side, 14}));
+    buttons_ = exerciseLine({again_ = exerciseButton("again"), handIn_ = exerciseButton("handIn")},
+                            1, {side, 6, side, 14});
+    all->addLayout(buttons_);
     connect(again_, &QPushButton::clicked, this, &ExercisePanel::startAgainWanted);
     connect(handIn_, &QPushButton::clicked, this, &ExercisePanel::handInWanted);
     setLook(Theme::Light, false);
@@ -176,7 +177,9 @@ void ExercisePanel::setLook(Theme theme, bool presenting) {
     metGoals_->setLook(theme, larger);
     for (const Row& one : goals_ + rules_) one.row->setLook(theme, larger);
     setStyleSheet(exerciseSheet(theme, larger, metGoals_->indent()));
-    setFixedWidth(qRound(scaled(exercisePanelWidth) * larger));
+    // Large letters must leave the board and the timeline their room on a small screen.
+    const int widest = std::max(exercisePanelWidth, screen()->availableGeometry().width() * 3 / 10);
+    setFixedWidth(std::min(qRound(scaled(exercisePanelWidth) * larger), widest));
     const int side = qRound(scaled(18) * larger);
     QPixmap bulb(QSize(side, side) * devicePixelRatioF());
     bulb.setDevicePixelRatio(devicePixelRatioF());
@@ -211,7 +214,8 @@ void ExercisePanel::fit() {
         fill();
         for (QLayout* layout : scroll_->findChildren<QLayout*>()) layout->invalidate();
         hints_->updateGeometry();
-        if (column->totalHeightForWidth(width() - 1) <= scroll_->height()) break;
+        if (column->totalHeightForWidth(width() - 1) <= height() - buttons_->sizeHint().height())
+            break;
     }
     if (focused && focused->isVisible()) focused->setFocus();
 }
@@ -234,6 +238,10 @@ void ExercisePanel::fill() {
     again_->setText(tr("Start again"));
     again_->setToolTip(tr("A new try begins at your turn. This one stays as a branch."));
     handIn_->setText(tr("Hand in with %1 of %2…").arg(state_.met()).arg(state_.goals.size()));
+    const int needed = again_->sizeHint().width() + handIn_->sizeHint().width() +
+                       buttons_->spacing() + 2 * (besideRows + besideWords);
+    buttons_->setDirection(needed < width() ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    buttons_->setStretch(1, needed < width() ? 1 : 0);
 }
 
 void ExercisePanel::fillGoals() {

@@ -69,6 +69,7 @@ private:
     QWidget* hints_ = nullptr;
     QLabel *bulb_ = nullptr, *hintHead_ = nullptr, *hintFor_ = nullptr;
     QLabel *earlierHints_ = nullptr, *hint_ = nullptr, *hintNote_ = nullptr;
+    QBoxLayout* buttons_ = nullptr;
     QPushButton *nextHint_ = nullptr, *again_ = nullptr, *handIn_ = nullptr;
 };
 
