@@ -199,6 +199,7 @@ private Q_SLOTS:
             {{Object, "Secret", "default", "key"}, "has another data.word (at the start: no)"},
             {{Object, "Service", "default", "web"}, "leads to a pod that answers"},
             {{Visitors, "", "", "visitors"}, "Visitors get through to default/web"},
+            {{Machine, "", "", "control-plane-1"}, "has the taint node-role.kubernetes.io/"},
             {{Etcd}, "etcd has a leader (true from the start)"},
             {{Cluster}, "Secret key has another data.word"}};
         for (const auto& [thing, expected] : rows) {

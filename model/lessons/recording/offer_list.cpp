@@ -54,6 +54,8 @@ Json manifestIn(const cluster::World& world, const Thing& object) {
     Json out = manifest::asManifest(*found.object);
     for (const char* key : {"apiVersion", "kind"}) out.erase(key);
     for (const char* key : {"name", "namespace"}) out["metadata"].erase(key);
+    // Controllers write much of a Node's spec, and a machine has better words for the rest.
+    if (object.kind == "Node") out.erase("spec");
     return out;
 }
 

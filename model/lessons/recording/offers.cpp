@@ -182,8 +182,25 @@ private:
         }
         offerChanges(list_, {Thing::Sort::Object, "Node", {}, name});
         const cluster::MachinePicture* machine = now_.machine(name);
+        if (machine) ofTaints(*machine);
         if (machine && machine->spec.role != cluster::Role::Worker) ofControlPlane();
         if (machine && machine->spec.role == cluster::Role::Worker) ofWorkers();
+    }
+
+    void ofTaints(const cluster::MachinePicture& machine) {
+        const Json keys{{"expect", "field"},
+                        {"object", "Node/" + machine.spec.name},
+                        {"path", ".spec.taints[*].key"}};
+        for (const std::string& taint : machine.taints) {
+            const std::string key = taint.substr(0, taint.find_first_of("=:"));
+            if (!key.starts_with("node.kubernetes.io/"))
+                list_.add(extended(keys, {{"matches", "(^| )\\Q" + key + "\\E( |$)"}}),
+                          naming(MAQUETA_TEXT("Recording", "has the taint {name}"), key));
+        }
+        const cluster::MachinePicture* before = before_.machine(machine.spec.name);
+        if (before && !before->taints.empty())
+            list_.add(extended(keys, {{"absent", true}}),
+                      {MAQUETA_TEXT("Recording", "has no taint")});
     }
 
     void ofWorkers() {

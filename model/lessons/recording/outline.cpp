@@ -73,6 +73,19 @@ base::Sentence withoutPodNames(base::Sentence sentence, const Take& take) {
     return sentence;
 }
 
+// kubectl drains a node in many requests: it cordons the node, and then evicts each pod.
+std::optional<cluster::Drain> drainAt(std::size_t index, const Take& take) {
+    constexpr std::string_view nodes = "/api/v1/nodes/";
+    const auto* first = std::get_if<cluster::ClientRequest>(&take.acts[index]->done);
+    if (!first || !first->path.starts_with(nodes) || index + 1 == take.acts.size())
+        return std::nullopt;
+    const auto* next = std::get_if<cluster::ClientRequest>(&take.acts[index + 1]->done);
+    if (!next || next->session != first->session ||
+        next->path.find("/eviction") == std::string::npos)
+        return std::nullopt;
+    return cluster::Drain{first->path.substr(nodes.size(), first->path.find('?') - nodes.size())};
+}
+
 void addSteps(Outline& outline, const Take& take) {
     std::string session;
     for (std::size_t i = 0; i < take.acts.size(); ++i) {
@@ -85,9 +98,11 @@ void addSteps(Outline& outline, const Take& take) {
         const bool goesOn =
             cluster::continuesSession(act.done) || (!session.empty() && session == before);
         if (goesOn && !outline.steps.empty() && outline.steps.back().role == role) continue;
-        outline.steps.push_back({.spot = {act.spot.at},
-                                 .role = role,
-                                 .what = withoutPodNames(cluster::sentenceOf(act.done), take)});
+        const auto drain = drainAt(i, take);
+        const base::Sentence what =
+            drain ? cluster::sentenceOf(*drain) : cluster::sentenceOf(act.done);
+        outline.steps.push_back(
+            {.spot = {act.spot.at}, .role = role, .what = withoutPodNames(what, take)});
     }
 }
 
