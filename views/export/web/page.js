@@ -219,6 +219,7 @@ for (const step of steps)
 document.addEventListener("keydown", pressKey);
 followSwipes();
 modes.add("ready");
+modes.toggle("single", steps.length === 1);
 // A browser that cannot unpack keeps the list of sentences, and the remark that says why.
 if ("DecompressionStream" in window) {
     modes.add("film", "drawn");
