@@ -201,7 +201,7 @@ private Q_SLOTS:
         const int run = table()->model()->columnCount() - 2;
         QStringList gone;
         for (int width = 1366; width > 500; width -= 10) {
-            page()->resize(width, page()->height());
+            page()->setMaximumWidth(width);
             const std::pair<const char*, bool> parts[]{
                 {"replay", page()->panel().isHidden()},
                 {"run", table()->isColumnHidden(run)},

@@ -5,10 +5,6 @@
 
 namespace maqueta::views {
 
-QString wordingOf(const lessons::Goal& goal) {
-    return goalText(goal);
-}
-
 QString standingOf(const lessons::Grade& grade) {
     if (grade.error) return ResultsText::tr("not checked");
     const QString all = QString::number(grade.goals.size());

@@ -12,7 +12,6 @@ struct ResultsText {
     Q_DECLARE_TR_FUNCTIONS(ResultsText)
 };
 
-QString wordingOf(const lessons::Goal& goal);
 // "4 of 4 goals · 1 rule broken"
 QString standingOf(const lessons::Grade& grade);
 RunMarks marksOf(const lessons::Grade& grade);
