@@ -43,7 +43,6 @@ public:
     bool isChosen() const { return chosen_; }
     void setShape(bool oneLine, bool withFoot);
     int leastWidth() const;
-    int wantedWidth() const { return leastWidth() * 5 / 4; }
     void typeOver();
 
 Q_SIGNALS:

@@ -21,6 +21,10 @@ constexpr int fullCard = 162, cardWithFoot = 150, cardWithoutFoot = 140, cardOfO
 constexpr int widthOfOneLine = 170;
 constexpr int mostWireRoom = 52, leastWireRoom = 20;
 
+int rowWidth(const QVector<QRect>& boxes) {
+    return boxes.isEmpty() ? 0 : boxes.back().right() + 1;
+}
+
 // The wire goes down, across and down again, with round corners.
 QPainterPath pinWire(QPointF from, double across, QPointF to) {
     const double round = std::min({8.0, std::abs(to.x() - from.x()) / 2, to.y() - across});
@@ -41,13 +45,11 @@ RecordingBar::RecordingBar(QWidget* parent)
     , transport_(new Transport(this))
     , lane_(new PinLane(this))
     , scroll_(new QScrollArea(this))
-    , empty_(plainLabel("soft", this, true))
     , adding_(new QFrame(this))
     , addTitle_(plainLabel("heading", adding_)) {
     scroll_->setWidget(new QWidget);
     scroll_->setFocusPolicy(Qt::NoFocus);
     scroll_->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    empty_->setAlignment(Qt::AlignCenter);
     adding_->setObjectName(QStringLiteral("addHere"));
     auto* list = new QBoxLayout(QBoxLayout::TopToBottom, adding_);
     list->setSizeConstraint(QLayout::SetNoConstraint);
@@ -71,7 +73,6 @@ void RecordingBar::retranslate() {
     lane_->setAccessibleName(tr("Timeline with pins"));
     addTitle_->setText(tr("Add here"));
     addTitle_->setToolTip(tr("It goes where the cursor of the timeline is."));
-    empty_->setText(tr("Move the cursor to a moment, and add something there."));
     for (AddPinButton* button : std::as_const(addButtons_)) {
         button->setText(pinSignName(button->sign()));
         button->setToolTip(button->text());
@@ -157,8 +158,6 @@ void RecordingBar::place() {
     // The scroll bar has the margin below the cards.
     scroll_->setGeometry(cardsInset, lane + wires, adding_->x() - cardGap - cardsInset,
                          cards + cardGap);
-    empty_->setGeometry(scroll_->geometry());
-    empty_->setVisible(cards_.isEmpty());
     placeCards(cards, oneLine, cards >= scaled(cardWithFoot));
     update();
 }
@@ -173,38 +172,44 @@ void RecordingBar::placeAdding(bool oneLine) {
     }
 }
 
-// Cards of one line stand below each other, in the order of time, as far as the height allows.
+// The cards that are farthest from the chosen one become one line first, until the row fits.
 void RecordingBar::placeCards(int height, bool oneLine, bool withFoot) {
     const int room = scroll_->width() - 2;
-    int least = -cardGap, wanted = -cardGap;
-    for (const PinCard* one : std::as_const(cards_)) {
-        least += one->leastWidth() + cardGap;
-        wanted += one->wantedWidth() + cardGap;
+    const qsizetype chosen =
+        std::ranges::find_if(cards_, &PinCard::isChosen) - cards_.begin(); // It may be the end.
+    const qsizetype middle = chosen == cards_.size() ? 0 : chosen;
+    QVector<bool> folded(cards_.size(), oneLine);
+    qsizetype first = 0, last = cards_.size() - 1;
+    while (first <= last && rowWidth(boxesOf(folded, height, 0)) > room) {
+        const qsizetype next = middle - first > last - middle ? first++ : last--;
+        folded[next] = next != chosen;
     }
-    const bool folds = oneLine || least > room;
-    const double more =
-        folds ? 1 : std::min(1.0, double(room - least) / std::max(1, wanted - least));
-    const int lines = std::max(1, (height + 4) / (scaled(cardOfOneLine) + 4));
-    const int step = (height + 4) / lines;
-    int x = 0, line = 0;
-    const auto endColumn = [&] {
-        if (std::exchange(line, 0) > 0) x += scaled(widthOfOneLine) + cardGap;
-    };
-    for (PinCard* one : std::as_const(cards_)) {
-        const bool folded = folds && !one->isChosen();
-        one->setShape(folded, withFoot);
-        if (folded) {
-            one->setGeometry(x, line * step, scaled(widthOfOneLine), step - 4);
-            if (++line == lines) endColumn();
-            continue;
-        }
-        endColumn();
-        const int wide = one->leastWidth() + int(more * (one->wantedWidth() - one->leastWidth()));
-        one->setGeometry(x, 0, wide, height);
-        x += wide + cardGap;
+    const int least = rowWidth(boxesOf(folded, height, 0));
+    const int wanted = rowWidth(boxesOf(folded, height, 1));
+    const QVector<QRect> boxes = boxesOf(
+        folded, height, std::clamp(double(room - least) / std::max(1, wanted - least), 0.0, 1.0));
+    for (qsizetype i = 0; i < cards_.size(); ++i) {
+        cards_[i]->setShape(folded[i], withFoot);
+        cards_[i]->setGeometry(boxes[i]);
     }
-    endColumn();
-    scroll_->widget()->resize(std::max(0, x - cardGap), height);
+    scroll_->widget()->resize(rowWidth(boxes), height);
+}
+
+// Cards of one line stand below each other, in the order of time, as far as the height allows.
+QVector<QRect> RecordingBar::boxesOf(const QVector<bool>& folded, int height, double more) const {
+    constexpr int between = 4;
+    const int lines = std::max(1, (height + between) / (scaled(cardOfOneLine) + between));
+    const int step = (height + between) / lines;
+    QVector<QRect> boxes;
+    int line = 0;
+    for (qsizetype i = 0; i < cards_.size(); ++i) {
+        line = i > 0 && folded[i] && folded[i - 1] ? (line + 1) % lines : 0;
+        const int x = line > 0 ? boxes.back().x() : i > 0 ? rowWidth(boxes) + cardGap : 0;
+        const int least = folded[i] ? scaled(widthOfOneLine) : cards_[i]->leastWidth();
+        boxes.append(
+            {x, line * step, least + int(more * least / 4), folded[i] ? step - between : height});
+    }
+    return boxes;
 }
 
 QSize RecordingBar::sizeHint() const {

@@ -1,8 +1,8 @@
 // The bar stands in the place of the timeline while a teacher records: the player's buttons, the
 // lane with its pins, and a card for each pin.
 //
-// When room is short the last line of the cards gives way. Then the cards become one line each,
-// except the chosen one. Then their row scrolls.
+// When room is short the last line of the cards gives way. Then the cards become one line each, as
+// many as it takes, except the chosen one. Then their row scrolls.
 #pragma once
 
 #include "views/lessons/recording/pin_card.h"
@@ -47,12 +47,13 @@ private:
     void place();
     void placeAdding(bool oneLine);
     void placeCards(int height, bool oneLine, bool withFoot);
+    // `more` goes from 0, where each card has its least width, to 1.
+    QVector<QRect> boxesOf(const QVector<bool>& folded, int height, double more) const;
     void chainFocus();
 
     Transport* transport_;
     PinLane* lane_;
     QScrollArea* scroll_;
-    QLabel* empty_;
     QVector<PinCard*> cards_;
     QFrame* adding_;
     QLabel* addTitle_;

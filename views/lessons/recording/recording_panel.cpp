@@ -10,6 +10,7 @@
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QTimer>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -54,9 +55,9 @@ RecordingPanel::RecordingPanel(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("side"));
     setAttribute(Qt::WA_StyledBackground);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
+    languages_ = new SegmentSwitch(2, this); // Tab goes from the title straight to the task.
     title_ = makeField(&Draft::title, "lessonTitle", this);
     title_.label->hide();
-    languages_ = new SegmentSwitch(2, this);
     languages_->segment(0)->setText(QStringLiteral("EN"));
     languages_->segment(1)->setText(QStringLiteral("ES"));
     connect(languages_, &SegmentSwitch::chosen, this, &RecordingPanel::languageChosen);
@@ -122,8 +123,11 @@ RecordingPanel::Field RecordingPanel::makeField(lessons::Words Draft::*words, co
         draft.*field.words = field.edit->words();
         Q_EMIT edited(draft, tr("change a text"), field.label->text());
     });
-    // The keys that add pins work again when no field has the focus.
-    connect(field.edit, &WordsEdit::finished, this, [this] { setFocus(); });
+    connect(field.edit, &WordsEdit::finished, this, [this, field](bool accepted) {
+        if (accepted && field.edit == title_.edit && task_.edit->isVisible() && draft_.task.empty())
+            return task_.edit->typeOver();
+        setFocus(); // The keys that add pins work again when no field has the focus.
+    });
     return field;
 }
 
@@ -267,8 +271,11 @@ void RecordingPanel::setDraft(const Draft& draft, const lessons::Tools& tools) {
 }
 
 void RecordingPanel::setOffered(const std::optional<DraftGoalRow::Facts>& offered) {
+    const bool comes = offered && !offered_;
     offered_ = offered;
     showGoals();
+    const auto reveal = [this] { scroll_->ensureWidgetVisible(offeredRow_, 0, 8); };
+    if (comes) QTimer::singleShot(0, this, reveal); // The row has no place before the next layout.
 }
 
 void RecordingPanel::showGoals() {

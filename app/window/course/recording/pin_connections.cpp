@@ -38,10 +38,7 @@ PinConnections::PinConnections(const CourseViews& views, Recorder& recorder, Dra
     connect(bar.lane(), &PinLane::scrubbed, views.session, &Session::scrub);
     connect(bar.lane(), &PinLane::dragBegins, this, [this] { bar_.lane()->setStops(stops()); });
     connect(bar.lane(), &PinLane::moved, this, &PinConnections::move);
-    connect(bar.lane(), &PinLane::chosen, this, [this](const QString& id) {
-        choose(id);
-        if (views::PinCard* card = bar_.card(id)) card->setFocus();
-    });
+    connect(bar.lane(), &PinLane::chosen, this, &PinConnections::focus);
     connect(&bar, &views::RecordingBar::cardMade, this, &PinConnections::connectCard);
     connect(&bar, &views::RecordingBar::addWanted, this, &PinConnections::add);
     connect(views.session, &Session::changed, this, &PinConnections::showMoment);
@@ -88,7 +85,7 @@ void PinConnections::connectCard(views::PinCard* card) {
         if (const auto hint = CardId::hintOf(card->facts().id)) return askGoalOfHint(*hint, at);
         const std::size_t before = recorder_.draft().hints.size();
         edits_.step(tr("make hints"), [this] { recorder_.makeHints(); });
-        if (recorder_.draft().hints.size() > before) return choose(CardId::ofHint(before));
+        if (recorder_.draft().hints.size() > before) return focus(CardId::ofHint(before));
         views_.caption->notify(tr("There is no further hint to make of these acts."), false);
     });
 }
@@ -137,7 +134,7 @@ void PinConnections::showDraft() {
     QVector<views::Part> lit;
     if (points)
         for (const std::string& part : pin->eye) lit.append(views::partNamed(part));
-    views_.canvas->light(lit);
+    if (std::exchange(lit_, lit) != lit) views_.canvas->light(lit);
     // The cursor follows a chosen pin that has moved.
     if (const auto movie = movieOf(chosen_); movie && *movie != target_ && chosen_ != CardId::goals)
         goTo(*movie);
@@ -218,6 +215,11 @@ void PinConnections::choose(const QString& id) {
     const Pin* pin = recorder_.draft().pin(CardId::pinOf(id));
     if (other && pin && pin->subject) Q_EMIT subjectWanted(*pin->subject);
     showDraft();
+}
+
+void PinConnections::focus(const QString& id) {
+    choose(id);
+    if (views::PinCard* card = bar_.card(id)) card->setFocus();
 }
 
 void PinConnections::leave() {
@@ -324,9 +326,8 @@ void PinConnections::move(const QString& id, double movie) {
             recorder_.movePin(CardId::pinOf(id), movie);
         }
     });
-    choose(moved);
+    focus(moved);
     if (moved == CardId::goals) goTo(movie);
-    if (views::PinCard* card = bar_.card(moved)) card->setFocus();
 }
 
 void PinConnections::remove(const QString& id) {

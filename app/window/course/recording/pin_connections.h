@@ -36,6 +36,7 @@ private:
     std::optional<double> movieOf(const QString& id) const;
     std::vector<double> stops() const;
     void choose(const QString& id);
+    void focus(const QString& id); // It chooses the card, and gives it the keyboard.
     void leave();
     void goTo(double movie);
     void addHint(double movie);
@@ -58,6 +59,7 @@ private:
     lessons::Language language_ = lessons::Language::English;
     bool shown_ = false;
     QString chosen_;
+    QVector<views::Part> lit_;
     double target_ = 0;    // The cursor was sent here for the chosen card.
     bool arrived_ = false; // It has been there since.
     std::size_t acts_ = 0;

@@ -62,9 +62,7 @@ PinFacts RecordingWords::actsCard(const Outline& outline) {
     PinFacts card{.id = CardId::acts, .sign = PinSign::Acts, .removable = false};
     for (const Outline::Step& step : outline.steps) {
         if (step.role != Outline::Step::Role::Solution) continue;
-        QString text = views::sentenceText(step.what);
-        card.acts.append(
-            {views::clockText(step.spot.at), text.replace(0, 1, text.left(1).toUpper())});
+        card.acts.append({views::clockText(step.spot.at), views::sentenceText(step.what)});
     }
     if (card.acts.isEmpty()) {
         card.bold = saidAsIs(tr("Solve it yourself."));
@@ -177,6 +175,9 @@ QString RecordingWords::nextStep(const Recorder& recorder) {
     if (exercise && draft.goals.empty())
         return tr("Next: let time run until your solution has worked. Then press G, and click on "
                   "the board what must be true.");
+    if (!exercise && draft.title.empty())
+        return tr("Next: add more, and type a title. For an exercise, press T where the students "
+                  "take over.");
     if (draft.title.empty()) return tr("Next: type a title, at the top of this panel.");
     if (exercise && draft.task.empty()) return tr("Next: type the task, below the title.");
     if (const QString why = failure(recorder.check()); !why.isEmpty())
