@@ -28,6 +28,12 @@ PinConnections::PinConnections(const CourseViews& views, Recorder& recorder, Dra
     , field_(new views::WordsEdit("captionField", views.caption)) {
     using views::PinLane, views::TimelineBar, views::Transport;
     field_->hide();
+    // Pins move on the lane when the film grows or gets another pace.
+    placesSoon_.setSingleShot(true);
+    placesSoon_.setInterval(250);
+    placesSoon_.callOnTimeout(this, [this] {
+        if (shown_ && RecordingWords::row(recorder_, chosen_).pins != row_.pins) showDraft();
+    });
     connect(bar.transport(), &Transport::playToggled, views.timeline, &TimelineBar::playToggled);
     connect(bar.transport(), &Transport::stepForward, views.timeline, &TimelineBar::stepForward);
     connect(bar.transport(), &Transport::stepBack, views.timeline, &TimelineBar::stepBack);
@@ -155,11 +161,7 @@ void PinConnections::showMoment() {
     const bool there = !moment->playing && std::abs(moment->frame.movieMs - target_) < 1;
     const bool gone = std::exchange(arrived_, arrived_ || there) && !there;
     if (!chosen_.isEmpty() && (acted || (gone && chosen_ != CardId::goals))) return choose({});
-    // A pin beyond the film's end gets its place when the film reaches it.
-    if (!row_.pins.isEmpty() && row_.pins.back().movie > moment->shown) {
-        row_.pins = RecordingWords::row(recorder_, chosen_).pins;
-        bar_.lane()->setPins(row_.pins, chosen_);
-    }
+    if (!placesSoon_.isActive()) placesSoon_.start();
     showCaption();
 }
 

@@ -11,6 +11,8 @@
 #include "views/lessons/recording/board_picker.h"
 #include "views/lessons/recording/recording_bar.h"
 
+#include <QTimer>
+
 namespace maqueta::app {
 
 class PinConnections final : public QObject {
@@ -56,6 +58,7 @@ private:
     views::WordsEdit* field_; // It stands in the caption strip.
     QList<QAction*> keys_;
     RecordingWords::Row row_;
+    QTimer placesSoon_;
     lessons::Language language_ = lessons::Language::English;
     bool shown_ = false;
     QString chosen_;
