@@ -105,7 +105,7 @@ private Q_SLOTS:
         QVERIFY(!graded(emptied).error && !graded(emptied).goals[0].met);
 
         Json easyStart = handIn({});
-        actsOf(easyStart).back()["do"]["replicas"] = 3;
+        actsOf(easyStart).back()["replicas"] = 3;
         QVERIFY(!graded(easyStart).error && !graded(easyStart).goals[0].met);
 
         Json easyGoal = handIn({});
@@ -113,7 +113,8 @@ private Q_SLOTS:
         QVERIFY(errorOf(graded(easyGoal)).starts_with("it is of another version"));
 
         Json forbidden = solved;
-        actsOf(forbidden).back()["do"] = {{"act", "heal-everything"}};
+        Json& last = actsOf(forbidden).back();
+        last = {{"act", "heal-everything"}, {"atNs", last["atNs"]}, {"number", last["number"]}};
         QVERIFY(errorOf(graded(forbidden)).find("Not in this exercise") != std::string::npos);
 
         Json foreign = solved;
