@@ -110,11 +110,11 @@ void Chart::fillAxes() {
     const double top = roundUp(most * 1.04); // A line at the very top would be cut in half.
     scale_->setRange(0, top);
     scale_->setTickCount(top >= 2 ? 3 : 2);
-    const double end = data_.seconds.empty() ? 1 : std::max(1.0, data_.seconds.back());
+    const double end = std::max(begin_ + 1, data_.seconds.empty() ? 0 : data_.seconds.back());
     for (const QString& label : time_->categoriesLabels()) time_->remove(label);
-    time_->setRange(0, end);
-    time_->setStartValue(0);
-    for (const double part : {0.0, 0.5, 1.0}) time_->append(timeText(end * part), end * part);
+    time_->setRange(begin_, end);
+    time_->setStartValue(begin_);
+    for (const double at : {begin_, (begin_ + end) / 2, end}) time_->append(timeText(at), at);
 }
 
 // The stroke at the displayed moment.
@@ -122,6 +122,10 @@ void Chart::placeNow() {
     if (data_.seconds.empty()) return stroke_->clear();
     const double x = std::min(now_, data_.seconds.back());
     stroke_->replace(QList<QPointF>{{x, 0}, {x, scale_->max()}});
+}
+
+void Chart::setBegin(double seconds) {
+    if (std::exchange(begin_, seconds) != seconds) fillAxes();
 }
 
 void Chart::setNow(double seconds) {

@@ -38,6 +38,7 @@ public:
     explicit Chart(QWidget* parent = nullptr);
 
     void setData(ChartData data);
+    void setBegin(double seconds); // The axis of time begins there.
     void setNow(double seconds);
     void setTheme(Theme theme);
     // A low page gives it this height, and its words shrink for the plot. 0 lifts the limit.
@@ -72,6 +73,7 @@ private:
     void placePlot();
 
     ChartData data_;
+    double begin_ = 0;
     double now_ = 0;
     int room_ = 0;
     Theme theme_ = Theme::Light;

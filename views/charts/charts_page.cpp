@@ -86,6 +86,10 @@ void ChartsPage::setTheme(Theme theme) {
     for (Chart* chart : charts_) chart->setTheme(theme);
 }
 
+void ChartsPage::setBegin(double seconds) {
+    for (Chart* chart : charts_) chart->setBegin(seconds);
+}
+
 void ChartsPage::setNow(double seconds) {
     for (Chart* chart : charts_) chart->setNow(seconds);
 }

@@ -68,6 +68,7 @@ public:
     void setSamples(std::vector<ChartSample> samples);
     // A selection turns the page to its charts, until a person has chosen a set.
     void setSelection(SelectionFigures figures);
+    void setBegin(double seconds);
     void setNow(double seconds);
     void setTheme(Theme theme);
     // The set that is shown uses two or four of them, and the others are hidden.

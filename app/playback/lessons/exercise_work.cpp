@@ -77,6 +77,12 @@ public:
     }
 };
 
+// Until the referee's next look, what has just become true is so "since now". A story takes many
+// seconds to get there, and a sign must not ride on the cursor meanwhile.
+void keepFirstSight(std::optional<sim::Time>& at, std::optional<sim::Time> before) {
+    if (at && before && *before < *at && *at - *before <= sim::milliseconds(100)) at = before;
+}
+
 } // namespace
 
 ExerciseWork::ExerciseWork(lessons::HandIn handIn) : handIn_(std::move(handIn)) {
@@ -155,12 +161,15 @@ ExerciseState ExerciseWork::stateAt(const history::History& history, bool rests)
             if (goal.expectation.lose) trials_.at(i).forget();
             ExerciseText::tellStanding(shown, goal, standings_[i], referee);
         }
+        if (state_) keepFirstSight(shown.metAt, state_->goals[qsizetype(i)].metAt);
         if (shown.metAt) shown.sign = {GoalSign::Shape::Met};
         out.goals.append(std::move(shown));
     }
     for (std::size_t i = 0; i < exercise().rules.size(); ++i)
         ExerciseText::tellRule(out.rules.emplace_back(), exercise().rules[i], i, standings,
                                referee.observation());
+    for (qsizetype i = 0; state_ && i < out.rules.size(); ++i)
+        keepFirstSight(out.rules[i].brokenAt, state_->rules[i].brokenAt);
     for (std::size_t i = 0; i < std::min(handIn_.hints.size(), exercise().hints.size()); ++i)
         out.hints.append({inLanguage(exercise().hints[i].text), int(exercise().hints[i].goal)});
     return out;
