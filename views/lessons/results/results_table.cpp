@@ -152,18 +152,20 @@ void ResultsTable::fitColumns() {
     width(run) = look_.px(runColumn);
     for (const int column : {hints, minutes})
         width(column) = letters.horizontalAdvance(results_->titleOf(column)) + look_.px(18);
-    for (const int column : {minutes, hints, run})
+    for (const int column : {minutes, hints})
         if (spare() < 0) width(column) = 0;
     const auto narrow = [&](int units) {
         if (spare() < 0) std::fill_n(widths.begin() + 1, verdicts, look_.px(units));
     };
     narrow(tightColumn);
+    if (spare() < 0) width(run) = 0;
     const bool words = spare() >= 0;
     narrow(numberColumn);
-    // Names and heads get a share of what is left, and the runs get the rest.
-    width(0) += std::min(spare() / 3, look_.px(110));
-    const int more =
-        width(run) > 0 ? std::min(spare() / 2 / verdicts, look_.px(44)) : spare() / verdicts;
+    // Tight heads get all that is left. Otherwise names and heads get a share, and runs the rest.
+    const bool tight = width(1) < look_.px(wordyColumn);
+    if (!tight) width(0) += std::min(spare() / 3, look_.px(110));
+    const int more = width(run) > 0 && !tight ? std::min(spare() / 2 / verdicts, look_.px(44))
+                                              : spare() / verdicts;
     for (int column = 1; column <= verdicts; ++column) width(column) += more;
     width(width(run) > 0 ? run : 0) += spare();
 
