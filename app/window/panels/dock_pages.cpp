@@ -126,6 +126,7 @@ void DockPages::setMoment(const Moment& moment) {
         }
         lesson_->setState(moment.lesson, told);
     } else if (page == charts_) {
+        charts_->setBegin(moment.frame.film->begin().seconds());
         charts_->setSamples(chartSamplesOf(moment));
         charts_->setSelection(selectionFiguresOf(moment, selected_));
         charts_->setNow(moment.frame.picture->now.seconds());
