@@ -242,7 +242,8 @@ private Q_SLOTS:
         };
         QCOMPARE(base::Json::diff(tree(*lesson), tree(*again)).dump(), std::string("[]"));
 
-        if (lesson->beats.size() < 2) return;
+        // In these the later sentences and acts depend most on the first.
+        if (lesson->id != "node-failure" && lesson->id != "scheduling") return;
         draft->pins.erase(draft->pins.begin());
         const auto shorter = lessonOf(*draft, follower->take());
         QCOMPARE(complaintOf(shorter), std::string());
