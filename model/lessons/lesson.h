@@ -117,13 +117,15 @@ struct Tools {
     bool terminal = true;
     bool machines = false;
     bool faults = false;
+    bool diagnoses = false; // The window names the cause of a trouble, and not only its symptom.
     friend bool operator==(const Tools&, const Tools&) = default;
 };
-inline constexpr std::array<std::pair<std::string_view, bool Tools::*>, 4> toolNames{
+inline constexpr std::array<std::pair<std::string_view, bool Tools::*>, 5> toolNames{
     {{"workloads", &Tools::workloads},
      {"terminal", &Tools::terminal},
      {"machines", &Tools::machines},
-     {"faults", &Tools::faults}}};
+     {"faults", &Tools::faults},
+     {"diagnoses", &Tools::diagnoses}}};
 
 struct Solution {
     std::vector<ScriptAct> acts; // They count from the student's turn.

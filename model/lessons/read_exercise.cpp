@@ -32,7 +32,7 @@ Tools readTools(Fields& f) {
             f.fail({MAQUETA_TEXT("Refusals", "{name} is \"{given}\", and can be: {known}"),
                     {{"name", "tools"},
                      {"given", name},
-                     {"known", "workloads, terminal, machines, faults"}}});
+                     {"known", "workloads, terminal, machines, faults, diagnoses"}}});
     }
     return out;
 }

@@ -259,7 +259,8 @@ void RecordingPanel::setDraft(const Draft& draft, const lessons::Tools& tools) {
     show(nowYou_, !exercise);
     show(note_, false);
     saveOwn_->setVisible(exercise);
-    const QString names[] = {tr("Workloads"), tr("Terminal"), tr("Machines"), tr("Faults")};
+    const QString names[] = {tr("Workloads"), tr("Terminal"), tr("Machines"), tr("Faults"),
+                             tr("Diagnoses")};
     for (std::size_t i = 0; i < lessons::toolNames.size(); ++i) {
         const bool on = tools_.*lessons::toolNames[i].second;
         QToolButton* button = toolButtons_[qsizetype(i)];
