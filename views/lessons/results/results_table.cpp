@@ -16,7 +16,7 @@ namespace {
 using ColumnKind = ResultsColumn::Kind;
 
 constexpr int leastNameColumn = 96, widestNameColumn = 150, wordyColumn = 84, tightColumn = 70,
-              numberColumn = 46, runColumn = 176, playColumn = 34, mostHeadLines = 4;
+              numberColumn = 46, runColumn = 190, playColumn = 34, mostHeadLines = 4;
 
 class ResultsHead final : public QHeaderView {
 public:
