@@ -18,6 +18,16 @@ constexpr int pinRadius = 13;
 constexpr int pinLaneInset = 34;         // A pin at either end stays inside its stretch.
 constexpr double shortestPinLane = 8000; // A run that has just begun does not fill the lane.
 
+// Returns the point of the axis that has this value in one of its coordinates.
+QPointF alongAxis(const std::array<QPointF, 4>& axis, double value, qreal (QPointF::*of)() const) {
+    if (value <= (axis.front().*of)()) return axis.front();
+    for (std::size_t i = 1; i < axis.size(); ++i) {
+        const double from = (axis[i - 1].*of)(), to = (axis[i].*of)();
+        if (value < to) return QLineF(axis[i - 1], axis[i]).pointAt((value - from) / (to - from));
+    }
+    return axis.back();
+}
+
 } // namespace
 
 PinLane::PinLane(QWidget* parent) : QWidget(parent) {
@@ -42,29 +52,27 @@ void PinLane::setPins(const QVector<LanePin>& pins, const QString& chosen) {
     Q_EMIT placesChanged();
 }
 
-PinLane::Axis PinLane::axis() const {
-    constexpr double mostOfPreparation = 0.14;
+std::array<QPointF, 4> PinLane::axis() const {
+    constexpr double mostOfPreparation = 0.14, leastWatched = 0.22;
     const auto pin = std::ranges::find(pins_, true, &LanePin::movable);
-    Axis a{.left = double(scaled(pinLaneInset)), .first = pin == pins_.end() ? 0 : pin->movie};
-    a.right = std::max(a.left + 2, width() - a.left);
-    a.length = std::max(
-        {a.first + shortestPinLane, time_.shown, pins_.isEmpty() ? 0 : pins_.back().movie});
-    a.knee = a.left + (a.right - a.left) * std::min(a.first / a.length, mostOfPreparation);
-    return a;
+    const auto turnPin = std::ranges::find(pins_, PinSign::Turn, &LanePin::sign);
+    const double first = pin == pins_.end() ? 0 : pin->movie;
+    const double turn = turnPin == pins_.end() ? first : turnPin->movie;
+    const double end =
+        std::max({turn + shortestPinLane, time_.shown, pins_.isEmpty() ? 0 : pins_.back().movie});
+    const double left = scaled(pinLaneInset), right = std::max(left + 2, width() - left);
+    const double knee = std::lerp(left, right, std::min(first / end, mostOfPreparation));
+    const double watched =
+        turn > first ? std::max((turn - first) / (end - first), leastWatched) : 0;
+    return {{{left, 0}, {knee, first}, {std::lerp(knee, right, watched), turn}, {right, end}}};
 }
 
 double PinLane::xOf(double movie) const {
-    const Axis a = axis();
-    if (movie < a.first) return std::lerp(a.left, a.knee, movie / a.first);
-    return std::lerp(a.knee, a.right, (movie - a.first) / (a.length - a.first));
+    return alongAxis(axis(), movie, &QPointF::y).x();
 }
 
 double PinLane::movieAt(double x) const {
-    const Axis a = axis();
-    if (x <= a.left) return 0;
-    return std::min(time_.shown,
-                    x < a.knee ? a.first * (x - a.left) / (a.knee - a.left)
-                               : std::lerp(a.first, a.length, (x - a.knee) / (a.right - a.knee)));
+    return std::min(time_.shown, alongAxis(axis(), x, &QPointF::x).y());
 }
 
 double PinLane::trackY() const {

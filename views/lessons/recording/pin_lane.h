@@ -7,6 +7,8 @@
 #include "views/lessons/recording/pin_signs.h"
 #include "views/timeline/timeline_lane.h"
 
+#include <array>
+
 namespace maqueta::views {
 
 struct LanePin {
@@ -51,12 +53,9 @@ private:
         double x = 0;
         QVector<LanePin> pins = {};
     };
-    // What comes before the first pin is squeezed into a small part of the lane.
-    struct Axis {
-        double left = 0, knee = 0, right = 0; // These are pixels.
-        double first = 0, length = 0;         // These are the movie times at knee and right.
-    };
-    Axis axis() const;
+    // The axis bends at the first pin and at the turn, so that the preparation takes little room
+    // and what the class watches has enough. Each point is a pixel (x) and its movie time (y).
+    std::array<QPointF, 4> axis() const;
     double xOf(double movie) const;
     double movieAt(double x) const;
     double trackY() const;

@@ -1,5 +1,6 @@
 #include "views/lessons/recording/recording_panel.h"
 
+#include "views/inspector/flow_box.h"
 #include "views/lessons/lesson_words.h"
 #include "views/style/fonts.h"
 #include "views/style/glyphs.h"
@@ -22,6 +23,12 @@ using lessons::Draft;
 
 constexpr int recordingPanelWidth = 372;
 constexpr int recordingInset = 16;
+
+class ToolChips final : public FlowBox {
+public:
+    using FlowBox::FlowBox;
+    using FlowBox::setWidgets;
+};
 
 QWidget* findingLine(const lessons::Finding& finding, QWidget* parent) {
     using Level = lessons::Finding::Level;
@@ -170,22 +177,19 @@ void RecordingPanel::removeGoal(std::size_t index) {
 void RecordingPanel::makeTools(QVBoxLayout& rows) {
     rows.addSpacing(4);
     rows.addWidget(toolsTitle_ = plainLabel("heading", exercise_));
-    auto* row = new QHBoxLayout;
-    row->setContentsMargins(0, 3, 0, 0);
-    row->setSpacing(4);
+    auto* chips = new ToolChips(exercise_);
     for (const auto& named : lessons::toolNames) {
-        QToolButton* button = namedButton("tool", exercise_);
+        QToolButton* button = namedButton("tool", chips);
         button->setCheckable(true);
         toolButtons_.append(button);
-        row->addWidget(button);
         connect(button, &QToolButton::clicked, this, [this, tool = named.second](bool on) {
             Draft draft = draft_;
             draft.tools.emplace(tools_).*tool = on;
             Q_EMIT edited(draft, tr("change what students may use"), {});
         });
     }
-    row->addStretch(1);
-    rows.addLayout(row);
+    chips->setWidgets({toolButtons_.begin(), toolButtons_.end()});
+    rows.addWidget(chips);
 }
 
 void RecordingPanel::makeFoot(QVBoxLayout& rows) {
@@ -259,14 +263,20 @@ void RecordingPanel::setDraft(const Draft& draft, const lessons::Tools& tools) {
     show(nowYou_, !exercise);
     show(note_, false);
     saveOwn_->setVisible(exercise);
-    const QString names[] = {tr("Workloads"), tr("Terminal"), tr("Machines"), tr("Faults"),
-                             tr("Diagnoses")};
+    const std::array<std::pair<QString, QString>, lessons::toolNames.size()> names{
+        {{tr("Workloads"), tr("Students may create, change and delete objects.")},
+         {tr("Terminal"), tr("Students may use kubectl, and shells in pods.")},
+         {tr("Machines"), tr("Students may switch, add and remove machines, and use snapshots.")},
+         {tr("Faults"), tr("Students may break things, and change the load and the visitors.")},
+         {tr("Diagnoses"), tr("The window names the cause of a trouble. Leave this off when the "
+                              "students must find the fault.")}}};
     for (std::size_t i = 0; i < lessons::toolNames.size(); ++i) {
         const bool on = tools_.*lessons::toolNames[i].second;
         QToolButton* button = toolButtons_[qsizetype(i)];
         button->setChecked(on);
-        button->setText((on ? QStringLiteral("✓ ") : QString()) + names[i]);
-        button->setAccessibleName(names[i]);
+        button->setText((on ? QStringLiteral("✓ ") : QString()) + names[i].first);
+        button->setAccessibleName(names[i].first);
+        button->setToolTip(names[i].second);
     }
     showGoals();
 }
