@@ -42,6 +42,8 @@ Player::Player(document::Document document, cluster::Configuration configuration
     , lookahead_(history_)
     , edits_(history_.journal(), begin) {
     showCanvas();
+    if (const auto handIn = lessons::handInOf(document_); handIn && handIn->lesson.exercise)
+        comparedVeil_ = veil_.emplace(handIn->lesson.exercise->tools);
     if (!document_.recording.is_null())
         recording_ = std::make_shared<const base::Json>(std::exchange(document_.recording, {}));
     const sim::Time cursor = std::max(document_.cursor, begin);

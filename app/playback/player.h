@@ -11,6 +11,7 @@
 #include "app/playback/goal_run.h"
 #include "app/playback/lessons/exercise_work.h"
 #include "app/playback/lessons/lesson_show.h"
+#include "app/playback/lessons/veil.h"
 #include "app/playback/lookahead.h"
 #include "app/playback/moment.h"
 #include "app/playback/shared_lists.h"
@@ -50,6 +51,7 @@ public:
     // The player must begin at the hand-in's turn. Returns false when `progress` cancels.
     bool resumeExercise(lessons::HandIn handIn, const document::Progress& progress = {});
     const ExerciseWork* exercise() const { return exercise_.get(); } // It may be null.
+    bool hidesCauses() const { return veil_ && veil_->hidesCauses(); }
     // Every act is asked this first. Only an exercise refuses.
     base::Status permits(const cluster::Intervention& what) const;
     void openHint();
@@ -199,8 +201,6 @@ private:
     // What there is to see (player_moment.cpp).
     std::vector<BranchInfo> branchList() const;
     sim::Time trailBegin() const;
-    // A film of a student's work names no cause and no remedy, also where it is only played.
-    bool discreet() const { return exercise_ ? exercise_->begun() : !document_.handIn.is_null(); }
     views::Caption caption(const cluster::Picture& picture) const;
     views::Caption captionOf(const diagram::Director::Told* told) const;
     views::Invitation invitation(const cluster::Picture& picture) const;
@@ -232,6 +232,8 @@ private:
     std::uint64_t changes_ = 0;
     std::optional<LessonShow> lesson_;
     std::unique_ptr<ExerciseWork> exercise_;
+    // An exercise has them, and so has a student's work that is only played.
+    std::optional<Veil> veil_, comparedVeil_;
     EditList edits_;
     std::map<std::uint32_t, Lookahead::BranchFilm>
         branchFilms_; // by branch, of those that are not shown

@@ -4,6 +4,7 @@
 
 #include "views/canvas/words.h"
 #include "views/style/trace_words.h"
+#include "views/timeline/marks.h"
 
 #include <QCoreApplication>
 
@@ -21,6 +22,11 @@ bool isAboutScheduling(const diagram::Director::Told* told) {
                     told->beat.kind == PodScheduled);
 }
 
+bool tellsOfTrouble(const cluster::Beat& beat) {
+    return beat.kind == cluster::BeatKind::PodUnschedulable ||
+           views::markStyle(beat.kind).tone == views::Tone::Failed;
+}
+
 } // namespace
 
 views::Caption Player::caption(const cluster::Picture& picture) const {
@@ -30,8 +36,11 @@ views::Caption Player::caption(const cluster::Picture& picture) const {
                     "Player", "Switch a machine off, drop something on it, or pick a lesson.")};
     const diagram::Director::Told* last = told();
     const views::Caption said = captionOf(last);
-    if (discreet())
-        return last && !lookahead_.director().isOld(*last, movie_) ? said : symptomCaption(picture);
+    if (veil_ && !lesson_) {
+        const bool stands = last && !lookahead_.director().isOld(*last, movie_) &&
+                            !(hidesCauses() && tellsOfTrouble(last->beat));
+        return stands ? said : symptomCaption(picture);
+    }
     if (!last || !last->rule || (lesson_ && !lesson_->over())) return said;
     std::optional<views::Caption> instead = stuckCaption(picture, last->beat);
     if (lookahead_.director().isOld(*last, movie_)) instead = presentCaption(picture);
@@ -41,7 +50,7 @@ views::Caption Player::caption(const cluster::Picture& picture) const {
 views::Caption Player::captionOf(const diagram::Director::Told* told) const {
     if (!lesson_ || (lesson_->over() && told && told->rule)) {
         views::Caption said = told ? views::captionText(*told) : views::Caption{};
-        if (discreet() && told && told->rule->advises) said.rest.clear();
+        if (veil_ && told && told->rule->advises) said.rest.clear();
         return said;
     }
     views::Caption said = lesson_->caption(told);
@@ -116,8 +125,8 @@ std::shared_ptr<const Moment> Player::moment() {
     views::Frame& frame = out->frame;
     frame.invitation = invitation(*picture);
     frame.application = graphs_.make(history_.world().storeRoot(), picture->scope);
-    if (exercise_) frame.application = exercise_->withoutRemedies(frame.application);
     frame.picture = std::move(picture);
+    if (veil_) veil_->drawOver(frame);
     frame.transits = std::make_shared<const std::vector<cluster::Transit>>(from, transits.end());
     frame.film = std::make_shared<const diagram::MovieMap>(film());
     frame.cast = lookahead_.director().cast();
@@ -159,6 +168,7 @@ std::shared_ptr<const Moment> Player::moment() {
                         .arg(journal.branches().size() + 1)
                         .toStdString();
     if (compared_) out->comparison = compared_->beside(*out, nameOf(compared_->branch()), trail);
+    if (out->comparison && comparedVeil_) comparedVeil_->drawOver(out->comparison->frame);
     out->memoryUsed = memoryUsed();
     out->recording = recording_;
     out->changed = changed_;

@@ -6,6 +6,7 @@
 #include "api/kinds/rbac.h"
 #include "api/treatment.h"
 #include "api/walk.h"
+#include "app/playback/lessons/veil.h"
 #include "app/session/label_facts.h"
 #include "app/session/member_facts.h"
 #include "app/session/pod_facts.h"
@@ -65,12 +66,13 @@ class Inspector {
 
 public:
     Inspector(const history::History& history, ReasonsDesk& desk, const Part& part,
-              const application::Graph* graph)
+              const application::Graph* graph, bool hidesCauses)
         : history_(history)
         , desk_(desk)
         , graph_(graph)
         , picture_(history.world().picture({.system = true})) {
         out_.part = part;
+        if (hidesCauses) keepSymptoms(picture_);
     }
 
     Inspection run() {
@@ -452,15 +454,21 @@ private:
     const history::History& history_;
     ReasonsDesk& desk_;
     const application::Graph* graph_;
-    const cluster::Picture picture_;
+    cluster::Picture picture_;
     Inspection out_;
 };
 
 } // namespace
 
 Inspection inspect(const history::History& history, ReasonsDesk& desk, const Part& part,
-                   const application::Graph* graph) {
-    return Inspector(history, desk, part, graph).run();
+                   const application::Graph* graph, bool hidesCauses) {
+    Inspection facts = Inspector(history, desk, part, graph, hidesCauses).run();
+    if (!hidesCauses) return facts;
+    facts.missing.clear();
+    facts.lacks.clear();
+    for (views::ContainerFacts& one : facts.containers)
+        one.plain = views::containerState(one.container.state);
+    return facts;
 }
 
 } // namespace maqueta::app

@@ -17,8 +17,9 @@ namespace maqueta::app {
 
 using Inspection = views::Facts;
 
-// The graph of the same moment adds the problems of an object.
+// The graph of the same moment adds the problems of an object. With `hidesCauses` troubles have
+// their symptoms alone.
 Inspection inspect(const history::History& history, ReasonsDesk& desk, const views::Part& part,
-                   const application::Graph* graph = nullptr);
+                   const application::Graph* graph = nullptr, bool hidesCauses = false);
 
 } // namespace maqueta::app

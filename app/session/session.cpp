@@ -163,8 +163,9 @@ void Session::inspectAgain() {
     tellFiles();
     if (!inspected_) return;
     const auto moment = latest();
-    Inspection inspection = app::inspect(player_->history(), reasons_, inspected_,
-                                         moment ? moment->frame.application.get() : nullptr);
+    Inspection inspection =
+        app::inspect(player_->history(), reasons_, inspected_,
+                     moment ? moment->frame.application.get() : nullptr, player_->hidesCauses());
     const sim::Time begin = player_->begin();
     std::erase_if(inspection.events, [&](const cluster::Beat& beat) { return beat.at < begin; });
     std::erase_if(inspection.because,

@@ -1,6 +1,7 @@
 // A student works on the sample exercise in a player. What the panel would say agrees with the
 // grade of the file, and nothing before the turn is given away.
 #include "app/playback/lessons/open_lesson.h"
+#include "application/graph.h"
 #include "lessons/exercise/grade.h"
 #include "test_program.h"
 
@@ -113,6 +114,30 @@ private Q_SLOTS:
         QVERIFY(!moment->captions->empty() && !moment->frame.picture->faults.empty());
         for (const auto& [seq, said] : *moment->captions) QVERIFY(!said.contains("Click"));
         QVERIFY(!moment->frame.caption.rest.contains("disk"));
+    }
+
+    void withoutDiagnosesATroubleHasItsSymptomAlone() {
+        for (const bool diagnoses : {true, false}) {
+            lessons::Lesson lesson = lesson_;
+            if (lesson.exercise) lesson.exercise->tools.diagnoses = diagnoses;
+            const auto player = atTurn(lesson);
+            base::Json web = lesson.stage.objects.front();
+            web["spec"]["template"]["spec"]["nodeSelector"] = {{"disk", "fast"}};
+            base::Json service = lesson.stage.objects.back();
+            service["spec"]["selector"] = {{"app", "wbe"}};
+            player->act(cluster::ApplyObjects{{web, service}, "faults"}, player->displayed());
+            wait(*player, 20);
+            const views::Frame frame = player->moment()->frame;
+            std::string said;
+            for (const cluster::PodPicture& pod : frame.picture->pods)
+                if (const cluster::Trouble trouble = frame.picture->troubleOf(pod);
+                    !trouble.empty())
+                    said = trouble.word + ": " + trouble.plain.text();
+            QCOMPARE(said,
+                     diagnoses ? "Pending: no node has disk=fast" : "Pending: it has no node");
+            QCOMPARE(frame.application->problems.empty(), !diagnoses);
+            for (const auto& problem : frame.application->problems) QVERIFY(!problem.remedy);
+        }
     }
 
     void whatTheToolsDoNotAllowIsRefusedEverywhere() {

@@ -101,7 +101,7 @@ bool ExerciseWork::begin(const history::History& history, const document::Progre
 }
 
 base::Status ExerciseWork::permits(const cluster::Intervention& act) const {
-    if (begun()) return lessons::allowed(act, tools());
+    if (begun()) return lessons::allowed(act, exercise().tools);
     return base::refusal({MAQUETA_TEXT(
         "Refusals", "Not in this exercise yet: your turn comes when the film is over")});
 }
@@ -142,7 +142,7 @@ ExerciseState ExerciseWork::stateAt(const history::History& history, bool rests)
                       .student = QString::fromStdString(handIn_.name),
                       .minutes = lesson.minutes,
                       .subject = lesson.subject,
-                      .tools = tools(),
+                      .tools = exercise().tools,
                       .allHints = int(exercise().hints.size()),
                       .actsAhead = history.actsDone() < history.journal().pathLength(),
                       .tooLong = history.now() - turn() > lessons::longestLesson};
@@ -182,15 +182,6 @@ std::shared_ptr<const ExerciseState> ExerciseWork::state(const history::History&
     if (ExerciseState now = stateAt(history, rests); !state_ || now != *state_)
         state_ = std::make_shared<const ExerciseState>(std::move(now));
     return state_;
-}
-
-std::shared_ptr<const application::Graph>
-ExerciseWork::withoutRemedies(const std::shared_ptr<const application::Graph>& graph) {
-    if (!graph || graph->problems.empty()) return graph;
-    if (std::exchange(givenGraph_, graph) == graph) return graph_;
-    auto bare = std::make_shared<application::Graph>(*graph);
-    for (application::Problem& problem : bare->problems) problem.remedy.reset();
-    return graph_ = std::move(bare);
 }
 
 std::optional<lessons::Breach> ExerciseWork::breachOf(std::size_t rule,

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "app/playback/lessons/goal_trial.h"
-#include "application/graph.h"
 #include "document/replay.h"
 #include "lessons/exercise/hand_in.h"
 #include "views/lessons/exercise/exercise_state.h"
@@ -25,7 +24,6 @@ public:
     ExerciseWork& operator=(const ExerciseWork&) = delete;
 
     sim::Time turn() const { return handIn_.turn; }
-    const lessons::Tools& tools() const { return exercise().tools; }
     bool begun() const { return track_.has_value(); }
     // The cursor stands at the turn or later. Returns false when `progress` cancels.
     bool begin(const history::History& history, const document::Progress& progress = {});
@@ -40,9 +38,6 @@ public:
     bool work(const history::History& history, bool rests);
     // While the film plays, several frames share one state.
     std::shared_ptr<const views::ExerciseState> state(const history::History& history, bool rests);
-    // A remedy would solve the exercise with one click.
-    std::shared_ptr<const application::Graph>
-    withoutRemedies(const std::shared_ptr<const application::Graph>& graph);
 
     std::size_t actsBeforeTurn() const { return track_->actsBeforeTurn(); }
     std::optional<lessons::Breach> breachOf(std::size_t rule, const history::History& history);
@@ -58,7 +53,6 @@ private:
     std::vector<lessons::Standing> standings_; // The last state was made of them.
     std::shared_ptr<const views::ExerciseState> state_;
     int framesOfState_ = 0;
-    std::shared_ptr<const application::Graph> givenGraph_, graph_;
 };
 
 } // namespace maqueta::app

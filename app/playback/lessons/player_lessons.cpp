@@ -8,9 +8,11 @@ namespace maqueta::app {
 void Player::startLesson(lessons::Lesson lesson, lessons::Performance performance) {
     setBuilding(false);
     const bool nothingToWatch = lesson.beats.empty() && lesson.acts.empty();
-    if (lesson.exercise)
+    if (lesson.exercise) {
+        comparedVeil_ = veil_.emplace(lesson.exercise->tools);
         exercise_ = std::make_unique<ExerciseWork>(lessons::HandIn{
             .name = {}, .lesson = lessons::forClass(lesson), .turn = performance.turn});
+    }
     lesson_.emplace(std::move(lesson), std::move(performance));
     lookahead_.setScript(lesson_->cues());
     // The stage is where the story begins: nothing of it can be undone.

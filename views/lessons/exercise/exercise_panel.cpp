@@ -23,7 +23,7 @@ QLabel* exerciseLabel(const char* name, bool wraps = false) {
     label->setObjectName(QLatin1String(name));
     label->setTextFormat(Qt::PlainText);
     label->setWordWrap(wraps);
-    if (wraps) label->setMinimumWidth(1); // A long word must not widen the panel.
+    label->setMinimumWidth(1); // A long word must not widen the panel.
     return label;
 }
 
