@@ -48,7 +48,13 @@ RecordingConnections::RecordingConnections(const CourseViews& views)
     connect(pins_, &PinConnections::subjectWanted, this, &RecordingConnections::subjectWanted);
     connect(views.layout, &WindowLayout::lookChanged, this, &RecordingConnections::showPanels);
     connect(views.dock, &views::Dock::pageChanged, this, &RecordingConnections::shareHeight);
-    connect(views.files, &DocumentFiles::opened, edits_, &DraftEdits::forget);
+    // The recorder has heard of it first. Pins would slide away below a film that plays.
+    connect(views.session, &Session::opened, this, [this] {
+        edits_->forget();
+        if (!recorder_->active()) return;
+        views_.session->pause();
+        Q_EMIT subjectWanted(recorder_->draft().subject);
+    });
     connect(views.files, &DocumentFiles::documentNeeded, this, &RecordingConnections::comeBack);
     connect(sign_, &QToolButton::clicked, this, [this] {
         if (recorder_->trying()) return comeBack();
@@ -123,7 +129,6 @@ void RecordingConnections::edit(const QString& lesson) {
     if (!loaded) return views_.caption->notify(views::errorText(loaded.error()), true);
     views_.files->leave([this, opened = *std::move(loaded)] {
         views_.layout->showBoard();
-        Q_EMIT subjectWanted(opened.subject);
         recorder_->edit(opened);
     });
 }
