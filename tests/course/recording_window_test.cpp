@@ -142,6 +142,13 @@ private Q_SLOTS:
         QVERIFY(panel->isVisible() && stage.now().changed && toJson(draft) == before);
         QTRY_VERIFY_WITH_TIMEOUT(recorder.check().passed(), 4 * tests::waitMs);
 
+        // A projector does not show the solution.
+        for (const bool presenting : {true, false}) {
+            window.findChild<QAction*>("present")->trigger();
+            stage.settle();
+            QCOMPARE(bar->isVisible(), !presenting);
+        }
+
         const QString path = stage.folder() + "/wake.maqueta-lesson";
         const auto accept = [&](QWidget* box) {
             box->findChild<QLineEdit*>("fileNameEdit")->setText(path);

@@ -110,7 +110,7 @@ void RecordingBar::setCards(const QVector<PinFacts>& cards, lessons::Language la
         if (row.contains(gone)) continue;
         // Qt would give the focus to the next card, which would move the cursor.
         if (gone->hasFocus() || gone->isAncestorOf(window()->focusWidget())) lane_->setFocus();
-        gone->disconnect();
+        gone->blockSignals(true); // The style sheet must still hear of its end.
         gone->hide();
         gone->deleteLater();
     }
