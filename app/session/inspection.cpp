@@ -464,6 +464,7 @@ Inspection inspect(const history::History& history, ReasonsDesk& desk, const Par
                    const application::Graph* graph, bool hidesCauses) {
     Inspection facts = Inspector(history, desk, part, graph, hidesCauses).run();
     if (!hidesCauses) return facts;
+    for (QString& problem : facts.problems) problem = problem.section('\n', 0, 0);
     facts.missing.clear();
     facts.lacks.clear();
     for (views::ContainerFacts& one : facts.containers)
