@@ -123,7 +123,6 @@ void CaptionStrip::step(int by) {
 void CaptionStrip::setOffer(const QString& text) {
     if (offer_->text() == text) return;
     offer_->setText(text);
-    offer_->setVisible(!text.isEmpty());
     placeButtons();
     update();
 }
@@ -204,6 +203,8 @@ void CaptionStrip::placeButtons() {
     next_->setGeometry(width() - 44, y, 30, 30);
     previous_->setGeometry(width() - 76, y, 30, 30);
     for (QToolButton* arrow : {previous_, next_}) arrow->setVisible(keys_.isEmpty());
+    // The offer belongs to the caption, and gives way with it.
+    offer_->setVisible(!offer_->text().isEmpty() && !field_ && prompt_.bold.isEmpty());
     if (!field_) return;
     const int wide = width() - margin - numberWidth();
     const int high = std::min(field_->heightForWidth(wide), height() - 2);
