@@ -215,7 +215,6 @@ private:
     std::optional<double> hurried_; // For so many more milliseconds it may lag behind the clock.
     bool pausedByUndo_ = false;     // Then the next edit plays on.
     AwaitedEdits awaitedEdits_;
-    bool building_ = false;
     std::optional<double> storyRate_; // It comes back when the building ends.
     std::optional<double> pauseAt_;   // a step that runs
     std::optional<GoalRun> run_;

@@ -64,7 +64,6 @@ std::vector<views::EditAnswer> Player::takeEditAnswers(bool giveUp) {
 }
 
 void Player::setBuilding(bool building) {
-    building_ = building;
     if (building && pacing_ == diagram::Pacing::Story && (!lesson_ || lesson_->over())) {
         const double rate = rate_;
         setSpeed(diagram::Pacing::Clock, 1);

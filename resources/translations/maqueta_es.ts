@@ -2945,6 +2945,13 @@
     </message>
 </context>
 <context>
+    <name>CourseShelf</name>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>Línea %1: %2</translation>
+    </message>
+</context>
+<context>
     <name>Drains</name>
     <message>
         <source>{node} is not drained yet: no answer came so far</source>
@@ -3315,6 +3322,45 @@
     </message>
 </context>
 <context>
+    <name>ExerciseText</name>
+    <message>
+        <source>%1 of %2 losses survived</source>
+        <translation>%1 de %2 pérdidas superadas</translation>
+    </message>
+    <message>
+        <source>%1 of %2 losses tried</source>
+        <translation>%1 de %2 pérdidas probadas</translation>
+    </message>
+    <message>
+        <source>is tried on copies once the cluster has settled</source>
+        <translation>se prueba en copias cuando el clúster se calme</translation>
+    </message>
+    <message>
+        <source>counts once goal %1 is met</source>
+        <translation>cuenta cuando se cumpla el objetivo %1</translation>
+    </message>
+    <message>
+        <source>true for %1 of %2 s</source>
+        <translation>se cumple desde hace %1 de %2 s</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>desde %1</translation>
+    </message>
+    <message>
+        <source>kept so far</source>
+        <translation>se cumple hasta ahora</translation>
+    </message>
+    <message>
+        <source>broken at %1</source>
+        <translation>incumplida en %1</translation>
+    </message>
+    <message>
+        <source>%1, with %2 errors so far</source>
+        <translation>%1, con %2 errores hasta ahora</translation>
+    </message>
+</context>
+<context>
     <name>Expectations</name>
     <message>
         <source>expected: {expected}; but {was}</source>
@@ -3377,22 +3423,6 @@
         <translation>hay {count}</translation>
     </message>
     <message>
-        <source>every Deployment is available</source>
-        <translation>todos los Deployments están disponibles</translation>
-    </message>
-    <message>
-        <source>every Deployment of {namespace} is available</source>
-        <translation>todos los Deployments de {namespace} están disponibles</translation>
-    </message>
-    <message>
-        <source>Deployment {name} is available</source>
-        <translation>el Deployment {name} está disponible</translation>
-    </message>
-    <message>
-        <source>Deployment {namespace}/{name} is available</source>
-        <translation>el Deployment {namespace}/{name} está disponible</translation>
-    </message>
-    <message>
         <source>every node is Ready</source>
         <translation>todos los nodos están Ready</translation>
     </message>
@@ -3411,6 +3441,526 @@
     <message>
         <source>the number of pods of {namespace} that are {phase} is {count}</source>
         <translation>el número de pods {phase} de {namespace} es {count}</translation>
+    </message>
+    <message>
+        <source>{first}, and {second}</source>
+        <translation>{first}, y {second}</translation>
+    </message>
+    <message>
+        <source>it is not so that {part} ({now})</source>
+        <translation>no se cumple: {part} ({now})</translation>
+    </message>
+    <message>
+        <source>{count} of {all} conditions {count|is|are} met</source>
+        <translation>se {count|cumple|cumplen} {count} de {all} condiciones</translation>
+    </message>
+    <message>
+        <source>{what} for {length}</source>
+        <translation>{what} durante {length}</translation>
+    </message>
+    <message>
+        <source>{name} has no pod that runs</source>
+        <translation>{name} no tiene ningún pod en marcha</translation>
+    </message>
+    <message>
+        <source>nothing matches</source>
+        <translation>nada coincide</translation>
+    </message>
+    <message>
+        <source>it matches in {count} of {all} {all|pod|pods}</source>
+        <translation>coincide en {count} de {all} {all|pod|pods}</translation>
+    </message>
+    <message>
+        <source>{text} does not match &quot;{value}&quot;</source>
+        <translation>{text} no coincide con «{value}»</translation>
+    </message>
+    <message>
+        <source>{text} matches &quot;{value}&quot; in every pod</source>
+        <translation>{text} coincide con «{value}» en todos los pods</translation>
+    </message>
+    <message>
+        <source>{text} matches &quot;{value}&quot;</source>
+        <translation>{text} coincide con «{value}»</translation>
+    </message>
+    <message>
+        <source>the log of {name}</source>
+        <translation>el log de {name}</translation>
+    </message>
+    <message>
+        <source>the file {path} of {name}</source>
+        <translation>el archivo {path} de {name}</translation>
+    </message>
+    <message>
+        <source>{good} of {all} {good|is|are} Ready</source>
+        <translation>{good} de {all} {good|está|están} Ready</translation>
+    </message>
+    <message>
+        <source>it is Ready</source>
+        <translation>está Ready</translation>
+    </message>
+    <message>
+        <source>{first} is not Ready</source>
+        <translation>{first} no está Ready</translation>
+    </message>
+    <message>
+        <source>it has one</source>
+        <translation>lo tiene</translation>
+    </message>
+    <message>
+        <source>{process} has no leader</source>
+        <translation>{process} no tiene líder</translation>
+    </message>
+    <message>
+        <source>etcd has no {things}</source>
+        <translation>etcd no tiene ningún {things}</translation>
+    </message>
+    <message>
+        <source>etcd has {amount} {things}</source>
+        <translation>etcd tiene {amount} {things}</translation>
+    </message>
+    <message>
+        <source>voting {n|member that answers|members that answer}</source>
+        <translation>{n|miembro con voto que responde|miembros con voto que responden}</translation>
+    </message>
+    <message>
+        <source>{count} of {all} {count|answers|answer}</source>
+        <translation>{count|responde|responden} {count} de {all}</translation>
+    </message>
+    <message>
+        <source>{n|node|nodes}</source>
+        <translation>{n|nodo|nodos}</translation>
+    </message>
+    <message>
+        <source>control-plane {n|node|nodes}</source>
+        <translation>{n|nodo|nodos} de control plane</translation>
+    </message>
+    <message>
+        <source>{n|worker|workers}</source>
+        <translation>{n|worker|workers}</translation>
+    </message>
+    <message>
+        <source>Ready {things}</source>
+        <translation>{things} Ready</translation>
+    </message>
+    <message>
+        <source>{things} that {n|is|are} not Ready</source>
+        <translation>{things} que no {n|está|están} Ready</translation>
+    </message>
+    <message>
+        <source>{things} that {n|takes|take} pods</source>
+        <translation>{things} que {n|admite|admiten} pods</translation>
+    </message>
+    <message>
+        <source>cordoned {things}</source>
+        <translation>{things} con cordon</translation>
+    </message>
+    <message>
+        <source>the name {name} leads nowhere</source>
+        <translation>el nombre {name} no lleva a ninguna parte</translation>
+    </message>
+    <message>
+        <source>it is lost on the way</source>
+        <translation>se pierde por el camino</translation>
+    </message>
+    <message>
+        <source>the Service has no pod that could answer</source>
+        <translation>el Service no tiene ningún pod que pueda responder</translation>
+    </message>
+    <message>
+        <source>the Service has no such port</source>
+        <translation>el Service no tiene ese puerto</translation>
+    </message>
+    <message>
+        <source>nobody listens on that port</source>
+        <translation>nadie escucha en ese puerto</translation>
+    </message>
+    <message>
+        <source>a NetworkPolicy does not let it out</source>
+        <translation>una NetworkPolicy no la deja salir</translation>
+    </message>
+    <message>
+        <source>a NetworkPolicy does not let it in</source>
+        <translation>una NetworkPolicy no la deja entrar</translation>
+    </message>
+    <message>
+        <source>some pods of the Service do not take it</source>
+        <translation>algunos pods del Service no la aceptan</translation>
+    </message>
+    <message>
+        <source>DNS does not answer: {why}</source>
+        <translation>el DNS no responde: {why}</translation>
+    </message>
+    <message>
+        <source>no Ingress leads from {name} to a Service</source>
+        <translation>ningún Ingress lleva de {name} a un Service</translation>
+    </message>
+    <message>
+        <source>{name} is no address for the outside</source>
+        <translation>{name} no es una dirección para el exterior</translation>
+    </message>
+    <message>
+        <source>{from} cannot reach {to}</source>
+        <translation>{from} no puede llegar a {to}</translation>
+    </message>
+    <message>
+        <source>{from} reaches {to} every time</source>
+        <translation>{from} llega siempre a {to}</translation>
+    </message>
+    <message>
+        <source>{from} reaches {to}</source>
+        <translation>{from} llega a {to}</translation>
+    </message>
+    <message>
+        <source>{to} cannot be reached from outside</source>
+        <translation>no se puede llegar a {to} desde fuera</translation>
+    </message>
+    <message>
+        <source>{to} answers from outside every time</source>
+        <translation>{to} responde siempre desde fuera</translation>
+    </message>
+    <message>
+        <source>{to} answers from outside</source>
+        <translation>{to} responde desde fuera</translation>
+    </message>
+    <message>
+        <source>no connection arrives</source>
+        <translation>no llega ninguna conexión</translation>
+    </message>
+    <message>
+        <source>only some connections arrive</source>
+        <translation>solo llegan algunas conexiones</translation>
+    </message>
+    <message>
+        <source>connections arrive</source>
+        <translation>las conexiones llegan</translation>
+    </message>
+    <message>
+        <source>no visitor gets an error</source>
+        <translation>ningún visitante recibe un error</translation>
+    </message>
+    <message>
+        <source>at most {failed} {failed|visitor gets|visitors get} an error</source>
+        <translation>como máximo {failed} {failed|visitante recibe|visitantes reciben} un error</translation>
+    </message>
+    <message>
+        <source>at least {answered} {answered|visitor gets|visitors get} an answer</source>
+        <translation>al menos {answered} {answered|visitante recibe|visitantes reciben} respuesta</translation>
+    </message>
+    <message>
+        <source>{said} (group {name})</source>
+        <translation>{said} (grupo {name})</translation>
+    </message>
+    <message>
+        <source>no such visitors have come</source>
+        <translation>esos visitantes no han venido</translation>
+    </message>
+    <message>
+        <source>{failed} failed and {answered} {answered|was|were} answered</source>
+        <translation>{failed} {failed|falló|fallaron} y {answered} {answered|recibió|recibieron} respuesta</translation>
+    </message>
+    <message>
+        <source>{object} has no {path}</source>
+        <translation>{object} no tiene {path}</translation>
+    </message>
+    <message>
+        <source>{object} has {path}</source>
+        <translation>{object} tiene {path}</translation>
+    </message>
+    <message>
+        <source>{object} stays as it was</source>
+        <translation>{object} sigue como estaba</translation>
+    </message>
+    <message>
+        <source>{object} has changed</source>
+        <translation>{object} ha cambiado</translation>
+    </message>
+    <message>
+        <source>{path} of {object} stays as it was</source>
+        <translation>{path} de {object} sigue como estaba</translation>
+    </message>
+    <message>
+        <source>{path} of {object} has changed</source>
+        <translation>{path} de {object} ha cambiado</translation>
+    </message>
+    <message>
+        <source>{path} of {object} has the expected value</source>
+        <translation>{path} de {object} tiene el valor esperado</translation>
+    </message>
+    <message>
+        <source>{path} of {object} matches &quot;{value}&quot;</source>
+        <translation>{path} de {object} coincide con «{value}»</translation>
+    </message>
+    <message>
+        <source>{path} of {object} is {value}</source>
+        <translation>{path} de {object} es {value}</translation>
+    </message>
+    <message>
+        <source>{path} of {object} is between {least} and {most}</source>
+        <translation>{path} de {object} está entre {least} y {most}</translation>
+    </message>
+    <message>
+        <source>{path} of {object} is at least {least}</source>
+        <translation>{path} de {object} es al menos {least}</translation>
+    </message>
+    <message>
+        <source>{path} of {object} is at most {most}</source>
+        <translation>{path} de {object} es como máximo {most}</translation>
+    </message>
+    <message>
+        <source>there is no {object}</source>
+        <translation>no existe {object}</translation>
+    </message>
+    <message>
+        <source>it is as it was</source>
+        <translation>está como estaba</translation>
+    </message>
+    <message>
+        <source>it has changed</source>
+        <translation>ha cambiado</translation>
+    </message>
+    <message>
+        <source>it is not set</source>
+        <translation>no tiene valor</translation>
+    </message>
+    <message>
+        <source>it is set</source>
+        <translation>tiene un valor</translation>
+    </message>
+    <message>
+        <source>it has another value</source>
+        <translation>tiene otro valor</translation>
+    </message>
+    <message>
+        <source>it is {value}</source>
+        <translation>es {value}</translation>
+    </message>
+    <message>
+        <source>{things} in {value}</source>
+        <translation>{things} en {value}</translation>
+    </message>
+    <message>
+        <source>there is no {things}</source>
+        <translation>no hay ningún objeto {things}</translation>
+    </message>
+    <message>
+        <source>there is some {things}</source>
+        <translation>hay algún objeto {things}</translation>
+    </message>
+    <message>
+        <source>{things} does not exist</source>
+        <translation>{things} no existe</translation>
+    </message>
+    <message>
+        <source>{things} exists</source>
+        <translation>{things} existe</translation>
+    </message>
+    <message>
+        <source>it exists</source>
+        <translation>existe</translation>
+    </message>
+    <message>
+        <source>it does not exist</source>
+        <translation>no existe</translation>
+    </message>
+    <message>
+        <source>{things} in all namespaces</source>
+        <translation>{things} en todos los namespaces</translation>
+    </message>
+    <message>
+        <source>{who} may not {verb} {things}</source>
+        <translation>{who} no puede hacer {verb} de {things}</translation>
+    </message>
+    <message>
+        <source>{who} may {verb} {things}</source>
+        <translation>{who} puede hacer {verb} de {things}</translation>
+    </message>
+    <message>
+        <source>it is allowed</source>
+        <translation>está permitido</translation>
+    </message>
+    <message>
+        <source>it is forbidden</source>
+        <translation>está prohibido</translation>
+    </message>
+    <message>
+        <source>there {count|is|are} {count}</source>
+        <translation>hay {count}</translation>
+    </message>
+    <message>
+        <source>exactly {least}</source>
+        <translation>exactamente {least}</translation>
+    </message>
+    <message>
+        <source>at least {least}</source>
+        <translation>al menos {least}</translation>
+    </message>
+    <message>
+        <source>at most {most}</source>
+        <translation>como máximo {most}</translation>
+    </message>
+    <message>
+        <source>between {least} and {most}</source>
+        <translation>entre {least} y {most}</translation>
+    </message>
+    <message>
+        <source>{things} with {value}</source>
+        <translation>{things} con {value}</translation>
+    </message>
+    <message>
+        <source>the cluster has no {things}</source>
+        <translation>el clúster no tiene ningún {things}</translation>
+    </message>
+    <message>
+        <source>the cluster has {amount} {things}</source>
+        <translation>el clúster tiene {amount} {things}</translation>
+    </message>
+    <message>
+        <source>{what} within {length}</source>
+        <translation>{what} en {length} como máximo</translation>
+    </message>
+    <message>
+        <source>after the loss of any one worker, {then}</source>
+        <translation>tras perder un worker cualquiera, {then}</translation>
+    </message>
+    <message>
+        <source>after the loss of any one zone, {then}</source>
+        <translation>tras perder una zona cualquiera, {then}</translation>
+    </message>
+    <message>
+        <source>after the loss of any one control plane, {then}</source>
+        <translation>tras perder un control plane cualquiera, {then}</translation>
+    </message>
+    <message>
+        <source>every loss was survived</source>
+        <translation>sobrevivió a todas las pérdidas</translation>
+    </message>
+    <message>
+        <source>a trial tries at most {most} losses</source>
+        <translation>una prueba ensaya {most} pérdidas como máximo</translation>
+    </message>
+    <message>
+        <source>there is no worker to lose</source>
+        <translation>no hay ningún worker que perder</translation>
+    </message>
+    <message>
+        <source>there is no zone to lose</source>
+        <translation>no hay ninguna zona que perder</translation>
+    </message>
+    <message>
+        <source>there is no control plane to lose</source>
+        <translation>no hay ningún control plane que perder</translation>
+    </message>
+    <message>
+        <source>zone {name}</source>
+        <translation>la zona {name}</translation>
+    </message>
+    <message>
+        <source>without {lost}, {now}</source>
+        <translation>sin {lost}, {now}</translation>
+    </message>
+    <message>
+        <source>after {length}, {was}</source>
+        <translation>al cabo de {length}, {was}</translation>
+    </message>
+    <message>
+        <source>every {kind} is available</source>
+        <translation>todos los {kind} están disponibles</translation>
+    </message>
+    <message>
+        <source>every {kind} of {namespace} is available</source>
+        <translation>todos los {kind} de {namespace} están disponibles</translation>
+    </message>
+    <message>
+        <source>{kind} {name} is available</source>
+        <translation>el {kind} {name} está disponible</translation>
+    </message>
+    <message>
+        <source>{kind} {namespace}/{name} is available</source>
+        <translation>el {kind} {namespace}/{name} está disponible</translation>
+    </message>
+    <message>
+        <source>{available} of {all} {all|pod|pods} of {name} {available|is|are} available</source>
+        <translation>{available} de {all} {all|pod|pods} de {name} {available|está disponible|están disponibles}</translation>
+    </message>
+    <message>
+        <source>{count} {count|pod is|pods are} available</source>
+        <translation>hay {count} {count|pod disponible|pods disponibles}</translation>
+    </message>
+    <message>
+        <source>{n|pod|pods}</source>
+        <translation>{n|pod|pods}</translation>
+    </message>
+    <message>
+        <source>ready {n|pod|pods}</source>
+        <translation>{n|pod listo|pods listos}</translation>
+    </message>
+    <message>
+        <source>{n|pod that is|pods that are} not ready</source>
+        <translation>{n|pod que no está listo|pods que no están listos}</translation>
+    </message>
+    <message>
+        <source>{things} in the phase {value}</source>
+        <translation>{things} en la fase {value}</translation>
+    </message>
+    <message>
+        <source>{things} with the image {value}</source>
+        <translation>{things} con la imagen {value}</translation>
+    </message>
+    <message>
+        <source>{things} with at least {value} {value|restart|restarts}</source>
+        <translation>{things} con al menos {value} {value|reinicio|reinicios}</translation>
+    </message>
+    <message>
+        <source>{things} with at most {value} {value|restart|restarts}</source>
+        <translation>{things} con {value} {value|reinicio|reinicios} como máximo</translation>
+    </message>
+    <message>
+        <source>{things} on {value}</source>
+        <translation>{things} en {value}</translation>
+    </message>
+    <message>
+        <source>{name} has no {things}</source>
+        <translation>{name} no tiene ningún {things}</translation>
+    </message>
+    <message>
+        <source>{name} has {amount} {things}</source>
+        <translation>{name} tiene {amount} {things}</translation>
+    </message>
+    <message>
+        <source>{name} holds no {things}</source>
+        <translation>{name} no aloja ningún {things}</translation>
+    </message>
+    <message>
+        <source>{name} holds {amount} {things}</source>
+        <translation>{name} aloja {amount} {things}</translation>
+    </message>
+    <message>
+        <source>{count} {count|is|are} still there: {names}</source>
+        <translation>aún {count|queda|quedan} {count}: {names}</translation>
+    </message>
+    <message>
+        <source>{count} {count|is|are} ready</source>
+        <translation>hay {count} {count|listo|listos}</translation>
+    </message>
+    <message>
+        <source>in {amount} {n|zone|zones}</source>
+        <translation>en {amount} {n|zona|zonas}</translation>
+    </message>
+    <message>
+        <source>on {amount} {n|node|nodes}</source>
+        <translation>en {amount} {n|nodo|nodos}</translation>
+    </message>
+    <message>
+        <source>{name} has {things} {places}</source>
+        <translation>{name} tiene {things} {places}</translation>
+    </message>
+    <message>
+        <source>the cluster has {things} {places}</source>
+        <translation>el clúster tiene {things} {places}</translation>
+    </message>
+    <message>
+        <source>they are {places}</source>
+        <translation>están {places}</translation>
     </message>
 </context>
 <context>
@@ -3811,6 +4361,156 @@
         <source>The figure needs %1 × %2 mm, and its page has %3 × %4 mm.</source>
         <translation>La figura necesita %1 × %2 mm, y su página tiene %3 × %4 mm.</translation>
     </message>
+    <message>
+        <source>The film ends at %1.</source>
+        <translation>La película termina en %1.</translation>
+    </message>
+    <message>
+        <source>The film begins at %1.</source>
+        <translation>La película empieza en %1.</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>Pregunta</translation>
+    </message>
+    <message>
+        <source>Now you</source>
+        <translation>Ahora tú</translation>
+    </message>
+    <message>
+        <source>Your turn</source>
+        <translation>Te toca</translation>
+    </message>
+    <message>
+        <source>Goals</source>
+        <translation>Objetivos</translation>
+    </message>
+    <message>
+        <source>All the time</source>
+        <translation>Todo el tiempo</translation>
+    </message>
+    <message>
+        <source>Open the exercise in Maqueta to solve it and hand it in.</source>
+        <translation>Abre el ejercicio en Maqueta para resolverlo y entregarlo.</translation>
+    </message>
+    <message>
+        <source>Web page, step by step (HTML)</source>
+        <translation>Página web, paso a paso (HTML)</translation>
+    </message>
+    <message>
+        <source>Show the answer</source>
+        <translation>Ver la respuesta</translation>
+    </message>
+    <message>
+        <source>Tick your answer before you turn the page.</source>
+        <translation>Marca tu respuesta antes de pasar la página.</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>Paso %1 de %2</translation>
+    </message>
+    <message>
+        <source>the picture is of an earlier step</source>
+        <translation>la imagen es de un paso anterior</translation>
+    </message>
+    <message>
+        <source>The picture in words</source>
+        <translation>La imagen en palabras</translation>
+    </message>
+    <message>
+        <source>Enlarge</source>
+        <translation>Ampliar</translation>
+    </message>
+    <message>
+        <source>Fit</source>
+        <translation>Ajustar</translation>
+    </message>
+    <message>
+        <source>All steps</source>
+        <translation>Todos los pasos</translation>
+    </message>
+    <message>
+        <source>One by one</source>
+        <translation>Uno a uno</translation>
+    </message>
+    <message>
+        <source>Print</source>
+        <translation>Imprimir</translation>
+    </message>
+    <message>
+        <source>Name:</source>
+        <translation>Nombre:</translation>
+    </message>
+    <message>
+        <source>Date:</source>
+        <translation>Fecha:</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Pasos</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <comment>to the step before</comment>
+        <translation>Atrás</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>Reproducir</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Pausa</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <comment>step</comment>
+        <translation>Siguiente</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>Paso</translation>
+    </message>
+    <message>
+        <source>← → step · Space plays · Home, End · digits answer</source>
+        <translation>← → paso · Espacio reproduce · Inicio, Fin · las cifras responden</translation>
+    </message>
+    <message>
+        <source>The pictures need JavaScript, in a browser of 2023 or later. All sentences are below.</source>
+        <translation>Las imágenes necesitan JavaScript, en un navegador de 2023 o posterior. Todas las frases están debajo.</translation>
+    </message>
+    <message>
+        <source>Only %1 of the %2 steps have a picture of their own.</source>
+        <translation>Solo %1 de los %2 pasos tienen imagen propia.</translation>
+    </message>
+    <message>
+        <source>The page has more than 3 MB, even with one picture.</source>
+        <translation>La página ocupa más de 3 MB, incluso con una sola imagen.</translation>
+    </message>
+    <message>
+        <source>The picture shows the control plane, the network and the workers.</source>
+        <translation>La imagen muestra el control plane, la red y los workers.</translation>
+    </message>
+    <message>
+        <source>The picture shows the workloads and the workers.</source>
+        <translation>La imagen muestra las cargas y los workers.</translation>
+    </message>
+    <message>
+        <source>The picture shows the traffic, the Services and the workers.</source>
+        <translation>La imagen muestra el tráfico, los Services y los workers.</translation>
+    </message>
+    <message>
+        <source>The picture shows the objects of the application.</source>
+        <translation>La imagen muestra los objetos de la aplicación.</translation>
+    </message>
+    <message>
+        <source>Parts that are not listed: %1</source>
+        <translation>Partes que no están en la lista: %1</translation>
+    </message>
+    <message>
+        <source>This stands out: %1</source>
+        <translation>Destaca esto: %1</translation>
+    </message>
 </context>
 <context>
     <name>Facts</name>
@@ -4163,6 +4863,89 @@
     <message>
         <source>until a restart</source>
         <translation>hasta un reinicio</translation>
+    </message>
+</context>
+<context>
+    <name>Findings</name>
+    <message>
+        <source>rule {number} is broken {seconds} s after the turn</source>
+        <translation>la regla {number} se rompe {seconds} s después del turno</translation>
+    </message>
+    <message>
+        <source>goal {number} is not met</source>
+        <translation>el objetivo {number} no se cumple</translation>
+    </message>
+    <message>
+        <source>goal {number} is not met ({now})</source>
+        <translation>el objetivo {number} no se cumple ({now})</translation>
+    </message>
+    <message>
+        <source>The lesson does not play: {why}.</source>
+        <translation>La lección no se reproduce: {why}.</translation>
+    </message>
+    <message>
+        <source>The moment of every sentence comes.</source>
+        <translation>El momento de cada frase llega.</translation>
+    </message>
+    <message>
+        <source>This file has no solution, so none was tried.</source>
+        <translation>Este archivo no tiene solución, así que no se probó ninguna.</translation>
+    </message>
+    <message>
+        <source>Your solution fails: {why}.</source>
+        <translation>Tu solución falla: {why}.</translation>
+    </message>
+    <message>
+        <source>Your solution meets every goal.</source>
+        <translation>Tu solución cumple todos los objetivos.</translation>
+    </message>
+    <message>
+        <source>Doing nothing solves it. Add a goal that your solution has made true.</source>
+        <translation>Se resuelve sin hacer nada. Añade un objetivo que tu solución haya logrado.</translation>
+    </message>
+    <message>
+        <source>Doing nothing meets none.</source>
+        <translation>Sin hacer nada no se cumple ninguno.</translation>
+    </message>
+    <message>
+        <source>Doing nothing does not solve it, but meets {number} {number|goal|goals}.</source>
+        <translation>Sin hacer nada no se resuelve, pero se {number|cumple|cumplen} {number} {number|objetivo|objetivos}.</translation>
+    </message>
+    <message>
+        <source>Mistake {number} cannot be made: {why}.</source>
+        <translation>El error {number} no se puede cometer: {why}.</translation>
+    </message>
+    <message>
+        <source>Mistake {number} solves the exercise.</source>
+        <translation>El error {number} resuelve el ejercicio.</translation>
+    </message>
+    <message>
+        <source>Mistake {number} fails: {why}.</source>
+        <translation>El error {number} falla: {why}.</translation>
+    </message>
+    <message>
+        <source>with seed {seed}, {why}</source>
+        <translation>con la semilla {seed}, {why}</translation>
+    </message>
+    <message>
+        <source>Your solution needs luck: {why}.</source>
+        <translation>Tu solución depende de la suerte: {why}.</translation>
+    </message>
+    <message>
+        <source>The solution works with {number} other seeds, too.</source>
+        <translation>La solución también funciona con otras {number} semillas.</translation>
+    </message>
+    <message>
+        <source>It depends on how the start happens to look, which a later version may change: {why}.</source>
+        <translation>Depende de cómo quedó el inicio, y una versión posterior puede cambiarlo: {why}.</translation>
+    </message>
+    <message>
+        <source>{number} {number|text has|texts have} no Spanish yet.</source>
+        <translation>{number} {number|texto aún no está|textos aún no están} en español.</translation>
+    </message>
+    <message>
+        <source>{number} {number|text has|texts have} no English yet.</source>
+        <translation>{number} {number|texto aún no está|textos aún no están} en inglés.</translation>
     </message>
 </context>
 <context>
@@ -5336,6 +6119,14 @@
     <message>
         <source>the clock shows %1</source>
         <translation>el reloj marque %1</translation>
+    </message>
+    <message>
+        <source>For the next hour, this does not come true: %1.</source>
+        <translation>Durante la próxima hora, esto no se cumple: %1.</translation>
+    </message>
+    <message>
+        <source>This is true already: %1.</source>
+        <translation>Esto ya se cumple: %1.</translation>
     </message>
 </context>
 <context>
@@ -6708,6 +7499,34 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>Not quite. The right answer is: %1.</source>
         <translation>No exactamente. La respuesta correcta es: %1.</translation>
     </message>
+    <message>
+        <source>Beginning</source>
+        <translation>Comienzo</translation>
+    </message>
+    <message>
+        <source>Sentence</source>
+        <translation>Frase</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>Pregunta</translation>
+    </message>
+    <message>
+        <source>Student’s turn</source>
+        <translation>Turno del alumno</translation>
+    </message>
+    <message>
+        <source>Your acts</source>
+        <translation>Tus acciones</translation>
+    </message>
+    <message>
+        <source>Goal</source>
+        <translation>Objetivo</translation>
+    </message>
+    <message>
+        <source>Hint</source>
+        <translation>Pista</translation>
+    </message>
 </context>
 <context>
     <name>Locale</name>
@@ -7808,6 +8627,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>%1 pods are running.</source>
         <translation>Hay %1 pods en marcha.</translation>
     </message>
+    <message>
+        <source>The cluster runs.</source>
+        <translation>El clúster funciona.</translation>
+    </message>
+    <message>
+        <source>Pods that are ready: %1 of %2.</source>
+        <translation>Pods listos: %1 de %2.</translation>
+    </message>
 </context>
 <context>
     <name>QShortcut</name>
@@ -8143,6 +8970,431 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Another version of Maqueta made this decision. The document has its totals, but not their parts.</source>
         <translation>Esta decisión la tomó otra versión de Maqueta. El documento tiene sus totales, pero no sus partes.</translation>
+    </message>
+</context>
+<context>
+    <name>Recording</name>
+    <message>
+        <source>The run is still being read.</source>
+        <translation>Todavía se está leyendo la ejecución.</translation>
+    </message>
+    <message>
+        <source>The class does not see the pins after the turn.</source>
+        <translation>La clase no ve las marcas posteriores al turno.</translation>
+    </message>
+    <message>
+        <source>The exercise has that already.</source>
+        <translation>El ejercicio ya tiene eso.</translation>
+    </message>
+    <message>
+        <source>An exercise has five rules at most.</source>
+        <translation>Un ejercicio tiene cinco reglas como máximo.</translation>
+    </message>
+    <message>
+        <source>An exercise has five goals at most.</source>
+        <translation>Un ejercicio tiene cinco objetivos como máximo.</translation>
+    </message>
+    <message>
+        <source>recording</source>
+        <translation>grabación</translation>
+    </message>
+    <message>
+        <source>This recording is of a newer format. Open it with a newer Maqueta.</source>
+        <translation>Esta grabación tiene un formato más nuevo. Ábrela con una Maqueta más nueva.</translation>
+    </message>
+    <message>
+        <source>true from the start</source>
+        <translation>cierto desde el inicio</translation>
+    </message>
+    <message>
+        <source>at the start: no</source>
+        <translation>al inicio: no</translation>
+    </message>
+    <message>
+        <source>at the start: {value}</source>
+        <translation>al inicio: {value}</translation>
+    </message>
+    <message>
+        <source>has no {field}</source>
+        <translation>no tiene {field}</translation>
+    </message>
+    <message>
+        <source>has {field}: {value}</source>
+        <translation>tiene {field}: {value}</translation>
+    </message>
+    <message>
+        <source>has another {field}</source>
+        <translation>tiene otro valor en {field}</translation>
+    </message>
+    <message>
+        <source>has {field}</source>
+        <translation>tiene {field}</translation>
+    </message>
+    <message>
+        <source>is gone</source>
+        <translation>ya no existe</translation>
+    </message>
+    <message>
+        <source>exists</source>
+        <translation>existe</translation>
+    </message>
+    <message>
+        <source>stays as it was</source>
+        <translation>sigue como estaba</translation>
+    </message>
+    <message>
+        <source>the cluster</source>
+        <translation>el clúster</translation>
+    </message>
+    <message>
+        <source>holds no pod</source>
+        <translation>no aloja ningún pod</translation>
+    </message>
+    <message>
+        <source>holds at most {count} {count|pod|pods}</source>
+        <translation>aloja como máximo {count} {count|pod|pods}</translation>
+    </message>
+    <message>
+        <source>is cordoned</source>
+        <translation>está acordonado</translation>
+    </message>
+    <message>
+        <source>is Ready</source>
+        <translation>está Ready</translation>
+    </message>
+    <message>
+        <source>is not cordoned</source>
+        <translation>no está acordonado</translation>
+    </message>
+    <message>
+        <source>holds no pod of {name}</source>
+        <translation>no aloja ningún pod de {name}</translation>
+    </message>
+    <message>
+        <source>holds a ready pod of {name}</source>
+        <translation>aloja un pod listo de {name}</translation>
+    </message>
+    <message>
+        <source>has the taint {name}</source>
+        <translation>tiene el taint {name}</translation>
+    </message>
+    <message>
+        <source>has no taint</source>
+        <translation>no tiene ningún taint</translation>
+    </message>
+    <message>
+        <source>At least {count} {count|worker is|workers are} Ready</source>
+        <translation>Al menos {count} {count|worker está|workers están} Ready</translation>
+    </message>
+    <message>
+        <source>etcd has at least {count} {count|member that answers|members that answer}</source>
+        <translation>etcd tiene al menos {count} {count|miembro que responde|miembros que responden}</translation>
+    </message>
+    <message>
+        <source>{name} has a leader</source>
+        <translation>{name} tiene líder</translation>
+    </message>
+    <message>
+        <source>The control plane survives the loss of any of its machines</source>
+        <translation>El plano de control sobrevive a la pérdida de cualquiera de sus máquinas</translation>
+    </message>
+    <message>
+        <source>has at least {count} ready {count|pod|pods}</source>
+        <translation>tiene al menos {count} {count|pod listo|pods listos}</translation>
+    </message>
+    <message>
+        <source>has no pod</source>
+        <translation>no tiene ningún pod</translation>
+    </message>
+    <message>
+        <source>has exactly {count} {count|pod|pods}</source>
+        <translation>tiene exactamente {count} {count|pod|pods}</translation>
+    </message>
+    <message>
+        <source>has a pod that succeeded</source>
+        <translation>tiene un pod que terminó bien</translation>
+    </message>
+    <message>
+        <source>runs {image} in {count} ready {count|pod|pods}</source>
+        <translation>ejecuta {image} en {count} {count|pod listo|pods listos}</translation>
+    </message>
+    <message>
+        <source>runs on at least {count} nodes</source>
+        <translation>se ejecuta en al menos {count} nodos</translation>
+    </message>
+    <message>
+        <source>runs in at least {count} zones</source>
+        <translation>se ejecuta en al menos {count} zonas</translation>
+    </message>
+    <message>
+        <source>survives the loss of any worker</source>
+        <translation>sobrevive a la pérdida de cualquier worker</translation>
+    </message>
+    <message>
+        <source>survives the loss of any zone</source>
+        <translation>sobrevive a la pérdida de cualquier zona</translation>
+    </message>
+    <message>
+        <source>has all its pods available</source>
+        <translation>tiene todos sus pods disponibles</translation>
+    </message>
+    <message>
+        <source>reaches {name}</source>
+        <translation>llega a {name}</translation>
+    </message>
+    <message>
+        <source>cannot reach {name}</source>
+        <translation>no puede llegar a {name}</translation>
+    </message>
+    <message>
+        <source>is reached from {name}</source>
+        <translation>es accesible desde {name}</translation>
+    </message>
+    <message>
+        <source>cannot be reached from {name}</source>
+        <translation>no es accesible desde {name}</translation>
+    </message>
+    <message>
+        <source>leads to a pod that answers</source>
+        <translation>lleva a un pod que responde</translation>
+    </message>
+    <message>
+        <source>answers at {name}</source>
+        <translation>responde en {name}</translation>
+    </message>
+    <message>
+        <source>is Bound</source>
+        <translation>está Bound</translation>
+    </message>
+    <message>
+        <source>No visitor gets an error</source>
+        <translation>Ningún visitante recibe un error</translation>
+    </message>
+    <message>
+        <source>Visitors get through to {name}</source>
+        <translation>Los visitantes llegan a {name}</translation>
+    </message>
+    <message>
+        <source>Every Deployment is available</source>
+        <translation>Todos los Deployments están disponibles</translation>
+    </message>
+    <message>
+        <source>No pod is Pending</source>
+        <translation>Ningún pod está Pending</translation>
+    </message>
+    <message>
+        <source>Every node is Ready</source>
+        <translation>Todos los nodos están Ready</translation>
+    </message>
+    <message>
+        <source>Every Deployment recovers from the loss of any worker</source>
+        <translation>Todos los Deployments se recuperan de la pérdida de cualquier worker</translation>
+    </message>
+    <message>
+        <source>{goal}, for {seconds} s</source>
+        <translation>{goal}, durante {seconds} s</translation>
+    </message>
+    <message>
+        <source>A rule must be true from the start.</source>
+        <translation>Una regla debe cumplirse desde el inicio.</translation>
+    </message>
+    <message>
+        <source>A loss is tried at the end only.</source>
+        <translation>Una pérdida solo se prueba al final.</translation>
+    </message>
+    <message>
+        <source>Try this: {act}.</source>
+        <translation>Prueba esto: {act}.</translation>
+    </message>
+    <message>
+        <source>Then: {act}.</source>
+        <translation>Después: {act}.</translation>
+    </message>
+    <message>
+        <source>Look at {things}.</source>
+        <translation>Fíjate en {things}.</translation>
+    </message>
+    <message>
+        <source>Add a sentence or a goal.</source>
+        <translation>Añade una frase o un objetivo.</translation>
+    </message>
+    <message>
+        <source>Put the student&apos;s turn on the timeline.</source>
+        <translation>Pon el turno del alumno en la línea de tiempo.</translation>
+    </message>
+    <message>
+        <source>Choose a goal on the board.</source>
+        <translation>Elige un objetivo en el tablero.</translation>
+    </message>
+    <message>
+        <source>Write a title.</source>
+        <translation>Escribe un título.</translation>
+    </message>
+    <message>
+        <source>Write the task.</source>
+        <translation>Escribe la tarea.</translation>
+    </message>
+    <message>
+        <source>Write the question at {time}.</source>
+        <translation>Escribe la pregunta de {time}.</translation>
+    </message>
+    <message>
+        <source>The question at {time} needs two to four answers.</source>
+        <translation>La pregunta de {time} necesita de dos a cuatro respuestas.</translation>
+    </message>
+    <message>
+        <source>Mark the right answer of the question at {time}.</source>
+        <translation>Marca la respuesta correcta de la pregunta de {time}.</translation>
+    </message>
+    <message>
+        <source>The beat of the pin at {time} does not come in this run. Move or remove the pin.</source>
+        <translation>El paso de la marca de {time} no llega en esta ejecución. Mueve o quita la marca.</translation>
+    </message>
+    <message>
+        <source>Write the sentence at {time}.</source>
+        <translation>Escribe la frase de {time}.</translation>
+    </message>
+</context>
+<context>
+    <name>RecordingWords</name>
+    <message>
+        <source>The task and the goals appear.</source>
+        <translation>Aparecen la tarea y los objetivos.</translation>
+    </message>
+    <message>
+        <source>Each student starts from this moment.</source>
+        <translation>Cada alumno empieza en este momento.</translation>
+    </message>
+    <message>
+        <source>drag it to start earlier or later</source>
+        <translation>arrástralo para empezar antes o después</translation>
+    </message>
+    <message>
+        <source>time stands still until it is answered</source>
+        <translation>el tiempo se detiene hasta que se responde</translation>
+    </message>
+    <message>
+        <source>click the board to point</source>
+        <translation>haz clic en el tablero para señalar</translation>
+    </message>
+    <message>
+        <source>points at %1</source>
+        <translation>señala %1</translation>
+    </message>
+    <message>
+        <source>Its beat does not come in this run. Drag its pin to another.</source>
+        <translation>Su paso no llega en esta ejecución. Arrastra su marca a otro.</translation>
+    </message>
+    <message>
+        <source>The class will not see it: it stands after the student’s turn.</source>
+        <translation>La clase no la verá: está después del turno del alumno.</translation>
+    </message>
+    <message>
+        <source>Solve it yourself.</source>
+        <translation>Resuélvelo tú.</translation>
+    </message>
+    <message>
+        <source>What you do after the student’s turn is listed here.</source>
+        <translation>Aquí aparece lo que hagas después del turno del alumno.</translation>
+    </message>
+    <message>
+        <source>Your act</source>
+        <translation>Tu acción</translation>
+    </message>
+    <message>
+        <source>Your %1 acts</source>
+        <translation>Tus %1 acciones</translation>
+    </message>
+    <message>
+        <source>Make hints of them</source>
+        <translation>Convertirlas en pistas</translation>
+    </message>
+    <message>
+        <source>Goals</source>
+        <translation>Objetivos</translation>
+    </message>
+    <message>
+        <source>on the board</source>
+        <translation>en el tablero</translation>
+    </message>
+    <message>
+        <source>None yet.</source>
+        <translation>Aún ninguno.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n chosen.</source>
+        <translation>
+            <numerusform>%n elegido.</numerusform>
+            <numerusform>%n elegidos.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Click on the board to add one.</source>
+        <translation>Haz clic en el tablero para añadir uno.</translation>
+    </message>
+    <message>
+        <source>Your solution is judged at this moment.</source>
+        <translation>Tu solución se juzga en este momento.</translation>
+    </message>
+    <message>
+        <source>the class sees nothing before it</source>
+        <translation>la clase no ve nada anterior</translation>
+    </message>
+    <message>
+        <source>Hint %1</source>
+        <translation>Pista %1</translation>
+    </message>
+    <message>
+        <source>helps with goal %1</source>
+        <translation>ayuda con el objetivo %1</translation>
+    </message>
+    <message>
+        <source>helps with the whole task</source>
+        <translation>ayuda con toda la tarea</translation>
+    </message>
+    <message>
+        <source>Next: act on the cluster as always. For an exercise, press T where the students take over. For a lesson, press N to add a sentence.</source>
+        <translation>Ahora: actúa sobre el clúster como siempre. Para un ejercicio, pulsa T donde empiecen los alumnos. Para una lección, pulsa N y añade una frase.</translation>
+    </message>
+    <message>
+        <source>Next: solve it yourself, and let time run until it has worked.</source>
+        <translation>Ahora: resuélvelo tú y deja correr el tiempo hasta que funcione.</translation>
+    </message>
+    <message>
+        <source>Next: let time run until your solution has worked. Then press G, and click on the board what must be true.</source>
+        <translation>Ahora: deja correr el tiempo hasta que tu solución funcione. Luego pulsa G y haz clic en el tablero en lo que debe cumplirse.</translation>
+    </message>
+    <message>
+        <source>Next: add more, and type a title. For an exercise, press T where the students take over.</source>
+        <translation>Ahora: añade más y escribe un título. Para un ejercicio, pulsa T donde empiecen los alumnos.</translation>
+    </message>
+    <message>
+        <source>Next: type a title, at the top of this panel.</source>
+        <translation>Ahora: escribe un título, arriba en este panel.</translation>
+    </message>
+    <message>
+        <source>Next: type the task, below the title.</source>
+        <translation>Ahora: escribe la tarea, debajo del título.</translation>
+    </message>
+    <message>
+        <source>To be mended: %1</source>
+        <translation>Por corregir: %1</translation>
+    </message>
+    <message>
+        <source>It is being checked. You can go on meanwhile.</source>
+        <translation>Se está comprobando. Puedes seguir mientras tanto.</translation>
+    </message>
+    <message>
+        <source>It works. Add hints with H or with “Make hints of them”, and save it.</source>
+        <translation>Funciona. Añade pistas con H o con «Convertirlas en pistas» y guárdalo.</translation>
+    </message>
+    <message>
+        <source>It works. Write under “Now you” what to try afterwards, and save it.</source>
+        <translation>Funciona. Escribe en «Ahora tú» qué probar después y guárdala.</translation>
+    </message>
+    <message>
+        <source>It is ready. Try it, and save it for the class.</source>
+        <translation>Ya está. Haz una prueba y guarda el archivo para la clase.</translation>
     </message>
 </context>
 <context>
@@ -9522,6 +10774,339 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>that command does not run in the pod {pod}</source>
         <translation>esa orden no se está ejecutando en el pod {pod}</translation>
+    </message>
+    <message>
+        <source>this folder holds no lesson files</source>
+        <translation>esta carpeta no contiene archivos de lecciones</translation>
+    </message>
+    <message>
+        <source>a course has at most {most} lesson files</source>
+        <translation>un curso tiene como mucho {most} archivos de lecciones</translation>
+    </message>
+    <message>
+        <source>there are too many files: 2,000 hand-ins are graded at once</source>
+        <translation>hay demasiados archivos: se corrigen 2000 entregas a la vez</translation>
+    </message>
+    <message>
+        <source>there is no lesson or file called {name}</source>
+        <translation>no hay ninguna lección ni archivo que se llame {name}</translation>
+    </message>
+    <message>
+        <source>there is no lesson called {name}: did you mean {meant}?</source>
+        <translation>no hay ninguna lección que se llame {name}: ¿querías decir {meant}?</translation>
+    </message>
+    <message>
+        <source>Not in this exercise yet: your turn comes when the film is over</source>
+        <translation>Todavía no en este ejercicio: tu turno llega cuando termina la película</translation>
+    </message>
+    <message>
+        <source>of must list 1 to {most} expectations, at most {deep} levels deep</source>
+        <translation>of debe tener de 1 a {most} expectativas, con {deep} niveles como máximo</translation>
+    </message>
+    <message>
+        <source>within and for belong to all, not to its parts</source>
+        <translation>within y for van en all, no en sus partes</translation>
+    </message>
+    <message>
+        <source>survives cannot stand inside another expectation</source>
+        <translation>survives no puede ir dentro de otra expectativa</translation>
+    </message>
+    <message>
+        <source>within and for of a trial are at most {most}</source>
+        <translation>within y for de una prueba son de {most} como máximo</translation>
+    </message>
+    <message>
+        <source>every does not go with not</source>
+        <translation>every no se combina con not</translation>
+    </message>
+    <message>
+        <source>write {name} as KIND/NAMESPACE/NAME or KIND/NAME</source>
+        <translation>escribe {name} como TIPO/NAMESPACE/NOMBRE o TIPO/NOMBRE</translation>
+    </message>
+    <message>
+        <source>to is no address, such as http://db:5432</source>
+        <translation>to no es una dirección, como http://db:5432</translation>
+    </message>
+    <message>
+        <source>visitors need failedAtMost or answeredAtLeast</source>
+        <translation>visitors necesita failedAtMost o answeredAtLeast</translation>
+    </message>
+    <message>
+        <source>path cannot have a filter: use an index or [*]</source>
+        <translation>path no admite filtros: usa un índice o [*]</translation>
+    </message>
+    <message>
+        <source>path is no JSONPath, such as .spec.ports[0].port</source>
+        <translation>path no es un JSONPath, como .spec.ports[0].port</translation>
+    </message>
+    <message>
+        <source>a field needs one of equals, atLeast or atMost, matches, absent and unchanged</source>
+        <translation>un campo necesita uno de estos: equals, atLeast o atMost, matches, absent, unchanged</translation>
+    </message>
+    <message>
+        <source>atLeast is more than atMost</source>
+        <translation>atLeast es mayor que atMost</translation>
+    </message>
+    <message>
+        <source>{name} is neither a number nor a quantity</source>
+        <translation>{name} no es un número ni una cantidad</translation>
+    </message>
+    <message>
+        <source>count is missing; atLeast or atMost would do, too</source>
+        <translation>falta count; también sirven atLeast o atMost</translation>
+    </message>
+    <message>
+        <source>count does not go with atLeast or atMost</source>
+        <translation>count no se combina con atLeast ni con atMost</translation>
+    </message>
+    <message>
+        <source>selector cannot be read: {why}</source>
+        <translation>no se puede leer selector: {why}</translation>
+    </message>
+    <message>
+        <source>matches is no regular expression: {why}</source>
+        <translation>matches no es una expresión regular: {why}</translation>
+    </message>
+    <message>
+        <source>not checked: {why}</source>
+        <translation>sin comprobar: {why}</translation>
+    </message>
+    <message>
+        <source>no pod of this run can stand for {pod}</source>
+        <translation>ningún pod de esta ejecución puede ocupar el lugar de {pod}</translation>
+    </message>
+    <message>
+        <source>it is of another exercise: {id}</source>
+        <translation>es de otro ejercicio: {id}</translation>
+    </message>
+    <message>
+        <source>it is of another version of this exercise: its start, goals or tools differ</source>
+        <translation>es de otra versión de este ejercicio: su inicio, sus objetivos o sus herramientas son distintos</translation>
+    </message>
+    <message>
+        <source>{id} is a lesson to watch, and has no goals</source>
+        <translation>{id} es una lección para ver, y no tiene objetivos</translation>
+    </message>
+    <message>
+        <source>this is a document, but no hand-in of an exercise</source>
+        <translation>es un documento, pero no la entrega de un ejercicio</translation>
+    </message>
+    <message>
+        <source>hand-in</source>
+        <translation>entrega</translation>
+    </message>
+    <message>
+        <source>a name may have 100 characters at most</source>
+        <translation>un nombre puede tener 100 caracteres como máximo</translation>
+    </message>
+    <message>
+        <source>the work goes on for more than 6 hours of the cluster&apos;s time</source>
+        <translation>el trabajo dura más de 6 horas del clúster</translation>
+    </message>
+    <message>
+        <source>the run has more than 100 million events</source>
+        <translation>la ejecución tiene más de 100 millones de eventos</translation>
+    </message>
+    <message>
+        <source>Not in this exercise: it is solved without a terminal</source>
+        <translation>No en este ejercicio: se resuelve sin terminal</translation>
+    </message>
+    <message>
+        <source>Not in this exercise: the objects stay as they are</source>
+        <translation>No en este ejercicio: los objetos se quedan como están</translation>
+    </message>
+    <message>
+        <source>Not in this exercise: the machines stay as they are</source>
+        <translation>No en este ejercicio: las máquinas se quedan como están</translation>
+    </message>
+    <message>
+        <source>Not in this exercise: faults, load and visitors stay as they are</source>
+        <translation>No en este ejercicio: los fallos, la carga y los visitantes se quedan como están</translation>
+    </message>
+    <message>
+        <source>sentence {value}</source>
+        <translation>frase {value}</translation>
+    </message>
+    <message>
+        <source>a lesson may take 6 hours at most</source>
+        <translation>una lección puede durar 6 horas como máximo</translation>
+    </message>
+    <message>
+        <source>the first sentence</source>
+        <translation>la primera frase</translation>
+    </message>
+    <message>
+        <source>the lesson&apos;s cluster does not come up</source>
+        <translation>el clúster de la lección no arranca</translation>
+    </message>
+    <message>
+        <source>the objects of the lesson&apos;s stage do not become ready</source>
+        <translation>los objetos del escenario de la lección no llegan a estar listos</translation>
+    </message>
+    <message>
+        <source>the stage&apos;s {name} is {found}, not {expected}</source>
+        <translation>en el escenario, {name} es {found}, no {expected}</translation>
+    </message>
+    <message>
+        <source>its moment does not come within 30 minutes</source>
+        <translation>su momento no llega en 30 minutos</translation>
+    </message>
+    <message>
+        <source>{field} has no value</source>
+        <translation>{field} no tiene valor</translation>
+    </message>
+    <message>
+        <source>it was cancelled</source>
+        <translation>se canceló</translation>
+    </message>
+    <message>
+        <source>there is no subject called &quot;{name}&quot;</source>
+        <translation>no hay ningún tema que se llame &quot;{name}&quot;</translation>
+    </message>
+    <message>
+        <source>a stage from power-on applies its objects in an act</source>
+        <translation>un escenario desde el encendido aplica sus objetos en una acción</translation>
+    </message>
+    <message>
+        <source>a question needs two to four answers, of which one is right</source>
+        <translation>una pregunta necesita de dos a cuatro respuestas, y una de ellas correcta</translation>
+    </message>
+    <message>
+        <source>no beat called &quot;{name}&quot; comes before what waits for it</source>
+        <translation>ningún paso llamado &quot;{name}&quot; llega antes de lo que lo espera</translation>
+    </message>
+    <message>
+        <source>two beats are called &quot;{name}&quot;</source>
+        <translation>dos pasos se llaman &quot;{name}&quot;</translation>
+    </message>
+    <message>
+        <source>this is a document or a hand-in, not a lesson</source>
+        <translation>es un documento o una entrega, no una lección</translation>
+    </message>
+    <message>
+        <source>this is not a lesson</source>
+        <translation>esto no es una lección</translation>
+    </message>
+    <message>
+        <source>lesson</source>
+        <translation>lección</translation>
+    </message>
+    <message>
+        <source>it has neither a sentence nor a goal</source>
+        <translation>no tiene ninguna frase ni ningún objetivo</translation>
+    </message>
+    <message>
+        <source>there is no beat called &quot;{name}&quot;</source>
+        <translation>no hay ningún paso que se llame &quot;{name}&quot;</translation>
+    </message>
+    <message>
+        <source>a goal has no &quot;within&quot;, because the student decides when the work ends</source>
+        <translation>un objetivo no lleva &quot;within&quot;, porque cada estudiante decide cuándo termina</translation>
+    </message>
+    <message>
+        <source>a goal cannot wait for a trial</source>
+        <translation>un objetivo no puede esperar a una prueba</translation>
+    </message>
+    <message>
+        <source>an exercise needs a goal</source>
+        <translation>un ejercicio necesita un objetivo</translation>
+    </message>
+    <message>
+        <source>a rule holds all the time, so it is no trial and has no &quot;for&quot;</source>
+        <translation>una regla vale todo el tiempo, así que no es una prueba ni lleva &quot;for&quot;</translation>
+    </message>
+    <message>
+        <source>{name} may have {most} entries at most</source>
+        <translation>{name} puede tener {most} elementos como máximo</translation>
+    </message>
+    <message>
+        <source>{name} is longer than 4,000 bytes</source>
+        <translation>{name} tiene más de 4000 bytes</translation>
+    </message>
+    <message>
+        <source>a lesson may have 16 MiB at most</source>
+        <translation>una lección puede tener 16 MiB como máximo</translation>
+    </message>
+</context>
+<context>
+    <name>ResultsText</name>
+    <message>
+        <source>not checked</source>
+        <translation>sin comprobar</translation>
+    </message>
+    <message>
+        <source>%1 of 1 goal</source>
+        <translation>%1 de 1 objetivo</translation>
+    </message>
+    <message>
+        <source>%1 of %2 goals</source>
+        <translation>%1 de %2 objetivos</translation>
+    </message>
+    <message>
+        <source>1 rule broken</source>
+        <translation>1 regla rota</translation>
+    </message>
+    <message>
+        <source>%1 rules broken</source>
+        <translation>%1 reglas rotas</translation>
+    </message>
+    <message numerus="yes">
+        <source>broke a rule before any act</source>
+        <translation>
+            <numerusform>rompió una regla antes de actuar</numerusform>
+            <numerusform>rompieron una regla antes de actuar</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>did this: %1</source>
+        <translation>
+            <numerusform>hizo esto: %1</numerusform>
+            <numerusform>hicieron esto: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It broke the rule “%1”.</source>
+        <translation>Eso rompió la regla «%1».</translation>
+    </message>
+    <message numerus="yes">
+        <source>stopped at goal %1</source>
+        <translation>
+            <numerusform>se quedó en el objetivo %1</numerusform>
+            <numerusform>se quedaron en el objetivo %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>At the end: %1</source>
+        <translation>Al final: %1</translation>
+    </message>
+    <message>
+        <source>For %1 of them at the end: %2</source>
+        <translation>En %1, al final: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>missed the question</source>
+        <translation>
+            <numerusform>falló la pregunta</numerusform>
+            <numerusform>fallaron la pregunta</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>missed question %1</source>
+        <translation>
+            <numerusform>falló la pregunta %1</numerusform>
+            <numerusform>fallaron la pregunta %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No answer was given.</source>
+        <translation>No hubo respuesta.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of them chose “%1”.</source>
+        <translation>
+            <numerusform>%n eligió «%1».</numerusform>
+            <numerusform>%n eligieron «%1».</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11509,6 +13094,22 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>its image does not seem to exist</source>
         <translation>su imagen no parece existir</translation>
     </message>
+    <message>
+        <source>it has no node</source>
+        <translation>no tiene nodo</translation>
+    </message>
+    <message>
+        <source>it does not stay up</source>
+        <translation>no se mantiene en marcha</translation>
+    </message>
+    <message>
+        <source>it is not ready</source>
+        <translation>no está listo</translation>
+    </message>
+    <message>
+        <source>it does not run</source>
+        <translation>no está en marcha</translation>
+    </message>
 </context>
 <context>
     <name>Warnings</name>
@@ -12878,6 +14479,45 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
 </context>
 <context>
+    <name>maqueta::app::CourseConnections</name>
+    <message>
+        <source>Open a lesson</source>
+        <translation>Abrir una lección</translation>
+    </message>
+    <message>
+        <source>Lessons and exercises (*.maqueta-lesson *.json);;All files (*)</source>
+        <translation>Lecciones y ejercicios (*.maqueta-lesson *.json);;Todos los archivos (*)</translation>
+    </message>
+    <message>
+        <source>Open a course folder</source>
+        <translation>Abrir la carpeta de un curso</translation>
+    </message>
+    <message>
+        <source>Maqueta</source>
+        <translation>Maqueta</translation>
+    </message>
+    <message>
+        <source>Mark every lesson and exercise of this course as not finished?</source>
+        <translation>¿Marcar como pendientes todas las lecciones y los ejercicios de este curso?</translation>
+    </message>
+    <message>
+        <source>&amp;Reset</source>
+        <translation>&amp;Borrar el progreso</translation>
+    </message>
+    <message>
+        <source>Next: %1</source>
+        <translation>Siguiente: %1</translation>
+    </message>
+    <message>
+        <source>Exercise</source>
+        <translation>Ejercicio</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>Lección</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::DockPages</name>
     <message>
         <source>Events</source>
@@ -13003,10 +14643,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Los manifiestos se han guardado en %1</translation>
     </message>
     <message>
-        <source>Documents, manifests, and pictures that hold a document (*.maqueta *.yaml *.yml *.json *.svg *.png)</source>
-        <translation>Documentos, manifiestos e imágenes que contienen un documento (*.maqueta *.yaml *.yml *.json *.svg *.png)</translation>
-    </message>
-    <message>
         <source>Save as manifests</source>
         <translation>Guardar como manifiestos</translation>
     </message>
@@ -13022,6 +14658,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>An older Maqueta ran this: it can be read up to %1, and goes on from there. Its containers do not run their commands; the Cluster menu turns that on.</source>
         <translation>Esto lo ejecutó una Maqueta anterior: se puede leer hasta %1 y sigue desde ahí. Sus contenedores no ejecutan sus comandos; se activa en el menú Clúster.</translation>
     </message>
+    <message>
+        <source>Preparing “%1”…</source>
+        <translation>Preparando «%1»…</translation>
+    </message>
+    <message>
+        <source>Documents, lessons, manifests, and pictures that hold a document (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)</source>
+        <translation>Documentos, lecciones, manifiestos e imágenes que contienen un documento (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::EditorConnections</name>
@@ -13036,6 +14680,37 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>The %1 %2 is made. Application (4) shows it.</source>
         <translation>Se ha creado %1 %2. Se ve en Aplicación (4).</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::ExerciseConnections</name>
+    <message>
+        <source>Skip to your turn</source>
+        <translation>Saltar a tu turno</translation>
+    </message>
+    <message>
+        <source>The copy that failed</source>
+        <translation>La copia que falló</translation>
+    </message>
+    <message>
+        <source>This copy failed: %1.</source>
+        <translation>Esta copia falló: %1.</translation>
+    </message>
+    <message>
+        <source>It is only a copy. Your own cluster stays as it is.</source>
+        <translation>Solo es una copia. Tu propio clúster se queda como está.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Cerrar</translation>
+    </message>
+    <message>
+        <source>Hand in</source>
+        <translation>Entregar</translation>
+    </message>
+    <message>
+        <source>Hand-ins (*.maqueta)</source>
+        <translation>Entregas (*.maqueta)</translation>
     </message>
 </context>
 <context>
@@ -13184,6 +14859,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>%1 at %2 dpi</source>
         <translation>%1 a %2 ppp</translation>
     </message>
+    <message>
+        <source>Each sentence of the film gets a picture. The page keeps under 3 MB.</source>
+        <translation>Cada frase de la película tiene su imagen. La página no pasa de 3 MB.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::FindAction</name>
@@ -13221,6 +14900,21 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>In the glossary: %1</source>
         <translation>En el glosario: %1</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::GoalConnections</name>
+    <message>
+        <source>This has no goal to offer. Try a machine, a workload or a Service.</source>
+        <translation>Esto no ofrece ningún objetivo. Prueba con una máquina, una carga o un Service.</translation>
+    </message>
+    <message>
+        <source>add a goal</source>
+        <translation>añadir un objetivo</translation>
+    </message>
+    <message>
+        <source>Enter adds it</source>
+        <translation>Intro lo añade</translation>
     </message>
 </context>
 <context>
@@ -13338,10 +15032,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>&amp;Lessons</source>
         <translation>&amp;Lecciones</translation>
-    </message>
-    <message>
-        <source>Start-up: from power-on</source>
-        <translation>Arranque: desde el encendido</translation>
     </message>
     <message>
         <source>Show the lessons under the menus</source>
@@ -14095,6 +15785,46 @@ GPL-3.0-or-later</translation>
         <source>The cluster goes on from this moment. What came before can still be read, but not played or undone.</source>
         <translation>El clúster sigue desde este momento. Lo anterior aún se puede leer, pero no reproducir ni deshacer.</translation>
     </message>
+    <message>
+        <source>The course…</source>
+        <translation>El curso…</translation>
+    </message>
+    <message>
+        <source>Open a lesson…</source>
+        <translation>Abrir una lección…</translation>
+    </message>
+    <message>
+        <source>Open a course folder…</source>
+        <translation>Abrir la carpeta de un curso…</translation>
+    </message>
+    <message>
+        <source>Record</source>
+        <translation>Grabar</translation>
+    </message>
+    <message>
+        <source>Results of a class…</source>
+        <translation>Resultados de una clase…</translation>
+    </message>
+    <message>
+        <source>Exercise: open a hint</source>
+        <translation>Ejercicio: abrir una pista</translation>
+    </message>
+    <message>
+        <source>Record: sentence, question, goal, hint</source>
+        <translation>Grabar: frase, pregunta, objetivo, pista</translation>
+    </message>
+    <message>
+        <source>Record: the student’s turn</source>
+        <translation>Grabar: el turno del estudiante</translation>
+    </message>
+    <message>
+        <source>Record: end the bold words</source>
+        <translation>Grabar: terminar la negrita</translation>
+    </message>
+    <message>
+        <source>Record: move a card by a beat</source>
+        <translation>Grabar: mover una tarjeta un paso</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::PictureSaver</name>
@@ -14133,6 +15863,93 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Written to %1, without the values of Secrets</source>
         <translation>Escrito en %1, sin los valores de los Secrets</translation>
+    </message>
+    <message>
+        <source>Export the lesson as a web page</source>
+        <translation>Exportar la lección como página web</translation>
+    </message>
+    <message>
+        <source>A web page&apos;s name ends in .html.</source>
+        <translation>El nombre de una página web termina en .html.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::PinConnections</name>
+    <message>
+        <source>make hints</source>
+        <translation>crear pistas</translation>
+    </message>
+    <message>
+        <source>There is no further hint to make of these acts.</source>
+        <translation>De estas acciones no sale ninguna pista más.</translation>
+    </message>
+    <message>
+        <source>Type the sentence here, or in its card.</source>
+        <translation>Escribe la frase aquí o en su tarjeta.</translation>
+    </message>
+    <message>
+        <source>Ctrl+B ends the bold half</source>
+        <translation>Ctrl+B termina la negrita</translation>
+    </message>
+    <message>
+        <source>A click on the board points</source>
+        <translation>Un clic en el tablero señala</translation>
+    </message>
+    <message>
+        <source>Click what must be true at the end.</source>
+        <translation>Haz clic en lo que debe cumplirse al final.</translation>
+    </message>
+    <message>
+        <source>Free ground stands for the whole cluster.</source>
+        <translation>El fondo representa todo el clúster.</translation>
+    </message>
+    <message>
+        <source>Space lets time run</source>
+        <translation>Espacio deja correr el tiempo</translation>
+    </message>
+    <message>
+        <source>Esc stops choosing</source>
+        <translation>Esc deja de elegir</translation>
+    </message>
+    <message>
+        <source>place the student’s turn</source>
+        <translation>colocar el turno del alumno</translation>
+    </message>
+    <message>
+        <source>add a card</source>
+        <translation>añadir una tarjeta</translation>
+    </message>
+    <message>
+        <source>A hint belongs to an exercise. Press T where the students take over.</source>
+        <translation>Una pista es parte de un ejercicio. Pulsa T donde empiecen los alumnos.</translation>
+    </message>
+    <message>
+        <source>An exercise has %1 hints at most.</source>
+        <translation>Un ejercicio tiene %1 pistas como máximo.</translation>
+    </message>
+    <message>
+        <source>change a card</source>
+        <translation>cambiar una tarjeta</translation>
+    </message>
+    <message>
+        <source>move a pin</source>
+        <translation>mover una marca</translation>
+    </message>
+    <message>
+        <source>remove a card</source>
+        <translation>quitar una tarjeta</translation>
+    </message>
+    <message>
+        <source>point at a thing</source>
+        <translation>señalar algo</translation>
+    </message>
+    <message>
+        <source>The whole task</source>
+        <translation>Toda la tarea</translation>
+    </message>
+    <message>
+        <source>Goal %1</source>
+        <translation>Objetivo %1</translation>
     </message>
 </context>
 <context>
@@ -14202,6 +16019,93 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::app::RecordingConnections</name>
+    <message>
+        <source>Save the recording, to go on later</source>
+        <translation>Guardar la grabación para seguir más tarde</translation>
+    </message>
+    <message>
+        <source>Save for the class…</source>
+        <translation>Guardar para la clase…</translation>
+    </message>
+    <message>
+        <source>End the recording…</source>
+        <translation>Terminar la grabación…</translation>
+    </message>
+    <message>
+        <source>Not in this exercise: open another cluster to record one of your own.</source>
+        <translation>No en este ejercicio: abre otro clúster para grabar uno propio.</translation>
+    </message>
+    <message>
+        <source>End the recording</source>
+        <translation>Terminar la grabación</translation>
+    </message>
+    <message>
+        <source>Throw the sentences, goals and hints of this recording away?</source>
+        <translation>¿Descartar las frases, los objetivos y las pistas de esta grabación?</translation>
+    </message>
+    <message>
+        <source>The cluster and its run stay, and so do the lesson files that you have saved.</source>
+        <translation>El clúster y su ejecución se conservan, igual que los archivos de lección que hayas guardado.</translation>
+    </message>
+    <message>
+        <source>&amp;Throw away</source>
+        <translation>&amp;Descartar</translation>
+    </message>
+    <message>
+        <source>Back to the recording</source>
+        <translation>Volver a la grabación</translation>
+    </message>
+    <message>
+        <source>Recording an exercise</source>
+        <translation>Grabando un ejercicio</translation>
+    </message>
+    <message>
+        <source>Recording a lesson</source>
+        <translation>Grabando una lección</translation>
+    </message>
+    <message>
+        <source>It is saved as soon as its check has passed.</source>
+        <translation>Se guardará en cuanto supere la comprobación.</translation>
+    </message>
+    <message>
+        <source>It is not ready for a class, but Ctrl+S saves the recording as it is. %1</source>
+        <translation>Aún no sirve para una clase, pero Ctrl+S guarda la grabación tal como está. %1</translation>
+    </message>
+    <message>
+        <source>Save your own copy</source>
+        <translation>Guardar tu copia</translation>
+    </message>
+    <message>
+        <source>Save for the class</source>
+        <translation>Guardar para la clase</translation>
+    </message>
+    <message>
+        <source>Lessons (*.maqueta-lesson)</source>
+        <translation>Lecciones (*.maqueta-lesson)</translation>
+    </message>
+    <message>
+        <source>%1-with-solution</source>
+        <translation>%1-con-solucion</translation>
+    </message>
+    <message>
+        <source>%1 is there already.</source>
+        <translation>%1 ya está allí.</translation>
+    </message>
+    <message>
+        <source>%1 is saved.</source>
+        <translation>Se ha guardado %1.</translation>
+    </message>
+    <message>
+        <source>%1 is saved. It holds your solution, so do not hand it out.</source>
+        <translation>Se ha guardado %1. Contiene tu solución: no lo repartas.</translation>
+    </message>
+    <message>
+        <source>%1 is saved for the class, without your solution.</source>
+        <translation>Se ha guardado %1 para la clase, sin tu solución.</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::RecoveryBar</name>
     <message>
         <source>Bring it back</source>
@@ -14226,6 +16130,403 @@ GPL-3.0-or-later</translation>
     <message>
         <source>the file was saved later</source>
         <translation>el archivo se guardó después</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::ReplayPane</name>
+    <message>
+        <source>The run is being prepared…</source>
+        <translation>Se está preparando la ejecución…</translation>
+    </message>
+    <message>
+        <source>The cluster in the replay</source>
+        <translation>El clúster en la repetición</translation>
+    </message>
+    <message>
+        <source>The moment of the replay</source>
+        <translation>El momento de la repetición</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::ResultsConnections</name>
+    <message>
+        <source>OK</source>
+        <translation>Aceptar</translation>
+    </message>
+    <message>
+        <source>The exercise of these hand-ins is being looked for.</source>
+        <translation>Se está buscando el ejercicio de estas entregas.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>Each hand-in is run again: %1 of %2.</source>
+        <translation>Cada entrega se ejecuta de nuevo: %1 de %2.</translation>
+    </message>
+    <message>
+        <source>Another class…</source>
+        <translation>Otra clase…</translation>
+    </message>
+    <message>
+        <source>Choose the exercise…</source>
+        <translation>Elegir el ejercicio…</translation>
+    </message>
+    <message>
+        <source>You cancelled after %1 of %2 hand-ins.</source>
+        <translation>Cancelaste tras %1 de %2 entregas.</translation>
+    </message>
+    <message>
+        <source>Go on</source>
+        <translation>Continuar</translation>
+    </message>
+    <message>
+        <source>There is no hand-in here. Its file would end in .maqueta.</source>
+        <translation>Aquí no hay ninguna entrega. Su archivo terminaría en .maqueta.</translation>
+    </message>
+    <message>
+        <source>None of these files is a hand-in that can be read. With the exercise, each gets a row with the reason.</source>
+        <translation>Ninguno de estos archivos es una entrega que se pueda leer. Con el ejercicio, cada uno recibe una fila con el motivo.</translation>
+    </message>
+    <message>
+        <source>These hand-ins say that they are of “%1”. Choose your own file of that exercise, because nothing in a hand-in is believed.</source>
+        <translation>Estas entregas dicen ser de «%1». Elige tu propio archivo de ese ejercicio, porque no se da por cierto nada de lo que dice una entrega.</translation>
+    </message>
+    <message>
+        <source>1 file</source>
+        <translation>1 archivo</translation>
+    </message>
+    <message>
+        <source>%1 files</source>
+        <translation>%1 archivos</translation>
+    </message>
+    <message>
+        <source>%1 in the folder %2</source>
+        <translation>%1 en la carpeta %2</translation>
+    </message>
+    <message>
+        <source>Each was run again from %1</source>
+        <translation>Cada uno se ejecutó de nuevo a partir de %1</translation>
+    </message>
+    <message>
+        <source>Each was run again from the built-in exercise</source>
+        <translation>Cada uno se ejecutó de nuevo a partir del ejercicio incluido</translation>
+    </message>
+    <message>
+        <source>The folder with the hand-ins</source>
+        <translation>La carpeta con las entregas</translation>
+    </message>
+    <message>
+        <source>Add hand-ins</source>
+        <translation>Añadir entregas</translation>
+    </message>
+    <message>
+        <source>Hand-ins (*.maqueta)</source>
+        <translation>Entregas (*.maqueta)</translation>
+    </message>
+    <message>
+        <source>Your own file of the exercise</source>
+        <translation>Tu propio archivo del ejercicio</translation>
+    </message>
+    <message>
+        <source>Exercises (*.maqueta-lesson)</source>
+        <translation>Ejercicios (*.maqueta-lesson)</translation>
+    </message>
+    <message>
+        <source>Save as CSV</source>
+        <translation>Guardar como CSV</translation>
+    </message>
+    <message>
+        <source>Tables (*.csv)</source>
+        <translation>Tablas (*.csv)</translation>
+    </message>
+    <message>
+        <source>%1 has only the %2 hand-ins that are checked so far, with their names.</source>
+        <translation>%1 solo tiene las %2 entregas comprobadas hasta ahora, con sus nombres.</translation>
+    </message>
+    <message>
+        <source>%1 has all rows, with their names.</source>
+        <translation>%1 tiene todas las filas, con sus nombres.</translation>
+    </message>
+    <message>
+        <source>This is a copy of the run of %1. Lessons › Results of a class leads back.</source>
+        <translation>Esta es una copia de la ejecución de %1. Para volver: Lecciones › Resultados de una clase.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::RunUntilForm</name>
+    <message>
+        <source>Run until something is true</source>
+        <translation>Correr hasta que algo se cumpla</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Correr</translation>
+    </message>
+    <message>
+        <source>What</source>
+        <translation>Qué</translation>
+    </message>
+    <message>
+        <source>It stays so for</source>
+        <translation>Se mantiene durante</translation>
+    </message>
+    <message>
+        <source>A workload is available</source>
+        <translation>Una carga de trabajo está disponible</translation>
+    </message>
+    <message>
+        <source>Workload</source>
+        <translation>Carga de trabajo</translation>
+    </message>
+    <message>
+        <source>every Deployment</source>
+        <translation>todos los Deployments</translation>
+    </message>
+    <message>
+        <source>There are so many pods</source>
+        <translation>Hay cierto número de pods</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>todos</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nodo</translation>
+    </message>
+    <message>
+        <source>ready</source>
+        <translation>listos</translation>
+    </message>
+    <message>
+        <source>not ready</source>
+        <translation>no listos</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <translation>cualquiera</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Estado</translation>
+    </message>
+    <message>
+        <source>Pods are spread out</source>
+        <translation>Los pods están repartidos</translation>
+    </message>
+    <message>
+        <source>Over</source>
+        <translation>Entre</translation>
+    </message>
+    <message>
+        <source>nodes</source>
+        <translation>nodos</translation>
+    </message>
+    <message>
+        <source>zones</source>
+        <translation>zonas</translation>
+    </message>
+    <message>
+        <source>A node is Ready</source>
+        <translation>Un nodo está Ready</translation>
+    </message>
+    <message>
+        <source>There are so many nodes</source>
+        <translation>Hay cierto número de nodos</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rol</translation>
+    </message>
+    <message>
+        <source>worker</source>
+        <translation>worker</translation>
+    </message>
+    <message>
+        <source>control plane</source>
+        <translation>control plane</translation>
+    </message>
+    <message>
+        <source>cordoned</source>
+        <translation>con cordon</translation>
+    </message>
+    <message>
+        <source>A part has a leader</source>
+        <translation>Una parte tiene líder</translation>
+    </message>
+    <message>
+        <source>Part</source>
+        <translation>Parte</translation>
+    </message>
+    <message>
+        <source>So many members of etcd answer</source>
+        <translation>Responde cierto número de miembros de etcd</translation>
+    </message>
+    <message>
+        <source>A workload reaches an address</source>
+        <translation>Una carga de trabajo llega a una dirección</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Dirección</translation>
+    </message>
+    <message>
+        <source>Wait until</source>
+        <translation>Esperar hasta que</translation>
+    </message>
+    <message>
+        <source>it is so</source>
+        <translation>sea así</translation>
+    </message>
+    <message>
+        <source>it is not so</source>
+        <translation>no sea así</translation>
+    </message>
+    <message>
+        <source>An address answers from outside</source>
+        <translation>Una dirección responde desde fuera</translation>
+    </message>
+    <message>
+        <source>More visitors are answered</source>
+        <translation>Más visitantes reciben respuesta</translation>
+    </message>
+    <message>
+        <source>Visitors</source>
+        <translation>Visitantes</translation>
+    </message>
+    <message>
+        <source>A field has a value</source>
+        <translation>Un campo tiene un valor</translation>
+    </message>
+    <message>
+        <source>Object</source>
+        <translation>Objeto</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>Campo</translation>
+    </message>
+    <message>
+        <source>An object exists</source>
+        <translation>Un objeto existe</translation>
+    </message>
+    <message>
+        <source>A log has a text</source>
+        <translation>Un log contiene un texto</translation>
+    </message>
+    <message>
+        <source>A file has a text</source>
+        <translation>Un archivo contiene un texto</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Archivo</translation>
+    </message>
+    <message>
+        <source>An account may do something</source>
+        <translation>Una cuenta puede hacer algo</translation>
+    </message>
+    <message>
+        <source>Verb</source>
+        <translation>Verbo</translation>
+    </message>
+    <message>
+        <source>Resource</source>
+        <translation>Recurso</translation>
+    </message>
+    <message>
+        <source>The Deployments survive a loss</source>
+        <translation>Los Deployments sobreviven a una pérdida</translation>
+    </message>
+    <message>
+        <source>Loss</source>
+        <translation>Pérdida</translation>
+    </message>
+    <message>
+        <source>any one worker</source>
+        <translation>un worker cualquiera</translation>
+    </message>
+    <message>
+        <source>any one control plane</source>
+        <translation>un control plane cualquiera</translation>
+    </message>
+    <message>
+        <source>any one zone</source>
+        <translation>una zona cualquiera</translation>
+    </message>
+    <message>
+        <source>Number</source>
+        <translation>Número</translation>
+    </message>
+    <message>
+        <source>How many</source>
+        <translation>Cuántos</translation>
+    </message>
+    <message>
+        <source>at least</source>
+        <translation>al menos</translation>
+    </message>
+    <message>
+        <source>exactly</source>
+        <translation>exactamente</translation>
+    </message>
+    <message>
+        <source>at most</source>
+        <translation>como máximo</translation>
+    </message>
+    <message>
+        <source>it is</source>
+        <translation>sea</translation>
+    </message>
+    <message>
+        <source>it is at least</source>
+        <translation>sea al menos</translation>
+    </message>
+    <message>
+        <source>it is at most</source>
+        <translation>sea como máximo</translation>
+    </message>
+    <message>
+        <source>it matches</source>
+        <translation>coincida con</translation>
+    </message>
+    <message>
+        <source>it changes</source>
+        <translation>cambie</translation>
+    </message>
+    <message>
+        <source>it is set</source>
+        <translation>tenga un valor</translation>
+    </message>
+    <message>
+        <source>it is not set</source>
+        <translation>no tenga valor</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Valor</translation>
+    </message>
+    <message>
+        <source>a text or a regular expression</source>
+        <translation>un texto o una expresión regular</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Texto</translation>
+    </message>
+    <message>
+        <source>The cluster has no workload yet.</source>
+        <translation>El clúster aún no tiene cargas de trabajo.</translation>
+    </message>
+    <message>
+        <source>Something is missing or wrong</source>
+        <translation>Algo falta o está mal</translation>
+    </message>
+    <message>
+        <source>It waits for this: %1.</source>
+        <translation>Espera a esto: %1.</translation>
     </message>
 </context>
 <context>
@@ -14264,6 +16565,22 @@ GPL-3.0-or-later</translation>
     <message>
         <source>These are left out, because a picture did not hold their values: %1</source>
         <translation>Estos se omiten, porque una imagen no guardaba sus valores: %1</translation>
+    </message>
+    <message>
+        <source>the run</source>
+        <translation>la ejecución</translation>
+    </message>
+    <message>
+        <source>Not in this exercise: its settings stay as they are</source>
+        <translation>No en este ejercicio: sus ajustes se quedan como están</translation>
+    </message>
+    <message>
+        <source>The document is open without its exercise: %1</source>
+        <translation>El documento está abierto sin su ejercicio: %1</translation>
+    </message>
+    <message>
+        <source>Another version of Maqueta saved this work, so the acts of its last branch were done again. Its file stays as it is.</source>
+        <translation>Otra versión de Maqueta guardó este trabajo, así que se han repetido las acciones de su última rama. Su archivo se queda como está.</translation>
     </message>
 </context>
 <context>
@@ -14469,6 +16786,10 @@ GPL-3.0-or-later</translation>
         <source>What was done there goes with it (acts: %1). This cannot be undone.</source>
         <translation>Lo que se hizo ahí se va con ella (actos: %1). No se puede deshacer.</translation>
     </message>
+    <message>
+        <source>Something is true…</source>
+        <translation>Algo se cumpla…</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::WhoTalksBox</name>
@@ -14629,6 +16950,17 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::ChapterList</name>
+    <message>
+        <source>%1 of %2 finished</source>
+        <translation>hecho: %1 de %2</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 min</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::ChartsPage</name>
     <message>
         <source>Pods, as the API has them</source>
@@ -14783,6 +17115,112 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::CourseBrowser</name>
+    <message>
+        <source>1 lesson</source>
+        <translation>1 lección</translation>
+    </message>
+    <message>
+        <source>%1 lessons</source>
+        <translation>%1 lecciones</translation>
+    </message>
+    <message>
+        <source>1 exercise</source>
+        <translation>1 ejercicio</translation>
+    </message>
+    <message>
+        <source>%1 exercises</source>
+        <translation>%1 ejercicios</translation>
+    </message>
+    <message>
+        <source>%1 of %2 finished</source>
+        <translation>hecho: %1 de %2</translation>
+    </message>
+    <message>
+        <source>Course</source>
+        <translation>Curso</translation>
+    </message>
+    <message>
+        <source>Chapters</source>
+        <translation>Capítulos</translation>
+    </message>
+    <message>
+        <source>Lessons and exercises</source>
+        <translation>Lecciones y ejercicios</translation>
+    </message>
+    <message>
+        <source>Open a lesson…</source>
+        <translation>Abrir una lección…</translation>
+    </message>
+    <message>
+        <source>Open a course folder…</source>
+        <translation>Abrir la carpeta de un curso…</translation>
+    </message>
+    <message>
+        <source>Back to the cluster</source>
+        <translation>Volver al clúster</translation>
+    </message>
+    <message>
+        <source>Reset what was finished…</source>
+        <translation>Borrar el progreso…</translation>
+    </message>
+    <message>
+        <source>Take this folder off the list</source>
+        <translation>Quitar esta carpeta de la lista</translation>
+    </message>
+    <message>
+        <source>↑ ↓ chooses · Enter starts · Esc goes back</source>
+        <translation>↑ ↓ elige · Intro empieza · Esc vuelve</translation>
+    </message>
+    <message>
+        <source>Reading the lessons…</source>
+        <translation>Leyendo las lecciones…</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::DeedList</name>
+    <message>
+        <source>Answered “%1”</source>
+        <translation>Respondió «%1»</translation>
+    </message>
+    <message>
+        <source>right</source>
+        <translation>correcto</translation>
+    </message>
+    <message>
+        <source>not right</source>
+        <translation>incorrecto</translation>
+    </message>
+    <message>
+        <source>Opened hint %1 for goal %2</source>
+        <translation>Abrió la pista %1 del objetivo %2</translation>
+    </message>
+    <message>
+        <source>Opened hint %1</source>
+        <translation>Abrió la pista %1</translation>
+    </message>
+    <message>
+        <source>goal %1</source>
+        <translation>objetivo %1</translation>
+    </message>
+    <message>
+        <source>goals %1</source>
+        <translation>objetivos %1</translation>
+    </message>
+    <message>
+        <source>rule broken</source>
+        <translation>regla rota</translation>
+    </message>
+    <message>
+        <source>1 error</source>
+        <translation>1 error</translation>
+    </message>
+    <message>
+        <source>%1 errors</source>
+        <translation>%1 errores</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::Dock</name>
     <message>
         <source>Move below</source>
@@ -14799,6 +17237,17 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Panels</source>
         <translation>Paneles</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::DraftGoalRow</name>
+    <message>
+        <source>Remove goal %1</source>
+        <translation>Quitar el objetivo %1</translation>
+    </message>
+    <message>
+        <source>Remove this rule</source>
+        <translation>Quitar esta regla</translation>
     </message>
 </context>
 <context>
@@ -14837,6 +17286,109 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::EntryDetails</name>
+    <message>
+        <source>Exercise %1 of %2</source>
+        <translation>Ejercicio %1 de %2</translation>
+    </message>
+    <message>
+        <source>Lesson %1 of %2</source>
+        <translation>Lección %1 de %2</translation>
+    </message>
+    <message>
+        <source>about a minute</source>
+        <translation>alrededor de un minuto</translation>
+    </message>
+    <message>
+        <source>about %1 minutes</source>
+        <translation>unos %1 minutos</translation>
+    </message>
+    <message>
+        <source>solved</source>
+        <translation>resuelto</translation>
+    </message>
+    <message>
+        <source>finished</source>
+        <translation>terminada</translation>
+    </message>
+    <message>
+        <source>You watch a running cluster, one sentence at a time. You can pause, go back and step in.</source>
+        <translation>Observas un clúster en marcha, frase a frase. Puedes pausar, retroceder e intervenir.</translation>
+    </message>
+    <message>
+        <source>You work on a running cluster, and it checks one goal.</source>
+        <translation>Trabajas en un clúster en marcha, que comprueba un objetivo.</translation>
+    </message>
+    <message>
+        <source>You work on a running cluster, and it checks %1 goals.</source>
+        <translation>Trabajas en un clúster en marcha, que comprueba %1 objetivos.</translation>
+    </message>
+    <message>
+        <source>It stops for one question.</source>
+        <translation>Se detiene para hacerte una pregunta.</translation>
+    </message>
+    <message>
+        <source>It stops for %1 questions.</source>
+        <translation>Se detiene para hacerte %1 preguntas.</translation>
+    </message>
+    <message>
+        <source>You can ask for a hint.</source>
+        <translation>Puedes pedir una pista.</translation>
+    </message>
+    <message>
+        <source>You can ask for %1 hints.</source>
+        <translation>Puedes pedir %1 pistas.</translation>
+    </message>
+    <message>
+        <source>Why it does not open</source>
+        <translation>Por qué no se abre</translation>
+    </message>
+    <message>
+        <source>Your task</source>
+        <translation>Tu tarea</translation>
+    </message>
+    <message>
+        <source>How it begins</source>
+        <translation>Cómo empieza</translation>
+    </message>
+    <message>
+        <source>What you do</source>
+        <translation>Qué haces</translation>
+    </message>
+    <message>
+        <source>Start again</source>
+        <translation>Empezar de nuevo</translation>
+    </message>
+    <message>
+        <source>Start the exercise</source>
+        <translation>Empezar el ejercicio</translation>
+    </message>
+    <message>
+        <source>Start the lesson</source>
+        <translation>Empezar la lección</translation>
+    </message>
+    <message>
+        <source>Open and change</source>
+        <translation>Abrir y modificar</translation>
+    </message>
+    <message>
+        <source>Export as a web page…</source>
+        <translation>Exportar como página web…</translation>
+    </message>
+    <message>
+        <source>Mark as not finished</source>
+        <translation>Marcar como pendiente</translation>
+    </message>
+    <message>
+        <source>Mark as finished</source>
+        <translation>Dar por terminado</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>Lección</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::EventList</name>
     <message>
         <source>Filter: all parts</source>
@@ -14868,6 +17420,97 @@ GPL-3.0-or-later</translation>
     <message>
         <source>%1 (%2 times)</source>
         <translation>%1 (%2 veces)</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::ExercisePanel</name>
+    <message>
+        <source>Exercise</source>
+        <translation>Ejercicio</translation>
+    </message>
+    <message>
+        <source>Exercise %1 of %2</source>
+        <translation>Ejercicio %1 de %2</translation>
+    </message>
+    <message>
+        <source>%1 · about %2 minutes</source>
+        <translation>%1 · unos %2 minutos</translation>
+    </message>
+    <message>
+        <source>Start again</source>
+        <translation>Empezar de nuevo</translation>
+    </message>
+    <message>
+        <source>A new try begins at your turn. This one stays as a branch.</source>
+        <translation>Un intento nuevo empieza en tu turno. Este se conserva como rama.</translation>
+    </message>
+    <message>
+        <source>Hand in with %1 of %2…</source>
+        <translation>Entregar con %1 de %2…</translation>
+    </message>
+    <message>
+        <source>Goals</source>
+        <translation>Objetivos</translation>
+    </message>
+    <message>
+        <source>Solved: all are met</source>
+        <translation>Resuelto: se cumplen todos</translation>
+    </message>
+    <message>
+        <source>%1 of %2 met</source>
+        <translation>%1 de %2 cumplidos</translation>
+    </message>
+    <message>
+        <source>Goal %1, met: %2</source>
+        <translation>Objetivo %1, cumplido: %2</translation>
+    </message>
+    <message>
+        <source>Goal %1, open: %2</source>
+        <translation>Objetivo %1, pendiente: %2</translation>
+    </message>
+    <message>
+        <source>Show the copy that failed</source>
+        <translation>Mostrar la copia que falló</translation>
+    </message>
+    <message>
+        <source>%1 goals are met</source>
+        <translation>%1 objetivos cumplidos</translation>
+    </message>
+    <message>
+        <source>All the time</source>
+        <translation>En todo momento</translation>
+    </message>
+    <message>
+        <source>Go back to before it</source>
+        <translation>Volver a antes de eso</translation>
+    </message>
+    <message>
+        <source>Hints: %1</source>
+        <translation>Pistas: %1</translation>
+    </message>
+    <message>
+        <source>Hint %1 of %2</source>
+        <translation>Pista %1 de %2</translation>
+    </message>
+    <message>
+        <source>for goal %1</source>
+        <translation>para el objetivo %1</translation>
+    </message>
+    <message>
+        <source>First hint</source>
+        <translation>Primera pista</translation>
+    </message>
+    <message>
+        <source>Next hint</source>
+        <translation>Otra pista</translation>
+    </message>
+    <message>
+        <source>The key H opens it, too.</source>
+        <translation>La tecla H también la abre.</translation>
+    </message>
+    <message>
+        <source>Your teacher sees how many you open.</source>
+        <translation>Tu docente ve cuántas abres.</translation>
     </message>
 </context>
 <context>
@@ -15008,6 +17651,127 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::GoalPopover</name>
+    <message>
+        <source>Only what was true from the start can hold all the time.</source>
+        <translation>Solo lo que se cumplía desde el principio puede cumplirse en todo momento.</translation>
+    </message>
+    <message>
+        <source>At the end</source>
+        <translation>Al final</translation>
+    </message>
+    <message>
+        <source>All the time</source>
+        <translation>En todo momento</translation>
+    </message>
+    <message>
+        <source>Seconds</source>
+        <translation>Segundos</translation>
+    </message>
+    <message>
+        <source>For %1 s</source>
+        <translation>Durante %1 s</translation>
+    </message>
+    <message>
+        <source>At the end, %1…</source>
+        <translation>Al final, %1…</translation>
+    </message>
+    <message>
+        <source>All the time, %1…</source>
+        <translation>En todo momento, %1…</translation>
+    </message>
+    <message>
+        <source>For %1 s, %2…</source>
+        <translation>Durante %1 s, %2…</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::HandInDialog</name>
+    <message>
+        <source>Hand in</source>
+        <translation>Entregar</translation>
+    </message>
+    <message>
+        <source>Your &amp;name</source>
+        <translation>Tu &amp;nombre</translation>
+    </message>
+    <message>
+        <source>Save the file…</source>
+        <translation>Guardar el archivo…</translation>
+    </message>
+    <message>
+        <source>Goals that are met: %1 of %2.</source>
+        <translation>Objetivos cumplidos: %1 de %2.</translation>
+    </message>
+    <message>
+        <source>Rules that were broken: %1.</source>
+        <translation>Reglas incumplidas: %1.</translation>
+    </message>
+    <message>
+        <source>A goal is still being tried on copies.</source>
+        <translation>Un objetivo todavía se está probando en copias.</translation>
+    </message>
+    <message>
+        <source>You have gone back in time: what you did after this moment does not count.</source>
+        <translation>Has retrocedido en el tiempo: lo que hiciste después de este momento no cuenta.</translation>
+    </message>
+    <message>
+        <source>This try is longer than six hours of the cluster&apos;s time, and cannot be checked. Go back to an earlier moment.</source>
+        <translation>Este intento dura más de seis horas del clúster y no se puede comprobar. Vuelve a un momento anterior.</translation>
+    </message>
+    <message>
+        <source>The file holds your name, the exercise, all that you did and typed in the cluster with your earlier tries, your answers, and the hints that you opened (%1 of %2). This branch counts, up to the moment that you see. Nothing is sent: you give the file to your teacher.</source>
+        <translation>El archivo contiene tu nombre, el ejercicio, todo lo que hiciste y escribiste en el clúster con tus intentos anteriores, tus respuestas y las pistas que abriste (%1 de %2). Cuenta esta rama, hasta el momento que ves. No se envía nada: tú le das el archivo a tu docente.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::HandInPanel</name>
+    <message>
+        <source>The chosen hand-in</source>
+        <translation>La entrega elegida</translation>
+    </message>
+    <message>
+        <source>What your solution does</source>
+        <translation>Lo que hace tu solución</translation>
+    </message>
+    <message>
+        <source>This student changed nothing</source>
+        <translation>Esta persona no cambió nada</translation>
+    </message>
+    <message>
+        <source>What this student did</source>
+        <translation>Lo que hizo esta persona</translation>
+    </message>
+    <message>
+        <source>a click goes there</source>
+        <translation>un clic lleva allí</translation>
+    </message>
+    <message>
+        <source>Close the replay</source>
+        <translation>Cerrar la repetición</translation>
+    </message>
+    <message>
+        <source>Go to the first error</source>
+        <translation>Ir al primer error</translation>
+    </message>
+    <message>
+        <source>Compare with my solution</source>
+        <translation>Comparar con mi solución</translation>
+    </message>
+    <message>
+        <source>Shows your solution at the same moment, until you press it again.</source>
+        <translation>Muestra tu solución en el mismo momento, hasta que vuelvas a pulsarlo.</translation>
+    </message>
+    <message>
+        <source>Open on the board</source>
+        <translation>Abrir en el tablero</translation>
+    </message>
+    <message>
+        <source>Opens a copy of this run. The file never changes.</source>
+        <translation>Abre una copia de esta ejecución. El archivo nunca cambia.</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::Inspector</name>
     <message>
         <source>Overview</source>
@@ -15055,14 +17819,53 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
-    <name>maqueta::views::LessonPage</name>
+    <name>maqueta::views::LessonList</name>
     <message>
-        <source>No lesson runs: this cluster is yours. Lessons to watch:</source>
-        <translation>No hay ninguna lección en marcha: este clúster es tuyo. Lecciones que ver:</translation>
+        <source>Does not open</source>
+        <translation>No se abre</translation>
+    </message>
+    <message>
+        <source>Exercise</source>
+        <translation>Ejercicio</translation>
     </message>
     <message>
         <source>Lesson</source>
         <translation>Lección</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 min</translation>
+    </message>
+    <message>
+        <source>finished</source>
+        <translation>terminado</translation>
+    </message>
+    <message>
+        <source>comes next</source>
+        <translation>es lo siguiente</translation>
+    </message>
+    <message>
+        <source>Comes next</source>
+        <translation>Siguiente</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::LessonPage</name>
+    <message>
+        <source>Lesson</source>
+        <translation>Lección</translation>
+    </message>
+    <message>
+        <source>No lesson runs: this cluster is yours.</source>
+        <translation>No hay ninguna lección en marcha: este clúster es tuyo.</translation>
+    </message>
+    <message>
+        <source>Now you</source>
+        <translation>Ahora tú</translation>
+    </message>
+    <message>
+        <source>Choose a lesson or an exercise of the course</source>
+        <translation>Elige una lección o un ejercicio del curso</translation>
     </message>
 </context>
 <context>
@@ -15189,6 +17992,25 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::NowYouBar</name>
+    <message>
+        <source>The lesson is over.</source>
+        <translation>La lección ha terminado.</translation>
+    </message>
+    <message>
+        <source>Now you</source>
+        <translation>Ahora tú</translation>
+    </message>
+    <message>
+        <source>Next: %1</source>
+        <translation>Siguiente: %1</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Cerrar</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::PaletteView</name>
     <message>
         <source>Palette</source>
@@ -15212,6 +18034,60 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::PinCard</name>
+    <message>
+        <source>First say where to look, then why, then what to do.</source>
+        <translation>Di primero dónde mirar, luego por qué y luego qué hacer.</translation>
+    </message>
+    <message>
+        <source>An opening sentence, if you like</source>
+        <translation>Una frase inicial, si quieres</translation>
+    </message>
+    <message>
+        <source>What should the class notice?</source>
+        <translation>¿En qué debe fijarse la clase?</translation>
+    </message>
+    <message>
+        <source>Remove this card</source>
+        <translation>Quitar esta tarjeta</translation>
+    </message>
+    <message>
+        <source>Remove this card (Delete)</source>
+        <translation>Quitar esta tarjeta (Supr)</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::PinLane</name>
+    <message>
+        <source>The class watches</source>
+        <translation>La clase mira</translation>
+    </message>
+    <message>
+        <source>Drag the flag past what students must not see.</source>
+        <translation>Arrastra la bandera más allá de lo que los alumnos no deben ver.</translation>
+    </message>
+    <message>
+        <source>With a student’s turn (T) the lesson becomes an exercise.</source>
+        <translation>Con un turno del alumno (T) la lección pasa a ser un ejercicio.</translation>
+    </message>
+    <message>
+        <source>The preparation</source>
+        <translation>La preparación</translation>
+    </message>
+    <message>
+        <source>Students do not see it.</source>
+        <translation>Los alumnos no la ven.</translation>
+    </message>
+    <message>
+        <source>Your solution</source>
+        <translation>Tu solución</translation>
+    </message>
+    <message>
+        <source>Students never see it. It proves that the goals can be met.</source>
+        <translation>Los alumnos nunca la ven. Demuestra que los objetivos se pueden cumplir.</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::QuestionBar</name>
     <message>
         <source>Skip</source>
@@ -15220,6 +18096,41 @@ GPL-3.0-or-later</translation>
     <message>
         <source>What if?</source>
         <translation>¿Y si…?</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::QuestionForm</name>
+    <message>
+        <source>What should the class predict?</source>
+        <translation>¿Qué debe predecir la clase?</translation>
+    </message>
+    <message>
+        <source>Why is the ticked answer right?</source>
+        <translation>¿Por qué es correcta la respuesta marcada?</translation>
+    </message>
+    <message>
+        <source>Then the cluster shows it:</source>
+        <translation>Después lo muestra el clúster:</translation>
+    </message>
+    <message>
+        <source>What should the class notice?</source>
+        <translation>¿En qué debe fijarse la clase?</translation>
+    </message>
+    <message>
+        <source>Add an answer</source>
+        <translation>Añadir una respuesta</translation>
+    </message>
+    <message>
+        <source>Answer %1</source>
+        <translation>Respuesta %1</translation>
+    </message>
+    <message>
+        <source>Answer %1 is the right one</source>
+        <translation>La respuesta %1 es la correcta</translation>
+    </message>
+    <message>
+        <source>Remove answer %1</source>
+        <translation>Quitar la respuesta %1</translation>
     </message>
 </context>
 <context>
@@ -15309,6 +18220,180 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::RecordingBar</name>
+    <message>
+        <source>The recording</source>
+        <translation>La grabación</translation>
+    </message>
+    <message>
+        <source>Timeline with pins</source>
+        <translation>Línea de tiempo con marcas</translation>
+    </message>
+    <message>
+        <source>Add here</source>
+        <translation>Añadir aquí</translation>
+    </message>
+    <message>
+        <source>It goes where the cursor of the timeline is.</source>
+        <translation>Se coloca donde está el cursor de la línea de tiempo.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::RecordingPanel</name>
+    <message>
+        <source>change a text</source>
+        <translation>cambiar un texto</translation>
+    </message>
+    <message>
+        <source>remove a goal</source>
+        <translation>quitar un objetivo</translation>
+    </message>
+    <message>
+        <source>change what students may use</source>
+        <translation>cambiar lo que pueden usar los alumnos</translation>
+    </message>
+    <message>
+        <source>The lesson that is being recorded</source>
+        <translation>La lección que se está grabando</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>Título</translation>
+    </message>
+    <message>
+        <source>Type a title</source>
+        <translation>Escribe un título</translation>
+    </message>
+    <message>
+        <source>Task</source>
+        <translation>Tarea</translation>
+    </message>
+    <message>
+        <source>Tell the students in two sentences what they must achieve.</source>
+        <translation>Di a los alumnos en dos frases qué deben conseguir.</translation>
+    </message>
+    <message>
+        <source>Subtitle</source>
+        <translation>Subtítulo</translation>
+    </message>
+    <message>
+        <source>Say in one line what the lesson shows.</source>
+        <translation>Di en una línea qué muestra la lección.</translation>
+    </message>
+    <message>
+        <source>Now you</source>
+        <translation>Ahora tú</translation>
+    </message>
+    <message>
+        <source>What should the students try when the film is over?</source>
+        <translation>¿Qué deben probar los alumnos cuando acabe la película?</translation>
+    </message>
+    <message>
+        <source>Closing note</source>
+        <translation>Nota final</translation>
+    </message>
+    <message>
+        <source>Write the English texts. One language is enough.</source>
+        <translation>Escribe los textos en inglés. Basta con un idioma.</translation>
+    </message>
+    <message>
+        <source>Write the Spanish texts. One language is enough.</source>
+        <translation>Escribe los textos en español. Basta con un idioma.</translation>
+    </message>
+    <message>
+        <source>Goals</source>
+        <translation>Objetivos</translation>
+    </message>
+    <message>
+        <source>add one on the board (G)</source>
+        <translation>añade uno en el tablero (G)</translation>
+    </message>
+    <message>
+        <source>Students may use</source>
+        <translation>Los alumnos pueden usar</translation>
+    </message>
+    <message>
+        <source>Checked as you work</source>
+        <translation>Se comprueba mientras trabajas</translation>
+    </message>
+    <message>
+        <source>Try as a student</source>
+        <translation>Probar como alumno</translation>
+    </message>
+    <message>
+        <source>Save for the class…</source>
+        <translation>Guardar para la clase…</translation>
+    </message>
+    <message>
+        <source>Save your own copy, with the solution…</source>
+        <translation>Guardar tu copia, con la solución…</translation>
+    </message>
+    <message>
+        <source>Workloads</source>
+        <translation>Cargas</translation>
+    </message>
+    <message>
+        <source>Students may create, change and delete objects.</source>
+        <translation>Los alumnos pueden crear, cambiar y borrar objetos.</translation>
+    </message>
+    <message>
+        <source>Terminal</source>
+        <translation>Terminal</translation>
+    </message>
+    <message>
+        <source>Students may use kubectl, and shells in pods.</source>
+        <translation>Los alumnos pueden usar kubectl y shells en los pods.</translation>
+    </message>
+    <message>
+        <source>Machines</source>
+        <translation>Máquinas</translation>
+    </message>
+    <message>
+        <source>Students may switch, add and remove machines, and use snapshots.</source>
+        <translation>Los alumnos pueden encender, apagar, añadir y quitar máquinas, y usar snapshots.</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>Fallos</translation>
+    </message>
+    <message>
+        <source>Students may break things, and change the load and the visitors.</source>
+        <translation>Los alumnos pueden provocar fallos y cambiar la carga y los visitantes.</translation>
+    </message>
+    <message>
+        <source>Diagnoses</source>
+        <translation>Diagnósticos</translation>
+    </message>
+    <message>
+        <source>The window names the cause of a trouble. Leave this off when the students must find the fault.</source>
+        <translation>La ventana nombra la causa de un problema. Déjalo desactivado si los alumnos deben encontrar el fallo.</translation>
+    </message>
+    <message>
+        <source>all the time</source>
+        <translation>en todo momento</translation>
+    </message>
+    <message>
+        <source>for %1 s</source>
+        <translation>durante %1 s</translation>
+    </message>
+    <message>
+        <source>at the end</source>
+        <translation>al final</translation>
+    </message>
+    <message>
+        <source>after goal %1</source>
+        <translation>tras el objetivo %1</translation>
+    </message>
+    <message>
+        <source>1 hint</source>
+        <translation>1 pista</translation>
+    </message>
+    <message>
+        <source>%1 hints</source>
+        <translation>%1 pistas</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::RequestPanel</name>
     <message>
         <source>%1 in all</source>
@@ -15373,6 +18458,211 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Close</source>
         <translation>Cerrar</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::ResultsModel</name>
+    <message>
+        <source>No. %1</source>
+        <translation>N.º %1</translation>
+    </message>
+    <message>
+        <source>Hand-in</source>
+        <translation>Entrega</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>Pregunta</translation>
+    </message>
+    <message>
+        <source>Questions</source>
+        <translation>Preguntas</translation>
+    </message>
+    <message>
+        <source>Hints</source>
+        <translation>Pistas</translation>
+    </message>
+    <message>
+        <source>Minutes</source>
+        <translation>Minutos</translation>
+    </message>
+    <message>
+        <source>What happened, in order</source>
+        <translation>Qué pasó, en orden</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>Repetición</translation>
+    </message>
+    <message>
+        <source>met</source>
+        <translation>cumplido</translation>
+    </message>
+    <message>
+        <source>not met</source>
+        <translation>sin cumplir</translation>
+    </message>
+    <message>
+        <source>kept</source>
+        <translation>respetada</translation>
+    </message>
+    <message>
+        <source>broken</source>
+        <translation>rota</translation>
+    </message>
+    <message>
+        <source>%1 of %2 right</source>
+        <translation>%1 de %2 correctas</translation>
+    </message>
+    <message>
+        <source>%1 min on the cluster&apos;s clock</source>
+        <translation>%1 min en el reloj del clúster</translation>
+    </message>
+    <message>
+        <source>Acts: %1. Times of errors: %2.</source>
+        <translation>Acciones: %1. Tramos con errores: %2.</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>Reproducir</translation>
+    </message>
+    <message>
+        <source>Goal %1: %2</source>
+        <translation>Objetivo %1: %2</translation>
+    </message>
+    <message>
+        <source>Rule %1: %2</source>
+        <translation>Regla %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 de %2</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::ResultsPage</name>
+    <message>
+        <source>My solution</source>
+        <translation>Mi solución</translation>
+    </message>
+    <message>
+        <source>Choose a row to see its replay.</source>
+        <translation>Elige una fila para ver su repetición.</translation>
+    </message>
+    <message>
+        <source>Results of a class</source>
+        <translation>Resultados de una clase</translation>
+    </message>
+    <message>
+        <source>1 hand-in</source>
+        <translation>1 entrega</translation>
+    </message>
+    <message>
+        <source>%1 hand-ins</source>
+        <translation>%1 entregas</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n solved it</source>
+        <translation>
+            <numerusform>%n lo resolvió</numerusform>
+            <numerusform>%n lo resolvieron</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 not checked</source>
+        <translation>%1 sin comprobar</translation>
+    </message>
+    <message>
+        <source>Those who need help come first.</source>
+        <translation>Quienes necesitan ayuda van primero.</translation>
+    </message>
+    <message>
+        <source>Sorted by: %1</source>
+        <translation>Orden: %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 are shown.</source>
+        <translation>Se muestran %1 de %2.</translation>
+    </message>
+    <message>
+        <source>met</source>
+        <translation>cumplido</translation>
+    </message>
+    <message>
+        <source>not met</source>
+        <translation>sin cumplir</translation>
+    </message>
+    <message>
+        <source>broken</source>
+        <translation>regla rota</translation>
+    </message>
+    <message>
+        <source>Hand-ins</source>
+        <translation>Entregas</translation>
+    </message>
+    <message>
+        <source>Board</source>
+        <translation>Tablero</translation>
+    </message>
+    <message>
+        <source>Back to the board</source>
+        <translation>Volver al tablero</translation>
+    </message>
+    <message>
+        <source>Hide names</source>
+        <translation>Ocultar nombres</translation>
+    </message>
+    <message>
+        <source>Add hand-ins…</source>
+        <translation>Añadir entregas…</translation>
+    </message>
+    <message>
+        <source>Save as CSV…</source>
+        <translation>Guardar CSV…</translation>
+    </message>
+    <message>
+        <source>Sort the rows</source>
+        <translation>Ordenar las filas</translation>
+    </message>
+    <message>
+        <source>Another class…</source>
+        <translation>Otra clase…</translation>
+    </message>
+    <message>
+        <source>Another exercise file…</source>
+        <translation>Otro archivo de ejercicio…</translation>
+    </message>
+    <message>
+        <source>↑ ↓ choose a row · Space plays it · Enter opens it</source>
+        <translation>↑ ↓ eligen una fila · Espacio la reproduce · Intro la abre</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::ResultsTable</name>
+    <message>
+        <source>Who needs help</source>
+        <translation>Quién necesita ayuda</translation>
+    </message>
+    <message>
+        <source>of %1</source>
+        <translation>de %1</translation>
+    </message>
+    <message>
+        <source>R%1</source>
+        <comment>rule, in short</comment>
+        <translation>R%1</translation>
+    </message>
+    <message>
+        <source>act</source>
+        <translation>acción</translation>
+    </message>
+    <message>
+        <source>errors</source>
+        <translation>errores</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>hecho</translation>
     </message>
 </context>
 <context>
@@ -15523,6 +18813,13 @@ GPL-3.0-or-later</translation>
     <message>
         <source>The cluster&apos;s seconds in a second</source>
         <translation>Segundos del clúster por segundo</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::TroubleCard</name>
+    <message>
+        <source>It shows only these hand-ins.</source>
+        <translation>Muestra solo estas entregas.</translation>
     </message>
 </context>
 <context>

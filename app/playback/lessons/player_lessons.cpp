@@ -65,12 +65,13 @@ void Player::skipToTurn() {
     lookahead_.beginAt(turn);
     reshoot(0);
     exercise_->begin(history_);
-    setBuilding(building_); // The film had its own pace.
+    setSpeed(diagram::Pacing::Clock, 1);
     play();
 }
 
 bool Player::resumeExercise(lessons::HandIn handIn, const document::Progress& progress) {
     exercise_ = std::make_unique<ExerciseWork>(std::move(handIn));
+    setSpeed(diagram::Pacing::Clock, 1);
     return exercise_->begin(history_, progress);
 }
 
