@@ -132,7 +132,7 @@ void LessonList::setChapters(const QVector<CourseChapter>& chapters) {
     lines_.clear();
     chapters_ = chapters;
     for (int c = 0; c < chapters.size(); ++c) {
-        lines_.append({c});
+        lines_.append(Line{c});
         (new QListWidgetItem(chapters[c].title, this))->setFlags(Qt::NoItemFlags);
         for (int e = 0; e < chapters[c].rows.size(); ++e) {
             const CourseRow& row = chapters[c].rows[e];

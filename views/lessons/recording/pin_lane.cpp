@@ -92,7 +92,8 @@ QVector<PinLane::Group> PinLane::groups() const {
             if ((pin.sign == PinSign::Acts) != acts || (dragged_ && dragged_->id == pin.id))
                 continue;
             const double x = xOf(pin.movie);
-            if (all.size() == first || x - all.back().x >= 2 * scaled(pinRadius)) all.append({x});
+            if (all.size() == first || x - all.back().x >= 2 * scaled(pinRadius))
+                all.append(Group{x});
             all.back().pins.append(pin);
         }
     }
