@@ -22,8 +22,8 @@ namespace {
 using namespace maqueta::app;
 
 constexpr const char* help =
-    R"(Usage: maqueta [FILE|FOLDER]              the window: on a running cluster, a document, a lesson,
-                                           a course or hand-ins
+    R"(Usage: maqueta [FILE|FOLDER]              the window: on a running cluster, a document,
+                                           a lesson, a course or hand-ins
        maqueta run [FILE] [OPTION]...      simulate without a window, print a summary
        maqueta serve [FILE] [OPTION]...    let kubectl and other clients in
        maqueta export [FILE] [OPTION]...   draw a picture of it, without a window

@@ -53,6 +53,7 @@ pods  so many pods fit; each filter may be left out
   phase (one of Pending, Running, Succeeded, Failed, Unknown): as the API says it
   node, image (text), selector (text, as for kubectl -l), ready (true or false)
   restartsAtLeast, restartsAtMost (whole numbers from 0)
+  assumed (true or false): the model does not know its image or its program
   {"at": "5m", "expect": "pods", "phase": "Pending", "count": 0}
   {"at": "5m", "expect": "pods", "node": "worker-2", "selector": "app=web", "count": 0}
 

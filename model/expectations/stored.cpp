@@ -162,7 +162,7 @@ struct FieldIs final : Condition {
                                         : MAQUETA_TEXT("Expectations", "it has changed")},
                     part};
         if (values.empty()) return {{MAQUETA_TEXT("Expectations", "it is not set")}, part};
-        if (secret())
+        if (secret() || absent)
             return {{good || absent ? MAQUETA_TEXT("Expectations", "it is set")
                                     : MAQUETA_TEXT("Expectations", "it has another value")},
                     part};

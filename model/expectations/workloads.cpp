@@ -143,7 +143,7 @@ struct PodFilter {
     std::string ns, node, image, phase;
     std::optional<ObjectName> workload;
     Selector selector;
-    std::optional<bool> ready;
+    std::optional<bool> ready, assumed;
     std::optional<std::int64_t> leastRestarts, mostRestarts;
 
     explicit PodFilter(base::Fields& f)
@@ -152,6 +152,7 @@ struct PodFilter {
         , image(f.text("image"))
         , selector(f)
         , ready(maybeFlag(f, "ready"))
+        , assumed(maybeFlag(f, "assumed"))
         , leastRestarts(maybeCount(f, "restartsAtLeast"))
         , mostRestarts(maybeCount(f, "restartsAtMost")) {
         const std::vector<std::string_view> phases{"Pending", "Running", "Succeeded", "Failed",
@@ -175,6 +176,14 @@ struct PodFilter {
             for (const api::ContainerStatus& c : **all) restarts += c.restartCount;
         return restarts >= leastRestarts.value_or(0) && restarts <= mostRestarts.value_or(restarts);
     }
+    // An unknown image or program counts as working, so any nonsense would mend a planted fault.
+    static bool isAssumed(const World& w, const api::Pod& pod) {
+        const node::PodRecord* record = placeOf(w, pod).record;
+        return record && std::ranges::any_of(record->containers, [](const auto& container) {
+                   return container.current.happened() &&
+                          (!container.current.read || !container.notes->unknown.empty());
+               });
+    }
     // Calls f(pod, inState) for each pod that the filters name. `inState` says whether its phase
     // and its readiness fit, too.
     void each(const World& w, const std::function<void(const api::Pod&, bool)>& f) const {
@@ -185,7 +194,8 @@ struct PodFilter {
                 labels.matches(pod.meta.labels) && (!workload || workload->owns(root.table, pod)) &&
                 (image.empty() || hasImage(pod)) && restartsFit(pod))
                 f(pod, (phase.empty() || phaseOf(w, root, pod) == phase) &&
-                           (!ready || *ready == isReady(w, root, pod)));
+                           (!ready || *ready == isReady(w, root, pod)) &&
+                           (!assumed || *assumed == isAssumed(w, pod)));
         });
     }
     // Returns the pods in words, without their workload, their namespace and their node.
@@ -200,6 +210,11 @@ struct PodFilter {
             narrow(pods, MAQUETA_TEXT("Expectations", "{things} in the phase {value}"), phase);
         if (!image.empty())
             narrow(pods, MAQUETA_TEXT("Expectations", "{things} with the image {value}"), image);
+        if (assumed)
+            narrow(pods,
+                   *assumed ? MAQUETA_TEXT("Expectations", "{things} whose work is only assumed")
+                            : MAQUETA_TEXT("Expectations", "{things} whose program the model runs"),
+                   "");
         if (leastRestarts)
             narrow(pods,
                    MAQUETA_TEXT("Expectations",
@@ -223,7 +238,7 @@ struct PodCount final : Condition {
 
     PodCount(base::Fields& f, Place)
         : filter(f), wanted(f), phaseAlone(f.has("phase") && f.has("count")) {
-        for (const char* other : {"node", "selector", "ready", "workload", "image",
+        for (const char* other : {"node", "selector", "ready", "workload", "image", "assumed",
                                   "restartsAtLeast", "restartsAtMost"})
             phaseAlone = phaseAlone && !f.has(other);
     }
@@ -236,7 +251,9 @@ struct PodCount final : Condition {
     bool holds(const Observation& seen) const override {
         return seen.world && wanted.contain(countIn(*seen.world));
     }
-    bool changesSilently() const override { return filter.ready || !filter.phase.empty(); }
+    bool changesSilently() const override {
+        return filter.ready || filter.assumed || !filter.phase.empty();
+    }
     Sentence sentence() const override {
         if (phaseAlone)
             return {

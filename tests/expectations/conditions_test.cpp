@@ -175,6 +175,8 @@ private Q_SLOTS:
              {"'pods', 'node': 'worker-2', 'count': 0", false, "worker-2 holds no pod"},
              {"'pods', 'selector': 'app in (web,db),!old', 'count': 4", true},
              {"'pods', 'image': 'nginx', 'restartsAtMost': 0, 'count': 3", true},
+             {"'pods', 'image': 'nginx', 'assumed': false, 'count': 3", true},
+             {"'pods', 'image': 'nginx', 'assumed': true, 'atLeast': 1", false},
              {"'pods', 'restartsAtLeast': 1, 'atLeast': 1", false},
              {"'spread', 'workload': 'web', 'over': 'zones', 'atLeast': 2", true},
              {"'spread', 'workload': 'sts/db', 'over': 'nodes', 'atLeast': 2", false, "on 1 node"},

@@ -117,6 +117,11 @@ private Q_SLOTS:
         last = {{"act", "heal-everything"}, {"atNs", last["atNs"]}, {"number", last["number"]}};
         QVERIFY(errorOf(graded(forbidden)).find("Not in this exercise") != std::string::npos);
 
+        Json lostNode = solved;
+        actsOf(lostNode).back().update({{"act", "delete"}, {"kind", "no"}, {"name", "worker-1"}});
+        actsOf(lostNode).back().erase("replicas");
+        QVERIFY(errorOf(graded(lostNode)).find("the machines stay") != std::string::npos);
+
         Json foreign = solved;
         foreign["handIn"]["lesson"]["id"] = "other";
         QCOMPARE(errorOf(graded(foreign)), "it is of another exercise: other");

@@ -1,5 +1,6 @@
 // Every lesson as a class sees it at 1366x768: at each beat, at each question and in between, no
 // word is cut or covered.
+#include "app/course/course.h"
 #include "app/course/lesson_file.h"
 #include "app/playback/player.h"
 #include "test_program.h"
@@ -59,9 +60,11 @@ private Q_SLOTS:
         QTest::addColumn<QString>("id");
         QTest::addColumn<QString>("language");
         for (const char* language : {"en", "es"})
-            for (const QFileInfo& file : QDir(":/lessons").entryInfoList())
-                QTest::addRow("%s %s", qPrintable(file.baseName()), language)
-                    << file.baseName() << QString(language);
+            for (const app::Chapter& chapter : app::builtInCourse().chapters)
+                for (const app::CourseEntry& entry : chapter.entries)
+                    if (!entry.exercise)
+                        QTest::addRow("%s %s", entry.name.c_str(), language)
+                            << QString::fromStdString(entry.name) << QString(language);
     }
     void everyWordCanBeRead() {
         QFETCH(QString, id);

@@ -1,5 +1,9 @@
 #include "lessons/exercise/tools.h"
 
+#include "api/kind.h"
+
+#include <algorithm>
+
 namespace maqueta::lessons {
 namespace {
 
@@ -15,6 +19,19 @@ bool onlyAsks(const cluster::Intervention& act) {
                        request->path.starts_with("/apis/authentication.k8s.io/"));
 }
 
+// It is a request, but it takes a machine out of the cluster.
+bool deletesNode(const cluster::Intervention& act) {
+    if (const auto* removal = std::get_if<cluster::DeleteObject>(&act))
+        return api::findKindByWord(removal->kind) == api::Kind::Node;
+    if (const auto* request = std::get_if<cluster::ClientRequest>(&act))
+        return request->method == "DELETE" && request->path.starts_with("/api/v1/nodes");
+    const auto* edit = std::get_if<cluster::EditObjects>(&act);
+    return edit && std::any_of(edit->edits.begin(), edit->edits.end(), [](const auto& one) {
+               return one.after.is_null() && one.before.is_object() &&
+                      one.before.value("kind", base::Json()) == "Node";
+           });
+}
+
 // Whoever may look after machines or break them needs these.
 bool isSwitch(const cluster::Intervention& act) {
     using namespace cluster;
@@ -27,7 +44,7 @@ Tools toolsFor(const cluster::Intervention& act) {
     using namespace cluster;
     Tools needed{.workloads = isRequest(act) && !onlyAsks(act),
                  .terminal = isOneOf<ClientRequest, ExecInContainer, WriteToContainer>(act),
-                 .machines = isSwitch(act) ||
+                 .machines = isSwitch(act) || deletesNode(act) ||
                              isOneOf<AddMachine, RemoveMachine, ChangeMachine, SaveSnapshot,
                                      LoadSnapshot, RestoreSnapshot, MoveLeader>(act)};
     // An act that nobody has sorted yet counts as a fault, which most exercises refuse.

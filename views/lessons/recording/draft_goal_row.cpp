@@ -1,5 +1,6 @@
 #include "views/lessons/recording/draft_goal_row.h"
 
+#include "views/style/as_is.h"
 #include "views/style/drawing.h"
 
 #include <QBoxLayout>
@@ -55,9 +56,10 @@ void DraftGoalRow::setFacts(const Facts& facts, lessons::Language language) {
     words_->setReadOnly(facts.offered);
     note_->setText(facts.note);
     remove_->setVisible(!facts.offered);
-    remove_->setToolTip(facts.number > 0 ? tr("Remove goal %1").arg(facts.number)
-                                         : tr("Remove this rule"));
-    remove_->setAccessibleName(remove_->toolTip());
+    const QString removes =
+        facts.number > 0 ? tr("Remove goal %1").arg(facts.number) : tr("Remove this rule");
+    remove_->setToolTip(shownAsIs(removes));
+    remove_->setAccessibleName(removes);
     update();
 }
 

@@ -64,9 +64,7 @@ ExerciseConnections::ExerciseConnections(const CourseViews& views)
     skip_->setFocusPolicy(Qt::TabFocus);
     views.timeline->addButton(skip_);
     skip_->hide();
-    hint_->setShortcut(Qt::Key_H);
     hint_->setAutoRepeat(false); // A key that is held must not use up the hints.
-    hint_->setEnabled(false);
     views.window->addAction(hint_);
     const auto restyle = [this] {
         panel_->setLook(views_.layout->theme(), views_.layout->isPresenting());
@@ -130,7 +128,7 @@ void ExerciseConnections::showMoment() {
 }
 
 void ExerciseConnections::showState() {
-    hint_->setEnabled(state_ != nullptr);
+    hint_->setShortcut(state_ ? QKeySequence(Qt::Key_H) : QKeySequence()); // Record has H, too.
     views_.palette->setTools(state_ ? std::optional(state_->tools) : std::nullopt);
     showMarks();
     if (!state_) return panel_->hide();

@@ -61,13 +61,6 @@ PinConnections::PinConnections(const CourseViews& views, Recorder& recorder, Dra
         write(facts, QStringLiteral("sentence"));
     });
     connect(field_, &views::WordsEdit::finished, this, [this] { views_.canvas->setFocus(); });
-    for (const PinSign sign :
-         {PinSign::Sentence, PinSign::Question, PinSign::Turn, PinSign::Goals, PinSign::Hint}) {
-        keys_.append(new QAction(this));
-        keys_.back()->setShortcut(views::pinSignKey(sign));
-        keys_.back()->setAutoRepeat(false);
-        connect(keys_.back(), &QAction::triggered, this, [this, sign] { add(sign); });
-    }
 }
 
 void PinConnections::connectCard(views::PinCard* card) {
@@ -99,9 +92,15 @@ void PinConnections::connectCard(views::PinCard* card) {
 void PinConnections::setShown(bool shown) {
     if (std::exchange(shown_, shown) == shown) return;
     chosen_.clear();
-    // An exercise has the key H, too.
-    for (QAction* key : std::as_const(keys_))
-        shown ? views_.window->addAction(key) : views_.window->removeAction(key);
+    // The keys exist only meanwhile, because an exercise has H, too.
+    qDeleteAll(std::exchange(keys_, {}));
+    for (const PinSign sign :
+         {PinSign::Sentence, PinSign::Question, PinSign::Turn, PinSign::Goals, PinSign::Hint})
+        if (shown) {
+            keys_.append(views_.window->addAction({}, views::pinSignKey(sign), this,
+                                                  [this, sign] { add(sign); }));
+            keys_.back()->setAutoRepeat(false);
+        }
     showDraft();
     showMoment();
 }
