@@ -49,6 +49,14 @@ base::Status addFolder(const std::string& folder, std::vector<std::string>& file
     return {};
 }
 
+// Only the parser names a line, and its words alone mean little to a teacher.
+base::Error asDamage(const base::Error& error) {
+    if (error.line == 0) return error;
+    return base::refusal({MAQUETA_TEXT("Refusals", "the file is damaged: {why}"),
+                          {},
+                          {{"why", lessons::sentenceOf(error)}}});
+}
+
 lessons::Grade gradeFile(const lessons::Lesson& lesson, const lessons::Start& start,
                          const std::string& file, lessons::Stop stop) {
     lessons::Grade out;
@@ -56,7 +64,7 @@ lessons::Grade gradeFile(const lessons::Lesson& lesson, const lessons::Start& st
         const auto bytes = platform::readPlainFile(file, largestHandIn);
         const auto document = bytes ? document::fromFileContent(*bytes, file) : bytes.error();
         out = document ? lessons::grade(lesson, start, *document, stop)
-                       : lessons::ungraded(lesson, document.error());
+                       : lessons::ungraded(lesson, asDamage(document.error()));
     });
     if (thrown) out = lessons::ungraded(lesson, base::internalError(*thrown));
     if (out.error)
@@ -90,7 +98,11 @@ std::string csvRow(const lessons::Grade& grade, std::size_t questions) {
     add(std::to_string(grade.hints.size()));
     add(std::to_string(grade.steps.size()));
     add(std::to_string(((grade.end - grade.turn).wholeSeconds() + 30) / 60));
-    return row + ',' + (grade.error ? csvCell(grade.error->message) : "") + "\r\n";
+    if (!grade.error) return row + ",\r\n";
+    // Its "no" looks like that of a student who failed.
+    const std::string lead = "not checked: ";
+    const std::string& why = grade.error->message;
+    return row + ',' + csvCell(why.starts_with(lead) ? why : lead + why) + "\r\n";
 }
 
 } // namespace

@@ -83,7 +83,8 @@ public:
     void startAgain();
     void goBackBefore(std::size_t rule);  // A branch starts before the rule was broken.
     void askFailedCopy(std::size_t goal); // failedCopyReady() answers.
-    // Saves the work under the student's name, and is answered as save() is.
+    // Writes the work under the student's name. It then counts as saved, but the file does not
+    // become the document's. handedIn() or saveFailed() answers.
     void handIn(const QString& path, const QString& name);
     // The answer to the question that the film holds at; or it is passed over.
     void answerQuestion(int number);
@@ -196,6 +197,7 @@ Q_SIGNALS:
     void opening(const QString& path, double part, const QString& length); // part: 0 to 1
     void openCancelled();
     void saved(const QString& path);
+    void handedIn(const QString& path);
     void manifestsSaved(const QString& path);
     void editAnswered(const maqueta::views::EditAnswer& answer);
     void saveFailed(const QString& path, const QString& why);

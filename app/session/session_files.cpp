@@ -83,9 +83,9 @@ void Session::open(const QString& path) {
         take(std::move(resumed.player));
         player_->play();
         publish();
-        // A picture stays one, and work that was done again lacks the file's other branches. What
-        // is saved goes to a document of its own.
-        const bool apart = isPictureFile(path.toStdString()) || resumed.redone;
+        // A picture and a hand-in stay as they are, and work that was done again lacks the file's
+        // other branches. What is saved goes to a document of its own.
+        const bool apart = isPictureFile(path.toStdString()) || resumed.sealed || resumed.redone;
         if (!apart) file_ = std::move(seen);
         Q_EMIT opened(apart ? QString() : path, false);
         tellResumed(resumed);

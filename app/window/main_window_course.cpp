@@ -26,7 +26,17 @@ void MainWindow::connectCourse() {
     connect(pictures_, &PictureSaver::refused, this, refuse);
     connect(course_, &CourseConnections::editWanted, layout_, &WindowLayout::showBoard);
     connect(course_, &CourseConnections::editWanted, recording_, &RecordingConnections::edit);
-    connect(course_, &CourseConnections::pageWanted, pictures_, &PictureSaver::exportLesson);
+    connect(course_, &CourseConnections::pageWanted, pictures_,
+            [this](const QString& name) { pictures_->exportLesson(LessonToExport::named(name)); });
+    pictures_->findLessonWith([this]() -> std::optional<LessonToExport> {
+        if (recording_->isRecording()) {
+            const base::Result<lessons::Lesson> made = recording_->lesson();
+            return LessonToExport{made ? QString::fromStdString(made->id) : QString(),
+                                  [made] { return base::Result<lessons::Lesson>(made); }};
+        }
+        const QString name = course_->shownLesson();
+        return name.isEmpty() ? std::nullopt : std::optional(LessonToExport::named(name));
+    });
     connect(exercise_, &ExerciseConnections::solved, course_, &CourseConnections::markFinished);
     connect(exercise_, &ExerciseConnections::subjectWanted, this, &MainWindow::setSubject);
     connect(results_, &ResultsConnections::subjectWanted, this, &MainWindow::setSubject);

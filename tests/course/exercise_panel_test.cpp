@@ -113,12 +113,17 @@ private Q_SLOTS:
         QVERIFY(file.ok() && !stage.now().changed);
         const lessons::Grade grade = lessons::grade(lesson, *lessons::startOf(lesson), *file);
         QVERIFY(grade.solved && grade.name == "Ana & Bo" && grade.hints.size() == 1);
+        // Ctrl+S asks for another file, also after the hand-in was opened again.
+        const auto* files = stage.window().findChild<app::DocumentFiles*>();
+        QCOMPARE(files->path(), QString());
 
         session.openEmpty();
         stage.settle();
         QVERIFY(panel->isHidden() && !palette->reveal("power-cut").isNull());
         session.open(path);
         QTRY_VERIFY_WITH_TIMEOUT(panel->isVisible(), tests::waitMs);
+        stage.settle();
+        QCOMPARE(files->path(), QString());
         stage.close();
     }
 };

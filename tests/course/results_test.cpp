@@ -103,6 +103,10 @@ private Q_SLOTS:
     void cleanupTestCase() { stage_.close(); }
 
     void withoutTheTeachersOwnFileNothingIsGraded() {
+        // An exercise with the same id and another goal is not taken in its place.
+        const QString other = QString(exerciseText).replace("\"count\": 3", "\"count\": 4");
+        QVERIFY(app::saveLesson(*lessons::readLesson(other.toStdString(), "three-pods"),
+                                (stage_.folder() + "/week/old.maqueta-lesson").toStdString()));
         child<app::ResultsConnections>()->open({folder_});
         const auto* notice = child<QLabel>("resultsNotice");
         QTRY_VERIFY_WITH_TIMEOUT(notice->text().contains("“Three <i>pods</i>”"), waitMs);
@@ -121,6 +125,12 @@ private Q_SLOTS:
                  QStringList({"=1+1", "<b>x</b>", "Ana.maqueta", "Eve", "Seat 9", "Seat 10"}));
         const QString eve = table()->model()->index(3, 1).data(Qt::AccessibleTextRole).toString();
         QVERIFY2(eve.startsWith("not checked: it is of another version"), qPrintable(eve));
+        const auto said = [&](int row) {
+            return table()->model()->index(row, 0).data(Qt::AccessibleTextRole).toString();
+        };
+        QVERIFY2(said(2).contains("not checked: the file is damaged"), qPrintable(said(2)));
+        QVERIFY2(said(4).endsWith("same acts at the same moments as Seat 10"), qPrintable(said(4)));
+        QVERIFY(!said(0).contains("same acts"));
         QVERIFY(table()
                     ->model()
                     ->headerData(1, Qt::Horizontal, Qt::AccessibleTextRole)
@@ -183,6 +193,7 @@ private Q_SLOTS:
         const QByteArray csv = bytesOf(stage_.folder() + "/class.csv");
         QCOMPARE(csv.count('\n'), 7);
         QVERIFY(csv.contains("\"'=1+1\""));
+        QCOMPARE(csv.count(",\"not checked: "), 2);
     }
 
     void enterOpensACopyOnTheBoardAndTheMenuLeadsBack() {

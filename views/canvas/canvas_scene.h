@@ -53,6 +53,9 @@ public:
     // The view shows this part of the scene. The line of workers stays at its foot.
     void setSeen(const QRectF& seen);
     const QRectF& seen() const { return seen_; }
+    // The line leaves room for the controls of the board, unless the view has none.
+    void leaveNoRoomForControls() { hasControls_ = false; }
+    bool hasControls() const { return hasControls_; }
     const WorkerLine& workerLine() const { return workerLine_; }
     // Call it after the selection has changed: the board shows its calls, and lights its pods.
     void followSelection();
@@ -181,6 +184,7 @@ private:
     QHash<QString, PartItem*> items_; // by a key that stays the same while the part exists
     diagram::Room room_;
     QRectF seen_;
+    bool hasControls_ = true;
     WorkerLine workerLine_;
     QVector<Part> followedSelection_;
     // These are the selected objects, and with true the workloads that they select.

@@ -202,6 +202,10 @@ void CanvasView::setSubject(cluster::Subject subject) {
     arm(armed);
 }
 
+void CanvasView::leaveNoRoomForControls() {
+    scene_->leaveNoRoomForControls();
+}
+
 void CanvasView::setTextScale(double scale) {
     Look look = scene_->look();
     look.letters = scale;

@@ -60,6 +60,7 @@ public:
     cluster::Subject subject() const { return subject_; }
     // Letters of the picture are so much larger than they are made; 1 = as they are.
     void setTextScale(double scale);
+    void leaveNoRoomForControls(); // The line of workers gets the whole width.
     // Until it is empty again, these parts are bright and the others dimmed.
     void light(const QVector<Part>& parts);
 

@@ -73,7 +73,9 @@ void ShellView::showEvent(QShowEvent* event) {
 }
 
 QSize ShellView::cells() const {
-    const int columns = int((viewport()->width() - 2 * shellMargin) / cell_.width());
+    // The scroll bar's room stays free, because a screen that gets narrower cuts its lines.
+    const int room = maximumViewportSize().width() - verticalScrollBar()->sizeHint().width();
+    const int columns = int((room - 2 * shellMargin) / cell_.width());
     const int rows = int((viewport()->height() - shellMargin) / cell_.height());
     return {std::max(columns, 10), std::max(rows, 2)};
 }

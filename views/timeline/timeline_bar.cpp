@@ -14,6 +14,7 @@ namespace {
 
 constexpr int lowBar = 52;
 constexpr int tallBar = 98;
+constexpr int usefulLane = 110;
 
 } // namespace
 
@@ -90,6 +91,10 @@ QRect TimelineBar::playButton() const {
 void TimelineBar::changeEvent(QEvent* event) {
     if (event->type() == QEvent::StyleChange) fit();
     QWidget::changeEvent(event);
+}
+
+void TimelineBar::resizeEvent(QResizeEvent*) {
+    transport_->setRoom(width() - scaled(usefulLane));
 }
 
 void TimelineBar::paintEvent(QPaintEvent*) {

@@ -142,9 +142,8 @@ void Transport::setShape(int height, bool presenting) {
     place();
 }
 
-void Transport::hideRunUntil() {
-    runsUntil_ = false;
-    until_->hide();
+void Transport::setRoom(int width) {
+    room_ = width;
     place();
 }
 
@@ -163,7 +162,9 @@ void Transport::place() {
     put(speed_, 168, 100, 27);
     const int width = QFontMetrics(textFont(13)).horizontalAdvance(until_->text()) + 22;
     put(until_, 274, width, 27);
-    setFixedWidth(px(runsUntil_ ? 274 + width + 2 : 270));
+    const int whole = px(274 + width + 2);
+    until_->setHidden(whole > room_);
+    setFixedWidth(whole > room_ ? px(270) : whole);
 }
 
 void Transport::setState(bool playing, diagram::Pacing pacing, double rate) {

@@ -41,7 +41,7 @@ public:
     void setState(bool playing, diagram::Pacing pacing, double rate);
     void setTheme(Theme theme);
     void setShape(int height, bool presenting);
-    void hideRunUntil(); // A replay ends where its run ended.
+    void setRoom(int width); // "Run until…" gives way when the buttons need more.
     QRect playButton() const { return play_->geometry(); }
 
 public Q_SLOTS:
@@ -69,8 +69,8 @@ private:
     TransportButton* speed_;
     TransportButton* until_;
     int height_ = 52;
+    int room_ = QWIDGETSIZE_MAX;
     bool presenting_ = false;
-    bool runsUntil_ = true;
     bool playing_ = false;
     diagram::Pacing pacing_ = diagram::Pacing::Story;
     double rate_ = 1;

@@ -68,6 +68,7 @@ Resumed resumedPlayer(document::Document document, const cluster::Configuration&
     if (document.handIn.is_null()) return plain({});
     auto handIn = lessons::handInOf(document);
     if (!handIn) return plain(handIn.error());
+    const bool sealed = lessons::isSealed(document);
     Resumed out;
     if (!isOfOtherModel(document.journal)) {
         out.player = openPlayer(document, configuration, how.progress);
@@ -92,6 +93,7 @@ Resumed resumedPlayer(document::Document document, const cluster::Configuration&
         out = {openPlayer(std::move(document), *ofReplay, how.progress, grade.turn), true};
     }
     if (out.player && !out.player->resumeExercise(*std::move(handIn), how.progress)) return {};
+    out.sealed = sealed;
     return out;
 }
 

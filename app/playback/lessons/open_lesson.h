@@ -21,6 +21,7 @@ struct Resumed {
     // Another model did the work, so the acts of the branch in front were done again.
     bool redone = false;
     std::optional<base::Error> whyPlain = {}; // The document is open without its exercise.
+    bool sealed = false;                      // The file was handed in.
 };
 // A document without a `handIn` opens as it is.
 Resumed resumedPlayer(document::Document document, const cluster::Configuration& configuration,

@@ -65,12 +65,6 @@ Recorder::Recorder(Session& session, QObject* parent)
         if (state_->active && !state_->look.isActive()) state_->look.start();
     });
     connect(&session, &Session::opened, this, &Recorder::sessionOpened);
-    connect(&session, &Session::saved, this, [this](const QString& path) {
-        if (state_->trying)
-            state_->handedIn = true;
-        else
-            state_->path = path;
-    });
 }
 
 Recorder::~Recorder() = default;
@@ -146,9 +140,8 @@ void Recorder::activate(std::optional<lessons::Draft> draft) {
     Q_EMIT changed();
 }
 
-void Recorder::sessionOpened(const QString& path) {
+void Recorder::sessionOpened() {
     State& s = *state_;
-    s.path = path;
     if (s.trying)
         s.session.post([&session = s.session, desk = s.desk] {
             if (std::exchange(desk->player, nullptr)) session.copy_ = desk->copy;
@@ -289,7 +282,6 @@ void Recorder::tryAsStudent() {
     const auto made = lesson();
     if (!made) return Q_EMIT failed(views::errorText(made.error()));
     s.trying = true;
-    s.handedIn = false;
     s.session.post([this, &session = s.session, desk = s.desk, copy = lessons::forClass(*made),
                     back = wayBack(&s.session)] {
         auto player = lessonPlayer(copy, {[](sim::Duration, sim::Duration) { return true; }});
@@ -315,7 +307,7 @@ void Recorder::tryAsStudent() {
 void Recorder::backToRecording() {
     State& s = *state_;
     if (!std::exchange(s.trying, false)) return;
-    s.session.post([&session = s.session, desk = s.desk, handedIn = s.handedIn, path = s.path] {
+    s.session.post([&session = s.session, desk = s.desk] {
         if (!desk->player) return;
         session.take(std::move(desk->player));
         session.copy_ = desk->copy;
@@ -323,7 +315,6 @@ void Recorder::backToRecording() {
         session.file_ = desk->file;
         session.player_->languageChanged();
         session.publish();
-        if (handedIn) Q_EMIT session.opened(path, false);
     });
     Q_EMIT activeChanged();
 }

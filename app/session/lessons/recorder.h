@@ -91,7 +91,7 @@ private:
     struct State;
 
     // recorder.cpp defines these.
-    void sessionOpened(const QString& path);
+    void sessionOpened();
     void activate(std::optional<lessons::Draft> draft);
     void readRun();
     void follow(std::shared_ptr<const lessons::Footage> footage, sim::Time shown);

@@ -32,8 +32,6 @@ struct Recorder::State {
     std::shared_ptr<Desk> desk = std::make_shared<Desk>();
     bool active = false;
     bool trying = false;
-    bool handedIn = false; // The try has saved a file, so the window has that one's path.
-    QString path;
     int generation = 0; // It grows with every run that is opened, so that late answers are dropped.
     int question = 0;   // It counts the requests for offers.
     lessons::Draft draft;

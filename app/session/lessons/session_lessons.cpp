@@ -1,5 +1,6 @@
 // This file opens lessons and runs that have no file, and passes on what a student wishes.
 #include "app/course/lesson_file.h"
+#include "app/platform/files.h"
 #include "app/playback/lessons/open_lesson.h"
 #include "app/session/session.h"
 #include "cluster/defaults.h"
@@ -88,10 +89,20 @@ void Session::askFailedCopy(std::size_t goal) {
 }
 
 void Session::handIn(const QString& path, const QString& name) {
-    post([this, name] {
-        if (player_) player_->setStudent(name.toStdString());
+    post([this, path, name] {
+        if (!player_ || !player_->exercise()) return;
+        player_->setStudent(name.toStdString());
+        document::Document work = player_->documentToKeep();
+        lessons::seal(work);
+        const std::string file = path.toStdString();
+        const auto text = document::checkedFileText(work, file);
+        const base::Status written = text ? platform::replaceFile(file, *text) : text.error();
+        if (!written) return Q_EMIT saveFailed(path, views::errorText(written.error()));
+        dropCopy();
+        player_->saved();
+        dirty_ = true;
+        Q_EMIT handedIn(path);
     });
-    save(path);
 }
 
 } // namespace maqueta::app

@@ -103,9 +103,10 @@ void Acts::askExpose(const Part& part, QPoint at) {
     auto* target = form->number(1, highestPort, 1);
     auto* type = serviceTypes(form);
     const auto offerPort = [=](int index) {
-        const auto& declared = workloads[std::size_t(index)]->as<application::Workload>()->ports;
+        const auto& manifest = workloads[std::size_t(index)]->manifest;
+        const auto known = application::portsToExpose(manifest ? *manifest : base::Json());
         for (QSpinBox* box : {port, target})
-            box->setValue(declared.empty() ? 80 : declared.front());
+            box->setValue(known.empty() ? 80 : known.front().first);
     };
     offerPort(0);
     connect(which, &QComboBox::currentIndexChanged, form, offerPort);

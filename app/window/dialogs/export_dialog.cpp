@@ -172,7 +172,8 @@ void ExportDialog::recall() {
     for (const views::FormatInfo& info : views::pictureFormats())
         if (name == QLatin1String(info.name)) choose(format_, format_->findData(int(info.format)));
     offerWhat();
-    choose(what_, what_->findData(kept.value(keyOf("form"), int(What::Figure)).toInt()));
+    if (!wantsLesson())
+        choose(what_, what_->findData(kept.value(keyOf("form"), int(What::Figure)).toInt()));
     page_->setCurrentIndex(int(lastPage(kept)));
     choose(theme_, theme_->findData(kept.value(keyOf("theme")).toString()));
     transparent_->setChecked(kept.value(keyOf("transparent"), false).toBool());
@@ -231,7 +232,8 @@ views::PictureOptions ExportDialog::options() const {
     if (theme == QLatin1String("light")) options.theme = views::Theme::Light;
     if (theme == QLatin1String("dark")) options.theme = views::Theme::Dark;
     switch (what()) {
-    case What::Everything: break;
+    case What::Everything:
+    case What::Lesson: break;
     case What::Figure:
         options.figure = figure();
         options.theme = views::Theme::Light; // Paper is white, whatever the window is.
@@ -284,12 +286,15 @@ void ExportDialog::offerWhat() {
         subject_->setCurrentIndex(int(cluster::Subject::Application));
     // A form that was the only one on offer is nobody's choice.
     const bool couldChoose = what_->findData(int(What::Figure)) >= 0;
+    const bool hadLesson = what_->findData(int(What::Lesson)) >= 0;
     const QVariant before = what_->currentData();
     what_->clear();
     const views::Nature nature = views::infoOf(format()).nature;
     const bool board = subject() == cluster::Subject::Application;
     const bool text = nature == views::Nature::Outline;
     const bool seen = subject() == scene_.subject && nature != views::Nature::Objects;
+    const bool lesson = isWebPage() && scene_.hasLesson;
+    if (lesson) what_->addItem(tr("The lesson, with its sentences"), int(What::Lesson));
     if (nature == views::Nature::Drawn || (text && board))
         what_->addItem(tr("A figure for a document"), int(What::Figure));
     if (!text || !board)
@@ -297,7 +302,7 @@ void ExportDialog::offerWhat() {
     if (seen && !board && !scene_.selected.isEmpty())
         what_->addItem(tr("What is selected"), int(What::Selected));
     if (seen && !text) what_->addItem(tr("The view as it is"), int(What::View));
-    if (couldChoose || before != int(What::Everything))
+    if (lesson ? hadLesson : couldChoose || before != int(What::Everything))
         what_->setCurrentIndex(std::max(0, what_->findData(before)));
 }
 
@@ -318,14 +323,15 @@ void ExportDialog::changed() {
 
 void ExportDialog::showRows() {
     const views::FormatInfo& info = views::infoOf(format());
-    const bool film = info.nature == views::Nature::Film;
+    // A lesson brings its own title, subjects and length.
+    const bool film = info.nature == views::Nature::Film && !wantsLesson();
     const bool drawn = film || info.nature == views::Nature::Drawn;
     const bool paper = what() == What::Figure;
     const bool board = paper && subject() == cluster::Subject::Application;
-    form_->setRowVisible(subject_, info.nature != views::Nature::Objects);
+    form_->setRowVisible(subject_, info.nature != views::Nature::Objects && !wantsLesson());
     subject_->setEnabled(info.format != views::PictureFormat::Json);
     form_->setRowVisible(what_, info.nature != views::Nature::Objects);
-    form_->setRowVisible(title_, (paper && drawn) || isWebPage());
+    form_->setRowVisible(title_, (paper && drawn) || (film && isWebPage()));
     form_->setRowVisible(page_, paper);
     form_->setRowVisible(namespaces_, board && namespaces_->count() > 1);
     form_->setRowVisible(stateless_, board);
@@ -336,8 +342,8 @@ void ExportDialog::showRows() {
     // A selection is drawn without what surrounds it.
     form_->setRowVisible(legend_, drawn && what() != What::Selected);
     form_->setRowVisible(caption_, drawn && !paper && !isWebPage());
-    form_->setRowVisible(document_, info.opens);
-    form_->setRowVisible(secrets_, info.opens);
+    form_->setRowVisible(document_, info.opens && !wantsLesson());
+    form_->setRowVisible(secrets_, info.opens && !wantsLesson());
     // No namespace at all would mean every one, so the last that is ticked stays ticked.
     const bool one = figure().namespaces.size() == 1;
     const QSignalBlocker quiet(namespaces_);
@@ -374,6 +380,8 @@ void ExportDialog::showText() {
 
 void ExportDialog::showSize(const views::Sheets& sheets, const views::PictureOptions& shown) {
     title_->setPlaceholderText(sheets.title());
+    if (wantsLesson())
+        return size_->setText(tr("The page has the whole lesson, with its questions."));
     if (isWebPage())
         return size_->setText(
             tr("Each sentence of the film gets a picture. The page keeps under 3 MB."));

@@ -38,8 +38,9 @@ struct ExportScene {
     double zoom = 1;         // of the view
     views::Theme theme = views::Theme::Light;
     cluster::Subject subject = cluster::Subject::ControlPlane;
-    QString name = {};  // The document is called so.
-    QString title = {}; // The person gave it to the last figure.
+    QString name = {};      // The document is called so.
+    QString title = {};     // The person gave it to the last figure.
+    bool hasLesson = false; // A lesson is shown or being recorded.
 };
 
 class ExportDialog : public QDialog {
@@ -51,6 +52,7 @@ public:
     views::PictureFormat format() const;
     views::PictureOptions options() const;
     FilmOptions film() const;
+    bool wantsLesson() const { return what() == What::Lesson; }
 
     QString title() const { return title_->text(); }
     // Returns the figure that was chosen last, or nothing when that was a picture of the screen.
@@ -62,7 +64,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    enum class What { Everything, Selected, View, Figure };
+    enum class What { Everything, Selected, View, Figure, Lesson };
 
     void addField(const QString& name, QWidget* field);
     void addPreviews();

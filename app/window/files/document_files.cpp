@@ -91,6 +91,14 @@ void DocumentFiles::begin() {
         Q_EMIT pathChanged();
         if (onceSaved_) std::exchange(onceSaved_, nullptr)();
     });
+    connect(&session_, &Session::handedIn, this, [this](const QString& path) {
+        broughtBack_ = false;
+        if (QFileInfo(path) == QFileInfo(path_)) path_.clear();
+        autosave_.setDocument(path_);
+        preferences_.addRecentFile(path);
+        Q_EMIT told(tr("Handed in as %1. What you do next does not change that file.").arg(path));
+        Q_EMIT pathChanged();
+    });
     connect(&session_, &Session::manifestsSaved, this, [this](const QString& path) {
         Q_EMIT told(tr("The manifests are saved to %1").arg(path));
     });

@@ -143,6 +143,10 @@ PageWork pageWorkOf(const views::ExportSource& source, const views::PictureOptio
 
 } // namespace
 
+LessonToExport LessonToExport::named(const QString& name) {
+    return {QFileInfo(name).completeBaseName(), [name] { return loadLesson(name.toStdString()); }};
+}
+
 PictureSaver::PictureSaver(Session& session, Preferences& preferences, views::CanvasView* canvas,
                            QWidget* window)
     : QObject(window)
@@ -159,10 +163,15 @@ void PictureSaver::setName(const QString& name) {
     name_ = name;
 }
 
+void PictureSaver::findLessonWith(std::function<std::optional<LessonToExport>()> find) {
+    findLesson_ = std::move(find);
+}
+
 void PictureSaver::ask(std::shared_ptr<const views::ExportSource> source) {
     const auto boxes = window_->findChildren<ExportDialog*>();
     if (std::any_of(boxes.cbegin(), boxes.cend(), [](const auto* box) { return box->isVisible(); }))
         return; // asked twice
+    const auto lesson = findLesson_ ? findLesson_() : std::nullopt;
     auto* dialog = new ExportDialog(preferences_,
                                     {.source = source,
                                      .selected = canvas_->selection(),
@@ -173,11 +182,13 @@ void PictureSaver::ask(std::shared_ptr<const views::ExportSource> source) {
                                      .theme = canvas_->theme(),
                                      .subject = canvas_->subject(),
                                      .name = name_,
-                                     .title = title_},
+                                     .title = title_,
+                                     .hasLesson = lesson.has_value()},
                                     window_);
     // It goes when all that it asked for is done: the boxes that follow have loops of their own.
-    connect(dialog, &QDialog::finished, this, [this, dialog, source](int result) {
-        if (result == QDialog::Accepted) write(*source, *dialog);
+    connect(dialog, &QDialog::finished, this, [this, dialog, source, lesson](int result) {
+        if (result == QDialog::Accepted)
+            lesson && dialog->wantsLesson() ? exportLesson(*lesson) : write(*source, *dialog);
         dialog->deleteLater();
     });
     dialog->open();
@@ -244,19 +255,18 @@ void PictureSaver::write(const views::ExportSource& source, const ExportDialog& 
                                   : tr("Written to %1").arg(path));
 }
 
-void PictureSaver::exportLesson(const QString& name) {
+void PictureSaver::exportLesson(const LessonToExport& lesson) {
     const views::FormatInfo& html = views::infoOf(views::PictureFormat::Html);
-    const QString path =
-        askForPath(tr("Export the lesson as a web page"), html, QFileInfo(name).completeBaseName());
+    const QString path = askForPath(tr("Export the lesson as a web page"), html, lesson.name);
     if (path.isEmpty()) return;
     if (views::formatOfFile(path) != &html) {
         Q_EMIT refused(tr("A web page's name ends in .html."));
         return;
     }
-    const PageWork work = [name](lessons::Stop stop) -> base::Result<views::WebPage> {
-        const auto lesson = loadLesson(name.toStdString());
-        if (!lesson) return lesson.error();
-        return lessonPage(*lesson, stop);
+    const PageWork work = [load = lesson.load](lessons::Stop stop) -> base::Result<views::WebPage> {
+        const auto loaded = load();
+        if (!loaded) return loaded.error();
+        return lessonPage(*loaded, stop);
     };
     ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), window_);
     tellOutcome(webPageOf(work, {}, path, progress), tr("Written to %1").arg(path));

@@ -3,14 +3,24 @@
 
 #include "app/session/session.h"
 #include "app/window/preferences/preferences.h"
+#include "lessons/lesson.h"
 #include "views/canvas/canvas_view.h"
 #include "views/export/picture_export.h"
 
+#include <functional>
 #include <memory>
 
 namespace maqueta::app {
 
 class ExportDialog;
+
+struct LessonToExport {
+    QString name; // The page's file is called so, unless the person says otherwise.
+    std::function<base::Result<lessons::Lesson>()> load; // It runs on another thread.
+
+    // `name` is the id of a built-in lesson, or a path.
+    static LessonToExport named(const QString& name);
+};
 
 class PictureSaver : public QObject {
     Q_OBJECT
@@ -24,9 +34,10 @@ public:
     void setName(const QString& name);
     // The clipboard gets a figure, unless the last export was a picture of the screen.
     void copy();
-    // Asks for a file, and writes the lesson there as a web page. `name` is the id of a built-in
-    // lesson, or a path.
-    void exportLesson(const QString& name);
+    // Asks for a file, and writes the lesson there as a web page.
+    void exportLesson(const LessonToExport& lesson);
+    // `find` returns the lesson that is shown or being recorded. A web page is then of that one.
+    void findLessonWith(std::function<std::optional<LessonToExport>()> find);
 
 Q_SIGNALS:
     void told(const QString& what);
@@ -43,6 +54,7 @@ private:
     Preferences& preferences_;
     views::CanvasView* canvas_;
     QWidget* window_;
+    std::function<std::optional<LessonToExport>()> findLesson_;
     QString name_;
     QString title_; // The person gave it to the last figure of this document.
 };

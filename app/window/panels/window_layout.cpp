@@ -10,6 +10,7 @@ namespace maqueta::app {
 namespace {
 
 constexpr QSize leastCanvas(560, 280);
+constexpr QSize leastBoard(420, leastCanvas.height());
 constexpr QSize leastPresentedCanvas(760, 420);
 constexpr int canvasBelowCards = 400;
 constexpr int usualDockHeight = 264; // It holds twelve lines of a terminal.
@@ -63,15 +64,16 @@ WindowLayout::WindowLayout(QWidget* centre, const Views& views, QSettings& setti
     auto* whole = new QVBoxLayout(centre);
     whole->setContentsMargins(0, 0, 0, 0);
     whole->addWidget(board_);
-    board_->setMinimumHeight(leastCanvas.height());
+    board_->setMinimumSize(leastBoard);
     all_ = new QVBoxLayout(board_);
     all_->setContentsMargins(0, 0, 0, 0);
     all_->setSpacing(0); // The layouts inside it inherit this.
     all_->addWidget(views.lessons);
     all_->addWidget(views.recovery);
     all_->addLayout(body_, 1);
-    // Qt would add up what the panels need, and push the window past the screen's lower edge.
-    centre->setMinimumHeight(leastCanvas.height());
+    // Qt would add up what the panels need, and push the window past the screen's edges before
+    // any of them has given way.
+    centre->setMinimumSize(leastBoard);
 
     if (!settings_.value(lessonsKey, true).toBool()) cards_ = Cards::Gone;
     connect(views.dock, &views::Dock::pageChanged, this, &WindowLayout::share);

@@ -2,6 +2,7 @@
 
 #include "api/codec/parts.h"
 #include "application/editing/new_object.h"
+#include "images/catalogue.h"
 
 #include <algorithm>
 
@@ -17,7 +18,16 @@ Json selectorToExpose(const Node& node, const Workload& workload) {
     return labels.is_object() && !labels.empty() ? labels : Json(workload.podLabels);
 }
 
-// Returns the numbers and protocols of the containers' ports, each once.
+// A Service's name is a label that begins with a letter; a workload's need not be one.
+std::string serviceNameFor(std::string name) {
+    std::ranges::replace(name, '.', '-');
+    if (name.empty() || name.front() < 'a') name.insert(0, "service-");
+    name.resize(std::min<std::size_t>(name.size(), 63));
+    return name.erase(name.find_last_not_of('-') + 1);
+}
+
+} // namespace
+
 std::vector<std::pair<std::int32_t, std::string>> portsToExpose(const Json& manifest) {
     const Json* pod = &api::codec::at(manifest, "spec");
     for (const char* inner : {"jobTemplate", "template"})
@@ -30,18 +40,15 @@ std::vector<std::pair<std::int32_t, std::string>> portsToExpose(const Json& mani
             if (port.second.empty()) port.second = "TCP";
             if (std::ranges::count(ports, port) == 0) ports.push_back(std::move(port));
         }
+    if (!ports.empty()) return ports;
+    for (const Json& container : api::codec::at(*pod, "containers")) {
+        const images::ImageConfig image = images::configOf(api::codec::textAt(container, "image"));
+        std::pair<std::int32_t, std::string> port{image.port, "TCP"};
+        if (image.known && image.port != 0 && std::ranges::count(ports, port) == 0)
+            ports.push_back(std::move(port));
+    }
     return ports;
 }
-
-// A Service's name is a label that begins with a letter; a workload's need not be one.
-std::string serviceNameFor(std::string name) {
-    std::ranges::replace(name, '.', '-');
-    if (name.empty() || name.front() < 'a') name.insert(0, "service-");
-    name.resize(std::min<std::size_t>(name.size(), 63));
-    return name.erase(name.find_last_not_of('-') + 1);
-}
-
-} // namespace
 
 base::Result<cluster::EditObjects> expose(const Graph& graph, const ObjectId& workload,
                                           const ExposeOptions& options) {

@@ -56,7 +56,9 @@ Node nodeOfNew(const Json& manifest) {
 }
 
 Json serviceFor(const Graph& graph, const Node& workload) {
-    const base::Result<cluster::EditObjects> exposed = expose(graph, workload.id);
+    constexpr std::int32_t webPort = 80;
+    const bool hasPort = !portsToExpose(*workload.manifest).empty();
+    const auto exposed = expose(graph, workload.id, {.port = hasPort ? 0 : webPort});
     return (exposed ? *exposed : newObject("Service", workload.id.ns, graph)).edits.front().after;
 }
 

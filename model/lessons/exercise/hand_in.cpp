@@ -8,6 +8,8 @@ namespace {
 using base::Fields;
 using base::Json;
 
+constexpr const char* sealedMember = "sealed";
+
 // Keeps what a verdict depends on.
 Json essenceOf(const Lesson& whole) {
     Lesson lesson;
@@ -64,6 +66,7 @@ base::Result<HandIn> handInOf(const document::Document& document) {
     out.name = f.text("name");
     if (static_cast<std::size_t>(characters(out.name)) > longestName)
         f.fail({MAQUETA_TEXT("Refusals", "a name may have 100 characters at most")});
+    f.flag(sealedMember, false);
     out.turn.ns = f.number("turnNs", 0, 0, sim::longestRun.ns);
     eachMember(reader, f, "answers", [&](Fields& answers, const std::string& beat) {
         out.answers[beat] =
@@ -85,6 +88,15 @@ base::Result<HandIn> handInOf(const document::Document& document) {
     if (const auto& error = reader.error()) return *error;
     out.lesson = *std::move(lesson);
     return out;
+}
+
+void seal(document::Document& handIn) {
+    handIn.handIn[sealedMember] = true;
+}
+
+bool isSealed(const document::Document& document) {
+    const auto member = document.handIn.find(sealedMember);
+    return member != document.handIn.end() && *member == true;
 }
 
 bool sameVersion(const Lesson& one, const Lesson& other) {

@@ -24,6 +24,10 @@ base::Json toJson(const HandIn& handIn);
 // The error says that the document is no hand-in, or what is wrong with it.
 base::Result<HandIn> handInOf(const document::Document& document);
 
+// The file that was handed in is sealed. Work that goes on from it is saved elsewhere.
+void seal(document::Document& handIn);
+bool isSealed(const document::Document& document);
+
 // Two exercises have the same version when they differ only in their words and their solutions.
 bool sameVersion(const Lesson& one, const Lesson& other);
 

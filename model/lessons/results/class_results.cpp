@@ -1,6 +1,7 @@
 #include "lessons/results/class_results.h"
 
 #include <algorithm>
+#include <map>
 #include <tuple>
 
 namespace maqueta::lessons {
@@ -62,6 +63,27 @@ const Grade::Step* stepOf(const Grade& grade, std::uint64_t act) {
     for (const Grade::Step& step : grade.steps)
         if (act > 0 && step.number <= act && (!found || step.number > found->number)) found = &step;
     return found;
+}
+
+std::vector<std::optional<std::size_t>> twinsOf(const std::vector<Grade>& grades) {
+    std::map<std::vector<sim::Time>, std::vector<std::size_t>> byMoments;
+    for (std::size_t i = 0; i < grades.size(); ++i) {
+        std::vector<sim::Time> moments;
+        for (const Grade::Step& step : grades[i].steps) moments.push_back(step.at);
+        // Everybody who pauses at the turn acts at that moment.
+        if (!moments.empty() && moments.back() > grades[i].turn) byMoments[moments].push_back(i);
+    }
+    const auto same = [](const Grade::Step& one, const Grade::Step& other) {
+        return one.what.text() == other.what.text();
+    };
+    std::vector<std::optional<std::size_t>> twins(grades.size());
+    for (const auto& [moments, group] : byMoments)
+        for (const std::size_t one : group)
+            for (const std::size_t other : group)
+                if (!twins[one] && grades[one].name != grades[other].name &&
+                    std::ranges::equal(grades[one].steps, grades[other].steps, same))
+                    twins[one] = other;
+    return twins;
 }
 
 int placeForHelp(const Grade& grade) {

@@ -15,6 +15,9 @@ bool brokeRule(const Grade& grade, std::size_t rule);
 // Returns the step that has the act with this number, or null.
 const Grade::Step* stepOf(const Grade& grade, std::uint64_t act);
 
+// Returns for each grade another one that has another name, and the same acts at the same moments.
+std::vector<std::optional<std::size_t>> twinsOf(const std::vector<Grade>& grades);
+
 // The lower place comes first: fewer goals, then more broken rules, then the files that could not
 // be judged, and last those who solved it.
 int placeForHelp(const Grade& grade);

@@ -67,6 +67,7 @@ void ResultsModel::retell() {
 
 void ResultsModel::count() {
     ticks_.assign(columns_.size(), 0);
+    twins_ = lessons::twinsOf(grades_);
     judged_ = 0;
     longest_ = {};
     for (int row = 0; row < rowCount(); ++row) {
@@ -98,6 +99,11 @@ QString ResultsModel::reasonOf(int row) const {
             why.replace(name, QStringLiteral("…"));
     const QString lead = ResultsText::tr("not checked");
     return why.startsWith(lead, Qt::CaseInsensitive) ? why : lead + QStringLiteral(": ") + why;
+}
+
+QString ResultsModel::twinOf(int row) const {
+    const auto twin = row < std::ssize(twins_) ? twins_[std::size_t(row)] : std::nullopt;
+    return twin ? nameOf(int(*twin)) : QString();
 }
 
 Verdict ResultsModel::verdictOf(int row, int at) const {
@@ -165,8 +171,13 @@ QString ResultsModel::spoken(int row, int at) const {
     using Kind = ResultsColumn::Kind;
     const lessons::Grade& one = grade(row);
     const auto [kind, index] = column(at);
-    if (kind == Kind::Name)
-        return nameOf(row) + QStringLiteral(": ") + (one.error ? reasonOf(row) : standingOf(one));
+    if (kind == Kind::Name) {
+        QString text =
+            nameOf(row) + QStringLiteral(": ") + (one.error ? reasonOf(row) : standingOf(one));
+        if (const QString twin = twinOf(row); !twin.isEmpty())
+            text += '\n' + tr("the same acts at the same moments as %1").arg(twin);
+        return text;
+    }
     if (one.error) return reasonOf(row);
     const Verdict verdict = verdictOf(row, at);
     switch (kind) {

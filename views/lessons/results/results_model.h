@@ -43,6 +43,7 @@ public:
     QString nameOf(int row) const;
     QString fileOf(int row) const; // It is empty while names are hidden.
     QString reasonOf(int row) const;
+    QString twinOf(int row) const; // It names who did the same at the same moments, or is empty.
     Verdict verdictOf(int row, int column) const;
     // The rows of a column are sorted by this number.
     qint64 valueOf(int row, int column) const;
@@ -65,6 +66,7 @@ private:
     std::vector<lessons::Grade> grades_;
     std::vector<ResultsColumn> columns_;
     std::vector<int> ticks_;
+    std::vector<std::optional<std::size_t>> twins_;
     std::map<std::string, int> numbers_;
     sim::Duration longest_;
     int judged_ = 0;

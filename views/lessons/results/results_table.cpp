@@ -318,7 +318,12 @@ void ResultsTable::paintCell(QPainter& p, const QRect& box, const QModelIndex& c
     const QString text = cell.data().toString();
     const QPointF centre = QRectF(box).center();
     if (kind == ColumnKind::Name) {
-        look_.drawLine(p, inner, text, font);
+        const QString twin = results_->twinOf(row);
+        const int below = twin.isEmpty() ? 0 : look_.px(14);
+        look_.drawLine(p, inner.adjusted(0, 0, 0, -below), text, font);
+        if (below > 0)
+            look_.drawLine(p, inner.adjusted(0, below, 0, 0), tr("same acts as %1").arg(twin),
+                           look_.font(12), Tone::InkSoft);
     } else if (grade.error) {
         look_.drawLine(p, whole.adjusted(columnWidth(0) + air, 0, -air, 0), results_->reasonOf(row),
                        look_.font(13), Tone::InkSoft);

@@ -157,6 +157,12 @@ CourseShelf::Found CourseConnections::running(const QString& id) const {
     return id == startedId_ ? shelf_.named(startedName_) : shelf_.withId(id);
 }
 
+QString CourseConnections::shownLesson() const {
+    const auto moment = views_.session->latest();
+    if (!moment || moment->lesson.id.isEmpty()) return {};
+    return moment->lesson.id == startedId_ ? startedName_ : moment->lesson.id;
+}
+
 void CourseConnections::markFinished(const QString& id) {
     shelf_.setFinished(running(id), true);
 }

@@ -30,6 +30,8 @@ public:
     // The browser says it, too, while it covers the captions.
     void notify(const QString& text, bool refusal);
 
+    // Returns the name of the lesson that is being told, as start() takes it, or an empty one.
+    QString shownLesson() const;
     // It counts in the course that has this lesson. A lesson of no course has no place.
     std::optional<PlaceInCourse> placeOf(const QString& id) const;
     // Returns the paths of the lessons that were opened lately, and of those in course folders.

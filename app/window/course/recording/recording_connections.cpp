@@ -96,6 +96,10 @@ bool RecordingConnections::isRecording() const {
     return recorder_->active();
 }
 
+base::Result<lessons::Lesson> RecordingConnections::lesson() const {
+    return recorder_->lesson();
+}
+
 QString RecordingConnections::undoText() const {
     return edits_->undoText();
 }

@@ -33,6 +33,7 @@ public:
     // It opens a built-in lesson or a file, to be changed.
     void edit(const QString& lesson);
     bool isRecording() const;
+    base::Result<lessons::Lesson> lesson() const; // It is made of the draft as it stands.
 
     // These return nothing, or false, when the last change was not one of the draft.
     QString undoText() const;

@@ -78,20 +78,19 @@ FoundExercise findExercise(const QStringList& handIns, const QStringList& paths,
         known << QString::fromStdString(claimed.id);
     known += lessonsAround(paths);
     known.removeDuplicates();
+    const qsizetype usual = std::ranges::max_element(versions, {}, &ClaimedVersion::count)->count;
     FoundExercise best;
-    qsizetype most = -1;
     for (const QString& name : std::as_const(known)) {
         if (stop) break;
         auto one = loadExercise(name);
         if (!one || one->lesson->id != claimed.id) continue;
-        qsizetype count = 0;
-        for (const ClaimedVersion& version : versions)
-            if (lessons::sameVersion(version.lesson, *one->lesson)) count = version.count;
+        const auto isUsual = [&](const ClaimedVersion& version) {
+            return version.count == usual && lessons::sameVersion(version.lesson, *one->lesson);
+        };
+        if (std::ranges::none_of(versions, isUsual)) continue;
         // The teacher's own file has the solution, which the copy for the class lacks.
-        const qsizetype worth = 2 * count + (one->lesson->exercise->solution ? 1 : 0);
-        if (worth <= most) continue;
-        most = worth;
-        best = *std::move(one);
+        if (!best.lesson || (!best.lesson->exercise->solution && one->lesson->exercise->solution))
+            best = *std::move(one);
     }
     best.claimedTitle = claimed.title;
     return best;

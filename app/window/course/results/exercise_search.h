@@ -17,8 +17,8 @@ struct FoundExercise {
 
 base::Result<FoundExercise> loadExercise(const QString& name);
 
-// `known` names the teacher's lessons. The folders of `paths` are searched after them. Of several
-// exercises with the id, the first one with the version of most hand-ins is taken.
+// `known` names the teacher's lessons. The folders of `paths` are searched after them. Only an
+// exercise with the id and the version of most hand-ins is taken.
 FoundExercise findExercise(const QStringList& handIns, const QStringList& paths, QStringList known,
                            const std::atomic<bool>& stop);
 

@@ -31,11 +31,12 @@ ReplayPane::ReplayPane(QWidget* parent)
     canvas_->setAttribute(Qt::WA_TransparentForMouseEvents);
     canvas_->setFocusPolicy(Qt::NoFocus);
     canvas_->setAcceptDrops(false);
+    canvas_->leaveNoRoomForControls();
     caption_->setTextFormat(Qt::RichText);
     caption_->setWordWrap(true);
     caption_->setAlignment(Qt::AlignTop);
     caption_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    transport_->hideRunUntil();
+    transport_->setRoom(0); // A replay ends where its run ended, so it has no "Run until…".
     auto* frame = new QFrame(this);
     frame->setObjectName(QStringLiteral("popover"));
     auto* framed = new QVBoxLayout(frame);

@@ -46,7 +46,9 @@ WorkerLine workerLineOf(const CanvasScene& scene, double larger) {
 
     const QRectF seen = scene.seen();
     const double scale = scene.look().scale;
-    const double controls = WorkerLine::controlsWidthIn(seen.width() * scale) / scale;
+    const double controls = scene.hasControls()
+                                ? WorkerLine::controlsWidthIn(seen.width() * scale) / scale
+                                : margin * larger;
     const double width = std::max(narrowest, (seen.width() - controls) / larger - margin);
     const double name =
         textWidth({}, partName({.kind = Part::Kind::Network}), lineWords) + 2 * margin;
