@@ -3,6 +3,7 @@
 #include "app/course/lesson_file.h"
 #include "app/window/course/browser/course_connections.h"
 #include "app/window/course/browser/path_sorter.h"
+#include "app/window/dialogs/export_dialog.h"
 #include "test_program.h"
 #include "views/lessons/browser/course_browser.h"
 #include "views/lessons/browser/now_you_bar.h"
@@ -229,6 +230,16 @@ private Q_SLOTS:
                                    QTest::keyClick(name, Qt::Key_Return);
                                }));
         awaitTitle("Copied");
+
+        // The web page of Export is that of the open lesson, unless somebody chooses otherwise.
+        stage_.key(Qt::Key_E, Qt::ControlModifier);
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.window().findChild<app::ExportDialog*>(), tests::waitMs);
+        auto* exporting = stage_.window().findChild<app::ExportDialog*>();
+        auto* formats = exporting->findChild<QComboBox*>();
+        QVERIFY(!exporting->wantsLesson());
+        formats->setCurrentIndex(formats->findData(int(views::PictureFormat::Html)));
+        QVERIFY(exporting->wantsLesson());
+        exporting->reject();
 
         QMenu* recent = stage_.window().registry().action("recent")->menu();
         Q_EMIT recent->aboutToShow();

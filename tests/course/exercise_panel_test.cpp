@@ -8,12 +8,14 @@
 #include "views/lessons/exercise/goal_row.h"
 #include "views/lessons/lesson_words.h"
 #include "views/palette/palette_view.h"
+#include "views/terminal/shell_view.h"
 #include "window/window_stage.h"
 
 #include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QSignalSpy>
 
 using namespace maqueta;
@@ -58,6 +60,32 @@ private Q_SLOTS:
                 shown << row->content().text;
         QCOMPARE(shown, (QStringList{"3 goals are met", "open", "rule"}));
         QVERIFY(panel.rect().contains(panel.findChild<QPushButton*>("handIn")->geometry()));
+    }
+
+    void theTerminalKeepsItsColumnsWhenItBeginsToScroll() {
+        views::ShellView shell;
+        shell.resize(600, 200);
+        shell.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&shell));
+        const QByteArray full(shell.cells().width(), 'x');
+        shell.take(QByteArray(40, '\n') + full + "y");
+        QTRY_VERIFY(shell.verticalScrollBar()->isVisible());
+        QVERIFY2(shell.text().contains(full + "\ny"), qPrintable(shell.text()));
+    }
+
+    void largeLettersLeaveHandInInTheWindow() {
+        tests::WindowStage stage;
+        stage.open({.textSize = 200});
+        stage.session().openLesson(tests::sourcePath("tests/data/lessons/format-1.maqueta-lesson"));
+        stage.session().skipToTurn();
+        stage.session().pause();
+        const auto* handIn = stage.window().findChild<QPushButton*>("handIn");
+        QTRY_VERIFY_WITH_TIMEOUT(handIn->isVisible(), tests::waitMs);
+        stage.settle();
+        QCOMPARE(stage.window().width(), 1366);
+        QVERIFY(handIn->visibleRegion() == handIn->rect());
+        stage.preferences().setTextSize(100);
+        stage.close();
     }
 
     void aStudentSolvesItAndHandsItIn() {

@@ -57,6 +57,19 @@ class WiringStory : public QObject {
     }
 
 private Q_SLOTS:
+    void aServiceOnAWorkloadWithoutPortsHasItsNameAndThePortOfItsImage() {
+        for (const auto& [image, port] : {std::pair("redis:7", 6379), std::pair("busybox", 80)}) {
+            base::Json patch;
+            patch["spec"]["template"]["spec"]["containers"][0] = {{"name", "c"}, {"image", image}};
+            const Wire wire = application::wireNew(*webWith("Deployment", patch.dump().c_str()),
+                                                   "Service", id("Deployment", "web"));
+            QCOMPARE(wire.made.name, "web");
+            const base::Json& made = wire.act.edits.at(0).after["spec"]["ports"][0];
+            QCOMPARE(made.value("port", 0), port);
+            QCOMPARE(made.value("targetPort", 0), port);
+        }
+    }
+
     void theLabelSaysWhatHappensToThePods_data() {
         QTest::addColumn<QString>("kind");
         QTest::addColumn<QString>("patch");
