@@ -2,6 +2,7 @@
 
 #include "app/course/lesson_file.h"
 #include "app/input/built_in_files.h"
+#include "lessons/values.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -41,7 +42,8 @@ void describeEntry(CourseEntry& entry, const lessons::Lesson& lesson) {
     entry.id = lesson.id;
     entry.title = lesson.title;
     entry.subtitle = lesson.subtitle;
-    entry.about = {intro(lessons::Language::English), intro(lessons::Language::Spanish)};
+    entry.about =
+        lessons::unfilled({intro(lessons::Language::English), intro(lessons::Language::Spanish)});
     entry.minutes = lesson.minutes;
     entry.questions = static_cast<int>(std::ranges::count_if(
         lesson.beats, [](const lessons::ScriptBeat& beat) { return beat.question.has_value(); }));

@@ -287,6 +287,13 @@ struct PodCount final : Condition {
                      {{"count", count}, {"names", workloadsIn(*seen.world)}}},
                     part};
         if (filter.ready != true) return {thereAre(found), part};
+        // A bare number would contradict the workload's card, which counts all its pods.
+        if (!filter.image.empty() || !filter.node.empty() || !filter.selector.text.empty()) {
+            Sentence pods = filter.noun({{"n", count}});
+            if (!filter.node.empty())
+                narrow(pods, MAQUETA_TEXT("Expectations", "{things} on {value}"), filter.node);
+            return {{"{count} {things}", {{"count", count}}, {{"things", pods}}}, part};
+        }
         return {{MAQUETA_TEXT("Expectations", "{count} {count|is|are} ready"), {{"count", count}}},
                 part};
     }

@@ -55,6 +55,15 @@ std::string literal(std::string_view text) {
     });
 }
 
+Words unfilled(const Words& words) {
+    const auto field = [](std::string_view name) {
+        return std::optional(
+            base::fillSentence(std::string("{").append(name).append("}"),
+                               [](std::string_view key) { return key == "brace" ? "{" : "…"; }));
+    };
+    return {withFields(words.en, field), withFields(words.es, field)};
+}
+
 void Values::setStage(const cluster::Picture& picture) {
     std::string leader;
     if (picture.etcdLeader >= 0)

@@ -22,6 +22,8 @@ namespace maqueta::lessons {
 
 // Returns a text that fill() turns back into this one.
 std::string literal(std::string_view text);
+// Returns a sentence that no run has filled as it can be shown: "…" stands for each value.
+Words unfilled(const Words& words);
 
 class Values {
 public:

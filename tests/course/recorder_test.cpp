@@ -64,6 +64,17 @@ private Q_SLOTS:
         recorder.setDraft(draft);
         QVERIFY(recorder.check().passed());
 
+        // A file that was saved fixes the id, whatever draft an undo brings back.
+        recorder.noteSaved(*recorder.lesson(), true);
+        draft.title = {"Cordon a worker", ""};
+        draft.tools = {.faults = true};
+        recorder.setDraft(draft);
+        QCOMPARE(recorder.lesson()->id, std::string("close-a-worker"));
+        QVERIFY(recorder.outdatesHandIns(*recorder.lesson()));
+        draft.tools.reset();
+        recorder.setDraft(draft);
+        QVERIFY(!recorder.outdatesHandIns(*recorder.lesson()));
+
         recorder.tryAsStudent();
         QVERIFY(soon([&] { return !session.latest()->recording; }));
         recorder.backToRecording();
@@ -81,8 +92,14 @@ private Q_SLOTS:
         QVERIFY(soon([&] { return recorder.lesson().ok(); }));
         QCOMPARE(lessons::toJson(*recorder.lesson()).dump(), made.dump());
 
+        lessons::Lesson mistaken = *recorder.lesson();
+        mistaken.exercise->mistakes = {*mistaken.exercise->solution};
+        recorder.edit(mistaken);
+        QVERIFY(soon([&] { return opened == 4 && recorder.check().passed(); }));
+        QVERIFY(recorder.lesson()->exercise->mistakes.empty());
+
         recorder.edit(*app::loadLesson("scheduling"));
-        QVERIFY(soon([&] { return opened == 4 && recorder.lesson().ok(); }));
+        QVERIFY(soon([&] { return opened == 5 && recorder.lesson().ok(); }));
         QCOMPARE(recorder.lesson()->id, std::string("scheduling"));
     }
 };

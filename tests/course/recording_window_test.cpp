@@ -10,6 +10,7 @@
 
 #include <QFileDialog>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QPushButton>
 
 using namespace maqueta;
@@ -74,7 +75,11 @@ private Q_SLOTS:
         stage.settle();
         pass(60);
         stage.key(Qt::Key_Q);
-        for (const char* text : {"Is it Ready?", "No", "Yes", "It is silent.", "It is not."}) {
+        for (const char* text : {"Is it Ready?", "No"}) {
+            type(text);
+            press(Qt::Key_Tab);
+        }
+        for (const char* text : {"Yes", "It is silent.", "It is not."}) {
             type(text);
             press(Qt::Key_Return);
         }
@@ -132,6 +137,10 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!recorder.check().running, 4 * tests::waitMs);
         QVERIFY2(recorder.check().passed(), qPrintable(next()));
 
+        QVERIFY(std::ranges::any_of(panel->findChildren<QToolButton*>(), [](QToolButton* line) {
+            return line->text().contains("Check: passed") && !line->visibleRegion().isEmpty();
+        }));
+
         // A try as a student loses nothing.
         const base::Json before = toJson(draft);
         click(panel->findChild<QPushButton*>("tryAsStudent"));
@@ -161,6 +170,16 @@ private Q_SLOTS:
         QCOMPARE(lesson->beats.size(), 2);
         QCOMPARE(lesson->exercise->hints.at(0).text.en, "Look at the switch.");
         QVERIFY(lesson->exercise->tools.machines);
+
+        // Leaving says what the class's file does not keep.
+        QString warning;
+        QVERIFY(
+            stage.withBox([&] { window.close(); },
+                          [&](QWidget* box) {
+                              warning = static_cast<QMessageBox*>(box)->informativeText();
+                              static_cast<QMessageBox*>(box)->button(QMessageBox::Cancel)->click();
+                          }));
+        QVERIFY(warning.contains("does not hold your solution"));
 
         // A student who has that file cannot record its past.
         stage.session().openLesson(*lesson);

@@ -1,10 +1,13 @@
 // A teacher's run becomes a lesson that tells the same story, and every lesson becomes a draft.
 #include "history/fixed_runs.h"
+#include "lessons/act_words.h"
 #include "lessons/exercise/check.h"
 #include "lessons/recording/anchors.h"
 #include "lessons/recording/conversion.h"
 #include "lessons/recording/offers.h"
 #include "lessons/recording/outline.h"
+#include "lessons/recording/translations.h"
+#include "lessons/values.h"
 
 #include <QDir>
 #include <QFile>
@@ -128,6 +131,7 @@ private Q_SLOTS:
         for (const std::size_t i : {3U, 4U})
             QVERIFY(played->beats[i].at - spots[i].at < sim::seconds(2));
         QCOMPARE(played->beats[5].bold.en, "See {this} " + pod);
+        QCOMPARE(unfilled(lesson->beats[5].bold).en, std::string("See {this} …"));
         QVERIFY(played->beats[1].eye == teacher.draft.pins[1].eye);
         for (const std::uint64_t seed : {2U, 3U, 4U}) {
             qInfo("seed %d", static_cast<int>(seed));
@@ -159,8 +163,13 @@ private Q_SLOTS:
                                         atTurn, teacher.worldAt(100));
         QVERIFY2(toldOf(offers).starts_with("has at least 3 ready pods (at the start: 0)"),
                  toldOf(offers).c_str());
-        QVERIFY(toldOf(offers).find("survives the loss of any worker (at the start: no)") !=
+        QVERIFY(toldOf(offers).find(
+                    "keeps a ready pod through the loss of any worker (at the start: no)") !=
                 std::string::npos);
+        const auto newer =
+            goalOf({{"expect", "pods"}, {"ready", true}, {"image", "nginx:2"}, {"atLeast", 1}});
+        QCOMPARE(newer->expectation.what->read({.world = &atTurn}).now.text(),
+                 std::string("0 ready pods with the image nginx:2"));
         teacher.pin({secondOfRun(65)}, {}, Pin::Kind::Turn);
         QCOMPARE(complaintOf(teacher.lesson()), std::string("Choose a goal on the board."));
         QVERIFY(!goalFrom(offers.list[0], {.always = true}));
@@ -177,6 +186,65 @@ private Q_SLOTS:
         QCOMPARE(hints.back().text(), std::string("Try this: scale Deployment default/web to 3."));
     }
 
+    void manifestsThatAreOpenedFirstAreStage() {
+        Teacher teacher;
+        auto opened = std::get<cluster::ApplyObjects>(teacher.footage.acts[0].what);
+        opened.texts.resize(opened.objects.size());
+        teacher.footage.acts.clear();
+        teacher.act(30, opened);
+        QCOMPARE(usualBegin(teacher.runTo(31), secondOfRun(30)).ns, secondOfRun(31).ns);
+        teacher.act(40, cluster::PowerOff{"worker-2"});
+        teacher.act(42, opened);
+        QCOMPARE(usualBegin(teacher.runTo(45), secondOfRun(45)).ns, secondOfRun(38).ns);
+    }
+
+    void anActIsWordedWithItsValues() {
+        const std::string web = "/apis/apps/v1/namespaces/default/deployments/web";
+        const std::string core = "/api/v1/namespaces/default/";
+        const std::vector<std::array<std::string, 4>> rows{
+            {"PATCH", web + "/scale", R"({"spec": {"replicas": 0}})",
+             "scale Deployment default/web to 0"},
+            {"PATCH", web, R"({"spec": {"template": {"spec": {"$setElementOrder/containers": [{}],
+                "containers": [{"name": "web", "image": "nginx:2"}]}}}})",
+             "set the image of Deployment default/web to nginx:2"},
+            {"PATCH", web, R"([{"op": "add", "path": "/spec/template/spec/containers/0/env/-",
+                "value": [{"name": "MODE", "value": "a"}]},
+                {"op": "remove", "path": "/spec/paused"}])",
+             "change Deployment default/web (env.MODE.value: a, without paused)"},
+            {"PATCH", "/api/v1/nodes/w", R"({"spec": {"unschedulable": null}})", "uncordon w"},
+            {"PATCH", core + "secrets/key", R"({"stringData": {"word": "sesame"}})",
+             "change Secret default/key (stringData.word)"},
+            {"POST", core + "services", R"({"metadata": {"name": "db"},
+                "spec": {"ports": [{"port": 5432}]}})",
+             "create Service default/db (ports.port: 5432)"}};
+        for (const auto& [method, path, body, says] : rows) {
+            cluster::ClientRequest request;
+            request.method = method;
+            request.path = path;
+            request.body = std::make_shared<const base::Json>(base::Json::parse(body));
+            QCOMPARE(wordsOfAct(request).text(), says);
+        }
+        QCOMPARE(wordsOfAct(Teacher().footage.acts[0].what).text(),
+                 std::string("apply Deployment web, Service web, ConfigMap look, …"));
+    }
+
+    void aTranslationDoesNotOutliveItsOriginal() {
+        Draft draft;
+        const auto write = [&](const Words& task) {
+            const Draft before = draft;
+            draft.task = task;
+            followTranslations(before, draft);
+        };
+        write({"Run 3 pods of web.", "Ejecuta 3 pods de web."});
+        write({"Run 5 pods of web.", draft.task.es});
+        QCOMPARE(checkTranslations(draft).at(0).says.text(),
+                 std::string("You changed “Run 5 pods of web.”, but not its Spanish."));
+        write({"Stop it.", draft.task.es});
+        QVERIFY(draft.task.es.empty());
+        for (const char* typed : {"P", "Páralo."}) write({draft.task.en, typed});
+        QVERIFY(draft.task.en == "Stop it." && checkTranslations(draft).empty());
+    }
+
     void offersSayWhatChangedAndNoSecret() {
         Teacher teacher;
         const cluster::World atTurn = teacher.worldAt(45);
@@ -189,7 +257,9 @@ private Q_SLOTS:
             {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "look"},
              "data": {"app.colour": "blue"}},
             {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "key"},
-             "stringData": {"word": "abracadabra"}}]})");
+             "stringData": {"word": "abracadabra"}},
+            {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "guest"},
+             "spec": {"containers": [{"name": "guest", "image": "nginx"}]}}]})");
         const cluster::World now = teacher.worldAt(100);
         using enum Thing::Sort;
         const std::vector<std::pair<Thing, std::string>> rows{
@@ -198,6 +268,8 @@ private Q_SLOTS:
             {{Object, "ConfigMap", "default", "look"}, "['app.colour']: blue (at the start: red)"},
             {{Object, "Secret", "default", "key"}, "has another data.word (at the start: no)"},
             {{Object, "Service", "default", "web"}, "leads to a pod that answers"},
+            {{Object, "Service", "default", "web"}, "is reached on port 80 from Pod guest"},
+            {{Object, "Pod", "default", "guest"}, "reaches Service web on port 80"},
             {{Visitors, "", "", "visitors"}, "Visitors get through to default/web"},
             {{Machine, "", "", "control-plane-1"}, "has the taint node-role.kubernetes.io/"},
             {{Etcd}, "etcd has a leader (true from the start)"},

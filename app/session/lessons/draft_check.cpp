@@ -72,7 +72,10 @@ void DraftCheck::begin() {
         const auto progress = [&](int done, int all) {
             report(number, [this, done, all] { result_.done = done, result_.all = all; });
         };
-        lessons::check(lesson, {stop, found, progress});
+        const auto badMistake = [&](std::size_t index) {
+            report(number, [this, index] { result_.badMistakes.push_back(index); });
+        };
+        lessons::check(lesson, {stop, found, progress, badMistake});
         report(number, [this] { result_.running = false; });
     });
 }

@@ -3,7 +3,9 @@
 #include "app/playback/lessons/open_lesson.h"
 #include "app/server/handler/leases.h"
 #include "app/session/lessons/recorder_state.h"
+#include "lessons/exercise/hand_in.h"
 #include "lessons/recording/conversion.h"
+#include "lessons/recording/translations.h"
 #include "views/style/trace_words.h"
 
 #include <QPointer>
@@ -21,15 +23,11 @@ sim::Time lastPinOf(const lessons::Draft& draft) {
     return std::min(out, sim::Time{} + lessons::longestLesson);
 }
 
-// The class joins shortly before the teacher's first act. What was done while the cluster came up
-// only set the stage.
-sim::Time usualBegin(const Moment& moment) {
-    constexpr sim::Time stageIsSet = sim::Time{} + sim::seconds(20);
-    sim::Time out = moment.frame.picture->now;
-    for (const EditInfo& edit : moment.edits)
-        if (edit.at && !edit.undone && *edit.at > stageIsSet)
-            out = std::min(out, *edit.at - sim::seconds(2));
-    return out;
+// A teacher's file may have the id of the built-in lesson that it was made from.
+bool isBuiltInLesson(const lessons::Lesson& lesson) {
+    if (std::ranges::count(builtInLessonIds(), lesson.id) == 0) return false;
+    const auto builtIn = loadLesson(lesson.id);
+    return builtIn && lessons::toJson(*builtIn) == lessons::toJson(lesson);
 }
 
 bool samePlaces(const lessons::Outline& one, const lessons::Outline& other) {
@@ -106,9 +104,10 @@ void Recorder::start(cluster::Subject subject) {
     if (!moment || state_->active) return;
     lessons::Draft draft;
     draft.subject = subject;
-    draft.begin = usualBegin(*moment);
+    draft.begin = moment->frame.picture->now;
     state_->session.setRecording(lessons::toJson(draft));
     activate(std::move(draft));
+    state_->seeksBegin = true;
 }
 
 void Recorder::discard() {
@@ -129,6 +128,7 @@ void Recorder::activate(std::optional<lessons::Draft> draft) {
     s.footage = s.takeOf = nullptr;
     s.take = std::make_shared<lessons::Take>();
     s.early.clear();
+    s.seeksBegin = false;
     s.outline = lessons::outlineOf(s.draft, *s.take);
     // No pin is called lost before the run is known.
     for (auto& place : s.outline.places) place.state = lessons::Outline::Place::State::Held;
@@ -211,8 +211,10 @@ void Recorder::takeCame(std::shared_ptr<const lessons::Take> take,
     const bool otherRun = s.takeOf != of;
     s.take = std::move(take);
     s.takeOf = std::move(of);
-    if (!s.early.empty() && !s.trying) {
+    if ((s.seeksBegin || !s.early.empty()) && !s.trying) {
         lessons::Draft draft = s.draft;
+        if (std::exchange(s.seeksBegin, false))
+            draft.begin = lessons::usualBegin(*s.take, draft.begin);
         for (const State::Early& one : std::exchange(s.early, {}))
             if (lessons::Pin* pin = draft.pin(one.id)) put(*pin, one.movie, one.fresh);
         return setDraft(std::move(draft));
@@ -227,6 +229,9 @@ void Recorder::takeCame(std::shared_ptr<const lessons::Take> take,
 void Recorder::setDraft(lessons::Draft draft) {
     State& s = *state_;
     if (!s.active || s.trying) return;
+    draft.id = s.draft.id;
+    draft.handedOut = s.draft.handedOut;
+    lessons::followTranslations(s.draft, draft);
     s.draft = std::move(draft);
     s.session.setRecording(lessons::toJson(s.draft));
     s.outline = lessons::outlineOf(s.draft, *s.take);
@@ -237,15 +242,37 @@ void Recorder::setDraft(lessons::Draft draft) {
 base::Result<lessons::Lesson> Recorder::lesson() const {
     if (!state_->takeOf)
         return base::refusal({MAQUETA_TEXT("Recording", "The run is still being read.")});
-    return lessons::lessonOf(state_->draft, *state_->take, state_->builtIn);
+    auto made = lessons::lessonOf(state_->draft, *state_->take, state_->builtIn);
+    if (!made || !made->exercise) return made;
+    std::vector<lessons::Solution>& mistakes = made->exercise->mistakes;
+    for (std::size_t i = mistakes.size(); i-- > 0;)
+        if (std::ranges::count(check().badMistakes, i) > 0)
+            mistakes.erase(mistakes.begin() + std::ptrdiff_t(i));
+    return made;
+}
+
+bool Recorder::outdatesHandIns(const lessons::Lesson& lesson) const {
+    const lessons::Draft& draft = state_->draft;
+    const lessons::Lesson* before = draft.handedOut.get();
+    if (!before && draft.origin) before = &draft.origin->lesson;
+    return before && before->exercise && before->id == lesson.id &&
+           !lessons::sameVersion(*before, lesson);
+}
+
+void Recorder::noteSaved(const lessons::Lesson& lesson, bool forClass) {
+    lessons::Draft& draft = state_->draft;
+    draft.id = lesson.id;
+    if (forClass && lesson.exercise)
+        draft.handedOut = std::make_shared<const lessons::Lesson>(lessons::forClass(lesson));
+    setDraft(draft);
 }
 
 void Recorder::checkAgain() {
     using Level = lessons::Finding::Level;
     State& s = *state_;
     if (!s.takeOf) return;
-    std::vector<lessons::Finding> remarks;
-    auto made = lesson();
+    std::vector<lessons::Finding> remarks = lessons::checkTranslations(s.draft);
+    auto made = lessons::lessonOf(s.draft, *s.take, s.builtIn);
     if (!made) {
         remarks.push_back({Level::Failed, lessons::sentenceOf(made.error())});
         // A solution can be tried before the exercise has a title and a task.
@@ -271,6 +298,7 @@ void Recorder::edit(lessons::Lesson lesson) {
         if (*stop) return;
         if (!recording)
             return back([this, why = recording.error()] { Q_EMIT failed(views::errorText(why)); });
+        if (!isBuiltInLesson(lesson)) recording->draft.id = lesson.id;
         recording->run.recording = lessons::toJson(recording->draft);
         back([this, run = std::move(recording->run)] { state_->session.openRun(run); });
     });

@@ -23,6 +23,8 @@ struct LessonCheck {
     bool running = false;
     int done = 0;
     int all = 0;
+    // The window cannot show an opened lesson's mistakes, so these, which do not hold, are dropped.
+    std::vector<std::size_t> badMistakes = {};
 
     // Only such a lesson may be saved for a class.
     bool passed() const { return !running && !findings.empty() && lessons::passed(findings); }
@@ -79,6 +81,10 @@ public:
     // The error says what the draft lacks.
     base::Result<lessons::Lesson> lesson() const;
     const LessonCheck& check() const;
+    // Returns whether the class may have a file of this exercise that is another version.
+    bool outdatesHandIns(const lessons::Lesson& lesson) const;
+    // The draft keeps the id of a lesson that was saved. Undo does not take that back.
+    void noteSaved(const lessons::Lesson& lesson, bool forClass);
 
 Q_SIGNALS:
     void activeChanged();

@@ -40,6 +40,7 @@ struct Recorder::State {
     std::shared_ptr<const lessons::Take> take = std::make_shared<lessons::Take>();
     std::shared_ptr<const lessons::Footage> takeOf; // It is null until the first take has come.
     std::vector<Early> early;
+    bool seeksBegin = false; // A draft that was just started finds its beginning in the first take.
     std::vector<std::string> builtIn;
     QTimer look;
     DraftCheck check;

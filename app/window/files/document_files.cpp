@@ -301,9 +301,11 @@ void DocumentFiles::bringBack(const QString& copy) {
 bool DocumentFiles::mayLeave(std::function<void()> onceSaved) {
     Q_EMIT documentNeeded();
     if (!changed_) return true;
-    const auto answer = QMessageBox::question(
-        window_, tr("Maqueta"), tr("Save what was changed?"),
-        QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, QMessageBox::Save);
+    QMessageBox box(QMessageBox::Question, tr("Maqueta"), tr("Save what was changed?"),
+                    QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, window_);
+    box.setDefaultButton(QMessageBox::Save);
+    box.setInformativeText(loss_);
+    const int answer = box.exec();
     if (answer == QMessageBox::Save) {
         onceSaved_ = std::move(onceSaved);
         save();

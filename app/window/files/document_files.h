@@ -28,6 +28,8 @@ public:
     const QString& path() const { return path_; } // of the document; empty = it has no file yet
     // The document has changes that no file has.
     void setChanged(bool changed) { changed_ = changed; }
+    // The question before leaving adds this, to say what would be lost.
+    void setLoss(const QString& loss) { loss_ = loss; }
 
     void chooseAndOpen();
     // It says why. At the program's start the default cluster opens instead.
@@ -69,6 +71,7 @@ private:
     QTimer autosaveTimer_;
     QProgressDialog* opening_ = nullptr; // while a long run is replayed
     QString path_;
+    QString loss_;
     bool changed_ = false;
     bool broughtBack_ = false; // what is open was kept by another run, and is not saved since
     std::function<void()> onceSaved_; // waits for the save to end

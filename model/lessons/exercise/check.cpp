@@ -153,6 +153,10 @@ private:
     void checkMistake(const Exercise& exercise, const Start& start, std::size_t index) {
         const Solution& mistake = exercise.mistakes[index];
         const auto grade = play(exercise, start, mistake, {}, mistake.length);
+        if (how_.badMistake) {
+            if (!stopped() && (!grade || grade->solved)) how_.badMistake(index);
+            return;
+        }
         if (!grade)
             say(Level::Failed, MAQUETA_TEXT("Findings", "Mistake {number} cannot be made: {why}."),
                 sentenceOf(grade.error()), index + 1);

@@ -17,6 +17,8 @@ struct Checking {
     Stop stop = nullptr;
     std::function<void(const Finding&)> found = {}; // It hears each finding as soon as it is known.
     std::function<void(int done, int all)> progress = {};
+    // With it no finding speaks of a mistake. It hears of each that would have failed the check.
+    std::function<void(std::size_t index)> badMistake = {};
 };
 
 // A lesson passes when no finding has failed. A check that was stopped has failed.

@@ -1,6 +1,7 @@
 #include "lessons/exercise/student_run.h"
 
 #include "expectations/trial.h"
+#include "lessons/act_words.h"
 
 #include <algorithm>
 
@@ -19,24 +20,6 @@ base::Sentence withWorkloads(base::Sentence sentence, const PodReferences& pods)
                               reference.substr(from, reference.find_first_of("@#") - from) + "-…");
             }
     return sentence;
-}
-
-// A script's apply has no title, and a teacher would read "apply 1 objects".
-std::string titleOf(const std::vector<base::Json>& objects) {
-    constexpr std::size_t mostNames = 3;
-    const auto textAt = [](const base::Json& object, const char* place) {
-        const base::Json::json_pointer pointer(place);
-        return object.contains(pointer) && object[pointer].is_string()
-                   ? object[pointer].get<std::string>()
-                   : "";
-    };
-    std::string title;
-    for (std::size_t i = 0; i < std::min(objects.size(), mostNames); ++i)
-        title.append(i > 0 ? ", " : "")
-            .append(textAt(objects[i], "/kind"))
-            .append(" ")
-            .append(textAt(objects[i], "/metadata/name"));
-    return objects.size() > mostNames ? title + ", …" : title;
 }
 
 } // namespace
@@ -73,9 +56,10 @@ base::Status StudentRun::runTo(sim::Duration afterTurn) {
 base::Status StudentRun::act(cluster::Intervention what) {
     const std::uint64_t number = document_.journal.nextNumber();
     const sim::Time now = referee_.world().now();
+    // The timeline of the replay would say "apply 1 objects".
     if (auto* apply = std::get_if<cluster::ApplyObjects>(&what); apply && apply->title.empty())
-        apply->title = titleOf(apply->objects);
-    const base::Sentence says = cluster::sentenceOf(what);
+        apply->title = namesOfObjects(apply->objects);
+    const base::Sentence says = wordsOfAct(what);
     if (const base::Status status = referee_.act(what, number); !status)
         return base::refusal({MAQUETA_TEXT("Refusals", "{where}: {what}"),
                               {},
@@ -83,6 +67,13 @@ base::Status StudentRun::act(cluster::Intervention what) {
     const std::string session = cluster::sessionOf(what);
     if (!cluster::continuesSession(what) && (session.empty() || sessions_.insert(session).second))
         steps_.push_back({now, number, says, withWorkloads(says, referee_.pods())});
+    // The second request of a command may tell what the first was for.
+    if (const auto first = std::exchange(firstOfStep_, std::nullopt);
+        first && !session.empty() && cluster::sessionOf(*first) == session) {
+        steps_.back().what = wordsOfAct(*first, &what);
+        steps_.back().alike = withWorkloads(steps_.back().what, referee_.pods());
+    }
+    if (!steps_.empty() && steps_.back().number == number) firstOfStep_ = what;
     document_.journal.add(now, std::move(what));
     return {};
 }

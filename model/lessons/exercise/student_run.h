@@ -39,7 +39,8 @@ private:
     Values values_;
     document::Document document_;
     std::vector<Grade::Step> steps_;
-    std::set<std::string> sessions_; // Each has its step already.
+    std::set<std::string> sessions_;                   // Each has its step already.
+    std::optional<cluster::Intervention> firstOfStep_; // It is the last act, if that began a step.
 };
 
 } // namespace maqueta::lessons

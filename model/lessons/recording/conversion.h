@@ -5,7 +5,7 @@
 
 namespace maqueta::lessons {
 
-// The lesson's id is none of `builtIn`, unless that one is being changed under its own title.
+// A draft without an id gets none of `builtIn`, unless it changes that one under its own title.
 // The error says what the draft lacks.
 base::Result<Lesson> lessonOf(const Draft& draft, const Take& take,
                               const std::vector<std::string>& builtIn = {});

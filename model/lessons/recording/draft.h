@@ -66,6 +66,10 @@ struct Draft {
     std::vector<sim::Time> hintTimes;
     std::optional<Tools> tools;           // Until the teacher chooses, they follow the solution.
     std::shared_ptr<const Origin> origin; // It is set when a lesson was opened to be changed.
+    std::vector<Words> pairs; // These texts came in both languages at once (translations.h).
+    // Hand-ins name their exercise by its id, so it is fixed once a file has it.
+    std::string id;
+    std::shared_ptr<const Lesson> handedOut; // It was last saved for the class.
 
     const Pin* pin(std::string_view id) const;
     Pin* pin(std::string_view id);

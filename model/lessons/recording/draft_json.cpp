@@ -126,6 +126,10 @@ public:
         });
         reader_.object(f, "origin",
                        [&](Fields& o) { out.origin = std::make_shared<const Origin>(origin(o)); });
+        each(f, "pairs", [&](Fields& w) { out.pairs.push_back({w.text("en"), w.text("es")}); });
+        out.id = f.text("id");
+        if (const Json* lesson = f.find("handedOut"))
+            out.handedOut = std::make_shared<const Lesson>(valueOr(lessonFromJson(*lesson, {}), f));
         reader_.take(f);
         if (const auto& error = reader_.error()) return *error;
         return out;
@@ -229,7 +233,10 @@ Json toJson(const Draft& draft) {
               {"goals", drafted(draft.goals)},
               {"rules", drafted(draft.rules)},
               {"hints", drafted(draft.hints)},
-              {"hintTimes", drafted(draft.hintTimes)}};
+              {"hintTimes", drafted(draft.hintTimes)},
+              {"pairs", drafted(draft.pairs)},
+              {"id", draft.id}};
+    if (draft.handedOut) json["handedOut"] = toJson(*draft.handedOut);
     for (const auto& [name, member] : draftWords) json[name] = drafted(draft.*member);
     if (draft.tools)
         for (const auto& [name, tool] : toolNames)

@@ -191,6 +191,10 @@ std::string partOfThing(const Thing& thing) {
     return thing.kind == "Pod" ? "pod " + path : "object " + thing.kind + ' ' + path;
 }
 
+bool existsAtTurn(const OfferList& list, const Thing& object) {
+    return !manifestIn(list.atTurn, object).is_null();
+}
+
 void offerChanges(OfferList& list, const Thing& object) {
     const Json before = manifestIn(list.atTurn, object);
     const Json after = manifestIn(list.now, object);

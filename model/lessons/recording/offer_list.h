@@ -22,6 +22,7 @@ struct OfferList {
     void tryTrials(Stop stop);
 };
 
+bool existsAtTurn(const OfferList& list, const Thing& object);
 // Adds that the object exists or is gone, and each field that differs between the two moments.
 void offerChanges(OfferList& list, const Thing& object);
 // Returns the objects that people have made, changed or deleted since the turn.

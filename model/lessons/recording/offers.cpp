@@ -49,9 +49,13 @@ std::size_t podsThat(const Picture& picture, const Fits& fits) {
         }));
 }
 
-std::string addressOf(const cluster::ServicePicture& service) {
+std::string portOfService(const cluster::ServicePicture& service) {
     const std::string port = service.ports.empty() ? "80" : service.ports.front();
-    return "http://" + service.name + '.' + service.ns + ':' + port.substr(0, port.find('/'));
+    return port.substr(0, port.find('/'));
+}
+
+std::string nameInOffer(const std::string& ns, const std::string& name) {
+    return ns.empty() || ns == "default" ? name : ns + '/' + name;
 }
 
 class Offerer {
@@ -97,10 +101,16 @@ private:
         return thing;
     }
 
+    // A student who has to make a workload must be told its kind.
+    std::string nameOf(const Thing& thing) const {
+        const std::string name = nameInOffer(thing.ns, thing.name);
+        const bool plain =
+            thing.sort != Thing::Sort::Object || (isWorkload(thing) && existsAtTurn(list_, thing));
+        return plain ? name : thing.kind.substr(0, thing.kind.find('.')) + ' ' + name;
+    }
+
     void speakOf(const Thing& thing) {
-        const bool plain = thing.sort != Thing::Sort::Object || isWorkload(thing);
-        list_.name =
-            plain ? thing.name : thing.kind.substr(0, thing.kind.find('.')) + ' ' + thing.name;
+        list_.name = nameOf(thing);
         list_.part = partOfThing(thing);
     }
 
@@ -174,11 +184,11 @@ private:
                            pod.workload == workload.name;
                 }));
             list_.add(extended(its, {{"count", 0}}),
-                      naming(MAQUETA_TEXT("Recording", "holds no pod of {name}"), workload.name),
+                      naming(MAQUETA_TEXT("Recording", "holds no pod of {name}"), nameOf(workload)),
                       before);
             list_.add(
                 extended(its, {{"ready", true}, {"atLeast", 1}}),
-                naming(MAQUETA_TEXT("Recording", "holds a ready pod of {name}"), workload.name));
+                naming(MAQUETA_TEXT("Recording", "holds a ready pod of {name}"), nameOf(workload)));
         }
         offerChanges(list_, {Thing::Sort::Object, "Node", {}, name});
         const cluster::MachinePicture* machine = now_.machine(name);
@@ -235,10 +245,9 @@ private:
                            naming(MAQUETA_TEXT("Recording", "{name} has a leader"), of));
         }
         list_.name.clear();
-        list_.addTrial(
-            "any-control-plane", {{"expect", "all"}, {"of", leaders}, {"within", "3m"}},
-            {MAQUETA_TEXT("Recording",
-                          "The control plane survives the loss of any of its machines")});
+        list_.addTrial("any-control-plane", {{"expect", "all"}, {"of", leaders}, {"within", "3m"}},
+                       {MAQUETA_TEXT("Recording", "The control plane has its leaders within 3 "
+                                                  "minutes of the loss of any of its machines")});
     }
 
     void ofPodsOf(const Thing& workload) {
@@ -290,7 +299,8 @@ private:
             list_.add(
                 extended(pods,
                          {{"ready", true}, {"image", *are.images.begin()}, {"atLeast", readyNow}}),
-                {MAQUETA_TEXT("Recording", "runs {image} in {count} ready {count|pod|pods}"),
+                {MAQUETA_TEXT("Recording",
+                              "runs {image} in at least {count} ready {count|pod|pods}"),
                  {{"image", *are.images.begin()}, {"count", std::to_string(readyNow)}}},
                 were.images.empty() ? "" : *were.images.begin());
         const auto spread = [&](const char* over, std::size_t count, std::size_t was,
@@ -306,11 +316,13 @@ private:
                MAQUETA_TEXT("Recording", "runs in at least {count} zones"));
         const Json staysUp = extended(pods, {{"ready", true}, {"atLeast", 1}, {"for", "5s"}});
         if (are.nodes.size() > 1)
-            list_.addTrial("any-worker", staysUp,
-                           {MAQUETA_TEXT("Recording", "survives the loss of any worker")});
+            list_.addTrial(
+                "any-worker", staysUp,
+                {MAQUETA_TEXT("Recording", "keeps a ready pod through the loss of any worker")});
         if (are.zones.size() > 1)
-            list_.addTrial("any-zone", staysUp,
-                           {MAQUETA_TEXT("Recording", "survives the loss of any zone")});
+            list_.addTrial(
+                "any-zone", staysUp,
+                {MAQUETA_TEXT("Recording", "keeps a ready pod through the loss of any zone")});
     }
 
     void ofWorkload(const Thing& workload) {
@@ -324,9 +336,10 @@ private:
         for (const cluster::ServicePicture& service : now_.services)
             if (service.ns == workload.ns && service.name != "kubernetes" &&
                 !service.leadsTo(workload.ns, workload.name) && ++asked <= mostNeighbours)
-                ofWay({{"from", termOfObject(workload)}, {"to", addressOf(service)}},
-                      naming(MAQUETA_TEXT("Recording", "reaches {name}"), service.name),
-                      naming(MAQUETA_TEXT("Recording", "cannot reach {name}"), service.name));
+                ofWay(workload, service, nameInOffer(service.ns, service.name),
+                      MAQUETA_TEXT("Recording", "reaches Service {name} on port {port}"),
+                      MAQUETA_TEXT("Recording",
+                                   "runs, but cannot reach Service {name} on port {port}"));
         // The board draws these in a workload's card or around it.
         for (const Thing& other : changedObjects(list_))
             if (other.ns == workload.ns &&
@@ -335,10 +348,15 @@ private:
                 ofOther(other);
     }
 
-    void ofWay(const Json& way, Sentence open, Sentence closed) {
-        const Json reaches = extended(way, {{"expect", "reaches"}});
-        list_.add(reaches, std::move(open));
-        list_.add(extended(reaches, {{"not", true}}), std::move(closed));
+    void ofWay(const Thing& caller, const cluster::ServicePicture& service,
+               const std::string& other, const char* open, const char* closed) {
+        const std::string port = portOfService(service);
+        const Json reaches{{"expect", "reaches"},
+                           {"from", termOfObject(caller)},
+                           {"to", "http://" + service.name + '.' + service.ns + ':' + port}};
+        const base::SentenceFields fields{{"name", other}, {"port", port}};
+        list_.add(reaches, {open, fields});
+        list_.add(extended(reaches, {{"not", true}}), {closed, fields});
     }
 
     void ofService(const cluster::ServicePicture& service) {
@@ -346,9 +364,10 @@ private:
             return !service.leadsTo(pod.ns, pod.workload);
         };
         for (const Thing& caller : workloadsWith(isCaller))
-            ofWay({{"from", termOfObject(caller)}, {"to", addressOf(service)}},
-                  naming(MAQUETA_TEXT("Recording", "is reached from {name}"), caller.name),
-                  naming(MAQUETA_TEXT("Recording", "cannot be reached from {name}"), caller.name));
+            ofWay(caller, service, nameOf(caller),
+                  MAQUETA_TEXT("Recording", "is reached on port {port} from {name}"),
+                  MAQUETA_TEXT("Recording",
+                               "cannot be reached on port {port} from the running pods of {name}"));
         list_.add({{"expect", "reaches"}, {"to", "service/" + service.ns + '/' + service.name}},
                   {MAQUETA_TEXT("Recording", "leads to a pod that answers")});
     }
@@ -410,7 +429,9 @@ private:
         ofControlPlane();
         list_.addTrial(
             "any-worker", {{"expect", "available"}, {"deployment", "*"}, {"within", "8m"}},
-            {MAQUETA_TEXT("Recording", "Every Deployment recovers from the loss of any worker")});
+            {MAQUETA_TEXT(
+                "Recording",
+                "Every Deployment is available within 8 minutes of the loss of any worker")});
         ofVisitors({});
     }
 

@@ -1,5 +1,6 @@
 #include "lessons/recording/outline.h"
 
+#include "lessons/act_words.h"
 #include "lessons/exercise/tools.h"
 #include "lessons/recording/anchors.h"
 
@@ -73,19 +74,6 @@ base::Sentence withoutPodNames(base::Sentence sentence, const Take& take) {
     return sentence;
 }
 
-// kubectl drains a node in many requests: it cordons the node, and then evicts each pod.
-std::optional<cluster::Drain> drainAt(std::size_t index, const Take& take) {
-    constexpr std::string_view nodes = "/api/v1/nodes/";
-    const auto* first = std::get_if<cluster::ClientRequest>(&take.acts[index]->done);
-    if (!first || !first->path.starts_with(nodes) || index + 1 == take.acts.size())
-        return std::nullopt;
-    const auto* next = std::get_if<cluster::ClientRequest>(&take.acts[index + 1]->done);
-    if (!next || next->session != first->session ||
-        next->path.find("/eviction") == std::string::npos)
-        return std::nullopt;
-    return cluster::Drain{first->path.substr(nodes.size(), first->path.find('?') - nodes.size())};
-}
-
 void addSteps(Outline& outline, const Take& take) {
     std::string session;
     for (std::size_t i = 0; i < take.acts.size(); ++i) {
@@ -98,9 +86,8 @@ void addSteps(Outline& outline, const Take& take) {
         const bool goesOn =
             cluster::continuesSession(act.done) || (!session.empty() && session == before);
         if (goesOn && !outline.steps.empty() && outline.steps.back().role == role) continue;
-        const auto drain = drainAt(i, take);
         const base::Sentence what =
-            drain ? cluster::sentenceOf(*drain) : cluster::sentenceOf(act.done);
+            wordsOfAct(act.done, i + 1 < take.acts.size() ? &take.acts[i + 1]->done : nullptr);
         outline.steps.push_back(
             {.spot = {act.spot.at}, .role = role, .what = withoutPodNames(what, take)});
     }
@@ -120,6 +107,28 @@ bool isSeen(const Spot& record, const Outline& outline, const Take& take) {
     for (std::size_t i = 0; i < take.acts.size(); ++i)
         if (outline.roles[i] != ActRole::Hidden) return take.acts[i]->spot.seq <= record.seq;
     return false;
+}
+
+sim::Time usualBegin(const Take& take, sim::Time now) {
+    constexpr sim::Time clusterIsUp = sim::Time{} + sim::seconds(20);
+    const auto opens = [](const Take::Act& act) {
+        const auto* apply = std::get_if<cluster::ApplyObjects>(&act.done);
+        return apply && !apply->texts.empty();
+    };
+    std::size_t staged = 0;
+    sim::Time objectsExist;
+    for (std::size_t i = 0; i < take.acts.size() && take.acts[i]->spot.at <= now; ++i) {
+        const Take::Act& act = *take.acts[i];
+        if (opens(act)) objectsExist = act.spot.at + sim::seconds(1);
+        if (opens(act) || act.spot.at <= clusterIsUp)
+            staged = i + 1;
+        else if (!std::holds_alternative<cluster::AddMachine>(act.done))
+            break;
+    }
+    if (staged == take.acts.size()) return std::max(now, objectsExist);
+    const sim::Time first = take.acts[staged]->spot.at;
+    const sim::Time before = first <= now ? first - sim::seconds(2) : now;
+    return std::min(first, std::max(before, objectsExist));
 }
 
 Outline outlineOf(const Draft& draft, const Take& take) {

@@ -39,6 +39,10 @@ struct Outline {
     const Place* placeOf(std::string_view pin) const;
 };
 
+// Returns where a recording that is started at `now` begins: shortly before the teacher's first
+// act. Manifests that were opened first, and what was done while the cluster came up, are stage.
+sim::Time usualBegin(const Take& take, sim::Time now);
+
 Outline outlineOf(const Draft& draft, const Take& take);
 
 // Returns whether the class sees this record: it does not come before the lesson begins.

@@ -2,6 +2,7 @@
 #include "lessons/exercise/start.h"
 #include "lessons/recording/anchors.h"
 #include "lessons/recording/conversion.h"
+#include "lessons/recording/translations.h"
 
 #include <algorithm>
 
@@ -133,6 +134,7 @@ base::Result<Recording> draftOf(const Lesson& lesson, Stop stop) {
     };
     if (lesson.exercise) addPin(Pin::Kind::Turn, performance.turn);
     if (solved) addPin(Pin::Kind::End, out.end);
+    followTranslations({}, draft);
     return out;
 }
 

@@ -37,6 +37,7 @@ std::string idFromTitle(std::string_view title) {
 }
 
 std::string idOfDraft(const Draft& draft, const std::vector<std::string>& builtIn) {
+    if (!draft.id.empty()) return draft.id;
     const auto taken = [&](const std::string& id) {
         return std::ranges::find(builtIn, id) != builtIn.end();
     };

@@ -11,6 +11,7 @@
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QTimer>
 #include <QVBoxLayout>
 
@@ -97,12 +98,8 @@ RecordingPanel::RecordingPanel(QWidget* parent) : QWidget(parent) {
     ofExercise->setSpacing(2);
     makeGoals(*ofExercise);
     makeTools(*ofExercise);
-    auto* checking = new QHBoxLayout;
-    checking->setContentsMargins(0, 6, 0, 2);
-    checking->addWidget(checkTitle_ = plainLabel("heading", body), 1);
-    checking->addWidget(progress_ = new QProgressBar(body));
-    progress_->setFixedWidth(90);
-    rows->addLayout(checking);
+    rows->addSpacing(6);
+    rows->addWidget(checkTitle_ = plainLabel("heading", body));
     rows->addWidget(findings_ = new QFrame(body));
     findings_->setObjectName(QStringLiteral("findings"));
     (new QVBoxLayout(findings_))->setSpacing(3);
@@ -196,20 +193,29 @@ void RecordingPanel::makeFoot(QVBoxLayout& rows) {
     auto* foot = new QVBoxLayout;
     foot->setContentsMargins(recordingInset, 4, recordingInset, 0);
     foot->setSpacing(6);
+    // The findings may be out of sight, so their outcome stands here, and leads to them.
+    auto* checking = new QHBoxLayout;
+    checking->addWidget(outcome_ = namedButton("underlined", this));
+    checking->addStretch(1);
+    checking->addWidget(progress_ = new QProgressBar(this));
+    progress_->setFixedWidth(90);
+    foot->addLayout(checking);
+    connect(outcome_, &QToolButton::clicked, this,
+            [this] { scroll_->verticalScrollBar()->setValue(checkTitle_->y()); });
     foot->addWidget(next_ = plainLabel("nextStep", this, true));
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(6);
     buttons->addWidget(try_ = new QPushButton(this));
     buttons->addWidget(save_ = new QPushButton(this), 1);
     foot->addLayout(buttons);
-    foot->addWidget(saveOwn_ = namedButton("underlined", this), 0, Qt::AlignRight);
+    foot->addWidget(saveWork_ = namedButton("underlined", this), 0, Qt::AlignRight);
     rows.addLayout(foot);
     try_->setObjectName(QStringLiteral("tryAsStudent"));
     save_->setObjectName(QStringLiteral("saveForClass"));
     for (QPushButton* button : {try_, save_}) button->setFocusPolicy(Qt::TabFocus);
     connect(try_, &QPushButton::clicked, this, &RecordingPanel::tryWanted);
     connect(save_, &QPushButton::clicked, this, &RecordingPanel::saveForClassWanted);
-    connect(saveOwn_, &QToolButton::clicked, this, &RecordingPanel::saveOwnWanted);
+    connect(saveWork_, &QToolButton::clicked, this, &RecordingPanel::saveWorkWanted);
 }
 
 void RecordingPanel::retranslate() {
@@ -233,7 +239,9 @@ void RecordingPanel::retranslate() {
     progress_->setAccessibleName(checkTitle_->text());
     try_->setText(tr("Try as a student"));
     save_->setText(tr("Save for the class…"));
-    saveOwn_->setText(tr("Save your own copy, with the solution…"));
+    save_->setToolTip(tr("It writes the file that you hand out, which has no solution."));
+    saveWork_->setText(tr("Save your work, to go on later"));
+    saveWork_->setToolTip(tr("It keeps all of the recording, with your solution (Ctrl+S)."));
     setDraft(draft_, tools_);
 }
 
@@ -262,7 +270,6 @@ void RecordingPanel::setDraft(const Draft& draft, const lessons::Tools& tools) {
     show(subtitle_, !exercise);
     show(nowYou_, !exercise);
     show(note_, false);
-    saveOwn_->setVisible(exercise);
     const std::array<std::pair<QString, QString>, lessons::toolNames.size()> names{
         {{tr("Workloads"), tr("Students may create, change and delete objects.")},
          {tr("Terminal"), tr("Students may use kubectl, and shells in pods.")},
@@ -298,18 +305,23 @@ void RecordingPanel::showGoals() {
         if (i >= all) continue;
         const lessons::Goal& goal = i < goals ? draft_.goals[i] : draft_.rules[i - goals];
         const expectations::Expectation& expected = goal.expectation;
-        QStringList note{i >= goals                ? tr("all the time")
-                         : expected.lasting.ns > 0 ? tr("for %1 s").arg(expected.lasting.seconds())
-                                                   : tr("at the end")};
+        const QString own =
+            goalText({.text = {}, .expect = {}, .expectation = expected, .part = {}});
+        const QString shown =
+            goal.text.empty() ? own : QString::fromStdString(goal.text.in(language()));
+        const QString lasting = tr("for %1 s").arg(expected.lasting.seconds());
+        const bool said = shown.contains(QStringLiteral(" %1 s").arg(expected.lasting.seconds()));
+        QStringList note{i >= goals                         ? tr("all the time")
+                         : expected.lasting.ns > 0 && !said ? lasting
+                                                            : tr("at the end")};
         if (goal.needs > 0) note << tr("after goal %1").arg(goal.needs);
         const auto hints = int(std::ranges::count(draft_.hints, i + 1, &lessons::Hint::goal));
         if (i < goals && hints > 0) note << (hints == 1 ? tr("1 hint") : tr("%1 hints").arg(hints));
-        row->setFacts(
-            {.number = i < goals ? int(i + 1) : 0,
-             .words = goal.text,
-             .own = goalText({.text = {}, .expect = {}, .expectation = expected, .part = {}}),
-             .note = note.join(QStringLiteral(" · "))},
-            language());
+        row->setFacts({.number = i < goals ? int(i + 1) : 0,
+                       .words = goal.text,
+                       .own = own,
+                       .note = note.join(QStringLiteral(" · "))},
+                      language());
     }
     offeredRow_->setVisible(offered_.has_value());
     if (offered_) offeredRow_->setFacts(*offered_, language());
@@ -333,6 +345,16 @@ void RecordingPanel::setCheck(const std::vector<lessons::Finding>& findings,
                 line->show();
             }
     findings_->setVisible(!findings.empty());
+    const auto count = [&](lessons::Finding::Level level) {
+        return int(std::ranges::count(findings, level, &lessons::Finding::level));
+    };
+    const int failures = count(lessons::Finding::Level::Failed);
+    const int notes = count(lessons::Finding::Level::Note);
+    outcome_->setText(failures > 0               ? tr("Check: %1 to mend").arg(failures)
+                      : part || findings.empty() ? tr("Check: running")
+                      : notes == 0               ? tr("✓ Check: passed")
+                      : notes == 1               ? tr("✓ Check: passed, with 1 note")
+                                   : tr("✓ Check: passed, with %1 notes").arg(notes));
 }
 
 void RecordingPanel::setNextStep(const QString& text, bool maySave) {

@@ -38,7 +38,7 @@ Q_SIGNALS:
     void goalWanted();
     void tryWanted();
     void saveForClassWanted();
-    void saveOwnWanted();
+    void saveWorkWanted();
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -65,12 +65,12 @@ private:
     Field title_{}, task_{}, subtitle_{}, nowYou_{}, note_{};
     QWidget* exercise_; // It holds what only an exercise has.
     QLabel *goalsTitle_ = nullptr, *toolsTitle_ = nullptr, *checkTitle_, *next_ = nullptr;
-    QToolButton *addGoal_ = nullptr, *saveOwn_ = nullptr;
+    QToolButton *addGoal_ = nullptr, *outcome_ = nullptr, *saveWork_ = nullptr;
     QVector<DraftGoalRow*> goals_;
     DraftGoalRow* offeredRow_ = nullptr;
     QVector<QToolButton*> toolButtons_;
     QFrame* findings_;
-    QProgressBar* progress_;
+    QProgressBar* progress_ = nullptr;
     QPushButton *try_ = nullptr, *save_ = nullptr;
 };
 

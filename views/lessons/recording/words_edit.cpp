@@ -29,7 +29,8 @@ private:
     const qsizetype& end_;
 };
 
-std::string& wordsOf(lessons::Words& words, Language language) {
+template <class Words>
+auto& wordsOf(Words& words, Language language) {
     return language == Language::Spanish ? words.es : words.en;
 }
 
@@ -65,19 +66,24 @@ WordsEdit::WordsEdit(const char* name, QWidget* parent)
 
 void WordsEdit::setWords(const lessons::Words& words, Language language) {
     if (words == words_ && language == language_) return;
+    const bool stays =
+        language == language_ && wordsOf(words_, language) == wordsOf(words, language);
     words_ = words;
     language_ = language;
-    showWords();
+    stays ? showInvitation() : showWords(); // The cursor stays when only the other language goes.
 }
 
 void WordsEdit::setSentence(const lessons::Words& bold, const lessons::Words& rest,
                             Language language) {
     sentence_ = true;
     if (bold == bold_ && rest == words_ && language == language_) return;
+    const bool stays = language == language_ &&
+                       wordsOf(bold_, language) == wordsOf(bold, language) &&
+                       wordsOf(words_, language) == wordsOf(rest, language);
     bold_ = bold;
     words_ = rest;
     language_ = language;
-    showWords();
+    stays ? showInvitation() : showWords();
 }
 
 void WordsEdit::showWords() {

@@ -1,4 +1,5 @@
 #include "views/lessons/results/deed_list.h"
+#include "lessons/values.h"
 
 #include "lessons/results/class_results.h"
 #include "views/lessons/lesson_words.h"
@@ -79,7 +80,9 @@ DeedList::Line DeedList::lineOf(const lessons::Deed& deed, const lessons::Lesson
     case DeedKind::Answer: {
         const lessons::Grade::Answer& answer = grade.answers[index];
         const auto& answers = lessons::questionsOf(lesson)[index]->answers;
-        line.what = tr("Answered “%1”").arg(inLanguage(answers.at(answer.given.value_or(0)).text));
+        line.what =
+            tr("Answered “%1”")
+                .arg(inLanguage(lessons::unfilled(answers.at(answer.given.value_or(0)).text)));
         line.outcomes.append(answer.right ? Outcome{Verdict::Met, tr("right")}
                                           : Outcome{Verdict::NotMet, tr("not right")});
         break;

@@ -1,4 +1,5 @@
 #include "views/lessons/results/results_words.h"
+#include "lessons/values.h"
 
 #include "views/lessons/lesson_words.h"
 #include "views/style/trace_words.h"
@@ -54,9 +55,10 @@ std::pair<QString, QString> wordingOf(const lessons::Trouble& trouble,
     return {questions.size() == 1
                 ? ResultsText::tr("missed the question", nullptr, count)
                 : ResultsText::tr("missed question %1", nullptr, count).arg(number),
-            alike == 0 ? ResultsText::tr("No answer was given.")
-                       : ResultsText::tr("%n of them chose “%1”.", nullptr, alike)
-                             .arg(inLanguage(question.answers[trouble.answer].text))};
+            alike == 0
+                ? ResultsText::tr("No answer was given.")
+                : ResultsText::tr("%n of them chose “%1”.", nullptr, alike)
+                      .arg(inLanguage(lessons::unfilled(question.answers[trouble.answer].text)))};
 }
 
 } // namespace maqueta::views

@@ -76,19 +76,24 @@ void RecordingConnections::connectPanel() {
             [this] { pins_->add(views::PinSign::Goals); });
     connect(panel_, &RecordingPanel::tryWanted, this, &RecordingConnections::tryAsStudent);
     connect(panel_, &RecordingPanel::saveForClassWanted, this, &RecordingConnections::saveForClass);
-    connect(panel_, &RecordingPanel::saveOwnWanted, this, [this] { save(Copy::Own); });
+    connect(panel_, &RecordingPanel::saveWorkWanted, views_.files, &DocumentFiles::save);
 }
 
 void RecordingConnections::fillSignMenu(QMenu& menu) {
-    menu.addAction(tr("Save the recording, to go on later"), views_.files, &DocumentFiles::save);
+    menu.addAction(tr("Save your work, to go on later"), views_.files, &DocumentFiles::save);
     menu.addAction(tr("Save for the class…"), this, &RecordingConnections::saveForClass);
+    if (const auto lesson = recorder_->lesson(); lesson && lesson->exercise)
+        menu.addAction(tr("Export with the solution, for another teacher…"), this,
+                       [this] { save(Copy::Own); });
     menu.addSeparator();
     menu.addAction(tr("End the recording…"), this, &RecordingConnections::end);
 }
 
 bool RecordingConnections::eventFilter(QObject*, QEvent* event) {
     if (event->type() == QEvent::Resize) shareHeight();
-    if (event->type() == QEvent::LanguageChange) showDraft();
+    if (event->type() != QEvent::LanguageChange) return false;
+    showDraft();
+    showCheck();
     return false;
 }
 
@@ -191,8 +196,15 @@ void RecordingConnections::shareHeight() {
 }
 
 void RecordingConnections::showDraft() {
-    if (!recorder_->active()) return;
     const lessons::Draft& draft = recorder_->draft();
+    views_.files->setLoss(
+        !recorder_->active() ? QString()
+        : draft.first(lessons::Pin::Kind::Turn)
+            ? tr("Save keeps your work: the recording, with your solution. Discard loses what is "
+                 "not saved of it. The file for the class does not hold your solution.")
+            : tr("Save keeps your work, so that you can go on recording. Discard loses all that is "
+                 "in no file yet."));
+    if (!recorder_->active()) return;
     const QString says = recorder_->trying()                     ? tr("Back to the recording")
                          : draft.first(lessons::Pin::Kind::Turn) ? tr("Recording an exercise")
                                                                  : tr("Recording a lesson");
@@ -245,17 +257,29 @@ void RecordingConnections::saveForClass() {
         !why.isEmpty());
 }
 
+bool RecordingConnections::mayOutdateHandIns() {
+    QMessageBox box(QMessageBox::Warning, tr("Save for the class"),
+                    tr("Earlier hand-ins will not be graded against this version."),
+                    QMessageBox::Save | QMessageBox::Cancel, views_.window);
+    box.setInformativeText(
+        tr("Its start, goals, rules or tools have changed. If students have the earlier file, keep "
+           "it to grade their work, and save this one under another name."));
+    return box.exec() == QMessageBox::Save;
+}
+
 // A draft that is no lesson yet can only be saved in its document.
 void RecordingConnections::save(Copy copy) {
     const auto lesson = recorder_->lesson();
     if (!lesson) return views_.files->save();
     const bool own = copy == Copy::Own;
+    if (!own && recorder_->outdatesHandIns(*lesson) && !mayOutdateHandIns()) return;
     const QString ending =
         QString::fromUtf8(lessons::fileEnding.data(), lessons::fileEnding.size());
     const QString folderKey =
         own ? QStringLiteral("recording/ownFolder") : QStringLiteral("recording/classFolder");
     QSettings& settings = views_.preferences->settings();
-    QFileDialog dialog(views_.window, own ? tr("Save your own copy") : tr("Save for the class"),
+    QFileDialog dialog(views_.window,
+                       own ? tr("Export with the solution") : tr("Save for the class"),
                        settings.value(folderKey).toString(), tr("Lessons (*.maqueta-lesson)"));
     dialog.setAcceptMode(QFileDialog::AcceptSave);
     dialog.setDefaultSuffix(ending.mid(1));
@@ -272,11 +296,13 @@ void RecordingConnections::save(Copy copy) {
     const base::Status saved =
         saveLesson(own ? *lesson : lessons::forClass(*lesson), path.toStdString());
     if (!saved) return views_.caption->notify(views::errorText(saved.error()), true);
+    recorder_->noteSaved(*lesson, !own);
     const QString file = QFileInfo(path).fileName();
     views_.caption->notify(
         !lesson->exercise ? tr("%1 is saved.").arg(file)
         : own ? tr("%1 is saved. It holds your solution, so do not hand it out.").arg(file)
-              : tr("%1 is saved for the class, without your solution.").arg(file),
+              : tr("%1 is saved for the class, without your solution. Ctrl+S saves your work.")
+                    .arg(file),
         false);
 }
 

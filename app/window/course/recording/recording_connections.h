@@ -60,6 +60,7 @@ private:
     void tryAsStudent();
     void comeBack();
     void saveForClass();
+    bool mayOutdateHandIns();
     void save(Copy copy);
 
     CourseViews views_;
