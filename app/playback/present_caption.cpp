@@ -58,6 +58,7 @@ views::Caption calmCaption(const cluster::Picture& picture) {
     if (const cluster::VisitsPicture visits = picture.visits(); visits.perSecond > 0)
         return {PresentText::tr("Visitors keep coming, %1 a second.").arg(visits.perSecond),
                 visits.answeredOfThousand == 1000 ? PresentText::tr("All of them get an answer.")
+                : visits.answeredOfThousand == 0  ? PresentText::tr("None of them gets an answer.")
                                                   : PresentText::tr("Some of them get no answer.")};
     const std::size_t pods = picture.podCounts().running;
     return {PresentText::tr("The cluster is calm."),

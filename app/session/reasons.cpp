@@ -145,7 +145,10 @@ views::Reasons inWords(const Verdict& verdict, const std::string& node) {
     const std::vector<std::string> decisive = verdict.decisive();
     reasons.sentence = !verdict.gate.empty()   ? QString::fromStdString(verdict.gate)
                        : verdict.feasible == 0 ? QString::fromStdString(verdict.message)
-                                               : sentenceFor(verdict, decisive);
+                       : node.empty()
+                           ? ReasonsText::tr("It has not been given a node, although it would fit "
+                                             "on each one that is ranked here.")
+                           : sentenceFor(verdict, decisive);
     for (const std::string& plugin : decisive) {
         reasons.columns << ReasonsText::column(plugin);
         reasons.decisive << ReasonsText::decisive(plugin);

@@ -262,6 +262,9 @@ void CanvasView::mouseReleaseEvent(QMouseEvent* event) {
     case Gesture::Click:
         if (pressedPart_.kind == Part::Kind::Fault && partAt(at) == pressedPart_)
             Q_EMIT healWanted(int(pressedPart_.fault));
+        else if (const auto* plane = scene_->layout().as<diagram::ControlPlaneLayout>();
+                 plane && plane->firstPhoto > 0 && pressedPart_.kind == Part::Kind::Shelf)
+            Q_EMIT contextMenuWanted(pressedPart_, viewport()->mapToGlobal(at));
         else
             clickSelect(pressedPart_, add);
         break;

@@ -53,6 +53,7 @@ struct Frame {
     bool settled = false;       // time stands still: what fades in or flashes is seen as it will be
     bool verdicts = true; // of the scheduler; a lesson shows them only where it speaks of them
     bool asks = false;    // a lesson asks a question: the picture does not give the answer away
+    bool switches = true; // An exercise may forbid switching machines off.
 
     const diagram::LayoutOptions& options() const {
         static const diagram::LayoutOptions none;

@@ -7,6 +7,8 @@
 
 #include <QMouseEvent>
 
+#include <limits>
+
 namespace maqueta::views {
 
 void drawGoalSign(Drawing& d, QPointF centre, double radius, const GoalSign& sign) {
@@ -57,22 +59,71 @@ void GoalMarks::setMarks(const QVector<GoalMark>& marks) {
     view().viewport()->update();
 }
 
-// The marks of one part stand in a row that ends at its corner.
+// The marks of one part stand in a row.
 QRectF GoalMarks::boxOf(int id) const {
     const auto mark = std::ranges::find(marks_, id, &GoalMark::id);
     if (mark == marks_.end() || !mark->part || scene().empty()) return {};
     const QRectF onScene = view().boxOf(mark->part);
     if (onScene.isNull()) return {};
-    const QRectF box = view().mapFromScene(onScene).boundingRect();
     const double radius = 12 * (scene().look().presenting ? 4.0 / 3 : 1) * boxScale();
-    const auto behind = std::count_if(
-        mark + 1, marks_.end(), [&](const GoalMark& other) { return other.part == mark->part; });
-    double inset = box.width() > 8 * radius ? 2.2 * radius : 0;
-    // A flat card has words at both ends of its upper edge.
-    if (inset > 0 && box.height() < 5 * radius) inset = box.width() * 0.4;
-    const QPointF centre(box.right() - inset - double(behind) * 2.5 * radius,
-                         box.top() < 0 ? box.top() : std::max(box.top() - radius / 4, radius + 2));
-    return {centre - QPointF(radius, radius), QSizeF(2 * radius, 2 * radius)};
+    const auto alike = [&](const GoalMark& other) { return other.part == mark->part; };
+    const double step = 2.5 * radius;
+    const double before = step * double(std::count_if(marks_.begin(), mark, alike));
+    const double behind = step * double(std::count_if(mark + 1, marks_.end(), alike));
+    const QRectF row = placeOfRow(view().mapFromScene(onScene).boundingRect(),
+                                  {before + 2 * radius + behind, 2 * radius});
+    return {row.x() + before, row.y(), 2 * radius, 2 * radius};
+}
+
+// It takes the first place that covers nothing, or else the one that covers least. The upper edge
+// comes first, from the right; then come the sides and the lower edge.
+QRectF GoalMarks::placeOfRow(const QRectF& card, QSizeF size) const {
+    const double radius = size.height() / 2;
+    const QRectF around = card.adjusted(-size.width(), -size.height(), size.width(), size.height());
+    const QTransform toView = view().viewportTransform();
+    QVector<QRectF> taken;
+    for (const QRectF& words : std::as_const(scene().wordBoxes()))
+        if (const QRectF box = toView.mapRect(words); box.intersects(around)) taken << box;
+    // A mark above or below a snapshot would seem to point at it.
+    if (const auto* plane = scene().layout().as<diagram::ControlPlaneLayout>())
+        for (const diagram::Box& photo : plane->photos)
+            taken << toView.mapRect(toQt(photo)).adjusted(0, -radius, 0, radius);
+
+    QVector<QPointF> corners;
+    const auto along = [&](double y) {
+        double x = card.right() - size.width() + (card.width() > 8 * radius ? -1.2 : 1) * radius;
+        do corners << QPointF(x, y);
+        while ((x -= radius / 2) > card.left() - radius);
+    };
+    const double highest = card.top() < 0 ? card.top() - size.height() : 2;
+    along(std::max(card.top() - 1.25 * radius, highest));
+    const double beside = std::max(card.top(), highest);
+    corners << QPointF(card.right() - radius / 2, beside)
+            << QPointF(card.left() + radius / 2 - size.width(), beside);
+    along(card.bottom() - 0.75 * radius);
+
+    QRectF best;
+    double least = std::numeric_limits<double>::max();
+    for (const QPointF& corner : std::as_const(corners)) {
+        const QRectF row(corner, size);
+        double covered = 0;
+        if (row.left() < 0 || row.right() > view().viewport()->width())
+            covered += size.width() * size.height();
+        for (const QRectF& box : std::as_const(taken)) {
+            const QRectF both = box & row.adjusted(-3, -2, 3, 2);
+            covered += both.width() * both.height();
+        }
+        for (const double x : {row.left(), row.center().x(), row.right()})
+            if (!scene()
+                     .powerSwitchAt(view().mapToScene(QPointF(x, row.bottom()).toPoint()))
+                     .isEmpty())
+                covered += radius;
+        if (covered <= 0) return row;
+        if (covered >= least) continue;
+        least = covered;
+        best = row;
+    }
+    return best;
 }
 
 const GoalMark* GoalMarks::markAt(QPoint at) const {

@@ -37,7 +37,7 @@ struct GoalMark {
     friend bool operator==(const GoalMark&, const GoalMark&) = default;
 };
 
-// It puts signs on the upper right corners of parts. A part that is not shown has none.
+// It puts signs on the edges of parts, clear of words. A part that is not shown has none.
 class GoalMarks final : public CanvasTool {
     Q_OBJECT
 
@@ -60,6 +60,7 @@ Q_SIGNALS:
     void clicked(int id);
 
 private:
+    QRectF placeOfRow(const QRectF& card, QSizeF size) const;
     const GoalMark* markAt(QPoint at) const;
 
     QVector<GoalMark> marks_;

@@ -1,6 +1,7 @@
 #include "app/playback/lessons/veil.h"
 
 #include "application/graph.h"
+#include "lessons/exercise/tools.h"
 
 #include <utility>
 
@@ -44,7 +45,8 @@ void keepSymptoms(cluster::Picture& picture) {
 }
 
 void Veil::drawOver(views::Frame& frame) {
-    if (hidesCauses_) {
+    frame.switches = lessons::allowed(cluster::PowerOff{}, tools_).ok();
+    if (hidesCauses()) {
         auto picture = std::make_shared<cluster::Picture>(*frame.picture);
         keepSymptoms(*picture);
         frame.picture = std::move(picture);
@@ -53,7 +55,7 @@ void Veil::drawOver(views::Frame& frame) {
     if (std::exchange(given_, frame.application) != frame.application) {
         auto graph = std::make_shared<application::Graph>(*frame.application);
         for (application::Problem& problem : graph->problems) problem.remedy.reset();
-        if (hidesCauses_) {
+        if (hidesCauses()) {
             graph->problems.clear();
             for (application::Edge& edge : graph->edges) edge.refusedBy = {};
         }

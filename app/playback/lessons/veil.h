@@ -12,13 +12,13 @@ void keepSymptoms(cluster::Picture& picture);
 
 class Veil {
 public:
-    explicit Veil(const lessons::Tools& tools) : hidesCauses_(!tools.diagnoses) {}
+    explicit Veil(const lessons::Tools& tools) : tools_(tools) {}
 
-    bool hidesCauses() const { return hidesCauses_; }
+    bool hidesCauses() const { return !tools_.diagnoses; }
     void drawOver(views::Frame& frame);
 
 private:
-    bool hidesCauses_;
+    lessons::Tools tools_;
     // A frame's graph must stay the same pointer while nothing in it changes.
     std::shared_ptr<const application::Graph> given_, veiled_;
 };

@@ -1,7 +1,9 @@
 #include "app/window/actions/acts.h"
 
 #include "app/window/dialogs/import_review.h"
+#include "lessons/exercise/tools.h"
 #include "views/chrome/chrome.h"
+#include "views/lessons/exercise/exercise_state.h"
 #include "views/style/as_is.h"
 #include "views/style/glyphs.h"
 #include "views/style/trace_words.h"
@@ -17,6 +19,7 @@ namespace {
 
 const QString handSign = QStringLiteral("✋  ");
 const QString promptSign = QStringLiteral("$  ");
+const QString refusedSign = QStringLiteral("⊘");
 
 QIcon iconOf(const QPainterPath& glyph, const QPalette& palette) {
     QPixmap pixmap(36, 36);
@@ -67,19 +70,28 @@ cluster::ApplyObjects putOutOfService(const cluster::MachinePicture& node, bool 
 
 } // namespace
 
-QString Acts::hands(const QString& text) {
-    return handSign + text;
+bool Acts::refuses(const Like& like) const {
+    const auto moment = session_.latest();
+    return like && moment && moment->exercise && !lessons::allowed(*like, moment->exercise->tools);
 }
 
-QString Acts::kubectl(const QString& text) {
-    return promptSign + text;
+QString Acts::hands(const QString& text, const Like& like) const {
+    return (refuses(like) ? refusedSign : QString()) + handSign + text;
+}
+
+QString Acts::kubectl(const QString& text, const Like& like) const {
+    return (refuses(like) ? refusedSign : QString()) + promptSign + text;
 }
 
 // The signs of the texts become pictures: not every font has them.
 void Acts::sign(QMenu& menu) {
     for (QAction* action : menu.actions()) {
         if (QMenu* below = action->menu()) sign(*below);
-        const QString text = action->text();
+        QString text = action->text();
+        if (text.startsWith(refusedSign)) {
+            text.remove(0, refusedSign.size());
+            action->setEnabled(false);
+        }
         const bool hand = text.startsWith(handSign);
         if (!hand && !text.startsWith(promptSign)) continue;
         action->setIcon(iconOf(hand ? views::handGlyph() : views::promptGlyph(), menu.palette()));
@@ -133,7 +145,7 @@ void Acts::fillMenu(QMenu& menu, const Part& part, QPoint at) {
     case Part::Kind::Object: fillWorkloadMenu(menu, part, at); break;
     case Part::Kind::Visitors: fillTrafficMenu(menu, part, at); break;
     case Part::Kind::Snapshot: fillSnapshotMenu(menu, part, at); break;
-    case Part::Kind::Shelf: fillShelfMenu(menu); break;
+    case Part::Kind::Shelf: fillShelfMenu(menu, at); break;
     case Part::Kind::Edge:
     case Part::Kind::Problem:
         addEditEntry(menu, views::objectPart(part.object),
@@ -153,7 +165,7 @@ void Acts::fillMachineMenu(QMenu& menu, const Part& part, QPoint at) {
     if (m->exists) fillHardwareMenu(menu, part, at, *now, *m);
     if (!m->registered) return;
     menu.addSeparator();
-    addEditEntry(menu, part, kubectl(tr("Edit its labels, taints, zone and size…")));
+    addEditEntry(menu, part, kubectl(tr("Edit its labels, taints, zone and size…"), std::nullopt));
     if (m->unschedulable)
         menu.addAction(kubectl(tr("Uncordon")), this,
                        [=, this] {
@@ -186,19 +198,21 @@ void Acts::fillHardwareMenu(QMenu& menu, const Part& part, QPoint at, const clus
                             const cluster::MachinePicture& m) {
     const std::string name = m.spec.name;
     if (m.on)
-        menu.addAction(hands(tr("Cut the power")), this, [=, this] { power(part.machine, false); })
+        menu.addAction(hands(tr("Cut the power"), cluster::PowerOff{}), this,
+                       [=, this] { power(part.machine, false); })
             ->setPriority(QAction::HighPriority);
     else
-        menu.addAction(hands(tr("Switch it on")), this, [=, this] { power(part.machine, true); })
+        menu.addAction(hands(tr("Switch it on"), cluster::PowerOn{}), this,
+                       [=, this] { power(part.machine, true); })
             ->setPriority(QAction::HighPriority);
     if (m.plugged)
         menu.addAction(hands(tr("Pull the cable")), this,
                        [=, this] { act(cluster::PullCable{name}); });
     else
-        menu.addAction(hands(tr("Plug the cable in")), this,
+        menu.addAction(hands(tr("Plug the cable in"), cluster::PlugCable{}), this,
                        [=, this] { act(cluster::PlugCable{name}); });
     QMenu* crash = menu.addMenu(hands(tr("Crash a process")));
-    QMenu* start = menu.addMenu(hands(tr("Start a process")));
+    QMenu* start = menu.addMenu(hands(tr("Start a process"), cluster::StartProcess{}));
     for (const auto& p : now.processes) {
         if (now.machines[p.machine].spec.name != name) continue;
         const cluster::ProcessKind kind = p.kind;
@@ -222,9 +236,9 @@ void Acts::fillHardwareMenu(QMenu& menu, const Part& part, QPoint at, const clus
     crash->setEnabled(!crash->isEmpty());
     start->setEnabled(m.on && !start->isEmpty());
     if (m.spec.role == now.etcdRole)
-        menu.addAction(hands(tr("Save a snapshot of etcd")), this,
+        menu.addAction(hands(tr("Save a snapshot of etcd"), cluster::SaveSnapshot{}), this,
                        [=, this] { takeSnapshot(part.machine); });
-    menu.addAction(hands(tr("Remove the machine")), this,
+    menu.addAction(hands(tr("Remove the machine"), cluster::RemoveMachine{}), this,
                    [=, this] { takeAway(part.machine, at); });
 }
 
@@ -249,14 +263,15 @@ void Acts::fillProcessMenu(QMenu& menu, const Part& part) {
         });
         fillFaults(menu, cluster::FaultPlace::Process, {.machine = name, .process = kind});
     } else {
-        menu.addAction(hands(tr("Start it")), this, [=, this] {
+        menu.addAction(hands(tr("Start it"), cluster::StartProcess{}), this, [=, this] {
             act(cluster::StartProcess{name, kind});
         });
     }
     if (kind != cluster::ProcessKind::Etcd) return;
-    menu.addAction(hands(tr("Save a snapshot")), this, [=, this] { takeSnapshot(part.machine); });
+    menu.addAction(hands(tr("Save a snapshot"), cluster::SaveSnapshot{}), this,
+                   [=, this] { takeSnapshot(part.machine); });
     if (running && !leads)
-        menu.addAction(hands(tr("Hand etcd's leadership over to it")), this,
+        menu.addAction(hands(tr("Hand etcd's leadership over to it"), cluster::MoveLeader{}), this,
                        [=, this] { act(cluster::MoveLeader{name}); });
 }
 
@@ -265,26 +280,30 @@ void Acts::fillGroundMenu(QMenu& menu, QPoint at) {
     menu.addAction(kubectl(tr("Apply files…")), this, [=, this] { askFiles(); });
     menu.addAction(tr("Who may talk to whom…"), this, &Acts::showWhoTalks);
     menu.addSeparator();
-    menu.addAction(hands(tr("Add a worker")), this,
+    menu.addAction(hands(tr("Add a worker"), cluster::AddMachine{}), this,
                    [=, this] { addMachine(cluster::Role::Worker); });
-    menu.addAction(hands(tr("Add a worker of another size or zone…")), this,
+    menu.addAction(hands(tr("Add a worker of another size or zone…"), cluster::AddMachine{}), this,
                    [=, this] { askWorker(at); });
     menu.addAction(kubectl(tr("Let the cluster order workers (Cluster Autoscaler)…")), this,
                    [=, this] { askAutoscaler(at); });
     menu.addAction(
-        hands(withWarning(tr("Add a control-plane machine"), cluster::Role::ControlPlane)), this,
-        [=, this] { addMachine(cluster::Role::ControlPlane); });
+        hands(withWarning(tr("Add a control-plane machine"), cluster::Role::ControlPlane),
+              cluster::AddMachine{}),
+        this, [=, this] { addMachine(cluster::Role::ControlPlane); });
     if (const auto now = picture(); now && now->etcdRole == cluster::Role::Etcd)
-        menu.addAction(hands(withWarning(tr("Add a machine to etcd"), cluster::Role::Etcd)), this,
-                       [=, this] { addMachine(cluster::Role::Etcd); });
-    menu.addAction(hands(tr("Take a snapshot")), this, [=, this] { takeSnapshot(); });
+        menu.addAction(hands(withWarning(tr("Add a machine to etcd"), cluster::Role::Etcd),
+                             cluster::AddMachine{}),
+                       this, [=, this] { addMachine(cluster::Role::Etcd); });
+    menu.addAction(hands(tr("Take a snapshot"), cluster::SaveSnapshot{}), this,
+                   [=, this] { takeSnapshot(); });
     menu.addAction(hands(tr("Partition the network…")), this, [this] { Q_EMIT cutAsked({}); });
     menu.addAction(hands(tr("Trouble between two machines…")), this, [=, this] {
         const bool two = chosen_.size() == 2;
         askLink(cluster::FaultKind::Latency, two ? chosen_[0] : QString(),
                 two ? chosen_[1] : QString(), at);
     });
-    menu.addAction(hands(tr("Heal everything")), this, [=, this] { healEverything(); });
+    menu.addAction(hands(tr("Heal everything"), cluster::HealEverything{}), this,
+                   [=, this] { healEverything(); });
 }
 
 QString Acts::withWarning(const QString& text, cluster::Role role) const {
@@ -320,11 +339,12 @@ void Acts::remove(const Part& part, QPoint at) {
         const auto now = picture();
         const auto* m = now ? machine(*now, part.machine) : nullptr;
         if (m && m->exists && m->on)
-            menu.addAction(hands(tr("Cut its power; its disk stays")), this,
+            menu.addAction(hands(tr("Cut its power; its disk stays"), cluster::PowerOff{}), this,
                            [=, this] { act(cluster::PowerOff{node}); });
         if (m && m->exists)
-            menu.addAction(hands(tr("Take the machine away, with its disk")), this,
-                           [=, this] { takeAway(part.machine, at); });
+            menu.addAction(
+                hands(tr("Take the machine away, with its disk"), cluster::RemoveMachine{}), this,
+                [=, this] { takeAway(part.machine, at); });
         if (m && m->registered)
             menu.addAction(kubectl(tr("Delete the Node object only")), this, [=, this] {
                 act(cluster::DeleteObject{"Node", "", node, {}});

@@ -78,8 +78,11 @@ Q_SIGNALS:
 
 private:
     // The two kinds of act, told apart by a sign: hands always work, requests can fail.
-    static QString hands(const QString& text);
-    static QString kubectl(const QString& text);
+    // An entry is disabled where an exercise refuses acts `like` its own. One without only looks.
+    using Like = std::optional<cluster::Intervention>;
+    QString hands(const QString& text, const Like& like = cluster::InjectFault{}) const;
+    QString kubectl(const QString& text, const Like& like = cluster::DeleteObject{}) const;
+    bool refuses(const Like& like) const;
     static void sign(QMenu& menu);
     void fillMachineMenu(QMenu& menu, const views::Part& part, QPoint at);
     void fillHardwareMenu(QMenu& menu, const views::Part& part, QPoint at,
@@ -102,7 +105,7 @@ private:
     std::string aimOf(const views::Part& sign) const;
     void fillBrowser(QMenu& menu, const views::Part& part);
     QVector<BrowserWish> browserWishes(const views::Part& part) const;
-    void fillShelfMenu(QMenu& menu);
+    void fillShelfMenu(QMenu& menu, QPoint at);
     void fillSnapshotMenu(QMenu& menu, const views::Part& part, QPoint at);
     void fillGroundMenu(QMenu& menu, QPoint at);
     void askScale(const views::Part& part, QPoint at);

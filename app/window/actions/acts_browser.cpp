@@ -51,7 +51,7 @@ QVector<BrowserWish> Acts::browserWishes(const views::Part& part) const {
 
 void Acts::fillBrowser(QMenu& menu, const views::Part& part) {
     const QVector<BrowserWish> wishes = browserWishes(part);
-    const QString text = hands(tr("Open in my browser"));
+    const QString text = hands(tr("Open in my browser"), std::nullopt);
     QMenu* below = wishes.size() > 1 ? menu.addMenu(text) : nullptr;
     for (const BrowserWish& wish : wishes)
         (below ? below : &menu)

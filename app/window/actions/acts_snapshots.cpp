@@ -23,19 +23,31 @@ void Acts::takeSnapshot(const QString& name) {
     act(cluster::SaveSnapshot{name.toStdString()});
 }
 
-void Acts::fillShelfMenu(QMenu& menu) {
-    menu.addAction(hands(tr("Take a snapshot")), this, [this] { takeSnapshot(); });
-    menu.addAction(hands(tr("Load a snapshot from a file…")), this, [this] { askSnapshotFile(); });
+// The shelf has room for the newest snapshots alone, so its menu offers all.
+void Acts::fillShelfMenu(QMenu& menu, QPoint at) {
+    if (const auto now = picture(); now && !now->snapshots.empty()) {
+        QMenu* all = menu.addMenu(hands(tr("Restore a snapshot"), cluster::RestoreSnapshot{}));
+        for (const cluster::SnapshotPicture& s : now->snapshots)
+            all->addAction(tr("Snapshot %1, taken at %2…")
+                               .arg(s.number)
+                               .arg(QString::fromStdString(sim::clockText(s.taken, 0))),
+                           this, [this, at, number = s.number] { askRestore(number, at); });
+    }
+    menu.addAction(hands(tr("Take a snapshot"), cluster::SaveSnapshot{}), this,
+                   [this] { takeSnapshot(); });
+    menu.addAction(hands(tr("Load a snapshot from a file…"), cluster::LoadSnapshot{}), this,
+                   [this] { askSnapshotFile(); });
 }
 
 void Acts::fillSnapshotMenu(QMenu& menu, const Part& part, QPoint at) {
     const std::uint32_t number = part.snapshot;
-    menu.addAction(hands(tr("Restore snapshot %1 into every etcd member…").arg(number)), this,
-                   [=, this] { askRestore(number, at); });
-    menu.addAction(hands(tr("Save snapshot %1 as a file…").arg(number)), this,
+    menu.addAction(hands(tr("Restore snapshot %1 into every etcd member…").arg(number),
+                         cluster::RestoreSnapshot{}),
+                   this, [=, this] { askRestore(number, at); });
+    menu.addAction(hands(tr("Save snapshot %1 as a file…").arg(number), std::nullopt), this,
                    [=, this] { saveSnapshotAs(number); });
     menu.addSeparator();
-    fillShelfMenu(menu);
+    fillShelfMenu(menu, at);
 }
 
 void Acts::saveSnapshotAs(std::uint32_t number) {

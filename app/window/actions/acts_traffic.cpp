@@ -42,15 +42,16 @@ void Acts::fillTrafficMenu(QMenu& menu, const Part& part, QPoint at) {
         if (now)
             for (const cluster::VisitorsPicture& each : now->visitors)
                 if (each.name == name)
-                    menu.addAction(hands(tr("Follow one of them")), this, [this, to = each.to] {
-                        act(cluster::SendRequest{.pod = {}, .workload = {}, .to = to});
-                    });
+                    menu.addAction(
+                        hands(tr("Follow one of them"), std::nullopt), this, [this, to = each.to] {
+                            act(cluster::SendRequest{.pod = {}, .workload = {}, .to = to});
+                        });
         menu.addAction(hands(tr("Send them away")), this, [=, this] { remove(part, at); });
         return;
     }
     fillBrowser(menu, part);
     menu.addAction(hands(tr("Visitors…")), this, [=, this] { askVisitors(part, at); });
-    menu.addAction(hands(tr("Follow a visitor's request")), this, [=, this] {
+    menu.addAction(hands(tr("Follow a visitor's request"), std::nullopt), this, [=, this] {
         act(cluster::SendRequest{.pod = {}, .workload = {}, .to = aimOf(part)});
     });
     menu.addAction(kubectl(tr("Delete the %1").arg(part.object.kind)), this,
@@ -73,7 +74,7 @@ void Acts::showWhoTalks() {
 void Acts::fillRequests(QMenu& menu, const Part& part) {
     const auto now = picture();
     if (!now || now->services.empty()) return;
-    QMenu* below = menu.addMenu(hands(tr("Follow a request to…")));
+    QMenu* below = menu.addMenu(hands(tr("Follow a request to…"), std::nullopt));
     for (const cluster::ServicePicture& service : now->services) {
         const QString host = QString::fromStdString(service.ns == part.object.ns.toStdString()
                                                         ? service.name

@@ -48,7 +48,7 @@ Present presentOf(const cluster::Picture* now, const Part& part) {
 void Acts::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
     const std::string ns = part.object.ns.toStdString();
     const std::string name = part.object.name.toStdString();
-    addEditEntry(menu, part, kubectl(tr("Edit…")));
+    addEditEntry(menu, part, kubectl(tr("Edit…"), std::nullopt));
     fillImages(menu, part);
     fillInsides(menu, part, at);
     menu.addSeparator();
@@ -73,10 +73,12 @@ void Acts::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
 
 void Acts::fillInsides(QMenu& menu, const Part& part, QPoint at) {
     menu.addAction(kubectl(tr("Open a shell") + QLatin1Char('\t') +
-                           QKeySequence(shellKey).toString(QKeySequence::NativeText)),
+                               QKeySequence(shellKey).toString(QKeySequence::NativeText),
+                           cluster::ExecInContainer{}),
                    this, [=, this] { Q_EMIT shellWanted(part, at); });
-    menu.addAction(kubectl(tr("Files")), this, [=, this] { Q_EMIT filesWanted(part); });
-    menu.addAction(kubectl(tr("Log")), this, [=, this] { Q_EMIT logWanted(part); });
+    menu.addAction(kubectl(tr("Files"), std::nullopt), this,
+                   [=, this] { Q_EMIT filesWanted(part); });
+    menu.addAction(kubectl(tr("Log"), std::nullopt), this, [=, this] { Q_EMIT logWanted(part); });
 }
 
 void Acts::fillImages(QMenu& menu, const Part& part) {
@@ -91,14 +93,15 @@ void Acts::fillImages(QMenu& menu, const Part& part) {
     images.erase("");
     for (const std::string& image : images) {
         const QString text = tr("It exists: %1").arg(views::menuAsIs(views::toQString(image)));
-        menu.addAction(hands(text), this, [=, this] { act(cluster::PublishImage{image}); })
+        menu.addAction(hands(text, cluster::PublishImage{}), this,
+                       [=, this] { act(cluster::PublishImage{image}); })
             ->setPriority(QAction::HighPriority);
     }
 }
 
 void Acts::fillWorkloadMenu(QMenu& menu, const Part& part, QPoint at, bool belowPod) {
     const QString& kind = part.object.kind;
-    addEditEntry(menu, part, kubectl(tr("Edit…")));
+    addEditEntry(menu, part, kubectl(tr("Edit…"), std::nullopt));
     if (views::makesPods(part.object))
         menu.addAction(kubectl(tr("Expose…")), this, [=, this] { askExpose(part, at); });
     if (part.object.is(api::Kind::Service) || part.object.is(api::Kind::Ingress))

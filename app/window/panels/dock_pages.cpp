@@ -4,6 +4,7 @@
 #include "app/playback/chart_figures.h"
 #include "application/graph.h"
 #include "scheduler/framework/registry.h"
+#include "views/lessons/exercise/exercise_state.h"
 
 #include <QEvent>
 
@@ -124,7 +125,13 @@ void DockPages::setMoment(const Moment& moment) {
                                  sim::clockText(moment.frame.film->simulatedAt(*movie), 0)),
                              text});
         }
-        lesson_->setState(moment.lesson, told);
+        views::LessonState state = moment.lesson;
+        if (const auto& exercise = moment.exercise) {
+            state.id = exercise->id;
+            state.title = exercise->title;
+            state.note = exercise->task;
+        }
+        lesson_->setState(state, told);
     } else if (page == charts_) {
         charts_->setBegin(moment.frame.film->begin().seconds());
         charts_->setSamples(chartSamplesOf(moment));

@@ -117,7 +117,7 @@ private Q_SLOTS:
         tests::Stage stage;
         stage.bootWithShop();
         const auto canvas = tests::openCanvas(stage);
-        const QString stuck = "Pending: no node fits", help = "Help › All signs";
+        const QString stuck = "Pending: it gets no node", help = "Help › All signs";
         QVERIFY(legendOf(*canvas).contains("etcd's leader"));
         canvas->setSubject(cluster::Subject::Workloads);
         QVERIFY(legendOf(*canvas).contains("ready pod"));

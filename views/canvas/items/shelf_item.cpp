@@ -31,14 +31,10 @@ void ShelfItem::draw(Drawing& d) {
     const auto& photos = plane.photos;
     const double room = (photos.empty() ? b.right() : photos.front().x) - 6 - (b.x() + 44);
     const Words name{.px = 13, .weight = semiBold, .ink = look(Tone::Ink)};
-    const QString text = CanvasText::tr("Snapshots");
+    const QString text = plane.firstPhoto > 0 ? CanvasText::tr("%1 more…").arg(plane.firstPhoto)
+                                              : CanvasText::tr("Snapshots");
     if (d.fits(text, name, room))
         d.text({b.x() + 44, b.center().y() + look.px(13) * 0.36}, text, name);
-    const std::size_t unseen = plane.firstPhoto;
-    if (unseen > 0 && look.detail() == Detail::Full && b.width() > 340)
-        d.text({b.right() - 8, b.center().y() + look.px(12) * 0.36},
-               QStringLiteral("+%1").arg(unseen),
-               {.px = 12, .ink = look(Tone::InkSoft), .align = Qt::AlignRight});
 }
 
 QString PhotoItem::spoken() const {

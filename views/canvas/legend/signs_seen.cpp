@@ -67,7 +67,8 @@ void seeCards(SeenKeys& seen, const cluster::Picture& picture, const diagram::La
 
 void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
     // Nobody can click a picture that has left the window.
-    if (scene.look().stock && !scene.layout().workers.empty()) seen.insert("Switch");
+    if (scene.look().stock && scene.frame().switches && !scene.layout().workers.empty())
+        seen.insert("Switch");
     const cluster::Picture& picture = scene.picture();
     const diagram::Layout& layout = scene.layout();
     const diagram::Pose& pose = scene.pose();

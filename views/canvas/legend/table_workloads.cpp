@@ -103,8 +103,9 @@ std::vector<SignGroup> signsOfWorkloads() {
         {SignText::tr("Pending"), SignText::tr("The pod has no node yet."), pod(Waiting), "Waiting",
          SignText::tr("Pending: no node yet")},
         {SignText::tr("Pending: Unschedulable"),
-         SignText::tr("No node can take the pod. The words beside it say why."), troubled(Waiting),
-         "Unschedulable", SignText::tr("Pending: no node fits")},
+         SignText::tr(
+             "No node can take the pod, or nobody chooses one. The words beside it say more."),
+         troubled(Waiting), "Unschedulable", SignText::tr("Pending: it gets no node")},
         {SignText::tr("A place for a pod"),
          SignText::tr(
              "The Scheduler has chosen this node, and its kubelet has not heard of it yet."),

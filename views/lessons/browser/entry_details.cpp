@@ -54,6 +54,8 @@ EntryDetails::EntryDetails(QWidget* parent) : QWidget(parent) {
     };
     start_ = button("startEntry", [this](const QString& name) { Q_EMIT startWanted(name); });
     edit_ = button("editEntry", [this](const QString& name) { Q_EMIT editWanted(name); });
+    column->addWidget(spoils_ = plainCourseLabel("courseSmall", this));
+    spoils_->setAlignment(Qt::AlignHCenter);
     page_ = button("exportEntry", [this](const QString& name) { Q_EMIT pageWanted(name); });
     mark_ = button("markEntry",
                    [this](const QString& name) { Q_EMIT finishedChosen(name, !row_.finished); });
@@ -101,7 +103,10 @@ void EntryDetails::setEntry(const CourseRow* row) {
     start_->setText(row_.finished   ? tr("Start again")
                     : row_.exercise ? tr("Start the exercise")
                                     : tr("Start the lesson"));
-    edit_->setText(tr("Open and change"));
+    edit_->setText(row_.exercise ? tr("Open and change (for teachers)") : tr("Open and change"));
+    say(spoils_, opens && row_.exercise ? tr("This shows the fault, the hints and the solution.")
+                                        : QString());
+    edit_->setAccessibleDescription(spoils_->text());
     page_->setText(tr("Export as a web page…"));
     mark_->setText(row_.finished ? tr("Mark as not finished") : tr("Mark as finished"));
     for (QPushButton* one : {start_, edit_, page_, mark_}) one->setEnabled(opens);

@@ -31,6 +31,7 @@ private:
     QLabel* about_;
     QLabel* howHeading_;
     QLabel* how_;
+    QLabel* spoils_;
     QPushButton* mark_;
     QPushButton* start_;
     QPushButton* edit_;

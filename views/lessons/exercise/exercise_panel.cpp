@@ -10,6 +10,7 @@
 #include <QPushButton>
 #include <QScreen>
 #include <QScrollArea>
+#include <QStyle>
 
 namespace maqueta::views {
 namespace {
@@ -46,10 +47,13 @@ QHBoxLayout* exerciseLine(std::initializer_list<QWidget*> widgets, int stretched
 QString exerciseSheet(Theme theme, double larger, int indent) {
     QString sheet = QStringLiteral(R"(
 QLabel { color: @ink; font-size: @14px; }
-QLabel#about, QLabel#count, QLabel#note { color: @soft; font-size: @12px; }
+QLabel#about, QLabel#count, QLabel#note, QLabel#tools { color: @soft; font-size: @12px; }
+QLabel#handedIn { font-size: @13px; }
 QLabel#earlier { color: @soft; font-size: @13px; }
 QLabel#title { font-size: @19px; font-weight: 700; }
 QLabel#head { font-size: @13px; font-weight: 700; }
+QFrame#outcome { background: @canvas; border: 2px solid @line; border-radius: 9px; }
+QFrame#outcome[solved="true"] { border-color: @good; }
 QFrame#hints { background: @canvas; border: 1px solid @line; border-radius: 9px; }
 QPushButton { font-size: @13px; font-weight: 500; padding: 7px 12px; }
 QPushButton:focus { border-color: @lead; }
@@ -68,7 +72,7 @@ QPushButton#nextHint:focus, QPushButton#failedCopy:focus, QPushButton#goBack:foc
     for (const auto& [word, tone] :
          {std::pair("@ink", Tone::Ink), std::pair("@soft", Tone::InkSoft),
           std::pair("@canvas", Tone::Canvas), std::pair("@line", Tone::Line),
-          std::pair("@lead", Tone::Leader)})
+          std::pair("@lead", Tone::Leader), std::pair("@good", Tone::Running)})
         sheet.replace(QLatin1String(word), colour(tone, theme).name());
     return sheet;
 }
@@ -89,6 +93,9 @@ ExercisePanel::ExercisePanel(QWidget* parent) : QWidget(parent), scroll_(new QSc
     addLine({title_ = exerciseLabel("title", true)}, 0, 4);
     addLine({task_ = exerciseLabel("task", true)}, 0, 0);
     task_->setTextInteractionFlags(Qt::TextSelectableByMouse); // Its names go into a terminal.
+    tools_ = exerciseLabel("tools", true);
+    tools_->setContentsMargins(0, 6, 0, 0);
+    addLine({tools_}, 0, 0);
     addLine({goalsHead_ = exerciseLabel("head"), metCount_ = exerciseLabel("count")}, 18, 7);
     column->addWidget(metGoals_ = new GoalRow(content));
     metGoals_->setFocusPolicy(Qt::NoFocus);
@@ -96,6 +103,7 @@ ExercisePanel::ExercisePanel(QWidget* parent) : QWidget(parent), scroll_(new QSc
     addRows(column, goals_, lessons::mostGoals, false);
     addLine({rulesHead_ = exerciseLabel("head")}, 12, 2);
     addRows(column, rules_, lessons::mostRules, true);
+    addLine({outcome_ = makeOutcome()}, 10, 0);
     addLine({hints_ = makeHints()}, 10, 0);
     column->addStretch(1);
     scroll_->setWidget(content);
@@ -110,6 +118,8 @@ ExercisePanel::ExercisePanel(QWidget* parent) : QWidget(parent), scroll_(new QSc
     all->setSpacing(0);
     all->addWidget(scroll_, 1);
     const int side = besideRows + besideWords;
+    all->addWidget(handedInNote_ = exerciseLabel("handedIn", true));
+    handedInNote_->setContentsMargins(side, 6, side, 2);
     buttons_ = exerciseLine({again_ = exerciseButton("again"), handIn_ = exerciseButton("handIn")},
                             1, {side, 6, side, 14});
     all->addLayout(buttons_);
@@ -129,6 +139,21 @@ void ExercisePanel::addRows(QBoxLayout* into, QVector<Row>& rows, std::size_t co
                 [this, i, rules] { rules ? Q_EMIT goBackWanted(i) : Q_EMIT failedCopyWanted(i); });
         rows.append(made);
     }
+}
+
+QWidget* ExercisePanel::makeOutcome() {
+    auto* box = new QFrame;
+    box->setObjectName(QStringLiteral("outcome"));
+    auto* column = new QVBoxLayout(box);
+    column->setContentsMargins(8, 8, 8, 8);
+    column->addWidget(verdict_ = new GoalRow(box));
+    verdict_->setObjectName(QStringLiteral("verdict"));
+    verdict_->setFocusPolicy(Qt::NoFocus);
+    verdict_->unsetCursor();
+    column->addWidget(next_ = exerciseButton("next"));
+    next_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    connect(next_, &QPushButton::clicked, this, &ExercisePanel::nextWanted);
+    return box;
 }
 
 QWidget* ExercisePanel::makeHints() {
@@ -153,11 +178,22 @@ QWidget* ExercisePanel::makeHints() {
 
 void ExercisePanel::setState(const ExerciseState& state) {
     const bool hintCame = state.id == state_.id && state.hints.size() > state_.hints.size();
+    const bool hadOutcome = !outcome_->isHidden();
     state_ = state;
     fit();
-    if (hintCame)
+    QWidget* news = hintCame ? hintNote_ : nullptr;
+    if (!hadOutcome && !outcome_->isHidden()) news = outcome_;
+    if (news)
         QMetaObject::invokeMethod(
-            this, [this] { scroll_->ensureWidgetVisible(hintNote_); }, Qt::QueuedConnection);
+            this, [this, news] { scroll_->ensureWidgetVisible(news); }, Qt::QueuedConnection);
+}
+
+void ExercisePanel::setNext(const QString& title) {
+    if (std::exchange(nextTitle_, title) != title) fit();
+}
+
+void ExercisePanel::setHandedIn(const std::optional<HandedIn>& handedIn) {
+    if (std::exchange(handedIn_, handedIn) != handedIn) fit();
 }
 
 void ExercisePanel::setPlace(int number, int of) {
@@ -175,6 +211,7 @@ void ExercisePanel::setChosen(int index) {
 void ExercisePanel::setLook(Theme theme, bool presenting) {
     const double larger = presenting ? 1.25 : 1;
     metGoals_->setLook(theme, larger);
+    verdict_->setLook(theme, larger * 1.15);
     for (const Row& one : goals_ + rules_) one.row->setLook(theme, larger);
     setStyleSheet(exerciseSheet(theme, larger, metGoals_->indent()));
     // Large letters must leave the board and the timeline their room on a small screen.
@@ -214,8 +251,10 @@ void ExercisePanel::fit() {
         fill();
         for (QLayout* layout : scroll_->findChildren<QLayout*>()) layout->invalidate();
         hints_->updateGeometry();
-        if (column->totalHeightForWidth(width() - 1) <= height() - buttons_->sizeHint().height())
-            break;
+        outcome_->updateGeometry();
+        const int foot = buttons_->sizeHint().height() +
+                         (handedIn_ ? handedInNote_->heightForWidth(width() - 1) : 0);
+        if (column->totalHeightForWidth(width() - 1) <= height() - foot) break;
     }
     if (focused && focused->isVisible()) focused->setFocus();
 }
@@ -232,23 +271,80 @@ void ExercisePanel::fill() {
     title_->setAccessibleDescription(state_.task);
     task_->setText(state_.task);
     task_->setHidden(givenWay_ >= GivenWay::Task);
+    fillTools();
     fillGoals();
     fillRules();
+    fillOutcome();
+    fillHandedIn();
     fillHints();
     again_->setText(tr("Start again"));
     again_->setToolTip(tr("A new try begins at your turn. This one stays as a branch."));
-    handIn_->setText(tr("Hand in with %1 of %2…").arg(state_.met()).arg(state_.goals.size()));
+    handIn_->setText(state_.broken() > 0
+                         ? tr("Hand in unsolved…")
+                         : tr("Hand in with %1 of %2…").arg(state_.met()).arg(state_.goals.size()));
     const int needed = again_->sizeHint().width() + handIn_->sizeHint().width() +
                        buttons_->spacing() + 2 * (besideRows + besideWords);
     buttons_->setDirection(needed < width() ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     buttons_->setStretch(1, needed < width() ? 1 : 0);
 }
 
+void ExercisePanel::fillTools() {
+    QStringList given, withheld;
+    const lessons::Tools& tools = state_.tools;
+    (tools.workloads ? given : withheld) << tr("objects");
+    (tools.terminal ? given : withheld) << tr("the terminal");
+    (tools.machines ? given : withheld) << tr("machines");
+    (tools.faults ? given : withheld) << tr("faults and load");
+    QStringList said;
+    if (!given.isEmpty()) said << tr("You may work with: %1.").arg(given.join(", "));
+    if (!withheld.isEmpty()) said << tr("Not in this exercise: %1.").arg(withheld.join(", "));
+    tools_->setText(said.join('\n'));
+    tools_->setHidden(givenWay_ >= GivenWay::MetGoals);
+    task_->setToolTip(tools_->isHidden() ? paragraphAsIs(tools_->text()) : QString());
+}
+
+void ExercisePanel::fillOutcome() {
+    const bool solved = state_.solved();
+    outcome_->setHidden(state_.goals.isEmpty() || state_.met() < state_.goals.size());
+    if (outcome_->property("solved") != solved) {
+        outcome_->setProperty("solved", solved);
+        outcome_->style()->unpolish(outcome_);
+        outcome_->style()->polish(outcome_);
+    }
+    verdict_->setContent(
+        {.text = solved ? tr("Solved") : tr("Not solved"),
+         .now = solved ? tr("All goals are met.") : tr("The goals are met, but a rule was broken."),
+         .sign = {solved ? GoalSign::Shape::Met : GoalSign::Shape::Broken},
+         .strong = true});
+    verdict_->setAccessibleName(verdict_->content().text);
+    verdict_->setAccessibleDescription(verdict_->content().now);
+    const QString next = tr("Next: %1").arg(nextTitle_.simplified());
+    next_->ensurePolished();
+    next_->setText(menuAsIs(next_->fontMetrics().elidedText(next, Qt::ElideRight, width() - 90)));
+    next_->setHidden(!solved || nextTitle_.isEmpty());
+}
+
+void ExercisePanel::fillHandedIn() {
+    handedInNote_->setHidden(!handedIn_);
+    if (!handedIn_) return;
+    QString said = (handedIn_->broken > 0 ? tr("Handed in with %1 of %2 and a broken rule at %3.")
+                                          : tr("Handed in with %1 of %2 at %3."))
+                       .arg(handedIn_->met)
+                       .arg(state_.goals.size())
+                       .arg(QString::fromStdString(sim::clockText(handedIn_->at, 0)));
+    const bool differs = handedIn_->met != state_.met() || handedIn_->broken != state_.broken();
+    if (differs)
+        said += ' ' + tr("That is not what you see now. Hand in again if this should count.");
+    handedInNote_->setText(said);
+    const QString weight = differs ? QStringLiteral("font-weight: 600;") : QString();
+    if (handedInNote_->styleSheet() != weight) handedInNote_->setStyleSheet(weight);
+}
+
 void ExercisePanel::fillGoals() {
     goalsHead_->setText(tr("Goals"));
-    metCount_->setText(state_.solved() && !state_.goals.isEmpty()
-                           ? tr("Solved: all are met")
-                           : tr("%1 of %2 met").arg(state_.met()).arg(state_.goals.size()));
+    metCount_->setText((state_.broken() > 0 ? tr("%1 of %2 met, not solved") : tr("%1 of %2 met"))
+                           .arg(state_.met())
+                           .arg(state_.goals.size()));
     const auto open = std::ranges::find_if(state_.goals, [](const ExerciseState::Goal& goal) {
         return goal.sign.shape == GoalSign::Shape::Open;
     });
@@ -303,7 +399,7 @@ void ExercisePanel::fillRules() {
 }
 
 void ExercisePanel::fillHints() {
-    hints_->setHidden(state_.allHints == 0);
+    hints_->setHidden(state_.allHints == 0 || state_.solved());
     const int opened = int(state_.hints.size());
     const ExerciseState::Hint last = state_.hints.value(opened - 1);
     QStringList earlier;

@@ -16,6 +16,14 @@ namespace maqueta::views {
 
 class GoalRow;
 
+// The file that was last handed in holds the work as it stood at this moment.
+struct HandedIn {
+    int met = 0;
+    int broken = 0;
+    sim::Time at = {};
+    friend bool operator==(const HandedIn&, const HandedIn&) = default;
+};
+
 class ExercisePanel final : public QWidget {
     Q_OBJECT
 
@@ -26,7 +34,9 @@ public:
     explicit ExercisePanel(QWidget* parent = nullptr);
 
     void setState(const ExerciseState& state);
-    void setPlace(int number, int of); // They make "Exercise 3 of 6", and 0 leaves them out.
+    void setPlace(int number, int of);  // They make "Exercise 3 of 6", and 0 leaves them out.
+    void setNext(const QString& title); // It is offered once the exercise is solved.
+    void setHandedIn(const std::optional<HandedIn>& handedIn);
     // The goals count from 0, and the rules follow them. With -1 the first open goal stands out.
     void setChosen(int index);
     void setLook(Theme theme, bool presenting);
@@ -39,6 +49,7 @@ Q_SIGNALS:
     void goBackWanted(int rule);
     void startAgainWanted();
     void handInWanted();
+    void nextWanted();
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -50,22 +61,32 @@ private:
         QPushButton* link; // It stands below the row.
     };
     void addRows(QBoxLayout* into, QVector<Row>& rows, std::size_t count, bool rules);
+    QWidget* makeOutcome();
     QWidget* makeHints();
     void fit();
     void fill();
+    void fillTools();
+    void fillOutcome();
+    void fillHandedIn();
     void fillGoals();
     void fillRules();
     void fillHints();
 
     ExerciseState state_;
     std::pair<int, int> place_;
+    QString nextTitle_;
+    std::optional<HandedIn> handedIn_;
     int chosen_ = -1;
     GivenWay givenWay_ = GivenWay::Nothing;
     QScrollArea* scroll_ = nullptr;
-    QLabel *about_ = nullptr, *title_ = nullptr, *task_ = nullptr;
+    QLabel *about_ = nullptr, *title_ = nullptr, *task_ = nullptr, *tools_ = nullptr;
     QLabel *goalsHead_ = nullptr, *metCount_ = nullptr, *rulesHead_ = nullptr;
     GoalRow* metGoals_ = nullptr;
     QVector<Row> goals_, rules_;
+    QWidget* outcome_ = nullptr;
+    GoalRow* verdict_ = nullptr;
+    QPushButton* next_ = nullptr;
+    QLabel* handedInNote_ = nullptr;
     QWidget* hints_ = nullptr;
     QLabel *bulb_ = nullptr, *hintHead_ = nullptr, *hintFor_ = nullptr;
     QLabel *earlierHints_ = nullptr, *hint_ = nullptr, *hintNote_ = nullptr;

@@ -94,7 +94,8 @@ std::pair<GoalRow::Lines, GoalRow::Lines> GoalRow::linesIn(int width) const {
         return Lines{font, layout.text(),
                      text.isEmpty() ? 0 : layOutRowText(layout, width - indent() - goalRowAir)};
     };
-    return {lines(panelFont(14 * larger_, content_.chosen ? semiBold : regular), content_.text),
+    return {lines(panelFont(14 * larger_, content_.chosen || content_.strong ? semiBold : regular),
+                  content_.text),
             lines(panelFont(12 * larger_), content_.tight ? QString() : content_.now)};
 }
 

@@ -20,7 +20,8 @@ public:
         GoalSign sign = {};
         std::optional<PanelGlyph> glyph = {}; // It stands in the place of the sign.
         bool chosen = false;
-        bool tight = false; // The second line has given way.
+        bool tight = false;  // The second line has given way.
+        bool strong = false; // The sentence is bold, although the row is not chosen.
         friend bool operator==(const Content&, const Content&) = default;
     };
 

@@ -51,7 +51,8 @@ QString HandInDialog::name() const {
 
 void HandInDialog::setState(const ExerciseState& state) {
     QStringList said{tr("Goals that are met: %1 of %2.").arg(state.met()).arg(state.goals.size())};
-    if (state.broken() > 0) said << tr("Rules that were broken: %1.").arg(state.broken());
+    if (state.broken() > 0)
+        said << tr("It is not solved. Rules that were broken: %1.").arg(state.broken());
     if (state.trying) said << tr("A goal is still being tried on copies.");
     if (state.actsAhead)
         said << tr("You have gone back in time: what you did after this moment does not count.");

@@ -30,11 +30,7 @@ CourseConnections::CourseConnections(const CourseViews& views)
     };
     dress();
     connect(layout, &WindowLayout::lookChanged, this, dress);
-    connect(nowYou_, &views::NowYouBar::nextWanted, this, [this] {
-        if (const auto ended = running(endedId_))
-            if (const CourseEntry* next = shelf_.nextAfter(ended))
-                start(QString::fromStdString(next->name));
-    });
+    connect(nowYou_, &views::NowYouBar::nextWanted, this, [this] { startAfter(endedId_); });
     const auto closeNowYou = [this] {
         if (nowYou_->isAncestorOf(views_.window->focusWidget())) views_.canvas->setFocus();
         nowYou_->hide();
@@ -163,6 +159,20 @@ QString CourseConnections::shownLesson() const {
     return moment->lesson.id == startedId_ ? startedName_ : moment->lesson.id;
 }
 
+const CourseEntry* CourseConnections::entryAfter(const QString& id) const {
+    const auto found = running(id);
+    return found ? shelf_.nextAfter(found) : nullptr;
+}
+
+QString CourseConnections::titleAfter(const QString& id) const {
+    const CourseEntry* next = entryAfter(id);
+    return next ? views::inLanguage(next->title) : QString();
+}
+
+void CourseConnections::startAfter(const QString& id) {
+    if (const CourseEntry* next = entryAfter(id)) start(QString::fromStdString(next->name));
+}
+
 void CourseConnections::markFinished(const QString& id) {
     shelf_.setFinished(running(id), true);
 }
@@ -187,10 +197,9 @@ void CourseConnections::followLesson() {
 }
 
 void CourseConnections::showNowYou() {
-    const auto ended = running(endedId_);
-    const CourseEntry* next = ended ? shelf_.nextAfter(ended) : nullptr;
-    nowYou_->setWords(task_, next ? views::inLanguage(next->title) : QString());
-    nowYou_->setVisible(next || !task_.isEmpty());
+    const QString next = titleAfter(endedId_);
+    nowYou_->setWords(task_, next);
+    nowYou_->setVisible(!next.isEmpty() || !task_.isEmpty());
 }
 
 QStringList CourseConnections::lessonFiles() const {
@@ -214,11 +223,14 @@ std::vector<Findable> CourseConnections::findables() {
     std::vector<Findable> lines;
     for (const auto& [course, entry] : shelf_.all()) {
         QString where = entry->exercise ? tr("Exercise") : tr("Lesson");
+        // The English word finds it in every language.
+        const QString keywords = where + (entry->exercise ? " exercise" : " lesson");
         if (!course->folder.empty())
             where += QStringLiteral(" · ") + views::inLanguage(course->title);
         if (!entry->title.empty())
             lines.push_back({views::inLanguage(entry->title), where,
-                             [this, name = QString::fromStdString(entry->name)] { start(name); }});
+                             [this, name = QString::fromStdString(entry->name)] { start(name); },
+                             keywords});
     }
     return lines;
 }

@@ -23,6 +23,9 @@ public:
     void start(const QString& name);
     // It starts a lesson that the running one names, which may be another file of its course.
     void startVariant(const QString& id);
+    // These two mean the entry that follows the running one in its course, if there is one.
+    QString titleAfter(const QString& id) const;
+    void startAfter(const QString& id);
     void chooseLesson();
     void chooseFolder();
     void openFolder(const QString& folder) { shelf_.addFolder(folder); }
@@ -54,6 +57,7 @@ private:
     void followLesson();
     void showNowYou();
     CourseShelf::Found running(const QString& id) const;
+    const CourseEntry* entryAfter(const QString& id) const;
 
     CourseViews views_;
     CourseShelf shelf_;

@@ -4,6 +4,7 @@
 #include "app/window/course/results/replay_pane.h"
 #include "app/window/files/document_files.h"
 #include "app/window/panels/window_layout.h"
+#include "lessons/exercise/tools.h"
 #include "views/canvas/canvas_view.h"
 #include "views/lessons/exercise/exercise_panel.h"
 #include "views/lessons/exercise/hand_in_dialog.h"
@@ -79,6 +80,10 @@ ExerciseConnections::ExerciseConnections(const CourseViews& views)
     // The window has chosen its own subject for the document by then.
     connect(views.files, &DocumentFiles::opened, this, &ExerciseConnections::showOpened,
             Qt::QueuedConnection);
+    connect(session, &Session::handedIn, this, &ExerciseConnections::noteHandedIn);
+    connect(panel_, &ExercisePanel::nextWanted, this, [this] {
+        if (state_) views_.course->startAfter(state_->id);
+    });
     connect(skip_, &QToolButton::clicked, session, &Session::skipToTurn);
     connect(hint_, &QAction::triggered, this, &ExerciseConnections::openHint);
     connect(panel_, &ExercisePanel::hintWanted, this, &ExerciseConnections::openHint);
@@ -112,8 +117,20 @@ void ExerciseConnections::showOpened() {
     toldSolved_ = false;
     chosen_ = -1;
     panel_->setChosen(-1);
+    awaitedAt_.reset();
+    panel_->setHandedIn({});
     showMoment();
     showState();
+    // A hand-in has a student's name, and opens without its path.
+    if (!state_ || state_->student.isEmpty() || !views_.files->path().isEmpty()) return;
+    if (!views_.session->latest()->changed) noteHandedIn();
+}
+
+void ExerciseConnections::noteHandedIn() {
+    if (!state_) return;
+    const sim::Time now = views_.session->latest()->frame.picture->now;
+    awaitedAt_ = state_->trying ? std::optional(now) : std::nullopt;
+    panel_->setHandedIn(views::HandedIn{state_->met(), state_->broken(), now});
 }
 
 void ExerciseConnections::showMoment() {
@@ -121,6 +138,7 @@ void ExerciseConnections::showMoment() {
     if (!moment) return;
     skip_->setVisible(moment->lesson.isExercise);
     if (std::exchange(state_, moment->exercise) != moment->exercise) showState();
+    if (awaitedAt_ && !moment->changed && awaitedAt_ == moment->frame.picture->now) noteHandedIn();
     // A student goes on with the subject that the film has ended with.
     std::optional<cluster::Subject> subject = moment->lesson.subject;
     if (state_ && !subject_) subject = state_->subject;
@@ -130,10 +148,15 @@ void ExerciseConnections::showMoment() {
 void ExerciseConnections::showState() {
     hint_->setShortcut(state_ ? QKeySequence(Qt::Key_H) : QKeySequence()); // Record has H, too.
     views_.palette->setTools(state_ ? std::optional(state_->tools) : std::nullopt);
+    const bool snapshots = !state_ || lessons::allowed(cluster::SaveSnapshot{}, state_->tools).ok();
+    for (const char* id : {"takeSnapshot", "loadSnapshot"})
+        if (auto* action = views_.window->findChild<QAction*>(QLatin1String(id)))
+            action->setEnabled(snapshots);
     showMarks();
     if (!state_) return panel_->hide();
     const auto place = views_.course->placeOf(state_->id);
     panel_->setPlace(place ? place->number : 0, place ? place->of : 0);
+    panel_->setNext(views_.course->titleAfter(state_->id));
     panel_->setState(*state_);
     panel_->show();
     if (state_->solved() && !state_->trying && !std::exchange(toldSolved_, true))

@@ -48,6 +48,7 @@ private:
     void showFailedCopy(const std::shared_ptr<const document::Document>& copy, sim::Time begin,
                         const QString& says);
     void handIn();
+    void noteHandedIn();
 
     CourseViews views_;
     views::ExercisePanel* panel_;
@@ -56,6 +57,7 @@ private:
     QAction* hint_;
     std::shared_ptr<const views::ExerciseState> state_; // It is null outside a student's turn.
     std::optional<cluster::Subject> subject_;           // The lesson has asked for it last.
+    std::optional<sim::Time> awaitedAt_; // The goals were still being tried when it was saved.
     int chosen_ = -1;
     bool toldSolved_ = false;
 };

@@ -33,7 +33,7 @@ constexpr double podLaneAt = 58;
 constexpr double badgeGap = 48; // between rows: for waits below a card and faults above one
 // The rail grows by this much for each member beyond three.
 constexpr double lampRoom = 30;
-constexpr std::size_t mostPhotos = 2;
+constexpr std::size_t mostPhotos = 3;
 
 class ControlPlaneBuilder {
 public:
@@ -155,10 +155,14 @@ private:
             oneTopRow() && frame_.picture.snapshots.empty() ? 50 + 7 * frame_.words : 314;
         out_.shelf = {FrameBuilder::left + frame_.width() - shelf, 8, shelf, 40};
         out_.camera = {out_.shelf.x + 6, 12, 34, 32};
-        const std::size_t n = std::min(frame_.picture.snapshots.size(), mostPhotos);
-        out_.firstPhoto = frame_.picture.snapshots.size() - n;
+        // The last photo that fits takes the place of the words, unless they must tell of more.
+        const std::size_t all = frame_.picture.snapshots.size();
+        const std::size_t n = all <= mostPhotos ? all : mostPhotos - 1;
+        const double first = n == mostPhotos ? 42 : 126, step = n == mostPhotos ? 90 : 94;
+        out_.firstPhoto = all - n;
         for (std::size_t i = 0; i < n; ++i)
-            out_.photos.push_back({out_.shelf.x + 126 + 94 * static_cast<double>(i), 14, 86, 28});
+            out_.photos.push_back(
+                {out_.shelf.x + first + step * static_cast<double>(i), 14, 86, 28});
         out_.clientRoad.points = {{out_.client.right(), 28}, {out_.loadBalancer.x, 28}};
     }
 
