@@ -252,7 +252,8 @@ views::PictureOptions ExportDialog::options() const {
         transparent_->isChecked() && views::infoOf(format()).nature == views::Nature::Drawn;
     options.legend = legend_->isChecked();
     options.caption = caption_->isChecked() && !isWebPage();
-    if (isWebPage() && what() == What::Everything) options.size = views::webPictureSize;
+    if (wantsLesson() || (isWebPage() && what() == What::Everything))
+        options.size = views::webPictureSize;
     options.document = document_->isChecked();
     options.secrets = views::infoOf(format()).opens && secrets_->isChecked();
     return options;
