@@ -1,9 +1,11 @@
 // A student solves the sample exercise in the window, and the panel gives way in its order.
 #include "app/course/lesson_file.h"
 #include "app/storage/document_file.h"
+#include "app/window/actions/acts.h"
 #include "app/window/course/exercise/exercise_connections.h"
 #include "lessons/exercise/grade.h"
 #include "test_program.h"
+#include "views/canvas/canvas_scene.h"
 #include "views/lessons/exercise/exercise_panel.h"
 #include "views/lessons/exercise/goal_row.h"
 #include "views/lessons/lesson_words.h"
@@ -88,6 +90,29 @@ private Q_SLOTS:
         stage.close();
     }
 
+    void thePanelSaysWhetherItIsSolvedAndWhatWasHandedIn() {
+        views::ExerciseState state{.goals = {{.metAt = sim::Time{}}, {.metAt = sim::Time{}}},
+                                   .rules = {{.text = "rule"}},
+                                   .allHints = 3};
+        views::ExercisePanel panel;
+        const auto part = [&](const char* name) { return panel.findChild<QWidget*>(name); };
+        const auto text = [&](const char* name) { return part(name)->property("text").toString(); };
+        panel.setNext("Q&A");
+        panel.setState(state);
+        panel.setHandedIn(views::HandedIn{.met = 1, .at = sim::Time{} + sim::seconds(72)});
+        panel.show();
+        QCOMPARE(part("verdict")->accessibleName(), "Solved");
+        QVERIFY(part("next")->isVisible() && !part("hints")->isVisible());
+        QCOMPARE(text("next"), "Next: Q&&A");
+        QVERIFY(text("handedIn").startsWith("Handed in with 1 of 2 at 01:12. That is not what"));
+        QVERIFY(text("tools").endsWith("Not in this exercise: machines, faults and load."));
+        state.rules[0].brokenAt = sim::Time{};
+        panel.setState(state);
+        QCOMPARE(part("verdict")->accessibleName(), "Not solved");
+        QVERIFY(!part("next")->isVisible() && part("hints")->isVisible());
+        QCOMPARE(text("handIn"), "Hand in unsolved…");
+    }
+
     void aStudentSolvesItAndHandsItIn() {
         const lessons::Lesson lesson = *app::loadLesson(
             tests::sourcePath("tests/data/lessons/format-1.maqueta-lesson").toStdString());
@@ -108,6 +133,15 @@ private Q_SLOTS:
         QVERIFY(panel->isVisible() && panel->width() == 364);
         QVERIFY(stage.canvas()->subject() == cluster::Subject::Workloads);
         QVERIFY(palette->reveal("power-cut").isNull() && !palette->reveal("service").isNull());
+        QMenu menu;
+        stage.window().findChild<app::Acts*>()->fillMenu(menu, views::partNamed("machine worker-1"),
+                                                         {});
+        QStringList offered;
+        for (const QAction* entry : menu.actions())
+            if (entry->isEnabled()) offered << entry->text();
+        QVERIFY(offered.contains("Drain") && !offered.contains("Cut the power"));
+        QVERIFY(!stage.window().findChild<QAction*>("takeSnapshot")->isEnabled());
+        QVERIFY(!stage.now().frame.switches);
 
         stage.key(Qt::Key_H);
         session.command("kubectl scale deployment web --replicas=3");
@@ -117,6 +151,11 @@ private Q_SLOTS:
         QCOMPARE(panel->findChild<QLabel*>("hint")->text(), "Look at its replicas.");
         QCOMPARE(solved.size(), 1);
         auto* marks = stage.canvas()->findChild<views::GoalMarks*>();
+        stage.canvas()->viewport()->repaint();
+        for (const QRectF& words :
+             static_cast<views::CanvasScene*>(stage.canvas()->QGraphicsView::scene())->wordBoxes())
+            QVERIFY(
+                !stage.canvas()->viewportTransform().mapRect(words).intersects(marks->boxOf(0)));
         QTest::mouseClick(stage.canvas()->viewport(), Qt::LeftButton, {},
                           marks->boxOf(0).center().toPoint());
         QVERIFY(marks->marks().front().chosen);
@@ -144,6 +183,7 @@ private Q_SLOTS:
         // Ctrl+S asks for another file, also after the hand-in was opened again.
         const auto* files = stage.window().findChild<app::DocumentFiles*>();
         QCOMPARE(files->path(), QString());
+        QVERIFY(panel->findChild<QLabel*>("handedIn")->text().startsWith("Handed in with 2 of 2"));
 
         session.openEmpty();
         stage.settle();

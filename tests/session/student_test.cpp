@@ -1,6 +1,9 @@
 // A student works on the sample exercise in a player. What the panel would say agrees with the
 // grade of the file, and nothing before the turn is given away.
+#include "app/course/lesson_file.h"
 #include "app/playback/lessons/open_lesson.h"
+#include "app/playback/present_caption.h"
+#include "app/session/reasons.h"
 #include "application/graph.h"
 #include "lessons/exercise/grade.h"
 #include "test_program.h"
@@ -138,6 +141,24 @@ private Q_SLOTS:
             QCOMPARE(frame.application->problems.empty(), !diagnoses);
             for (const auto& problem : frame.application->problems) QVERIFY(!problem.remedy);
         }
+    }
+
+    void aPodThatNobodyPlacesIsNotSaidToBePlaced() {
+        const auto player = atTurn(*app::loadLesson("find-waiting-pods"));
+        const auto picture = player->moment()->frame.picture;
+        const auto pod = std::ranges::find(picture->pods, "web", &cluster::PodPicture::workload);
+        QVERIFY(pod != picture->pods.end());
+        const QString said =
+            app::ReasonsDesk().reasonsFor(player->history(), pod->ns, pod->name).sentence;
+        QVERIFY2(said.startsWith("It has not been given a node"), qPrintable(said));
+    }
+
+    void aCaptionSaysWhenNoVisitorGetsAnAnswer() {
+        const auto player = atTurn(lesson_);
+        scale(*player, 0);
+        wait(*player, 60);
+        QCOMPARE(app::symptomCaption(*player->moment()->frame.picture).rest,
+                 "None of them gets an answer.");
     }
 
     void whatTheToolsDoNotAllowIsRefusedEverywhere() {
