@@ -55,13 +55,6 @@ QuestionForm::QuestionForm(QWidget* parent)
     columns->addLayout(asked, 5);
     columns->addWidget(after_, 4);
 
-    // Tab leads through all the texts first, because what is typed on a button is lost.
-    QList<QWidget*> order;
-    for (WordsEdit* field : findChildren<WordsEdit*>()) order << field;
-    order << add_;
-    for (const Row& row : rows_) order << row.right << row.remove;
-    for (qsizetype i = 1; i < order.size(); ++i) setTabOrder(order[i - 1], order[i]);
-
     connect(text_, &WordsEdit::typed, this, [this] {
         question_.text = text_->words();
         Q_EMIT edited(QStringLiteral("question"));

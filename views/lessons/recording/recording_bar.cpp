@@ -123,7 +123,14 @@ void RecordingBar::setCards(const QVector<PinFacts>& cards, lessons::Language la
 void RecordingBar::chainFocus() {
     QWidget* last = transport_->findChildren<QAbstractButton*>().constLast();
     QList<QWidget*> all;
-    for (PinCard* one : std::as_const(cards_)) all << one << one->findChildren<QWidget*>();
+    for (PinCard* one : std::as_const(cards_)) {
+        // Tab leads through a card's texts first, because what is typed on a button is lost.
+        QList<QWidget*> inside = one->findChildren<QWidget*>();
+        std::stable_partition(inside.begin(), inside.end(), [](const QWidget* widget) {
+            return qobject_cast<const WordsEdit*>(widget) != nullptr;
+        });
+        all << one << inside;
+    }
     for (QWidget* next : all + adding_->findChildren<QWidget*>())
         if (next->focusPolicy() & Qt::TabFocus && !next->focusProxy())
             setTabOrder(std::exchange(last, next), next);
