@@ -72,7 +72,9 @@ cluster::ApplyObjects putOutOfService(const cluster::MachinePicture& node, bool 
 
 bool Acts::refuses(const Like& like) const {
     const auto moment = session_.latest();
-    return like && moment && moment->exercise && !lessons::allowed(*like, moment->exercise->tools);
+    if (!like || !moment) return false;
+    if (moment->lesson.isExercise) return true; // The student's turn has not come.
+    return moment->exercise && !lessons::allowed(*like, moment->exercise->tools);
 }
 
 QString Acts::hands(const QString& text, const Like& like) const {
@@ -186,9 +188,11 @@ void Acts::fillMachineMenu(QMenu& menu, const Part& part, QPoint at) {
                                    : tr("It will not come back (out-of-service taint)")),
                        this, [this, node = *m, out] { act(putOutOfService(node, !out)); });
     }
-    menu.addAction(kubectl(tr("Delete the Node object")), this, [=, this] {
-        act(cluster::DeleteObject{"Node", "", name, {}});
-    });
+    menu.addAction(
+        kubectl(tr("Delete the Node object"), cluster::DeleteObject{"Node", "", name, {}}), this,
+        [=, this] {
+            act(cluster::DeleteObject{"Node", "", name, {}});
+        });
     menu.addSeparator();
     menu.addAction(kubectl(tr("Create a pod on this node (nodeName)")), this,
                    [=, this] { create(api::Kind::Pod, {}, part.machine); });
@@ -346,9 +350,11 @@ void Acts::remove(const Part& part, QPoint at) {
                 hands(tr("Take the machine away, with its disk"), cluster::RemoveMachine{}), this,
                 [=, this] { takeAway(part.machine, at); });
         if (m && m->registered)
-            menu.addAction(kubectl(tr("Delete the Node object only")), this, [=, this] {
-                act(cluster::DeleteObject{"Node", "", node, {}});
-            });
+            menu.addAction(kubectl(tr("Delete the Node object only"),
+                                   cluster::DeleteObject{"Node", "", node, {}}),
+                           this, [=, this] {
+                               act(cluster::DeleteObject{"Node", "", node, {}});
+                           });
         sign(menu);
         menu.exec(at);
         break;
