@@ -80,9 +80,11 @@ struct ChapterFinder {
         if (!files.empty()) course.chapters.push_back({{title, {}}, {}});
         for (const std::string& name : files)
             course.chapters.back().entries.push_back({(folder / name).string()});
+        const std::string above = depth == 0 ? "" : title + " / ";
+        // A chapter that cannot be read must not close the whole course.
         for (const std::string& name : folders)
             if (depth < deepestChapter && entries <= mostCourseEntries)
-                add(folder / name, depth == 0 ? name : title + " / " + name, depth + 1);
+                std::ignore = add(folder / name, above + name, depth + 1);
         return failed;
     }
 };

@@ -7,8 +7,8 @@ namespace {
 using base::Json;
 
 void put(Json& into, const char* name, Json value) {
-    const bool usual =
-        value.is_string() ? value == "" : value.empty() || value == 0 || value == false;
+    const bool usual = value.is_string() ? value.get_ref<const std::string&>().empty()
+                                         : value.empty() || value == 0 || value == false;
     if (!usual) into[name] = std::move(value);
 }
 

@@ -1931,6 +1931,10 @@
         <source>fenced by the NetworkPolicy %1</source>
         <translation>vallado por la NetworkPolicy %1</translation>
     </message>
+    <message>
+        <source>%1 more…</source>
+        <translation>%1 más…</translation>
+    </message>
 </context>
 <context>
     <name>Captions</name>
@@ -3961,6 +3965,14 @@
     <message>
         <source>they are {places}</source>
         <translation>están {places}</translation>
+    </message>
+    <message>
+        <source>{things} whose work is only assumed</source>
+        <translation>{things} cuyo trabajo solo se supone</translation>
+    </message>
+    <message>
+        <source>{things} whose program the model runs</source>
+        <translation>{things} cuyo programa ejecuta el modelo</translation>
     </message>
 </context>
 <context>
@@ -8635,6 +8647,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>Pods that are ready: %1 of %2.</source>
         <translation>Pods listos: %1 de %2.</translation>
     </message>
+    <message>
+        <source>None of them gets an answer.</source>
+        <translation>Ninguno recibe respuesta.</translation>
+    </message>
 </context>
 <context>
     <name>QShortcut</name>
@@ -8971,6 +8987,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>Another version of Maqueta made this decision. The document has its totals, but not their parts.</source>
         <translation>Esta decisión la tomó otra versión de Maqueta. El documento tiene sus totales, pero no sus partes.</translation>
     </message>
+    <message>
+        <source>It has not been given a node, although it would fit on each one that is ranked here.</source>
+        <translation>No se le ha asignado un nodo, aunque cabría en cada uno de los que se puntúan aquí.</translation>
+    </message>
 </context>
 <context>
     <name>Recording</name>
@@ -9095,10 +9115,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>{name} tiene líder</translation>
     </message>
     <message>
-        <source>The control plane survives the loss of any of its machines</source>
-        <translation>El plano de control sobrevive a la pérdida de cualquiera de sus máquinas</translation>
-    </message>
-    <message>
         <source>has at least {count} ready {count|pod|pods}</source>
         <translation>tiene al menos {count} {count|pod listo|pods listos}</translation>
     </message>
@@ -9115,10 +9131,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>tiene un pod que terminó bien</translation>
     </message>
     <message>
-        <source>runs {image} in {count} ready {count|pod|pods}</source>
-        <translation>ejecuta {image} en {count} {count|pod listo|pods listos}</translation>
-    </message>
-    <message>
         <source>runs on at least {count} nodes</source>
         <translation>se ejecuta en al menos {count} nodos</translation>
     </message>
@@ -9127,32 +9139,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>se ejecuta en al menos {count} zonas</translation>
     </message>
     <message>
-        <source>survives the loss of any worker</source>
-        <translation>sobrevive a la pérdida de cualquier worker</translation>
-    </message>
-    <message>
-        <source>survives the loss of any zone</source>
-        <translation>sobrevive a la pérdida de cualquier zona</translation>
-    </message>
-    <message>
         <source>has all its pods available</source>
         <translation>tiene todos sus pods disponibles</translation>
-    </message>
-    <message>
-        <source>reaches {name}</source>
-        <translation>llega a {name}</translation>
-    </message>
-    <message>
-        <source>cannot reach {name}</source>
-        <translation>no puede llegar a {name}</translation>
-    </message>
-    <message>
-        <source>is reached from {name}</source>
-        <translation>es accesible desde {name}</translation>
-    </message>
-    <message>
-        <source>cannot be reached from {name}</source>
-        <translation>no es accesible desde {name}</translation>
     </message>
     <message>
         <source>leads to a pod that answers</source>
@@ -9185,10 +9173,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Every node is Ready</source>
         <translation>Todos los nodos están Ready</translation>
-    </message>
-    <message>
-        <source>Every Deployment recovers from the loss of any worker</source>
-        <translation>Todos los Deployments se recuperan de la pérdida de cualquier worker</translation>
     </message>
     <message>
         <source>{goal}, for {seconds} s</source>
@@ -9253,6 +9237,58 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Write the sentence at {time}.</source>
         <translation>Escribe la frase de {time}.</translation>
+    </message>
+    <message>
+        <source>without {field}</source>
+        <translation>sin {field}</translation>
+    </message>
+    <message>
+        <source>restart the pods of {object}</source>
+        <translation>reiniciar los pods de {object}</translation>
+    </message>
+    <message>
+        <source>The control plane has its leaders within 3 minutes of the loss of any of its machines</source>
+        <translation>El plano de control tiene sus líderes como mucho 3 minutos después de perder cualquiera de sus máquinas</translation>
+    </message>
+    <message>
+        <source>runs {image} in at least {count} ready {count|pod|pods}</source>
+        <translation>ejecuta {image} en al menos {count} {count|pod listo|pods listos}</translation>
+    </message>
+    <message>
+        <source>keeps a ready pod through the loss of any worker</source>
+        <translation>conserva un pod listo durante la pérdida de cualquier worker</translation>
+    </message>
+    <message>
+        <source>keeps a ready pod through the loss of any zone</source>
+        <translation>conserva un pod listo durante la pérdida de cualquier zona</translation>
+    </message>
+    <message>
+        <source>reaches Service {name} on port {port}</source>
+        <translation>llega al Service {name} por el puerto {port}</translation>
+    </message>
+    <message>
+        <source>runs, but cannot reach Service {name} on port {port}</source>
+        <translation>se ejecuta, pero no puede llegar al Service {name} por el puerto {port}</translation>
+    </message>
+    <message>
+        <source>is reached on port {port} from {name}</source>
+        <translation>es accesible por el puerto {port} desde {name}</translation>
+    </message>
+    <message>
+        <source>cannot be reached on port {port} from the running pods of {name}</source>
+        <translation>no es accesible por el puerto {port} desde los pods en ejecución de {name}</translation>
+    </message>
+    <message>
+        <source>Every Deployment is available within 8 minutes of the loss of any worker</source>
+        <translation>Todos los Deployments están disponibles como mucho 8 minutos después de perder cualquier worker</translation>
+    </message>
+    <message>
+        <source>You changed “{text}”, but not its Spanish.</source>
+        <translation>Has cambiado «{text}», pero no su versión en español.</translation>
+    </message>
+    <message>
+        <source>You changed “{text}”, but not its English.</source>
+        <translation>Has cambiado «{text}», pero no su versión en inglés.</translation>
     </message>
 </context>
 <context>
@@ -11027,6 +11063,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>a lesson may have 16 MiB at most</source>
         <translation>una lección puede tener 16 MiB como máximo</translation>
     </message>
+    <message>
+        <source>the file is damaged: {why}</source>
+        <translation>el archivo está dañado: {why}</translation>
+    </message>
 </context>
 <context>
     <name>ResultsText</name>
@@ -11804,14 +11844,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Pending: Unschedulable</translation>
     </message>
     <message>
-        <source>No node can take the pod. The words beside it say why.</source>
-        <translation>Ningún nodo puede recibir el pod. El texto de al lado dice por qué.</translation>
-    </message>
-    <message>
-        <source>Pending: no node fits</source>
-        <translation>Pending: ningún nodo sirve</translation>
-    </message>
-    <message>
         <source>A place for a pod</source>
         <translation>Un sitio para un pod</translation>
     </message>
@@ -12162,6 +12194,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>quota is full</source>
         <translation>cuota agotada</translation>
+    </message>
+    <message>
+        <source>No node can take the pod, or nobody chooses one. The words beside it say more.</source>
+        <translation>Ningún nodo puede acoger el pod, o nadie elige uno. El texto de al lado dice más.</translation>
+    </message>
+    <message>
+        <source>Pending: it gets no node</source>
+        <translation>Pending: no recibe nodo</translation>
     </message>
 </context>
 <context>
@@ -14342,6 +14382,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>It exists: %1</source>
         <translation>Sí existe: %1</translation>
     </message>
+    <message>
+        <source>Restore a snapshot</source>
+        <translation>Restaurar un snapshot</translation>
+    </message>
+    <message>
+        <source>Snapshot %1, taken at %2…</source>
+        <translation>Snapshot %1, tomado en %2…</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::BrowserButton</name>
@@ -14666,6 +14714,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>Documents, lessons, manifests, and pictures that hold a document (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)</source>
         <translation>Documentos, lecciones, manifiestos e imágenes que contienen un documento (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)</translation>
     </message>
+    <message>
+        <source>Handed in as %1. What you do next does not change that file.</source>
+        <translation>Entregado como %1. Lo que hagas después no cambia ese archivo.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::EditorConnections</name>
@@ -14862,6 +14914,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Each sentence of the film gets a picture. The page keeps under 3 MB.</source>
         <translation>Cada frase de la película tiene su imagen. La página no pasa de 3 MB.</translation>
+    </message>
+    <message>
+        <source>The lesson, with its sentences</source>
+        <translation>La lección, con sus frases</translation>
+    </message>
+    <message>
+        <source>The page has the whole lesson, with its questions.</source>
+        <translation>La página tiene la lección entera, con sus preguntas.</translation>
     </message>
 </context>
 <context>
@@ -16021,10 +16081,6 @@ GPL-3.0-or-later</translation>
 <context>
     <name>maqueta::app::RecordingConnections</name>
     <message>
-        <source>Save the recording, to go on later</source>
-        <translation>Guardar la grabación para seguir más tarde</translation>
-    </message>
-    <message>
         <source>Save for the class…</source>
         <translation>Guardar para la clase…</translation>
     </message>
@@ -16073,10 +16129,6 @@ GPL-3.0-or-later</translation>
         <translation>Aún no sirve para una clase, pero Ctrl+S guarda la grabación tal como está. %1</translation>
     </message>
     <message>
-        <source>Save your own copy</source>
-        <translation>Guardar tu copia</translation>
-    </message>
-    <message>
         <source>Save for the class</source>
         <translation>Guardar para la clase</translation>
     </message>
@@ -16101,8 +16153,36 @@ GPL-3.0-or-later</translation>
         <translation>Se ha guardado %1. Contiene tu solución: no lo repartas.</translation>
     </message>
     <message>
-        <source>%1 is saved for the class, without your solution.</source>
-        <translation>Se ha guardado %1 para la clase, sin tu solución.</translation>
+        <source>Save your work, to go on later</source>
+        <translation>Guardar tu trabajo para seguir más tarde</translation>
+    </message>
+    <message>
+        <source>Export with the solution, for another teacher…</source>
+        <translation>Exportar con la solución, para otro docente…</translation>
+    </message>
+    <message>
+        <source>Save keeps your work: the recording, with your solution. Discard loses what is not saved of it. The file for the class does not hold your solution.</source>
+        <translation>Guardar conserva tu trabajo: la grabación, con tu solución. Si descartas, se pierde lo que no esté guardado. El archivo para la clase no contiene tu solución.</translation>
+    </message>
+    <message>
+        <source>Save keeps your work, so that you can go on recording. Discard loses all that is in no file yet.</source>
+        <translation>Guardar conserva tu trabajo para que puedas seguir grabando. Si descartas, se pierde todo lo que aún no esté en un archivo.</translation>
+    </message>
+    <message>
+        <source>Earlier hand-ins will not be graded against this version.</source>
+        <translation>Las entregas anteriores no se corregirán con esta versión.</translation>
+    </message>
+    <message>
+        <source>Its start, goals, rules or tools have changed. If students have the earlier file, keep it to grade their work, and save this one under another name.</source>
+        <translation>Han cambiado su inicio, sus objetivos, sus reglas o sus herramientas. Si la clase tiene el archivo anterior, consérvalo para corregir su trabajo y guarda este con otro nombre.</translation>
+    </message>
+    <message>
+        <source>Export with the solution</source>
+        <translation>Exportar con la solución</translation>
+    </message>
+    <message>
+        <source>%1 is saved for the class, without your solution. Ctrl+S saves your work.</source>
+        <translation>Se ha guardado %1 para la clase, sin tu solución. Ctrl+S guarda tu trabajo.</translation>
     </message>
 </context>
 <context>
@@ -17387,6 +17467,14 @@ GPL-3.0-or-later</translation>
         <source>Lesson</source>
         <translation>Lección</translation>
     </message>
+    <message>
+        <source>Open and change (for teachers)</source>
+        <translation>Abrir y cambiar (para docentes)</translation>
+    </message>
+    <message>
+        <source>This shows the fault, the hints and the solution.</source>
+        <translation>Esto muestra el fallo, las pistas y la solución.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::EventList</name>
@@ -17453,10 +17541,6 @@ GPL-3.0-or-later</translation>
         <translation>Objetivos</translation>
     </message>
     <message>
-        <source>Solved: all are met</source>
-        <translation>Resuelto: se cumplen todos</translation>
-    </message>
-    <message>
         <source>%1 of %2 met</source>
         <translation>%1 de %2 cumplidos</translation>
     </message>
@@ -17511,6 +17595,70 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Your teacher sees how many you open.</source>
         <translation>Tu docente ve cuántas abres.</translation>
+    </message>
+    <message>
+        <source>Hand in unsolved…</source>
+        <translation>Entregar sin resolver…</translation>
+    </message>
+    <message>
+        <source>objects</source>
+        <translation>objetos</translation>
+    </message>
+    <message>
+        <source>the terminal</source>
+        <translation>el terminal</translation>
+    </message>
+    <message>
+        <source>machines</source>
+        <translation>máquinas</translation>
+    </message>
+    <message>
+        <source>faults and load</source>
+        <translation>fallos y carga</translation>
+    </message>
+    <message>
+        <source>You may work with: %1.</source>
+        <translation>Puedes trabajar con: %1.</translation>
+    </message>
+    <message>
+        <source>Not in this exercise: %1.</source>
+        <translation>No en este ejercicio: %1.</translation>
+    </message>
+    <message>
+        <source>Solved</source>
+        <translation>Resuelto</translation>
+    </message>
+    <message>
+        <source>Not solved</source>
+        <translation>Sin resolver</translation>
+    </message>
+    <message>
+        <source>All goals are met.</source>
+        <translation>Se cumplen todos los objetivos.</translation>
+    </message>
+    <message>
+        <source>The goals are met, but a rule was broken.</source>
+        <translation>Se cumplen los objetivos, pero se ha roto una regla.</translation>
+    </message>
+    <message>
+        <source>Next: %1</source>
+        <translation>Siguiente: %1</translation>
+    </message>
+    <message>
+        <source>Handed in with %1 of %2 and a broken rule at %3.</source>
+        <translation>Entregado con %1 de %2 y una regla rota en %3.</translation>
+    </message>
+    <message>
+        <source>Handed in with %1 of %2 at %3.</source>
+        <translation>Entregado con %1 de %2 en %3.</translation>
+    </message>
+    <message>
+        <source>That is not what you see now. Hand in again if this should count.</source>
+        <translation>No es lo que ves ahora. Entrega de nuevo si quieres que cuente esto.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 met, not solved</source>
+        <translation>%1 de %2 cumplidos, sin resolver</translation>
     </message>
 </context>
 <context>
@@ -17704,10 +17852,6 @@ GPL-3.0-or-later</translation>
         <translation>Objetivos cumplidos: %1 de %2.</translation>
     </message>
     <message>
-        <source>Rules that were broken: %1.</source>
-        <translation>Reglas incumplidas: %1.</translation>
-    </message>
-    <message>
         <source>A goal is still being tried on copies.</source>
         <translation>Un objetivo todavía se está probando en copias.</translation>
     </message>
@@ -17722,6 +17866,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>The file holds your name, the exercise, all that you did and typed in the cluster with your earlier tries, your answers, and the hints that you opened (%1 of %2). This branch counts, up to the moment that you see. Nothing is sent: you give the file to your teacher.</source>
         <translation>El archivo contiene tu nombre, el ejercicio, todo lo que hiciste y escribiste en el clúster con tus intentos anteriores, tus respuestas y las pistas que abriste (%1 de %2). Cuenta esta rama, hasta el momento que ves. No se envía nada: tú le das el archivo a tu docente.</translation>
+    </message>
+    <message>
+        <source>It is not solved. Rules that were broken: %1.</source>
+        <translation>No está resuelto. Reglas rotas: %1.</translation>
     </message>
 </context>
 <context>
@@ -18325,10 +18473,6 @@ GPL-3.0-or-later</translation>
         <translation>Guardar para la clase…</translation>
     </message>
     <message>
-        <source>Save your own copy, with the solution…</source>
-        <translation>Guardar tu copia, con la solución…</translation>
-    </message>
-    <message>
         <source>Workloads</source>
         <translation>Cargas</translation>
     </message>
@@ -18391,6 +18535,38 @@ GPL-3.0-or-later</translation>
     <message>
         <source>%1 hints</source>
         <translation>%1 pistas</translation>
+    </message>
+    <message>
+        <source>It writes the file that you hand out, which has no solution.</source>
+        <translation>Escribe el archivo que repartes, que no lleva la solución.</translation>
+    </message>
+    <message>
+        <source>Save your work, to go on later</source>
+        <translation>Guardar tu trabajo para seguir más tarde</translation>
+    </message>
+    <message>
+        <source>It keeps all of the recording, with your solution (Ctrl+S).</source>
+        <translation>Conserva toda la grabación, con tu solución (Ctrl+S).</translation>
+    </message>
+    <message>
+        <source>Check: %1 to mend</source>
+        <translation>Comprobación: %1 por arreglar</translation>
+    </message>
+    <message>
+        <source>Check: running</source>
+        <translation>Comprobación: en curso</translation>
+    </message>
+    <message>
+        <source>✓ Check: passed</source>
+        <translation>✓ Comprobación: superada</translation>
+    </message>
+    <message>
+        <source>✓ Check: passed, with 1 note</source>
+        <translation>✓ Comprobación: superada, con 1 nota</translation>
+    </message>
+    <message>
+        <source>✓ Check: passed, with %1 notes</source>
+        <translation>✓ Comprobación: superada, con %1 notas</translation>
     </message>
 </context>
 <context>
@@ -18538,6 +18714,10 @@ GPL-3.0-or-later</translation>
         <source>%1 of %2</source>
         <translation>%1 de %2</translation>
     </message>
+    <message>
+        <source>the same acts at the same moments as %1</source>
+        <translation>las mismas acciones en los mismos momentos que %1</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::ResultsPage</name>
@@ -18663,6 +18843,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>done</source>
         <translation>hecho</translation>
+    </message>
+    <message>
+        <source>same acts as %1</source>
+        <translation>mismas acciones que %1</translation>
     </message>
 </context>
 <context>

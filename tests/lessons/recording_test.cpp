@@ -277,7 +277,8 @@ private Q_SLOTS:
         for (const auto& [thing, expected] : rows) {
             const Offers offers = offersFor(thing, atTurn, now);
             std::string all = toldOf(offers);
-            QVERIFY2(all.find(expected) != std::string::npos, (expected + " in\n" + all).c_str());
+            QVERIFY2(all.find(expected) != std::string::npos,
+                     std::string(expected).append(" in\n").append(all).c_str());
             for (const Offer& offer : offers.list) all += offer.expect.dump() + offer.part;
             for (const std::string& hidden : {picture.pods[0].name, std::string("abracadabra"),
                                               std::string("YWJyYWNh"), std::string("c2VzYW1l")})

@@ -58,7 +58,7 @@ private Q_SLOTS:
         const app::HttpResponse refused = stage.ask("POST", maps, configMap("a", "1"));
         QCOMPARE(refused.status, 403);
         const Json status = Json::parse(refused.body);
-        QCOMPARE(status["reason"], "Forbidden");
+        QVERIFY(status["reason"] == "Forbidden");
         QCOMPARE(status["message"], "Not in this exercise");
         QCOMPARE(stage.ask("GET", maps).status, 200);
         QCOMPARE(stage.history().journal().pathLength(), 0U);

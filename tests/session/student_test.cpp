@@ -252,7 +252,7 @@ private Q_SLOTS:
         const app::Resumed plain =
             app::resumedPlayer(*document::fromJson(file, "file"), {}, patiently());
         QVERIFY(plain.whyPlain && !plain.player->exercise());
-        QCOMPARE(plain.player->document().handIn, file["handIn"]);
+        QVERIFY(plain.player->document().handIn == file["handIn"]);
     }
 };
 

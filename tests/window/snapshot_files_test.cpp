@@ -158,7 +158,9 @@ private Q_SLOTS:
         stage_.window().findChild<app::Acts*>()->fillMenu(menu, {.kind = Part::Kind::Shelf}, {});
         QStringList entries;
         for (const QAction* action : menu.actions()) entries.append(action->text());
-        QCOMPARE(entries, QStringList({"Take a snapshot", "Load a snapshot from a file…"}));
+        QCOMPARE(entries, QStringList({"Restore a snapshot", "Take a snapshot",
+                                       "Load a snapshot from a file…"}));
+        QCOMPARE(menu.actions().front()->menu()->actions().size(), qsizetype(shelf()));
     }
 };
 
