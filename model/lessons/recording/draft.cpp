@@ -4,13 +4,13 @@
 
 namespace maqueta::lessons {
 
-const Pin* Draft::pin(std::string_view id) const {
-    const auto found = std::ranges::find(pins, id, &Pin::id);
+const Pin* Draft::pin(std::string_view pinId) const {
+    const auto found = std::ranges::find(pins, pinId, &Pin::id);
     return found == pins.end() ? nullptr : &*found;
 }
 
-Pin* Draft::pin(std::string_view id) {
-    const auto found = std::ranges::find(pins, id, &Pin::id);
+Pin* Draft::pin(std::string_view pinId) {
+    const auto found = std::ranges::find(pins, pinId, &Pin::id);
     return found == pins.end() ? nullptr : &*found;
 }
 
@@ -22,10 +22,10 @@ const Pin* Draft::first(Pin::Kind kind) const {
 // The {fields} of an opened lesson may still name a pin that was removed, so its id stays taken.
 std::string Draft::freePinId() const {
     for (int number = 1;; ++number) {
-        const std::string id = "pin-" + std::to_string(number);
-        if (!pin(id) &&
-            (!origin || std::ranges::count(origin->lesson.beats, id, &ScriptBeat::id) == 0))
-            return id;
+        const std::string pinId = "pin-" + std::to_string(number);
+        if (!pin(pinId) &&
+            (!origin || std::ranges::count(origin->lesson.beats, pinId, &ScriptBeat::id) == 0))
+            return pinId;
     }
 }
 

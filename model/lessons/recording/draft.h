@@ -71,8 +71,8 @@ struct Draft {
     std::string id;
     std::shared_ptr<const Lesson> handedOut; // It was last saved for the class.
 
-    const Pin* pin(std::string_view id) const;
-    Pin* pin(std::string_view id);
+    const Pin* pin(std::string_view pinId) const;
+    Pin* pin(std::string_view pinId);
     const Pin* first(Pin::Kind kind) const;
     std::string freePinId() const;
     // Removes a goal, and renumbers the goals and hints that name one.
