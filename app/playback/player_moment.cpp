@@ -13,8 +13,9 @@
 namespace maqueta::app {
 namespace {
 
-constexpr double trailMs = 3000;        // of messages behind the picture
-constexpr double shortCaptionsFrom = 2; // times speed
+constexpr double trailMs = 3000;                          // of messages behind the picture
+constexpr sim::Duration drainToldAfter = sim::seconds(4); // The last sentence is read by then.
+constexpr double shortCaptionsFrom = 2;                   // times speed
 
 bool isAboutScheduling(const diagram::Director::Told* told) {
     using enum cluster::BeatKind;
@@ -36,6 +37,8 @@ views::Caption Player::caption(const cluster::Picture& picture) const {
                     "Player", "Switch a machine off, drop something on it, or pick a lesson.")};
     const diagram::Director::Told* last = told();
     const views::Caption said = captionOf(last);
+    if (last && picture.now - last->beat.at >= drainToldAfter && (!lesson_ || lesson_->over()))
+        if (const auto waits = drainCaption(picture)) return *waits;
     if (veil_ && !lesson_) {
         const bool stands = last && !lookahead_.director().isOld(*last, movie_) &&
                             !(hidesCauses() && tellsOfTrouble(last->beat));

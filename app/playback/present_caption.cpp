@@ -97,6 +97,16 @@ views::Caption symptomCaption(const cluster::Picture& picture) {
                                                       .arg(pods.running + others)};
 }
 
+std::optional<views::Caption> drainCaption(const cluster::Picture& picture) {
+    for (const cluster::DrainPicture& drain : picture.drains)
+        if (!drain.blocked.empty() && drain.blocked.size() == drain.left)
+            return views::Caption{
+                PresentText::tr("The drain of %1 waits:").arg(QString::fromStdString(drain.node)),
+                PresentText::tr("the budget %1 lets no more pods go.")
+                    .arg(QString::fromStdString(drain.blocked.front().budget))};
+    return {};
+}
+
 std::optional<views::Caption> stuckCaption(const cluster::Picture& picture,
                                            const cluster::Beat& beat) {
     if (beat.kind == cluster::BeatKind::PodUnschedulable) return unfitCaption(picture, beat);

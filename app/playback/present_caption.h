@@ -12,6 +12,8 @@ namespace maqueta::app {
 views::Caption presentCaption(const cluster::Picture& picture);
 // An exercise says this instead. It names no cause and no remedy.
 views::Caption symptomCaption(const cluster::Picture& picture);
+// A drain that only a budget holds up makes no beats, so nothing else would tell of it.
+std::optional<views::Caption> drainCaption(const cluster::Picture& picture);
 // Tells plainly why the rollout or the pod of that beat is stuck. The beat cannot: a quota's
 // refusal is not in the trace. Returns nothing when the picture shows no cause.
 std::optional<views::Caption> stuckCaption(const cluster::Picture& picture,

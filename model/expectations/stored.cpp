@@ -161,6 +161,10 @@ struct FieldIs final : Condition {
             return {{good == *unchanged ? MAQUETA_TEXT("Expectations", "it is as it was")
                                         : MAQUETA_TEXT("Expectations", "it has changed")},
                     part};
+        if (equals && equals->is_boolean())
+            return {{good ? MAQUETA_TEXT("Expectations", "that is so")
+                          : MAQUETA_TEXT("Expectations", "that is not so")},
+                    part};
         if (values.empty()) return {{MAQUETA_TEXT("Expectations", "it is not set")}, part};
         if (secret() || absent)
             return {{good || absent ? MAQUETA_TEXT("Expectations", "it is set")

@@ -3974,6 +3974,14 @@
         <source>{things} whose program the model runs</source>
         <translation>{things} cuyo programa ejecuta el modelo</translation>
     </message>
+    <message>
+        <source>that is so</source>
+        <translation>así es</translation>
+    </message>
+    <message>
+        <source>that is not so</source>
+        <translation>no es así</translation>
+    </message>
 </context>
 <context>
     <name>ExportText</name>
@@ -8650,6 +8658,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>None of them gets an answer.</source>
         <translation>Ninguno recibe respuesta.</translation>
+    </message>
+    <message>
+        <source>The drain of %1 waits:</source>
+        <translation>El drain de %1 espera:</translation>
+    </message>
+    <message>
+        <source>the budget %1 lets no more pods go.</source>
+        <translation>el presupuesto %1 no deja ir a más pods.</translation>
     </message>
 </context>
 <context>

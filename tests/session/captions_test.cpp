@@ -49,6 +49,20 @@ private Q_SLOTS:
         QCOMPARE(player.moment()->frame.caption.rest, "They send 1 request a second to its pods.");
     }
 
+    void aDrainThatABudgetHoldsUpSaysSo() {
+        app::Player player = running();
+        const auto budget = base::Json::parse(R"({"apiVersion": "policy/v1",
+            "kind": "PodDisruptionBudget", "metadata": {"name": "all"},
+            "spec": {"maxUnavailable": 0, "selector": {}}})");
+        QVERIFY(player.act(cluster::ApplyObjects{{budget}, "all"}, player.displayed()).ok);
+        playUntil(player, player.history().now() + sim::seconds(5));
+        const cluster::Picture now = player.history().world().picture();
+        const std::string node = now.machines[std::size_t(now.pods[0].machine)].spec.name;
+        QVERIFY(player.act(cluster::Drain{node}, player.displayed()).ok);
+        playUntil(player, player.history().now() + sim::seconds(18));
+        QCOMPARE(player.moment()->frame.caption.rest, "the budget all lets no more pods go.");
+    }
+
     void anOldSentenceGivesWayToThePresent() {
         app::Player player = running();
         const cluster::ScaleObject fewer{.name = "web", .replicas = 1};

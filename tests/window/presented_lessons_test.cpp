@@ -7,8 +7,6 @@
 #include "views/canvas/canvas_scene.h"
 #include "window/word_checks.h"
 
-#include <QDir>
-
 using namespace maqueta;
 
 class PresentedLessonsTest : public tests::WordChecks {
@@ -26,7 +24,8 @@ class PresentedLessonsTest : public tests::WordChecks {
             QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         window.captionStrip()->grab();
         checkPanels();
-        checkCanvas();
+        const bool small = moment.frame.picture->machines.size() <= 6; // It has up to 3 workers.
+        checkCanvas(small ? 10 : 25);
         for (const auto* step : window.findChildren<views::QuestionStep*>())
             if (step->isVisible() && step->width() < step->sizeHint().width())
                 complain("the answer is cut: " + step->accessibleDescription());

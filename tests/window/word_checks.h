@@ -113,13 +113,14 @@ protected:
             complain(QStringLiteral("the caption \"%1\" is cut").arg(caption->text()));
     }
 
-    void checkCanvas() {
+    // The least number of words shows that some were recorded at all.
+    void checkCanvas(std::size_t leastWords = 25) {
         std::vector<views::Written> words;
         views::CanvasView* canvas = stage_.canvas();
         canvas->recordWords(&words);
         const QPixmap seen = canvas->viewport()->grab();
         canvas->recordWords(nullptr);
-        QVERIFY(words.size() > 25);                        // fewer on a small picture
+        QVERIFY(words.size() > leastWords);
         std::erase_if(words, [](const views::Written& w) { // glyphs of pods are no words
             return w.ink.isEmpty() || w.wanted == "?" || w.wanted == "!";
         });

@@ -2,6 +2,7 @@
 
 #include "views/lessons/goal_marks.h"
 #include "views/lessons/recording/pin_signs.h"
+#include "views/style/as_is.h"
 #include "views/style/drawing.h"
 
 #include <QVBoxLayout>
@@ -135,10 +136,10 @@ void QuestionForm::setQuestion(const lessons::Question& question, lessons::Langu
         row.text->setWords(question.answers[i].text, language);
         row.text->setInvitation(tr("Answer %1").arg(i + 1));
         row.right->setChecked(question.answers[i].right);
-        row.right->setToolTip(tr("Answer %1 is the right one").arg(i + 1));
-        row.right->setAccessibleName(row.right->toolTip());
-        row.remove->setToolTip(tr("Remove answer %1").arg(i + 1));
-        row.remove->setAccessibleName(row.remove->toolTip());
+        row.right->setAccessibleName(tr("Answer %1 is the right one").arg(i + 1));
+        row.right->setToolTip(shownAsIs(row.right->accessibleName()));
+        row.remove->setAccessibleName(tr("Remove answer %1").arg(i + 1));
+        row.remove->setToolTip(shownAsIs(row.remove->accessibleName()));
         row.remove->setVisible(open && question.answers.size() > 2);
     }
 }
