@@ -4967,6 +4967,10 @@
         <source>{number} {number|text has|texts have} no English yet.</source>
         <translation>{number} {number|texto aún no está|textos aún no están} en inglés.</translation>
     </message>
+    <message>
+        <source>it counts once goal {number} is met</source>
+        <translation>cuenta cuando se cumpla el objetivo {number}</translation>
+    </message>
 </context>
 <context>
     <name>FormText</name>

@@ -113,8 +113,10 @@ Grade StudentRun::verdict() const {
         const expectations::Expectation& expected = exercise_.goals[i].expectation;
         if (standing.state == Standing::State::Trial)
             out.goals.push_back(tried(expected));
-        else if (expected.lose)
-            out.goals.emplace_back();
+        else if (standing.state == Standing::State::Waiting)
+            out.goals.push_back(
+                {.now = {MAQUETA_TEXT("Findings", "it counts once goal {number} is met"),
+                         {{"number", std::to_string(exercise_.goals[i].needs)}}}});
         else
             out.goals.push_back({standing.state == Standing::State::Met, standing.since,
                                  expected.what->read(referee_.observation()).now});
