@@ -136,6 +136,18 @@ class PicturesTest : public QObject {
         stage_.canvas()->select({views::objectPart("Deployment", "default", "web")});
         stage_.window().registry().action("editObject")->trigger();
     }
+    void showAnExercise() {
+        session().openLesson(QStringLiteral("empty-a-worker"));
+        session().skipToTurn();
+        session().pause();
+        QTRY_VERIFY_WITH_TIMEOUT(now().exercise && !now().playing, waitMs);
+        goTo(sim::Time{} + sim::seconds(80));
+        session().act(cluster::Drain{"worker-2"});
+        session().openHint();
+        session().pause();
+        QTRY_VERIFY_WITH_TIMEOUT(!now().edits.empty(), waitMs);
+        goTo(sim::Time{} + sim::seconds(100));
+    }
     // With UPDATE_GOLDEN set, it writes the file instead.
     static void compare(const QImage& seen, const QString& path) {
         if (qEnvironmentVariableIsSet("UPDATE_GOLDEN")) {
@@ -221,7 +233,7 @@ private Q_SLOTS:
     // packaging/screenshots.sh runs this with UPDATE_GOLDEN set.
     void theReadmeShowsTheWindowAsItIs_data() {
         QTest::addColumn<QString>("name");
-        for (const char* name : {"first-minute", "why", "election-dark", "application"})
+        for (const char* name : {"first-minute", "why", "election-dark", "application", "exercise"})
             QTest::newRow(name) << QString::fromLatin1(name);
     }
     void theReadmeShowsTheWindowAsItIs() {
@@ -232,6 +244,7 @@ private Q_SLOTS:
         if (name == QLatin1String("why")) showWhyOfAPod();
         if (name == QLatin1String("election-dark")) showAnElection();
         if (name == QLatin1String("application")) showTheApplication();
+        if (name == QLatin1String("exercise")) showAnExercise();
         const QSize size =
             name == QLatin1String("application") ? QSize(1600, 1000) : QSize(1366, 768);
         compare(picture(size, QStringLiteral("en"), name.endsWith(QLatin1String("dark"))),

@@ -19,13 +19,14 @@ class PresentedLessonsTest : public tests::WordChecks {
         window.findChild<views::QuestionBar*>()->setState(moment.lesson);
         window.captionStrip()->notify({}, false);
         window.captionStrip()->setCaption(moment.frame.caption);
+        if (moment.lesson.subject) stage_.canvas()->setSubject(*moment.lesson.subject);
         stage_.canvas()->setFrame(moment.frame);
         for (int depth = 0; depth < 3; ++depth)
             QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         window.captionStrip()->grab();
         checkPanels();
-        const bool small = moment.frame.picture->machines.size() <= 6; // It has up to 3 workers.
-        checkCanvas(small ? 10 : 25);
+        // The first lessons have up to three workers, and some show a single card.
+        checkCanvas(moment.frame.picture->machines.size() <= 6 ? 3 : 25);
         for (const auto* step : window.findChildren<views::QuestionStep*>())
             if (step->isVisible() && step->width() < step->sizeHint().width())
                 complain("the answer is cut: " + step->accessibleDescription());
@@ -76,7 +77,6 @@ private Q_SLOTS:
         QVERIFY(performance.ok());
         app::Player player(lessons::documentOf(*lesson, *performance), {});
         player.startLesson(*lesson, *performance);
-        stage_.canvas()->setSubject(lesson->subject);
         for (int steps = 0; steps < 40 && !player.moment()->lesson.finished; ++steps) {
             player.stepForward();
             for (int ticks = 1; ticks < 5000 && !player.moment()->rests; ++ticks) {

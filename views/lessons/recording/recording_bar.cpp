@@ -1,5 +1,6 @@
 #include "views/lessons/recording/recording_bar.h"
 
+#include "views/style/as_is.h"
 #include "views/style/fonts.h"
 
 #include <QBoxLayout>
@@ -75,7 +76,7 @@ void RecordingBar::retranslate() {
     addTitle_->setToolTip(tr("It goes where the cursor of the timeline is."));
     for (AddPinButton* button : std::as_const(addButtons_)) {
         button->setText(pinSignName(button->sign()));
-        button->setToolTip(button->text());
+        button->setToolTip(shownAsIs(button->text()));
     }
     place();
 }

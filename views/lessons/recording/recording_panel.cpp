@@ -2,6 +2,7 @@
 
 #include "views/inspector/flow_box.h"
 #include "views/lessons/lesson_words.h"
+#include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/glyphs.h"
 #include "views/style/trace_words.h"
@@ -283,7 +284,7 @@ void RecordingPanel::setDraft(const Draft& draft, const lessons::Tools& tools) {
         button->setChecked(on);
         button->setText((on ? QStringLiteral("✓ ") : QString()) + names[i].first);
         button->setAccessibleName(names[i].first);
-        button->setToolTip(names[i].second);
+        button->setToolTip(shownAsIs(names[i].second));
     }
     showGoals();
 }

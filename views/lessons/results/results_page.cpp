@@ -315,7 +315,7 @@ void ResultsPage::retranslate() {
     progress_->setAccessibleName(tr("Hand-ins"));
     board_->setText(QStringLiteral("‹ ") + tr("Board"));
     board_->setAccessibleName(tr("Back to the board"));
-    board_->setToolTip(board_->accessibleName() + QStringLiteral(" (Esc)"));
+    board_->setToolTip(shownAsIs(board_->accessibleName() + QStringLiteral(" (Esc)")));
     hide_->setText(tr("Hide names"));
     add_->setText(tr("Add hand-ins…"));
     csv_->setText(tr("Save as CSV…"));
