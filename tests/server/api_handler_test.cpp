@@ -58,8 +58,8 @@ private Q_SLOTS:
         const app::HttpResponse refused = stage.ask("POST", maps, configMap("a", "1"));
         QCOMPARE(refused.status, 403);
         const Json status = Json::parse(refused.body);
-        QVERIFY(status["reason"] == "Forbidden");
-        QCOMPARE(status["message"], "Not in this exercise");
+        QCOMPARE(dumped(status["reason"]), dumped("Forbidden"));
+        QCOMPARE(dumped(status["message"]), dumped("Not in this exercise"));
         QCOMPARE(stage.ask("GET", maps).status, 200);
         QCOMPARE(stage.history().journal().pathLength(), 0U);
     }
