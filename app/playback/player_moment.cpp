@@ -39,14 +39,15 @@ views::Caption Player::caption(const cluster::Picture& picture) const {
     const views::Caption said = captionOf(last);
     if (last && picture.now - last->beat.at >= drainToldAfter && (!lesson_ || lesson_->over()))
         if (const auto waits = drainCaption(picture)) return *waits;
+    const bool old =
+        last && (lookahead_.director().isOld(*last, movie_) || isOvertaken(picture, last->beat));
     if (veil_ && !lesson_) {
-        const bool stands = last && !lookahead_.director().isOld(*last, movie_) &&
-                            !(hidesCauses() && tellsOfTrouble(last->beat));
+        const bool stands = last && !old && !(hidesCauses() && tellsOfTrouble(last->beat));
         return stands ? said : symptomCaption(picture);
     }
     if (!last || !last->rule || (lesson_ && !lesson_->over())) return said;
     std::optional<views::Caption> instead = stuckCaption(picture, last->beat);
-    if (lookahead_.director().isOld(*last, movie_)) instead = presentCaption(picture);
+    if (old) instead = presentCaption(picture);
     return instead ? views::Caption{instead->bold, instead->rest, said.beat} : said;
 }
 

@@ -97,6 +97,17 @@ views::Caption symptomCaption(const cluster::Picture& picture) {
                                                       .arg(pods.running + others)};
 }
 
+bool isOvertaken(const cluster::Picture& picture, const cluster::Beat& beat) {
+    const std::string* told = beat.field("available");
+    if (beat.kind != cluster::BeatKind::RolloutProgress || !told ||
+        picture.now - beat.at < sim::seconds(1))
+        return false;
+    return std::any_of(picture.deployments.begin(), picture.deployments.end(), [&](const auto& d) {
+        return beat.object == cluster::objectText("Deployment", d.ns, d.name) &&
+               *told != std::to_string(d.available);
+    });
+}
+
 std::optional<views::Caption> drainCaption(const cluster::Picture& picture) {
     for (const cluster::DrainPicture& drain : picture.drains)
         if (!drain.blocked.empty() && drain.blocked.size() == drain.left)

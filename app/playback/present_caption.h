@@ -12,6 +12,9 @@ namespace maqueta::app {
 views::Caption presentCaption(const cluster::Picture& picture);
 // An exercise says this instead. It names no cause and no remedy.
 views::Caption symptomCaption(const cluster::Picture& picture);
+// Returns whether the beat counts available pods, and the picture has another number by now. A film
+// that goes by the clock has no time to tell the later beat.
+bool isOvertaken(const cluster::Picture& picture, const cluster::Beat& beat);
 // A drain that only a budget holds up makes no beats, so nothing else would tell of it.
 std::optional<views::Caption> drainCaption(const cluster::Picture& picture);
 // Tells plainly why the rollout or the pod of that beat is stuck. The beat cannot: a quota's

@@ -63,6 +63,18 @@ private Q_SLOTS:
         QCOMPARE(player.moment()->frame.caption.rest, "the budget all lets no more pods go.");
     }
 
+    void byTheClockNoSentenceKeepsACountThatIsOver() {
+        app::Player player = running();
+        player.setSpeed(diagram::Pacing::Clock, 1);
+        const cluster::ScaleObject more{.name = "web", .replicas = 8};
+        QVERIFY(player.act(more, player.displayed()).ok);
+        playUntil(player, player.history().now() + sim::seconds(20));
+        const auto moment = player.moment();
+        QCOMPARE(moment->frame.picture->deployments[0].available, 8);
+        const QString said = moment->frame.caption.bold + moment->frame.caption.rest;
+        QVERIFY2(!said.contains(" of 8") || said.contains("8 of 8"), qPrintable(said));
+    }
+
     void anOldSentenceGivesWayToThePresent() {
         app::Player player = running();
         const cluster::ScaleObject fewer{.name = "web", .replicas = 1};
