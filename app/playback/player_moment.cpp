@@ -40,7 +40,8 @@ views::Caption Player::caption(const cluster::Picture& picture) const {
     if (last && picture.now - last->beat.at >= drainToldAfter && (!lesson_ || lesson_->over()))
         if (const auto waits = drainCaption(picture)) return *waits;
     const bool old =
-        last && (lookahead_.director().isOld(*last, movie_) || isOvertaken(picture, last->beat));
+        last && last->rule &&
+        (lookahead_.director().isOld(*last, movie_) || isOvertaken(picture, last->beat));
     if (veil_ && !lesson_) {
         const bool stands = last && !old && !(hidesCauses() && tellsOfTrouble(last->beat));
         return stands ? said : symptomCaption(picture);
