@@ -1,4 +1,6 @@
 // This file writes a lesson. What has its usual value is left out.
+#include "lessons/write.h"
+
 #include "lessons/reader.h"
 
 namespace maqueta::lessons {
@@ -10,13 +12,6 @@ void put(Json& into, const char* name, Json value) {
     const bool usual = value.is_string() ? value.get_ref<const std::string&>().empty()
                                          : value.empty() || value == 0 || value == false;
     if (!usual) into[name] = std::move(value);
-}
-
-Json written(const Words& words) {
-    Json json = Json::object();
-    put(json, "en", words.en);
-    put(json, "es", words.es);
-    return json;
 }
 
 Json written(sim::Duration length) {
@@ -35,27 +30,6 @@ Json written(const Timing& timing) {
 Json written(const ScriptAct& act) {
     Json json = written(act.at);
     json["do"] = act.what;
-    return json;
-}
-
-Json written(const Question::Answer& answer) {
-    Json json{{"text", written(answer.text)}};
-    put(json, "part", answer.part);
-    put(json, "right", answer.right);
-    return json;
-}
-
-Json written(const Goal& goal) {
-    Json json{{"expect", goal.expect}};
-    put(json, "text", written(goal.text));
-    put(json, "part", goal.part);
-    put(json, "needs", goal.needs);
-    return json;
-}
-
-Json written(const Hint& hint) {
-    Json json{{"text", written(hint.text)}};
-    put(json, "goal", hint.goal);
     return json;
 }
 
@@ -130,6 +104,34 @@ Json written(const Exercise& exercise) {
 }
 
 } // namespace
+
+Json written(const Words& words) {
+    Json json = Json::object();
+    put(json, "en", words.en);
+    put(json, "es", words.es);
+    return json;
+}
+
+Json written(const Question::Answer& answer) {
+    Json json{{"text", written(answer.text)}};
+    put(json, "part", answer.part);
+    put(json, "right", answer.right);
+    return json;
+}
+
+Json written(const Goal& goal) {
+    Json json{{"expect", goal.expect}};
+    put(json, "text", written(goal.text));
+    put(json, "part", goal.part);
+    put(json, "needs", goal.needs);
+    return json;
+}
+
+Json written(const Hint& hint) {
+    Json json{{"text", written(hint.text)}};
+    put(json, "goal", hint.goal);
+    return json;
+}
 
 Json toJson(const cluster::BeatPattern& pattern) {
     Json json{{"kind", pattern.kinds.empty() ? "" : cluster::text(pattern.kinds.front())}};

@@ -9039,10 +9039,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>grabación</translation>
     </message>
     <message>
-        <source>This recording is of a newer format. Open it with a newer Maqueta.</source>
-        <translation>Esta grabación tiene un formato más nuevo. Ábrela con una Maqueta más nueva.</translation>
-    </message>
-    <message>
         <source>true from the start</source>
         <translation>cierto desde el inicio</translation>
     </message>

@@ -6,7 +6,7 @@
 
 namespace maqueta::lessons {
 
-// A class-sized cluster has about 30,000 events a minute.
+// One hand-in with a huge cluster must not hold up the grading of a class.
 inline constexpr std::uint64_t mostEvents = 100'000'000;
 
 class StudentRun {

@@ -2,6 +2,7 @@
 #include "lessons/performance.h"
 #include "lessons/reader.h"
 #include "lessons/recording/draft.h"
+#include "lessons/write.h"
 
 #include <algorithm>
 
@@ -27,23 +28,9 @@ std::string_view nameIn(const Names& names, Enum value) {
     return names[static_cast<std::size_t>(value)];
 }
 
-Json drafted(const Words& words) {
-    return {{"en", words.en}, {"es", words.es}};
-}
-
-Json drafted(const Question::Answer& answer) {
-    return {{"text", drafted(answer.text)}, {"part", answer.part}, {"right", answer.right}};
-}
-
-Json drafted(const Goal& goal) {
-    return {{"text", drafted(goal.text)},
-            {"expect", goal.expect},
-            {"part", goal.part},
-            {"needs", goal.needs}};
-}
-
-Json drafted(const Hint& hint) {
-    return {{"text", drafted(hint.text)}, {"goal", hint.goal}};
+template <class PartOfLesson>
+Json drafted(const PartOfLesson& part) {
+    return written(part);
 }
 
 Json drafted(sim::Time at) {
@@ -97,10 +84,8 @@ class DraftReader {
 public:
     base::Result<Draft> read(const Json& json) {
         Fields f(json, {MAQUETA_TEXT("Recording", "recording")});
-        if (f.number("format", 1, 1, INT32_MAX) > draftFormat)
-            return base::refusal({MAQUETA_TEXT(
-                "Recording",
-                "This recording is of a newer format. Open it with a newer Maqueta.")});
+        if (const base::Status status = checkFormatNumber(f, draftFormat); !status)
+            return status.error();
         Draft out;
         for (const auto& [name, member] : draftWords) out.*member = words(f, name);
         out.subject = cluster::subjectNamed(f.text("subject")).value_or(out.subject);
