@@ -140,6 +140,21 @@ private Q_SLOTS:
         }
     }
 
+    void theSampleDraftOfFormat1OpensWhole() {
+        QFile file(tests::sourcePath("tests/data/lessons/draft-1.maqueta"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const auto saved = document::fromText(file.readAll().toStdString(), "draft");
+        QVERIFY(saved.ok());
+        const auto first = lessons::draftFromJson(saved->recording);
+        QVERIFY(first.ok());
+        const auto again = lessons::draftFromJson(lessons::toJson(*first));
+        QVERIFY(again.ok());
+        QCOMPARE(again->task.en, "Run four readers.");
+        QCOMPARE(again->pins.at(0).bold.en, "Two <b>tiers</b> run {here}.");
+        QVERIFY(again->goals.at(0).expect == saved->recording["goals"][0]["expect"]);
+        QVERIFY(!again->hints.empty());
+    }
+
     void aPinFollowsItsBeatOrSaysThatItIsLost() {
         Teacher teacher;
         teacher.act(50, cluster::PowerOff{"worker-2"});
