@@ -99,6 +99,21 @@ private Q_SLOTS:
         QVERIFY(std::abs(sim::unixSeconds(made) - stage.now) < 5);
     }
 
+    void datesStayWhileBothClocksGoAtOnePace() {
+        HandlerStage stage;
+        stage.ask("POST", maps, configMap("a", "1"));
+        const auto read = [&] { return dumped(stage.json(std::string(maps) + "/a")); };
+        const std::string first = read();
+        for (int second = 0; second < 3; ++second) {
+            ++stage.now;
+            QCOMPARE(read(), first);
+            stage.run(sim::seconds(1));
+            QCOMPARE(read(), first);
+        }
+        stage.now += 60;
+        QVERIFY(read() != first);
+    }
+
     void aWatchTellsWhatChangesAndEndsWithAJump() {
         HandlerStage stage;
         stage.ask("POST", maps, configMap("a", "1"));

@@ -4,6 +4,7 @@
 #include "api/serving/failures.h"
 #include "app/server/forward/port_forwards.h"
 #include "app/server/forward/proxies.h"
+#include "app/server/handler/clients_clock.h"
 #include "app/server/handler/component_page.h"
 #include "app/server/handler/leases.h"
 #include "app/server/handler/request_info.h"
@@ -139,7 +140,7 @@ private:
 
     ShownMoment shown() const {
         const sim::Time now = world().now();
-        return {now, sim::seconds(cluster_.clientsNow() - sim::unixSeconds(now)), epoch_.base()};
+        return {now, clock_.aheadOf(now, cluster_.clientsNow()), epoch_.base()};
     }
     Watches::Moment momentOf(const api::ApiServer& server, const WorldBackend& backend) const {
         return {server, backend, shown(), cluster_.clientsNow()};
@@ -259,6 +260,7 @@ private:
     Watches watches_;
     std::vector<KubeletPage> streams_;
     ResourceVersionEpoch epoch_;
+    ClientsClock clock_;
     UnstoredLeases leases_;
     std::map<RequestNumber, Write> writes_;
 };

@@ -47,7 +47,7 @@ void forgetMetrics(app::HttpResponse& page) {
 
 app::ShownMoment SmallHandler::shown() const {
     const sim::Time now = cluster_.now();
-    return {now, sim::seconds(std::time(nullptr) - sim::unixSeconds(now)), 0};
+    return {now, clock_.aheadOf(now, std::time(nullptr)), 0};
 }
 
 void SmallHandler::ask(app::RequestNumber number, const app::HttpRequest& http) {
