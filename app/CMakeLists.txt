@@ -14,7 +14,15 @@ function(maqueta_app_part name)
 endfunction()
 
 # Everything that needs the operating system is in this one library: see platform/README.md.
-maqueta_app_part(maqueta_platform platform)
+if(WIN32)
+    maqueta_app_part(maqueta_platform platform/windows)
+elseif(APPLE)
+    maqueta_app_part(maqueta_platform platform/posix platform/macos)
+else()
+    maqueta_app_part(maqueta_platform platform/posix platform/linux)
+endif()
+file(GLOB portable CONFIGURE_DEPENDS platform/*.cpp platform/*.h)
+target_sources(maqueta_platform PRIVATE ${portable})
 target_link_libraries(maqueta_platform PUBLIC maqueta_base)
 maqueta_precompiled(maqueta_platform maqueta_base)
 
