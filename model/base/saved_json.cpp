@@ -1,5 +1,7 @@
 #include "base/saved_json.h"
 
+#include "base/encoding.h"
+
 namespace maqueta::base {
 namespace {
 
@@ -20,6 +22,8 @@ bool nestsWithin(std::string_view text, int levels) {
 } // namespace
 
 Result<Json> parseSavedJson(std::string_view text, const std::string& file) {
+    std::string converted;
+    text = asUtf8(text, converted);
     // parseJson() goes first, because it says where a text is wrong and why.
     Result<Json> usual = parseJson(text, file);
     if (usual || usual.error().message != tooDeep().text()) return usual;

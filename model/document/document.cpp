@@ -1,6 +1,7 @@
 #include "document/document.h"
 
 #include "api/validation/name_rules.h"
+#include "base/encoding.h"
 #include "base/fields.h"
 #include "base/saved_json.h"
 #include "cluster/etcd/snapshot_bytes.h"
@@ -313,10 +314,12 @@ base::Result<Document> fromText(std::string_view text, const std::string& path) 
 
 // Only a text that may be a document is parsed.
 bool looksLikeDocument(const std::string& text) {
-    const std::size_t first = text.find_first_not_of(" \t\r\n");
-    if (first == std::string::npos || text[first] != '{') return false;
-    if (text.find("\"maqueta\"") == std::string::npos) return false;
-    const Json json = Json::parse(text, nullptr, false);
+    std::string converted;
+    const std::string_view utf8 = base::asUtf8(text, converted);
+    const std::size_t first = utf8.find_first_not_of(" \t\r\n");
+    if (first == std::string::npos || utf8[first] != '{') return false;
+    if (utf8.find("\"maqueta\"") == std::string::npos) return false;
+    const Json json = Json::parse(utf8, nullptr, false);
     return json.is_object() && json.value("format", Json()) == "maqueta";
 }
 

@@ -1,6 +1,5 @@
 // This file reads a lesson's own fields, its stage and its beats.
 #include "api/packing/archive.h"
-#include "base/encoding.h"
 #include "lessons/performance.h"
 #include "lessons/reader.h"
 
@@ -181,8 +180,7 @@ base::Result<Lesson> lessonFromJson(const Json& json, const std::string& file) {
 }
 
 base::Result<Lesson> readLesson(std::string_view text, const std::string& file) {
-    std::string converted;
-    const auto json = base::parseSavedJson(base::asUtf8(text, converted), file);
+    const auto json = base::parseSavedJson(text, file);
     if (!json) return json.error();
     return lessonFromJson(*json, file);
 }

@@ -20,7 +20,8 @@ base::Status walk(const fs::path& folder, FolderFiles& found) {
     if (failed)
         return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot read the folder")},
                                  failed.value(), folder.string());
-    std::sort(entries.begin(), entries.end());
+    // Windows would compare paths in UTF-16, which has another order.
+    std::ranges::sort(entries, {}, [](const fs::path& entry) { return entry.string(); });
     for (const fs::path& entry : entries) {
         if (entry.filename().string().starts_with('.')) continue;
         std::error_code ignored;

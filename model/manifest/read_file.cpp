@@ -79,7 +79,7 @@ base::Result<std::string> readFile(const std::filesystem::path& path) {
     std::error_code ignored;
     if (std::filesystem::is_directory(path, ignored))
         return problem({MAQUETA_TEXT("Refusals", "this is a folder")});
-    const std::unique_ptr<std::FILE, CloseFile> file(std::fopen(path.c_str(), "rb"));
+    const std::unique_ptr<std::FILE, CloseFile> file(std::fopen(path.string().c_str(), "rb"));
     if (!file)
         return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot open")}, errno, path.string());
     // A file on a disk tells its size: what is too large is refused before it is read, and the text

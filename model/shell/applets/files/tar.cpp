@@ -89,6 +89,10 @@ std::optional<std::string> throughZlib(std::string_view bytes, bool packs) {
         made.append(piece, sizeof piece - stream.avail_out);
     }
     (packs ? deflateEnd : inflateEnd)(&stream);
+    // zlib names the host's system in the header, but a container runs on Linux.
+    constexpr std::size_t systemAt = 9;
+    constexpr char gzipUnix = 3;
+    if (packs && made.size() > systemAt) made[systemAt] = gzipUnix;
     return state == Z_STREAM_END || state == Z_OK ? std::optional(std::move(made)) : std::nullopt;
 }
 
