@@ -53,6 +53,12 @@ function(maqueta_tests folder base)
     if(NOT MAQUETA_GUI)
         list(FILTER files EXCLUDE REGEX "translations_test")
     endif()
+    # On Windows one test stands for the others of tests/platform, which speak POSIX.
+    if(NOT WIN32)
+        list(FILTER files EXCLUDE REGEX "/windows/")
+    elseif(folder STREQUAL "platform")
+        list(FILTER files INCLUDE REGEX "/windows/")
+    endif()
     if(folder STREQUAL ".")
         set(program source_tests)
         set(place "")
@@ -126,7 +132,7 @@ foreach(layer cluster expectations history lessons application diagram manifest 
 endforeach()
 add_dependencies(history_tests maqueta_document)
 # These tests replace files on full disks and in programs that are killed.
-maqueta_tests(platform test_base_cluster maqueta_storage)
+maqueta_tests(platform test_base_cluster maqueta_storage $<TARGET_NAME_IF_EXISTS:maqueta_windows_resources>)
 # A build whose model has another number opens what the program saved.
 maqueta_tests(newer_model test_base_cluster maqueta_storage)
 target_sources(newer_model_tests PRIVATE newer_model/model_number.cpp)

@@ -1,0 +1,38 @@
+#include "app/platform/process.h"
+
+#include "app/platform/windows/usage.h"
+#include "app/platform/windows/win32.h"
+
+namespace maqueta::platform {
+
+std::int64_t processId() {
+    return ::GetCurrentProcessId();
+}
+
+double residentMiB() {
+    return static_cast<double>(memoryOf(::GetCurrentProcess()).WorkingSetSize) / (1 << 20);
+}
+
+double processSeconds() {
+    return secondsOf(::GetProcessTimes, ::GetCurrentProcess());
+}
+
+double threadSeconds() {
+    return secondsOf(::GetThreadTimes, ::GetCurrentThread());
+}
+
+std::filesystem::path ownProgram() {
+    return textFrom(
+        [](wchar_t* text, DWORD room) { return ::GetModuleFileNameW(nullptr, text, room); });
+}
+
+void addOwnFolderToPath() {
+    const std::filesystem::path folder = ownProgram().parent_path();
+    std::error_code unknown;
+    if (!std::filesystem::exists(folder / "kubectl.exe", unknown) ||
+        !findProgram(L"kubectl").empty())
+        return;
+    ::_wputenv_s(L"PATH", (variable(L"PATH") + L';' + folder.native()).c_str());
+}
+
+} // namespace maqueta::platform
