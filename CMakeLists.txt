@@ -5,6 +5,7 @@ option(MAQUETA_GUI "Build the window (needs Qt Widgets, Svg, Charts)" ON)
 option(MAQUETA_TESTS "Build the tests" ON)
 option(MAQUETA_FUZZER "Build the fuzzer of the parsers (needs clang)" OFF)
 option(MAQUETA_MIMALLOC "Let the programs take their memory from mimalloc" OFF)
+set(MAQUETA_BUILT_IN_FILES "" CACHE STRING "Patterns of fonts and of Qt's translations that go into the program")
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -13,6 +14,13 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # ccache knows what a precompiled header held only when the preprocessor says that it read one.
     add_compile_options(-fpch-preprocess)
+endif()
+if(WIN32)
+    add_compile_definitions(NOMINMAX WIN32_LEAN_AND_MEAN)
+    # A unit of many files has more sections than the usual format can count.
+    add_compile_options(-Wa,-mbig-obj)
+    # A program needs no DLL beside it, and each of its threads has as much stack as on Linux.
+    add_link_options(-static LINKER:--stack,8388608)
 endif()
 # For every target with Qt's moc.
 set(CMAKE_AUTOMOC_MOC_OPTIONS --include ${CMAKE_SOURCE_DIR}/views/moc_prelude.h)

@@ -16,6 +16,7 @@ endfunction()
 # Everything that needs the operating system is in this one library: see platform/README.md.
 if(WIN32)
     maqueta_app_part(maqueta_platform platform/windows)
+    target_link_libraries(maqueta_platform PRIVATE advapi32 ole32 shell32 user32 uuid ws2_32)
 elseif(APPLE)
     maqueta_app_part(maqueta_platform platform/posix platform/macos)
 else()
@@ -36,6 +37,9 @@ maqueta_app_part(maqueta_server server)
 target_link_libraries(maqueta_server PUBLIC maqueta_history maqueta_manifest maqueta_cluster maqueta_document maqueta_platform
     PRIVATE Boost::headers OpenSSL::SSL ZLIB::ZLIB)
 maqueta_precompiled(maqueta_server maqueta_base)
+if(WIN32)
+    target_link_libraries(maqueta_server PRIVATE mswsock)
+endif()
 # Boost.Beast takes long to compile: only a change of this file pays for it.
 set_source_files_properties(server/transport/listener.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
@@ -74,6 +78,14 @@ if(MAQUETA_GUI)
     target_link_libraries(maqueta PRIVATE maqueta_app)
     set_target_properties(maqueta PROPERTIES AUTORCC ON)
     target_sources(maqueta PRIVATE ${CMAKE_SOURCE_DIR}/resources/resources.qrc)
+    if(MAQUETA_BUILT_IN_FILES)
+        file(GLOB built_in ${MAQUETA_BUILT_IN_FILES})
+        foreach(file IN LISTS built_in)
+            cmake_path(GET file FILENAME name)
+            set_source_files_properties(${file} PROPERTIES QT_RESOURCE_ALIAS ${name})
+        endforeach()
+        qt_add_resources(maqueta built_in PREFIX /built-in FILES ${built_in})
+    endif()
 
     # The Spanish texts, compiled into :/i18n. `cmake --build FOLDER --target texts` brings the .ts up to date with
     # the sources; the test `translations` fails while one of its texts is missing or not finished.

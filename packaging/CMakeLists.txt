@@ -1,3 +1,8 @@
+if(WIN32)
+    add_subdirectory(windows)
+    return()
+endif()
+
 # Where an installed Maqueta lives: cmake --install build/release --prefix ...
 include(GNUInstallDirs)
 

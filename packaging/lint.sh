@@ -10,7 +10,7 @@ install_missing $build_packages $lint_packages
 
 found=0
 say "shellcheck"
-shellcheck -x packaging/*.sh .ci/run || found=1
+shellcheck -x packaging/*.sh packaging/*/*.sh .ci/run || found=1
 
 say "clang-format"
 find app model views tests \( -name '*.cpp' -o -name '*.h' \) -exec clang-format --dry-run --Werror {} + || found=1
@@ -31,6 +31,19 @@ printf '%s\n' "$model" "$units" | awk -v layers=$layers 'NR == 1 || !index($0, l
     GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs -n 1 -P 2 "$tidy" --quiet -p build/tidy \
         --extra-arg=-Wno-deprecated-declarations 2>build/tidy/counts.log ||
     found=1
+
+# The sources for Windows are in no build here. They are read as one unit, which may see no header of Linux.
+say "the sources for Windows: MinGW's syntax check, and $tidy"
+windows=build/tidy/windows
+mkdir -p $windows
+ln -sf /usr/include/nlohmann $windows
+printf '#include "%s"\n' app/platform/*.cpp app/platform/windows/*.cpp app/platform/launcher/*.cpp >$windows/unit.cpp
+set -- -std=c++20 -I. -Imodel -isystem $windows -DNOMINMAX -DWIN32_LEAN_AND_MEAN
+x86_64-w64-mingw32-g++-posix "$@" -fsyntax-only -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Werror $windows/unit.cpp ||
+    found=1
+cxx=$(dirname "$(x86_64-w64-mingw32-g++-posix -print-libgcc-file-name)")/include/c++
+"$tidy" --quiet $windows/unit.cpp -- "$@" --target=x86_64-w64-mingw32 -nostdinc++ -isystem "$cxx" \
+    -isystem "$cxx/x86_64-w64-mingw32" -Wno-deprecated-declarations 2>>build/tidy/counts.log || found=1
 
 [ "$found" -eq 0 ] || die "the findings are above"
 say "no findings"

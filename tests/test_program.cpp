@@ -1,6 +1,7 @@
 #include "test_program.h"
 
 #include <cstdio>
+#include <cstdlib>
 #include <vector>
 
 namespace maqueta::tests {
@@ -25,7 +26,9 @@ Entry::Entry(std::string_view file, Run function)
 }
 
 std::string sourceDir() {
-    return MAQUETA_SOURCE_DIR;
+    // A program for Windows is built in one place and may run in another.
+    const char* elsewhere = std::getenv("MAQUETA_SOURCE_DIR");
+    return elsewhere ? elsewhere : MAQUETA_SOURCE_DIR;
 }
 
 std::string binaryDir() {

@@ -14,7 +14,10 @@ void withoutSessionNoise(QtMsgType type, const QMessageLogContext& context, cons
 } // namespace
 
 OffscreenApplication::OffscreenApplication(const std::string& language) {
+    // On Windows that plugin knows no font of the system, and the usual one needs no display.
+#ifndef Q_OS_WIN
     if (!qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
+#endif
     qInstallMessageHandler(withoutSessionNoise);
     application_.emplace(argc_, argv_);
     if (translator_.load(QString::fromStdString(":/i18n/maqueta_" + language + ".qm")))

@@ -14,15 +14,17 @@ namespace {
 
 double chosenScale = 1;
 
-// The archive of packaging/bundle.sh carries both families; elsewhere the system has them. Qt
-// forgets added fonts together with its application, so the next one loads them again.
+// Both families lie in the archive for Linux, and in the programs for Windows and macOS; elsewhere
+// the system has them. Qt forgets added fonts with its application, so the next one loads them
+// again.
 void loadBundledFonts() {
     static std::atomic<bool> loaded = false;
     if (loaded || !qGuiApp || loaded.exchange(true)) return;
     qAddPostRoutine([] { loaded = false; });
-    const QDir folder(QCoreApplication::applicationDirPath() + "/../share/maqueta/fonts");
-    for (const QFileInfo& file : folder.entryInfoList(QDir::Files, QDir::Name))
-        QFontDatabase::addApplicationFont(file.filePath());
+    const QString archive = QCoreApplication::applicationDirPath() + "/../share/maqueta/fonts";
+    for (const QDir folder : {archive, QStringLiteral(":/built-in")})
+        for (const QFileInfo& file : folder.entryInfoList({"*.?tf"}, QDir::Files, QDir::Name))
+            QFontDatabase::addApplicationFont(file.filePath());
 }
 
 QStringList monoFamilies() {

@@ -96,8 +96,9 @@ void Preferences::applyLanguage() {
     QCoreApplication::removeTranslator(&translator_);
     QCoreApplication::removeTranslator(&qtTranslator_);
     // The buttons and dialogs that are Qt's own; where they are not installed they stay English.
-    if (qtTranslator_.load(QStringLiteral("qtbase_") + language(),
-                           QLibraryInfo::path(QLibraryInfo::TranslationsPath)))
+    const QString ofQt = QStringLiteral("qtbase_") + language();
+    if (qtTranslator_.load(ofQt, QStringLiteral(":/built-in")) ||
+        qtTranslator_.load(ofQt, QLibraryInfo::path(QLibraryInfo::TranslationsPath)))
         QCoreApplication::installTranslator(&qtTranslator_);
     if (translator_.load(QStringLiteral(":/i18n/maqueta_%1.qm").arg(language())))
         QCoreApplication::installTranslator(&translator_);
