@@ -3,7 +3,6 @@
 #include "app/console/commands.h"
 #include "app/course/lesson_command.h"
 #include "app/platform/process.h"
-#include "app/platform/signals.h"
 #include "base/recover.h"
 #ifdef MAQUETA_GUI
 #include "app/picture/lesson_page.h"
@@ -99,7 +98,7 @@ int perform(const std::vector<std::string>& words) {
 } // namespace
 
 int main(int argc, char** argv) {
-    maqueta::platform::ignoreFileSizeSignal();
+    maqueta::platform::prepareProcess();
     maqueta::platform::addOwnFolderToPath();
     // Tests set this variable, so that they fail where a person would only get a message.
     if (!std::getenv("MAQUETA_ABORT_ON_INTERNAL_ERROR"))

@@ -15,6 +15,9 @@ namespace maqueta::platform {
 
 struct ChildOutput {
     enum class End { Ended, NotInstalled, TooLong, TooMuch, Stopped };
+    static constexpr std::size_t mostOutput = std::size_t{256} << 20; // A file may be as large.
+    static constexpr std::size_t mostErrors = std::size_t{64} << 10;
+
     End end = End::Ended;
     int status = 0;     // of a program that ended; 128 and more: a signal ended it
     std::string out;    // standard output

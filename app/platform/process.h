@@ -3,8 +3,16 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
+#include <memory>
 
 namespace maqueta::platform {
+
+// main() calls this first, before any thread starts. It makes up for the way in which the system
+// started the program.
+void prepareProcess();
+// The window calls this, so that on Windows it outlives the console that started it.
+void leaveConsole();
 
 std::int64_t processId();
 // Returns 0 where the system does not tell.
@@ -21,5 +29,12 @@ std::filesystem::path ownProgram();
 // When a kubectl lies beside the program, adds that folder to the end of PATH, so that the terminal
 // finds it and the person's own kubectl still comes first. Call it before any thread starts.
 void addOwnFolderToPath();
+
+// Does the work and returns, or throws what it threw. A thread that reads a document or runs the
+// model does so inside this call: the deepest document needs more stack than macOS gives a thread.
+void onLargeStack(const std::function<void()>& work);
+
+// While the result lives, the system does not slow the program down because its window is covered.
+std::shared_ptr<void> stayAwake();
 
 } // namespace maqueta::platform

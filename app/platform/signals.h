@@ -5,9 +5,6 @@
 
 namespace maqueta::platform {
 
-// A file that may not grow then fails to be written, as on a full disk, and the program goes on.
-void ignoreFileSizeSignal();
-
 // While it exists, SIGINT, SIGTERM and SIGHUP wake that wakeup instead of ending the program. Only
 // one may exist at a time.
 class EndSignals {

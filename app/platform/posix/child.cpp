@@ -1,5 +1,7 @@
 #include "app/platform/child.h"
 
+#include "app/platform/posix/native.h"
+
 #include <algorithm>
 #include <array>
 #include <cerrno>
@@ -18,9 +20,6 @@ extern char** environ;
 namespace maqueta::platform {
 namespace {
 
-constexpr std::size_t mostOutput = std::size_t{256} << 20; // as much as of a file
-constexpr std::size_t mostErrors = std::size_t{64} << 10;
-
 // The end of a pipe that this process keeps.
 class ReadEnd {
 public:
@@ -32,7 +31,7 @@ public:
     // The other end, for the child; -1 when there is no pipe to be had.
     int open() {
         std::array<int, 2> ends{};
-        if (::pipe2(ends.data(), O_CLOEXEC) != 0) return -1;
+        if (!native::openPipe(ends)) return -1;
         file_ = ends[0];
         return ends[1];
     }
@@ -71,7 +70,8 @@ public:
         posix_spawn_file_actions_adddup2(&files_, out, 1);
         posix_spawn_file_actions_adddup2(&files_, errors, 2);
         posix_spawnattr_init(&attributes_);
-        posix_spawnattr_setflags(&attributes_, POSIX_SPAWN_SETPGROUP);
+        posix_spawnattr_setflags(&attributes_,
+                                 static_cast<short>(POSIX_SPAWN_SETPGROUP | native::spawnFlags()));
         posix_spawnattr_setpgroup(&attributes_, 0);
     }
     ~Setup() {
@@ -102,7 +102,7 @@ void awaitEnd(pid_t child, ChildOutput& result) {
     for (const timeval& part : {used.ru_utime, used.ru_stime})
         result.seconds +=
             static_cast<double>(part.tv_sec) + static_cast<double>(part.tv_usec) / 1e6;
-    result.peakMiB = static_cast<double>(used.ru_maxrss) / 1024;
+    result.peakMiB = static_cast<double>(used.ru_maxrss) / native::peakUnitsPerMiB();
 }
 
 } // namespace
@@ -137,9 +137,9 @@ base::Result<ChildOutput> runChild(const std::vector<std::string>& words,
         constexpr long long pollMs = 100; // how late a wish to stop is heard
         const int wait = static_cast<int>(std::clamp(static_cast<long long>(left), 0LL, pollMs));
         if (::poll(files.data(), files.size(), wait) <= 0) continue;
-        if (files[0].revents != 0 && !out.take(result.out, mostOutput))
+        if (files[0].revents != 0 && !out.take(result.out, ChildOutput::mostOutput))
             result.end = ChildOutput::End::TooMuch;
-        if (files[1].revents != 0) errors.take(result.errors, mostErrors);
+        if (files[1].revents != 0) errors.take(result.errors, ChildOutput::mostErrors);
     }
     if (result.end != ChildOutput::End::Ended) ::kill(-child, SIGKILL);
     awaitEnd(child, result);

@@ -1,5 +1,7 @@
 #include "app/platform/folders.h"
 
+#include "app/platform/posix/native.h"
+
 #include <cerrno>
 #include <cstdlib>
 
@@ -17,7 +19,7 @@ std::string settingsFolder() {
         const passwd* user = ::getpwuid(::geteuid());
         home = user ? user->pw_dir : "";
     }
-    return std::string(home) + "/.config/maqueta";
+    return std::string(home) + native::settingsInHome();
 }
 
 base::Result<std::string> runtimeFolder() {
@@ -25,7 +27,7 @@ base::Result<std::string> runtimeFolder() {
     std::error_code none;
     std::string path = runtime && std::filesystem::is_directory(runtime, none)
                            ? std::string(runtime) + "/maqueta"
-                           : "/tmp/maqueta-" + std::to_string(::geteuid());
+                           : native::runtimeParent() + "/maqueta-" + std::to_string(::geteuid());
     if (::mkdir(path.c_str(), S_IRWXU) != 0 && errno != EEXIST)
         return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot make a folder")}, errno, path);
     struct stat info {};

@@ -1,23 +1,27 @@
 #include "app/platform/process.h"
 
+#include "app/platform/posix/native.h"
+
+#include <csignal>
 #include <cstdlib>
 #include <ctime>
-#include <fstream>
 #include <string>
 
 #include <unistd.h>
 
 namespace maqueta::platform {
 
-std::int64_t processId() {
-    return ::getpid();
+void prepareProcess() {
+    // A file that may not grow then fails to be written, as on a full disk, and the program goes
+    // on.
+    std::signal(SIGXFSZ, SIG_IGN);
+    native::prepare();
 }
 
-double residentMiB() {
-    double pages = 0;
-    double resident = 0;
-    std::ifstream("/proc/self/statm") >> pages >> resident;
-    return resident * static_cast<double>(::sysconf(_SC_PAGESIZE)) / (1 << 20);
+void leaveConsole() {}
+
+std::int64_t processId() {
+    return ::getpid();
 }
 
 double processSeconds() {
@@ -34,23 +38,20 @@ bool stderrIsTerminal() {
     return ::isatty(STDERR_FILENO) == 1;
 }
 
-std::filesystem::path ownProgram() {
-    std::error_code unknown;
-    return std::filesystem::read_symlink("/proc/self/exe", unknown);
+void native::appendToPath(const std::string& folder) {
+    // PATH has no way to quote a colon.
+    if (folder.find(':') != std::string::npos) return;
+    const char* given = std::getenv("PATH");
+    const std::string path = given && *given ? given : "/usr/local/bin:/usr/bin:/bin";
+    if ((':' + path + ':').find(':' + folder + ':') == std::string::npos)
+        ::setenv("PATH", (path + ':' + folder).c_str(), 1);
 }
 
 void addOwnFolderToPath() {
     const std::filesystem::path folder = ownProgram().parent_path();
-    const std::string name = folder.string();
     std::error_code unknown;
-    // PATH has no way to quote a colon.
-    if (name.empty() || name.find(':') != std::string::npos ||
-        !std::filesystem::exists(folder / "kubectl", unknown))
-        return;
-    const char* given = std::getenv("PATH");
-    const std::string path = given && *given ? given : "/usr/local/bin:/usr/bin:/bin";
-    if ((':' + path + ':').find(':' + name + ':') == std::string::npos)
-        ::setenv("PATH", (path + ':' + name).c_str(), 1);
+    if (!folder.empty() && std::filesystem::exists(folder / "kubectl", unknown))
+        native::appendToPath(folder.string());
 }
 
 } // namespace maqueta::platform

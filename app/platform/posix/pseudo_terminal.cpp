@@ -5,10 +5,14 @@
 #include <csignal>
 
 #include <fcntl.h>
-#include <pty.h>
 #include <sys/ioctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#if __has_include(<pty.h>)
+#include <pty.h>
+#else
+#include <util.h>
+#endif
 
 namespace maqueta::platform {
 namespace {
@@ -33,7 +37,7 @@ std::unique_ptr<PseudoTerminal> PseudoTerminal::start(std::vector<std::string> c
                                                       std::vector<std::string> variables,
                                                       int columns, int rows) {
     const std::vector<char*> arguments = listForExec(command), environment = listForExec(variables);
-    const winsize size = sizeOf(columns, rows);
+    winsize size = sizeOf(columns, rows);
     int file = -1;
     // Other threads run: the new process may take no memory before exec().
     const pid_t process = ::forkpty(&file, nullptr, nullptr, &size);

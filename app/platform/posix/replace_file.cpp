@@ -1,11 +1,12 @@
 #include "app/platform/files.h"
 
+#include "app/platform/posix/native.h"
+
 #include <cerrno>
 #include <cstdio>
 #include <fcntl.h>
 #include <filesystem>
 #include <sys/stat.h>
-#include <sys/xattr.h>
 #include <unistd.h>
 #include <utility>
 
@@ -34,8 +35,7 @@ class Draft {
 public:
     explicit Draft(std::filesystem::path folder) : folder_(std::move(folder)) {
         if (folder_.empty()) folder_ = ".";
-        if (::access("/proc/self/fd", X_OK) == 0)
-            file_ = ::open(folder_.c_str(), O_TMPFILE | O_WRONLY | O_CLOEXEC, 0666);
+        file_ = native::openUnnamed(folder_.c_str());
         if (file_ >= 0) return;
         findName([&](const char* name) {
             file_ = ::open(name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
@@ -60,10 +60,8 @@ public:
         return true;
     }
     bool makeNamed() {
-        const std::string self = "/proc/self/fd/" + std::to_string(file_);
-        return !name_.empty() || findName([&](const char* name) {
-            return ::linkat(AT_FDCWD, self.c_str(), AT_FDCWD, name, AT_SYMLINK_FOLLOW) == 0;
-        });
+        return !name_.empty() ||
+               findName([&](const char* name) { return native::giveName(file_, name); });
     }
 
 private:
@@ -101,18 +99,18 @@ bool takeRights(int file, const std::string& path, const struct stat& old) {
     const bool sameGroup = ::fchown(file, old.st_uid, old.st_gid) == 0 ||
                            ::fchown(file, static_cast<uid_t>(-1), old.st_gid) == 0;
     if (!sameGroup) mode = (mode & ~static_cast<mode_t>(070)) | (mode & 07) << 3;
-    if (::fchmod(file, mode) != 0) return false;
-    constexpr const char* list = "system.posix_acl_access";
-    char rights[4096];
-    const ssize_t size = ::getxattr(path.c_str(), list, rights, sizeof rights);
-    return size <= 0 || ::fsetxattr(file, list, rights, static_cast<std::size_t>(size), 0) == 0;
+    return ::fchmod(file, mode) == 0 && native::copyAccessList(path.c_str(), file);
+}
+
+bool makeSecret(int file) {
+    return ::fchmod(file, S_IRUSR | S_IWUSR) == 0 && native::dropAccessList(file);
 }
 
 // A file whose name changed is safe only when its folder is on the disk, too.
 void syncFolder(const std::filesystem::path& folder) {
     const int file = ::open(folder.empty() ? "." : folder.c_str(), O_RDONLY | O_CLOEXEC);
     if (file < 0) return;
-    ::fsync(file); // some file systems cannot; they need not either
+    native::syncToDisk(file); // some file systems cannot; they need not either
     ::close(file);
 }
 
@@ -149,11 +147,10 @@ base::Status replaceFile(const std::string& path, std::string_view content, cons
     Draft draft(folder);
     if (draft.file() < 0 && errno == ENOENT) return failed(); // there is no such folder
     if (draft.file() < 0) return failed(MAQUETA_TEXT("Refusals", "cannot make a file beside it"));
-    if (how.secret ? ::fchmod(draft.file(), S_IRUSR | S_IWUSR) != 0
-                   : exists && !takeRights(draft.file(), target, old))
+    if (how.secret ? !makeSecret(draft.file()) : exists && !takeRights(draft.file(), target, old))
         return failed();
     if (!writeAll(draft.file(), content)) return failed();
-    if (how.sync && ::fsync(draft.file()) != 0)
+    if (how.sync && !native::syncToDisk(draft.file()))
         return failed(MAQUETA_TEXT("Refusals", "cannot bring it to the disk"));
     if (!draft.makeNamed() || !draft.close()) return failed();
     if (!draft.takeThePlaceOf(target)) return failed(MAQUETA_TEXT("Refusals", "cannot replace it"));

@@ -16,10 +16,6 @@ extern "C" void onEndSignal(int) {
 
 } // namespace
 
-void ignoreFileSizeSignal() {
-    std::signal(SIGXFSZ, SIG_IGN);
-}
-
 EndSignals::EndSignals(Wakeup& wakeup) {
     signalCame = false;
     wakeupOfSignals = &wakeup;
