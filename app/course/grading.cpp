@@ -1,6 +1,7 @@
 #include "app/course/grading.h"
 
 #include "app/platform/files.h"
+#include "app/platform/process.h"
 #include "base/recover.h"
 #include "base/utf8.h"
 #include "manifest/read_file.h"
@@ -146,7 +147,8 @@ gradeFiles(const lessons::Lesson& lesson, const std::vector<std::string>& files,
         std::vector<std::jthread> others;
         const std::size_t threads =
             std::min<std::size_t>(std::thread::hardware_concurrency(), files.size());
-        for (std::size_t i = 1; i < threads; ++i) others.emplace_back([&] { base::recover(work); });
+        for (std::size_t i = 1; i < threads; ++i)
+            others.emplace_back([&] { base::recover([&] { platform::onLargeStack(work); }); });
         work();
     }
     if (failure) return *failure;

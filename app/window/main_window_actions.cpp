@@ -1,5 +1,6 @@
 // This file holds the table of the window's actions, and the providers of the entries that change.
 #include "app/desktop/menu_entry.h"
+#include "app/window/actions/mac_menus.h"
 #include "app/window/containers/browser_button.h"
 #include "app/window/containers/container_pages.h"
 #include "app/window/course/browser/course_connections.h"
@@ -10,6 +11,7 @@
 #include "app/window/dialogs/signs_sheet.h"
 #include "app/window/main_window.h"
 #include "views/style/as_is.h"
+#include "views/style/system_keys.h"
 #include "views/style/trace_words.h"
 
 #include <QApplication>
@@ -71,6 +73,11 @@ std::vector<Action> MainWindow::actionTable() {
     constexpr auto ctrl = Qt::CTRL;
     constexpr auto ctrlShift = Qt::CTRL | Qt::SHIFT;
     constexpr auto ctrlAlt = Qt::CTRL | Qt::ALT;
+    // macOS takes Command+Shift+Q to log out, Command+` to change windows, and F11 for the desktop.
+    const QKeySequence queueKey = views::controlKey | Qt::ShiftModifier | Qt::Key_Q;
+    const QKeySequence terminalKey = views::controlKey | Qt::Key_QuoteLeft;
+    const QKeySequence presentKey =
+        views::onMac ? Qt::CTRL | Qt::META | Qt::Key_F : QKeyCombination(Qt::Key_F11);
 
     // These functions make what several rows do with different arguments.
     const auto powerOn = [this](int controlPlanes, int workers, int etcd = 0) {
@@ -83,8 +90,9 @@ std::vector<Action> MainWindow::actionTable() {
     // A terminal takes plain digits for itself, so each subject has its digit with Alt, too.
     const auto subject = [this](Id id, const QString& text, Subject which) {
         const auto digit = Qt::Key(Qt::Key_1 + int(which));
-        return Action{
-            id, "view", text, {digit, Qt::ALT | digit}, [=, this] { showSubjectByKey(which); }};
+        return Action{id, "view", text, {digit, views::subjectKey | digit}, [=, this] {
+                          showSubjectByKey(which);
+                      }};
     };
     const auto onBoard = [this](const Action::Run& run) {
         return [=, this] {
@@ -93,7 +101,7 @@ std::vector<Action> MainWindow::actionTable() {
         };
     };
     const auto lessonKeys = [](const QString& keys, const QString& text) {
-        Action row = Action::handledByView(keys, text);
+        Action row = Action::handledByView(views::withSystemKeys(keys), text);
         row.menu = "lessons"; // The sheet of keys has it under this heading.
         return row;
     };
@@ -213,7 +221,8 @@ std::vector<Action> MainWindow::actionTable() {
          [this] { if (selected()) acts_->remove(selected(), centreOfCanvas()); }},
         separator("edit"),
         {.id = "find", .menu = "edit", .text = tr("Find an action…"), .keys = {ctrl | Qt::Key_K},
-         .run = [this] { findAction(); }, .buttonText = tr("Find action…") + "   Ctrl+K"},
+         .run = [this] { findAction(); },
+         .buttonText = tr("Find action…") + views::withSystemKeys("   Ctrl+K")},
         {"preferences", "edit", tr("Preferences…"), {ctrl | Qt::Key_Comma},
          [this] { showPreferences(); }},
 
@@ -248,10 +257,10 @@ std::vector<Action> MainWindow::actionTable() {
          [this] { return inspectorDocked_; }},
         {"editPanel", "view", tr("Edit panel"), {}, page(Page::Edit)},
         {"events", "view", tr("Events"), {ctrlShift | Qt::Key_E}, page(Page::Events)},
-        {"queue", "view", tr("Scheduling queue"), {ctrlShift | Qt::Key_Q}, page(Page::Queue)},
+        {"queue", "view", tr("Scheduling queue"), {queueKey}, page(Page::Queue)},
         {"lesson", "view", tr("Lesson"), {}, page(Page::Lesson)},
         {"charts", "view", tr("Charts"), {}, page(Page::Charts)},
-        {"terminal", "view", tr("Terminal"), {ctrl | Qt::Key_QuoteLeft}, page(Page::Terminal)},
+        {"terminal", "view", tr("Terminal"), {terminalKey}, page(Page::Terminal)},
         {"dockBeside", "view", tr("Terminal and panels at the side"), {}, [this] {
              layout_->setDockBeside(!layout_->dockWantedBeside());
              if (layout_->dockWantedBeside() && !dock_->openPage()) dock_->showPage(Page::Terminal);
@@ -259,7 +268,7 @@ std::vector<Action> MainWindow::actionTable() {
         {"nextPanel", "view", tr("Next panel"), {Qt::Key_F6}, [this] { focusPanel(true); }},
         {"previousPanel", "view", tr("Previous panel"), {Qt::SHIFT | Qt::Key_F6},
          [this] { focusPanel(false); }},
-        {"present", "view", tr("Present"), {Qt::Key_F11}, [this] { setPresenting(!presenting_); },
+        {"present", "view", tr("Present"), {presentKey}, [this] { setPresenting(!presenting_); },
          [this] { return presenting_; }},
         submenu("arrange", "view", tr("Arrange")),
         {"byRole", "arrange", tr("As the architecture"), {}, arranged(Arrangement::Architecture)},
@@ -424,6 +433,7 @@ void MainWindow::makeTopBar() {
         };
     }
     registry_ = new ActionRegistry(std::move(table), top_, this);
+    addMacMenus(*registry_, this);
     registry_->action("menuEntry")->setVisible(menuEntry() != MenuEntry::OfSystem);
     for (const char* id : {"undo", "redo"}) registry_->action(id)->setEnabled(false);
     top_->addSeparator();

@@ -3,6 +3,7 @@
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/controls/cut_editor.h"
 #include "views/canvas/wiring/canvas_tool.h"
+#include "views/style/system_keys.h"
 
 #include <QKeyEvent>
 
@@ -22,7 +23,7 @@ void CanvasView::keyPressEvent(QKeyEvent* event) {
     if (!scene_->empty() && offer(&CanvasTool::key, *event)) return followExtent();
     const bool control = event->modifiers() & Qt::ControlModifier;
     const Part part = current();
-    switch (event->key()) {
+    switch (commandKeyOf(*event)) {
     case Qt::Key_Space:
         // The window hears it too, on release: it plays and pauses.
         spaceHeld_ = true;

@@ -1,6 +1,7 @@
 #include "views/terminal/shell_view.h"
 
 #include "views/style/fonts.h"
+#include "views/style/system_keys.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -17,15 +18,18 @@ namespace {
 
 constexpr int shellMargin = 8;
 constexpr int rowsOfWheel = 3;
+// With these, C copies and V pastes.
+constexpr Qt::KeyboardModifiers clipboardKeys =
+    onMac ? Qt::KeyboardModifiers(Qt::ControlModifier) : Qt::ControlModifier | Qt::ShiftModifier;
 
 // The window's own keys work here, too; all others are the program's.
 bool isOfWindow(const QKeyEvent& event) {
+    if (onMac && event.modifiers().testFlag(Qt::ControlModifier)) return true; // It is Command.
     const Qt::KeyboardModifiers held =
-        event.modifiers() & (Qt::ControlModifier | Qt::ShiftModifier | Qt::AltModifier);
-    const bool control = held & Qt::ControlModifier;
+        event.modifiers() & (controlKey | Qt::ShiftModifier | Qt::AltModifier);
+    const bool control = held & controlKey;
     const bool function = event.key() >= Qt::Key_F1 && event.key() <= Qt::Key_F35;
-    const bool subject =
-        held == Qt::AltModifier && event.key() >= Qt::Key_1 && event.key() <= Qt::Key_4;
+    const bool subject = held == subjectKey && event.key() >= Qt::Key_1 && event.key() <= Qt::Key_4;
     return subject || (control && event.key() == Qt::Key_QuoteLeft) || (function && !control) ||
            (control && (held & Qt::ShiftModifier));
 }
@@ -188,10 +192,9 @@ void ShellView::paste() {
 void ShellView::contextMenuEvent(QContextMenuEvent* event) {
     QMenu menu(this);
     QAction* copies = menu.addAction(tr("Copy"), this, [this] { copy(); });
-    copies->setShortcut(QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_C));
+    copies->setShortcut(clipboardKeys | Qt::Key_C);
     copies->setEnabled(!selectedText().isEmpty());
-    menu.addAction(tr("Paste"), this, [this] { paste(); })
-        ->setShortcut(QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_V));
+    menu.addAction(tr("Paste"), this, [this] { paste(); })->setShortcut(clipboardKeys | Qt::Key_V);
     menu.exec(event->globalPos());
 }
 
@@ -201,7 +204,7 @@ bool ShellView::event(QEvent* event) {
     // Ctrl+Z and Ctrl+C are the program's here, not the window's.
     if (event->type() == QEvent::ShortcutOverride) {
         auto* key = static_cast<QKeyEvent*>(event);
-        const bool ofText = key->modifiers() == (Qt::ControlModifier | Qt::ShiftModifier) &&
+        const bool ofText = key->modifiers() == clipboardKeys &&
                             (key->key() == Qt::Key_C || key->key() == Qt::Key_V);
         if (ofText || !isOfWindow(*key)) event->accept();
         return true;
@@ -215,9 +218,9 @@ bool ShellView::focusNextPrevChild(bool) {
 }
 
 void ShellView::keyPressEvent(QKeyEvent* event) {
-    const bool both = event->modifiers() == (Qt::ControlModifier | Qt::ShiftModifier);
-    if (both && event->key() == Qt::Key_C) return copy();
-    if (both && event->key() == Qt::Key_V) return paste();
+    const bool ofText = event->modifiers() == clipboardKeys;
+    if (ofText && event->key() == Qt::Key_C) return copy();
+    if (ofText && event->key() == Qt::Key_V) return paste();
     const bool turnsPage = event->key() == Qt::Key_PageUp || event->key() == Qt::Key_PageDown;
     if (turnsPage && event->modifiers() == Qt::ShiftModifier) {
         const int step = event->key() == Qt::Key_PageUp ? -screen_.rows() : screen_.rows();

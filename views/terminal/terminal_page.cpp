@@ -1,5 +1,7 @@
 #include "views/terminal/terminal_page.h"
 
+#include "views/style/system_keys.h"
+
 #include <QEvent>
 #include <QKeyEvent>
 #include <QMimeData>
@@ -45,7 +47,7 @@ bool TerminalPage::event(QEvent* event) {
     if (event->type() == QEvent::ShortcutOverride) {
         const auto* key = static_cast<QKeyEvent*>(event);
         if (key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo)) return false;
-        if (commandSign_ && key->modifiers() == Qt::ControlModifier && key->key() == Qt::Key_D) {
+        if (commandSign_ && key->modifiers() == controlKey && key->key() == Qt::Key_D) {
             event->accept();
             return true;
         }
@@ -224,18 +226,20 @@ bool TerminalPage::staysBehindPrompt(const QKeyEvent& event) {
 }
 
 void TerminalPage::keyPressEvent(QKeyEvent* event) {
-    if (waiting_ && event->matches(QKeySequence::Copy) && !textCursor().hasSelection()) {
+    const bool control = event->modifiers() == controlKey;
+    if (waiting_ && control && event->key() == Qt::Key_C && !textCursor().hasSelection()) {
         ahead_.clear();
         return Q_EMIT interrupted();
     }
-    if (commandSign_ && !waiting_ && event->modifiers() == Qt::ControlModifier) {
+    if (commandSign_ && !waiting_ && control) {
         if (event->key() == Qt::Key_C && !textCursor().hasSelection())
             return submit(QStringLiteral("\x03"));
         if (event->key() == Qt::Key_D && typed().isEmpty()) return submit(QStringLiteral("\x04"));
     }
     const bool copies =
         event->matches(QKeySequence::Copy) || event->matches(QKeySequence::SelectAll);
-    const bool held = event->modifiers() & (Qt::ControlModifier | Qt::AltModifier);
+    const bool held =
+        event->modifiers() & (Qt::ControlModifier | (onMac ? controlKey : Qt::AltModifier));
     const bool scrolls = event->key() == Qt::Key_PageUp || event->key() == Qt::Key_PageDown;
     if (copies || scrolls) return QPlainTextEdit::keyPressEvent(event);
     const bool line = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;

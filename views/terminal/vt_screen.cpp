@@ -1,5 +1,7 @@
 #include "views/terminal/vt_screen.h"
 
+#include "views/style/system_keys.h"
+
 #include <QScopedValueRollback>
 
 #include <algorithm>
@@ -28,7 +30,7 @@ VTermModifier modifiersOf(const QKeyEvent& event) {
     int out = VTERM_MOD_NONE;
     if (event.modifiers() & Qt::ShiftModifier) out |= VTERM_MOD_SHIFT;
     if (event.modifiers() & Qt::AltModifier) out |= VTERM_MOD_ALT;
-    if (event.modifiers() & Qt::ControlModifier) out |= VTERM_MOD_CTRL;
+    if (event.modifiers() & controlKey) out |= VTERM_MOD_CTRL;
     return static_cast<VTermModifier>(out);
 }
 
@@ -164,8 +166,9 @@ bool VtScreen::press(const QKeyEvent& event) {
     }
     const auto letters = event.text().toUcs4();
     if (letters.isEmpty() || letters.front() < ' ') return false;
-    for (const uint letter : letters)
-        vterm_keyboard_unichar(term_, letter, static_cast<VTermModifier>(held & VTERM_MOD_ALT));
+    // A Mac's Option key has already chosen the letter.
+    const auto meta = static_cast<VTermModifier>(onMac ? VTERM_MOD_NONE : held & VTERM_MOD_ALT);
+    for (const uint letter : letters) vterm_keyboard_unichar(term_, letter, meta);
     return true;
 }
 

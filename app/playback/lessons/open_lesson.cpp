@@ -1,11 +1,13 @@
 #include "app/playback/lessons/open_lesson.h"
 
+#include "app/platform/process.h"
 #include "app/playback/open_player.h"
 #include "cluster/defaults.h"
 #include "lessons/exercise/grade.h"
 
 #include <algorithm>
 #include <future>
+#include <thread>
 
 namespace maqueta::app {
 namespace {
@@ -14,7 +16,9 @@ namespace {
 // person's way out open. No world comes back from it.
 template <class Work>
 auto awaitedWork(const Opening& how, Work work) {
-    auto result = std::async(std::launch::async, std::move(work));
+    std::packaged_task<decltype(work())()> task(std::move(work));
+    auto result = task.get_future();
+    const std::jthread thread([&] { platform::onLargeStack(std::ref(task)); });
     while (result.wait_for(std::chrono::milliseconds(50)) != std::future_status::ready)
         how.progress({}, sim::seconds(1));
     return result.get();

@@ -1,6 +1,7 @@
 // The only file that pays for compiling Boost.Beast and Asio.
 #include "app/server/transport/listener.h"
 
+#include "app/platform/process.h"
 #include "app/server/transport/gate.h"
 #include "app/server/transport/web_socket.h"
 
@@ -98,6 +99,7 @@ private:
     Tcp::acceptor acceptor_{context_};
     asio::steady_timer nextTry_{context_};
     std::set<std::shared_ptr<HttpConnection>> connections_;
+    std::shared_ptr<void> awake_ = platform::stayAwake();
     std::thread thread_;
 };
 

@@ -1,6 +1,7 @@
 // An errand is a thread that does one job at a time. Of those that wait, only the newest is done.
 #pragma once
 
+#include "app/platform/process.h"
 #include "base/recover.h"
 #include "lessons/performance.h"
 
@@ -16,7 +17,9 @@ public:
     using Failed = std::function<void(const base::Error&)>;
 
     // `failed` hears of an exception, on the errand's thread.
-    explicit Errand(Failed failed) : failed_(std::move(failed)), thread_([this] { work(); }) {}
+    explicit Errand(Failed failed)
+        : failed_(std::move(failed))
+        , thread_([this] { platform::onLargeStack([this] { work(); }); }) {}
     ~Errand() {
         {
             const std::lock_guard lock(mutex_);

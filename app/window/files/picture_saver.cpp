@@ -4,6 +4,7 @@
 #include "app/picture/film_page.h"
 #include "app/picture/lesson_page.h"
 #include "app/platform/files.h"
+#include "app/platform/process.h"
 #include "app/playback/player.h"
 #include "app/window/dialogs/export_dialog.h"
 #include "base/recover.h"
@@ -85,7 +86,8 @@ foundAside(ExportProgress& progress, std::function<base::Result<Value>(lessons::
     };
     const auto search = std::make_shared<Search>();
     QThreadPool::globalInstance()->start([search, work = std::move(work)] {
-        base::recover([&] { search->result.emplace(work(&search->stop)); });
+        base::recover(
+            [&] { platform::onLargeStack([&] { search->result.emplace(work(&search->stop)); }); });
         search->done = true;
     });
     if (progress.waitFor([&] { return search->done.load(); })) return std::move(search->result);

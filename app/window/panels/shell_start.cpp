@@ -1,5 +1,7 @@
 #include "app/window/panels/shell_start.h"
 
+#include "views/style/system_keys.h"
+
 #include <QFile>
 #include <QFileInfo>
 
@@ -47,14 +49,18 @@ bool writeStartFile(const QString& path, const char* text) {
 QStringList shellCommand(const QString& shell, const QDir& folder,
                          QProcessEnvironment& environment) {
     const QString name = QFileInfo(shell).fileName();
-    if (name == "fish") return {shell, "--init-command", "kubectl completion fish | source"};
+    // On a Mac people set PATH in the files of a login shell, which is what Terminal starts.
+    QStringList command{shell};
+    if (views::onMac && (name == "zsh" || name == "fish")) command << "-l";
+    if (name == "fish")
+        return command + QStringList{"--init-command", "kubectl completion fish | source"};
     if (name == "bash" && writeStartFile(folder.filePath("bashrc"), bashStart))
         return {shell, "--rcfile", folder.filePath("bashrc")};
     if (name == "zsh" && writeStartFile(folder.filePath(".zshenv"), zshStart)) {
         environment.insert("MAQUETA_ZDOTDIR", environment.value("ZDOTDIR"));
         environment.insert("ZDOTDIR", folder.path());
     }
-    return {shell};
+    return command;
 }
 
 } // namespace maqueta::app

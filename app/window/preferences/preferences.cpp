@@ -2,6 +2,7 @@
 
 #include "history/history_options.h"
 #include "views/chrome/chrome.h"
+#include "views/style/system_keys.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -100,8 +101,18 @@ void Preferences::applyLanguage() {
     if (qtTranslator_.load(ofQt, QStringLiteral(":/built-in")) ||
         qtTranslator_.load(ofQt, QLibraryInfo::path(QLibraryInfo::TranslationsPath)))
         QCoreApplication::installTranslator(&qtTranslator_);
-    if (translator_.load(QStringLiteral(":/i18n/maqueta_%1.qm").arg(language())))
+    if (translator_.load(QStringLiteral(":/i18n/maqueta_%1.qm").arg(language())) || views::onMac)
         QCoreApplication::installTranslator(&translator_);
+}
+
+QString Preferences::KeysTranslator::translate(const char* context, const char* source,
+                                               const char* disambiguation, int count) const {
+    QString text = QTranslator::translate(context, source, disambiguation, count);
+    if (!views::onMac) return text;
+    const QString plain = text.isEmpty() ? QString::fromUtf8(source) : text;
+    const QString renamed = views::withMacKeys(plain);
+    // A text that stays null is left to Qt's own translator.
+    return renamed == plain ? text : renamed;
 }
 
 int Preferences::memoryBudget() const {

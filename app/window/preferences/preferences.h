@@ -52,12 +52,18 @@ public:
     QString folder() const;
 
 private:
+    // On a Mac it also renames the keys that a text spells out, in every language.
+    class KeysTranslator final : public QTranslator {
+        QString translate(const char* context, const char* source, const char* disambiguation,
+                          int count) const override;
+    };
+
     views::Theme worn(ThemeChoice choice) const;
 
     // Looked at before any theme is worn.
     const views::Theme desktop_ = views::systemTheme();
     QSettings settings_{QStringLiteral("maqueta"), QStringLiteral("maqueta")};
-    QTranslator translator_;
+    KeysTranslator translator_;
     QTranslator qtTranslator_; // of what is Qt's own
 };
 

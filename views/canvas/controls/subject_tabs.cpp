@@ -7,6 +7,7 @@
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
+#include "views/style/system_keys.h"
 #include "views/style/texts.h"
 
 #include <QEvent>
@@ -113,8 +114,8 @@ void SubjectTab::setState(const QString& name, const QString& says, bool news,
     brief_ = brief;
     news_ = news;
     setAccessibleDescription(says);
-    setToolTip(
-        shownAsIs(QStringLiteral("%1: %2 (%3, Alt+%3)").arg(name, says, QString::number(key_))));
+    const QString keys = withSystemKeys(QStringLiteral("%1, Alt+%1").arg(key_));
+    setToolTip(shownAsIs(QStringLiteral("%1: %2 (%3)").arg(name, says, keys)));
     update();
 }
 

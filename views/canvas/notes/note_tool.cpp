@@ -7,6 +7,7 @@
 #include "views/canvas/notes/note_field.h"
 #include "views/canvas/notes/note_item.h"
 #include "views/canvas/object_ids.h"
+#include "views/style/system_keys.h"
 
 #include <QApplication>
 #include <QMenu>
@@ -243,7 +244,7 @@ bool NoteTool::key(const QKeyEvent& event) {
     if (busy()) return true;
     const auto note = placed(view().current());
     if (!note || event.type() != QEvent::KeyPress) return false;
-    switch (event.key()) {
+    switch (commandKeyOf(event)) {
     case Qt::Key_Return:
     case Qt::Key_Enter:
     case Qt::Key_F2: type({note->note, note}); return true;

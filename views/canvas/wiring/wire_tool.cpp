@@ -5,6 +5,7 @@
 #include "views/canvas/object_ids.h"
 #include "views/canvas/wiring/board_edits.h"
 #include "views/canvas/wiring/board_geometry.h"
+#include "views/style/system_keys.h"
 #include "views/style/texts.h"
 
 #include <QApplication>
@@ -238,7 +239,7 @@ bool WireTool::key(const QKeyEvent& event) {
         const Part part = view().current();
         if (code == Qt::Key_W && event.modifiers() == Qt::NoModifier)
             beginAt(part);
-        else if (code == Qt::Key_Delete && part.kind == Part::Kind::Edge)
+        else if (commandKeyOf(event) == Qt::Key_Delete && part.kind == Part::Kind::Edge)
             edits_.send(removal(part));
         else
             return false;

@@ -2,6 +2,7 @@
 
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
+#include "views/style/system_keys.h"
 
 #include <QBoxLayout>
 #include <QKeyEvent>
@@ -83,7 +84,7 @@ void DraftGoalRow::paintEvent(QPaintEvent*) {
 }
 
 void DraftGoalRow::keyPressEvent(QKeyEvent* event) {
-    if (event->key() == Qt::Key_Delete) return Q_EMIT removeWanted();
+    if (commandKeyOf(*event) == Qt::Key_Delete) return Q_EMIT removeWanted();
     event->ignore();
 }
 

@@ -3,6 +3,7 @@
 #include "views/lessons/recording/question_form.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
+#include "views/style/system_keys.h"
 
 #include <QKeyEvent>
 #include <QPainter>
@@ -224,7 +225,7 @@ void PinCard::keyPressEvent(QKeyEvent* event) {
     if (event->modifiers() & Qt::ControlModifier && (key == Qt::Key_Left || key == Qt::Key_Right))
         return Q_EMIT stepWanted(key == Qt::Key_Left ? -1 : 1);
     if (key == Qt::Key_Escape) return Q_EMIT left();
-    if (key == Qt::Key_Delete && facts_.removable) return Q_EMIT removeWanted();
+    if (commandKeyOf(*event) == Qt::Key_Delete && facts_.removable) return Q_EMIT removeWanted();
     if (key != Qt::Key_Return && key != Qt::Key_Enter && key != Qt::Key_F2) return event->ignore();
     Q_EMIT chosen();
     typeOver();

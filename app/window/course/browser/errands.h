@@ -1,6 +1,7 @@
 // Errands run off the GUI thread, and hand their results back to it.
 #pragma once
 
+#include "app/platform/process.h"
 #include "base/recover.h"
 
 #include <QThreadPool>
@@ -22,8 +23,11 @@ public:
     void run(Work work, Done done) {
         pool_.start([this, work, done] {
             base::recover([&] {
-                QMetaObject::invokeMethod(
-                    this, [done, result = work(&stop_)] { done(result); }, Qt::QueuedConnection);
+                platform::onLargeStack([&] {
+                    QMetaObject::invokeMethod(
+                        this, [done, result = work(&stop_)] { done(result); },
+                        Qt::QueuedConnection);
+                });
             });
         });
     }

@@ -10,8 +10,8 @@
 #include <QApplication>
 #include <QDir>
 #include <QDropEvent>
+#include <QFileOpenEvent>
 #include <QMimeData>
-#include <QTimer>
 #include <QWidget>
 
 namespace maqueta::app {
@@ -93,6 +93,13 @@ bool holdHandIns(const QStringList& paths) {
 PathSorter::PathSorter(QWidget* window) : QObject(window), window_(window) {
     window->setAcceptDrops(true);
     qApp->installEventFilter(this);
+    // Files that were chosen together come one by one. They also wait while a question is open.
+    afterHandOver_.setInterval(100);
+    connect(&afterHandOver_, &QTimer::timeout, this, [this] {
+        if (QApplication::activeModalWidget()) return;
+        afterHandOver_.stop();
+        open(std::exchange(handedOver_, {}));
+    });
 }
 
 void PathSorter::open(const QStringList& paths) {
@@ -115,6 +122,12 @@ void PathSorter::open(const QStringList& paths) {
 
 bool PathSorter::eventFilter(QObject* watched, QEvent* event) {
     const QEvent::Type type = event->type();
+    if (type == QEvent::FileOpen) {
+        const QString path = static_cast<QFileOpenEvent*>(event)->file();
+        if (!path.isEmpty()) handedOver_ << path;
+        afterHandOver_.start();
+        return true;
+    }
     if (type != QEvent::DragEnter && type != QEvent::DragMove && type != QEvent::Drop) return false;
     const auto* widget = qobject_cast<QWidget*>(watched);
     if (!widget || widget->window() != window_) return false;

@@ -4,6 +4,7 @@
 #include "app/window/course/browser/errands.h"
 
 #include <QStringList>
+#include <QTimer>
 
 class QWidget;
 
@@ -19,7 +20,8 @@ class PathSorter final : public QObject {
     Q_OBJECT
 
 public:
-    // It takes files that are dropped on the window, unless a view has its own use for them.
+    // It takes files that are dropped on the window, unless a view has its own use for them, and
+    // those that macOS hands over after a double click or a drop on the Dock.
     explicit PathSorter(QWidget* window);
 
     // One of the signals follows: at once for one file, and later for several or for a folder.
@@ -37,6 +39,8 @@ protected:
 private:
     QWidget* window_;
     bool takesDrag_ = false;
+    QStringList handedOver_;
+    QTimer afterHandOver_;
     Errands errands_;
 };
 

@@ -1,6 +1,7 @@
 #include "app/window/course/results/class_grading.h"
 
 #include "app/course/grading.h"
+#include "app/platform/process.h"
 #include "base/recover.h"
 #include "lessons/exercise/student_run.h"
 
@@ -75,7 +76,7 @@ void ClassGrading::start(std::function<void(const StopFlag&)> work) {
     failure_.reset();
     cancelled_ = false;
     QThread* thread = QThread::create([this, stop = stop_, work = std::move(work)] {
-        if (const auto thrown = base::recover([&] { work(stop); }))
+        if (const auto thrown = base::recover([&] { platform::onLargeStack([&] { work(stop); }); }))
             post(stop, [this, thrown] { finish(base::internalError(*thrown)); });
     });
     thread->setParent(this);

@@ -1,0 +1,31 @@
+// A Mac's keyboard differs. Qt reports Command as Control, which suits shortcuts, and the key that
+// is marked Control as Meta. Option writes letters there: with a digit it may be @, # or |.
+#pragma once
+
+#include <QKeyEvent>
+#include <QOperatingSystemVersion>
+
+namespace maqueta::views {
+
+inline constexpr bool onMac =
+    QOperatingSystemVersion::currentType() == QOperatingSystemVersion::MacOS;
+
+// This is the key that is marked Control, which a terminal needs.
+inline constexpr Qt::KeyboardModifier controlKey = onMac ? Qt::MetaModifier : Qt::ControlModifier;
+// With this key, a digit shows a subject even while a terminal has the focus.
+inline constexpr Qt::KeyboardModifier subjectKey = onMac ? Qt::MetaModifier : Qt::AltModifier;
+
+// Returns the key for a view that edits no text. The key that a Mac calls Delete is Backspace.
+inline int commandKeyOf(const QKeyEvent& event) {
+    return onMac && event.key() == Qt::Key_Backspace ? Qt::Key_Delete : event.key();
+}
+
+// Returns the text with the signs of a Mac in place of "Ctrl+" and "Alt+".
+QString withMacKeys(QString text);
+
+// Translated texts get this from the window's translator, so only the others need the call.
+inline QString withSystemKeys(const QString& text) {
+    return onMac ? withMacKeys(text) : text;
+}
+
+} // namespace maqueta::views
