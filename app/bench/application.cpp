@@ -117,7 +117,7 @@ std::optional<Figure> exportApplication(Lab& lab) {
     if (!folder.isValid()) return {};
     const std::string manifests = folder.filePath("application.yaml");
     {
-        std::ofstream file(manifests);
+        std::ofstream file(manifests, std::ios::binary);
         for (const base::Json& object : seededApplication(12))
             file << "---\n" << object.dump() << '\n';
     }

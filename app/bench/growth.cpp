@@ -170,7 +170,7 @@ std::optional<Cost> costOf(const Work& work, const platform::TemporaryFolder& fo
     const auto give = [&](const char* option, const std::string& path, const char* between,
                           const std::vector<Json>& values) {
         if (values.empty()) return;
-        std::ofstream file(path);
+        std::ofstream file(path, std::ios::binary);
         for (const Json& value : values) file << between << value.dump() << '\n';
         words.insert(words.end(), {option, path});
     };

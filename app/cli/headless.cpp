@@ -12,6 +12,7 @@
 #include "document/picture_file.h"
 #include "document/replay.h"
 #include "manifest/image_remarks.h"
+#include "manifest/read_file.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -157,7 +158,7 @@ base::Status canBecomeDocument(const std::string& path) {
         return base::Error{.message = "there is no such folder to save it in", .file = path};
     if (std::filesystem::is_directory(path, none))
         return base::Error{.message = "is a folder", .file = path};
-    if (isPictureFile(path) || path.ends_with(".svg") || path.ends_with(".png"))
+    if (isPictureFile(path) || manifest::endsIn(path, {".svg", ".png"}))
         return base::Error{.message = "it would be a document, not a picture: call it .maqueta",
                            .file = path};
     return {};

@@ -1,5 +1,6 @@
 #include "app/cli/script.h"
 
+#include "app/platform/paths.h"
 #include "app/storage/snapshot_file.h"
 #include "base/base64.h"
 #include "base/fields.h"
@@ -25,7 +26,7 @@ bool namesSnapshot(const Json& act) {
 }
 std::optional<Error> loadSnapshotInto(Json& act, const std::filesystem::path& folder) {
     const std::filesystem::path file = act["file"].get<std::string>();
-    const auto bytes = readSnapshotFile((folder / file).string());
+    const auto bytes = readSnapshotFile(platform::pathFrom(folder.string(), file.string()));
     if (!bytes) return bytes.error();
     act["file"] = file.filename().string();
     act["content"] = base::encodeBase64(*bytes);

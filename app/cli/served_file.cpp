@@ -4,6 +4,7 @@
 #include "app/console/arguments.h"
 #include "app/platform/files.h"
 #include "app/platform/folders.h"
+#include "app/platform/paths.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -23,12 +24,13 @@ void tellOfFile(const std::string& message) {
 ServedFile::ServedFile(std::string path, const std::string& opened, document::Document document)
     : path_(std::move(path)), document_(std::move(document)), copy_(platform::settingsFolder()) {
     std::error_code none;
-    const std::string whole = std::filesystem::absolute(path_, none).lexically_normal().string();
+    const std::string whole = platform::wholePath(path_);
     copy_.setDocument(whole);
     for (const std::shared_ptr<CopyLock>& left : abandonedCopies(platform::settingsFolder())) {
         if (std::filesystem::equivalent(left->copy(), opened, none))
             recovered_ = left;
-        else if (left->document() == whole)
+        else if (platform::wholePath(left->document()) == whole ||
+                 std::filesystem::equivalent(left->document(), whole, none))
             complain({.message = "an earlier run left work for it that was not saved. To go on "
                                  "from there, give this as FILE: " +
                                  left->copy(),

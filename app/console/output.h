@@ -8,10 +8,17 @@
 #include <string>
 #include <string_view>
 
+// To MinGW, "printf" names the formats of an old runtime, which lacks %zu.
+#ifdef __MINGW32__
+#define MAQUETA_PRINTF gnu_printf
+#else
+#define MAQUETA_PRINTF printf
+#endif
+
 namespace maqueta::app {
 
 // As fprintf, but control characters other than line break and tab are shown as signs.
-[[gnu::format(printf, 2, 3)]] void print(std::FILE* to, const char* format, ...);
+[[gnu::format(MAQUETA_PRINTF, 2, 3)]] void print(std::FILE* to, const char* format, ...);
 // On standard output, with a line break. An indent of -1 makes one line.
 void printJson(const base::Json& json, int indent = 2);
 

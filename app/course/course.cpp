@@ -2,6 +2,7 @@
 
 #include "app/course/lesson_file.h"
 #include "app/input/built_in_files.h"
+#include "app/platform/paths.h"
 #include "lessons/values.h"
 
 #include <algorithm>
@@ -18,11 +19,6 @@ base::Json courseListing() {
 
 lessons::Words titleInListing(const base::Json& owner) {
     return {owner.at("title").at("en"), owner.at("title").at("es")};
-}
-
-// A hidden file may be the shadow that a Mac puts beside each file on a USB stick.
-bool isHiddenName(const std::string& name) {
-    return name.starts_with('.') || name == "__MACOSX";
 }
 
 std::string lowerCaseName(std::string_view name) {
@@ -67,7 +63,7 @@ struct ChapterFinder {
              !failed && at != fs::directory_iterator() && !(stop && *stop); at.increment(failed)) {
             const std::string name = at->path().filename().string();
             std::error_code unknown;
-            if (isHiddenName(name)) continue;
+            if (platform::isHiddenName(name)) continue;
             // A link may lead back to a folder above it, so only the course's own are followed.
             if (at->is_directory(unknown) && (depth == 0 || !at->is_symlink(unknown)))
                 folders.push_back(name);
@@ -79,7 +75,8 @@ struct ChapterFinder {
         entries += files.size();
         if (!files.empty()) course.chapters.push_back({{title, {}}, {}});
         for (const std::string& name : files)
-            course.chapters.back().entries.push_back({(folder / name).string()});
+            course.chapters.back().entries.push_back(
+                {platform::withSlashes((folder / name).string())});
         const std::string above = depth == 0 ? "" : title + " / ";
         // A chapter that cannot be read must not close the whole course.
         for (const std::string& name : folders)

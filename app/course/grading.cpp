@@ -2,6 +2,7 @@
 
 #include "app/platform/files.h"
 #include "app/platform/process.h"
+#include "app/platform/paths.h"
 #include "base/recover.h"
 #include "base/utf8.h"
 #include "manifest/read_file.h"
@@ -23,12 +24,6 @@ base::Error tooManyHandIns(const std::string& path) {
         path);
 }
 
-// A zip file from macOS brings a hidden twin of each file.
-bool isHidden(const std::filesystem::path& path) {
-    const std::string name = path.filename().string();
-    return name.starts_with('.') || name == "__MACOSX";
-}
-
 base::Status addFolder(const std::string& folder, std::vector<std::string>& files) {
     namespace fs = std::filesystem;
     const auto first = std::ssize(files);
@@ -38,10 +33,10 @@ base::Status addFolder(const std::string& folder, std::vector<std::string>& file
                                              error);
          !error && it != fs::recursive_directory_iterator(); it.increment(error)) {
         std::error_code unknown;
-        if (isHidden(it->path()))
+        if (platform::isHiddenName(it->path().filename().string()))
             it.disable_recursion_pending();
         else if (manifest::endsIn(it->path(), {".maqueta"}) && !it->is_directory(unknown))
-            files.push_back(it->path().string());
+            files.push_back(platform::withSlashes(it->path().string()));
         if (++entries > mostFolderEntries) return tooManyHandIns(folder);
     }
     if (error)
@@ -113,7 +108,7 @@ base::Result<std::vector<std::string>> handInFiles(const std::vector<std::string
     for (const std::string& path : paths) {
         std::error_code unknown;
         if (!std::filesystem::is_directory(path, unknown))
-            files.push_back(path);
+            files.push_back(platform::withSlashes(path));
         else if (const base::Status status = addFolder(path, files); !status)
             return status.error();
         if (files.size() > mostHandIns) return tooManyHandIns(path);

@@ -3,6 +3,7 @@
 #include "app/console/arguments.h"
 #include "app/input/built_in_files.h"
 #include "app/platform/files.h"
+#include "app/platform/paths.h"
 
 #include <filesystem>
 
@@ -20,7 +21,8 @@ base::Result<lessons::Lesson> loadLesson(const std::string& name) {
     const auto builtIn = lessonFiles().find(name + std::string(lessons::fileEnding));
     if (builtIn != lessonFiles().end()) return lessons::readLesson(builtIn->second, name);
     std::error_code unknown;
-    if (!std::filesystem::exists(name, unknown) && name.find_first_of("/.") == std::string::npos) {
+    if (!std::filesystem::exists(name, unknown) &&
+        platform::withSlashes(name).find_first_of("/.") == std::string::npos) {
         const std::vector<std::string> ids = builtInLessonIds();
         const std::string meant = nearestName(name, {ids.begin(), ids.end()});
         return base::refusal(

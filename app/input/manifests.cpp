@@ -3,6 +3,7 @@
 #include "app/console/output.h"
 #include "app/input/built_in_files.h"
 #include "app/platform/child.h"
+#include "app/platform/paths.h"
 #include "base/utf8.h"
 #include "manifest/folder.h"
 
@@ -63,11 +64,9 @@ base::Result<std::string> build(const fs::path& folder, FolderKind kind, std::st
         return base::refusal(std::move(why), folder.string());
     };
     // The whole path: a name that begins with "-" is no option then, and none is an address.
-    std::error_code failed;
-    builder.words.push_back(fs::absolute(folder, failed).lexically_normal().string());
-    if (failed)
-        return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot open")}, failed.value(),
-                                 folder.string());
+    builder.words.push_back(platform::wholePath(folder.string()));
+    if (!platform::isWholePath(builder.words.back()))
+        return refused({MAQUETA_TEXT("Refusals", "no such file or folder")});
     base::Result<platform::ChildOutput> child =
         platform::runChild(builder.words, longest, std::move(stop));
     if (!child) return child.error();

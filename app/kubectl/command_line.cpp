@@ -3,6 +3,7 @@
 #include "app/kubectl/commands.h"
 #include "base/terminal/shell_words.h"
 
+#include <QDir>
 #include <QRegularExpression>
 
 namespace maqueta::app::kubectl {
@@ -39,10 +40,27 @@ std::optional<std::int64_t> secondsOf(const QString& text) {
            match.captured(3).toLongLong();
 }
 
+// On Windows the backslashes in the path after -f part its folders, and protect nothing. What
+// follows "--" belongs to the container.
+QString withSlashesInFiles(QString line) {
+    static const QRegularExpression word(R"re((?:[^\s"']++|"[^"]*"|'[^']*')+)re");
+    bool isPath = false;
+    for (auto words = word.globalMatch(QString(line)); words.hasNext();) {
+        const QRegularExpressionMatch next = words.next();
+        const QString text = next.captured();
+        if (text == "--") break;
+        if (isPath || text.startsWith("-f") || text.startsWith("--filename="))
+            line.replace(next.capturedStart(), text.size(),
+                         QString(text).replace(QDir::separator(), '/'));
+        isPath = text == "-f" || text == "--filename";
+    }
+    return line;
+}
+
 } // namespace
 
 CommandLine::CommandLine(const QString& line) {
-    const base::ShellWords split = base::splitShellLine(line.toStdString());
+    const base::ShellWords split = base::splitShellLine(withSlashesInFiles(line).toStdString());
     const auto fail = [this](const QString& why) {
         if (error.isEmpty()) error = why;
     };

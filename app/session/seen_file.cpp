@@ -3,6 +3,7 @@
 #include "app/platform/files.h"
 
 #include <QCryptographicHash>
+#include <QFileInfo>
 
 namespace maqueta::app {
 namespace {
@@ -28,7 +29,8 @@ SeenFile SeenFile::at(const QString& path) {
 }
 
 bool SeenFile::changed(const QString& path, std::string_view wanted) const {
-    if (path != path_) return false;
+    // A console and a dialog may spell one file in two ways.
+    if (path != path_ && QFileInfo(path) != QFileInfo(path_)) return false;
     const auto content = contentOf(path);
     return content && *content != wanted && contentHash(*content) != hash_;
 }

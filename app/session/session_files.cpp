@@ -11,7 +11,7 @@
 #include <QDeadlineTimer>
 #include <QFile>
 
-#include <cstdio>
+#include <filesystem>
 #include <iterator>
 
 namespace maqueta::app {
@@ -107,10 +107,11 @@ void Session::openKept(const QString& path, const QString& before) {
         take(std::move(resumed.player));
         player_->setChanged();
         // It is one copy or the other's at every moment.
-        const bool taken =
-            !copy_.isEmpty() && std::rename(QFile::encodeName(path).constData(),
-                                            QFile::encodeName(copy_).constData()) == 0;
-        if (taken) autosaved_ = player_->changes();
+        if (!copy_.isEmpty()) {
+            std::error_code failed;
+            std::filesystem::rename(path.toStdString(), copy_.toStdString(), failed);
+            if (!failed) autosaved_ = player_->changes();
+        }
         publish();
         Q_EMIT opened({}, true);
         tellResumed(resumed);

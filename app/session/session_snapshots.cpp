@@ -3,9 +3,9 @@
 #include "app/session/session.h"
 #include "app/storage/snapshot_file.h"
 #include "cluster/etcd/snapshot_bytes.h"
+#include "views/style/file_names.h"
 #include "views/style/trace_words.h"
 
-#include <QDir>
 #include <QFileInfo>
 
 namespace maqueta::app {
@@ -26,8 +26,7 @@ void Session::saveSnapshot(std::uint32_t number, const QString& path) {
             return;
         }
         if (const auto done = saveSnapshotFile(shelf[number - 1], path.toStdString()); done)
-            Q_EMIT told(
-                tr("Snapshot %1 is in %2.").arg(number).arg(QDir::toNativeSeparators(path)));
+            Q_EMIT told(tr("Snapshot %1 is in %2.").arg(number).arg(views::shownPath(path)));
         else
             Q_EMIT refused(views::errorText(done.error()));
     });

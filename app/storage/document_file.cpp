@@ -2,6 +2,7 @@
 
 #include "app/platform/files.h"
 #include "document/picture_file.h"
+#include "manifest/read_file.h"
 
 #include <filesystem>
 #include <fstream>
@@ -9,7 +10,7 @@
 namespace maqueta::app {
 
 base::Result<document::Document> loadDocument(const std::string& path) {
-    const bool picture = path.ends_with(".svg") || path.ends_with(".png") || isPictureFile(path);
+    const bool picture = manifest::endsIn(path, {".svg", ".png"}) || isPictureFile(path);
     const auto content = picture ? platform::readPlainFile(path, document::largestPictureFile)
                                  : platform::readFile(path);
     if (!content) return content.error();

@@ -1,6 +1,7 @@
 #include "app/storage/recovery_copy.h"
 
 #include "app/platform/files.h"
+#include "app/platform/paths.h"
 #include "cluster/etcd/snapshot_bytes.h"
 
 #include <algorithm>
@@ -30,7 +31,7 @@ std::string CopyLock::document() const {
     std::string path = file_->text();
     if (path.ends_with('\n')) path.pop_back();
     // Older versions wrote other things.
-    return std::filesystem::path(path).is_absolute() ? path : std::string();
+    return platform::isWholePath(path) ? path : std::string();
 }
 
 // When this fails the copy is offered without the name of its document, which loses no work.
@@ -46,8 +47,8 @@ void CopyLock::remove() const {
 std::string newCopyPath(const std::string& folder) {
     std::random_device chance;
     const std::uint64_t number = std::uniform_int_distribution<std::uint64_t>()(chance);
-    return folder + '/' + std::string(copyPrefix) + cluster::hexText(number) +
-           std::string(copyEnding);
+    return platform::pathFrom(folder, std::string(copyPrefix) + cluster::hexText(number) +
+                                          std::string(copyEnding));
 }
 
 std::vector<std::shared_ptr<CopyLock>> abandonedCopies(const std::string& folder) {

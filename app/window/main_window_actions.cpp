@@ -12,6 +12,7 @@
 #include "app/window/main_window.h"
 #include "views/style/as_is.h"
 #include "views/style/system_keys.h"
+#include "views/style/file_names.h"
 #include "views/style/trace_words.h"
 
 #include <QApplication>
@@ -446,8 +447,8 @@ void MainWindow::makeTopBar() {
 void MainWindow::fillRecentFiles(QMenu& menu) {
     for (const QString& path : preferences_.recentFiles()) {
         const QFileInfo file(path);
-        menu.addAction(views::menuAsIs(file.fileName() + "  –  " + file.path()), this,
-                       [this, path] {
+        menu.addAction(views::menuAsIs(file.fileName() + "  –  " + views::shownPath(file.path())),
+                       this, [this, path] {
                            if (isLessonFile(path)) return course_->start(path);
                            files_->leave([this, path] { session_.open(path); });
                        });

@@ -44,6 +44,8 @@ const std::vector<ToolCase> everywhere = {
     {"dd if=/dev/zero of=f bs=1M count=2 2>/dev/null; wc -c <f", "2097152\n"},
     {"n=$(seq -s x 60); mkdir a b; echo 1 >a/$n; tar czf - a | tar -xzmf - -C b; cat b/a/$n",
      "1\n"},
+    // The header of gzip names Unix on every host.
+    {"touch a; tar czf - a | head -c 10 | tail -c 1 | base64", "Aw==\n"},
     {"printf 'a 1\\nb 2\\na 4\\n' | awk '{n[$1] += $2} END {for (k in n) print k, n[k]}'",
      "a 5\nb 2\n"},
 };

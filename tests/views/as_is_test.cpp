@@ -2,6 +2,7 @@
 // for HTML, and & in menus for a key. The second half reads the sources, so that no new place is
 // forgotten.
 #include "views/style/as_is.h"
+#include "views/style/file_names.h"
 
 #include "source_tree.h"
 #include "test_program.h"
@@ -78,6 +79,24 @@ private Q_SLOTS:
         menu.replace(QLatin1String("&&"), QLatin1String("\x01"));
         QVERIFY(!menu.contains('&'));
         QCOMPARE(menu.replace('\x01', '&'), text);
+    }
+
+    void aProposedNameIsValidOnEverySystem() {
+        const std::pair<QString, QString> rows[] = {
+            {"Señora Ñu 1.2", "Señora Ñu 1.2"},
+            {"system:node", "system-node"},
+            {"a<>:\"/\\|?*\t\nb", "a-b"},
+            {"../up", "-up"},
+            {" .why. . ", "why"},
+            {"...", "_"},
+            {"NUL", "NUL_"},
+            {"com1 .old", "com1_ .old"},
+            {"LPT²", "LPT²_"},
+            {"console", "console"},
+            {QString(300, u'語'), QString(66, u'語')},
+        };
+        for (const auto& [text, stem] : rows)
+            QCOMPARE(views::portableFileName(text, ".svg"), stem + ".svg");
     }
 
     void theReaderFindsWhatIsForgotten() {

@@ -6,6 +6,7 @@
 #include "views/export/figure/figure_words.h"
 #include "views/export/screen_sheet.h"
 #include "views/export/sheets.h"
+#include "views/style/file_names.h"
 #include "views/style/kind_glyphs.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -138,7 +139,7 @@ ExportOutcome exportPicture(const ExportSource& source, const PictureOptions& op
     if (left) return {Kind::Cancelled};
     if (bytes.isEmpty() && why.isEmpty()) why = nothingChosen();
     if (!why.isEmpty())
-        return {Kind::Failed, ExportText::tr("%1 is not written: %2").arg(path, why)};
+        return {Kind::Failed, ExportText::tr("%1 is not written: %2").arg(shownPath(path), why)};
     QString remark;
     if (infoOf(format).opens && options.document && !source.document.empty())
         remark = addDocument(bytes, format, source.documentText(options.secrets), path);
@@ -156,7 +157,7 @@ QString addDocument(QByteArray& bytes, PictureFormat format, const std::string& 
     if (const base::Status opens = opensAgain(whole, path.toStdString()); !opens)
         return ExportText::tr("%1 is written without its document, which could not be opened "
                               "again: %2")
-            .arg(path, reasonText(opens.error()));
+            .arg(shownPath(path), reasonText(opens.error()));
     bytes = QByteArray::fromStdString(whole);
     return {};
 }
@@ -192,8 +193,8 @@ ExportOutcome writeFile(const QString& path, const QByteArray& bytes, FileWriter
     const base::Status written =
         replace(path.toStdString(), {bytes.constData(), std::size_t(bytes.size())});
     if (written) return {};
-    return {ExportOutcome::Kind::Failed,
-            ExportText::tr("%1 cannot be written: %2").arg(path, reasonText(written.error()))};
+    return {ExportOutcome::Kind::Failed, ExportText::tr("%1 cannot be written: %2")
+                                             .arg(shownPath(path), reasonText(written.error()))};
 }
 
 } // namespace maqueta::views

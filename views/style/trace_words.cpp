@@ -2,6 +2,7 @@
 
 #include "cluster/trace/beat_object.h"
 #include "diagram/text/sentences.h"
+#include "views/style/file_names.h"
 #include "views/style/speaking.h"
 #include "views/style/texts.h"
 
@@ -34,9 +35,10 @@ QString sentenceText(const base::Sentence& sentence) {
 }
 
 QString errorText(const base::Error& error) {
-    if (error.sentence.empty()) return QString::fromStdString(error.text());
     base::Error local = error;
-    local.message = error.sentence.text(modelText);
+    if (const QString file = QString::fromStdString(error.file); QDir::isAbsolutePath(file))
+        local.file = shownPath(file).toStdString();
+    if (!error.sentence.empty()) local.message = error.sentence.text(modelText);
     return QString::fromStdString(local.text());
 }
 

@@ -2,6 +2,7 @@
 #include "app/server/transport/listener.h"
 
 #include "app/platform/process.h"
+#include "app/platform/sockets.h"
 #include "app/server/transport/gate.h"
 #include "app/server/transport/web_socket.h"
 
@@ -29,6 +30,11 @@ using Milliseconds = std::chrono::milliseconds;
 constexpr unsigned char tlsHandshake = 0x16; // the first byte of every TLS connection
 constexpr Milliseconds farewell{1'000};      // for a client to read the last answer and to go
 constexpr Milliseconds beforeNextTry{100};   // when there is no file descriptor left
+
+template <class Socket>
+std::uintptr_t handleOf(Socket& socket) {
+    return static_cast<std::uintptr_t>(socket.native_handle());
+}
 
 Refusal refusalOf(const error_code& error, const ListenerOptions& options) {
     if (error == http::error::body_limit)
@@ -412,8 +418,9 @@ base::Status ListenerSockets::open(const Credentials& credentials) {
         if (error == asio::error::address_in_use)
             return base::refusal(
                 {MAQUETA_TEXT("Refusals", "port {port} is taken by another program"), port});
+        // Windows numbers the errors of sockets in its own way, and the condition is errno's.
         return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot listen on port {port}"), port},
-                                 error.value(), {});
+                                 error.default_error_condition().value(), {});
     };
     error_code error;
     tls_.set_options(asio::ssl::context::no_tlsv1 | asio::ssl::context::no_tlsv1_1 |
@@ -429,7 +436,8 @@ base::Status ListenerSockets::open(const Credentials& credentials) {
                               {{"why", error.message()}}});
     const Tcp::endpoint here(asio::ip::address_v4::loopback(), options.port);
     if (acceptor_.open(here.protocol(), error)) return failed(error);
-    if (acceptor_.set_option(Tcp::acceptor::reuse_address(true), error)) return failed(error);
+    platform::reservePort(handleOf(acceptor_));
+    platform::keepFromChildren(handleOf(acceptor_));
     if (acceptor_.bind(here, error)) return failed(error);
     if (acceptor_.listen(asio::socket_base::max_listen_connections, error)) return failed(error);
     gate.port = acceptor_.local_endpoint(error).port();
@@ -447,6 +455,7 @@ void ListenerSockets::accept() {
             return;
         }
         if (connections_.size() < options.mostConnections) {
+            platform::keepFromChildren(handleOf(socket));
             const auto connection =
                 std::make_shared<HttpConnection>(*this, std::move(socket), tls_);
             connections_.insert(connection);

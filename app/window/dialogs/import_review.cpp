@@ -2,6 +2,7 @@
 
 #include "manifest/image_remarks.h"
 #include "views/style/colours.h"
+#include "views/style/file_names.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
@@ -140,7 +141,7 @@ QString ImportReview::shortList(const QStringList& names) {
 QString ImportReview::shortName(const std::string& file) const {
     const QDir around = QFileInfo(files_.constFirst()).absoluteDir();
     const QString path = around.relativeFilePath(asWords(file));
-    return path.startsWith(QLatin1String("..")) ? asWords(file) : path;
+    return views::shownPath(path.startsWith(QLatin1String("..")) ? asWords(file) : path);
 }
 
 void ImportReview::retranslate() {

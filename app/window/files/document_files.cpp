@@ -1,6 +1,7 @@
 #include "app/window/files/document_files.h"
 
 #include "views/style/as_is.h"
+#include "views/style/file_names.h"
 
 #include <QDir>
 #include <QFileDialog>
@@ -87,7 +88,7 @@ void DocumentFiles::begin() {
         broughtBack_ = false;
         autosave_.setDocument(path);
         preferences_.addRecentFile(path);
-        Q_EMIT told(tr("Saved to %1").arg(path));
+        Q_EMIT told(tr("Saved to %1").arg(views::shownPath(path)));
         Q_EMIT pathChanged();
         if (onceSaved_) std::exchange(onceSaved_, nullptr)();
     });
@@ -96,11 +97,12 @@ void DocumentFiles::begin() {
         if (QFileInfo(path) == QFileInfo(path_)) path_.clear();
         autosave_.setDocument(path_);
         preferences_.addRecentFile(path);
-        Q_EMIT told(tr("Handed in as %1. What you do next does not change that file.").arg(path));
+        Q_EMIT told(tr("Handed in as %1. What you do next does not change that file.")
+                        .arg(views::shownPath(path)));
         Q_EMIT pathChanged();
     });
     connect(&session_, &Session::manifestsSaved, this, [this](const QString& path) {
-        Q_EMIT told(tr("The manifests are saved to %1").arg(path));
+        Q_EMIT told(tr("The manifests are saved to %1").arg(views::shownPath(path)));
     });
     connect(&session_, &Session::saveFailed, this, [this](const QString&, const QString& why) {
         onceSaved_ = nullptr;
@@ -196,7 +198,8 @@ void DocumentFiles::askAboutOthers(const QString& path) {
     const QPushButton* theirs = question.offer(tr("&Take theirs"));
     const QPushButton* overwrite = question.offer(tr("&Overwrite theirs"));
     question.setDefaultButton(const_cast<QPushButton*>(both));
-    question.setToolTip(views::shownAsIs(tr("Keep both: yours is saved as %1").arg(beside)));
+    question.setToolTip(
+        views::shownAsIs(tr("Keep both: yours is saved as %1").arg(views::shownPath(beside))));
     const QAbstractButton* answer = question.ask();
     if (answer == both) return session_.save(beside);
     if (answer == overwrite) return session_.save(path, {.overOthers = true});

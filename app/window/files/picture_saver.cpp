@@ -9,6 +9,7 @@
 #include "app/window/dialogs/export_dialog.h"
 #include "base/recover.h"
 #include "views/export/sheets.h"
+#include "views/style/file_names.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
@@ -204,7 +205,7 @@ QString PictureSaver::askForPath(const QString& title, const views::FormatInfo& 
                        views::ExportText::tr(info.says) + QStringLiteral(" (*.%1)").arg(ending));
     dialog.setAcceptMode(QFileDialog::AcceptSave);
     dialog.setDefaultSuffix(ending);
-    dialog.selectFile(name + '.' + ending);
+    dialog.selectFile(views::portableFileName(name, '.' + ending));
     if (dialog.exec() != QDialog::Accepted) return {};
     QString path = dialog.selectedFiles().constFirst();
     kept.setValue(QStringLiteral("export/folder"), QFileInfo(path).absolutePath());
@@ -253,8 +254,10 @@ void PictureSaver::write(const views::ExportSource& source, const ExportDialog& 
     }
     const bool withheld =
         typed->opens && options.document && !options.secrets && !source.withoutSecrets.empty();
-    tellOutcome(outcome, withheld ? tr("Written to %1, without the values of Secrets").arg(path)
-                                  : tr("Written to %1").arg(path));
+    tellOutcome(outcome,
+                withheld
+                    ? tr("Written to %1, without the values of Secrets").arg(views::shownPath(path))
+                    : tr("Written to %1").arg(views::shownPath(path)));
 }
 
 void PictureSaver::exportLesson(const LessonToExport& lesson) {
@@ -271,7 +274,8 @@ void PictureSaver::exportLesson(const LessonToExport& lesson) {
         return lessonPage(*loaded, stop);
     };
     ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), window_);
-    tellOutcome(webPageOf(work, {}, path, progress), tr("Written to %1").arg(path));
+    tellOutcome(webPageOf(work, {}, path, progress),
+                tr("Written to %1").arg(views::shownPath(path)));
 }
 
 void PictureSaver::copy() {

@@ -1,5 +1,7 @@
 #include "app/window/preferences/preferences_dialog.h"
 
+#include "views/style/file_names.h"
+
 #include <QDialogButtonBox>
 #include <QEvent>
 #include <QHBoxLayout>
@@ -112,7 +114,7 @@ void PreferencesDialog::retranslate() {
     language_->setCurrentIndex(language_->findData(preferences_.language()));
     autosave_->setText(tr("What was changed is kept within seconds in %1, never over your own "
                           "file, and offered again after a crash.")
-                           .arg(preferences_.folder()));
+                           .arg(views::shownPath(preferences_.folder())));
 }
 
 void PreferencesDialog::setMemoryUsed(std::size_t bytes) {

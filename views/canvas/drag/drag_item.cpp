@@ -56,7 +56,7 @@ const Named itemNames[] = {
 
 // By its name or by how it begins, for people who call theirs otherwise.
 bool isSnapshotFile(const QString& path) {
-    if (path.endsWith(QLatin1String(".snapshot"))) return true;
+    if (path.endsWith(QLatin1String(".snapshot"), Qt::CaseInsensitive)) return true;
     QFile file(path);
     if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly)) return false;
     return cluster::looksLikeSnapshot(file.read(64).toStdString());

@@ -5,6 +5,7 @@
 #include "views/canvas/words.h"
 #include "views/export/web/web_picture.h"
 #include "views/style/colours.h"
+#include "views/style/file_names.h"
 #include "views/style/texts.h"
 
 #include <QCryptographicHash>
@@ -255,7 +256,8 @@ ExportOutcome exportWebPage(const WebPage& page, const PictureOptions& wanted, c
     if (kept == 0)
         return {Kind::Failed,
                 ExportText::tr("%1 is not written: %2")
-                    .arg(path, ExportText::tr("nothing of what was chosen is in the picture"))};
+                    .arg(shownPath(path),
+                         ExportText::tr("nothing of what was chosen is in the picture"))};
     QByteArray html = pageHtml(page, pictures);
     while (html.size() > largestWebPage && kept > 1) {
         const double share = double(largestWebPage) / double(html.size());

@@ -205,7 +205,7 @@ void CourseConnections::showNowYou() {
 QStringList CourseConnections::lessonFiles() const {
     QStringList paths;
     for (const QString& path : views_.preferences->recentFiles())
-        if (!path.endsWith(QLatin1String(".maqueta"))) paths << path;
+        if (!path.endsWith(QLatin1String(".maqueta"), Qt::CaseInsensitive)) paths << path;
     for (const auto& [course, entry] : shelf_.all())
         if (!course->folder.empty()) paths << QString::fromStdString(entry->name);
     paths.removeDuplicates();

@@ -1,6 +1,7 @@
 #include "app/window/course/browser/course_shelf.h"
 
 #include "views/lessons/lesson_words.h"
+#include "views/style/file_names.h"
 #include "views/style/trace_words.h"
 
 #include <QDir>
@@ -201,7 +202,7 @@ views::CourseState CourseShelf::state() const {
     for (const Shelved& shelved : courses_)
         state.courses << views::inLanguage(shelved.course.title);
     state.shown = int(shown_);
-    state.folder = QString::fromStdString(course.folder);
+    state.folder = views::shownPath(QString::fromStdString(course.folder));
     state.reading = !isRead;
     if (fault) state.fault = views::errorText(*fault);
     if (!isRead) return state;

@@ -8,6 +8,7 @@
 #include "views/canvas/canvas_view.h"
 #include "views/lessons/exercise/exercise_panel.h"
 #include "views/lessons/exercise/hand_in_dialog.h"
+#include "views/style/file_names.h"
 #include "views/style/fonts.h"
 #include "views/timeline/timeline_bar.h"
 
@@ -42,11 +43,12 @@ QVector<views::GoalMark> boardMarksOf(const views::ExerciseState& state, int cho
     return marks;
 }
 
-// It leaves out what a file system may not take.
+// It keeps letters and digits alone, so that a teacher can type the name.
 QString handInFileName(const QString& exercise, const QString& student) {
     static const QRegularExpression other(QStringLiteral("[^\\p{L}\\p{M}\\p{N}]+"));
-    return QString(exercise.left(40) + ' ' + student.left(40)).replace(other, QStringLiteral("-")) +
-           handInEnding;
+    return views::portableFileName(
+        QString(exercise.left(40) + ' ' + student.left(40)).replace(other, QStringLiteral("-")),
+        handInEnding);
 }
 
 } // namespace

@@ -10,6 +10,7 @@
 #include "views/chrome/caption_strip.h"
 #include "views/chrome/top_bar.h"
 #include "views/lessons/lesson_words.h"
+#include "views/style/file_names.h"
 #include "views/style/trace_words.h"
 
 #include <QFileDialog>
@@ -284,13 +285,15 @@ void RecordingConnections::save(Copy copy) {
     dialog.setAcceptMode(QFileDialog::AcceptSave);
     dialog.setDefaultSuffix(ending.mid(1));
     const QString name = QString::fromStdString(lesson->id);
-    dialog.selectFile((own ? tr("%1-with-solution").arg(name) : name) + ending);
+    dialog.selectFile(
+        views::portableFileName(own ? tr("%1-with-solution").arg(name) : name, ending));
     if (dialog.exec() != QDialog::Accepted) return;
     QString path = dialog.selectedFiles().constFirst();
-    if (!path.endsWith(ending)) {
+    if (!path.endsWith(ending, Qt::CaseInsensitive)) {
         path += ending;
         if (QFileInfo::exists(path))
-            return views_.caption->notify(tr("%1 is there already.").arg(path), true);
+            return views_.caption->notify(tr("%1 is there already.").arg(views::shownPath(path)),
+                                          true);
     }
     settings.setValue(folderKey, QFileInfo(path).absolutePath());
     const base::Status saved =

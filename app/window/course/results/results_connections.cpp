@@ -10,6 +10,7 @@
 #include "views/chrome/caption_strip.h"
 #include "views/lessons/lesson_words.h"
 #include "views/lessons/results/results_page.h"
+#include "views/style/file_names.h"
 #include "views/style/trace_words.h"
 
 #include <QDropEvent>
@@ -156,12 +157,13 @@ void ResultsConnections::showState() {
         grading_->paths().size() == 1 && folder.isDir() && !hidden)
         files = tr("%1 in the folder %2").arg(files, QDir(folder.filePath()).dirName());
     const QFileInfo file(exercise.name);
-    page_->setSources(files, !exercise.lesson ? QString()
-                             : file.isAbsolute()
-                                 ? tr("Each was run again from %1")
-                                       .arg(hidden ? file.fileName()
-                                                   : file.dir().dirName() + '/' + file.fileName())
-                                 : tr("Each was run again from the built-in exercise"));
+    page_->setSources(
+        files, !exercise.lesson ? QString()
+               : file.isAbsolute()
+                   ? tr("Each was run again from %1")
+                         .arg(hidden ? file.fileName()
+                                     : file.dir().dirName() + QDir::separator() + file.fileName())
+                   : tr("Each was run again from the built-in exercise"));
 }
 
 void ResultsConnections::answerNotice() {
@@ -207,7 +209,8 @@ void ResultsConnections::saveCsv() {
     QFileDialog dialog(views_.window, tr("Save as CSV"), nearFolder(), tr("Tables (*.csv)"));
     dialog.setAcceptMode(QFileDialog::AcceptSave);
     dialog.setDefaultSuffix(QStringLiteral("csv"));
-    dialog.selectFile(QFileInfo(grading_->exercise().name).completeBaseName() + ".csv");
+    dialog.selectFile(
+        views::portableFileName(QFileInfo(grading_->exercise().name).completeBaseName(), ".csv"));
     if (dialog.exec() != QDialog::Accepted || !page_->results().lesson()) return;
     const QString path = dialog.selectedFiles().constFirst();
     std::vector<lessons::Grade> grades = page_->results().grades();

@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numbers>
 
 namespace maqueta::views {
 
@@ -64,7 +65,7 @@ double drawDial(Drawing& d, const QRectF& room, const cluster::AutoscalerPicture
     arc(0, std::min(use, aimAt), d(Tone::Bar));
     if (use > aimAt) arc(aimAt, use, d(Tone::Failed));
     const auto spoke = [&](double at, double from, double to, double width) {
-        const double angle = M_PI * (1 - at);
+        const double angle = std::numbers::pi * (1 - at);
         const QPointF way(std::cos(angle), -std::sin(angle));
         QPainterPath path(hub + way * from);
         path.lineTo(hub + way * to);
@@ -127,7 +128,7 @@ double drawClock(Drawing& d, const QRectF& room, const cluster::WorkloadPicture&
         slice.closeSubpath();
         d.fill(slice, d(Tone::Line));
     }
-    const double angle = M_PI / 2 + 2 * M_PI * left;
+    const double angle = std::numbers::pi / 2 + 2 * std::numbers::pi * left;
     QPainterPath hands(hub + QPointF(std::cos(angle), -std::sin(angle)) * (r * 0.72));
     hands.lineTo(hub);
     hands.lineTo(hub - QPointF(0, r * 0.72));
