@@ -1,8 +1,8 @@
 #include "app/course/grading.h"
 
 #include "app/platform/files.h"
-#include "app/platform/process.h"
 #include "app/platform/paths.h"
+#include "app/platform/process.h"
 #include "base/recover.h"
 #include "base/utf8.h"
 #include "manifest/read_file.h"

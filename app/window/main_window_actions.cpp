@@ -11,8 +11,8 @@
 #include "app/window/dialogs/signs_sheet.h"
 #include "app/window/main_window.h"
 #include "views/style/as_is.h"
-#include "views/style/system_keys.h"
 #include "views/style/file_names.h"
+#include "views/style/system_keys.h"
 #include "views/style/trace_words.h"
 
 #include <QApplication>
