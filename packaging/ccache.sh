@@ -10,7 +10,7 @@ done
 export GLIBC_TUNABLES=glibc.malloc.hugetlb=1
 
 # Continuous integration has memory to spare, so g++ collects its garbage less often there and is a tenth faster.
-if [ -n "${CI-}" ] && [ "${1##*/}" != clang++ ]; then
+if [ -n "${CI-}" ] && [ "$(uname)" = Linux ] && [ "${1##*/}" != clang++ ]; then
     set -- "$@" --param ggc-min-heapsize=2097152
 fi
 

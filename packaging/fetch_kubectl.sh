@@ -1,30 +1,22 @@
 #!/bin/sh
 # sh packaging/fetch_kubectl.sh FOLDER: puts Debian 13's kubectl into FOLDER, and into FOLDER/licenses its licence and
 # those of the Go libraries that are compiled into it. bundle.sh calls it, because Debian 12's kubectl is too old.
-# It needs no root: apt works in a folder of its own, asks this system's mirror, and checks Debian's signatures.
+# It needs no root.
 set -eu
 
+# shellcheck source=packaging/setup.sh
+. "$(dirname "$0")/setup.sh"
 mkdir -p "$1/licenses"
 out=$(cd "$1" && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
-mkdir -p lists/partial none
-: >status
-
-# shellcheck disable=SC1091 # a file of the system
-release=$(. /etc/os-release && echo "$VERSION_CODENAME")
-# shellcheck disable=SC2016 # apt fills it in
-mirror=$(apt-get indextargets --no-release-info --format '$(REPO_URI)' "Release: $release" 'Component: main' | head -n 1)
-echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror trixie main" >sources.list
-set -- -o "Dir::Etc::SourceList=$work/sources.list" -o "Dir::Etc::SourceParts=$work/none" -o "Dir::Cache=$work" \
-    -o "Dir::State::Lists=$work/lists" -o "Dir::State::Status=$work/status" -o "APT::Sandbox::User=$(id -un)"
-apt-get "$@" -qq --error-on=any update
-apt-get "$@" -qq download kubectl
+own_apt deb trixie
+apt-get -c apt.conf -qq download kubectl
 
 # Every package of a source carries that source's copyright file, so the smallest one is enough.
 sources=$(dpkg-deb --field kubectl_*.deb Static-Built-Using | tr ',' '\n' | awk '{ printf "%s ", $1 }')
-packages=$(apt-cache "$@" dumpavail | awk -v sources=" $sources" '
+packages=$(apt-cache -c apt.conf dumpavail | awk -v sources=" $sources" '
     $1 == "Package:" { package = source = $2 }
     $1 == "Source:" { source = $2 }
     $1 == "Size:" && index(sources, " " source " ") && (!(source in size) || $2 < size[source]) {
@@ -34,7 +26,7 @@ packages=$(apt-cache "$@" dumpavail | awk -v sources=" $sources" '
 [ "$(echo "$packages" | wc -w)" -eq "$(echo "$sources" | tr ' ' '\n' | sort -u | wc -w)" ] ||
     { echo "error: Debian 13 lacks some of the libraries that its kubectl was built with" >&2 && exit 1; }
 # shellcheck disable=SC2086 # one argument for each package
-apt-get "$@" -qq download $packages
+apt-get -c apt.conf -qq download $packages
 
 for deb in ./*.deb; do
     package=$(dpkg-deb --field "$deb" Package)

@@ -57,6 +57,21 @@ install_missing() {
         die "apt-get could not install everything; its message is above"
 }
 
+# own_apt deb|deb-src SUITE: lets `apt-get -c apt.conf` fetch from a release of Debian without root. apt keeps its lists
+# in the current folder, asks this system's mirror, and checks Debian's signatures.
+own_apt() {
+    # shellcheck disable=SC1091 # a file of the system
+    release=$(. /etc/os-release && echo "$VERSION_CODENAME")
+    # shellcheck disable=SC2016 # apt fills it in
+    mirror=$(apt-get indextargets --no-release-info --format '$(REPO_URI)' "Release: $release" 'Component: main' | head -n 1)
+    echo "$1 [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $2 main" >sources.list
+    mkdir -p lists/partial none
+    : >status
+    printf '%s "%s";\n' Dir::Etc::SourceList "$PWD/sources.list" Dir::Etc::SourceParts "$PWD/none" Dir::Cache "$PWD" \
+        Dir::State::Lists "$PWD/lists" Dir::State::Status "$PWD/status" APT::Sandbox::User "$(id -un)" >apt.conf
+    apt-get -c apt.conf -qq --error-on=any update
+}
+
 # Installs kubectl where the system offers one that is new enough. The program also works without it.
 install_kubectl() {
     set -- 'kubectl(>=1.30)|kubernetes-client(>=1.30)'

@@ -141,6 +141,9 @@ constexpr Ban bans[] = {
     {R"(#\s*include\s*<random>)", "chance that differs between standard libraries"},
     {R"(\b(?:(?:secure_)?getenv|tzset|localtime(?:_r)?|mktime|(?:locate|current)_zone|get_tzdb)\b)",
      "a setting of the computer"},
+    // On a Mac these take a byte of UTF-8 for a letter of Latin-1, once Qt has set the locale.
+    {R"(<cctype>|\b(?:is(?:alnum|alpha|space|upper|lower|print)|to(?:upper|lower))\s*\()",
+     "the locale"},
     {R"(\bunordered_(?:multi)?(?:map|set)\b)", "an order that depends on a hash"},
 };
 
@@ -414,6 +417,8 @@ private Q_SLOTS:
         row("model/base/bad.cpp", "std::uniform_int_distribution<int> die(1, 6);", chance);
         row("model/base/bad.cpp", "std::normal_distribution<> bell;", chance);
         row("model/base/bad.cpp", "#include <random>", chance);
+
+        row("model/base/bad.cpp", "c = std::toupper(c);", "model/ uses the locale");
 
         const char* hash = "model/ uses an order that depends on a hash";
         row("model/base/bad.h", "#include <unordered_map>", hash);

@@ -99,7 +99,7 @@ base::Result<Design> Design::of(HeadlessPlan& plan, const store::Root& cluster) 
         objects.push_back(std::move(each.manifest));
     design.takeOutUndefined(objects, cluster);
     design.addStandIns(objects, cluster);
-    std::ranges::sort(objects, {}, designOrderOf);
+    std::ranges::stable_sort(objects, {}, designOrderOf);
     manifest::Review review =
         manifest::review(std::move(objects), nullptr,
                          plan.file.empty() ? manifest::Definitions::AllKnown

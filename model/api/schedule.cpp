@@ -1,11 +1,11 @@
 #include "api/schedule.h"
 
+#include "api/kind.h"
 #include "api/time_zones/time_zone.h"
 #include "api/validation/name_rules.h"
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <charconv>
 #include <chrono>
 #include <span>
@@ -48,7 +48,7 @@ std::vector<std::string_view> words(std::string_view text) {
     std::vector<std::string_view> found;
     for (std::size_t at = 0; at < text.size();) {
         const auto isSpace = [&](std::size_t i) {
-            return std::isspace(static_cast<unsigned char>(text[i])) != 0;
+            return text[i] == ' ' || (text[i] >= '\t' && text[i] <= '\r');
         };
         while (at < text.size() && isSpace(at)) ++at;
         const std::size_t begin = at;
@@ -118,9 +118,7 @@ struct Schedule::Field {
 
 base::Result<std::uint64_t> Schedule::readRange(std::string_view text, const Field& field) {
     const auto number = [&](std::string_view part) -> base::Result<unsigned> {
-        std::string lower(part);
-        for (char& c : lower) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-        const auto name = std::find(field.names.begin(), field.names.end(), lower);
+        const auto name = std::find(field.names.begin(), field.names.end(), lowerCase(part));
         if (name != field.names.end())
             return field.least + static_cast<unsigned>(name - field.names.begin());
         return readNumber(part);

@@ -192,8 +192,8 @@ public:
     std::vector<ServedGroup> take() {
         for (ServedGroup& group : groups_)
             for (ServedVersion& version : group.versions)
-                std::sort(version.resources.begin(), version.resources.end(),
-                          [](const auto& a, const auto& b) { return a.name < b.name; });
+                std::stable_sort(version.resources.begin(), version.resources.end(),
+                                 [](const auto& a, const auto& b) { return a.name < b.name; });
         std::erase_if(groups_, [](const ServedGroup& group) { return group.versions.empty(); });
         return std::move(groups_);
     }

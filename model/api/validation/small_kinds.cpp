@@ -3,7 +3,6 @@
 #include "api/validation/kind_checks.h"
 
 #include <algorithm>
-#include <cctype>
 
 namespace maqueta::api::validation {
 namespace {

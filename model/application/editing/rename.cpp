@@ -4,7 +4,6 @@
 #include "application/editing/new_object.h"
 
 #include <algorithm>
-#include <cctype>
 
 namespace maqueta::application {
 namespace {
@@ -57,8 +56,9 @@ void replaceHosts(Json& value, const HostChange& change) {
     if (!value.is_string()) return;
     auto& text = value.get_ref<std::string&>();
     const auto inLabel = [&](std::size_t i) {
-        return i < text.size() && (std::isalnum(static_cast<unsigned char>(text[i])) != 0 ||
-                                   text[i] == '-' || text[i] == '_');
+        const char c = i < text.size() ? text[i] : ' ';
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+               c == '-' || c == '_';
     };
     const std::string& old = change.service.name;
     const std::string domain = '.' + change.service.ns;

@@ -91,7 +91,7 @@ std::vector<Route> route(const Input& input, const Placement& placement) {
     std::vector<Wire> wires;
     std::vector<std::size_t> linkOf;
     for (auto& [exit, links] : trunks) {
-        std::ranges::sort(links, {}, [&](std::size_t l) {
+        std::ranges::stable_sort(links, {}, [&](std::size_t l) {
             const Point head = on(input.links[l].to, input.links[l].head);
             return std::pair(head.x, head.y);
         });

@@ -4,7 +4,6 @@
 #include "diagram/text/caption_conditions.h"
 
 #include <algorithm>
-#include <cctype>
 
 namespace maqueta::diagram {
 namespace conditions {
@@ -398,8 +397,8 @@ std::string fillCaption(std::string_view pattern, const cluster::Beat& beat,
     std::string said(text);
     const bool beginsASentence =
         pattern.starts_with("{text}") || pattern.find("? {text}") != std::string_view::npos;
-    if (beginsASentence && !said.empty())
-        said[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(said[0])));
+    if (beginsASentence && said[0] >= 'a' && said[0] <= 'z')
+        said[0] = static_cast<char>(said[0] - 'a' + 'A');
     std::string out = base::fillSentence(pattern, [&](std::string_view name) {
         return name == "text" ? said : valueOf(name, beat);
     });

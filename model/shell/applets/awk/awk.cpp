@@ -13,6 +13,8 @@ std::int64_t wholePart(double number) {
 }
 
 std::string withDecimals(double number, std::chars_format format, int decimals) {
+    // Its sign depends on the processor, and its spelling on the standard library.
+    if (std::isnan(number)) return "-nan";
     char digits[400];
     return {digits, std::to_chars(digits, std::end(digits), number, format, decimals).ptr};
 }

@@ -190,7 +190,9 @@ private:
     void convertFraction() {
         constexpr std::int64_t mostDecimals = 100;
         const auto value = number<double>([](std::string_view digits, double& read) {
-            return std::from_chars(digits.data(), digits.data() + digits.size(), read);
+            const auto result = std::from_chars(digits.data(), digits.data() + digits.size(), read);
+            if (result.ec != std::errc()) read = 0; // libc++ leaves an infinity for one too large.
+            return result;
         });
         const char conversion = static_cast<char>(spec_.conversion | ' ');
         const auto style = conversion == 'f'   ? std::chars_format::fixed

@@ -1,0 +1,185 @@
+# Builds, tests and packs Maqueta on Linux, Windows and macOS. A tag such as v0.1.0 also gets a release with the
+# packages. This file has never run on GitHub: it has only passed actionlint, with shellcheck.
+name: build
+
+on:
+  push:
+    branches: [main]
+    tags: ["v*"]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+env:
+  # A unit can take 2 GB to compile, and Ninja would start more of them than a runner has memory for.
+  CMAKE_BUILD_PARALLEL_LEVEL: 3
+
+jobs:
+  linux:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 150
+    container:
+      # The archive needs the glibc of the system that made it.
+      image: debian:12
+      # Tests wait for orphaned processes to go, which takes an init. Chromium needs the shared memory.
+      options: --init --shm-size 1g
+    env:
+      # With other flags than .ci/run has, packing would compile everything again.
+      MAQUETA_WERROR: "ON"
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: .ci/run
+      - run: sh packaging/bundle.sh
+      - run: sh packaging/deb.sh
+      - uses: actions/upload-artifact@v7
+        with:
+          name: package-linux
+          path: |
+            build/maqueta-*-linux-*.tar.gz
+            build/maqueta_*.deb
+          if-no-files-found: error
+
+  windows-build:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    env:
+      LIBRARIES: ~/.cache/maqueta/windows/debian/opt/windows
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      # The Debian around the libraries belongs to root and is quickly made again, so they alone are kept.
+      - id: libraries
+        uses: actions/cache/restore@v5
+        with:
+          path: ${{ env.LIBRARIES }}
+          key: windows-${{ hashFiles('packaging/windows/libraries.sh', 'packaging/windows/mingw.cmake') }}
+      - run: sh packaging/windows.sh
+      - if: steps.libraries.outputs.cache-hit != 'true'
+        uses: actions/cache/save@v5
+        with:
+          path: ${{ env.LIBRARIES }}
+          key: ${{ steps.libraries.outputs.cache-primary-key }}
+      - name: Test under Wine
+        run: sh packaging/windows/check.sh
+      - uses: actions/upload-artifact@v7
+        with:
+          name: package-windows
+          path: build/maqueta-*-windows-*.zip
+          if-no-files-found: error
+      - uses: actions/upload-artifact@v7
+        with:
+          name: tests-windows
+          path: |
+            build/windows/tests/history_tests.exe
+            build/windows/tests/platform_tests.exe
+          if-no-files-found: error
+          retention-days: 3
+
+  windows:
+    needs: windows-build
+    runs-on: windows-2025
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: pwsh
+    env:
+      MAQUETA_SOURCE_DIR: ${{ github.workspace }}
+      # Without a console, QtTest would write to the debugger.
+      QT_FORCE_STDERR_LOGGING: 1
+    steps:
+      - name: Keep the line ends of the tests' files
+        run: git config --global core.autocrlf false
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: "*-windows"
+          merge-multiple: true
+          path: build
+      - name: Use the program in a folder with accents and spaces
+        run: |
+          $PSNativeCommandUseErrorActionPreference = $true
+          $folder = Join-Path $env:RUNNER_TEMP 'Prácticas de Begoña'
+          Expand-Archive -Path (Get-Item build/maqueta-*.zip) -DestinationPath $folder
+          $program = (Get-Item "$folder/maqueta-*").FullName
+          $env:PATH = "$program;$env:PATH"
+          Set-Location $folder
+
+          maqueta --version
+          maqueta run --apply "$program/doc/resources/examples/shop.yaml" --for 2m --out 'mi clúster.maqueta'
+          # This one saves over the old file.
+          maqueta run 'mi clúster.maqueta' --for 1m --out 'mi clúster.maqueta'
+          foreach ($picture in 'el año.png', 'el año.svg', 'el año.pdf') {
+              maqueta export 'mi clúster.maqueta' --to $picture
+              if ((Get-Item $picture).Length -lt 1000) { throw "$picture is too small to be a picture" }
+          }
+          maqueta lesson try empty-a-worker --solution --name 'Begoña Núñez' --out 'entrega de Begoña.maqueta'
+          [Console]::OutputEncoding = [Text.UTF8Encoding]::new($false)
+          $grades = maqueta lesson grade empty-a-worker 'entrega de Begoña.maqueta' --format csv | Out-String
+          $grades
+          if (-not $grades.Contains('Begoña Núñez')) { throw 'the grades lack the name of the student' }
+      - run: build/history_tests.exe fixed_runs
+      - run: build/platform_tests.exe windows
+
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 150
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: brew install micromamba
+      - run: micromamba create --yes --file packaging/environment.yml
+      - run: micromamba run --name maqueta cmake --preset release
+      - run: micromamba run --name maqueta cmake --build --preset release
+      - run: micromamba run --name maqueta ctest --preset release --parallel 2
+        env:
+          QT_QPA_PLATFORM: offscreen
+      - run: micromamba run --name maqueta sh packaging/macos.sh
+      - uses: actions/upload-artifact@v7
+        with:
+          name: package-macos
+          path: build/maqueta-*-macos-*
+          if-no-files-found: error
+
+  release:
+    needs: [linux, windows, macos]
+    # Nobody has built for macOS yet, so a failure there leaves its package out and does not hold the others back.
+    if: >-
+      !cancelled() && github.event_name == 'push' && github.ref_type == 'tag' &&
+      needs.linux.result == 'success' && needs.windows.result == 'success'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
+      TAG: ${{ github.ref_name }}
+    steps:
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: package-*
+          merge-multiple: true
+      - name: Attach the packages and their sums
+        run: |
+          if [ ! -f "maqueta-${TAG#v}-windows-x86_64.zip" ]; then
+              echo "::error::The tag $TAG does not name the version in CMakeLists.txt."
+              exit 1
+          fi
+          sha256sum maqueta* >SHA256SUMS
+          if gh release view "$TAG" >/dev/null 2>&1; then
+              gh release upload "$TAG" --clobber maqueta* SHA256SUMS
+          else
+              gh release create "$TAG" --verify-tag --title "Maqueta ${TAG#v}" --generate-notes maqueta* SHA256SUMS
+          fi

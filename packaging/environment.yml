@@ -1,0 +1,30 @@
+# Everything that builds Maqueta on Linux and macOS, from conda-forge and without root:
+#     micromamba create --yes --file packaging/environment.yml
+#     micromamba run --name maqueta cmake --preset release
+#     micromamba run --name maqueta cmake --build --preset release --target maqueta
+# No version is pinned, so it brings the newest Qt. A Mac also needs Apple's SDK: xcode-select --install.
+name: maqueta
+channels: [conda-forge]
+dependencies:
+  - cxx-compiler
+  # The compiler alone has no program called ar, and CMake would look for the system's.
+  - sel(linux): binutils
+  # An older libc++ has no std::jthread, and no std::from_chars for a double.
+  - sel(osx): libcxx-devel >=20
+  - cmake >=3.25
+  - ninja
+  - ccache
+  - pkg-config
+  - qt6-main
+  - qt6-charts
+  - nlohmann_json
+  - libboost-devel >=1.81
+  - yaml
+  - expat
+  - zlib
+  - openssl >=3
+  - re2
+  - mimalloc
+  - libvterm
+  - giflib
+  - ffmpeg
