@@ -28,3 +28,6 @@ dependencies:
   - libvterm
   - giflib
   - ffmpeg
+  # packaging/macos.sh draws the icon with the first, and fetches the fonts with the second's npm.
+  - sel(osx): librsvg
+  - sel(osx): nodejs

@@ -23,8 +23,9 @@ std::optional<cluster::Subject> readSubject(Fields& f) {
 // The stage has a document's own fields for its cluster, so a document's reader checks them.
 document::Document readCluster(Fields& f) {
     document::Document usual;
-    usual.topology = cluster::makeTopology(static_cast<int>(f.number("controlPlanes", 3, 1, 7)),
-                                           static_cast<int>(f.number("workers", 4, 0, 100)));
+    const auto workers = static_cast<int>(f.number("workers", 4, 0, 100));
+    const auto controlPlanes = static_cast<int>(f.number("controlPlanes", 3, 1, 7));
+    usual.topology = cluster::makeTopology(controlPlanes, workers);
     Json json = document::toJson(usual);
     for (const char* name : clusterFields)
         if (const Json* value = f.find(name)) json[name] = *value;

@@ -92,9 +92,12 @@ Wire letOut(Draft& draft, const Node& caller, const Node& policy,
     for (const Edge& call : refused) {
         Json ports = Json::array();
         addPodPorts(ports, *draft.graph().find(call.to), call.port);
-        for (const Node* called : draft.targets(call.to, EdgeType::Selects))
-            allow(listAt(draft.change(policy), "spec.egress"), "to",
-                  peerOf(draft, *called, caller.id.ns), ports);
+        for (const Node* called : draft.targets(call.to, EdgeType::Selects)) {
+            // This may change the workload, and the changes must have one order with every
+            // compiler.
+            const Json peer = peerOf(draft, *called, caller.id.ns);
+            allow(listAt(draft.change(policy), "spec.egress"), "to", peer, ports);
+        }
     }
     // The caller has to look the name up first.
     Json& rules = listAt(draft.change(policy), "spec.egress");
