@@ -1,7 +1,12 @@
 cmake_minimum_required(VERSION 3.25)
 project(maqueta VERSION 0.1.0 LANGUAGES CXX DESCRIPTION "A working scale model of a Kubernetes cluster")
 
-option(MAQUETA_GUI "Build the window (needs Qt Widgets, Svg, Charts)" ON)
+option(MAQUETA_GUI "Build the window (needs Qt Widgets and Svg)" ON)
+# Each of these four requires what it needs. With one of them off, the program says so at that place.
+option(MAQUETA_CHARTS "Draw charts (needs Qt Charts)" ON)
+option(MAQUETA_GIF "Write films as GIF (needs giflib)" ON)
+option(MAQUETA_VIDEO "Write films as WebM and MP4 (needs FFmpeg's libraries)" ON)
+option(MAQUETA_SHELL "Run the person's own shell in the window (needs a pseudo-terminal)" ON)
 option(MAQUETA_TESTS "Build the tests" ON)
 option(MAQUETA_FUZZER "Build the fuzzer of the parsers (needs clang)" OFF)
 option(MAQUETA_MIMALLOC "Let the programs take their memory from mimalloc" OFF)
@@ -70,6 +75,18 @@ function(maqueta_precompiled target owner)
     elseif(NOT type STREQUAL "INTERFACE_LIBRARY")
         target_precompile_headers(${target} REUSE_FROM ${owner})
     endif()
+endfunction()
+
+# maqueta_either(TARGET OPTION REAL STAND_IN) takes sources out of a target: those that match the pattern STAND_IN where
+# the option is on, and those that match REAL where it is off.
+function(maqueta_either target option real stand_in)
+    get_target_property(sources ${target} SOURCES)
+    if(${option})
+        list(FILTER sources EXCLUDE REGEX "${stand_in}")
+    else()
+        list(FILTER sources EXCLUDE REGEX "${real}")
+    endif()
+    set_target_properties(${target} PROPERTIES SOURCES "${sources}")
 endfunction()
 
 # maqueta_embed(TARGET NAMESPACE FUNCTION FILE...) compiles text files into a target that has no Qt resources. It defines
@@ -153,7 +170,10 @@ if(TARGET maqueta_document)
 endif()
 
 if(MAQUETA_GUI)
-    find_package(Qt6 REQUIRED COMPONENTS Widgets Svg Charts LinguistTools)
+    find_package(Qt6 REQUIRED COMPONENTS Widgets Svg LinguistTools)
+    if(MAQUETA_CHARTS)
+        find_package(Qt6 REQUIRED COMPONENTS Charts)
+    endif()
     add_subdirectory(views)
 endif()
 add_subdirectory(app)

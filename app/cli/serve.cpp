@@ -5,6 +5,7 @@
 #include "app/console/commands.h"
 #include "app/server/transport/kubeconfig.h"
 #include "app/server/transport/listener.h"
+#include "app/platform/shell.h"
 
 #include <charconv>
 #include <cstdio>
@@ -19,7 +20,7 @@ constexpr const char* serveHelp =
 Runs a cluster without a window and lets kubectl, helm and other clients in, on 127.0.0.1 only.
 As soon as they may come, it prints the line that a shell needs:
 
-  export KUBECONFIG=PATH
+  export KUBECONFIG=PATH       (on Windows, for PowerShell: $env:KUBECONFIG = 'PATH')
 
   FILE               a document (.maqueta), or a picture that holds one; without one, the empty
                      default cluster, once every node is Ready
@@ -50,6 +51,18 @@ std::optional<Number> numberOf(const std::string& text) {
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
     if (error != std::errc() || end != text.data() + text.size()) return {};
     return out;
+}
+
+// Standard output gets one line alone, so that a script can run it.
+bool printExportLines(const std::string& kubeconfig) {
+    const auto lines = platform::exportLines("KUBECONFIG", kubeconfig);
+    std::printf("%s\n", lines[0].line.c_str());
+    if (std::fflush(stdout) != 0) return false;
+    for (std::size_t other = 1; other < lines.size(); ++other)
+        std::fprintf(stderr, "That line is for %s. In %s, use this one:\n%s\n",
+                     lines[0].shell.c_str(), lines[other].shell.c_str(), lines[other].line.c_str());
+    std::fflush(stderr);
+    return true;
 }
 
 } // namespace
@@ -111,8 +124,7 @@ int serveCommand(const std::vector<std::string>& words) {
         if (!path) return complain(path.error(), workFailed);
         const auto kubeconfig = Kubeconfig::write(*path, listener->port(), *credentials);
         if (!kubeconfig) return complain(kubeconfig.error(), workFailed);
-        std::printf("%s\n", kubeconfig->exportLine().c_str());
-        if (std::fflush(stdout) != 0) return workFailed; // finishOutput() says why
+        if (!printExportLines(kubeconfig->path())) return workFailed; // finishOutput() says why
         served.run(handler, requests, wakeup, signals, *speed, file.get());
     }
     listener.reset();

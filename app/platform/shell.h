@@ -1,4 +1,4 @@
-// These functions know the person's shell and the terminal programs of the desktop.
+// These functions know the person's shell.
 #pragma once
 
 #include <string>
@@ -8,9 +8,13 @@ namespace maqueta::platform {
 
 // Returns the path of the shell that a new terminal starts.
 std::string userShell();
-// Returns the line that sets a variable in that shell, such as "export KUBECONFIG='/my files/a'".
-std::string exportLine(const std::string& name, const std::string& value);
-// Returns the names to look for on the PATH. The person's own choice comes first.
-std::vector<std::string> terminalPrograms();
+
+struct ShellLine {
+    std::string shell; // It is empty where the usual shells all read the same line.
+    std::string line;
+};
+// Returns the lines that set a variable, such as "export KUBECONFIG='/my files/a'". The line for
+// userShell() comes first.
+std::vector<ShellLine> exportLines(const std::string& name, const std::string& value);
 
 } // namespace maqueta::platform

@@ -276,9 +276,7 @@ void Session::openServer() {
             }
             server_ = *std::move(server);
         }
-        const Kubeconfig& kubeconfig = server_->kubeconfig();
-        Q_EMIT serverOpened(QString::fromStdString(kubeconfig.path()),
-                            QString::fromStdString(kubeconfig.exportLine()));
+        Q_EMIT serverOpened(QString::fromStdString(server_->kubeconfig().path()));
     });
 }
 

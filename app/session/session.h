@@ -210,7 +210,7 @@ Q_SIGNALS:
     void lineWanted(const QString& sign); // A shell in a container gets the next command line.
     void shellShown(const maqueta::app::ShellScreen& screen);
     void filesRead(const maqueta::views::FileFacts& facts);
-    void serverOpened(const QString& kubeconfig, const QString& exportLine);
+    void serverOpened(const QString& kubeconfig);
     void serverClosed(const QString& why); // "" = as it was asked
     void browserPortOpened(const maqueta::app::BrowserWish& wish, int port);
     void inspected(const maqueta::app::Inspection& inspection);

@@ -9,6 +9,7 @@
 #include "views/chrome/chrome_style.h"
 #include "views/style/fonts.h"
 #include "views/style/trace_words.h"
+#include "app/platform/desktop.h"
 
 #include <QApplication>
 #include <QIcon>
@@ -16,12 +17,6 @@
 
 namespace maqueta::app {
 namespace {
-
-// Qt itself would end the program without a word that helps.
-bool hasDisplay() {
-    return qEnvironmentVariableIsSet("DISPLAY") || qEnvironmentVariableIsSet("WAYLAND_DISPLAY") ||
-           qEnvironmentVariableIsSet("QT_QPA_PLATFORM");
-}
 
 // An exception must not pass through Qt's event loop: it would end the program.
 class GuardedApplication final : public QApplication {
@@ -57,7 +52,8 @@ int windowCommand(const std::vector<std::string>& words) {
     if (several && !holdHandIns(paths))
         return complainUsage("", "one FILE at most, unless they are hand-ins; " + words[1] +
                                      " is more");
-    if (!hasDisplay())
+    // Qt itself would end the program without a word that helps.
+    if (!platform::hasDisplay() && !qEnvironmentVariableIsSet("QT_QPA_PLATFORM"))
         return complain({.message =
                              "there is no display to open a window on: maqueta run and maqueta "
                              "export work without one"},

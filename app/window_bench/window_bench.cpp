@@ -9,6 +9,7 @@
 #include "diagram/visits/visit_dots.h"
 #include "document/document.h"
 #include "views/canvas/canvas_scene.h"
+#include "app/platform/desktop.h"
 
 #include <QApplication>
 #include <QDeadlineTimer>
@@ -145,7 +146,7 @@ struct Stage {
 
 // No display is needed: the raster engine is the same with one.
 void useSoftwareRendering() {
-    if (qEnvironmentVariableIsEmpty("DISPLAY") && qEnvironmentVariableIsEmpty("WAYLAND_DISPLAY") &&
+    if (!platform::hasDisplay() &&
         qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM"))
         qputenv("QT_QPA_PLATFORM", "offscreen");
 }

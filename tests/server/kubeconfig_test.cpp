@@ -36,7 +36,7 @@ private Q_SLOTS:
         {
             const auto made = Kubeconfig::write(at, 40123, credentials_);
             QVERIFY(made.ok());
-            QCOMPARE(made->exportLine(), "export KUBECONFIG=" + at);
+            QCOMPARE(made->path(), at);
             const QFile::Permissions owner =
                 QFile::ReadOwner | QFile::WriteOwner | QFile::ReadUser | QFile::WriteUser;
             QCOMPARE(QFile::permissions(QString::fromStdString(at)) & ~owner, QFile::Permissions());
@@ -55,7 +55,7 @@ private Q_SLOTS:
     void aShellReadsAnyPath() {
         const auto made = Kubeconfig::write(path("it's mine"), 1, credentials_);
         QVERIFY(made.ok());
-        QCOMPARE(made->exportLine(),
+        QCOMPARE(maqueta::platform::exportLines("KUBECONFIG", made->path()).at(0).line,
                  "export KUBECONFIG='" + folder_.path().toStdString() + "/it'\\''s mine'");
     }
 
@@ -105,3 +105,4 @@ private Q_SLOTS:
 
 MAQUETA_TEST(KubeconfigTest)
 #include "kubeconfig_test.moc"
+#include "app/platform/shell.h"

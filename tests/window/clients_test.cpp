@@ -1,7 +1,7 @@
 // Real clients at the window's server: let in when somebody asks, seen, undone; and the terminal,
 // which is a client of its own.
 #include "app/window/dialogs/clients_box.h"
-#include "app/window/panels/shell_page.h"
+#include "app/window/shell/shell_page.h"
 #include "test_program.h"
 #include "window/window_stage.h"
 

@@ -207,18 +207,18 @@ private Q_SLOTS:
     void chartsShowWhatThePictureShows() {
         stage_.session().seek(stage_.session().latest()->frame.picture->now + sim::seconds(20));
         stage_.window().dock()->open(child<views::ChartsPage>());
-        const views::Chart* pods = child<views::ChartsPage>()->charts()[0];
+        const views::Chart* pods = child<views::ChartsPage>()->findChildren<views::Chart*>()[0];
         QTRY_VERIFY_WITH_TIMEOUT(pods->data().seconds.size() >= 60, waitMs);
         QTRY_COMPARE_WITH_TIMEOUT(std::size_t(pods->data().lines[0].values.back()), readyPods(),
                                   waitMs);
-        const views::Chart* api = child<views::ChartsPage>()->charts()[1];
+        const views::Chart* api = child<views::ChartsPage>()->findChildren<views::Chart*>()[1];
         const auto& requests = api->data().lines[0].values;
         QVERIFY(*std::max_element(requests.begin(), requests.end()) > 5);
         QVERIFY(!pods->accessibleDescription().isEmpty());
     }
 
     void aClickInAChartGoesToThatMoment() {
-        views::Chart* pods = child<views::ChartsPage>()->charts()[0];
+        views::Chart* pods = child<views::ChartsPage>()->findChildren<views::Chart*>()[0];
         const QPoint at(int(pods->xOf(40)), pods->height() / 2);
         QTest::mouseClick(pods->viewport(), Qt::LeftButton, {}, at);
         QTRY_VERIFY_WITH_TIMEOUT(
@@ -237,3 +237,4 @@ private Q_SLOTS:
 
 MAQUETA_TEST(DockTest)
 #include "dock_test.moc"
+#include "views/charts/chart.h"

@@ -3,6 +3,7 @@
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
+#include "views/charts/charts_page.h"
 
 #include <QGraphicsLayout>
 #include <QLegend>
@@ -38,6 +39,16 @@ QString numberText(double value) {
 }
 
 } // namespace
+
+ChartFace* makeChartFace(ChartsPage& page) {
+    auto* chart = new Chart(page.widget());
+    QObject::connect(chart, &Chart::momentChosen, &page, &ChartsPage::momentChosen);
+    return chart;
+}
+
+bool drawsCharts() {
+    return true;
+}
 
 Chart::Chart(QWidget* parent)
     : QChartView(parent)

@@ -3,7 +3,7 @@
 // table; each line has a dash of its own, so that everyone can tell it from the others.
 #pragma once
 
-#include "views/style/colours.h"
+#include "views/charts/chart_face.h"
 
 #include <QCategoryAxis>
 #include <QChartView>
@@ -15,34 +15,18 @@
 
 namespace maqueta::views {
 
-struct ChartLine {
-    QString name;
-    Tone tone = Tone::Ink;
-    Qt::PenStyle pen = Qt::SolidLine;
-    std::vector<double> values; // one for each moment
-    friend bool operator==(const ChartLine&, const ChartLine&) = default;
-};
-
-struct ChartData {
-    QString title;
-    std::vector<double> seconds; // rising
-    std::vector<ChartLine> lines;
-    bool steps = false; // A value holds until the next moment.
-    friend bool operator==(const ChartData&, const ChartData&) = default;
-};
-
-class Chart final : public QChartView {
+class Chart final : public QChartView, public ChartFace {
     Q_OBJECT
 
 public:
     explicit Chart(QWidget* parent = nullptr);
 
-    void setData(ChartData data);
-    void setBegin(double seconds); // The axis of time begins there.
-    void setNow(double seconds);
-    void setTheme(Theme theme);
-    // A low page gives it this height, and its words shrink for the plot. 0 lifts the limit.
-    void setRoom(int height);
+    QWidget* asWidget() override { return this; }
+    void setData(ChartData data) override;
+    void setBegin(double seconds) override;
+    void setNow(double seconds) override;
+    void setTheme(Theme theme) override;
+    void setRoom(int height) override;
     const ChartData& data() const { return data_; }
     double xOf(double seconds) const;
     // "00:40: Ready 12, Starting 3", of the sample at or before that moment.

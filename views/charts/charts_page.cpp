@@ -75,23 +75,20 @@ ChartsPage::ChartsPage(QWidget* parent) : QScrollArea(parent) {
     all_->setSpacing(10);
     all_->addLayout(side);
     all_->addLayout(grid_, 1);
-    for (Chart*& chart : charts_) {
-        chart = new Chart(widget());
-        connect(chart, &Chart::momentChosen, this, &ChartsPage::momentChosen);
-    }
+    for (ChartFace*& chart : charts_) chart = makeChartFace(*this);
     fill();
 }
 
 void ChartsPage::setTheme(Theme theme) {
-    for (Chart* chart : charts_) chart->setTheme(theme);
+    for (ChartFace* chart : charts_) chart->setTheme(theme);
 }
 
 void ChartsPage::setBegin(double seconds) {
-    for (Chart* chart : charts_) chart->setBegin(seconds);
+    for (ChartFace* chart : charts_) chart->setBegin(seconds);
 }
 
 void ChartsPage::setNow(double seconds) {
-    for (Chart* chart : charts_) chart->setNow(seconds);
+    for (ChartFace* chart : charts_) chart->setNow(seconds);
 }
 
 void ChartsPage::setSamples(std::vector<ChartSample> samples) {
@@ -172,11 +169,13 @@ void ChartsPage::fill() {
     ofRun_->setText(tr("Pods and messages"));
     ofSelection_->setText(tr("CPU and memory"));
     const QString what = selection_.kind + QLatin1Char(' ') + selection_.name;
-    about_->setText(
+    const QString about =
         ofRun_->isChecked()         ? QString()
         : selection_.kind.isEmpty() ? tr("The whole cluster. Select a part to see its own.")
         : selection_.insteadOfPod   ? tr("%1. Pods are too many for a chart each.").arg(what)
-                                    : what);
+                                    : what;
+    const QString leftOut = tr("This build of Maqueta has no charts, so it shows their figures.");
+    about_->setText(drawsCharts() ? about : (leftOut + QLatin1Char('\n') + about).trimmed());
     std::vector<ChartData> all = ofRun_->isChecked() ? chartsOfRun() : chartsOfSelection();
     for (std::size_t i = 0; i < all.size(); ++i) charts_[i]->setData(std::move(all[i]));
     if (std::exchange(shown_, int(all.size())) != shown_) arrange();
@@ -196,12 +195,13 @@ void ChartsPage::arrange() {
     all_->setDirection(wide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     buttons_->setDirection(wide ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     for (int i = 0; i < int(charts_.size()); ++i) {
-        Chart* chart = charts_[std::size_t(i)];
+        ChartFace* face = charts_[std::size_t(i)];
+        QWidget* chart = face->asWidget();
         grid_->removeWidget(chart);
         grid_->setColumnStretch(i, i < columns ? 1 : 0);
         grid_->setRowStretch(i, i * columns < shown_ ? 1 : 0);
         chart->setMinimumWidth(wide ? forChart : 0);
-        chart->setRoom(low ? std::max(room, 1) : 0);
+        face->setRoom(low ? std::max(room, 1) : 0);
         chart->setVisible(i < shown_);
         if (i < shown_)
             grid_->addWidget(chart, i / columns, i % columns, low ? Qt::AlignTop : Qt::Alignment());

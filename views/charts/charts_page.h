@@ -3,7 +3,7 @@
 // memory of the selection, and its autoscaler.
 #pragma once
 
-#include "views/charts/chart.h"
+#include "views/charts/chart_face.h"
 
 #include <QScrollArea>
 
@@ -71,8 +71,6 @@ public:
     void setBegin(double seconds);
     void setNow(double seconds);
     void setTheme(Theme theme);
-    // The set that is shown uses two or four of them, and the others are hidden.
-    const std::array<Chart*, 4>& charts() const { return charts_; }
 
 Q_SIGNALS:
     void momentChosen(double seconds);
@@ -89,7 +87,8 @@ private:
 
     std::vector<ChartSample> samples_;
     SelectionFigures selection_;
-    std::array<Chart*, 4> charts_;
+    // The set that is shown uses two or four of them, and the others are hidden.
+    std::array<ChartFace*, 4> charts_;
     QToolButton* ofRun_;
     QToolButton* ofSelection_;
     QLabel* about_;

@@ -1,6 +1,5 @@
 #include "views/export/gif.h"
 
-#ifdef MAQUETA_GIF
 #include <gif_lib.h>
 
 #include <algorithm>
@@ -187,18 +186,3 @@ std::unique_ptr<FilmWriter> gifWriter(const FilmForm& form) {
 }
 
 } // namespace maqueta::views
-
-#else
-
-namespace maqueta::views {
-
-bool canGif() {
-    return false;
-}
-std::unique_ptr<FilmWriter> gifWriter(const FilmForm&) {
-    return nullptr;
-}
-
-} // namespace maqueta::views
-
-#endif

@@ -135,21 +135,49 @@ constexpr FormatInfo formatTable[] = {
 };
 static_assert(std::size(formatTable) == static_cast<std::size_t>(Yaml) + 1);
 
+bool isWritten(const FormatInfo& info) {
+    return info.nature != Nature::Film || !info.pixels || canFilm(info.format);
+}
+
+QString endingsOf(const std::vector<FormatInfo>& formats) {
+    QStringList endings;
+    for (const FormatInfo& info : formats) endings << '.' + QLatin1String(info.name);
+    if (endings.size() < 2) return endings.value(0);
+    const QString last = endings.takeLast();
+    return ExportText::tr("%1 or %2").arg(endings.join(QStringLiteral(", ")), last);
+}
+
+QString filmEndingsText(bool written) {
+    std::vector<FormatInfo> films;
+    for (const FormatInfo& info : formatTable)
+        if (info.nature == Nature::Film && isWritten(info) == written) films.push_back(info);
+    return endingsOf(films);
+}
+
 } // namespace
 
 std::vector<FormatInfo> pictureFormats() {
     std::vector<FormatInfo> formats;
     for (const FormatInfo& info : formatTable)
-        if (whyNotWritten(info).isEmpty()) formats.push_back(info);
+        if (isWritten(info)) formats.push_back(info);
     return formats;
 }
 
 QString whyNotWritten(const FormatInfo& info) {
-    if (info.nature != Nature::Film || !info.pixels || canFilm(info.format)) return {};
-    return info.format == Gif
-               ? ExportText::tr("this program was built without libgif, and writes no GIF")
-               : ExportText::tr("this program was built without FFmpeg's libraries, or they lack "
-                                "the encoder, and writes no such video");
+    if (isWritten(info)) return {};
+    const QString lacks =
+        info.format == Gif
+            ? ExportText::tr("this program was built without libgif, and writes no GIF")
+            : ExportText::tr("this program was built without FFmpeg's libraries, or they lack "
+                             "the encoder, and writes no such video");
+    return ExportText::tr("%1; let the film's name end in %2").arg(lacks, filmEndingsText(true));
+}
+
+QString filmsLeftOutText() {
+    const QString missing = filmEndingsText(false);
+    if (missing.isEmpty()) return {};
+    return ExportText::tr("This build of Maqueta writes no %1. A film can be saved as %2.")
+        .arg(missing, filmEndingsText(true));
 }
 
 const FormatInfo& infoOf(PictureFormat format) {
@@ -167,10 +195,7 @@ const FormatInfo* formatOfFile(const QString& path) {
 }
 
 QString endingsText() {
-    QStringList endings;
-    for (const FormatInfo& info : pictureFormats()) endings << '.' + QLatin1String(info.name);
-    const QString last = endings.takeLast();
-    return ExportText::tr("%1 or %2").arg(endings.join(QStringLiteral(", ")), last);
+    return endingsOf(pictureFormats());
 }
 
 } // namespace maqueta::views

@@ -63,6 +63,8 @@ const FormatInfo& infoOf(PictureFormat format);
 const FormatInfo* formatOfFile(const QString& path);
 // Empty when this build can write it; else what it lacks.
 QString whyNotWritten(const FormatInfo& info);
+// Says which kinds of film this build lacks and which it has. It is empty when none is lacking.
+QString filmsLeftOutText();
 // ".svg, .pdf or .png", in the person's language.
 QString endingsText();
 

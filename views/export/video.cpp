@@ -1,6 +1,5 @@
 #include "views/export/video.h"
 
-#ifdef MAQUETA_VIDEO
 extern "C" {
 #include <libavcodec/avcodec.h>
 #include <libavformat/avformat.h>
@@ -181,18 +180,3 @@ std::unique_ptr<FilmWriter> videoWriter(PictureFormat format, const FilmForm& fo
 }
 
 } // namespace maqueta::views
-
-#else
-
-namespace maqueta::views {
-
-bool canVideo(PictureFormat) {
-    return false;
-}
-std::unique_ptr<FilmWriter> videoWriter(PictureFormat, const FilmForm&) {
-    return nullptr;
-}
-
-} // namespace maqueta::views
-
-#endif

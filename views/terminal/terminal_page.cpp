@@ -18,7 +18,7 @@ constexpr qsizetype mostListed = 100;
 
 } // namespace
 
-TerminalPage::TerminalPage(QWidget* parent) : QPlainTextEdit(parent) {
+TerminalPage::TerminalPage(QWidget* parent, bool withoutShell) : QPlainTextEdit(parent), withoutShell_(withoutShell) {
     setObjectName(QStringLiteral("terminal"));
     setFrameShape(QFrame::NoFrame);
     setMaximumBlockCount(mostLines);
@@ -27,19 +27,25 @@ TerminalPage::TerminalPage(QWidget* parent) : QPlainTextEdit(parent) {
     setTabChangesFocus(true);
     setCursorWidth(2);
     retranslate();
-    append(greeting_ + QLatin1Char('\n'));
+    append(greeting_.join(QLatin1Char('\n')) + QLatin1Char('\n'));
     prompt();
 }
 
 void TerminalPage::retranslate() {
     setAccessibleName(tr("Terminal"));
-    const QString before = std::exchange(
+    const QStringList before = std::exchange(
         greeting_,
-        tr("This prompt stands in for kubectl. \"help\" lists its commands; Tab completes."));
-    if (before.isEmpty() || document()->firstBlock().text() != before) return;
-    QTextCursor first(document());
-    first.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
-    first.insertText(greeting_);
+        {tr("This prompt stands in for kubectl. \"help\" lists its commands; Tab completes.")});
+    if (withoutShell_)
+        greeting_ << tr("It is built in, because this build of Maqueta runs no shell.")
+                  << tr("For your own kubectl, choose \"Let kubectl in…\" in the menu Cluster.");
+    for (int line = 0; line < before.size(); ++line) {
+        const QTextBlock block = document()->findBlockByNumber(line);
+        if (block.text() != before[line]) return;
+        QTextCursor words(block);
+        words.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
+        words.insertText(greeting_[line]);
+    }
 }
 
 bool TerminalPage::event(QEvent* event) {

@@ -15,7 +15,8 @@ class TerminalPage final : public QPlainTextEdit {
     Q_OBJECT
 
 public:
-    explicit TerminalPage(QWidget* parent = nullptr);
+    // In a build without a shell its greeting also says how to use one's own kubectl.
+    explicit TerminalPage(QWidget* parent = nullptr, bool withoutShell = false);
 
     void print(const QString& text);
     void endCommand();
@@ -58,10 +59,11 @@ private:
     QTextCursor typedAt() const; // where it begins
     bool staysBehindPrompt(const QKeyEvent& event);
 
+    bool withoutShell_;
     bool waiting_ = false; // for the end of a command
     QString ahead_;        // typed while it ran
     std::optional<QString> commandSign_;
-    QString greeting_;
+    QStringList greeting_;
     Completer completer_;
     QStringList entered_;
     qsizetype at_ = 0; // among entered_, of what the prompt shows; its size = something new

@@ -29,16 +29,8 @@ std::string userShell() {
     return shell && ::access(shell, X_OK) == 0 ? shell : "/bin/sh";
 }
 
-std::string exportLine(const std::string& name, const std::string& value) {
-    return "export " + name + '=' + shellWord(value);
-}
-
-std::vector<std::string> terminalPrograms() {
-    std::vector<std::string> names{
-        "x-terminal-emulator", "gnome-terminal", "konsole", "xfce4-terminal", "kitty",
-        "alacritty",           "foot",           "xterm"};
-    if (const char* own = std::getenv("TERMINAL"); own && *own) names.insert(names.begin(), own);
-    return names;
+std::vector<ShellLine> exportLines(const std::string& name, const std::string& value) {
+    return {{"", "export " + name + '=' + shellWord(value)}};
 }
 
 } // namespace maqueta::platform

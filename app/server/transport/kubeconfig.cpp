@@ -2,7 +2,6 @@
 
 #include "app/platform/files.h"
 #include "app/platform/folders.h"
-#include "app/platform/shell.h"
 #include "base/base64.h"
 #include "base/json.h"
 #include "manifest/write_yaml.h"
@@ -99,10 +98,6 @@ Kubeconfig::~Kubeconfig() {
     std::error_code none;
     if (text && text->find(token_) != std::string::npos && isOwnKubeconfig(*text))
         std::filesystem::remove(path_, none);
-}
-
-std::string Kubeconfig::exportLine() const {
-    return platform::exportLine("KUBECONFIG", path_);
 }
 
 } // namespace maqueta::app

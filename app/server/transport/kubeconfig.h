@@ -27,8 +27,6 @@ public:
     Kubeconfig& operator=(Kubeconfig&&) = delete;
 
     const std::string& path() const { return path_; }
-    // "export KUBECONFIG=/run/user/1000/maqueta/kubeconfig-6443", for a shell.
-    std::string exportLine() const;
 
 private:
     Kubeconfig(std::string path, std::string token);

@@ -3,12 +3,12 @@
 #include "app/platform/shell.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
+#include "app/platform/desktop.h"
 
 #include <QClipboard>
 #include <QEvent>
 #include <QGuiApplication>
 #include <QHBoxLayout>
-#include <QProcess>
 #include <QStandardPaths>
 #include <QVBoxLayout>
 
@@ -17,21 +17,13 @@ namespace {
 
 constexpr int clientsWidth = 700; // the line of a usual runtime folder fits
 
-// Returns the first terminal program that is installed, or an empty text.
-QString terminalProgram() {
-    for (const std::string& name : platform::terminalPrograms())
-        if (const QString path = QStandardPaths::findExecutable(QString::fromStdString(name));
-            !path.isEmpty())
-            return path;
-    return {};
-}
-
 } // namespace
 
 ClientsBox::ClientsBox(Session& session, QWidget* parent)
     : QDialog(parent)
     , session_(session)
     , words_(new QLabel(this))
+    , shell_(new QComboBox(this))
     , line_(new QLineEdit(this))
     , note_(new QLabel(this))
     , copy_(new QPushButton(this))
@@ -43,6 +35,7 @@ ClientsBox::ClientsBox(Session& session, QWidget* parent)
     words_->setWordWrap(true);
     note_->setWordWrap(true);
     note_->setObjectName(QStringLiteral("soft"));
+    shell_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     line_->setObjectName(QStringLiteral("exportLine"));
     line_->setReadOnly(true);
     line_->setFont(views::panelMono(13));
@@ -51,6 +44,7 @@ ClientsBox::ClientsBox(Session& session, QWidget* parent)
     stop_->setObjectName(QStringLiteral("stop"));
     copy_->setDefault(true);
     auto* paste = new QHBoxLayout;
+    paste->addWidget(shell_);
     paste->addWidget(line_, 1);
     paste->addWidget(copy_);
     auto* buttons = new QHBoxLayout;
@@ -76,13 +70,17 @@ ClientsBox::ClientsBox(Session& session, QWidget* parent)
         session_.openServer();
     });
     connect(close_, &QPushButton::clicked, this, &QDialog::close);
-    connect(&session_, &Session::serverOpened, this,
-            [this](const QString& file, const QString& line) {
-                kubeconfig_ = file;
-                line_->setText(line);
-                line_->setCursorPosition(0);
-                turn(State::Open);
-            });
+    connect(shell_, &QComboBox::currentIndexChanged, this, [this] {
+        line_->setText(shell_->currentData().toString());
+        line_->setCursorPosition(0);
+    });
+    connect(&session_, &Session::serverOpened, this, [this](const QString& file) {
+        kubeconfig_ = file;
+        shell_->clear();
+        for (const auto& [shell, line] : platform::exportLines("KUBECONFIG", file.toStdString()))
+            shell_->addItem(QString::fromStdString(shell), QString::fromStdString(line));
+        turn(State::Open);
+    });
     connect(&session_, &Session::serverClosed, this,
             [this](const QString& why) { turn(State::Closed, why); });
     turn(State::Opening);
@@ -91,10 +89,11 @@ ClientsBox::ClientsBox(Session& session, QWidget* parent)
 
 void ClientsBox::turn(State state, const QString& why) {
     state_ = state;
-    if (state != State::Open) line_->clear();
+    if (state != State::Open) shell_->clear();
+    shell_->setVisible(shell_->count() > 1);
     line_->setEnabled(state == State::Open);
     copy_->setEnabled(state == State::Open);
-    terminal_->setEnabled(state == State::Open && !terminalProgram().isEmpty());
+    terminal_->setEnabled(state == State::Open && platform::canOpenTerminal());
     stop_->setEnabled(state != State::Opening);
     retranslate();
     if (!why.isEmpty()) note_->setText(views::shownAsIs(why));
@@ -110,6 +109,7 @@ void ClientsBox::retranslate() {
     const bool missing = QStandardPaths::findExecutable(QStringLiteral("kubectl")).isEmpty();
     note_->setText(missing ? tr("kubectl is not installed on this computer.")
                            : tr("Only programs of yours on this computer can come in."));
+    shell_->setAccessibleName(tr("The shell that the line is for"));
     line_->setAccessibleName(tr("The line for the terminal"));
     copy_->setText(tr("Copy"));
     terminal_->setText(tr("Open in my own terminal"));
@@ -118,13 +118,8 @@ void ClientsBox::retranslate() {
 }
 
 void ClientsBox::openTerminal() {
-    QProcess terminal;
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    environment.insert(QStringLiteral("KUBECONFIG"), kubeconfig_);
-    terminal.setProcessEnvironment(environment);
-    terminal.setProgram(terminalProgram());
-    terminal.setWorkingDirectory(QStandardPaths::writableLocation(QStandardPaths::HomeLocation));
-    if (!terminal.startDetached()) note_->setText(tr("The terminal did not start."));
+    if (!platform::openTerminal("KUBECONFIG", kubeconfig_.toStdString()))
+note_->setText(tr("The terminal did not start."));
 }
 
 void ClientsBox::changeEvent(QEvent* event) {

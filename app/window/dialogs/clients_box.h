@@ -4,6 +4,7 @@
 
 #include "app/session/session.h"
 
+#include <QComboBox>
 #include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
@@ -31,6 +32,7 @@ private:
     State state_ = State::Opening;
     QString kubeconfig_;
     QLabel* words_;
+    QComboBox* shell_; // It is shown where shells need different lines.
     QLineEdit* line_;
     QLabel* note_;
     QPushButton* copy_;

@@ -95,6 +95,12 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     for (QCheckBox* box : {stateless_, transparent_, legend_, caption_, document_, secrets_})
         form_->addRow(QString(), box);
     left->addStretch();
+    if (const QString lacks = views::filmsLeftOutText(); !lacks.isEmpty()) {
+        auto* note = new QLabel(lacks, this);
+        note->setObjectName(QStringLiteral("soft"));
+        note->setWordWrap(true);
+        left->addWidget(note);
+    }
     size_->setObjectName(QStringLiteral("soft"));
     leftOut_->setObjectName(QStringLiteral("soft"));
     leftOut_->setWordWrap(true);

@@ -5,6 +5,7 @@
 #include "application/graph.h"
 #include "scheduler/framework/registry.h"
 #include "views/lessons/exercise/exercise_state.h"
+#include "app/window/panels/own_shell.h"
 
 #include <QEvent>
 
@@ -33,11 +34,9 @@ DockPages::DockPages(Session& session, QWidget* parent)
     , queue_(new views::QueuePanel(this))
     , lesson_(new views::LessonPage(this))
     , charts_(new views::ChartsPage(this))
-    , terminal_(new views::TerminalPage(this)) {
-    if (ShellPage::isUseful()) {
-        shell_ = new ShellPage(session, this);
-        terminal_->hide();
-    }
+    , terminal_(new views::TerminalPage(this, !runsShells()))
+    , shell_(makeShellPage(session, this)) {
+    if (shell_) terminal_->hide();
     openers_.append(addPage(editor_, Head::Own));
     for (const Page page : {Page::Events, Page::Queue, Page::Lesson, Page::Charts, Page::Terminal})
         openers_.append(addPage(widgetOf(page)));

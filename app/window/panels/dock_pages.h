@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/playback/moment.h"
-#include "app/window/panels/shell_page.h"
+#include "app/session/session.h"
 #include "views/charts/charts_page.h"
 #include "views/chrome/dock.h"
 #include "views/editor/editor_panel.h"
@@ -50,7 +50,7 @@ private:
     views::LessonPage* lesson_;
     views::ChartsPage* charts_;
     views::TerminalPage* terminal_;
-    ShellPage* shell_ = nullptr; // in its place, where there is a kubectl
+    QWidget* shell_; // It takes the terminal's place, unless it is null.
     QVector<QToolButton*> openers_;
     views::Part selected_;
 };

@@ -1,5 +1,7 @@
 #include "app/window/preferences/preferences.h"
 
+#include "app/platform/desktop.h"
+
 #include <QProcess>
 #include <QSettings>
 #include <QStandardPaths>
@@ -27,6 +29,7 @@ bool gnomeReducesMotion() {
 } // namespace
 
 bool desktopReducesMotion() {
+    if (platform::systemReducesMotion()) return true;
     const QVariant plasma =
         configured(QStringLiteral("kdeglobals"), QStringLiteral("KDE/AnimationDurationFactor"));
     if (plasma.isValid() && plasma.toDouble() == 0) return true;

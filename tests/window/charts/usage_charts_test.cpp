@@ -12,7 +12,7 @@ class UsageChartsTest : public QObject {
     views::ChartsPage* page() const { return stage_.window().findChild<views::ChartsPage*>(); }
     // Returns what the chart of CPU says is requested at its end, in thousandths of a core.
     qint64 requested() const {
-        const views::ChartData& cpu = page()->charts()[0]->data();
+        const views::ChartData& cpu = page()->findChildren<views::Chart*>()[0]->data();
         if (!cpu.title.startsWith("CPU") || cpu.seconds.empty()) return -1;
         return qRound64(cpu.lines[0].values.back() * (cpu.title == "CPU, cores" ? 1000 : 1));
     }
@@ -30,8 +30,8 @@ private Q_SLOTS:
         stage_.canvas()->select({{.kind = views::Part::Kind::Machine, .machine = "worker-1"}});
         QTRY_COMPARE_WITH_TIMEOUT(requested(), picture->machine("worker-1")->requestedCpuMilli,
                                   tests::waitMs);
-        QVERIFY(page()->charts()[0]->data().seconds.front() < picture->now.seconds() - 10);
-        QVERIFY(!page()->charts()[2]->isVisible()); // A node has no autoscaler.
+        QVERIFY(page()->findChildren<views::Chart*>()[0]->data().seconds.front() < picture->now.seconds() - 10);
+        QVERIFY(!page()->findChildren<views::Chart*>()[2]->isVisible()); // A node has no autoscaler.
 
         const cluster::PodPicture& pod = picture->pods[0];
         stage_.canvas()->select({views::objectPart("Pod", pod.ns, pod.name)});
@@ -46,3 +46,4 @@ private Q_SLOTS:
 
 MAQUETA_TEST(UsageChartsTest)
 #include "usage_charts_test.moc"
+#include "views/charts/chart.h"

@@ -124,7 +124,7 @@ private Q_SLOTS:
         stage_.settle();
         theCanvasHasItsRoom();
         QVERIFY(dock()->height() > views::Dock::leastLength);
-        QTRY_VERIFY(placeOf(page->charts()[0]).bottom() <= placeOf(page).bottom());
+        QTRY_VERIFY(placeOf(page->findChildren<views::Chart*>()[0]).bottom() <= placeOf(page).bottom());
         choose("inspector");
         choose("terminal");
     }
@@ -158,3 +158,4 @@ private Q_SLOTS:
 
 MAQUETA_TEST(WindowLayoutTest)
 #include "window_layout_test.moc"
+#include "views/charts/chart.h"

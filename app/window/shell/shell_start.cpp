@@ -1,4 +1,4 @@
-#include "app/window/panels/shell_start.h"
+#include "app/window/shell/shell_start.h"
 
 #include "views/style/system_keys.h"
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "app/session/session.h"
-#include "app/window/panels/pty.h"
+#include "app/window/shell/pty.h"
 #include "views/terminal/shell_view.h"
 
 #include <QTemporaryDir>
@@ -16,8 +16,6 @@ class ShellPage : public views::ShellView {
 
 public:
     ShellPage(Session& session, QWidget* parent);
-    // Returns whether kubectl is on the PATH. Without it the built-in prompt can do more.
-    static bool isUseful();
 
 protected:
     void showEvent(QShowEvent* event) override;

@@ -1,4 +1,4 @@
-#include "app/window/panels/pty.h"
+#include "app/window/shell/pty.h"
 
 #include <QFile>
 

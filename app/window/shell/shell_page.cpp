@@ -1,14 +1,20 @@
-#include "app/window/panels/shell_page.h"
+#include "app/window/shell/shell_page.h"
 
 #include "app/platform/shell.h"
-#include "app/window/panels/shell_start.h"
+#include "app/window/shell/shell_start.h"
+#include "app/window/panels/own_shell.h"
 
 #include <QStandardPaths>
 
 namespace maqueta::app {
 
-bool ShellPage::isUseful() {
-    return !QStandardPaths::findExecutable(QStringLiteral("kubectl")).isEmpty();
+bool runsShells() {
+    return true;
+}
+
+QWidget* makeShellPage(Session& session, QWidget* parent) {
+    if (QStandardPaths::findExecutable(QStringLiteral("kubectl")).isEmpty()) return nullptr;
+    return new ShellPage(session, parent);
 }
 
 ShellPage::ShellPage(Session& session, QWidget* parent)
