@@ -3,9 +3,9 @@
 #include "app/cli/served.h"
 #include "app/console/arguments.h"
 #include "app/console/commands.h"
+#include "app/platform/shell.h"
 #include "app/server/transport/kubeconfig.h"
 #include "app/server/transport/listener.h"
-#include "app/platform/shell.h"
 
 #include <charconv>
 #include <cstdio>

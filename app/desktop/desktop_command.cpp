@@ -13,7 +13,11 @@ constexpr const char* desktopHelp = R"(Usage: maqueta desktop add
 
 add puts Maqueta into your applications menu and lets it open .maqueta files. The entry starts
 this copy of the program, so add it again after you move the program. remove takes all of that
-out. Neither needs root: they change only $XDG_DATA_HOME, which is usually ~/.local/share.
+out. Neither needs an administrator.
+
+  Linux    They change only $XDG_DATA_HOME, which is usually ~/.local/share.
+  Windows  They change only your Start menu and HKEY_CURRENT_USER\Software\Classes.
+  macOS    They change nothing, because Maqueta.app itself tells the Finder all of that.
 )";
 
 } // namespace
@@ -27,8 +31,11 @@ int desktopCommand(const std::vector<std::string>& words) {
         return complainUsage("desktop", "say add or remove");
     if (const base::Status done = add ? addMenuEntry() : removeMenuEntry(); !done)
         return complain(done.error(), workFailed);
-    std::puts(add ? "Maqueta is in your applications menu and opens .maqueta files."
-                  : "Your own entry for Maqueta is out of the applications menu.");
+    const char* menu = menuIsStartMenu() ? "Start menu" : "applications menu";
+    if (add)
+        std::printf("Maqueta is in your %s and opens .maqueta files.\n", menu);
+    else
+        std::printf("Your own entry for Maqueta is out of the %s.\n", menu);
     return success;
 }
 

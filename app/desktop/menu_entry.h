@@ -1,5 +1,5 @@
-// Maqueta's entry in the applications menu of one person, with its icon and its file types. These
-// are three files under XDG_DATA_HOME, so no root is needed.
+// One person's applications menu can have an entry for Maqueta, with its icon and its file types.
+// It needs no administrator. Each system defines these functions in its own folder.
 //
 // Adding and removing wait for the desktop's own tools: a window calls them on another thread.
 #pragma once
@@ -11,9 +11,11 @@ namespace maqueta::app {
 enum class MenuEntry {
     Missing, // or it starts another copy of the program
     Added,
-    OfSystem, // a package has installed this program and its entry for everybody
+    OfSystem, // a package or macOS's bundle provides the entry
 };
 MenuEntry menuEntry();
+// Windows has that name for its menu.
+bool menuIsStartMenu();
 
 // The entry starts the running program from where it lies now, and replaces an earlier entry.
 base::Status addMenuEntry();

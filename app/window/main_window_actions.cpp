@@ -179,7 +179,9 @@ std::vector<Action> MainWindow::actionTable() {
         {"loadSnapshot", "file", tr("Load a snapshot from a file…"), {ctrlAlt | Qt::Key_O},
          [this] { acts_->askSnapshotFile(); }},
         separator("file"),
-        {"menuEntry", "file", tr("Show Maqueta in the applications menu"), {},
+        {"menuEntry", "file",
+         menuIsStartMenu() ? tr("Show Maqueta in the Start menu")
+                           : tr("Show Maqueta in the applications menu"), {},
          [this] { changeMenuEntry(registry_->action("menuEntry"), this); },
          [] { return menuEntry() == MenuEntry::Added; }},
         separator("file"),

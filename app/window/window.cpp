@@ -2,6 +2,7 @@
 #include "app/window/window.h"
 #include "app/console/arguments.h"
 #include "app/console/commands.h"
+#include "app/platform/desktop.h"
 #include "app/window/course/browser/path_sorter.h"
 #include "app/window/main_window.h"
 #include "base/recover.h"
@@ -9,7 +10,6 @@
 #include "views/chrome/chrome_style.h"
 #include "views/style/fonts.h"
 #include "views/style/trace_words.h"
-#include "app/platform/desktop.h"
 
 #include <QApplication>
 #include <QIcon>

@@ -1,5 +1,6 @@
 #include "app/window_bench/window_bench.h"
 
+#include "app/platform/desktop.h"
 #include "app/platform/process.h"
 #include "app/playback/player.h"
 #include "app/storage/document_file.h"
@@ -9,7 +10,6 @@
 #include "diagram/visits/visit_dots.h"
 #include "document/document.h"
 #include "views/canvas/canvas_scene.h"
-#include "app/platform/desktop.h"
 
 #include <QApplication>
 #include <QDeadlineTimer>
@@ -146,8 +146,7 @@ struct Stage {
 
 // No display is needed: the raster engine is the same with one.
 void useSoftwareRendering() {
-    if (!platform::hasDisplay() &&
-        qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM"))
+    if (!platform::hasDisplay() && qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM"))
         qputenv("QT_QPA_PLATFORM", "offscreen");
 }
 

@@ -104,5 +104,5 @@ private Q_SLOTS:
 };
 
 MAQUETA_TEST(KubeconfigTest)
-#include "kubeconfig_test.moc"
 #include "app/platform/shell.h"
+#include "kubeconfig_test.moc"

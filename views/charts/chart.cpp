@@ -1,9 +1,9 @@
 #include "views/charts/chart.h"
 
+#include "views/charts/charts_page.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
-#include "views/charts/charts_page.h"
 
 #include <QGraphicsLayout>
 #include <QLegend>

@@ -53,8 +53,8 @@ private:
         for (const ChartLine& line : figures_.lines)
             rows += row(line.name, past == 0 ? none : figureText(line.values[past - 1]),
                         line.values.empty() ? none : figureText(std::ranges::max(line.values)));
-        setText(QStringLiteral("<b>%1</b><table>%2</table>")
-                    .arg(figures_.title.toHtmlEscaped(), rows));
+        setText(
+            QStringLiteral("<b>%1</b><table>%2</table>").arg(figures_.title.toHtmlEscaped(), rows));
     }
 
     ChartData figures_;

@@ -18,7 +18,8 @@ constexpr qsizetype mostListed = 100;
 
 } // namespace
 
-TerminalPage::TerminalPage(QWidget* parent, bool withoutShell) : QPlainTextEdit(parent), withoutShell_(withoutShell) {
+TerminalPage::TerminalPage(QWidget* parent, bool withoutShell)
+    : QPlainTextEdit(parent), withoutShell_(withoutShell) {
     setObjectName(QStringLiteral("terminal"));
     setFrameShape(QFrame::NoFrame);
     setMaximumBlockCount(mostLines);

@@ -1,3 +1,4 @@
+// The entry, its icon and its file types are three files under XDG_DATA_HOME.
 #include "app/desktop/menu_entry.h"
 
 #include "app/input/built_in_files.h"
@@ -82,6 +83,10 @@ base::Status renewDesktopCaches(const std::filesystem::path& data) {
 }
 
 } // namespace
+
+bool menuIsStartMenu() {
+    return false;
+}
 
 MenuEntry menuEntry() {
     if (const auto data = dataFolder()) {

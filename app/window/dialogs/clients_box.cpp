@@ -1,9 +1,9 @@
 #include "app/window/dialogs/clients_box.h"
 
+#include "app/platform/desktop.h"
 #include "app/platform/shell.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
-#include "app/platform/desktop.h"
 
 #include <QClipboard>
 #include <QEvent>
@@ -119,7 +119,7 @@ void ClientsBox::retranslate() {
 
 void ClientsBox::openTerminal() {
     if (!platform::openTerminal("KUBECONFIG", kubeconfig_.toStdString()))
-note_->setText(tr("The terminal did not start."));
+        note_->setText(tr("The terminal did not start."));
 }
 
 void ClientsBox::changeEvent(QEvent* event) {

@@ -2,10 +2,10 @@
 
 #include "app/kubectl/completion.h"
 #include "app/playback/chart_figures.h"
+#include "app/window/panels/own_shell.h"
 #include "application/graph.h"
 #include "scheduler/framework/registry.h"
 #include "views/lessons/exercise/exercise_state.h"
-#include "app/window/panels/own_shell.h"
 
 #include <QEvent>
 

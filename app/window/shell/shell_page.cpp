@@ -1,8 +1,8 @@
 #include "app/window/shell/shell_page.h"
 
 #include "app/platform/shell.h"
-#include "app/window/shell/shell_start.h"
 #include "app/window/panels/own_shell.h"
+#include "app/window/shell/shell_start.h"
 
 #include <QStandardPaths>
 

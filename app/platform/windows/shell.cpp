@@ -1,0 +1,44 @@
+#include "app/platform/shell.h"
+
+#include "app/platform/windows/win32.h"
+
+#include <filesystem>
+
+namespace maqueta::platform {
+namespace {
+
+// PowerShell also ends such a text at the typographic apostrophes, U+2018 to U+201B.
+std::string powerShellText(const std::string& text) {
+    std::wstring out = L"'";
+    for (const wchar_t c : wide(text))
+        out.append(c == L'\'' || (c >= 0x2018 && c <= 0x201B) ? 2 : 1, c);
+    return narrow(out + L"'");
+}
+
+// cmd expands %NAME% between quotes, too. Only carets keep it from that, and only outside them.
+std::string cmdAssignment(const std::string& text) {
+    if (text.find('%') == std::string::npos) return '"' + text + '"';
+    std::string out;
+    for (const char c : text) {
+        if (std::string_view("^&|<>()%\"").find(c) != std::string_view::npos) out += '^';
+        out += c;
+    }
+    return out;
+}
+
+} // namespace
+
+std::string userShell() {
+    if (const std::wstring newer = findProgram(L"pwsh"); !newer.empty()) return narrow(newer);
+    const std::wstring system = textFrom(::GetSystemDirectoryW);
+    const std::wstring builtIn = system + LR"(\WindowsPowerShell\v1.0\powershell.exe)";
+    std::error_code unknown;
+    return narrow(std::filesystem::exists(builtIn, unknown) ? builtIn : system + LR"(\cmd.exe)");
+}
+
+std::vector<ShellLine> exportLines(const std::string& name, const std::string& value) {
+    return {{"PowerShell", "$env:" + name + " = " + powerShellText(value)},
+            {"cmd", "set " + cmdAssignment(name + '=' + value)}};
+}
+
+} // namespace maqueta::platform
