@@ -12,6 +12,7 @@
 #include "cluster/query/verdict.h"
 #include "manifest/manifest.h"
 #include "views/style/trace_words.h"
+#include "app/platform/process.h"
 
 #include <chrono>
 
@@ -37,7 +38,7 @@ std::vector<base::Json> objectsOfExample(const std::string& file) {
 
 Session::Session(QObject* parent)
     : QObject(parent), containers_(std::make_unique<ContainerDesk>()) {
-    thread_ = std::thread([this] { run(); });
+    thread_ = std::thread([this] { platform::onLargeStack([this] { run(); }); });
 }
 
 Session::~Session() {

@@ -50,6 +50,7 @@ MainWindow::MainWindow(Preferences& preferences, const QString& file)
     applyTextSize();
     setTitle();
     // All of it is on the screen, the window's own frame included.
+    DesktopTheme::watch(this, [this] { applyTheme(); });
     if (!restoreGeometry(preferences_.settings().value("geometry").toByteArray())) {
         resize(QSize(1600, 1000).boundedTo(screen()->availableSize()));
         if (screen()->availableSize().height() < tallScreen) setWindowState(Qt::WindowMaximized);

@@ -16,6 +16,7 @@ constexpr double panelsEnlarge = 4.0 / 3; // While presenting, 12 px become 16.
 } // namespace
 
 void MainWindow::applyTheme() {
+    DesktopTheme::request(presenting_ ? preferences_.presentingTheme() : preferences_.theme());
     const views::Theme theme =
         presenting_ ? preferences_.presentingThemeNow() : preferences_.themeNow();
     qApp->setPalette(views::chromePalette(theme));

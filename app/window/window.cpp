@@ -10,9 +10,12 @@
 #include "views/chrome/chrome_style.h"
 #include "views/style/fonts.h"
 #include "views/style/trace_words.h"
+#include "app/platform/process.h"
+#include "app/window/actions/typed_keys.h"
 
 #include <QApplication>
 #include <QIcon>
+#include <QOperatingSystemVersion>
 #include <QPointer>
 
 namespace maqueta::app {
@@ -23,6 +26,8 @@ class GuardedApplication final : public QApplication {
 public:
     using QApplication::QApplication;
     bool notify(QObject* receiver, QEvent* event) override {
+        if constexpr (QOperatingSystemVersion::currentType() == QOperatingSystemVersion::Windows)
+            if (readAsTypingOfWindows(*event)) return true;
         bool handled = false;
         const auto thrown = base::recover([&] { handled = QApplication::notify(receiver, event); });
         // The message is painted, so a painter that throws could ask for it for ever.
@@ -58,10 +63,15 @@ int windowCommand(const std::vector<std::string>& words) {
                              "there is no display to open a window on: maqueta run and maqueta "
                              "export work without one"},
                         workFailed);
-    int argc = 1;
-    char name[] = "maqueta";
-    char* argv[] = {name, nullptr};
-    GuardedApplication application(argc, argv);
+    platform::leaveConsole();
+    // macOS sends each argument once more, as a file to open, unless Qt knows it.
+    std::vector<std::string> arguments{"maqueta"};
+    arguments.insert(arguments.end(), words.begin(), words.end());
+    std::vector<char*> argv;
+    for (std::string& argument : arguments) argv.push_back(argument.data());
+    int argc = static_cast<int>(argv.size());
+    argv.push_back(nullptr);
+    GuardedApplication application(argc, argv.data());
     dress(application);
     Preferences preferences;
     preferences.applyLanguage();

@@ -107,8 +107,7 @@ private:
 struct Stage {
     // With the document in that file, or as it opens without one.
     explicit Stage(const QString& file = {}) : app(argc, argv) {
-        QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, settings.path());
-        preferences = std::make_unique<Preferences>();
+        preferences = std::make_unique<Preferences>(settings.path());
         window = std::make_unique<MainWindow>(*preferences, file);
         window->resize(fullHd);
     }

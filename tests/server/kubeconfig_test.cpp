@@ -1,6 +1,7 @@
 // The file that leads clients to a server: who may read it, what it may replace, and when it goes.
 #include "test_program.h"
 
+#include "app/platform/shell.h"
 #include "app/server/transport/kubeconfig.h"
 #include "manifest/yaml.h"
 
@@ -104,5 +105,4 @@ private Q_SLOTS:
 };
 
 MAQUETA_TEST(KubeconfigTest)
-#include "app/platform/shell.h"
 #include "kubeconfig_test.moc"

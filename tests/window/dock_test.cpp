@@ -1,6 +1,7 @@
 // The dock: one page at a time, opened from the status bar, the menu and by keys; the terminal's
 // acts are acts like any other; the charts show what the picture shows.
 #include "test_program.h"
+#include "views/charts/chart.h"
 #include "views/events/cause_chain.h"
 #include "views/style/drawing.h"
 #include "window/window_stage.h"
@@ -237,4 +238,3 @@ private Q_SLOTS:
 
 MAQUETA_TEST(DockTest)
 #include "dock_test.moc"
-#include "views/charts/chart.h"

@@ -44,7 +44,7 @@ void Preferences::setTheme(ThemeChoice theme) {
 }
 
 views::Theme Preferences::worn(ThemeChoice choice) const {
-    if (choice == ThemeChoice::System) return desktop_;
+    if (choice == ThemeChoice::System) return desktop_.now();
     return choice == ThemeChoice::Dark ? views::Theme::Dark : views::Theme::Light;
 }
 

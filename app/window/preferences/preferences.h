@@ -2,23 +2,28 @@
 // the settings; main makes it and hands it down.
 #pragma once
 
+#include "app/platform/folders.h"
 #include "views/chrome/chrome.h"
 #include "views/style/theme.h"
+#include "app/window/preferences/desktop_theme.h"
 
 #include <QSettings>
 #include <QTranslator>
 
 namespace maqueta::app {
 
-enum class ThemeChoice { System, Light, Dark };
 enum class MotionChoice { System, Full, Reduced };
 
-// The desktop asks programs not to animate: Plasma and GTK say it in their files, GNOME by
-// gsettings.
+// The desktop asks programs not to animate: Windows and macOS have a setting, Plasma and GTK say it
+// in their files, and GNOME by gsettings.
 bool desktopReducesMotion();
 
 class Preferences {
 public:
+    // The settings are a file in that folder on every system, never in the registry of Windows.
+    explicit Preferences(const QString& folder = QString::fromStdString(platform::settingsFolder()))
+        : settings_(folder + QStringLiteral("/maqueta.conf"), QSettings::IniFormat) {}
+
     ThemeChoice theme() const;
     void setTheme(ThemeChoice theme);
     views::Theme themeNow() const;
@@ -60,9 +65,8 @@ private:
 
     views::Theme worn(ThemeChoice choice) const;
 
-    // Looked at before any theme is worn.
-    const views::Theme desktop_ = views::systemTheme();
-    QSettings settings_{QStringLiteral("maqueta"), QStringLiteral("maqueta")};
+    const DesktopTheme desktop_;
+    QSettings settings_;
     KeysTranslator translator_;
     QTranslator qtTranslator_; // of what is Qt's own
 };

@@ -1,5 +1,6 @@
 // The charts of CPU and memory follow the selection, and know its past.
 #include "test_program.h"
+#include "views/charts/chart.h"
 #include "window/window_stage.h"
 
 using namespace maqueta;
@@ -46,4 +47,3 @@ private Q_SLOTS:
 
 MAQUETA_TEST(UsageChartsTest)
 #include "usage_charts_test.moc"
-#include "views/charts/chart.h"

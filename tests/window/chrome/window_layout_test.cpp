@@ -1,6 +1,7 @@
 // On a laptop the canvas keeps its room and its tabs, wherever the dock stands and however it is
 // dragged, and the lesson cards go once a person has acted.
 #include "test_program.h"
+#include "views/charts/chart.h"
 #include "views/charts/charts_page.h"
 #include "views/style/fonts.h"
 #include "window/window_stage.h"
@@ -158,4 +159,3 @@ private Q_SLOTS:
 
 MAQUETA_TEST(WindowLayoutTest)
 #include "window_layout_test.moc"
-#include "views/charts/chart.h"
