@@ -3,6 +3,8 @@
 #include "app/console/arguments.h"
 #include "app/console/commands.h"
 #include "app/platform/desktop.h"
+#include "app/platform/process.h"
+#include "app/window/actions/typed_keys.h"
 #include "app/window/course/browser/path_sorter.h"
 #include "app/window/main_window.h"
 #include "base/recover.h"
@@ -10,8 +12,6 @@
 #include "views/chrome/chrome_style.h"
 #include "views/style/fonts.h"
 #include "views/style/trace_words.h"
-#include "app/platform/process.h"
-#include "app/window/actions/typed_keys.h"
 
 #include <QApplication>
 #include <QIcon>

@@ -21,13 +21,15 @@ std::vector<platform::FileType> ownFileTypes() {
     constexpr std::string_view start = "<mime-type type=\"";
     const std::string_view all = desktopFiles().at("org.maqueta.Maqueta.mime.xml");
     const std::string opened = launcherValue("MimeType");
-    const char* comment = platform::windowsSpeaksSpanish() ? "<comment xml:lang=\"es\">" : "<comment>";
+    const char* comment =
+        platform::windowsSpeaksSpanish() ? "<comment xml:lang=\"es\">" : "<comment>";
     std::vector<platform::FileType> types;
     for (auto at = all.find(start); at != std::string_view::npos; at = all.find(start, at + 1)) {
         const std::string_view type = all.substr(at);
-        types.push_back({.ending = textBehind(type, "<glob pattern=\"*", "\""),
-                         .name = textBehind(type, comment, "<"),
-                         .opens = opened.find(textBehind(type, start, "\"") + ';') != std::string::npos});
+        types.push_back(
+            {.ending = textBehind(type, "<glob pattern=\"*", "\""),
+             .name = textBehind(type, comment, "<"),
+             .opens = opened.find(textBehind(type, start, "\"") + ';') != std::string::npos});
     }
     return types;
 }
@@ -44,7 +46,8 @@ MenuEntry menuEntry() {
 
 base::Status addMenuEntry() {
     return platform::addToStartMenu(
-        launcherValue(platform::windowsSpeaksSpanish() ? "Comment[es]" : "Comment"), ownFileTypes());
+        launcherValue(platform::windowsSpeaksSpanish() ? "Comment[es]" : "Comment"),
+        ownFileTypes());
 }
 
 base::Status removeMenuEntry() {

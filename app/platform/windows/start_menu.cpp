@@ -123,12 +123,14 @@ base::Status registerType(const FileType& type, const std::wstring& program) {
         entries.push_back({own + L"\\shell\\open\\command", L"", openingCommand(program)});
         entries.push_back({ending + L"\\OpenWithProgids", name, L""});
     }
-    if (defaultOf(HKEY_CURRENT_USER, ending).empty() && defaultOf(HKEY_LOCAL_MACHINE, ending).empty())
+    if (defaultOf(HKEY_CURRENT_USER, ending).empty() &&
+        defaultOf(HKEY_LOCAL_MACHINE, ending).empty())
         entries.push_back({ending, L"", name});
     for (const Entry& entry : entries) {
         const auto bytes = static_cast<DWORD>((entry.text.size() + 1) * sizeof(wchar_t));
-        const LSTATUS code = ::RegSetKeyValueW(HKEY_CURRENT_USER, entry.key.c_str(),
-                                               entry.value.c_str(), REG_SZ, entry.text.c_str(), bytes);
+        const LSTATUS code =
+            ::RegSetKeyValueW(HKEY_CURRENT_USER, entry.key.c_str(), entry.value.c_str(), REG_SZ,
+                              entry.text.c_str(), bytes);
         if (code != ERROR_SUCCESS) return keyRefusal(cannotRegister, code, entry.key);
     }
     return {};
@@ -136,7 +138,8 @@ base::Status registerType(const FileType& type, const std::wstring& program) {
 
 void removeKeyIfEmpty(const std::wstring& key) {
     HKEY open = nullptr;
-    if (::RegOpenKeyExW(HKEY_CURRENT_USER, key.c_str(), 0, KEY_READ, &open) != ERROR_SUCCESS) return;
+    if (::RegOpenKeyExW(HKEY_CURRENT_USER, key.c_str(), 0, KEY_READ, &open) != ERROR_SUCCESS)
+        return;
     DWORD keys = 1, values = 1;
     ::RegQueryInfoKeyW(open, nullptr, nullptr, nullptr, &keys, nullptr, nullptr, &values, nullptr,
                        nullptr, nullptr, nullptr);
@@ -146,7 +149,8 @@ void removeKeyIfEmpty(const std::wstring& key) {
 
 base::Status unregisterType(const FileType& type) {
     const std::wstring name = classOf(type);
-    const std::wstring ending = personsKey(wide(type.ending)), offers = ending + L"\\OpenWithProgids";
+    const std::wstring ending = personsKey(wide(type.ending)),
+                       offers = ending + L"\\OpenWithProgids";
     const LSTATUS code = ::RegDeleteTreeW(HKEY_CURRENT_USER, personsKey(name).c_str());
     if (code != ERROR_SUCCESS && code != ERROR_FILE_NOT_FOUND)
         return keyRefusal(cannotUnregister, code, personsKey(name));
@@ -172,7 +176,9 @@ bool windowsSpeaksSpanish() {
 
 bool isInStartMenu(const std::vector<FileType>& types) {
     const std::wstring program = ownProgram().wstring();
-    return std::ranges::all_of(types, [&](const FileType& type) { return isSameProgram(programOf(type), program); }) &&
+    return std::ranges::all_of(
+               types,
+               [&](const FileType& type) { return isSameProgram(programOf(type), program); }) &&
            isSameProgram(Shortcut().target(), program);
 }
 
