@@ -2,6 +2,7 @@
 
 #include "app/input/built_in_files.h"
 #include "app/kubectl/prompt.h"
+#include "app/platform/process.h"
 #include "app/playback/player.h"
 #include "app/server/browser/browser_port.h"
 #include "app/session/containers/container_desk.h"
@@ -12,7 +13,6 @@
 #include "cluster/query/verdict.h"
 #include "manifest/manifest.h"
 #include "views/style/trace_words.h"
-#include "app/platform/process.h"
 
 #include <chrono>
 

@@ -1,6 +1,7 @@
 // This file holds the table of the window's actions, and the providers of the entries that change.
 #include "app/desktop/menu_entry.h"
 #include "app/window/actions/mac_menus.h"
+#include "app/window/actions/typed_keys.h"
 #include "app/window/containers/browser_button.h"
 #include "app/window/containers/container_pages.h"
 #include "app/window/course/browser/course_connections.h"
@@ -79,6 +80,8 @@ std::vector<Action> MainWindow::actionTable() {
     const QKeySequence terminalKey = views::controlKey | Qt::Key_QuoteLeft;
     const QKeySequence presentKey =
         views::onMac ? Qt::CTRL | Qt::META | Qt::Key_F : QKeyCombination(Qt::Key_F11);
+    QList<QKeySequence> redoKeys{ctrlShift | Qt::Key_Z};
+    if (onWindows) redoKeys.prepend(ctrl | Qt::Key_Y);
 
     // These functions make what several rows do with different arguments.
     const auto powerOn = [this](int controlPlanes, int workers, int etcd = 0) {
@@ -185,13 +188,13 @@ std::vector<Action> MainWindow::actionTable() {
          [this] { changeMenuEntry(registry_->action("menuEntry"), this); },
          [] { return menuEntry() == MenuEntry::Added; }},
         separator("file"),
-        {"quit", "file", tr("Quit"), {QKeySequence::Quit}, [this] { close(); }},
+        {"quit", "file", tr("Quit"), {ctrl | Qt::Key_Q}, [this] { close(); }},
 
         submenu("edit", "", tr("&Edit")),
         {.id = "undo", .menu = "edit", .text = tr("Undo"), .keys = {QKeySequence::Undo},
          .run = [this] { if (!recording_->undo()) session_.undo(); },
          .buttonText = "↶ " + tr("Undo")},
-        {.id = "redo", .menu = "edit", .text = tr("Redo"), .keys = {ctrlShift | Qt::Key_Z},
+        {.id = "redo", .menu = "edit", .text = tr("Redo"), .keys = redoKeys,
          .run = [this] { if (!recording_->redo()) session_.redo(); },
          .buttonText = "↷ " + tr("Redo")},
         submenu("history", "edit", tr("History")),

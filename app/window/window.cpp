@@ -15,7 +15,6 @@
 
 #include <QApplication>
 #include <QIcon>
-#include <QOperatingSystemVersion>
 #include <QPointer>
 
 namespace maqueta::app {
@@ -26,8 +25,7 @@ class GuardedApplication final : public QApplication {
 public:
     using QApplication::QApplication;
     bool notify(QObject* receiver, QEvent* event) override {
-        if constexpr (QOperatingSystemVersion::currentType() == QOperatingSystemVersion::Windows)
-            if (readAsTypingOfWindows(*event)) return true;
+        if (onWindows && readAsTypingOfWindows(*event)) return true;
         bool handled = false;
         const auto thrown = base::recover([&] { handled = QApplication::notify(receiver, event); });
         // The message is painted, so a painter that throws could ask for it for ever.

@@ -59,7 +59,7 @@ Action Action::handledByView(const QString& keys, const QString& text) {
 QString Action::keysText() const {
     QStringList names{viewKeys};
     for (const QKeySequence& key : keys) names << key.toString(QKeySequence::NativeText);
-    names.removeAll(QString()); // Some desktops have no key for a standard action such as Quit.
+    names.removeAll(QString());
     return names.join(QStringLiteral(", "));
 }
 

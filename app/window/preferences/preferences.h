@@ -3,9 +3,9 @@
 #pragma once
 
 #include "app/platform/folders.h"
+#include "app/window/preferences/desktop_theme.h"
 #include "views/chrome/chrome.h"
 #include "views/style/theme.h"
-#include "app/window/preferences/desktop_theme.h"
 
 #include <QSettings>
 #include <QTranslator>

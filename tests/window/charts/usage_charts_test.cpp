@@ -31,8 +31,10 @@ private Q_SLOTS:
         stage_.canvas()->select({{.kind = views::Part::Kind::Machine, .machine = "worker-1"}});
         QTRY_COMPARE_WITH_TIMEOUT(requested(), picture->machine("worker-1")->requestedCpuMilli,
                                   tests::waitMs);
-        QVERIFY(page()->findChildren<views::Chart*>()[0]->data().seconds.front() < picture->now.seconds() - 10);
-        QVERIFY(!page()->findChildren<views::Chart*>()[2]->isVisible()); // A node has no autoscaler.
+        QVERIFY(page()->findChildren<views::Chart*>()[0]->data().seconds.front() <
+                picture->now.seconds() - 10);
+        QVERIFY(
+            !page()->findChildren<views::Chart*>()[2]->isVisible()); // A node has no autoscaler.
 
         const cluster::PodPicture& pod = picture->pods[0];
         stage_.canvas()->select({views::objectPart("Pod", pod.ns, pod.name)});

@@ -125,7 +125,8 @@ private Q_SLOTS:
         stage_.settle();
         theCanvasHasItsRoom();
         QVERIFY(dock()->height() > views::Dock::leastLength);
-        QTRY_VERIFY(placeOf(page->findChildren<views::Chart*>()[0]).bottom() <= placeOf(page).bottom());
+        QTRY_VERIFY(placeOf(page->findChildren<views::Chart*>()[0]).bottom() <=
+                    placeOf(page).bottom());
         choose("inspector");
         choose("terminal");
     }
