@@ -32,12 +32,13 @@ As soon as they may come, it prints the line that a shell needs:
   --speed N          seconds that pass in the cluster in each second, 0.01 to 1000 (1)
   --out FILE         save the cluster at the end, as a document (.maqueta)
 
-Ctrl+C ends it; so do SIGTERM and closing the terminal (SIGHUP). When --out cannot be written then,
-the document is saved elsewhere, and a line says where.
+Ctrl+C ends it; so do closing the terminal and, outside Windows, SIGTERM. When --out cannot be
+written then, the document is saved elsewhere, and a line says where.
 
-With --out, a recovery copy is written to ~/.config/maqueta/ (or $XDG_CONFIG_HOME/maqueta/) every
-5 s. After a crash the window offers it at its next start, and the next serve with the same --out
-names it: give it as FILE to go on.
+With --out, a recovery copy is written to the folder of the settings every 5 s. After a crash the
+window offers it at its next start, and the next serve with the same --out names it: give it as
+FILE to go on. That folder is ~/.config/maqueta/ (or $XDG_CONFIG_HOME/maqueta/) on Linux,
+%LOCALAPPDATA%\Maqueta on Windows, and ~/Library/Application Support/Maqueta on macOS.
 
 Exit status: 0 success, 1 the work failed, 2 wrong usage.
 )";

@@ -1,4 +1,5 @@
 // The whole window without a mouse: every key of the shortcut sheet does what the sheet says.
+#include "app/window/actions/typed_keys.h"
 #include "app/window/dialogs/find_action.h"
 #include "app/window/dialogs/popover.h"
 #include "test_program.h"
@@ -325,6 +326,30 @@ private Q_SLOTS:
         QVERIFY(!now().frame.picture->machine("worker-1")->on);
         key(Qt::Key_Z, Qt::ControlModifier);
         QTRY_VERIFY_WITH_TIMEOUT(now().frame.picture->machine("worker-1")->on, waitMs);
+    }
+
+    void whatWindowsTypesIsNoShortcut() {
+        const Qt::KeyboardModifiers altGr = Qt::ControlModifier | Qt::AltModifier;
+        const Qt::KeyboardModifiers keypad = Qt::AltModifier | Qt::KeypadModifier;
+        const struct {
+            int key;
+            Qt::KeyboardModifiers held;
+            const char* text;
+            Qt::KeyboardModifiers left;
+            bool swallowed;
+        } rows[] = {{Qt::Key_Bar, altGr, "|", Qt::NoModifier, false},
+                    {Qt::Key_S, altGr | Qt::ShiftModifier, "Ś", Qt::ShiftModifier, false},
+                    {Qt::Key_S, altGr, "s", altGr, false},
+                    {Qt::Key_O, altGr, "", altGr, false},
+                    {Qt::Key_1, Qt::AltModifier, "1", Qt::AltModifier, false},
+                    {Qt::Key_1, keypad, "", keypad, true}};
+        for (const auto& row : rows) {
+            QKeyEvent event(QEvent::ShortcutOverride, row.key, row.held, row.text);
+            event.ignore();
+            QCOMPARE(app::readAsTypingOfWindows(event), row.swallowed);
+            QCOMPARE(event.isAccepted(), row.swallowed);
+            QCOMPARE(event.modifiers(), row.left);
+        }
     }
 };
 

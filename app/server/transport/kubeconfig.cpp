@@ -2,6 +2,7 @@
 
 #include "app/platform/files.h"
 #include "app/platform/folders.h"
+#include "app/platform/paths.h"
 #include "base/base64.h"
 #include "base/json.h"
 #include "manifest/write_yaml.h"
@@ -75,10 +76,7 @@ base::Status mayReplaceKubeconfig(const std::string& path) {
 base::Result<Kubeconfig> Kubeconfig::write(const std::string& path, std::uint16_t port,
                                            const Credentials& credentials) {
     if (base::Status may = mayReplaceKubeconfig(path); !may) return may.error();
-    std::error_code failed;
-    const std::string whole = std::filesystem::absolute(path, failed).string();
-    if (failed)
-        return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot write")}, failed.value(), path);
+    const std::string whole = platform::wholePath(path);
     const std::string text = manifest::writeYaml(kubeconfigOf(port, credentials));
     if (base::Status written = platform::replaceFile(whole, text, {.secret = true}); !written)
         return written.error();
