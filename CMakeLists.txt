@@ -1,4 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
+include(packaging/conda.cmake)
 project(maqueta VERSION 0.1.0 LANGUAGES CXX DESCRIPTION "A working scale model of a Kubernetes cluster")
 
 option(MAQUETA_GUI "Build the window (needs Qt Widgets and Svg)" ON)

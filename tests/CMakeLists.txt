@@ -53,6 +53,10 @@ function(maqueta_tests folder base)
     if(NOT MAQUETA_GUI)
         list(FILTER files EXCLUDE REGEX "translations_test")
     endif()
+    # These look at what the two options leave out.
+    if(NOT MAQUETA_CHARTS OR NOT MAQUETA_SHELL)
+        list(FILTER files EXCLUDE REGEX "^window/(.*/)?(clients|dock|usage_charts|window_layout)_test")
+    endif()
     # On Windows one test stands for the others of tests/platform, which speak POSIX.
     if(NOT WIN32)
         list(FILTER files EXCLUDE REGEX "/windows/")
