@@ -4,6 +4,7 @@
 #include "app/platform/files.h"
 #include "app/platform/folders.h"
 #include "app/platform/process.h"
+#include "app/platform/shell.h"
 #include "app/platform/wakeup.h"
 #include "app/platform/windows/win32.h"
 #include "test_program.h"
@@ -171,6 +172,19 @@ private Q_SLOTS:
         const auto run = platform::runChild({"stranger"}, 1min);
         std::filesystem::current_path(before);
         QVERIFY(run && run->end == platform::ChildOutput::End::NotInstalled);
+    }
+
+    void bothShellsReadAnyPath() {
+        const struct {
+            std::string path, powerShell, cmd;
+        } rows[] = {{R"(C:\Año $1 & 2)", R"($env:A = 'C:\Año $1 & 2')", R"(set "A=C:\Año $1 & 2")"},
+                    {"O'Hara l’Hôte", "$env:A = 'O''Hara l’’Hôte'", R"(set "A=O'Hara l’Hôte")"},
+                    {"%OS% & more", "$env:A = '%OS% & more'", "set A=^%OS^% ^& more"}};
+        for (const auto& row : rows) {
+            const auto lines = platform::exportLines("A", row.path);
+            QCOMPARE(lines.at(0).line, row.powerShell);
+            QCOMPARE(lines.at(1).line, row.cmd);
+        }
     }
 
     void aSleeperIsWoken() {
