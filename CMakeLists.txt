@@ -61,6 +61,10 @@ endif()
 
 # maqueta_memory(TARGET) lets a program take its memory from mimalloc, where that is on. It replaces malloc for
 # the whole process, so it is for programs, never for libraries; a sanitizer needs malloc for itself.
+# On macOS it would also have to stand in for the malloc of Apple's frameworks, which nobody has tried.
+if(APPLE)
+    set(MAQUETA_MIMALLOC OFF)
+endif()
 if(MAQUETA_MIMALLOC)
     find_package(mimalloc REQUIRED)
 endif()

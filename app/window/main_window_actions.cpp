@@ -78,8 +78,8 @@ std::vector<Action> MainWindow::actionTable() {
     // macOS takes Command+Shift+Q to log out, Command+` to change windows, and F11 for the desktop.
     const QKeySequence queueKey = views::controlKey | Qt::ShiftModifier | Qt::Key_Q;
     const QKeySequence terminalKey = views::controlKey | Qt::Key_QuoteLeft;
-    const QKeySequence presentKey =
-        views::onMac ? Qt::CTRL | Qt::META | Qt::Key_F : QKeyCombination(Qt::Key_F11);
+    QList<QKeySequence> presentKeys{Qt::Key_F11};
+    if (views::onMac) presentKeys.prepend(Qt::CTRL | Qt::META | Qt::Key_F);
     QList<QKeySequence> redoKeys{ctrlShift | Qt::Key_Z};
     if (onWindows) redoKeys.prepend(ctrl | Qt::Key_Y);
 
@@ -274,7 +274,7 @@ std::vector<Action> MainWindow::actionTable() {
         {"nextPanel", "view", tr("Next panel"), {Qt::Key_F6}, [this] { focusPanel(true); }},
         {"previousPanel", "view", tr("Previous panel"), {Qt::SHIFT | Qt::Key_F6},
          [this] { focusPanel(false); }},
-        {"present", "view", tr("Present"), {presentKey}, [this] { setPresenting(!presenting_); },
+        {"present", "view", tr("Present"), presentKeys, [this] { setPresenting(!presenting_); },
          [this] { return presenting_; }},
         submenu("arrange", "view", tr("Arrange")),
         {"byRole", "arrange", tr("As the architecture"), {}, arranged(Arrangement::Architecture)},

@@ -1,6 +1,7 @@
 // A program that saves again and again and is killed at any moment, on a disk that is full now and
 // then: what it said was saved is there, whole, and nothing older.
 #include "app/storage/document_file.h"
+#include "platform/small_disk.h"
 #include "test_program.h"
 
 #include <QElapsedTimer>
@@ -10,8 +11,6 @@
 
 #include <algorithm>
 #include <csignal>
-#include <sched.h>
-#include <sys/mount.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -107,17 +106,13 @@ class KilledSavesTest : public QObject {
     }
 
 private Q_SLOTS:
-    void cleanup() { ::umount2(folder_.path().toLocal8Bit().constData(), MNT_DETACH); }
+    void cleanup() { tests::unmountSmallDisk(folder_.path().toStdString()); }
 
     void onTheDiskOfThisMachine() { killOften(folder_.filePath("work.maqueta").toStdString(), 50); }
 
     void onAFullDisk() {
         const std::string disk = folder_.path().toStdString();
-        // Seen by this program alone, and gone with it.
-        if (::unshare(CLONE_NEWNS) != 0 ||
-            ::mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 ||
-            ::mount("none", disk.c_str(), "tmpfs", 0,
-                    ("size=" + std::to_string(smallDisk)).c_str()) != 0)
+        if (!tests::mountSmallDisk(disk, smallDisk, false))
             qInfo("no small disk can be mounted here: files may not grow now and then instead");
         const std::size_t large = document::fileText(numbered(3)).size();
         QVERIFY(large > smallDisk / 2 && large < smallDisk - 12'000);

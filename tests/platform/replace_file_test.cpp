@@ -1,6 +1,7 @@
 // A file that is replaced: it stays what it was for everybody else, and when that fails the old one
 // is whole and the reason is told.
 #include "app/platform/files.h"
+#include "platform/small_disk.h"
 #include "test_program.h"
 
 #include <QDir>
@@ -10,8 +11,6 @@
 
 #include <csignal>
 #include <functional>
-#include <sched.h>
-#include <sys/mount.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -150,12 +149,7 @@ private Q_SLOTS:
         const std::string disk = path("disk");
         QVERIFY(QDir(folder_.path()).mkdir("disk"));
         const std::string said = elsewhere([&]() -> std::string {
-            // Seen by that process alone, and gone with it.
-            if (::unshare(CLONE_NEWNS) != 0 && ::unshare(CLONE_NEWUSER | CLONE_NEWNS) != 0)
-                return "no disk";
-            if (::mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 ||
-                ::mount("none", disk.c_str(), "tmpfs", 0, "size=64k") != 0)
-                return "no disk";
+            if (!tests::mountSmallDisk(disk, 64 * 1024, true)) return "no disk";
             const std::string work = disk + "/work";
             std::string out = textOf(platform::replaceFile(work, "old"));
             for (int i = 0; platform::replaceFile(disk + "/" + std::to_string(i), "x"); ++i) {
@@ -188,6 +182,7 @@ private Q_SLOTS:
 
     void devicesAreWrittenTo() {
         QVERIFY(platform::replaceFile("/dev/null", "gone").ok());
+        if (!QFile::exists("/dev/full")) QSKIP("there is no /dev/full here");
         QCOMPARE(textOf(platform::replaceFile("/dev/full", "x")),
                  std::string("cannot write: No space left on device"));
         QVERIFY(S_ISCHR(infoOf("/dev/full").st_mode));

@@ -4,6 +4,7 @@
 #include <openssl/x509v3.h>
 
 #include <arpa/inet.h>
+#include <fcntl.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -13,8 +14,8 @@
 namespace maqueta::tests {
 
 Client::Client(std::uint16_t port, const app::Credentials& credentials)
-    : context_(SSL_CTX_new(TLS_client_method()))
-    , socket_(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
+    : context_(SSL_CTX_new(TLS_client_method())), socket_(::socket(AF_INET, SOCK_STREAM, 0)) {
+    ::fcntl(socket_, F_SETFD, FD_CLOEXEC);
     std::signal(SIGPIPE, SIG_IGN); // a server that closes is what many tests wait for
     BIO* pem = BIO_new_mem_buf(credentials.authority.data(),
                                static_cast<int>(credentials.authority.size()));
@@ -48,9 +49,8 @@ bool Client::beginTls() {
 bool Client::send(std::string_view bytes) {
     while (!bytes.empty()) {
         const int size = static_cast<int>(bytes.size());
-        const auto sent =
-            tls_ ? SSL_write(tls_, bytes.data(), size)
-                 : static_cast<int>(::send(socket_, bytes.data(), bytes.size(), MSG_NOSIGNAL));
+        const auto sent = tls_ ? SSL_write(tls_, bytes.data(), size)
+                               : static_cast<int>(::send(socket_, bytes.data(), bytes.size(), 0));
         if (sent <= 0) return false;
         bytes.remove_prefix(static_cast<std::size_t>(sent));
     }

@@ -4,13 +4,13 @@
 
 #include "api/authentication/tokens.h"
 #include "api/kinds/pod.h"
+#include "app/platform/process.h"
 #include "app/server/transport/account_key.h"
 #include "app/server/transport/listener.h"
 #include "server/client.h"
 
 #include <condition_variable>
 #include <deque>
-#include <fstream>
 #include <mutex>
 #include <set>
 
@@ -70,10 +70,7 @@ private:
 };
 
 std::size_t residentKib() {
-    std::ifstream status("/proc/self/status");
-    for (std::string line; std::getline(status, line);)
-        if (line.starts_with("VmRSS:")) return std::stoul(line.substr(6));
-    return 0;
+    return static_cast<std::size_t>(maqueta::platform::residentMiB() * 1024);
 }
 
 } // namespace

@@ -1,8 +1,10 @@
 // A terminal's screen: what programs draw is there, and keys reach them as bytes.
 #include "test_program.h"
 
+#include "views/style/system_keys.h"
 #include "views/terminal/vt_screen.h"
 
+using namespace maqueta;
 using maqueta::views::VtScreen;
 
 class VtScreenTest : public QObject {
@@ -64,18 +66,27 @@ private Q_SLOTS:
         QCOMPARE(line(above), QString("row 26"));
     }
 
+    void aMacNamesItsOwnKeys() {
+        constexpr const char* rows[][2] = {
+            {"Ctrl+Enter applies. Ctrl+Space completes.", "⌘+Enter applies. ⌃+Space completes."},
+            {"Ctrl+C, Ctrl+D, Ctrl+Del, Ctrl+Espacio", "⌃+C, ⌃+D, ⌘+Del, ⌃+Espacio"},
+            {"Alt+1, Alt + drag, Ctrl + arrows", "⌃+1, ⌥ + drag, ⌘ + arrows"},
+            {"Alto + Ctrl", "Alto + Ctrl"}};
+        for (const auto& [usual, mac] : rows) QCOMPARE(views::withMacKeys(usual), QString(mac));
+    }
+
     void keysBecomeBytes() {
         QCOMPARE(pressed(Qt::Key_A, {}, "a"), QByteArray("a"));
         QCOMPARE(pressed(Qt::Key_Return, {}, "\r"), QByteArray("\r"));
         QCOMPARE(pressed(Qt::Key_Tab, {}, "\t"), QByteArray("\t"));
         QCOMPARE(pressed(Qt::Key_Backspace, {}, "\b"), QByteArray("\x7f"));
         QCOMPARE(pressed(Qt::Key_Up), QByteArray("\x1b[A"));
-        QCOMPARE(pressed(Qt::Key_C, Qt::ControlModifier, "\x03"), QByteArray("\x03"));
-        QCOMPARE(pressed(Qt::Key_D, Qt::ControlModifier), QByteArray("\x04"));
-        QCOMPARE(pressed(Qt::Key_J, Qt::ControlModifier), QByteArray("\n"));
-        QCOMPARE(pressed(Qt::Key_Space, Qt::ControlModifier), QByteArray(1, '\0'));
-        QCOMPARE(pressed(Qt::Key_B, Qt::AltModifier, "b"), QByteArray("\x1b"
-                                                                      "b"));
+        QCOMPARE(pressed(Qt::Key_C, views::controlKey, "\x03"), QByteArray("\x03"));
+        QCOMPARE(pressed(Qt::Key_D, views::controlKey), QByteArray("\x04"));
+        QCOMPARE(pressed(Qt::Key_J, views::controlKey), QByteArray("\n"));
+        QCOMPARE(pressed(Qt::Key_Space, views::controlKey), QByteArray(1, '\0'));
+        QCOMPARE(pressed(Qt::Key_B, Qt::AltModifier, "b"),
+                 QByteArray(views::onMac ? "b" : "\033b"));
         QCOMPARE(pressed(Qt::Key_Eacute, {}, QString::fromUtf8("\xc3\xa9")),
                  QByteArray("\xc3\xa9"));
         QCOMPARE(pressed(Qt::Key_Shift, Qt::ShiftModifier), QByteArray());

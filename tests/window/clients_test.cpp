@@ -3,6 +3,7 @@
 #include "app/window/dialogs/clients_box.h"
 #include "app/window/shell/shell_page.h"
 #include "test_program.h"
+#include "views/style/system_keys.h"
 #include "window/window_stage.h"
 
 #include <QClipboard>
@@ -111,7 +112,7 @@ private Q_SLOTS:
         QTest::keyClick(shell, Qt::Key_Return);
         QTRY_VERIFY_WITH_TIMEOUT(shell->text().contains("\n3\n"), waitMs);
         // Its keys are its own: Ctrl+D ends it, and the next key begins anew.
-        QTest::keyClick(shell, Qt::Key_D, Qt::ControlModifier);
+        QTest::keyClick(shell, Qt::Key_D, views::controlKey);
         QTRY_VERIFY_WITH_TIMEOUT(shell->text().contains("The shell has ended."), waitMs);
         QTest::keyClick(shell, Qt::Key_Return);
         QTRY_VERIFY_WITH_TIMEOUT(prompts(), waitMs);
@@ -121,6 +122,7 @@ private Q_SLOTS:
     }
 
     void bashCompletesKubectl() {
+        if (views::onMac) QSKIP("the bash of macOS is too old for kubectl's script");
         if (kubectl_.isEmpty()) QSKIP("there is no kubectl on this machine");
         qputenv("HOME", runtime_.path().toUtf8()); // Nobody's own prompt is there.
         qputenv("SHELL", "/bin/bash");

@@ -4,6 +4,7 @@
 #include "views/charts/chart.h"
 #include "views/events/cause_chain.h"
 #include "views/style/drawing.h"
+#include "views/style/system_keys.h"
 #include "window/window_stage.h"
 
 #include <QStatusBar>
@@ -65,7 +66,7 @@ private Q_SLOTS:
         QVERIFY(!stage_.window().dock()->isVisible());
         QTest::keyClick(stage_.canvas(), Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
         QCOMPARE(stage_.window().dock()->openPage(), child<views::EventList>());
-        QTest::keyClick(stage_.canvas(), Qt::Key_QuoteLeft, Qt::ControlModifier);
+        QTest::keyClick(stage_.canvas(), Qt::Key_QuoteLeft, views::controlKey);
         QCOMPARE(stage_.window().dock()->openPage(), child<views::TerminalPage>());
         QCOMPARE(QApplication::focusWidget(), child<views::TerminalPage>());
     }
@@ -183,7 +184,7 @@ private Q_SLOTS:
         QCOMPARE(terminal->typed(), QString("kubectl logs "));
         type("-f deploy/web");
         QTRY_VERIFY_WITH_TIMEOUT(output().contains("Ctrl+C ends it"), waitMs);
-        QTest::keyClick(terminal, Qt::Key_C, Qt::ControlModifier);
+        QTest::keyClick(terminal, Qt::Key_C, views::controlKey);
         type("get deploy web -o name");
         QTRY_VERIFY_WITH_TIMEOUT(output().endsWith("\ndeployment.apps/web\n"), waitMs);
     }

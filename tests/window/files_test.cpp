@@ -5,6 +5,7 @@
 #include "app/window/files/document_files.h"
 #include "document/document.h"
 #include "test_program.h"
+#include "views/style/system_keys.h"
 #include "window/window_stage.h"
 
 #include <QComboBox>
@@ -12,6 +13,7 @@
 #include <QDir>
 #include <QFile>
 #include <QFileDialog>
+#include <QFileOpenEvent>
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPointer>
@@ -78,6 +80,7 @@ private Q_SLOTS:
     void cleanup() { stage_.close(); }
 
     void whatOthersWroteIsAskedAbout() {
+        if (views::onMac) QSKIP("the buttons of a Mac have no letters to press");
         stage_.open();
         const QString path = file("shared.maqueta");
         const QString beside = file("shared (2).maqueta");
@@ -106,6 +109,15 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(stage_.picture().machines.size(),
                                   cluster::makeTopology(1, 1).machines.size(), tests::waitMs);
         QCOMPARE(seedOf(beside), std::uint64_t{79});
+    }
+
+    void aDocumentFromTheFinderOpens() {
+        stage_.open();
+        write(file("from the Finder.maqueta"), 76);
+        QFileOpenEvent event(file("from the Finder.maqueta"));
+        QCoreApplication::sendEvent(qApp, &event);
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.window().windowTitle().contains("from the Finder"),
+                                 tests::waitMs);
     }
 
     void severalKeptWorksAreLookedAt() {

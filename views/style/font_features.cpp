@@ -10,6 +10,12 @@
 #include <vector>
 
 namespace maqueta::views {
+
+#if QT_VERSION >= QT_VERSION_CHECK(6, 7, 0)
+void dropContextualAlternates(QFont& font) {
+    font.setFeature("calt", 0);
+}
+#else
 namespace {
 
 // The offsets are those of OpenType's GSUB header, FeatureList and Feature table.
@@ -51,7 +57,7 @@ QByteArray fileWithoutAlternates(const QRawFont& face) {
 
 } // namespace
 
-void dropContextualAlternates() {
+void dropContextualAlternates(QFont&) {
     static std::atomic<bool> done = false;
     if (done || !qGuiApp || done.exchange(true)) return;
     qAddPostRoutine([] { done = false; });
@@ -68,5 +74,6 @@ void dropContextualAlternates() {
     // Each one empties Qt's caches, so all were read first.
     for (const QByteArray& file : files) QFontDatabase::addApplicationFontFromData(file);
 }
+#endif
 
 } // namespace maqueta::views

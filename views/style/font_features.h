@@ -3,11 +3,13 @@
 // font off only since 6.7, and without shaping there would be no kerning either.
 #pragma once
 
+class QFont;
+
 namespace maqueta::views {
 
-// Gives Qt copies of the faces in use whose feature "calt" does nothing. They take the place of the
-// installed ones, in this application alone. Only the first call in an application does any work.
-// A variable font stays as it is.
-void dropContextualAlternates();
+// Switches the font's feature "calt" off. An older Qt gets copies of the faces in use, in which the
+// feature does nothing. They take the place of the installed ones, in this application alone, and a
+// variable font stays as it is. Only FreeType is known to take such copies.
+void dropContextualAlternates(QFont& font);
 
 } // namespace maqueta::views

@@ -40,7 +40,7 @@ QFont sized(const QStringList& families, double px, int weight, QFont::StyleHint
     font.setStyleStrategy(QFont::NoSubpixelAntialias);
     font.setPixelSize(std::max(1, qRound(px)));
     font.setWeight(static_cast<QFont::Weight>(weight));
-    dropContextualAlternates();
+    dropContextualAlternates(font);
     return font;
 }
 

@@ -98,7 +98,7 @@ bool takeRights(int file, const std::string& path, const struct stat& old) {
     mode_t mode = old.st_mode & 07777;
     const bool sameGroup = ::fchown(file, old.st_uid, old.st_gid) == 0 ||
                            ::fchown(file, static_cast<uid_t>(-1), old.st_gid) == 0;
-    if (!sameGroup) mode = (mode & ~static_cast<mode_t>(070)) | (mode & 07) << 3;
+    if (!sameGroup) mode = static_cast<mode_t>((mode & 07707) | (mode & 07) << 3);
     return ::fchmod(file, mode) == 0 && native::copyAccessList(path.c_str(), file);
 }
 

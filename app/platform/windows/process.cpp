@@ -35,4 +35,13 @@ void addOwnFolderToPath() {
     ::_wputenv_s(L"PATH", (variable(L"PATH") + L';' + folder.native()).c_str());
 }
 
+// The program is linked with a large stack, which each of its threads gets.
+void onLargeStack(const std::function<void()>& work) {
+    work();
+}
+
+std::shared_ptr<void> stayAwake() {
+    return nullptr;
+}
+
 } // namespace maqueta::platform

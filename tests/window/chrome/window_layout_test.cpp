@@ -4,6 +4,7 @@
 #include "views/charts/chart.h"
 #include "views/charts/charts_page.h"
 #include "views/style/fonts.h"
+#include "views/style/system_keys.h"
 #include "window/window_stage.h"
 
 using namespace maqueta;
@@ -83,7 +84,7 @@ private Q_SLOTS:
         auto* terminal = child<views::TerminalPage>();
         terminal->setFocus();
         QTest::keyClick(terminal, Qt::Key_2);
-        QTest::keyClick(terminal, Qt::Key_3, Qt::AltModifier);
+        QTest::keyClick(terminal, Qt::Key_3, views::subjectKey);
         QCOMPARE(stage_.canvas()->subject(), cluster::Subject::Traffic);
         QCOMPARE(terminal->typed(), QString("2"));
         QVERIFY(terminal->hasFocus());
