@@ -177,8 +177,8 @@ private Q_SLOTS:
     void bothShellsReadAnyPath() {
         const struct {
             std::string path, powerShell, cmd;
-        } rows[] = {{R"(C:\Año $1 & 2)", R"($env:A = 'C:\Año $1 & 2')", R"(set "A=C:\Año $1 & 2")"},
-                    {"O'Hara l’Hôte", "$env:A = 'O''Hara l’’Hôte'", R"(set "A=O'Hara l’Hôte")"},
+        } rows[] = {{"C:\\Año $1 & 2", "$env:A = 'C:\\Año $1 & 2'", "set \"A=C:\\Año $1 & 2\""},
+                    {"O'Hara l’Hôte", "$env:A = 'O''Hara l’’Hôte'", "set \"A=O'Hara l’Hôte\""},
                     {"%OS% & more", "$env:A = '%OS% & more'", "set A=^%OS^% ^& more"}};
         for (const auto& row : rows) {
             const auto lines = platform::exportLines("A", row.path);
