@@ -29,6 +29,8 @@ cmake --preset release -D "MAQUETA_BUILT_IN_FILES=$fonts/*.ttf;$spanish" >/dev/n
 say "building (the first time takes minutes, later ones seconds)"
 cmake --build --preset release --target maqueta
 
+# The environment has a codesign of its own, which cannot sign a bundle.
+PATH=/usr/bin:$PATH
 version=$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' build/release/CMakeCache.txt)
 work=build/macos
 app=$work/disk/Maqueta.app

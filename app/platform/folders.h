@@ -9,7 +9,8 @@
 
 namespace maqueta::platform {
 
-// Returns "maqueta" in $XDG_CONFIG_HOME, or in ~/.config. It may not exist yet.
+// Returns the program's folder in ~/.config, ~/Library/Application Support or %LOCALAPPDATA%. On
+// Linux and macOS, $XDG_CONFIG_HOME comes first. It may not exist yet.
 std::string settingsFolder();
 // Makes a folder that only this user can write to, for files that go when the program ends.
 base::Result<std::string> runtimeFolder();
