@@ -7,7 +7,7 @@
 debian=${XDG_CACHE_HOME:-$HOME/.cache}/maqueta/windows/debian
 debian_packages="g++-mingw-w64-ucrt64 gcc-mingw-w64-ucrt64 g++ cmake ninja-build make ccache pkg-config perl dpkg-dev
     qt6-base-dev qt6-tools-dev qt6-l10n-tools qt6-translations-l10n nlohmann-json3-dev libboost-dev
-    fonts-inter fonts-jetbrains-mono librsvg2-bin icoutils zip unzip wine wine64"
+    fonts-inter fonts-jetbrains-mono librsvg2-bin icoutils zip python3-six unicode-data"
 
 # in_debian COMMAND...: runs it there, in this checkout. Its mounts end with it, so the folder is safe to remove.
 in_debian() {
@@ -20,6 +20,7 @@ in_debian() {
         exec chroot "$0" env -i -C /src HOME=/root PATH=/usr/sbin:/usr/bin LC_ALL=C.UTF-8 "$@"' "$debian" "$@"
 }
 
+# make_debian [PACKAGE]...: installs that Debian where it is missing, and these packages besides the compilers.
 make_debian() {
     # Root does the work there, and what it leaves in build/ must belong to the owner of the checkout.
     mkdir -p build
@@ -36,5 +37,5 @@ make_debian() {
         mirror=$(awk "/^deb / { print \$2; exit }" /etc/apt/sources.list)
         printf "deb-src $mirror %s main\n" trixie bookworm >/etc/apt/sources.list.d/sources.list
         . packaging/setup.sh
-        install_missing "$@"' sh $debian_packages
+        install_missing "$@"' sh $debian_packages "$@"
 }

@@ -17,6 +17,12 @@ with_cmake() {
     cmake --install out
 }
 
+# Debian removes RE2's tables of Unicode from its source, because scripts there make them.
+with_tables() {
+    make REBUILD_TABLES=1 re2/perl_groups.cc re2/unicode_casefold.cc re2/unicode_groups.cc
+    with_cmake "$@"
+}
+
 with_perl() {
     perl Configure mingw64 --cross-compile-prefix=x86_64-w64-mingw32ucrt- --prefix=$prefix --libdir=lib "$@"
     make -j "$(nproc)" build_libs
@@ -69,7 +75,7 @@ library openssl/bookworm with_perl no-shared no-module no-dso no-engine no-legac
 library expat/bookworm with_cmake expat -DEXPAT_BUILD_TOOLS=OFF -DEXPAT_BUILD_EXAMPLES=OFF -DEXPAT_BUILD_TESTS=OFF \
     -DEXPAT_BUILD_DOCS=OFF
 library libyaml/bookworm with_cmake .
-library re2/bookworm with_cmake . -DRE2_BUILD_TESTING=OFF
+library re2/bookworm with_tables . -DRE2_BUILD_TESTING=OFF
 library zlib/bookworm by_hand z 'zlib.h zconf.h' '*.c'
 library giflib/bookworm by_hand gif gif_lib.h '?gif_lib.c gifalloc.c gif_err.c gif_hash.c quantize.c openbsd-*.c'
 library libvterm/bookworm by_hand vterm 'include/*.h' 'src/*.c'
