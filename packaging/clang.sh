@@ -21,6 +21,11 @@ rebuild_for_libcxx() (
     own_apt deb-src bookworm
     apt-get -c apt.conf -qq source --download-only re2
     tar -xf re2_*.orig.tar.* --strip-components=1
+    # Debian's source lacks the generated tables of Unicode. They are plain data, so Debian's build of them will do.
+    own_apt deb bookworm
+    apt-get -c apt.conf -qq download libre2-dev
+    dpkg-deb --extract libre2-dev_*.deb built
+    ar x built/usr/lib/*/libre2.a perl_groups.o unicode_casefold.o unicode_groups.o
     clang++ -stdlib=libc++ -fPIC -DNDEBUG -w -I. -c re2/*.cc util/rune.cc util/strutil.cc
     ar rcs "$tools/lib/libre2.a" ./*.o
     install -D -m 644 -t "$tools/include/re2" re2/re2.h re2/stringpiece.h
