@@ -56,7 +56,7 @@ say "checking the syntax of every other unit"
 find . -name AutogenInfo.json -exec cmake -E cmake_autogen {} Debug \;
 ninja -t commands history_tests lessons_tests >built.txt
 ninja -t commands | grep -vxFf built.txt | grep -vE ' -c .*/(\.qt/rcc|\.rcc|[a-z_]*_autogen)/' |
-    sed -n 's/.*\/ccache\.sh"\{0,1\} \(.*\)/\1 -fsyntax-only -Werror/p' >unbuilt.txt
+    sed -n 's/.*\/ccache\.sh"\{0,1\} \(.*\) -MD .* -c /\1 -Werror -fsyntax-only /p' >unbuilt.txt
 [ -s unbuilt.txt ] || die "no unit was found"
 xargs --arg-file=unbuilt.txt --delimiter='\n' -n 1 -P "$jobs" sh -c || die "the findings are above"
 say "the fingerprints are the same, and $(wc -l <unbuilt.txt) more units pass"

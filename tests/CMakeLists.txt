@@ -74,7 +74,7 @@ function(maqueta_tests folder base)
     set_target_properties(${program} PROPERTIES AUTOMOC ON
         RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
     target_link_libraries(${program} PRIVATE ${base} ${ARGN})
-    target_precompile_headers(${program} REUSE_FROM ${base})
+    maqueta_precompiled(${program} ${base})
     foreach(file IN LISTS files)
         get_filename_component(name ${file} NAME_WE)
         string(REGEX REPLACE "_test$" "" name ${name})
