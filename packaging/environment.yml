@@ -24,7 +24,7 @@ dependencies:
   - zlib
   - openssl >=3
   - re2
-  - mimalloc
+  - sel(linux): mimalloc
   - libvterm
   - giflib
   - ffmpeg

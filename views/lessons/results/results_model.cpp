@@ -239,8 +239,14 @@ void ResultsOrder::sortBy(int column, bool descending) {
 }
 
 void ResultsOrder::setFilter(std::optional<lessons::Trouble> trouble) {
+#if QT_VERSION >= QT_VERSION_CHECK(6, 10, 0)
+    beginFilterChange();
+    filter_ = std::move(trouble);
+    endFilterChange(Direction::Rows);
+#else
     filter_ = std::move(trouble);
     invalidateRowsFilter();
+#endif
 }
 
 bool ResultsOrder::lessThan(const QModelIndex& left, const QModelIndex& right) const {
