@@ -72,8 +72,9 @@ library qt6-svg/trixie with_cmake . -DQT_UNITY_BUILD=ON -DQT_GENERATE_SBOM=OFF
 
 # The others have the versions that the archive for Linux has, so that both programs read the same input.
 library openssl/bookworm with_perl no-shared no-module no-dso no-engine no-legacy no-tests no-autoload-config
+# Debian's patches of expat want XML_DTD to be a number, which its CMake file leaves empty.
 library expat/bookworm with_cmake expat -DEXPAT_BUILD_TOOLS=OFF -DEXPAT_BUILD_EXAMPLES=OFF -DEXPAT_BUILD_TESTS=OFF \
-    -DEXPAT_BUILD_DOCS=OFF
+    -DEXPAT_BUILD_DOCS=OFF -DEXPAT_DTD=OFF -DCMAKE_C_FLAGS=-DXML_DTD=1
 library libyaml/bookworm with_cmake .
 library re2/bookworm with_tables . -DRE2_BUILD_TESTING=OFF
 library zlib/bookworm by_hand z 'zlib.h zconf.h' '*.c'

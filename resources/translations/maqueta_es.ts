@@ -2872,6 +2872,17 @@
     </message>
 </context>
 <context>
+    <name>ChartFigures</name>
+    <message>
+        <source>now</source>
+        <translation>ahora</translation>
+    </message>
+    <message>
+        <source>highest</source>
+        <translation>máximo</translation>
+    </message>
+</context>
+<context>
     <name>ComparisonText</name>
     <message>
         <source>They have the same points in everything: chance decides.</source>
@@ -4530,6 +4541,14 @@
     <message>
         <source>This stands out: %1</source>
         <translation>Destaca esto: %1</translation>
+    </message>
+    <message>
+        <source>%1; let the film&apos;s name end in %2</source>
+        <translation>%1; haz que el nombre de la película termine en %2</translation>
+    </message>
+    <message>
+        <source>This build of Maqueta writes no %1. A film can be saved as %2.</source>
+        <translation>Esta versión de Maqueta no escribe %1. Una película se puede guardar como %2.</translation>
     </message>
 </context>
 <context>
@@ -7558,6 +7577,17 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>en</source>
         <comment>the code of your language</comment>
         <translation>es</translation>
+    </message>
+</context>
+<context>
+    <name>MacMenuBar</name>
+    <message>
+        <source>Window</source>
+        <translation>Ventana</translation>
+    </message>
+    <message>
+        <source>Minimize</source>
+        <translation>Minimizar</translation>
     </message>
 </context>
 <context>
@@ -11083,6 +11113,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>the file is damaged: {why}</source>
         <translation>el archivo está dañado: {why}</translation>
     </message>
+    <message>
+        <source>another program has it open</source>
+        <translation>otro programa lo tiene abierto</translation>
+    </message>
+    <message>
+        <source>Windows does not allow this name for a file</source>
+        <translation>Windows no admite este nombre para un archivo</translation>
+    </message>
 </context>
 <context>
     <name>ResultsText</name>
@@ -14488,6 +14526,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>The terminal did not start.</source>
         <translation>El terminal no arrancó.</translation>
     </message>
+    <message>
+        <source>The shell that the line is for</source>
+        <translation>El shell al que va destinada la línea</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::ComparePane</name>
@@ -15901,6 +15943,10 @@ GPL-3.0-or-later</translation>
         <source>Record: move a card by a beat</source>
         <translation>Grabar: mover una tarjeta un paso</translation>
     </message>
+    <message>
+        <source>Show Maqueta in the Start menu</source>
+        <translation>Mostrar Maqueta en el menú Inicio</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::PictureSaver</name>
@@ -17201,6 +17247,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>%1. Pods are too many for a chart each.</source>
         <translation>%1. Hay demasiados pods para una gráfica de cada uno.</translation>
+    </message>
+    <message>
+        <source>This build of Maqueta has no charts, so it shows their figures.</source>
+        <translation>Esta versión de Maqueta no tiene gráficas, así que muestra sus cifras.</translation>
     </message>
 </context>
 <context>
@@ -18919,6 +18969,14 @@ GPL-3.0-or-later</translation>
     <message>
         <source>This prompt stands in for kubectl. &quot;help&quot; lists its commands; Tab completes.</source>
         <translation>Esta línea de órdenes sustituye a kubectl. «help» enumera sus órdenes; Tab completa.</translation>
+    </message>
+    <message>
+        <source>It is built in, because this build of Maqueta runs no shell.</source>
+        <translation>Viene incorporada, porque esta versión de Maqueta no ejecuta ningún shell.</translation>
+    </message>
+    <message>
+        <source>For your own kubectl, choose &quot;Let kubectl in…&quot; in the menu Cluster.</source>
+        <translation>Para usar tu propio kubectl, elige «Dejar entrar a kubectl…» en el menú Clúster.</translation>
     </message>
 </context>
 <context>
