@@ -5,6 +5,8 @@ set_target_properties(maqueta_views PROPERTIES AUTOMOC ON)
 target_include_directories(maqueta_views PUBLIC ${CMAKE_SOURCE_DIR})
 # The model has members called emit and slots: those words are left to it.
 target_compile_definitions(maqueta_views PUBLIC QT_NO_KEYWORDS)
+# On Windows Qt declares a stream operator for an incomplete type, and fails when it asks whether JSON converts to that.
+target_compile_definitions(maqueta_views PUBLIC $<$<PLATFORM_ID:Windows>:QT_NO_DEBUG_STREAM>)
 # Most of a frame's time goes by in Qt: more optimization only takes time to compile. So it is for the window.
 target_compile_options(maqueta_views PRIVATE $<$<CONFIG:Release>:-O1>)
 maqueta_embed(maqueta_views maqueta::views webPageFiles ${CMAKE_CURRENT_SOURCE_DIR}/export/web/page.css
