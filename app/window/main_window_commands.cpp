@@ -13,6 +13,7 @@
 #include "views/canvas/words.h"
 #include "views/lessons/lesson_words.h"
 #include "views/palette/palette_entries.h"
+#include "views/terminal/shell_view.h"
 
 #include <QApplication>
 #include <QClipboard>
