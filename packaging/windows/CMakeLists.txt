@@ -18,6 +18,8 @@ set_target_properties(maqueta PROPERTIES WIN32_EXECUTABLE ON qt_no_entrypoint ON
 target_link_libraries(maqueta PRIVATE maqueta_windows_resources)
 if(MAQUETA_GUI)
     qt_add_resources(maqueta qt_conf PREFIX /qt/etc FILES qt.conf)
+    qt_import_plugins(maqueta INCLUDE Qt6::QOffscreenIntegrationPlugin EXCLUDE Qt6::QGifPlugin Qt6::QICOPlugin
+        EXCLUDE_BY_TYPE styles)
 endif()
 
 add_executable(maqueta_launcher ${CMAKE_SOURCE_DIR}/app/platform/launcher/main.cpp)

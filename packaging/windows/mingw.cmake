@@ -14,6 +14,8 @@ set(ENV{PKG_CONFIG_LIBDIR} /opt/windows/lib/pkgconfig)
 set(EXPAT_USE_STATIC_LIBS ON)
 set(OPENSSL_USE_STATIC_LIBS ON)
 set(CMAKE_CROSSCOMPILING_EMULATOR wine)
+# Debian's patches hide Qt's plugins from CMake, and a static program must link them.
+set(QT_SKIP_AUTO_PLUGIN_INCLUSION OFF)
 # moc, rcc and lrelease run on Linux, so they are Debian's own.
 set(QT_HOST_PATH /usr CACHE PATH "")
 set(QT_HOST_PATH_CMAKE_DIR /usr/lib/x86_64-linux-gnu/cmake CACHE PATH "")
