@@ -144,7 +144,7 @@ private Q_SLOTS:
 
     void eachWordArrivesAsItIs() {
         for (const std::wstring word :
-             {L"", L"two words", LR"(C:\año nuevo\)", LR"(say "hi")", LR"(\\"\)", L"%PATH% & ^"}) {
+             {L"", L"two words", L"C:\\año nuevo\\", L"say \"hi\"", L"\\\\\"\\", L"%PATH% & ^"}) {
             int count = 0;
             wchar_t** words =
                 ::CommandLineToArgvW((L"x " + platform::quotedWord(word)).c_str(), &count);
