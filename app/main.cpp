@@ -3,6 +3,7 @@
 #include "app/console/commands.h"
 #include "app/course/lesson_command.h"
 #include "app/platform/process.h"
+#include "app/platform/shell.h"
 #include "base/recover.h"
 #ifdef MAQUETA_GUI
 #include "app/picture/lesson_page.h"
@@ -106,7 +107,8 @@ int main(int argc, char** argv) {
             std::fprintf(stderr, "internal error; please report it: %s\n", what);
         };
     int status = workFailed;
-    maqueta::base::recover(
-        [&] { status = perform(std::vector<std::string>(argv + 1, argv + argc)); });
+    maqueta::base::recover([&] {
+        status = perform(maqueta::platform::expandPatterns({argv + 1, argv + argc}));
+    });
     return finishOutput(status);
 }

@@ -16,5 +16,8 @@ struct ShellLine {
 // Returns the lines that set a variable, such as "export KUBECONFIG='/my files/a'". The line for
 // userShell() comes first.
 std::vector<ShellLine> exportLines(const std::string& name, const std::string& value);
+// Replaces a word such as *.maqueta by the files that it matches, where shells leave that to the
+// program. A word that matches nothing stays.
+std::vector<std::string> expandPatterns(std::vector<std::string> words);
 
 } // namespace maqueta::platform

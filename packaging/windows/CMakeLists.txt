@@ -13,7 +13,7 @@ add_library(maqueta_windows_resources OBJECT ${CMAKE_CURRENT_BINARY_DIR}/maqueta
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/maqueta.rc PROPERTIES
     OBJECT_DEPENDS "${CMAKE_CURRENT_BINARY_DIR}/maqueta.ico;${CMAKE_CURRENT_SOURCE_DIR}/maqueta.manifest")
 
-# Qt's own entry point would read the command line a second time, and leave its patterns unexpanded.
+# MinGW calls main() itself, so Qt's entry point is not needed.
 set_target_properties(maqueta PROPERTIES WIN32_EXECUTABLE ON qt_no_entrypoint ON)
 target_link_libraries(maqueta PRIVATE maqueta_windows_resources)
 if(MAQUETA_GUI)

@@ -33,4 +33,8 @@ std::vector<ShellLine> exportLines(const std::string& name, const std::string& v
     return {{"", "export " + name + '=' + shellWord(value)}};
 }
 
+std::vector<std::string> expandPatterns(std::vector<std::string> words) {
+    return words;
+}
+
 } // namespace maqueta::platform

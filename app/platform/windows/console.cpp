@@ -10,10 +10,6 @@
 #include <fcntl.h>
 #include <io.h>
 
-// A console leaves *.maqueta to the program, and with this the C runtime expands it.
-extern "C" int _dowildcard;
-int _dowildcard = -1;
-
 namespace maqueta::platform {
 namespace {
 

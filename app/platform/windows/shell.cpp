@@ -3,6 +3,7 @@
 #include "app/platform/windows/win32.h"
 
 #include <filesystem>
+#include <set>
 
 namespace maqueta::platform {
 namespace {
@@ -26,6 +27,20 @@ std::string cmdAssignment(const std::string& text) {
     return out;
 }
 
+std::set<std::string> filesLike(const std::string& pattern) {
+    std::set<std::string> files;
+    WIN32_FIND_DATAW found{};
+    HANDLE search = ::FindFirstFileW(wide(pattern).c_str(), &found);
+    if (search == INVALID_HANDLE_VALUE) return files;
+    const std::string folder = pattern.substr(0, pattern.find_last_of("\\/:") + 1);
+    do
+        if (found.cFileName[0] != L'.' && !(found.dwFileAttributes & FILE_ATTRIBUTE_HIDDEN))
+            files.insert(folder + narrow(found.cFileName));
+    while (::FindNextFileW(search, &found));
+    ::FindClose(search);
+    return files;
+}
+
 } // namespace
 
 std::string userShell() {
@@ -39,6 +54,18 @@ std::string userShell() {
 std::vector<ShellLine> exportLines(const std::string& name, const std::string& value) {
     return {{"PowerShell", "$env:" + name + " = " + powerShellText(value)},
             {"cmd", "set " + cmdAssignment(name + '=' + value)}};
+}
+
+// A question mark alone makes no pattern, because a title may end in one.
+std::vector<std::string> expandPatterns(std::vector<std::string> words) {
+    std::vector<std::string> all;
+    for (std::string& word : words) {
+        std::set<std::string> files;
+        if (word.find('*') != std::string::npos) files = filesLike(word);
+        if (files.empty()) all.push_back(std::move(word));
+        all.insert(all.end(), files.begin(), files.end());
+    }
+    return all;
 }
 
 } // namespace maqueta::platform

@@ -154,6 +154,14 @@ private Q_SLOTS:
         }
     }
 
+    void aPatternStandsForItsFiles() {
+        for (const char* name : {"Zoe.maqueta", "Begoña.maqueta", "._Zoe.maqueta", "Why"})
+            QVERIFY(platform::replaceFile(path(name), "").ok());
+        const std::vector<std::string> words{path("Begoña.maqueta"), path("Zoe.maqueta"),
+                                             path("*.yaml"), path("Why?")};
+        QCOMPARE(platform::expandPatterns({path("*.maqueta"), path("*.yaml"), path("Why?")}), words);
+    }
+
     void aChildTellsWhatItPrintedAndHowItEnded() {
         const std::string self = platform::ownProgram().string();
         const auto listed = platform::runChild({self, "windows", "-functions"}, 1min);
