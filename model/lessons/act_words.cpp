@@ -177,8 +177,9 @@ Sentence wordsOfRequest(const cluster::ClientRequest& request, const cluster::In
     if (!request.body) return plain;
     if (route->sub == "scale") {
         // A Scale that is written whole leaves a zero out.
-        const SetFields set = mainFieldsOf(*request.body);
-        return wordsOfChange(object, set.empty() ? SetFields{{"replicas", 0}} : set);
+        SetFields set = mainFieldsOf(*request.body);
+        if (set.empty()) set.push_back({"replicas", 0});
+        return wordsOfChange(object, set);
     }
     if (!route->sub.empty()) return plain;
     if (request.method == "POST")

@@ -149,7 +149,8 @@ void EditorPanel::setCluster(std::shared_ptr<const cluster::Picture> picture,
 
 void EditorPanel::setPreview(const cluster::EditObjects& act) {
     form_->setPreview(act);
-    const base::Json& after = form::resultFor(idOf(form::objectOf(facts_.part)), act);
+    const auto id = idOf(form::objectOf(facts_.part));
+    const base::Json& after = form::resultFor(id, act);
     yaml_->setPreview(after.is_null() ? nullptr : std::make_shared<const base::Json>(after));
 }
 

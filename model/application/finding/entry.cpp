@@ -319,9 +319,9 @@ Entry readEntry(const api::ObjectRef& object) {
     return entry;
 }
 
-const Json& valueAt(const Json& tree, const std::string& pointer) {
+const Json& valueAt(const Json& tree, std::string_view pointer) {
     static const Json nothing;
-    const Json::json_pointer path(pointer);
+    const Json::json_pointer path{std::string(pointer)};
     return tree.contains(path) ? tree[path] : nothing;
 }
 

@@ -39,7 +39,7 @@ bool hasSign(const api::Object& object);
 Entry readEntry(const api::ObjectRef& object);
 
 // Returns null where the tree has nothing.
-const base::Json& valueAt(const base::Json& tree, const std::string& pointer);
+const base::Json& valueAt(const base::Json& tree, std::string_view pointer);
 // Returns the pointers to the elements of a list.
 std::vector<std::string> elementsAt(const base::Json& tree, const std::string& pointer);
 // Returns the pointers to a workload's containers, and then to its init containers.

@@ -231,8 +231,9 @@ int changeAll(System& system, const Options& options, const std::string& path, W
     if (!top)
         return options.has("f") ? 1 : complain(system, {"%", "cannot access '%'"}, path, top.error);
     int status = 0;
-    for (const Found& one : options.has("R") ? walk(system, path, Links::Follow).value
-                                             : std::vector<Found>{{path, *top}})
+    std::vector<Found> all{{path, *top}};
+    if (options.has("R")) all = walk(system, path, Links::Follow).value;
+    for (const Found& one : all)
         if (const Errno why = one.stat.type == FileType::Link ? Errno::None : change(one);
             why != Errno::None)
             status = options.has("f") ? 1 : complain(system, wording, one.path, why);
