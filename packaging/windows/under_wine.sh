@@ -48,7 +48,8 @@ env --default-signal=INT wine "$top/maqueta.exe" serve --apply example:shop --po
     --out served.maqueta &
 server=$!
 soon test -s kubeconfig
-[ "$(stat --format %a kubeconfig | cut -c 2-)" = 00 ] || die "others may read the kubeconfig"
+# Wine gives its user's rights to the file's group, too. The test platform/windows reads the list itself.
+[ "$(stat --format %a kubeconfig | cut -c 3)" = 0 ] || die "others may read the kubeconfig"
 export KUBECONFIG="$PWD/kubeconfig"
 kubectl create deployment hola --image nginx:1.27
 kubectl rollout status deployment/hola --timeout 2m
