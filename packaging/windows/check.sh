@@ -26,6 +26,6 @@ if [ -z "$program" ]; then
 fi
 cd build/windows/check/*/
 say "on Linux: the document goes on as it did there, and the hand-in gets the same grade"
-"$program" run 'mi clúster.maqueta' --for 1m --format json | diff - later.json
+"$program" run 'mi clúster.maqueta' --for 1m --format json | diff --ignore-matching-lines '"wall_seconds"' - later.json
 "$program" lesson grade empty-a-worker 'entrega de Begoña.maqueta' --format csv | diff - grades.csv
 say "all checks passed"

@@ -24,7 +24,8 @@ in_debian() {
 make_debian() {
     # Root does the work there, and what it leaves in build/ must belong to the owner of the checkout.
     mkdir -p build
-    trap 'as_root chown -R --reference=. build' EXIT
+    checkout=$PWD
+    trap 'as_root chown -R --reference="$checkout" "$checkout/build"' EXIT
     if [ ! -d "$debian/src" ]; then
         install_missing debootstrap debian-archive-keyring
         say "installing Debian 13 into $debian"

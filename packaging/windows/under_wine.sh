@@ -62,5 +62,5 @@ grep -q 'name: hola' served.yaml || die "serve did not save the Deployment"
 say "the window shows the shop: see window.png"
 wine "$top/maqueta.exe" &
 is_painted() { import -window root window.png && [ "$(identify -format %k window.png)" -gt 2000 ]; }
-soon xdotool search --onlyvisible --name Maqueta
+soon xdotool search --onlyvisible --name Maqueta >/dev/null
 soon is_painted
