@@ -25,9 +25,9 @@ QString statusText(const Json& status) {
 
 } // namespace
 
-const Json& at(const Json& json, const std::string& pointer) {
+const Json& at(const Json& json, std::string_view pointer) {
     static const Json null;
-    const Json::json_pointer place(pointer);
+    const Json::json_pointer place{std::string(pointer)};
     return json.contains(place) ? json[place] : null;
 }
 

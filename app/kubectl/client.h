@@ -13,7 +13,7 @@ namespace maqueta::app::kubectl {
 using base::Json;
 
 // Returns what stands at a JSON pointer such as "/spec/replicas", or null.
-const Json& at(const Json& json, const std::string& pointer);
+const Json& at(const Json& json, std::string_view pointer);
 // Returns a text without its quotes, a number as its digits, and an empty text for null.
 QString textOf(const Json& json);
 // Encodes a text for the path or the query of a URL.
