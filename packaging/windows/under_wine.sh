@@ -2,7 +2,8 @@
 # check.sh runs this in its Debian, with a display: the tests that depend on the system, then the zip as a person uses it.
 set -eu
 . packaging/setup.sh
-export WINEDEBUG=-all WINEDLLOVERRIDES=mscoree,mshtml= QT_FORCE_STDERR_LOGGING=1
+# Without Wine's debugger, a crash ends the program instead of waiting in a dialog.
+export WINEDEBUG=-all WINEDLLOVERRIDES=mscoree,mshtml,winedbg.exe= QT_FORCE_STDERR_LOGGING=1
 WINEPREFIX=$(mktemp -d)
 export WINEPREFIX
 trap 'wineserver --kill; rm -rf "$WINEPREFIX"' EXIT
@@ -59,8 +60,11 @@ wait $server
 maqueta export served.maqueta --to served.yaml
 grep -q 'name: hola' served.yaml || die "serve did not save the Deployment"
 
-say "the window shows the shop: see window.png"
+say "the window shows the shop (see window.png), and closes"
 wine "$top/maqueta.exe" &
+window=$!
 is_painted() { import -window root window.png && [ "$(identify -format %k window.png)" -gt 2000 ]; }
 soon xdotool search --onlyvisible --name Maqueta >/dev/null
 soon is_painted
+wine taskkill /im maqueta.exe >/dev/null
+wait $window || die "the window did not end in order"

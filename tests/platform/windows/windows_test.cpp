@@ -195,6 +195,19 @@ private Q_SLOTS:
         }
     }
 
+    void aThreadsObjectsAreDestroyedWhileItsStorageLives() {
+        static thread_local int mark = 0;
+        static int seen = -1;
+        struct Witness {
+            ~Witness() { seen = mark; }
+        };
+        std::thread([] {
+            thread_local const Witness witness;
+            mark = 7;
+        }).join();
+        QCOMPARE(seen, 7);
+    }
+
     void aSleeperIsWoken() {
         platform::Wakeup wakeup;
         wakeup.wake();
