@@ -21,6 +21,8 @@ void MainWindow::applyTheme() {
         presenting_ ? preferences_.presentingThemeNow() : preferences_.themeNow();
     qApp->setPalette(views::chromePalette(theme));
     qApp->setStyleSheet(views::chromeStyleSheet(theme));
+    // With a style sheet, Qt gives menus and lists the system's fonts again.
+    qApp->setFont(views::panelFont(13));
     for (QWidget* panel : {static_cast<QWidget*>(dock_), static_cast<QWidget*>(inspector_)})
         panel->setStyleSheet(presenting_ ? views::chromeStyleSheet(theme, panelsEnlarge)
                                          : QString());
@@ -49,7 +51,6 @@ void MainWindow::applyTextSize() {
     const double scale = preferences_.textSize() / 100.0;
     views::setPanelScale(scale);
     canvas_->setTextScale(scale);
-    qApp->setFont(views::panelFont(13));
     applyTheme();
     top_->fit();
     makeLessonCards();

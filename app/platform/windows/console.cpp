@@ -9,6 +9,7 @@
 
 #include <fcntl.h>
 #include <io.h>
+#include <shlobj.h>
 
 namespace maqueta::platform {
 namespace {
@@ -43,6 +44,8 @@ void prepareProcess() {
     connect(stdout, hasConsole ? "CONOUT$" : "NUL");
     connect(stderr, hasConsole ? "CONOUT$" : "NUL");
     std::setvbuf(stderr, nullptr, _IONBF, 0);
+    // A double click starts it in its own folder, and file dialogs would propose that.
+    if (!hasConsole && __argc == 1) ::SetCurrentDirectoryW(knownFolder(FOLDERID_Documents).c_str());
     if (!hasConsole) return;
     // The code page belongs to the console, and would outlast the program.
     codePageBefore = ::GetConsoleOutputCP();

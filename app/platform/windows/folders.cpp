@@ -7,14 +7,6 @@
 namespace maqueta::platform {
 namespace {
 
-std::filesystem::path knownFolder(const KNOWNFOLDERID& id) {
-    wchar_t* name = nullptr;
-    std::filesystem::path folder;
-    if (SUCCEEDED(::SHGetKnownFolderPath(id, 0, nullptr, &name))) folder = name;
-    ::CoTaskMemFree(name);
-    return folder;
-}
-
 bool makePrivateFolder(const std::filesystem::path& path) {
     const Rights rights = Rights::ofUserAlone();
     SECURITY_ATTRIBUTES attributes = rights.attributes();

@@ -150,6 +150,9 @@ base::Status replaceFile(const std::string& path, std::string_view content, cons
     })};
     // The full names of NUL, CON and pipes begin so.
     if (old.path.starts_with(LR"(\\.\)")) {
+        // Windows 10 takes "con.svg" for the console, too.
+        if (std::filesystem::path(wide(path)).has_extension() && !path.starts_with(R"(\\.\)"))
+            return systemRefusal(cannotWrite, ERROR_INVALID_NAME, path);
         const Handle device = openExisting(old.path, GENERIC_WRITE);
         if (device && writeAll(device.get(), content)) return {};
         return systemRefusal(cannotWrite, ::GetLastError(), path);

@@ -2,11 +2,11 @@
 
 #include <array>
 #include <cerrno>
-#include <filesystem>
 #include <system_error>
 
 #include <aclapi.h>
 #include <sddl.h>
+#include <shlobj.h>
 
 namespace maqueta::platform {
 
@@ -29,6 +29,14 @@ std::string narrow(std::wstring_view text) {
 std::wstring variable(const wchar_t* name) {
     return textFrom(
         [&](wchar_t* text, DWORD room) { return ::GetEnvironmentVariableW(name, text, room); });
+}
+
+std::filesystem::path knownFolder(const GUID& id) {
+    wchar_t* name = nullptr;
+    std::filesystem::path folder;
+    if (SUCCEEDED(::SHGetKnownFolderPath(id, 0, nullptr, &name))) folder = name;
+    ::CoTaskMemFree(name);
+    return folder;
 }
 
 std::wstring quotedWord(std::wstring_view word) {

@@ -3,6 +3,7 @@
 
 #include "base/result.h"
 
+#include <filesystem>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -25,6 +26,8 @@ std::wstring textFrom(const Ask& ask) {
     return text;
 }
 std::wstring variable(const wchar_t* name);
+// Returns a folder such as FOLDERID_Documents, or an empty path.
+std::filesystem::path knownFolder(const GUID& id);
 // Returns a word of a command line in the form that the C runtime reads back as that word.
 std::wstring quotedWord(std::wstring_view word);
 // Looks for NAME.exe on the PATH, and returns an empty text when it is not there. The system's own

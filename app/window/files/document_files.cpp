@@ -222,9 +222,14 @@ void DocumentFiles::askAboutReadOnly(const QString& path) {
     onceSaved_ = nullptr;
 }
 
+// Work that was brought back has no path, but its document had one.
+QString DocumentFiles::folder() const {
+    return autosave_.document().isEmpty() ? QString() : QFileInfo(autosave_.document()).path();
+}
+
 void DocumentFiles::chooseAndOpen() {
     Q_EMIT chosen(QFileDialog::getOpenFileNames(
-        window_, tr("Open"), {},
+        window_, tr("Open"), folder(),
         tr("Documents, lessons, manifests, and pictures that hold a document "
            "(*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)") +
             QStringLiteral(";;") + documentFilter()));
@@ -240,7 +245,7 @@ void DocumentFiles::save() {
 
 void DocumentFiles::saveAs() {
     Q_EMIT documentNeeded();
-    QFileDialog dialog(window_, tr("Save as"), {}, documentFilter());
+    QFileDialog dialog(window_, tr("Save as"), folder(), documentFilter());
     dialog.setAcceptMode(QFileDialog::AcceptSave);
     dialog.setDefaultSuffix(QString::fromLatin1(ownEnding).mid(1));
     if (!autosave_.document().isEmpty()) dialog.selectFile(autosave_.document());
@@ -264,7 +269,7 @@ void DocumentFiles::saveAs() {
 
 // The document keeps its own file, and stays as changed as it is.
 void DocumentFiles::saveAsManifests() {
-    QFileDialog dialog(window_, tr("Save as manifests"), {}, tr("Manifests (*.yaml *.yml)"));
+    QFileDialog dialog(window_, tr("Save as manifests"), folder(), tr("Manifests (*.yaml *.yml)"));
     dialog.setAcceptMode(QFileDialog::AcceptSave);
     dialog.setDefaultSuffix(QStringLiteral("yaml"));
     dialog.selectFile(path_.isEmpty() ? QStringLiteral("application.yaml")

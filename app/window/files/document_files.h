@@ -56,6 +56,7 @@ Q_SIGNALS:
     void recoveryOver(); // the bar has gone, and may have had the focus
 
 private:
+    QString folder() const;
     void showOpening(const QString& path, double part, const QString& length);
     void endOpening();
     void showKeptWork();
