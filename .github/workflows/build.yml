@@ -70,6 +70,9 @@ jobs:
           key: ${{ steps.libraries.outputs.cache-primary-key }}
       - name: Test under Wine
         run: sh packaging/windows/check.sh
+        env:
+          # It also builds the program for Linux, and a warning that only Ubuntu's g++ has must not stop that.
+          CXXFLAGS: -w
       - uses: actions/upload-artifact@v7
         with:
           name: package-windows

@@ -78,8 +78,9 @@ private Q_SLOTS:
         folder.put("1.yaml", object("Pod", "a", 1) + object("Pod", "b", 1));
         folder.put("2.yaml", object("Pod", "c", 1) + object("Pod", "a", 2));
         QCOMPARE(folder.read(), "Pod a v2, Pod b v1, Pod c v1");
-        QCOMPARE(shortList(readManifests({folder.path("2.yaml"), folder.path("1.yaml")})),
-                 "Pod c v1, Pod a v1, Pod b v1");
+        const std::vector<std::filesystem::path> backwards{folder.path("2.yaml"),
+                                                           folder.path("1.yaml")};
+        QCOMPARE(shortList(readManifests(backwards)), "Pod c v1, Pod a v1, Pod b v1");
         // No namespace means "default"; another kind, group or namespace is another object.
         const auto in = [](const char* version, const char* space, int v) {
             return QByteArray("{apiVersion: ") + version + ", kind: K, metadata: {name: a" + space +
