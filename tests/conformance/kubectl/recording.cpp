@@ -15,6 +15,8 @@
 #include <fstream>
 #include <optional>
 
+#include <unistd.h>
+
 namespace maqueta::tests {
 namespace {
 
