@@ -24,8 +24,6 @@ endfunction()
 if(WIN32)
     maqueta_app_part(maqueta_platform platform/windows)
     target_link_libraries(maqueta_platform PRIVATE advapi32 ole32 shell32 user32 uuid ws2_32)
-    # With this the linker takes thread_exit.cpp, even where only a later library asks for its function.
-    target_link_options(maqueta_platform INTERFACE LINKER:--undefined,__cxa_thread_atexit)
 elseif(APPLE)
     maqueta_app_part(maqueta_platform platform/posix platform/macos)
     target_link_libraries(maqueta_platform PRIVATE objc)

@@ -7,7 +7,9 @@ namespace {
 
 // Qt complains of a session's folder and of monitors that it cannot ask. A picture needs neither.
 void withoutSessionNoise(QtMsgType type, const QMessageLogContext& context, const QString& text) {
-    if (text.contains(QLatin1String("XDG_RUNTIME_DIR")) || qstrcmp(context.category, "qt.qpa.screen") == 0) return;
+    if (text.contains(QLatin1String("XDG_RUNTIME_DIR")) ||
+        qstrcmp(context.category, "qt.qpa.screen") == 0)
+        return;
     print(stderr, "%s\n", qPrintable(qFormatLogMessage(type, context, text)));
 }
 

@@ -3,7 +3,9 @@
 set -eu
 . packaging/setup.sh
 # Without Wine's debugger, a crash ends the program instead of waiting in a dialog.
-export WINEDEBUG=-all WINEDLLOVERRIDES=mscoree,mshtml,winedbg.exe= QT_FORCE_STDERR_LOGGING=1
+export WINEDEBUG=-all WINEDLLOVERRIDES=mscoree,mshtml,winedbg.exe=
+# Wine hands on Qt's variables only under this name. Without this one, QtTest writes to a debugger.
+export WINEQT_FORCE_STDERR_LOGGING=1
 WINEPREFIX=$(mktemp -d)
 export WINEPREFIX
 trap 'wineserver --kill; rm -rf "$WINEPREFIX"' EXIT

@@ -3,7 +3,19 @@
 #include "app/platform/windows/usage.h"
 #include "app/platform/windows/win32.h"
 
+#include <cxxabi.h>
+
 namespace maqueta::platform {
+namespace {
+
+// When a thread ends, MinGW goes through its keys in the order in which they were made. One key
+// frees the thread_local objects, and another runs their destructors. This makes the second one
+// before anything can make the first, or the destructors would run on freed memory.
+[[gnu::constructor(101)]] void destroyBeforeFreeing() {
+    abi::__cxa_thread_atexit([](void*) {}, nullptr, nullptr);
+}
+
+} // namespace
 
 std::int64_t processId() {
     return ::GetCurrentProcessId();

@@ -159,7 +159,8 @@ private Q_SLOTS:
             QVERIFY(platform::replaceFile(path(name), "").ok());
         const std::vector<std::string> words{path("Begoña.maqueta"), path("Zoe.maqueta"),
                                              path("*.yaml"), path("Why?")};
-        QCOMPARE(platform::expandPatterns({path("*.maqueta"), path("*.yaml"), path("Why?")}), words);
+        QCOMPARE(platform::expandPatterns({path("*.maqueta"), path("*.yaml"), path("Why?")}),
+                 words);
     }
 
     void aChildTellsWhatItPrintedAndHowItEnded() {
