@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cmath>
 
 namespace maqueta::node {
 namespace {
@@ -18,7 +19,7 @@ double sleepIn(const std::vector<api::Text>& command) {
     const char* begin = line.data() + at + word.size();
     double seconds = 0;
     const auto [end, error] = std::from_chars(begin, line.data() + line.size(), seconds);
-    if (error != std::errc()) return 0;
+    if (error != std::errc() || std::isnan(seconds)) return 0;
     if (end != line.data() + line.size() && *end == 'm') seconds *= 60;
     return seconds;
 }
