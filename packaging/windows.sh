@@ -13,5 +13,5 @@ cd "$(dirname "$0")/.."
 . packaging/setup.sh
 . packaging/windows/debian.sh
 
-make_debian
+make_debian zip
 in_debian sh packaging/windows/zip.sh

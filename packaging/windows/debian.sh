@@ -7,7 +7,7 @@
 debian=${XDG_CACHE_HOME:-$HOME/.cache}/maqueta/windows/debian
 debian_packages="g++-mingw-w64-ucrt64 gcc-mingw-w64-ucrt64 g++ cmake ninja-build make ccache pkg-config perl dpkg-dev
     qt6-base-dev qt6-tools-dev qt6-l10n-tools qt6-translations-l10n nlohmann-json3-dev libboost-dev
-    fonts-inter fonts-jetbrains-mono librsvg2-bin icoutils zip python3-six unicode-data"
+    fonts-inter fonts-jetbrains-mono librsvg2-bin icoutils python3-six unicode-data"
 
 # in_debian COMMAND...: runs it there, in this checkout. Its mounts end with it, so the folder is safe to remove.
 in_debian() {
