@@ -70,7 +70,7 @@ for font in $(dpkg-query --listfiles fonts-inter fonts-jetbrains-mono |
 done
 
 # The desktop must provide the runtimes of C and C++, X11 itself, the font libraries, and those of which its graphics
-# driver may need newer versions than ours. README.md lists them.
+# driver may need newer versions than ours. packaging/README.md lists them.
 desktop='c|m|mvec|dl|rt|pthread|resolv|stdc\+\+|gcc_s|X11|X11-xcb|xcb|fontconfig|freetype|harfbuzz|expat|z'
 desktop="/(ld-linux.*|lib($desktop|drm|xcb-dri3|wayland-[a-z]+))\\.so"
 ldd "$program" "$top"/plugins/*/*.so >$work/needed

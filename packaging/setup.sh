@@ -44,7 +44,7 @@ as_root() {
 # install_missing DEPENDENCY...: needs neither root nor a network when nothing is missing.
 install_missing() {
     if ! has apt-get; then
-        say "packages: no apt-get here, so nothing is installed; README.md lists what is needed"
+        say "packages: no apt-get here, so nothing is installed; packaging/README.md lists what is needed"
         return
     fi
     if is_installed "$@"; then
