@@ -57,11 +57,11 @@ function(maqueta_tests folder base)
     if(NOT MAQUETA_CHARTS OR NOT MAQUETA_SHELL)
         list(FILTER files EXCLUDE REGEX "^window/(.*/)?(clients|dock|usage_charts|window_layout)_test")
     endif()
-    # On Windows one test stands for the others of tests/platform, which speak POSIX.
+    # Two tests of tests/platform call POSIX. On Windows, platform/windows takes their place.
     if(NOT WIN32)
         list(FILTER files EXCLUDE REGEX "/windows/")
     elseif(folder STREQUAL "platform")
-        list(FILTER files INCLUDE REGEX "/windows/")
+        list(FILTER files EXCLUDE REGEX "(killed_saves|replace_file)_test")
     endif()
     if(folder STREQUAL ".")
         set(program source_tests)

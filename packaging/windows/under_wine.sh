@@ -23,7 +23,7 @@ soon() {
 
 say "the fingerprints of Linux, and the files and programs of Windows"
 cmake --build --preset windows --target history_tests lessons_tests platform_tests --parallel "$(nproc)"
-ctest --test-dir build/windows --tests-regex '^(history/fixed_runs|lessons/lessons|platform/windows)$' \
+ctest --test-dir build/windows --tests-regex '^(history/fixed_runs|lessons/lessons|platform/.*)$' \
     --no-tests=error --output-on-failure --parallel 2
 
 say "the commands, in a folder with accents and spaces"

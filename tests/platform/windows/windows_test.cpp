@@ -5,7 +5,6 @@
 #include "app/platform/folders.h"
 #include "app/platform/process.h"
 #include "app/platform/shell.h"
-#include "app/platform/wakeup.h"
 #include "app/platform/windows/win32.h"
 #include "test_program.h"
 
@@ -207,14 +206,6 @@ private Q_SLOTS:
             mark = 7;
         }).join();
         QCOMPARE(seen, 7);
-    }
-
-    void aSleeperIsWoken() {
-        platform::Wakeup wakeup;
-        wakeup.wake();
-        QVERIFY(wakeup.woken());
-        wakeup.wait(1h);
-        QVERIFY(!wakeup.woken());
     }
 };
 
