@@ -18,13 +18,12 @@ constexpr const char* cannotUnregister = MAQUETA_TEXT("Refusals", "cannot remove
 class Shortcut {
 public:
     Shortcut() : entered_(SUCCEEDED(::CoInitializeEx(nullptr, COINIT_APARTMENTTHREADED))) {
-        wchar_t* programs = nullptr;
-        made_ = ::SHGetKnownFolderPath(FOLDERID_Programs, KF_FLAG_CREATE, nullptr, &programs);
-        if (SUCCEEDED(made_)) path_ = std::wstring(programs) + L"\\Maqueta.lnk";
-        ::CoTaskMemFree(programs);
-        if (SUCCEEDED(made_))
+        if (const std::filesystem::path programs = knownFolder(FOLDERID_Programs);
+            !programs.empty()) {
+            path_ = programs / L"Maqueta.lnk";
             made_ = ::CoCreateInstance(CLSID_ShellLink, nullptr, CLSCTX_INPROC_SERVER,
                                        IID_IShellLinkW, reinterpret_cast<void**>(&link_));
+        }
         if (SUCCEEDED(made_))
             made_ = link_->QueryInterface(IID_IPersistFile, reinterpret_cast<void**>(&file_));
     }

@@ -34,7 +34,7 @@ std::wstring variable(const wchar_t* name) {
 std::filesystem::path knownFolder(const GUID& id) {
     wchar_t* name = nullptr;
     std::filesystem::path folder;
-    if (SUCCEEDED(::SHGetKnownFolderPath(id, 0, nullptr, &name))) folder = name;
+    if (SUCCEEDED(::SHGetKnownFolderPath(id, KF_FLAG_CREATE, nullptr, &name))) folder = name;
     ::CoTaskMemFree(name);
     return folder;
 }
