@@ -7,7 +7,7 @@
 
 namespace maqueta::views {
 
-// Null where libgif is not there.
+// Returns null in a build with MAQUETA_GIF=OFF.
 std::unique_ptr<FilmWriter> gifWriter(const FilmForm& form);
 bool canGif();
 
