@@ -1,6 +1,7 @@
 // Defaults of what pods and pod templates are made of, as JSON.
 #pragma once
 
+#include "api/kind.h"
 #include "base/json.h"
 
 namespace maqueta::api::defaulting {
@@ -12,5 +13,7 @@ void setDefault(Json& tree, const char* field, Json value);
 void defaultPodSpec(Json& spec);
 // What pods have and templates have not.
 void defaultPod(Json& spec);
+// Fills in a pod or a kind that holds a template, and leaves an object of another kind alone.
+void defaultWorkload(Kind kind, Json& tree);
 
 } // namespace maqueta::api::defaulting

@@ -58,23 +58,6 @@ void checkAddressOf(Checks& checks, const Json& before, const Json& now) {
                        "may not change once set");
 }
 
-void checkJobSpec(Checks& checks, const Json& before, const Json& now) {
-    const Path path("spec");
-    for (const char* field :
-         {"selector", "completionMode", "podFailurePolicy", "backoffLimitPerIndex", "managedBy"})
-        if (at(before, field) != at(now, field))
-            checks.immutable(path.child(field), std::string_view(field) == "selector"
-                                                    ? goSelector(at(now, field))
-                                                    : at(now, field).dump());
-    const bool grows = textAt(now, "completionMode") == "Indexed" &&
-                       at(now, "completions") == at(now, "parallelism");
-    if (!grows)
-        checkSame(checks, "spec.completions", at(before, "completions"), at(now, "completions"));
-    // A suspended Job may still be told where to run.
-    if (at(before, "suspend") != true && at(before, "template") != at(now, "template"))
-        checks.immutable("spec.template", "core.PodTemplateSpec{}");
-}
-
 void checkClass(Checks& checks, const Json& before, const Json& now) {
     for (const char* field : {"parameters", "provisioner", "reclaimPolicy"})
         if (at(before, field) != at(now, field))
@@ -98,7 +81,6 @@ void checkFixedParts(Checks& checks, Kind kind, const Json& before, const Json& 
     case Kind::PersistentVolumeClaim: return checkClaimSpec(checks, old, spec);
     case Kind::PersistentVolume: return checkVolumeSpec(checks, old, spec);
     case Kind::Service: return checkAddressOf(checks, old, spec);
-    case Kind::Job: return checkJobSpec(checks, old, spec);
     case Kind::StorageClass: return checkClass(checks, before, now);
     case Kind::RoleBinding:
     case Kind::ClusterRoleBinding:

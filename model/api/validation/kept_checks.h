@@ -17,7 +17,6 @@ void checkVolume(Checks& checks, const Json& tree);
 void checkNetworkPolicy(Checks& checks, const Json& tree);
 void checkIngress(Checks& checks, const Json& tree);
 void checkMetrics(Checks& checks, const Json& autoscalerSpec);
-void checkFailurePolicy(Checks& checks, const Path& path, const Json& jobSpec);
 
 // What may not change of an object that is there.
 void checkFixedParts(Checks& checks, Kind kind, const Json& before, const Json& now);

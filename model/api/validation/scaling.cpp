@@ -1,5 +1,4 @@
-// The metrics and the behaviour of an autoscaler (pkg/apis/autoscaling/validation), and the failure
-// policy of a Job (pkg/apis/batch/validation).
+// The metrics and the behaviour of an autoscaler (pkg/apis/autoscaling/validation).
 #include "api/codec/parts.h"
 #include "api/validation/kept_checks.h"
 #include "base/quantity.h"
@@ -97,28 +96,6 @@ void checkScalingRules(Checks& checks, const Path& path, const Json& rules) {
     }
 }
 
-void checkExitCodes(Checks& checks, const Path& path, const Json& codes) {
-    const Text op = textAt(codes, "operator");
-    checkOneOf(checks, path.child("operator"), at(codes, "operator"), {"In", "NotIn"});
-    const Json& values = at(codes, "values");
-    const Path valuesPath = path.child("values");
-    std::string printed;
-    bool ordered = true;
-    for (std::size_t i = 0; i < values.size(); ++i) {
-        printed += (i > 0 ? ", " : "") + values[i].dump();
-        if (op == "In" && values[i] == 0)
-            checks.invalidNumber(valuesPath.index(i), 0, "must not be 0 for the In operator");
-        if (std::find(values.begin(), values.begin() + static_cast<std::ptrdiff_t>(i), values[i]) !=
-            values.begin() + static_cast<std::ptrdiff_t>(i))
-            checks.duplicate(valuesPath.index(i), values[i].dump());
-        ordered = ordered && (i == 0 || values[i - 1] <= values[i]);
-    }
-    if (values.empty())
-        checks.invalid(valuesPath, "[]int32{}", "at least one value is required");
-    else if (!ordered)
-        checks.invalid(valuesPath, "[]int32{" + printed + "}", "must be ordered");
-}
-
 } // namespace
 
 void checkMetrics(Checks& checks, const Json& spec) {
@@ -135,26 +112,6 @@ void checkMetrics(Checks& checks, const Json& spec) {
     for (const char* direction : {"scaleUp", "scaleDown"})
         if (const Json& rules = at(at(spec, "behavior"), direction); !rules.is_null())
             checkScalingRules(checks, Path("spec.behavior").child(direction), rules);
-}
-
-void checkFailurePolicy(Checks& checks, const Path& path, const Json& spec) {
-    const Json& rules = at(at(spec, "podFailurePolicy"), "rules");
-    for (std::size_t i = 0; i < rules.size(); ++i) {
-        const Path rule = path.child("podFailurePolicy").child("rules").index(i);
-        checkOneOf(checks, rule.child("action"), at(rules[i], "action"),
-                   {"Count", "FailIndex", "FailJob", "Ignore"});
-        const Json &codes = at(rules[i], "onExitCodes"), &states = at(rules[i], "onPodConditions");
-        if (!codes.is_null()) checkExitCodes(checks, rule.child("onExitCodes"), codes);
-        if (codes.is_null() == states.empty())
-            checks.invalid(rule, "batch.PodFailurePolicyRule{}",
-                           codes.is_null()
-                               ? "specifying one of OnExitCodes and OnPodConditions is required"
-                               : "specifying both OnExitCodes and OnPodConditions is not "
-                                 "supported");
-    }
-    if (!rules.empty() && textAt(at(at(spec, "template"), "spec"), "restartPolicy") == "OnFailure")
-        checks.invalidText(path.child("template").child("spec").child("restartPolicy"), "OnFailure",
-                           "only \"Never\" is supported when podFailurePolicy is specified");
 }
 
 } // namespace maqueta::api::validation
