@@ -1,0 +1,116 @@
+#include "api/validation/addresses.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace maqueta::api {
+namespace {
+
+using AddressBytes = std::vector<std::uint8_t>;
+
+std::optional<unsigned> wholeNumberIn(std::string_view text, int radix, unsigned most) {
+    unsigned number = 0;
+    const auto [end, error] =
+        std::from_chars(text.data(), text.data() + text.size(), number, radix);
+    if (error != std::errc() || end != text.data() + text.size() || number > most)
+        return std::nullopt;
+    return number;
+}
+
+bool appendDotted(AddressBytes& bytes, std::string_view text) {
+    const auto parts = splitAt(text, '.');
+    for (const std::string_view part : parts) {
+        const auto number = wholeNumberIn(part, 10, 255);
+        if (!number) return false;
+        bytes.push_back(static_cast<std::uint8_t>(*number));
+    }
+    return parts.size() == 4;
+}
+
+// Only the last group of an address may be written with dots.
+bool appendGroups(AddressBytes& bytes, std::string_view text, bool last) {
+    if (text.empty()) return true;
+    const auto groups = splitAt(text, ':');
+    for (const std::string_view& group : groups) {
+        if (last && &group == &groups.back() && group.find('.') != std::string_view::npos)
+            return appendDotted(bytes, group);
+        const auto number = wholeNumberIn(group, 16, 0xffff);
+        if (!number) return false;
+        bytes.push_back(static_cast<std::uint8_t>(*number >> 8));
+        bytes.push_back(static_cast<std::uint8_t>(*number));
+    }
+    return true;
+}
+
+bool liesIn(const IpAddress& address, std::string_view four, std::string_view six) {
+    const auto block = parseCidr(address.isV4() ? four : six);
+    return block && block->contains(address);
+}
+
+} // namespace
+
+bool IpAddress::isV4() const {
+    constexpr std::array<std::uint8_t, 12> mapped{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 255, 255};
+    return std::equal(mapped.begin(), mapped.end(), bytes.begin());
+}
+
+bool IpBlock::contains(const IpAddress& other) const {
+    if (address.isV4() != other.isV4()) return false;
+    for (std::size_t bit = 0; bit < static_cast<std::size_t>(bits); ++bit)
+        if (((address.bytes[bit / 8] ^ other.bytes[bit / 8]) & (0x80 >> bit % 8)) != 0)
+            return false;
+    return true;
+}
+
+std::optional<IpAddress> parseIp(std::string_view text) {
+    AddressBytes front, back;
+    if (text.find(':') == std::string_view::npos) {
+        back = {255, 255};
+        if (!appendDotted(back, text)) return std::nullopt;
+    } else if (const std::size_t gap = text.find("::"); gap == std::string_view::npos) {
+        if (!appendGroups(front, text, true) || front.size() != 16) return std::nullopt;
+    } else if (!appendGroups(front, text.substr(0, gap), false) ||
+               !appendGroups(back, text.substr(gap + 2), true) || front.size() + back.size() > 14) {
+        return std::nullopt;
+    }
+    IpAddress address;
+    std::copy(front.begin(), front.end(), address.bytes.begin());
+    std::copy_backward(back.begin(), back.end(), address.bytes.end());
+    return address;
+}
+
+std::optional<IpBlock> parseCidr(std::string_view text) {
+    const auto parts = splitAt(text, '/');
+    if (parts.size() != 2) return std::nullopt;
+    const unsigned most = text.find(':') == std::string_view::npos ? 32 : 128;
+    const auto address = parseIp(parts[0]);
+    const auto bits = wholeNumberIn(parts[1], 10, most);
+    if (!address || !bits) return std::nullopt;
+    return IpBlock{*address, static_cast<int>(*bits + 128 - most)};
+}
+
+Complaints ipErrors(std::string_view text) {
+    if (parseIp(text)) return {};
+    return {"must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)"};
+}
+
+Complaints cidrErrors(std::string_view text) {
+    if (parseCidr(text)) return {};
+    return {"must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)"};
+}
+
+Complaints routableIpErrors(std::string_view text) {
+    const auto address = parseIp(text);
+    if (!address) return {"must be a valid IP address"};
+    if (liesIn(*address, "0.0.0.0/32", "::/128"))
+        return {"may not be unspecified (" + std::string(text) + ")"};
+    if (liesIn(*address, "127.0.0.0/8", "::1/128"))
+        return {"may not be in the loopback range (127.0.0.0/8, ::1/128)"};
+    if (liesIn(*address, "169.254.0.0/16", "fe80::/10"))
+        return {"may not be in the link-local range (169.254.0.0/16, fe80::/10)"};
+    if (liesIn(*address, "224.0.0.0/24", "ff02::/16"))
+        return {"may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)"};
+    return {};
+}
+
+} // namespace maqueta::api

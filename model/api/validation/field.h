@@ -1,0 +1,72 @@
+// A Field is a place in a checked tree together with its path, so that a rule names it only once.
+// A field that is absent reads as Go's zero value, and its children are absent, too.
+#pragma once
+
+#include "api/validation/checks.h"
+#include "base/quantity.h"
+
+#include <optional>
+
+namespace maqueta::api::validation {
+
+class Field {
+public:
+    using Names = std::initializer_list<std::string_view>;
+
+    // The tree must outlive the field. The root has the path "".
+    Field(Checks& checks, const Json& json, Path path = "")
+        : checks_(&checks), json_(&json), path_(std::move(path)) {}
+
+    Field operator[](const char* name) const;
+    Field key(const std::string& name) const; // Its path is "data[name]".
+    std::vector<Field> items() const;
+    // These return the same value for an error that Kubernetes reports at another path.
+    Field under(Path path) const { return {*checks_, *json_, std::move(path)}; }
+    Field under(const Field& other) const { return under(other.path_); }
+    std::vector<std::string> keys() const;
+
+    explicit operator bool() const { return !json_->is_null(); }
+    const Json& json() const { return *json_; }
+    const Path& path() const { return path_; }
+    Checks& checks() const { return *checks_; }
+    const std::string& text() const;
+    std::int64_t number() const;
+    std::optional<base::Quantity> amount() const;
+    std::size_t size() const { return json_->size(); }
+    // A text, a list or a map is empty when it is absent, too.
+    bool empty() const { return json_->is_string() ? text().empty() : json_->empty(); }
+    bool is(std::string_view wanted) const { return text() == wanted; }
+    bool isOneOf(Names names) const;
+    bool has(std::string_view item) const;
+
+    // Returns the value as an error shows it. An absent one is shown as an empty text.
+    std::string shown() const;
+    // Returns a list of texts as Go prints it: []string{"a", "b"}.
+    std::string shownList(std::string_view type = "string") const;
+
+    // These report an error.
+    void required(std::string_view detail = {}) const { checks_->required(path_, detail); }
+    void forbidden(std::string_view detail) const { checks_->forbidden(path_, detail); }
+    void invalid(std::string_view detail) const { invalidAs(shown(), detail); }
+    void invalid(const Complaints& complaints) const;
+    void invalidNumber(std::string_view detail) const;
+    void invalidAs(std::string value, std::string_view detail) const;
+    void duplicate() const { checks_->duplicate(path_, shown()); }
+    void unsupported(Names supported) const { checks_->notSupported(path_, shown(), supported); }
+
+    // These report an error only when their rule is broken. need() returns whether the field is
+    // filled.
+    bool need(std::string_view detail = {}) const;
+    void oneOf(Names supported) const;
+    void notNegative() const { checks_->notNegative(path_, number()); }
+    void follows(Complaints (*rule)(std::string_view)) const { invalid(rule(text())); }
+    // `type` is the name under which Go prints a struct.
+    void keeps(const Field& old, std::string_view type = {}) const;
+
+private:
+    Checks* checks_;
+    const Json* json_;
+    Path path_;
+};
+
+} // namespace maqueta::api::validation
