@@ -24,7 +24,7 @@ struct Plugin {
 
 CheckRequest checkNamespace;
 Mutate setDefaultLimits, setServiceAccount, taintNewNode, setPriority, addDefaultTolerations,
-    setDefaultStorageClass, addProtectionFinalizer;
+    setDefaultStorageClass, addProtectionFinalizer, setDefaultIngressClass;
 Validate validateLimits;
 Charge chargeQuotas;
 
@@ -37,6 +37,7 @@ inline constexpr std::array plugins{
     Plugin{.name = "DefaultTolerationSeconds", .mutate = addDefaultTolerations},
     Plugin{.name = "DefaultStorageClass", .mutate = setDefaultStorageClass},
     Plugin{.name = "StorageObjectInUseProtection", .mutate = addProtectionFinalizer},
+    Plugin{.name = "DefaultIngressClass", .mutate = setDefaultIngressClass},
     Plugin{.name = "ResourceQuota", .charge = chargeQuotas},
 };
 

@@ -18,25 +18,6 @@ using codec::textAt;
 constexpr std::size_t mostData = 1024 * 1024;
 constexpr std::int64_t highestOwnPriority = 1'000'000'000;
 
-// IsConfigMapKey
-Complaints configKeyErrors(std::string_view key) {
-    Complaints wrong;
-    if (key.size() > 253) wrong.emplace_back("must be no more than 253 characters");
-    const bool fine = !key.empty() && std::all_of(key.begin(), key.end(), [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-               c == '-' || c == '.' || c == '_';
-    });
-    if (!fine)
-        wrong.emplace_back("a valid config key must consist of alphanumeric characters, '-', '_' "
-                           "or '.' (e.g. 'key.name',  or 'KEY_NAME',  or 'key-name', regex used "
-                           "for validation is '[-._a-zA-Z0-9]+')");
-    if (key == "." || key == "..")
-        wrong.push_back("must not be '" + std::string(key) + "'");
-    else if (key.starts_with(".."))
-        wrong.emplace_back("must not start with '..'");
-    return wrong;
-}
-
 // Returns how much there is.
 std::size_t checkKeys(Checks& checks, const Path& path, const Json& data) {
     std::size_t bytes = 0;

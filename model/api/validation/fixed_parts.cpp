@@ -24,7 +24,7 @@ void checkSame(Checks& checks, const Path& path, const Json& before, const Json&
     if (before != now) checks.immutable(path, now.is_string() ? now.dump() : "{}");
 }
 
-void checkClaimSpec(Checks& checks, Json before, Json now) {
+void checkFixedClaim(Checks& checks, Json before, Json now) {
     const bool bound = !textAt(before, "volumeName").empty();
     for (Json* spec : {&before, &now}) {
         if (spec->contains("resources")) (*spec)["resources"].erase("requests");
@@ -78,7 +78,7 @@ void checkFixedParts(Checks& checks, Kind kind, const Json& before, const Json& 
             checks.forbidden("value", "may not be changed in an update.");
         return checkSame(checks, "preemptionPolicy", at(before, "preemptionPolicy"),
                          at(now, "preemptionPolicy"));
-    case Kind::PersistentVolumeClaim: return checkClaimSpec(checks, old, spec);
+    case Kind::PersistentVolumeClaim: return checkFixedClaim(checks, old, spec);
     case Kind::PersistentVolume: return checkVolumeSpec(checks, old, spec);
     case Kind::Service: return checkAddressOf(checks, old, spec);
     case Kind::StorageClass: return checkClass(checks, before, now);

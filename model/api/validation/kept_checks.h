@@ -13,6 +13,7 @@ void checkSecret(Checks& checks, const Json& tree);
 void checkLimitRange(Checks& checks, const Json& tree);
 void checkPriorityClass(Checks& checks, const Json& tree);
 void checkVolumeClaim(Checks& checks, const Json& tree);
+void checkClaimSpec(Checks& checks, const Path& path, const Json& spec);
 void checkVolume(Checks& checks, const Json& tree);
 void checkNetworkPolicy(Checks& checks, const Json& tree);
 void checkIngress(Checks& checks, const Json& tree);

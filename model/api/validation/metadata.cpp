@@ -24,19 +24,6 @@ NameRule ruleOf(Kind kind) {
     }
 }
 
-// apimachinery/pkg/api/validation/path/name.go
-Complaints pathSegmentErrors(std::string_view name) {
-    Complaints wrong;
-    if (name == "." || name == "..") {
-        wrong.push_back("may not be '" + std::string(name) + "'");
-        return wrong;
-    }
-    for (const char c : {'/', '%'})
-        if (name.find(c) != std::string_view::npos)
-            wrong.push_back(std::string("may not contain '") + c + "'");
-    return wrong;
-}
-
 Complaints nameErrors(NameRule rule, std::string_view name) {
     switch (rule) {
     case NameRule::Subdomain: return dns1123SubdomainErrors(name);

@@ -172,6 +172,49 @@ Complaints portNameErrors(std::string_view name) {
     return wrong;
 }
 
+Complaints configKeyErrors(std::string_view key) {
+    Complaints wrong;
+    if (key.size() > 253) wrong.emplace_back("must be no more than 253 characters");
+    const bool fine = !key.empty() && std::all_of(key.begin(), key.end(), [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+               c == '-' || c == '.' || c == '_';
+    });
+    if (!fine)
+        wrong.emplace_back("a valid config key must consist of alphanumeric characters, '-', '_' "
+                           "or '.' (e.g. 'key.name',  or 'KEY_NAME',  or 'key-name', regex used "
+                           "for validation is '[-._a-zA-Z0-9]+')");
+    if (key == "." || key == "..")
+        wrong.push_back("must not be '" + std::string(key) + "'");
+    else if (key.starts_with(".."))
+        wrong.emplace_back("must not start with '..'");
+    return wrong;
+}
+
+// apimachinery/pkg/api/validation/path/name.go
+Complaints pathSegmentErrors(std::string_view name) {
+    Complaints wrong;
+    if (name == "." || name == "..") {
+        wrong.push_back("may not be '" + std::string(name) + "'");
+        return wrong;
+    }
+    for (const char c : {'/', '%'})
+        if (name.find(c) != std::string_view::npos)
+            wrong.push_back(std::string("may not contain '") + c + "'");
+    return wrong;
+}
+
+Complaints wildcardSubdomainErrors(std::string_view name) {
+    Complaints wrong;
+    if (name.size() > 253) wrong.push_back(maxLength(253));
+    if (!name.starts_with("*.") || !isDnsSubdomain(name.substr(2)))
+        wrong.push_back(withPattern(
+            "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS "
+            "subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and "
+            "end with an alphanumeric character",
+            "\\*\\." + subdomainPattern(), {"*.example.com"}));
+    return wrong;
+}
+
 std::string rangeError(long long low, long long high) {
     return "must be between " + std::to_string(low) + " and " + std::to_string(high) +
            ", inclusive";
@@ -204,6 +247,16 @@ std::string goQuoted(std::string_view text) {
         }
     }
     return out += '"';
+}
+
+std::vector<std::string_view> splitAt(std::string_view text, char separator) {
+    std::vector<std::string_view> parts;
+    while (true) {
+        const std::size_t end = text.find(separator);
+        parts.push_back(text.substr(0, end));
+        if (end == std::string_view::npos) return parts;
+        text.remove_prefix(end + 1);
+    }
 }
 
 std::string joined(const Complaints& complaints, std::string_view separator) {

@@ -19,6 +19,9 @@ Complaints qualifiedNameErrors(std::string_view name);
 Complaints labelValueErrors(std::string_view value);
 Complaints envVarNameErrors(std::string_view name);
 Complaints portNameErrors(std::string_view name);
+Complaints configKeyErrors(std::string_view key);
+Complaints pathSegmentErrors(std::string_view name);       // what a URL can hold between slashes
+Complaints wildcardSubdomainErrors(std::string_view name); // "*.example.com"
 // "must be between 1 and 65535, inclusive"
 std::string rangeError(long long low, long long high);
 // The end of a generated name is cut so that the random suffix fits, and may end with a dash.
@@ -26,6 +29,7 @@ std::string_view withoutTrailingDash(std::string_view prefix);
 
 // In double quotes, escaped as Go's %q does.
 std::string goQuoted(std::string_view text);
+std::vector<std::string_view> splitAt(std::string_view text, char separator);
 std::string joined(const Complaints& complaints, std::string_view separator);
 
 } // namespace maqueta::api

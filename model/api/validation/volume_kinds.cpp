@@ -126,7 +126,10 @@ void checkVolume(Checks& checks, const Json& tree) {
 }
 
 void checkVolumeClaim(Checks& checks, const Json& tree) {
-    const Json& spec = at(tree, "spec");
+    checkClaimSpec(checks, "spec", at(tree, "spec"));
+}
+
+void checkClaimSpec(Checks& checks, const Path&, const Json& spec) {
     const Json& modes = at(spec, "accessModes");
     if (modes.empty()) checks.required("spec.accessModes", "at least 1 access mode is required");
     if (const Json& selector = at(spec, "selector"); !selector.is_null())
