@@ -10,11 +10,16 @@
 #include "sim/time.h"
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <variant>
 #include <vector>
 
 namespace maqueta::api {
+
+namespace authorization {
+struct UserInfo;
+}
 
 enum class Verb : std::uint8_t { Get, List, Create, Update, Patch, Delete, DeleteCollection };
 std::string_view text(Verb verb); // "get", as audit logs spell it
@@ -72,6 +77,8 @@ struct Request : base::RefCounted {
     ListOptions list;
     DeleteOptions remove;
     Text userAgent; // "kube-scheduler", "kubelet", "kubectl", "deployment-controller"
+    // It is null for the administrator and for the cluster's own parts, who may do everything.
+    std::shared_ptr<const authorization::UserInfo> user;
     FieldValidation fieldValidation = FieldValidation::Warn;
     // Who is to own the fields that are written. Without one nobody notes whose they are, unless
     // somebody did so before (managed_fields/managers.h).

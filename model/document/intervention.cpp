@@ -365,6 +365,9 @@ constexpr auto tableOfActs = std::tuple(
             io.need({"path", "what it is about, with its query"}, a.path);
             io.text({"contentType", "of a PATCH: which kind of patch it is", true}, a.contentType);
             io.text({"user", "who asked", true}, a.user);
+            io.texts(
+                {"groups", "the user's groups; without any, nothing counts as an escalation", true},
+                a.groups);
             io.text({"client", "its User-Agent", true}, a.client);
             io.text({"session", "requests with the same one are undone together", true}, a.session);
             io.json({"body", "what was sent", true}, a.body);

@@ -189,6 +189,7 @@ private:
         act.path = http.target;
         act.contentType = http.method == "PATCH" ? headerText(http, "Content-Type") : "";
         act.user = asked.user;
+        act.groups = asked.groups;
         act.client = headerText(http, "User-Agent");
         act.session = headerText(http, "Kubectl-Session");
         if (asked.body) {

@@ -144,6 +144,7 @@ RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
         return page(failureResponse(*failure));
     const auto& user = std::get<api::authorization::UserInfo>(permitted);
     asked.user = user.name;
+    if (user != api::authorization::administrator()) asked.groups = user.groups;
     if (http.method == "GET" || http.method == "HEAD") {
         if (auto found = discoveryPage(asked.url, *accepted, objects))
             return page(responseOf(*found));

@@ -21,6 +21,7 @@ struct UserInfo {
 
     // Adds the groups that follow from the name: a service account has groups of its own.
     static UserInfo named(std::string name, std::vector<std::string> groups);
+    friend bool operator==(const UserInfo&, const UserInfo&) = default;
 };
 UserInfo administrator();
 

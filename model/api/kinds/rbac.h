@@ -11,6 +11,7 @@ namespace maqueta::api {
 
 struct PolicyRule {
     std::vector<Text> verbs, apiGroups, resources, resourceNames, nonResourceUrls;
+    friend bool operator==(const PolicyRule&, const PolicyRule&) = default;
 };
 template <class A>
 void fields(A& a, PolicyRule& r) {

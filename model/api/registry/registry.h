@@ -39,6 +39,9 @@ struct RequestContext {
     Text manager;                                 // of the fields that a server-side apply names
     bool force = false;                           // it takes fields that others own
     std::vector<std::string>* warnings = nullptr; // receives `unknown field "spec.bogus"`
+    // Whoever may not do everything is named here, and `objects` has the roles that judge them.
+    const authorization::UserInfo* user = nullptr;
+    const store::Table* objects = nullptr;
 };
 
 // The object to be stored, or the refusal.

@@ -210,6 +210,7 @@ private:
     void compact(ServerOutbox& out);
     void takeCompactKey(const store::Response& response, ServerOutbox& out);
     void ensureSystemObjects(ServerOutbox& out);
+    void ensureRoles(ServerOutbox& out);
 
     ServerOptions options_;
     sim::Rng rng_;
@@ -222,6 +223,7 @@ private:
     bool connected_ = false; // to the etcd member
     bool healthy_ = false;
     bool wasReady_ = false;
+    bool rolesEnsured_ = false; // The usual roles are seen to once after each start.
     sim::PersistentMap<PodOnNode, bool> podsByNode_;
     sim::Cow<std::vector<sim::Cow<WatchWindow>>> windows_; // by kind
     std::int64_t windowBase_ = 0;

@@ -76,6 +76,7 @@ void ApiServer::onAnswer(const store::AnswerMessage& message, ServerOutbox& out)
     case Stage::SpendBudget: return takeSpent(std::move(op), *response, out);
     case Stage::FetchBudget: return takeBudget(std::move(op), *response, out);
     case Stage::GrantLease: return takeLease(true, out);
+    case Stage::EnsureRoles: rolesEnsured_ = response->succeeded; return;
     case Stage::CompactKey: return takeCompactKey(*response, out);
     case Stage::Compact: return;
     }
@@ -105,6 +106,7 @@ void ApiServer::refuseOperation(const Operation& op, Failure failure, ServerOutb
         return out.setTimer(out.now() + reconnectWait, server::reconnectTimer);
     case Operation::Stage::Health: return setHealthy(false, failure.message, out);
     case Operation::Stage::GrantLease: return takeLease(false, out);
+    case Operation::Stage::EnsureRoles: rolesEnsured_ = false; return;
     case Operation::Stage::CompactKey:
     case Operation::Stage::Compact: return;
     default: return finish(op, refusal(std::move(failure)), out);
@@ -166,6 +168,7 @@ void ApiServer::takeCache(const store::Response& response, ServerOutbox& out) {
     picture_ = response.root;
     picture_.revision = std::max(picture_.revision, response.revision);
     filled_ = true;
+    rolesEnsured_ = false;
     windowBase_ = picture_.revision;
     windows_.write().assign(static_cast<std::size_t>(Kind::Count), {});
     podsByNode_.clear();

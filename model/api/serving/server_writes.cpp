@@ -259,6 +259,8 @@ RequestContext ApiServer::context(const Operation& op, sim::Time now) {
     context.resourceVersion = op.request->resourceVersion;
     context.manager = op.request->fieldManager;
     context.force = op.request->force;
+    context.user = op.request->user.get();
+    context.objects = &picture_.table;
     return context;
 }
 

@@ -258,11 +258,13 @@ struct ClientRequest {
     std::string client;      // its User-Agent
     std::string session;     // the same for all requests of one command; empty = of its own
     std::shared_ptr<const base::Json> body; // null = none; copies of the act share it
+    // With groups the user may grant only what the user holds. The administrator has none here.
+    std::vector<std::string> groups = {};
     friend bool operator==(const ClientRequest& a, const ClientRequest& b) {
         const bool sameBody = a.body == b.body || (a.body && b.body && *a.body == *b.body);
         return sameBody && a.method == b.method && a.path == b.path &&
                a.contentType == b.contentType && a.user == b.user && a.client == b.client &&
-               a.session == b.session;
+               a.session == b.session && a.groups == b.groups;
     }
 };
 

@@ -94,6 +94,12 @@ public:
         return api::http::requestOf(call, url_, *route_, *resource);
     }
 
+    // Only a call that answerAtOnce() has let pass has one.
+    std::shared_ptr<const api::authorization::UserInfo> sender() const {
+        using api::authorization::UserInfo;
+        return std::make_shared<const UserInfo>(std::get<UserInfo>(user()));
+    }
+
     std::string answer(const api::Response& response) const {
         const auto asked = request();
         if (const auto* failure = std::get_if<api::Failure>(&asked)) return refusal(*failure);
@@ -128,16 +134,15 @@ private:
 
     std::variant<api::authorization::UserInfo, api::Failure> user() const {
         constexpr std::string_view scheme = "bearer ";
-        auto sender = api::authorization::UserInfo::named(api::authorization::anonymous, {});
+        auto asker = api::authorization::UserInfo::named(api::authorization::anonymous, {});
         const std::string given = header("Authorization");
         if (given.size() > scheme.size() && api::lowerCase(given).starts_with(scheme)) {
             auto bearer = api::authentication::bearerOf(given.substr(scheme.size()), objects_,
                                                         sim::unixSeconds(now_));
             if (!bearer) return api::http::unauthorized();
-            sender = std::move(bearer->user);
+            asker = std::move(bearer->user);
         }
-        return api::http::permittedUser(sender, http_.method, http_.target, http_.headers,
-                                        objects_);
+        return api::http::permittedUser(asker, http_.method, http_.target, http_.headers, objects_);
     }
 
     std::string textOf(base::Json body) const {
@@ -185,6 +190,7 @@ void Exchanges::askApi(shell::Ticket ticket, const Exchange& exchange) {
     const auto request = call.request();
     if (const auto* failure = std::get_if<api::Failure>(&request))
         return replied({}, {ticket, call.refusal(*failure)});
+    std::get<base::Ref<api::Request>>(request)->user = call.sender();
     ApiServerOutbox out(step_, id);
     server.onClient(id,
                     api::CallMessage{static_cast<std::uint32_t>(ticket),

@@ -1,5 +1,6 @@
 #include "cluster/kubectl/errand.h"
 
+#include "api/authorization/rbac.h"
 #include "api/codec/parts.h"
 #include "api/discovery.h"
 #include "api/http/request.h"
@@ -206,7 +207,11 @@ base::Result<std::vector<Errand>> errandsOf(const ClientRequest& act, std::uint6
     auto made = api::http::requestOf(call, url, *route, *resource);
     if (const auto* failure = std::get_if<api::Failure>(&made)) return refusedRequest(*failure);
     Errand e{.act = number, .type = Errand::Type::Client};
-    e.request = std::get<base::Ref<api::Request>>(std::move(made));
+    auto& request = std::get<base::Ref<api::Request>>(made);
+    if (!act.groups.empty())
+        request->user = std::make_shared<const api::authorization::UserInfo>(
+            api::authorization::UserInfo{act.user, {}, act.groups});
+    e.request = std::move(request);
     e.kind = resource->kind;
     e.ns = route->ns;
     e.name = route->name;

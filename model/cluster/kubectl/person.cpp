@@ -258,7 +258,8 @@ void Person::finish(const api::Response& response, std::string_view verb, Person
                   .code = response.code,
                   .reason = response.failure.reason,
                   .message = response.ok() ? e.remark : response.failure.message,
-                  .object = response.object};
+                  .object = response.object,
+                  .warnings = response.warnings};
     if (e.type == Errand::Type::Client) {
         end.client = e.request->userAgent;
         end.answer = base::makeRef<api::Response>(response);

@@ -69,6 +69,7 @@ using Ages = std::vector<std::optional<std::int64_t>>;
     X(verb, std::string, "verb")                                                                   \
     X(code, std::int64_t, "code")                                                                  \
     X(stored, bool, "stored")                                                                      \
+    X(warnings, std::string, "warnings") \
     X(lacks, std::string, "lacks")                                                                 \
     X(number, std::int64_t, "number")                                                              \
     X(most, std::int64_t, "most")                                                                  \
