@@ -5,6 +5,8 @@
 //                                       (tests/data/autoscaling), a case a line
 //     conformance api FILE...           requests and the API server's answers (tests/data/api), a
 //                                       case a line, in order
+//     conformance agreement FILE...     random requests of that form (real/api_agreement.py); it
+//                                       prints what differs, and the shares that agree
 //     conformance kubectl FILE...       what kubectl printed, with the kubectl of this machine
 //     conformance network FILE...       questions about traffic (tests/data/network), a case a line
 //     conformance raft FILE...          scripts of etcd's Raft library (raft/testdata of its
@@ -13,6 +15,7 @@
 // A line per case: its id, and "passed", "failed" with the first difference, or "excluded" with the
 // reason; the last line counts them. Files whose names end in .gz are unpacked. Exit status 1 when
 // a case failed or none passed, 2 for wrong usage.
+#include "conformance/api/agreement.h"
 #include "conformance/api/recording.h"
 #include "conformance/autoscaling_cases.h"
 #include "conformance/kubectl/recording.h"
@@ -135,6 +138,20 @@ int run(Results (*casesIn)(const std::string&, std::istream&),
     return report.close();
 }
 
+int agreement(const std::vector<std::string>& files) {
+    maqueta::tests::ApiAgreement counted;
+    for (const std::string& file : files) {
+        const auto text = maqueta::manifest::readFile(file);
+        if (!text) {
+            std::fprintf(stderr, "conformance: %s\n", text.error().message.c_str());
+            return 1;
+        }
+        std::istringstream in(*text);
+        counted.replay(in);
+    }
+    return counted.report() ? 0 : 1;
+}
+
 // All files are one session at the prompt.
 int kubectl(const std::vector<std::string>& files) {
     Report report;
@@ -164,11 +181,14 @@ int main(int argc, char** argv) {
     if (args.size() >= 2 && args[0] == "autoscaling")
         return run(autoscaling, {args.begin() + 1, args.end()});
     if (args.size() >= 2 && args[0] == "api") return run(api, {args.begin() + 1, args.end()});
+    if (args.size() >= 2 && args[0] == "agreement")
+        return agreement({args.begin() + 1, args.end()});
     if (args.size() >= 2 && args[0] == "kubectl") return kubectl({args.begin() + 1, args.end()});
     if (args.size() >= 2 && args[0] == "raft") return run(raft, {args.begin() + 1, args.end()});
     if (args.size() >= 2 && args[0] == "network")
         return run(network, {args.begin() + 1, args.end()});
-    std::fputs("usage: conformance controllers|autoscaling|api|kubectl|network|raft FILE...\n",
+    std::fputs("usage: conformance controllers|autoscaling|api|agreement|kubectl|network|raft "
+               "FILE...\n",
                stderr);
     return 2;
 }

@@ -180,12 +180,18 @@ HttpResponse ApiRecording::send(const HttpRequest& http, const std::string& case
     return response;
 }
 
-void ApiRecording::remember(const HttpRequest& request, const Json& answer) {
-    const std::string version = versionIn(answer);
-    if (request.method == "POST" && !version.empty()) placeholders_.bind("<rv of create>", version);
+void ApiRecording::remember(const Json& row, const Json& body) {
+    const std::string version = versionIn(body);
+    if (row["request"]["method"] == "POST" && !version.empty())
+        placeholders_.bind("<rv of create>", version);
     const Json::json_pointer next("/metadata/continue");
-    if (answer.is_object() && answer.contains(next))
-        placeholders_.bind("<continue of the page before>", answer[next].get<std::string>());
+    if (body.is_object() && body.contains(next))
+        placeholders_.bind("<continue of the page before>", body[next].get<std::string>());
+    if (!row.contains("binds")) return;
+    // The quotes are replaced too, because the value may be a number.
+    for (const auto& [name, pointer] : row["binds"].items())
+        if (const Json::json_pointer place(pointer.get<std::string>()); body.contains(place))
+            placeholders_.bind(Json(name).dump(), body[place].dump());
 }
 
 std::string ApiRecording::compare(const Json& recorded, const HttpResponse& got) {
@@ -220,9 +226,8 @@ std::string ApiRecording::compare(const Json& recorded, const HttpResponse& got)
     return placeholders_.difference(wanted, ours, "body");
 }
 
-CaseResult ApiRecording::run(const Json& row, bool& counts) {
+HttpResponse ApiRecording::answer(const Json& row) {
     const std::string id = row["id"];
-    counts = row.contains("response");
     beginFamily(row["kind"]);
     const std::string now = std::to_string(cluster_.server().picture().revision);
     placeholders_.bind("<now>", now);
@@ -238,8 +243,15 @@ CaseResult ApiRecording::run(const Json& row, bool& counts) {
         beginFamily(row["kind"]);
     }
     playScenery(id, false);
-    const HttpRequest request = requestIn(row);
-    const HttpResponse response = send(request, id);
+    HttpResponse response = send(requestIn(row), id);
+    remember(row, parsedBody(response));
+    return response;
+}
+
+CaseResult ApiRecording::run(const Json& row, bool& counts) {
+    const std::string id = row["id"];
+    counts = row.contains("response");
+    const HttpResponse response = answer(row);
     CaseResult result{CaseResult::Outcome::Passed, id, {}};
     if (const auto found = excludedCases().find(id); found != excludedCases().end())
         result = {CaseResult::Outcome::Excluded, id, found->second};
@@ -247,7 +259,6 @@ CaseResult ApiRecording::run(const Json& row, bool& counts) {
         result.text = compare(row["response"], response);
     if (result.outcome == CaseResult::Outcome::Passed && !result.text.empty())
         result.outcome = CaseResult::Outcome::Failed;
-    remember(request, parsedBody(response));
     return result;
 }
 

@@ -19,6 +19,8 @@ public:
 
     // The next request. `counts` is false when its answer was not recorded.
     CaseResult run(const base::Json& row, bool& counts);
+    // Sends the next request, and leaves the comparison to the caller.
+    app::HttpResponse answer(const base::Json& row);
 
 private:
     class Around;
@@ -28,7 +30,7 @@ private:
     void playScenery(const std::string& caseId, bool whileWatching);
     app::HttpRequest requestIn(const base::Json& row) const;
     std::string compare(const base::Json& recorded, const app::HttpResponse& got);
-    void remember(const app::HttpRequest& request, const base::Json& answer);
+    void remember(const base::Json& row, const base::Json& body);
     void compact();
     void beginFamily(const std::string& family);
 

@@ -1,0 +1,133 @@
+#include "conformance/api/agreement.h"
+
+#include "api/codec/parts.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <istream>
+#include <set>
+
+namespace maqueta::tests {
+namespace {
+
+using base::Json;
+
+struct Bound {
+    const char* measure;
+    int percentOfAll;
+    int percentOfVerb;
+};
+constexpr Bound bounds[] = {{"verdict", 99, 95},
+                            {"code", 98, 90},
+                            {"places", 95, 85},
+                            {"object", 98, 90},
+                            {"managers", 97, 90}};
+
+std::string toldBriefly(int code, const Json& body) {
+    std::string message = api::codec::textAt(body, "message").str().substr(0, 400);
+    std::replace(message.begin(), message.end(), '\n', ' ');
+    return std::to_string(code) + " " + message;
+}
+
+Json placesIn(const Json& refusal) {
+    std::set<std::string> places;
+    for (const Json& cause : api::codec::at(api::codec::at(refusal, "details"), "causes"))
+        places.insert(api::codec::textAt(cause, "field").str());
+    return places;
+}
+
+// The real server sorts managers by their times, so they are compared by their names.
+Json takeManagers(Json& object) {
+    Json managers = Json::object();
+    if (!api::codec::at(object, "metadata").contains("managedFields")) return managers;
+    for (const Json& entry : object["metadata"]["managedFields"]) {
+        const std::string name = entry.value("manager", "");
+        if (name == "kube-apiserver" || name.starts_with("api-priority-and-fairness")) continue;
+        managers[name + "/" + entry.value("operation", "") + "/" + entry.value("subresource", "")] =
+            entry;
+    }
+    object["metadata"].erase("managedFields");
+    return managers;
+}
+
+// Controllers inside the real server write the status of these kinds at moments of their own.
+void forgetWhatSettles(Json& object) {
+    const base::Text kind = api::codec::textAt(object, "kind");
+    if (kind == "CustomResourceDefinition" || kind == "APIService" || kind == "FlowSchema")
+        object.erase("status");
+}
+
+} // namespace
+
+void ApiAgreement::replay(std::istream& rows) {
+    ApiRecording recording;
+    for (std::string line; std::getline(rows, line);) {
+        const Json row = Json::parse(line);
+        const app::HttpResponse response = recording.answer(row);
+        if (!row.contains("verb")) continue;
+        if (row["story"] == partedStory_)
+            ++leftOut_;
+        else
+            compare(row, response);
+    }
+}
+
+void ApiAgreement::compare(const Json& row, const app::HttpResponse& response) {
+    const int code = row["response"]["code"];
+    Json real = row["response"]["body"];
+    Json ours = Json::parse(response.body, nullptr, false);
+    const std::string both =
+        "recorded " + toldBriefly(code, real) + "; here " + toldBriefly(response.status, ours);
+    const bool taken = code < 300;
+    bool same = count(row, Verdict, taken == (response.status < 300) ? "" : both);
+    if (same) count(row, Code, code == response.status ? "" : both);
+    if (same && taken) {
+        const Json realManagers = takeManagers(real), ourManagers = takeManagers(ours);
+        forgetWhatSettles(real);
+        forgetWhatSettles(ours);
+        same = count(row, Object, Placeholders().difference(real, ours)) &&
+               count(row, Managers, Placeholders().difference(realManagers, ourManagers));
+    } else if (code == response.status && (code == 422 || code == 409)) {
+        const Json wanted = placesIn(real), got = placesIn(ours);
+        count(row, Places, wanted == got ? "" : wanted.dump() + " and " + got.dump() + ": " + both);
+    }
+    const bool dry = row["request"]["path"].get<std::string>().ends_with("dryRun=All");
+    if (!same && !dry) partedStory_ = row["story"];
+}
+
+bool ApiAgreement::count(const Json& row, Measure measure, const std::string& difference) {
+    const std::string verb = row["verb"];
+    for (const std::string& name : {verb, std::string("(all)")}) {
+        Share& share = byVerb_[name][measure];
+        ++share.tried;
+        if (difference.empty()) ++share.equal;
+    }
+    if (!difference.empty())
+        std::printf("%s %s %s %s [%s]: %s\n", row.value("id", "").c_str(),
+                    row.value("about", "").c_str(), verb.c_str(), bounds[measure].measure,
+                    row.value("what", "").c_str(), difference.c_str());
+    return difference.empty();
+}
+
+bool ApiAgreement::report() const {
+    bool reached = !byVerb_.empty();
+    std::printf("\n%-16s", "");
+    for (const Bound& bound : bounds) std::printf("%18s", bound.measure);
+    for (const auto& [verb, shares] : byVerb_) {
+        std::printf("\n%-16s", verb.c_str());
+        for (std::size_t i = 0; i < shares.size(); ++i) {
+            const auto [equal, tried] = shares[i];
+            const int least = verb == "(all)" ? bounds[i].percentOfAll : bounds[i].percentOfVerb;
+            // Among a few requests, one difference says little.
+            const bool low = equal * 100 < tried * least && tried - equal > 1;
+            reached = reached && !low;
+            std::printf("%c%5.1f %% of %6d", low ? '!' : ' ',
+                        tried == 0 ? 100.0 : 100.0 * equal / tried, tried);
+        }
+    }
+    std::printf("\n%d requests came after a stored difference and were not compared.\n", leftOut_);
+    if (!reached) std::puts("A share with a ! is below its bound, or nothing was compared.");
+    return reached;
+}
+
+} // namespace maqueta::tests
