@@ -165,6 +165,8 @@ endforeach()
 if(TARGET maqueta_api)
     target_link_libraries(maqueta_api PRIVATE PkgConfig::RE2)
     maqueta_embed(maqueta_api maqueta::api timeZoneFiles model/api/time_zones/zones.txt)
+    maqueta_embed(maqueta_api maqueta::api bootstrapPolicyFiles
+        model/api/authorization/bootstrap_policy.txt)
 endif()
 target_link_libraries(maqueta_shell PRIVATE PkgConfig::RE2 ZLIB::ZLIB)
 target_link_libraries(maqueta_expectations PRIVATE PkgConfig::RE2)

@@ -17,6 +17,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <map>
+#include <sstream>
 
 namespace maqueta::app {
 namespace {
@@ -188,6 +189,15 @@ void tellOtherCourse(const history::History& history) {
               "maqueta: acts of the document name %zu %s this run does not have: another "
               "pod of the same workload took the place\n",
               replaced, replaced == 1 ? "pod that" : "pods that");
+}
+
+void tellApiWarnings(const history::History& history, sim::Time since) {
+    for (const cluster::Beat& b : history.beats()) {
+        if (b.kind != cluster::BeatKind::RequestAnswered || b.at < since) continue;
+        std::istringstream lines{std::string(b.get(cluster::field::warnings))};
+        for (std::string line; std::getline(lines, line);)
+            print(stderr, "warning: %s\n", oneLine(b.object + ": " + line).c_str());
+    }
 }
 
 void tellBrokenRules(const cluster::World& world) {

@@ -49,6 +49,8 @@ void tellReview(manifest::Review& review, const cluster::World& world);
 // Says on standard error what became of the acts of a document that this run could not repeat:
 // those that were refused, and those that took another pod.
 void tellOtherCourse(const history::History& history);
+// Says on standard error what the API server has warned of, as kubectl does.
+void tellApiWarnings(const history::History& history, sim::Time since);
 // Says on standard error which rules of an Ingress lead nowhere. The API server takes such rules.
 void tellBrokenRules(const cluster::World& world);
 // Runs for that long. The manifests are applied as soon as every machine's node is Ready (after 60

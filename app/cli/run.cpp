@@ -98,6 +98,7 @@ int runCommand(const std::vector<std::string>& words) {
         printSummary(result);
     std::fflush(stdout); // before what failed, where both go to one place
     tellOtherCourse(history);
+    tellApiWarnings(history, from);
     tellBrokenRules(history.world());
     int status = complainOfChecks(*checks, plan->script.file);
     if (base::Status answers = checkAnswers(history, *plan, from); !answers)

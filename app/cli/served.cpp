@@ -43,6 +43,7 @@ void ServedHistory::prepare(HeadlessPlan& plan) {
     while (history_.now() < begin + longestApply &&
            answersSince(history_, begin) < plan.objects.size())
         history_.advance(history_.now() + sim::milliseconds(100));
+    tellApiWarnings(history_, begin);
     if (base::Status answers = checkAnswers(history_, plan, begin); !answers)
         complain(answers.error(), workFailed);
 }

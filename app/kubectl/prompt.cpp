@@ -27,8 +27,11 @@ QString outcomeOf(const cluster::Beat& beat, const QString& drainedNode) {
         return QString("Error from server (%1): %2").arg(textOf(beat.get(field::reason)), message);
     }
     const QString verb = textOf(beat.get(field::verb));
-    const QString done = object.section('/', 0, 0).toLower() + '/' + object.section('/', 1) + ' ' +
-                         (verb == "patched" ? "cordoned" : verb);
+    QString warnings;
+    for (const QString& line : textOf(beat.get(field::warnings)).split('\n', Qt::SkipEmptyParts))
+        warnings += "Warning: " + line + '\n';
+    const QString done = warnings + object.section('/', 0, 0).toLower() + '/' +
+                         object.section('/', 1) + ' ' + (verb == "patched" ? "cordoned" : verb);
     if (!beat.get(field::stored)) return done;
     return Kubectl::tr("%1; stored, nothing acts on it in this model").arg(done);
 }

@@ -265,6 +265,7 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
     document.cursor = history.now();
     views::ExportSource source = sourceOf(document, history, wish);
     tellOtherCourse(history);
+    tellApiWarnings(history, from);
     tellBrokenRules(history.world());
     const base::Status answers = scripted ? checkAnswers(history, plan, from) : base::Status();
     const auto drawn = design ? design->graphIn(history.world().storeRoot(), scripted) : nullptr;

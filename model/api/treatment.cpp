@@ -63,7 +63,7 @@ constexpr KindTreatment kindTable[] = {
     {Kind::MutatingWebhookConfiguration, Treatment::Stored, noWebhook},
     {Kind::APIService, Treatment::Stored,
      MAQUETA_TEXT("Treatment", "no request is passed on to its server")},
-    {Kind::RuntimeClass, Treatment::Stored,
+    {Kind::RuntimeClass, Treatment::Decides,
      MAQUETA_TEXT("Treatment", "all containers have the same runtime")},
     {Kind::CSIDriver, Treatment::Decides},
     {Kind::CSINode, Treatment::Decides},
@@ -94,8 +94,8 @@ bool limitsFiles(const Json& value) {
 bool isForeignMetric(const Json& value) {
     return value != "Resource" && value != "ContainerResource";
 }
-bool enforcesSecurity(const Json& value) {
-    return value.is_object() && value.contains("pod-security.kubernetes.io/enforce");
+bool auditsSecurity(const Json& value) {
+    return value.is_object() && value.contains("pod-security.kubernetes.io/audit");
 }
 
 bool isForeignManager(const Json& value) {
@@ -121,9 +121,6 @@ constexpr FieldTreatment fieldTable[] = {
      MAQUETA_TEXT("Treatment", "the pod is Ready without these conditions")},
     {"PodSpec", "resourceClaims",
      MAQUETA_TEXT("Treatment", "the pod starts without these devices")},
-    {"PodSpec", "runtimeClassName",
-     MAQUETA_TEXT("Treatment",
-                  "all containers have the same runtime: the class adds no overhead and no nodes")},
     {"PodOS", "name",
      MAQUETA_TEXT("Treatment", "every node runs Linux: a real kubelet refuses this pod"),
      Kind::Other, isWindows},
@@ -147,8 +144,9 @@ constexpr FieldTreatment fieldTable[] = {
     {"StorageClass", "allowVolumeExpansion", MAQUETA_TEXT("Treatment", "volumes do not grow"),
      Kind::Other, isTrue},
     // A label that means something on namespaces alone.
-    {"ObjectMeta", "labels", MAQUETA_TEXT("Treatment", "no pod is refused for its security level"),
-     Kind::Other, enforcesSecurity},
+    {"ObjectMeta", "labels",
+     MAQUETA_TEXT("Treatment", "there is no audit log: only the labels enforce and warn act"),
+     Kind::Other, auditsSecurity},
     {"JobSpec", "backoffLimitPerIndex maxFailedIndexes",
      MAQUETA_TEXT("Treatment", "failures are counted for the whole Job, against backoffLimit")},
     {"JobSpec", "managedBy",

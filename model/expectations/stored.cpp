@@ -273,14 +273,15 @@ struct MayDo final : Condition {
                              .group = dot == std::string::npos ? "" : kind.word.substr(dot + 1),
                              .plural = kind.word.substr(0, dot)});
         return api::authorization::authorize(
-            root.table, api::authorization::UserInfo::named(user, groups),
-            {verb,
-             asked.group,
-             asked.plural,
-             slash == std::string::npos ? "" : resource.substr(slash + 1),
-             asked.namespaced && ns != "*" ? ns : "",
-             name,
-             {}});
+                   root.table, api::authorization::UserInfo::named(user, groups),
+                   {verb,
+                    asked.group,
+                    asked.plural,
+                    slash == std::string::npos ? "" : resource.substr(slash + 1),
+                    asked.namespaced && ns != "*" ? ns : "",
+                    name,
+                    {}})
+            .allowed;
     }
     bool holds(const Observation& seen) const override {
         return seen.world && allowedIn(*seen.world) == !negated;

@@ -30,7 +30,7 @@ constexpr FieldTreatment readByHand[] = {
     {"RollingUpdateDeployment", "maxSurge maxUnavailable"},
     {"NodeSpec", "podCIDRs"},
     // admission/
-    {"PodSpec", "serviceAccountName serviceAccount automountServiceAccountToken"},
+    {"PodSpec", "serviceAccountName serviceAccount automountServiceAccountToken runtimeClassName"},
     // discovery.cpp, registry/strategy.cpp and app/server/discovery/
     {"CustomResourceDefinitionSpec", "group names scope versions"},
     {"CustomResourceDefinitionNames", "plural singular shortNames kind listKind categories"},

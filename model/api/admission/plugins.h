@@ -24,8 +24,8 @@ struct Plugin {
 
 CheckRequest checkNamespace;
 Mutate setDefaultLimits, setServiceAccount, taintNewNode, setPriority, addDefaultTolerations,
-    setDefaultStorageClass, addProtectionFinalizer, setDefaultIngressClass;
-Validate validateLimits;
+    setDefaultStorageClass, addProtectionFinalizer, applyRuntimeClass, setDefaultIngressClass;
+Validate validatePodSecurity, validateLimits;
 Charge chargeQuotas;
 
 inline constexpr std::array plugins{
@@ -33,10 +33,12 @@ inline constexpr std::array plugins{
     Plugin{.name = "LimitRanger", .mutate = setDefaultLimits, .validate = validateLimits},
     Plugin{.name = "ServiceAccount", .mutate = setServiceAccount},
     Plugin{.name = "TaintNodesByCondition", .mutate = taintNewNode},
+    Plugin{.name = "PodSecurity", .validate = validatePodSecurity},
     Plugin{.name = "Priority", .mutate = setPriority},
     Plugin{.name = "DefaultTolerationSeconds", .mutate = addDefaultTolerations},
     Plugin{.name = "DefaultStorageClass", .mutate = setDefaultStorageClass},
     Plugin{.name = "StorageObjectInUseProtection", .mutate = addProtectionFinalizer},
+    Plugin{.name = "RuntimeClass", .mutate = applyRuntimeClass},
     Plugin{.name = "DefaultIngressClass", .mutate = setDefaultIngressClass},
     Plugin{.name = "ResourceQuota", .charge = chargeQuotas},
 };

@@ -1,5 +1,6 @@
 #include "api/authentication/namespace_objects.h"
 
+#include "api/authorization/bootstrap_policy.h"
 #include "api/codec/parts.h"
 
 namespace maqueta::api::authentication {
@@ -47,7 +48,8 @@ base::Json rootCertificateManifest() {
 
 bool isUntouched(const Object& object) {
     const ObjectMeta& meta = object.meta;
-    if (!isInEveryNamespace(object.kind, meta.name)) return false;
+    if (!isInEveryNamespace(object.kind, meta.name))
+        return authorization::isBootstrapPolicy(object);
     // Its controller takes back whatever a person writes into the data of the ConfigMap.
     if (object.kind == Kind::ConfigMap) return true;
     return meta.labels.empty() && meta.annotations.empty() && meta.finalizers->empty() &&

@@ -18,7 +18,8 @@ inline bool isInEveryNamespace(Kind kind, std::string_view name) {
     return (kind == Kind::ServiceAccount && name == defaultAccount) ||
            (kind == Kind::ConfigMap && name == rootCertificateMap);
 }
-// Tells whether it is one of the two and holds nothing of a person's. People's lists leave it out.
+// Tells whether it is one of the two, or one of the usual roles and bindings, and holds nothing of
+// a person's. People's lists leave it out.
 bool isUntouched(const Object& object);
 
 } // namespace maqueta::api::authentication

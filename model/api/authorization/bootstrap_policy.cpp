@@ -1,115 +1,200 @@
 #include "api/authorization/bootstrap_policy.h"
 
-#include "api/kind.h"
+#include "api/authorization/rules.h"
+#include "api/codec/parts.h"
+#include "api/kinds/kept.h"
+#include "api/names.h"
+#include "api/registry/registry.h"
+#include "base/hash.h"
+
+#include <algorithm>
+#include <map>
+
+namespace maqueta::api {
+// The build defines this function: see maqueta_embed() in CMakeLists.txt.
+const std::map<std::string_view, std::string_view>& bootstrapPolicyFiles();
+} // namespace maqueta::api
 
 namespace maqueta::api::authorization {
 namespace {
 
-using Verbs = std::initializer_list<std::string_view>;
+using base::Json;
+using Words = std::vector<std::string>;
 
-const Verbs readVerbs{"get", "list", "watch"};
-const Verbs writeVerbs{"create", "delete", "deletecollection", "patch", "update"};
+constexpr std::string_view autoUpdate = "rbac.authorization.kubernetes.io/autoupdate";
+constexpr const char* aggregatePrefix = "rbac.authorization.k8s.io/aggregate-";
 
-enum class Access { None, Read, Write };
+// All threads read these, so they hold no Text.
+struct Usual {
+    Kind kind = Kind::Other;
+    std::string ns, name;
+    std::string aggregatedTo; // It is "to-view", or empty.
+    Json content = Json::object();
+};
+using Policy = std::map<std::string, Usual, std::less<>>; // by the key in the store
 
-// What the role "edit" lets people do with a kind of their namespace.
-Access editOf(const KindInfo& kind) {
-    if (!kind.namespaced || kind.kind == Kind::Other) return Access::None;
-    switch (kind.kind) {
-    case Kind::Role:
-    case Kind::RoleBinding:
-    case Kind::CSIStorageCapacity:
-    case Kind::PodTemplate: return Access::None;
-    case Kind::ControllerRevision:
-    case Kind::EndpointSlice:
-    case Kind::Endpoints:
-    case Kind::Event:
-    case Kind::LimitRange:
-    case Kind::ResourceQuota: return Access::Read;
-    default: return Access::Write;
+Words split(std::string_view text, char separator) {
+    Words words;
+    for (std::size_t from = 0; from < text.size();) {
+        const std::size_t end = std::min(text.find(separator, from), text.size());
+        if (end > from) words.emplace_back(text.substr(from, end - from));
+        from = end + 1;
     }
+    return words;
 }
 
-void add(std::vector<PolicyRule>& rules, Verbs allowed, const Text& group, const Text& resource) {
-    const std::vector<Text> verbs(allowed.begin(), allowed.end());
-    for (PolicyRule& rule : rules)
-        if (rule.verbs == verbs && rule.apiGroups.front() == group) {
-            rule.resources.push_back(resource);
-            return;
-        }
-    rules.push_back({verbs, {group}, {resource}, {}, {}});
+Json ruleOfLine(std::string_view line) {
+    const Words columns = split(line, '|');
+    const auto column = [&](std::size_t i) { return split(columns[i], ' '); };
+    if (columns.size() == 2) return {{"verbs", column(0)}, {"nonResourceURLs", column(1)}};
+    Words groups = column(1);
+    std::replace(groups.begin(), groups.end(), std::string("core"), std::string());
+    Json rule = {{"verbs", column(0)}, {"apiGroups", groups}, {"resources", column(2)}};
+    if (columns.size() > 3) rule["resourceNames"] = column(3);
+    return rule;
 }
 
-std::vector<PolicyRule> rulesOfView() {
-    std::vector<PolicyRule> rules;
-    for (const KindInfo& kind : allKinds()) {
-        const bool secret = kind.kind == Kind::Secret || kind.kind == Kind::Lease;
-        if (editOf(kind) == Access::None || secret) continue;
-        add(rules, readVerbs, kind.group, kind.plural);
-        if (kind.has(Trait::Status))
-            add(rules, readVerbs, kind.group, std::string(kind.plural) + "/status");
+Json subjectOfWord(const std::string& word) {
+    const std::string name = word.substr(word.find('=') + 1);
+    if (word.starts_with("account="))
+        return {{"kind", "ServiceAccount"}, {"name", name}, {"namespace", names::systemNamespace}};
+    return {{"apiGroup", rbacApiGroup},
+            {"kind", word.starts_with("user=") ? "User" : "Group"},
+            {"name", name}};
+}
+
+Usual& addUsual(Policy& policy, const std::string& path, Kind inNamespace, Kind inCluster) {
+    const Words parts = split(path, '/');
+    const bool local = parts.size() > 1;
+    Usual usual{local ? inNamespace : inCluster, local ? parts.front() : "", parts.back(), {}};
+    return policy[keyOf(usual.kind, usual.ns, usual.name).str()] = usual;
+}
+
+// The words are those of a line "binding".
+void addBinding(Policy& policy, const Words& words) {
+    Usual& binding = addUsual(policy, words[1], Kind::RoleBinding, Kind::ClusterRoleBinding);
+    binding.content["roleRef"] = {{"apiGroup", rbacApiGroup},
+                                  {"kind", binding.ns.empty() ? "ClusterRole" : "Role"},
+                                  {"name", words[2] == "=" ? binding.name : words[2]}};
+    for (std::size_t i = 3; i < words.size(); ++i)
+        binding.content["subjects"].push_back(subjectOfWord(words[i]));
+}
+
+Usual& addRole(Policy& policy, const Words& words) {
+    const bool controller = words[0] == "controller";
+    const std::string path = controller ? "system:controller:" + words[1] : words[1];
+    if (controller) addBinding(policy, {"binding", path, "=", "account=" + words[1]});
+    Usual& role = addUsual(policy, path, Kind::Role, Kind::ClusterRole);
+    if (words.size() > 2) role.aggregatedTo = words[2];
+    if (words[0] == "aggregated")
+        role.content["aggregationRule"]["clusterRoleSelectors"][0]["matchLabels"]
+                    [aggregatePrefix + ("to-" + role.name)] = "true";
+    return role;
+}
+
+Policy readPolicy() {
+    std::string text(bootstrapPolicyFiles().at("bootstrap_policy.txt"));
+    for (std::size_t at = 0; (at = text.find("\n    ", at)) != std::string::npos;) text[at] = ' ';
+    Policy policy;
+    Usual* role = nullptr;
+    for (const std::string& line : split(text, '\n')) {
+        if (line.starts_with("binding"))
+            addBinding(policy, split(line, ' '));
+        else if (line.starts_with(' ') && role)
+            role->content["rules"].push_back(ruleOfLine(line));
+        else if (!line.starts_with('#'))
+            role = &addRole(policy, split(line, ' '));
     }
-    add(rules, readVerbs, "", "namespaces");
-    add(rules, readVerbs, "", "pods/log");
-    for (const char* resource : {"deployments/scale", "replicasets/scale", "statefulsets/scale"})
-        add(rules, readVerbs, "apps", resource);
-    add(rules, readVerbs, "metrics.k8s.io", "pods");
-    return rules;
-}
-
-std::vector<PolicyRule> rulesOfEdit() {
-    std::vector<PolicyRule> rules = rulesOfView();
-    for (const KindInfo& kind : allKinds())
-        if (editOf(kind) == Access::Write) add(rules, writeVerbs, kind.group, kind.plural);
-    add(rules, readVerbs, "", "secrets");
-    add(rules, readVerbs, "coordination.k8s.io", "leases");
-    for (const char* sub : {"attach", "exec", "portforward", "proxy"}) {
-        add(rules, readVerbs, "", std::string("pods/") + sub);
-        add(rules, writeVerbs, "", std::string("pods/") + sub);
+    // They begin with what their controller would write, so that a start costs no more writes.
+    for (const std::string name : {"view", "edit", "admin"}) {
+        Json& rules = policy.at(keyOf(Kind::ClusterRole, {}, name).str()).content["rules"];
+        for (const auto& [key, part] : policy)
+            if (part.aggregatedTo == "to-" + name) addMissing(rules, part.content.at("rules"));
     }
-    add(rules, {"create"}, "", "pods/eviction");
-    add(rules, {"create"}, "", "serviceaccounts/token");
-    for (const char* resource : {"deployments/scale", "replicasets/scale", "statefulsets/scale"})
-        add(rules, writeVerbs, "apps", resource);
-    return rules;
+    return policy;
 }
 
-std::vector<PolicyRule> rulesOfAdmin() {
-    std::vector<PolicyRule> rules = rulesOfEdit();
-    for (const char* resource : {"roles", "rolebindings"})
-        for (const Verbs verbs : {readVerbs, writeVerbs})
-            add(rules, verbs, "rbac.authorization.k8s.io", resource);
-    add(rules, {"create"}, "authorization.k8s.io", "localsubjectaccessreviews");
-    return rules;
+const Policy& bootstrapPolicy() {
+    static const Policy policy = readPolicy();
+    return policy;
+}
+
+// A label or an annotation that the object has keeps its value.
+void addMarks(ObjectMeta& meta, const Usual& usual) {
+    const auto add = [](StringMap& map, std::string_view name, std::string_view value) {
+        if (!map.contains(name)) map.set(name, value);
+    };
+    add(meta.labels, bootstrapLabel, "rbac-defaults");
+    if (!usual.aggregatedTo.empty()) add(meta.labels, aggregatePrefix + usual.aggregatedTo, "true");
+    add(meta.annotations, autoUpdate, "true");
+}
+
+// Its uid draws nothing from the server's chance, on which the names of pods depend.
+ObjectRef created(const Usual& usual, sim::Time now) {
+    const auto object = base::makeRef<Kept>(usual.kind);
+    object->meta.ns = usual.ns;
+    object->meta.name = usual.name;
+    object->meta.creationTime = now;
+    sim::Rng own(base::hashBytes(object->key(), static_cast<std::uint64_t>(now.ns)));
+    object->meta.uid = newUid(own);
+    addMarks(object->meta, usual);
+    object->rest = base::shareJson(usual.content);
+    return object;
+}
+
+// Returns nothing when the stored object lacks nothing.
+ObjectRef completed(const Object& stored, const Usual& usual, sim::Time now) {
+    const Text* updates = stored.meta.annotations.find(autoUpdate);
+    if (isBootstrapPolicy(stored) || (updates && *updates == "false")) return {};
+    const Json& before = codec::valueOf(stored.rest);
+    if (codec::at(before, "roleRef") != codec::at(usual.content, "roleRef"))
+        return created(usual, now);
+    Json content = before;
+    if (usual.content.contains("subjects"))
+        addMissing(content["subjects"], usual.content["subjects"]);
+    if (usual.content.contains("aggregationRule")) {
+        addMissing(content["aggregationRule"]["clusterRoleSelectors"],
+                   usual.content["aggregationRule"]["clusterRoleSelectors"]);
+    } else if (usual.content.contains("rules")) {
+        content.erase("aggregationRule");
+        const std::vector<PolicyRule> wanted = readRole(*created(usual, now)).rules;
+        for (const PolicyRule& rule : uncovered(readRole(stored).rules, wanted))
+            content["rules"].push_back(toJson(rule));
+    }
+    const base::Ref<Object> object = stored.copy();
+    addMarks(object->meta, usual);
+    object->rest = base::shareJson(std::move(content));
+    return object->digest() == stored.digest() ? ObjectRef() : ObjectRef(object);
 }
 
 } // namespace
 
-std::vector<PolicyRule> bootstrapRole(std::string_view name) {
-    if (name == "cluster-admin") return {{{"*"}, {"*"}, {"*"}, {}, {}}, {{"*"}, {}, {}, {}, {"*"}}};
-    if (name == "admin") return rulesOfAdmin();
-    if (name == "edit") return rulesOfEdit();
-    if (name == "view") return rulesOfView();
-    return {};
+std::vector<ObjectRef> reconcileBootstrapPolicy(const store::Table& objects, sim::Time now) {
+    std::vector<ObjectRef> writes;
+    for (const auto& [key, usual] : bootstrapPolicy()) {
+        const store::KeyValue* found = objects.find(Text(key));
+        ObjectRef object = found ? completed(static_cast<const Object&>(*found->value), usual, now)
+                                 : created(usual, now);
+        if (object) writes.push_back(std::move(object));
+    }
+    return writes;
 }
 
-std::vector<PolicyRule> rulesOfEverybody() {
-    return {{{"create"}, {"authentication.k8s.io"}, {"selfsubjectreviews"}, {}, {}},
-            {{"create"},
-             {"authorization.k8s.io"},
-             {"selfsubjectaccessreviews", "selfsubjectrulesreviews"},
-             {},
-             {}},
-            {{"get"},
-             {},
-             {},
-             {},
-             {"/api", "/api/*", "/apis", "/apis/*", "/healthz", "/livez", "/openapi", "/openapi/*",
-              "/readyz", "/version", "/version/"}}};
-}
-
-std::vector<PolicyRule> rulesOfStrangers() {
-    return {{{"get"}, {}, {}, {}, {"/healthz", "/livez", "/readyz", "/version", "/version/"}}};
+bool isBootstrapPolicy(const Object& object) {
+    const ObjectMeta& meta = object.meta;
+    if (!meta.annotations.contains(autoUpdate)) return false;
+    const auto found = bootstrapPolicy().find(object.key().view());
+    if (found == bootstrapPolicy().end()) return false;
+    const Usual& usual = found->second;
+    ObjectMeta marks;
+    addMarks(marks, usual);
+    const auto same = [&](const char* field) {
+        return codec::at(codec::valueOf(object.rest), field) == codec::at(usual.content, field);
+    };
+    // The rules of an aggregated role are its controller's work.
+    return meta.labels == marks.labels && meta.annotations == marks.annotations &&
+           meta.finalizers->empty() && same("roleRef") && same("subjects") &&
+           same("aggregationRule") && (usual.content.contains("aggregationRule") || same("rules"));
 }
 
 } // namespace maqueta::api::authorization

@@ -1,16 +1,21 @@
-// The bootstrap policy has the roles that every cluster has and that people bind by name
-// (plugin/pkg/auth/authorizer/rbac/bootstrappolicy). The model's cluster keeps no objects for them.
+// The bootstrap policy has the roles and bindings of every cluster, from bootstrap_policy.txt
+// (plugin/pkg/auth/authorizer/rbac/bootstrappolicy). An API server stores them when it starts.
 #pragma once
 
-#include "api/kinds/rbac.h"
+#include "api/object.h"
+
+#include <vector>
 
 namespace maqueta::api::authorization {
 
-// Knows "cluster-admin", "admin", "edit" and "view". Any other name has no rules.
-std::vector<PolicyRule> bootstrapRole(std::string_view name);
-// Every user who is known may ask what they may do, and what the API has.
-std::vector<PolicyRule> rulesOfEverybody();
-// These hold without any token (system:public-info-viewer).
-std::vector<PolicyRule> rulesOfStrangers();
+inline constexpr std::string_view bootstrapLabel = "kubernetes.io/bootstrapping";
+
+// Returns what has to be written so that `objects` holds the whole policy: the objects that are
+// missing, and those that lack a rule or a subject. What people have added stays
+// (component-helpers/auth/rbac/reconciliation).
+std::vector<ObjectRef> reconcileBootstrapPolicy(const store::Table& objects, sim::Time now);
+
+// Tells whether it is one of these objects and holds nothing of a person's.
+bool isBootstrapPolicy(const Object& object);
 
 } // namespace maqueta::api::authorization

@@ -1,6 +1,8 @@
 #include "api/authorization/rbac.h"
 
-#include "api/authorization/bootstrap_policy.h"
+#include "api/authorization/rules.h"
+#include "api/codec/parts.h"
+#include "api/validation/name_rules.h"
 #include "api/walk.h"
 
 #include <algorithm>
@@ -12,83 +14,88 @@ constexpr const char* everybody = "system:authenticated";
 constexpr const char* masters = "system:masters";
 constexpr const char* strangers = "system:unauthenticated";
 
-template <class T>
-bool has(const std::vector<T>& all, std::string_view wanted) {
+bool has(const std::vector<std::string>& all, std::string_view wanted) {
     return std::find(all.begin(), all.end(), wanted) != all.end();
 }
-bool hasOrAll(const std::vector<Text>& all, std::string_view wanted) {
-    return has(all, "*") || has(all, wanted);
+
+// Returns the first subject of a binding that stands for the user, as a reason names it. Each
+// request walks through all bindings, so this reads their JSON in place.
+std::string subjectFor(const Object& binding, const UserInfo& user) {
+    const auto word = [](const base::Json& subject, const char* field) {
+        const base::Json& value = codec::at(subject, field);
+        return value.is_string() ? std::string_view(value.get_ref<const std::string&>()) : "";
+    };
+    for (const base::Json& subject : codec::at(codec::valueOf(binding.rest), "subjects")) {
+        const std::string_view kind = word(subject, "kind"), name = word(subject, "name");
+        if ((kind == "User" && name == user.name) || (kind == "Group" && has(user.groups, name)))
+            return std::string(kind) + " " + goQuoted(name);
+        if (kind != "ServiceAccount" || !user.name.ends_with(name)) continue;
+        std::string_view home = word(subject, "namespace");
+        if (home.empty()) home = binding.meta.ns;
+        if (!home.empty() &&
+            user.name == std::string(accountPrefix).append(home).append(":").append(name))
+            return "ServiceAccount " + goQuoted(std::string(name).append("/").append(home));
+    }
+    return {};
 }
 
-void append(std::vector<PolicyRule>& rules, const std::vector<PolicyRule>& more) {
-    rules.insert(rules.end(), more.begin(), more.end());
-}
-
-std::vector<PolicyRule> rulesOfRole(const store::Table& objects, const RoleBinding& binding,
-                                    std::string_view ns) {
-    const bool local = binding.roleKind == "Role";
-    const store::KeyValue* found =
-        objects.find(local ? keyOf(Kind::Role, ns, binding.roleName)
-                           : keyOf(Kind::ClusterRole, {}, binding.roleName));
-    if (!found) return local ? std::vector<PolicyRule>() : bootstrapRole(binding.roleName);
-    Role role = readRole(static_cast<const Object&>(*found->value));
-    for (const LabelSelector& selector : role.aggregates)
-        forEachObject(objects, Kind::ClusterRole, {}, [&](const Object& other) {
-            if (selector.matches(other.meta.labels)) append(role.rules, readRole(other).rules);
-        });
-    return role.rules;
-}
-
-bool appliesTo(const RoleSubject& subject, const UserInfo& user, std::string_view ns) {
-    if (subject.kind == "User") return subject.name == user.name;
-    if (subject.kind == "Group") return has(user.groups, subject.name);
-    const std::string_view home = subject.ns.empty() ? ns : subject.ns.view();
-    return subject.kind == "ServiceAccount" &&
-           user.name == std::string(accountPrefix).append(home) + ":" + subject.name;
-}
-
-void addBindings(const store::Table& objects, Kind kind, std::string_view ns, const UserInfo& user,
-                 std::vector<PolicyRule>& rules) {
-    forEachObject(objects, kind, ns, [&](const Object& object) {
+// VisitRulesFor: it calls f(rules, source) for each binding of the user, and returns the errors.
+template <class F>
+std::string visitRulesFor(const store::Table& objects, const UserInfo& user, std::string_view ns,
+                          F f) {
+    Complaints errors;
+    const auto visit = [&](const Object& object) {
+        const std::string subject = subjectFor(object, user);
+        if (subject.empty()) return;
         const RoleBinding binding = readRoleBinding(object);
-        const auto bound = [&](const RoleSubject& subject) { return appliesTo(subject, user, ns); };
-        if (std::any_of(binding.subjects.begin(), binding.subjects.end(), bound))
-            append(rules, rulesOfRole(objects, binding, ns));
-    });
-}
-
-bool urlMatches(const std::vector<Text>& urls, const std::string& path) {
-    return std::any_of(urls.begin(), urls.end(), [&](std::string_view one) {
-        return one == path ||
-               (one.ends_with("*") && path.starts_with(one.substr(0, one.size() - 1)));
-    });
+        const ObjectMeta& meta = object.meta;
+        if (const Object* role = findRole(objects, binding, meta.ns))
+            return f(readRole(*role).rules,
+                     std::string(info(object.kind).name) + " " +
+                         goQuoted(meta.ns.empty() ? meta.name.str() : meta.name + "/" + meta.ns) +
+                         " of " + binding.roleKind + " " + goQuoted(binding.roleName) + " to " +
+                         subject);
+        const std::string error = (binding.roleKind == "Role" ? "role." : "clusterrole.") +
+                                  std::string(rbacApiGroup) + " " + goQuoted(binding.roleName) +
+                                  " not found";
+        if (!has(errors, error)) errors.push_back(error);
+    };
+    forEachObject(objects, Kind::ClusterRoleBinding, {}, visit);
+    if (!ns.empty()) forEachObject(objects, Kind::RoleBinding, ns, visit);
+    return errors.size() > 1 ? "[" + joined(errors, ", ") + "]" : joined(errors, "");
 }
 
 std::string combinedResource(const Attributes& asked) {
     return asked.subresource.empty() ? asked.resource : asked.resource + "/" + asked.subresource;
 }
 
-bool ruleAllows(const PolicyRule& rule, const Attributes& asked) {
-    if (!hasOrAll(rule.verbs, asked.verb)) return false;
-    if (!asked.path.empty()) return urlMatches(rule.nonResourceUrls, asked.path);
-    const bool resourceMatches =
-        hasOrAll(rule.resources, combinedResource(asked)) ||
-        (!asked.subresource.empty() && has(rule.resources, "*/" + asked.subresource));
-    return hasOrAll(rule.apiGroups, asked.group) && resourceMatches &&
-           (rule.resourceNames.empty() || has(rule.resourceNames, asked.name));
+// A browser may show the refusal, so the server writes these three signs as HTML does.
+std::string withEntities(std::string_view text) {
+    std::string safe;
+    for (const char c : text)
+        safe += c == '&' ? "&amp;" : c == '<' ? "&lt;" : c == '>' ? "&gt;" : std::string(1, c);
+    return safe;
 }
 
 } // namespace
 
+std::optional<std::pair<std::string, std::string>> splitUsername(std::string_view name) {
+    if (!name.starts_with(accountPrefix)) return std::nullopt;
+    name.remove_prefix(accountPrefix.size());
+    const std::size_t colon = name.find(':');
+    if (colon == std::string_view::npos) return std::nullopt;
+    const std::string ns(name.substr(0, colon)), account(name.substr(colon + 1));
+    if (!dns1123LabelErrors(ns).empty() || !dns1123SubdomainErrors(account).empty())
+        return std::nullopt;
+    return std::pair(ns, account);
+}
+
 UserInfo UserInfo::named(std::string name, std::vector<std::string> groups) {
     UserInfo user{std::move(name), {}, std::move(groups)};
-    if (user.name.starts_with(accountPrefix) && user.groups.empty()) {
-        const std::string rest = user.name.substr(accountPrefix.size());
-        user.groups = {"system:serviceaccounts",
-                       "system:serviceaccounts:" + rest.substr(0, rest.find(':'))};
-    }
+    if (const auto account = splitUsername(user.name); account && user.groups.empty())
+        user.groups = {"system:serviceaccounts", "system:serviceaccounts:" + account->first};
     const char* widest = user.name == anonymous ? strangers : everybody;
-    if (!has(user.groups, widest)) user.groups.emplace_back(widest);
+    if (!has(user.groups, widest) && !has(user.groups, strangers)) user.groups.emplace_back(widest);
     return user;
 }
 
@@ -96,46 +103,62 @@ UserInfo administrator() {
     return {"kubernetes-admin", "", {masters, everybody}};
 }
 
-std::vector<PolicyRule> rulesFor(const store::Table& objects, const UserInfo& user,
-                                 std::string_view ns) {
-    if (has(user.groups, masters)) return bootstrapRole("cluster-admin");
-    std::vector<PolicyRule> rules;
-    if (has(user.groups, everybody))
-        rules = rulesOfEverybody();
-    else if (has(user.groups, strangers))
-        rules = rulesOfStrangers();
-    addBindings(objects, Kind::ClusterRoleBinding, {}, user, rules);
-    if (!ns.empty()) addBindings(objects, Kind::RoleBinding, ns, user, rules);
-    return rules;
+const Object* findRole(const store::Table& objects, const RoleBinding& binding,
+                       std::string_view ns) {
+    const store::KeyValue* found =
+        objects.find(binding.roleKind == "Role" ? keyOf(Kind::Role, ns, binding.roleName)
+                                                : keyOf(Kind::ClusterRole, {}, binding.roleName));
+    return found ? static_cast<const Object*>(found->value.get()) : nullptr;
 }
 
-bool authorize(const store::Table& objects, const UserInfo& user, const Attributes& asked) {
-    if (has(user.groups, masters)) return true;
-    const std::vector<PolicyRule> rules = rulesFor(objects, user, asked.ns);
-    return std::any_of(rules.begin(), rules.end(),
-                       [&](const PolicyRule& rule) { return ruleAllows(rule, asked); });
+HeldRules rulesFor(const store::Table& objects, const UserInfo& user, std::string_view ns) {
+    HeldRules held;
+    held.error = visitRulesFor(objects, user, ns,
+                               [&](const std::vector<PolicyRule>& rules, const std::string&) {
+                                   held.rules.insert(held.rules.end(), rules.begin(), rules.end());
+                               });
+    return held;
 }
 
-Failure forbidden(const UserInfo& user, const Attributes& asked) {
-    const std::string who = "User " + base::Json(user.name).dump() + " cannot ";
+Decision authorize(const store::Table& objects, const UserInfo& user, const Attributes& asked) {
+    // This group passes before RBAC is asked, so it keeps its rights when its binding is deleted.
+    if (has(user.groups, masters)) return {true, {}};
+    const PolicyRule right =
+        asked.path.empty()
+            ? PolicyRule{{asked.verb}, {asked.group}, {combinedResource(asked)}, {asked.name}, {}}
+            : PolicyRule{{asked.verb}, {}, {}, {}, {asked.path}};
+    const auto gives = [&](const PolicyRule& rule) { return covers(rule, right); };
+    Decision decision;
+    const std::string error = visitRulesFor(
+        objects, user, asked.ns, [&](const std::vector<PolicyRule>& rules, const std::string& by) {
+            if (!decision && std::any_of(rules.begin(), rules.end(), gives))
+                decision = {true, "RBAC: allowed by " + by};
+        });
+    if (!decision && !error.empty()) decision.reason = "RBAC: " + error;
+    return decision;
+}
+
+Failure forbidden(const UserInfo& user, const Attributes& asked, std::string_view reason) {
+    std::string why = "User " + goQuoted(user.name) + " cannot " + asked.verb;
+    if (asked.path.empty())
+        why += " resource " + goQuoted(combinedResource(asked)) + " in API group " +
+               goQuoted(asked.group) +
+               (asked.ns.empty() ? " at the cluster scope"
+                                 : " in the namespace " + goQuoted(asked.ns));
+    else
+        why += " path " + goQuoted(asked.path);
+    why = withEntities(why);
+    if (!reason.empty()) why.append(": ").append(reason);
+    base::Json details = base::Json::object();
     if (!asked.path.empty())
-        return {403, "Forbidden",
-                "forbidden: " + who + asked.verb + " path " + base::Json(asked.path).dump(),
-                base::shareJson(base::Json::object())};
+        return {403, "Forbidden", "forbidden: " + why, base::shareJson(std::move(details))};
     std::string resource = asked.resource;
     if (!asked.group.empty()) resource += "." + asked.group;
-    if (!asked.name.empty()) resource += " " + base::Json(asked.name).dump();
-    const std::string whole = combinedResource(asked);
-    const std::string where = asked.ns.empty() || asked.resource == "namespaces"
-                                  ? "at the cluster scope"
-                                  : "in the namespace " + base::Json(asked.ns).dump();
-    base::Json details = {{"kind", asked.resource}};
+    if (!asked.name.empty()) resource += " " + goQuoted(asked.name);
+    details["kind"] = asked.resource;
     if (!asked.name.empty()) details["name"] = asked.name;
     if (!asked.group.empty()) details["group"] = asked.group;
-    return {403, "Forbidden",
-            resource + " is forbidden: " + who + asked.verb + " resource " +
-                base::Json(whole).dump() + " in API group " + base::Json(asked.group).dump() + " " +
-                where,
+    return {403, "Forbidden", resource + " is forbidden: " + why,
             base::shareJson(std::move(details))};
 }
 

@@ -24,6 +24,8 @@ struct UserInfo {
     friend bool operator==(const UserInfo&, const UserInfo&) = default;
 };
 UserInfo administrator();
+// Returns the namespace and the name of the account that has this user name, if one can have it.
+std::optional<std::pair<std::string, std::string>> splitUsername(std::string_view name);
 
 // The Attributes say what somebody wants to do: a verb on a resource, or on another path.
 struct Attributes {
@@ -36,12 +38,25 @@ struct Attributes {
     std::string path; // It is empty when the request is about a resource.
 };
 
+// Returns the role that a binding of that namespace names, or nullptr.
+const Object* findRole(const store::Table& objects, const RoleBinding& binding,
+                       std::string_view ns);
+
+struct HeldRules {
+    std::vector<PolicyRule> rules;
+    std::string error; // It names the roles that are bound to the user and do not exist.
+};
 // Returns the rules that hold for the user in a namespace, or everywhere when `ns` is empty.
-std::vector<PolicyRule> rulesFor(const store::Table& objects, const UserInfo& user,
-                                 std::string_view ns);
-bool authorize(const store::Table& objects, const UserInfo& user, const Attributes& asked);
+HeldRules rulesFor(const store::Table& objects, const UserInfo& user, std::string_view ns);
+
+struct Decision {
+    bool allowed = false;
+    std::string reason; // It names the binding that allows it, or the roles that are missing.
+    explicit operator bool() const { return allowed; }
+};
+Decision authorize(const store::Table& objects, const UserInfo& user, const Attributes& asked);
 
 // `pods is forbidden: User "bob" cannot list resource "pods" in API group "" in the namespace "x"`
-Failure forbidden(const UserInfo& user, const Attributes& asked);
+Failure forbidden(const UserInfo& user, const Attributes& asked, std::string_view reason);
 
 } // namespace maqueta::api::authorization

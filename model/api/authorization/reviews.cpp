@@ -1,47 +1,87 @@
 #include "api/authorization/reviews.h"
 
-#include "api/codec/typed.h"
+#include "api/authorization/rules.h"
+#include "api/codec/parts.h"
+#include "api/serving/failures.h"
+#include "api/validation/checks.h"
 
 namespace maqueta::api::authorization {
+namespace {
 
-base::Json accessReviewStatus(const store::Table& objects, const UserInfo& user,
-                              const base::Json& spec) {
+// pkg/apis/authorization/validation
+FieldErrors validateAccessReview(const base::Json& review, std::string_view ns) {
+    const base::Json& spec = codec::at(review, "spec");
+    const base::Json& resource = codec::at(spec, "resourceAttributes");
+    const bool aboutUrl = codec::at(spec, "nonResourceAttributes").is_object();
+    const Text kind = codec::textAt(review, "kind");
+    const bool local = kind == "LocalSubjectAccessReview";
+    const std::string url = aboutUrl ? "authorization.NonResourceAttributes{}" : "\"null\"";
+    validation::Checks checks;
+    if (resource.is_object() && aboutUrl)
+        checks.invalid("spec.nonResourceAttributes", url,
+                       "cannot be specified in combination with resourceAttributes");
+    if (!resource.is_object() && !aboutUrl)
+        checks.invalid("spec.resourceAttributes", url,
+                       "exactly one of nonResourceAttributes or resourceAttributes must be "
+                       "specified");
+    if (kind != "SelfSubjectAccessReview" && codec::textAt(spec, "user").empty() &&
+        codec::at(spec, "groups").empty())
+        checks.invalidText("spec.user", "", "at least one of user or group must be specified");
+    const base::Json& metadata = codec::at(review, "metadata");
+    for (const auto& [field, value] : metadata.items()) {
+        if (value.empty() || value == "" || field == "managedFields" || field == "namespace")
+            continue;
+        checks.invalid("metadata", "v1.ObjectMeta{}",
+                       local ? "must be empty except for namespace" : "must be empty");
+        break;
+    }
+    if (const Text asked = codec::textAt(resource, "namespace");
+        local && resource.is_object() && asked != ns)
+        checks.invalidText("spec.resourceAttributes.namespace", asked,
+                           "must match metadata.namespace");
+    if (local && aboutUrl)
+        checks.invalid("spec.nonResourceAttributes", url, "disallowed on this kind of request");
+    return checks.take();
+}
+
+} // namespace
+
+std::variant<base::Json, Failure> accessReviewStatus(const store::Table& objects,
+                                                     const UserInfo& sender,
+                                                     const base::Json& review,
+                                                     std::string_view ns) {
+    if (const FieldErrors errors = validateAccessReview(review, ns); !errors.empty())
+        return invalidObject(KindInfo{}, "", errors);
+    const base::Json& spec = codec::at(review, "spec");
+    // A review of somebody else takes the groups as they are given, and adds none.
+    UserInfo other{codec::textAt(spec, "user").str(), {}, {}};
+    for (const Text& group : codec::textsAt(spec, "groups")) other.groups.push_back(group.str());
+    const bool self = codec::at(review, "kind") == "SelfSubjectAccessReview";
     const base::Json& url = codec::at(spec, "nonResourceAttributes");
     const base::Json& about = url.is_object() ? url : codec::at(spec, "resourceAttributes");
     const auto get = [&](const char* field) { return codec::textAt(about, field).str(); };
-    const Attributes asked{get("verb"),
-                           get("group"),
-                           get("resource"),
-                           get("subresource"),
-                           get("namespace"),
-                           get("name"),
-                           codec::textAt(url, "path").str()};
-    return {{"allowed", authorize(objects, user, asked)}};
+    const Decision decision =
+        authorize(objects, self ? sender : other,
+                  {get("verb"), get("group"), get("resource"), get("subresource"), get("namespace"),
+                   get("name"), codec::textAt(url, "path").str()});
+    base::Json status = {{"allowed", decision.allowed}};
+    if (!decision.reason.empty()) status["reason"] = decision.reason;
+    return status;
 }
 
-base::Json rulesReviewStatus(const store::Table& objects, const UserInfo& user,
-                             const base::Json& spec) {
-    using codec::treeOf;
-    base::Json resources = base::Json::array(), urls = base::Json::array();
-    for (const PolicyRule& rule : rulesFor(objects, user, codec::textAt(spec, "namespace"))) {
-        if (!rule.nonResourceUrls.empty()) {
-            urls.push_back(
-                {{"verbs", treeOf(rule.verbs)}, {"nonResourceURLs", treeOf(rule.nonResourceUrls)}});
-            continue;
-        }
-        resources.push_back({{"verbs", treeOf(rule.verbs)},
-                             {"apiGroups", treeOf(rule.apiGroups)},
-                             {"resources", treeOf(rule.resources)}});
-        if (!rule.resourceNames.empty())
-            resources.back()["resourceNames"] = treeOf(rule.resourceNames);
-    }
-    return {{"resourceRules", resources}, {"nonResourceRules", urls}, {"incomplete", false}};
-}
-
-UserInfo subjectOf(const base::Json& spec) {
-    std::vector<std::string> groups;
-    for (const Text& group : codec::textsAt(spec, "groups")) groups.push_back(group.str());
-    return UserInfo::named(codec::textAt(spec, "user").str(), std::move(groups));
+std::variant<base::Json, Failure>
+rulesReviewStatus(const store::Table& objects, const UserInfo& sender, const base::Json& spec) {
+    const Text ns = codec::textAt(spec, "namespace");
+    if (ns.empty()) return badRequest("no namespace on request");
+    const HeldRules held = rulesFor(objects, sender, ns);
+    base::Json status = {{"resourceRules", base::Json::array()},
+                         {"nonResourceRules", base::Json::array()},
+                         {"incomplete", false}};
+    for (const PolicyRule& rule : held.rules)
+        status[rule.nonResourceUrls.empty() ? "resourceRules" : "nonResourceRules"].push_back(
+            toJson(rule));
+    if (!held.error.empty()) status["evaluationError"] = held.error;
+    return status;
 }
 
 } // namespace maqueta::api::authorization

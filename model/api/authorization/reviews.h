@@ -1,16 +1,18 @@
 // These functions answer the reviews of authorization.k8s.io, which `kubectl auth can-i` sends
-// (pkg/registry/authorization). Each returns the status for the spec of a review.
+// (pkg/registry/authorization). Each returns the status for a review, or its refusal.
 #pragma once
 
 #include "api/authorization/rbac.h"
 
+#include <variant>
+
 namespace maqueta::api::authorization {
 
-base::Json accessReviewStatus(const store::Table& objects, const UserInfo& user,
-                              const base::Json& spec);
-base::Json rulesReviewStatus(const store::Table& objects, const UserInfo& user,
-                             const base::Json& spec);
-// A SubjectAccessReview asks about this user, not about the one who sends it.
-UserInfo subjectOf(const base::Json& spec);
+// The review has its kind, and `ns` is the namespace of the URL.
+std::variant<base::Json, Failure> accessReviewStatus(const store::Table& objects,
+                                                     const UserInfo& sender,
+                                                     const base::Json& review, std::string_view ns);
+std::variant<base::Json, Failure> rulesReviewStatus(const store::Table& objects,
+                                                    const UserInfo& sender, const base::Json& spec);
 
 } // namespace maqueta::api::authorization

@@ -121,6 +121,16 @@ void defaultStorageClass(Json& tree) {
 }
 
 // pkg/apis/core/v1/conversion.go: texts of a Secret are data, too.
+// pkg/apis/rbac/v1/defaults.go
+void defaultRoleBinding(Json& tree) {
+    constexpr const char* group = "rbac.authorization.k8s.io";
+    setDefault(tree["roleRef"], "apiGroup", group);
+    if (!tree.contains("subjects")) return;
+    for (Json& subject : tree["subjects"])
+        if (const Text kind = codec::textAt(subject, "kind"); kind == "User" || kind == "Group")
+            setDefault(subject, "apiGroup", group);
+}
+
 void defaultSecret(Json& tree) {
     setDefault(tree, "type", "Opaque");
     const Json texts = codec::at(tree, "stringData");
@@ -158,6 +168,8 @@ void applyDefaults(Kind kind, Json& tree) {
     case Kind::PersistentVolume: defaultPersistentVolume(tree); break;
     case Kind::PersistentVolumeClaim: defaultPersistentVolumeClaim(tree); break;
     case Kind::StorageClass: defaultStorageClass(tree); break;
+    case Kind::RoleBinding:
+    case Kind::ClusterRoleBinding: defaultRoleBinding(tree); break;
     case Kind::Secret: defaultSecret(tree); break;
     case Kind::NetworkPolicy: defaultNetworkPolicy(tree); break;
     case Kind::PriorityClass: setDefault(tree, "preemptionPolicy", "PreemptLowerPriority"); break;

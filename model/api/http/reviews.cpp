@@ -118,18 +118,19 @@ std::variant<Json, Failure> answerReview(const Route& route, Json body, const Re
     body["apiVersion"] = kind == tokenRequest ? "authentication.k8s.io/v1" : route.apiVersion();
     if (kind == tokenRequest) return answerTokenRequest(route, std::move(body), about);
     const Json spec = at(body, "spec");
-    if (!body.contains("metadata")) body["metadata"] = {{"creationTimestamp", nullptr}};
-    if (kind == "SelfSubjectAccessReview") {
-        body["status"] = authorization::accessReviewStatus(about.objects, about.user, spec);
-    } else if (kind == "SelfSubjectRulesReview") {
-        body["status"] = authorization::rulesReviewStatus(about.objects, about.user, spec);
-    } else if (kind == "SelfSubjectReview") {
+    if (!at(body, "metadata").is_object()) body["metadata"] = {{"creationTimestamp", nullptr}};
+    if (kind == "SelfSubjectReview") {
         body["status"] = {{"userInfo", userInfo(about.user)}};
     } else if (kind == "TokenReview") {
         body["status"] = reviewedToken(about, spec);
     } else {
-        body["status"] =
-            authorization::accessReviewStatus(about.objects, authorization::subjectOf(spec), spec);
+        auto status =
+            kind == "SelfSubjectRulesReview"
+                ? authorization::rulesReviewStatus(about.objects, about.user, spec)
+                : authorization::accessReviewStatus(about.objects, about.user, body, route.ns);
+        if (std::holds_alternative<Failure>(status)) return status;
+        body["status"] = std::get<Json>(std::move(status));
+        if (!route.ns.empty()) body["metadata"]["namespace"] = route.ns;
     }
     return body;
 }

@@ -2,6 +2,7 @@
 
 #include "api/admission/chain.h"
 #include "api/authentication/namespace_objects.h"
+#include "api/authorization/escalation.h"
 #include "api/codec/parts.h"
 #include "api/kinds/all.h"
 #include "api/registry/body.h"
@@ -49,6 +50,8 @@ Outcome create(const RequestContext& context, base::Ref<Object> object, base::Js
         meta.name = generateName(meta.generateName, *context.rng);
     if (auto failure = admission::mutate(
             {.operation = Verb::Create, .object = *object, .body = tree, .context = context}))
+        return *failure;
+    if (auto failure = authorization::confirmNoEscalation(context, *object, nullptr))
         return *failure;
     meta.creationTime = context.now;
     meta.uid = uidFor(*object, context);

@@ -1,6 +1,7 @@
 #include "api/registry/registry.h"
 
 #include "api/admission/chain.h"
+#include "api/authorization/escalation.h"
 #include "api/codec/parts.h"
 #include "api/defaulting/defaults.h"
 #include "api/kinds/all.h"
@@ -76,6 +77,7 @@ Outcome settle(const RequestContext& context, const Versioned& current, base::Re
     const Object& before = *current.object;
     if (auto failure = admission::mutate({Verb::Update, sub, *now, &before, tree, context}))
         return *failure;
+    if (auto failure = authorization::confirmNoEscalation(context, *now, &before)) return *failure;
     prepareChanged(before, now, sub);
     if (context.customVersion) prepareChangedCustom(before, *now, *context.customVersion, sub);
     if (now->kind == Kind::Service && sub == Subresource::None && context.rng)

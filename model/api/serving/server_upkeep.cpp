@@ -2,6 +2,7 @@
 // compacts the store, and sees to the objects that every cluster has.
 #include "api/serving/server.h"
 
+#include "api/authorization/bootstrap_policy.h"
 #include "api/kinds/kept.h"
 #include "api/kinds/volumes.h"
 #include "api/names.h"
@@ -12,6 +13,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace maqueta::api {
 namespace {
@@ -147,6 +149,25 @@ void ApiServer::takeCompactKey(const store::Response& response, ServerOutbox& ou
     send(std::move(op), ask, out);
 }
 
+// Kubernetes writes the usual roles one by one. Here one transaction holds all, so that they cost a
+// start no time. When another server was faster, the next round finds nothing left to do.
+void ApiServer::ensureRoles(ServerOutbox& out) {
+    if (std::exchange(rolesEnsured_, true)) return;
+    const base::Ref<store::Request> ask(new store::Request);
+    auto& txn = ask->body.emplace<store::TxnRequest>();
+    for (const ObjectRef& object :
+         authorization::reconcileBootstrapPolicy(picture_.table, out.now())) {
+        const Text key = object->key();
+        txn.compare.push_back({key, cached(key).resourceVersion});
+        txn.success.push_back({store::Op::Type::Put, key, {}, object, 0});
+    }
+    if (txn.success.empty()) return;
+    Operation op;
+    op.stage = Operation::Stage::EnsureRoles;
+    op.deadline = out.now() + options_.requestTimeout;
+    send(std::move(op), ask, out);
+}
+
 // Creates what a cluster always has, where it is missing.
 void ApiServer::ensureSystemObjects(ServerOutbox& out) {
     if (!ready()) return;
@@ -189,6 +210,7 @@ void ApiServer::ensureSystemObjects(ServerOutbox& out) {
             if (name == addOnsDone && missing) continue;
             createOne(creation(kind, std::move(object)));
         }
+    ensureRoles(out);
     // What was written is looked at, and what needs it is written next.
     if (missing) out.setTimer(out.now() + sim::milliseconds(300), server::systemTimer);
 }

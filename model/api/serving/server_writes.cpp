@@ -64,7 +64,9 @@ bool makesNew(const Operation& op) {
 // none, and creates one. Real clusters leave the winner to chance. Here the manifest always wins.
 bool bringsItsOwn(const Operation& op) {
     const Request& request = *op.request;
-    return isCreate(request) && request.json && authentication::isUntouched(*op.before.object) &&
+    return isCreate(request) && request.json &&
+           authentication::isInEveryNamespace(request.kind, op.before->meta.name) &&
+           authentication::isUntouched(*op.before.object) &&
            !lastAppliedOf(request.json->value).is_null();
 }
 

@@ -5,6 +5,7 @@
 #include "api/validation/custom_schema.h"
 #include "api/validation/kept_checks.h"
 #include "api/validation/kind_checks.h"
+#include "api/validation/rbac.h"
 #include "api/validation/workloads/workloads.h"
 #include "base/quantity.h"
 
@@ -117,6 +118,11 @@ void check(Checks& checks, const Kept& object, const Json* tree) {
     if (!tree) return;
     const Json& spec = at(codec::valueOf(object.rest), "spec");
     switch (object.kind) {
+    case Kind::Role:
+    case Kind::ClusterRole: return checkRole({checks, *tree}, object.kind == Kind::Role);
+    case Kind::RoleBinding:
+    case Kind::ClusterRoleBinding:
+        return checkRoleBinding({checks, *tree}, object.kind == Kind::RoleBinding);
     case Kind::ConfigMap: return checkConfigMap(checks, *tree);
     case Kind::Secret: return checkSecret(checks, *tree);
     case Kind::PriorityClass: return checkPriorityClass(checks, *tree);

@@ -34,32 +34,6 @@ void checkAmounts(Checks& checks, const char* path, const ResourceList& amounts)
             checkResourceAmount(checks, Path(path).child(name), name, amount.text());
 }
 
-// "v1.32" or "latest" (pod-security-admission/api/helpers.go).
-bool isSecurityVersion(std::string_view text) {
-    if (text == "latest") return true;
-    if (!text.starts_with("v1.") || text.size() < 4) return false;
-    return std::all_of(text.begin() + 3, text.end(), [](char c) { return c >= '0' && c <= '9'; });
-}
-
-void checkSecurityLabels(Checks& checks, const StringMap& labels) {
-    constexpr std::string_view prefix = "pod-security.kubernetes.io/";
-    const auto value = [&labels, prefix](std::string_view name) {
-        return labels.find(std::string(prefix).append(name));
-    };
-    for (const char* mode : {"enforce", "audit", "warn"}) {
-        const std::string version = std::string(mode) + "-version";
-        const Path labelsPath("metadata.labels");
-        if (const Text* level = value(mode))
-            if (*level != "privileged" && *level != "baseline" && *level != "restricted")
-                checks.invalidText(labelsPath.key(std::string(prefix) + mode), *level,
-                                   "must be one of privileged, baseline, restricted");
-        if (const Text* given = value(version))
-            if (!isSecurityVersion(*given))
-                checks.invalidText(labelsPath.key(std::string(prefix) + version), *given,
-                                   "must be \"latest\" or \"v1.x\"");
-    }
-}
-
 void checkBudgetSpec(Checks& checks, const Json& spec) {
     for (const char* field : {"minAvailable", "maxUnavailable"}) {
         const Json& share = codec::at(spec, field);
@@ -100,7 +74,6 @@ void check(Checks& checks, const Namespace& ns, const Json*) {
     for (std::size_t i = 0; i < ns.specFinalizers->size(); ++i)
         if (const Text& name = (*ns.specFinalizers)[i]; name != "kubernetes")
             checkFinalizerName(checks, "spec.finalizers", name);
-    if (!ns.meta.labels.empty()) checkSecurityLabels(checks, ns.meta.labels);
 }
 
 void check(Checks& checks, const Lease& lease, const Json*) {

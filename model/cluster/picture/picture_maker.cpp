@@ -1,9 +1,12 @@
 #include "cluster/picture/picture_maker.h"
 
+#include "api/authorization/bootstrap_policy.h"
+#include "api/authorization/rules.h"
 #include "api/kinds/lease.h"
 #include "api/kinds/node.h"
 #include "api/names.h"
 #include "api/treatment.h"
+#include "api/walk.h"
 #include "cluster/picture/traffic_picture_maker.h"
 #include "cluster/picture/workload_picture_maker.h"
 #include "cluster/world.h"
@@ -330,7 +333,11 @@ private:
         for (const api::KindInfo& k : api::allKinds()) {
             if (!api::treatmentOf(k.kind).lacks) continue;
             const base::Text prefix = api::prefixOf(k.kind);
-            const auto count = root_.table.rank(api::prefixEnd(prefix)) - root_.table.rank(prefix);
+            auto count = root_.table.rank(api::prefixEnd(prefix)) - root_.table.rank(prefix);
+            if (k.group == api::authorization::rbacApiGroup)
+                api::forEachObject(root_.table, k.kind, {}, [&](const api::Object& object) {
+                    if (object.meta.labels.contains(api::authorization::bootstrapLabel)) --count;
+                });
             if (count > 0)
                 picture_.keptKinds.emplace_back(k.name, static_cast<std::int64_t>(count));
         }

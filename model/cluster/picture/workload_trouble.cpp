@@ -11,11 +11,24 @@ std::string wordBehind(const std::string& text, std::string_view mark, const cha
     return text.substr(from, text.find_first_of(ends, from) - from);
 }
 
+// The whole list is too long for a caption, and the details of the pod's owner have it.
+std::string firstViolation(const std::string& message) {
+    const std::string first = wordBehind(message.substr(message.find("PodSecurity ")), "\": ", "(");
+    return first.substr(0, first.find_last_not_of(' ') + 1);
+}
+
 base::Sentence refusalInPlainWords(const std::string& message) {
     const auto has = [&](const char* words) { return message.find(words) != std::string::npos; };
     if (has("exceeded quota: "))
         return {MAQUETA_TEXT("Reasons", "exceeded quota: the namespace allows only {limit}"),
                 {{"limit", wordBehind(message, "limited: ", ", ")}}};
+    if (has("violates PodSecurity "))
+        return {
+            MAQUETA_TEXT("Reasons", "its namespace allows only {level} pods (Pod Security): {why}"),
+            {{"level", wordBehind(message, "PodSecurity \"", ":")},
+             {"why", firstViolation(message)}}};
+    if (has("pod rejected: RuntimeClass "))
+        return {MAQUETA_TEXT("Reasons", "its RuntimeClass does not exist")};
     if (has("must specify "))
         return {MAQUETA_TEXT("Reasons", "the quota wants each pod to state {resource}"),
                 {{"resource", wordBehind(message, "must specify ", " ")}}};

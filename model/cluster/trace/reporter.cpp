@@ -300,6 +300,12 @@ void Reporter::note(network::ProcessId self, const ErrandEnd& end) {
         const Fields quorum = quorumFields(w_);
         b.fields.insert(b.fields.end(), quorum.begin(), quorum.end());
     }
+    std::string warnings;
+    for (const base::Text& warning : end.warnings) {
+        b.text += "; warning: " + warning;
+        warnings += (warnings.empty() ? "" : "\n") + warning;
+    }
+    if (!warnings.empty()) b.fields.emplace_back(field::warnings, warnings);
     if (stored) b.fields.emplace_back(field::stored, true);
     if (treatment && treatment->lacks) b.fields.emplace_back(field::lacks, treatment->lacks);
     beat(std::move(b));

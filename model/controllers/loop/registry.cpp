@@ -1,6 +1,7 @@
 #include "controllers/loop/registry.h"
 
 #include "controllers/account/accounts.h"
+#include "controllers/account/cluster_roles.h"
 #include "controllers/autoscaling/cluster_autoscaler.h"
 #include "controllers/autoscaling/horizontal.h"
 #include "controllers/batch/cron_job.h"
@@ -84,6 +85,8 @@ constexpr std::array<ControllerInfo, static_cast<std::size_t>(Component::Count)>
      nullptr},
     {Component::RootCertificate, "root-ca-cert-publisher", nullptr, onChangeForRootCertificates,
      nullptr, nullptr},
+    {Component::Aggregation, "clusterrole-aggregation-controller", nullptr, onChangeForAggregation,
+     nullptr, nullptr},
 }};
 
 constexpr std::array<LoopInfo, static_cast<std::size_t>(Loop::Count)> loopTable{{
@@ -148,6 +151,7 @@ constexpr std::array<LoopInfo, static_cast<std::size_t>(Loop::Count)> loopTable{
      10},
     {Loop::RootCertificate, Component::RootCertificate, &Options::accountWorkers,
      reconcileRootCertificate, 0},
+    {Loop::Aggregation, Component::Aggregation, &Options::accountWorkers, reconcileAggregation, 0},
 }};
 
 } // namespace

@@ -47,6 +47,7 @@ enum class Component : std::uint8_t {
     CrdFinalizer,
     ServiceAccount,
     RootCertificate,
+    Aggregation,
     Count
 };
 
@@ -90,6 +91,7 @@ enum class Loop : std::uint8_t {
     DefaultAccount,
     TokenSecret,
     RootCertificate,
+    Aggregation,
     Count
 };
 

@@ -38,6 +38,9 @@ inline bool isNotableEnd(const Beat& b) {
 inline bool accepted(const Beat& b) {
     return b.get(field::ok);
 }
+inline bool isWarnedOf(const Beat& b) {
+    return accepted(b) && !b.get(field::warnings).empty();
+}
 inline bool isStoredOnly(const Beat& b) {
     return b.get(field::stored);
 }

@@ -12,7 +12,7 @@ namespace field = cluster::field;
 
 struct SentenceRule {
     BeatKind kind;
-    // The field that has to have this value; {} = always. "" = empty or absent.
+    // The field that has to have this value; {} = always. "" = empty or absent; "*" = filled.
     std::string_view named;
     std::string_view value;
     const char* sentence;
@@ -20,6 +20,8 @@ struct SentenceRule {
 
 // The first rule that fits is taken.
 constexpr SentenceRule sentenceRules[] = {
+    {BeatKind::RequestAnswered, field::warnings.name, "*",
+     MAQUETA_TEXT("Beats", "{verb}; the API server warns: {warnings}")},
     {BeatKind::RequestAnswered, field::stored.name, "yes",
      MAQUETA_TEXT("Beats", "{verb}; it is stored, but this model does nothing with it")},
     {BeatKind::RequestAnswered, field::ok.name, "yes", MAQUETA_TEXT("Beats", "{verb}")},
@@ -294,6 +296,7 @@ bool fits(const SentenceRule& rule, const Beat& beat) {
     if (rule.kind != beat.kind) return false;
     if (rule.named.empty()) return true;
     const std::string* says = beat.field(rule.named);
+    if (rule.value == "*") return says && !says->empty();
     return (says ? std::string_view(*says) : std::string_view()) == rule.value;
 }
 

@@ -1,0 +1,95 @@
+// RuntimeClass gives a new pod the overhead of its class, and leads it to the nodes that have the
+// runtime (plugin/pkg/admission/runtimeclass).
+#include "api/admission/plugins.h"
+#include "api/codec/typed.h"
+#include "api/registry/refusals.h"
+
+#include <algorithm>
+
+namespace maqueta::api::admission {
+namespace {
+
+struct RuntimeClass {
+    std::optional<ResourceList> overhead;
+    StringMap nodeSelector;
+    std::vector<Toleration> tolerations;
+};
+
+RuntimeClass readRuntimeClass(const Object& object) {
+    const base::Json& tree = codec::valueOf(object.rest);
+    const base::Json& scheduling = codec::at(tree, "scheduling");
+    RuntimeClass read{{}, codec::stringMapAt(scheduling, "nodeSelector"), {}};
+    if (tree.contains("overhead"))
+        codec::readInto(codec::at(tree["overhead"], "podFixed"), read.overhead.emplace());
+    for (const base::Json& one : codec::at(scheduling, "tolerations")) {
+        Toleration& toleration =
+            read.tolerations.emplace_back(Toleration{codec::textAt(one, "key"),
+                                                     codec::textAt(one, "operator"),
+                                                     codec::textAt(one, "value"),
+                                                     codec::textAt(one, "effect"),
+                                                     {}});
+        if (one.contains("tolerationSeconds"))
+            toleration.tolerationSeconds = codec::numberAt(one, "tolerationSeconds");
+    }
+    return read;
+}
+
+// pkg/util/tolerations: it tells whether `wide` tolerates all that `narrow` does.
+bool isSuperset(const Toleration& wide, const Toleration& narrow) {
+    if (wide == narrow) return true;
+    const bool exists = wide.op == "Exists";
+    if (wide.key != narrow.key && !(wide.key.empty() && exists)) return false;
+    if (!wide.effect.empty() && wide.effect != narrow.effect) return false;
+    if (wide.effect == "NoExecute" && wide.tolerationSeconds &&
+        (!narrow.tolerationSeconds || *narrow.tolerationSeconds > *wide.tolerationSeconds))
+        return false;
+    return exists || (narrow.op == "Equal" && wide.value == narrow.value);
+}
+
+std::vector<Toleration> mergeTolerations(std::vector<Toleration> all,
+                                         const std::vector<Toleration>& more) {
+    all.insert(all.end(), more.begin(), more.end());
+    std::vector<Toleration> merged;
+    for (auto one = all.begin(); one != all.end(); ++one) {
+        const auto holds = [&](const Toleration& other) { return isSuperset(other, *one); };
+        const auto isWider = [&](const Toleration& other) { return other != *one && holds(other); };
+        if (std::none_of(merged.begin(), merged.end(), holds) &&
+            std::none_of(one + 1, all.end(), isWider))
+            merged.push_back(*one);
+    }
+    return merged;
+}
+
+} // namespace
+
+std::optional<Failure> applyRuntimeClass(const MutableAttributes& attributes, PodSpecEdits& edits) {
+    if (!attributes.creates(Kind::Pod) || !attributes.context.source) return std::nullopt;
+    const auto& pod = static_cast<const Pod&>(attributes.object);
+    const auto reject = [&](const std::string& why) {
+        return registering::forbid(pod, "pod rejected: " + why);
+    };
+    const Text name = codec::textAt(codec::valueOf(pod.spec->rest), "runtimeClassName");
+    const Versioned found =
+        name.empty() ? Versioned() : attributes.context.source->find(Kind::RuntimeClass, {}, name);
+    if (!name.empty() && !found) return reject("RuntimeClass \"" + name + "\" not found");
+    const RuntimeClass runtime = found ? readRuntimeClass(*found.object) : RuntimeClass();
+    if (!pod.spec->overhead.empty() && runtime.overhead != pod.spec->overhead)
+        return reject(runtime.overhead
+                          ? "Pod's Overhead doesn't match RuntimeClass's defined Overhead"
+                          : "Pod Overhead set without corresponding RuntimeClass defined Overhead");
+    for (const auto& [key, value] : runtime.nodeSelector)
+        if (const Text* own = pod.spec->nodeSelector.find(key); own && *own != value)
+            return registering::forbid(pod, "conflict: runtimeClass.scheduling.nodeSelector[" +
+                                                key + "] = " + value + "; pod.spec.nodeSelector[" +
+                                                key + "] = " + *own);
+    if (!found) return std::nullopt;
+    const bool schedules = codec::valueOf(found->rest).contains("scheduling");
+    edits.add(found->digest(), [runtime, schedules](PodSpec& spec, base::Json&) {
+        if (runtime.overhead) spec.overhead = *runtime.overhead;
+        for (const auto& [key, value] : runtime.nodeSelector) spec.nodeSelector.set(key, value);
+        if (schedules) spec.tolerations = mergeTolerations(spec.tolerations, runtime.tolerations);
+    });
+    return std::nullopt;
+}
+
+} // namespace maqueta::api::admission

@@ -1,0 +1,13 @@
+// Nobody may grant what they do not hold, unless they have the verb `escalate` on the role that
+// they write, or `bind` on the role that they bind (pkg/registry/rbac/*/policybased).
+#pragma once
+
+#include "api/registry/registry.h"
+
+namespace maqueta::api::authorization {
+
+// The registry asks this before validation. `before` is null for a new object.
+std::optional<Failure> confirmNoEscalation(const RequestContext& context, const Object& object,
+                                           const Object* before);
+
+} // namespace maqueta::api::authorization
