@@ -65,7 +65,7 @@ private Q_SLOTS:
             if (entry.treatment == Treatment::Stored) QVERIFY(entry.lacks && *entry.lacks);
     }
 
-    void aJobSaysThatItHasNoLimitForEachIndex() {
+    void aJobSaysThatItsManagerDoesNotRun() {
         Json job = {
             {"apiVersion", "batch/v1"},
             {"kind", "Job"},
@@ -74,8 +74,7 @@ private Q_SLOTS:
         QVERIFY(remarksOn(job).empty());
         job["spec"]["backoffLimitPerIndex"] = 0;
         job["spec"]["managedBy"] = "example.org/queue";
-        QCOMPARE(fieldsOf(remarksOn(job)),
-                 QStringList({"spec.backoffLimitPerIndex", "spec.managedBy"}));
+        QCOMPARE(fieldsOf(remarksOn(job)), QStringList({"spec.managedBy"}));
     }
 
     void aRoleSaysWhomItJudges() {

@@ -180,13 +180,15 @@ std::string lookDifference(const Json& line) {
     std::set<std::string> deletes;
     using Act = controllers::CronStep::Act;
     for (const controllers::CronStep& step : look.steps) {
-        events.push_back(step.reason.str());
+        if (step.act != Act::Adopt) events.push_back(step.reason.str());
         if (step.act == Act::Delete) {
             deletes.insert(step.job.name.str());
             look.status.deleteFromActiveList(step.job.uid);
-        } else if (step.act == Act::Create) {
+        } else if (step.act != Act::Event) {
             const std::string name = controllers::cronJobName(input.name, step.scheduled);
-            creates.push_back({sim::rfc3339(step.scheduled), name.substr(input.name.size() + 1)});
+            if (step.act == Act::Create)
+                creates.push_back(
+                    {sim::rfc3339(step.scheduled), name.substr(input.name.size() + 1)});
             look.status.active.push_back(jobNamed(name));
             look.status.lastScheduleTime = step.scheduled;
         }

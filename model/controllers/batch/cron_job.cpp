@@ -45,6 +45,32 @@ Json jobFrom(const api::Object& cronJob, const api::CronJobSpec& spec, sim::Time
             {"spec", spec.jobSpec.json ? *spec.jobSpec.json : Json::object()}};
 }
 
+CronInput inputOf(const api::Object& object, const api::CronJob& cron, std::vector<CronChild> jobs,
+                  sim::Time now) {
+    const api::ObjectMeta& meta = object.meta;
+    return {meta.name, meta.creationTime, meta.terminating(),
+            cron.spec, cron.status,       std::move(jobs),
+            now};
+}
+
+void lookAgain(Step& step, const Key& key, std::optional<sim::Time> due) {
+    if (due) step.addAfter(Loop::CronJob, key, *due + afterDue - std::min(step.now(), *due));
+}
+
+// A changed schedule waits for its next time, and makes up for none of its past ones
+// (updateCronJob).
+void onCronJob(Step& step, const Versioned& before, const Versioned& now) {
+    const api::Object& object = now ? *now.object : *before.object;
+    const Key key{object.meta.ns, object.meta.name};
+    if (before && now && before->meta.generation != now->meta.generation) {
+        const api::CronJob was = api::readCronJob(*before.object), is = api::readCronJob(object);
+        if (was.spec.schedule != is.spec.schedule || was.spec.timeZone != is.spec.timeZone)
+            if (const auto due = nextCronLook(inputOf(object, is, {}, step.now())))
+                return lookAgain(step, key, due);
+    }
+    step.add(Loop::CronJob, key);
+}
+
 class CronSync {
 public:
     CronSync(Sync& sync, const Versioned& object)
@@ -56,15 +82,9 @@ public:
             object_->meta.uid, Kind::Job, object_->meta.ns,
             [&](const Owned& job) { jobs.push_back(childOf(*job.object.object)); });
         if (const Outcome o = lookCloser(jobs); o != Outcome::Done) return o;
-        const api::Object& cronJob = *object_.object;
-        CronInput input{cronJob.meta.name,
-                        cronJob.meta.creationTime,
-                        cronJob.meta.terminating(),
-                        cron_.spec,
-                        cron_.status,
-                        std::move(jobs),
-                        sync_.now()};
-        CronLook look = lookAtCronJob(input);
+        CronLook look =
+            lookAtCronJob(inputOf(*object_.object, cron_, std::move(jobs), sync_.now()));
+        again_ = look.again;
         status_ = std::move(look.status);
         Outcome outcome = Outcome::Done;
         for (const CronStep& step : look.steps) {
@@ -74,9 +94,7 @@ public:
         if (outcome == Outcome::Waiting) return outcome;
         const Written written = writeStatus(sync_, object_, api::codec::structToJson(status_));
         if (written.outcome != Outcome::Done) return written.outcome;
-        if (outcome == Outcome::Done && look.again && sync_.live())
-            sync_.step().addAfter(Loop::CronJob, sync_.key(),
-                                  *look.again + afterDue - std::min(sync_.now(), *look.again));
+        if (outcome == Outcome::Done && sync_.live()) lookAgain(sync_.step(), sync_.key(), again_);
         return outcome;
     }
 
@@ -101,7 +119,9 @@ private:
             const Answer* there =
                 sync_.ask([&] { return getRequest(Kind::Job, object_->meta.ns, job.name); });
             if (!there) return Outcome::Waiting;
-            if (there->ok()) jobs.push_back(childOf(*there->object.object));
+            if (!there->ok() && !there->notFound()) return Outcome::Failed;
+            // A Job of that name keeps the entry active, whoever owns it and whatever it does.
+            if (there->ok()) jobs.push_back({job.name, job.uid, {}, {}, {}});
         }
         return Outcome::Done;
     }
@@ -114,7 +134,8 @@ private:
         switch (step.act) {
         case CronStep::Act::Event: break;
         case CronStep::Act::Delete: return remove(step);
-        case CronStep::Act::Create: return create(step);
+        case CronStep::Act::Create:
+        case CronStep::Act::Adopt: return create(step);
         }
         event(step.type, step.reason, step.message);
         return Outcome::Done;
@@ -137,6 +158,7 @@ private:
         return Outcome::Done;
     }
 
+    // The picture may be old, so the API server decides whether the Job exists.
     Outcome create(const CronStep& step) {
         const api::Object& cronJob = *object_.object;
         const Answer* answer = sync_.ask([&] {
@@ -146,7 +168,6 @@ private:
         if (!answer) return Outcome::Waiting;
         Versioned job = answer->object;
         if (answer->exists()) {
-            // Made before, by this controller or by somebody else: the name says for when.
             const Answer* there = sync_.ask([&] {
                 return getRequest(Kind::Job, cronJob.meta.ns,
                                   cronJobName(cronJob.meta.name, step.scheduled));
@@ -155,17 +176,25 @@ private:
             if (!there->ok()) return Outcome::Failed;
             job = there->object;
             const api::OwnerReference* owner = job->meta.controller();
-            if (!owner || owner->uid != cronJob.meta.uid || status_.inActiveList(job->meta.uid))
+            if (!owner || owner->uid != cronJob.meta.uid || status_.inActiveList(job->meta.uid)) {
+                // Whoever made the Job is expected to write the status, which brings the next look.
+                again_.reset();
                 return Outcome::Done;
+            }
         } else if (!answer->ok()) {
             if (!answer->namespaceTerminating())
                 event("Warning", "FailedCreate", "Error creating job: " + answer->failure.message);
             return Outcome::Failed;
-        } else {
+        } else if (step.act == CronStep::Act::Create) {
             event(step.type, step.reason, step.message);
         }
-        status_.active.push_back(
-            {"Job", cronJob.meta.ns, job->meta.name, job->meta.uid, "batch/v1", {}, {}});
+        status_.active.push_back({"Job",
+                                  cronJob.meta.ns,
+                                  job->meta.name,
+                                  job->meta.uid,
+                                  "batch/v1",
+                                  std::to_string(job.resourceVersion),
+                                  {}});
         status_.lastScheduleTime = step.scheduled;
         return Outcome::Done;
     }
@@ -174,14 +203,15 @@ private:
     Versioned object_;
     api::CronJob cron_; // It points into object_.
     api::CronJobStatus status_;
+    std::optional<sim::Time> again_;
 };
 
 } // namespace
 
 void onChangeForCronJobs(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
-    const api::Object& object = now ? *now.object : *before.object;
-    if (kind == Kind::CronJob) return step.add(Loop::CronJob, {object.meta.ns, object.meta.name});
+    if (kind == Kind::CronJob) return onCronJob(step, before, now);
     if (kind != Kind::Job) return;
+    const api::Object& object = now ? *now.object : *before.object;
     const api::OwnerReference* owner = object.meta.controller();
     if (owner && owner->kind == "CronJob") step.add(Loop::CronJob, {object.meta.ns, owner->name});
 }

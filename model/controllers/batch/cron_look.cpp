@@ -40,6 +40,14 @@ public:
         return std::move(look_);
     }
 
+    std::optional<sim::Time> nextLook(const Schedule& schedule) const {
+        const Missed missed = missedTimes(schedule, -1);
+        sim::Time from = missed.any ? in_.now : after_.lastScheduleTime.value_or(in_.created);
+        if (missed.latest) from = *missed.latest;
+        const sim::Time next = schedule.next(from, zone_);
+        return next == sim::Time::never() ? std::nullopt : std::optional(next);
+    }
+
 private:
     void event(const char* type, const char* reason, std::string message) {
         look_.steps.push_back({CronStep::Act::Event, type, reason, std::move(message), {}, {}});
@@ -116,18 +124,15 @@ private:
             return event("Warning", "InvalidSchedule",
                          "invalid schedule: " + text +
                              " : time difference between two schedules is less than 1 second");
-        if (missed.latest) start(*missed.latest, missed.many, deadline);
+        if (missed.latest) start(*missed.latest, missed.many);
         look_.again = nextLook(*schedule);
     }
 
-    void start(sim::Time due, bool many, std::int64_t deadline) {
+    void start(sim::Time due, bool many) {
         if (many)
             event("Warning", "TooManyMissedTimes",
                   "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or "
                   "check clock skew");
-        if (deadline >= 0 && due + sim::seconds(deadline) < in_.now)
-            return event("Warning", "MissSchedule",
-                         "Missed scheduled time to start a job: " + sim::rfc3339(due));
         const std::string name = cronJobName(in_.name, due);
         const bool known = std::any_of(after_.active.begin(), after_.active.end(),
                                        [&](const auto& job) { return job.name == name; });
@@ -141,8 +146,20 @@ private:
             const std::vector<api::ObjectReference> active = after_.active;
             for (const api::ObjectReference& job : active) remove({job.name, job.uid, {}, {}, {}});
         }
-        look_.steps.push_back(
-            {CronStep::Act::Create, "Normal", "SuccessfulCreate", "Created job " + name, {}, due});
+        // The controller may have stopped between making the Job and writing the status.
+        const bool exists =
+            std::ranges::any_of(in_.jobs, [&](const CronChild& job) { return job.name == name; }) &&
+            std::ranges::none_of(look_.steps,
+                                 [&](const CronStep& step) { return step.job.name == name; });
+        if (exists)
+            look_.steps.push_back({CronStep::Act::Adopt, {}, {}, {}, {}, due});
+        else
+            look_.steps.push_back({CronStep::Act::Create,
+                                   "Normal",
+                                   "SuccessfulCreate",
+                                   "Created job " + name,
+                                   {},
+                                   due});
         after_.lastScheduleTime = due;
     }
 
@@ -169,14 +186,6 @@ private:
         return missed;
     }
 
-    std::optional<sim::Time> nextLook(const Schedule& schedule) const {
-        const Missed missed = missedTimes(schedule, -1);
-        sim::Time from = missed.any ? in_.now : after_.lastScheduleTime.value_or(in_.created);
-        if (missed.latest) from = *missed.latest;
-        const sim::Time next = schedule.next(from, zone_);
-        return next == sim::Time::never() ? std::nullopt : std::optional(next);
-    }
-
     const CronInput& in_;
     const api::CronJobSpec& spec_;
     std::string zone_;
@@ -188,6 +197,11 @@ private:
 
 CronLook lookAtCronJob(const CronInput& input) {
     return Look(input).run();
+}
+
+std::optional<sim::Time> nextCronLook(const CronInput& input) {
+    const auto schedule = Schedule::parse(input.spec.schedule);
+    return schedule ? Look(input).nextLook(*schedule) : std::nullopt;
 }
 
 std::string cronJobName(const Text& cronJob, sim::Time scheduled) {

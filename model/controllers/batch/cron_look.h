@@ -23,12 +23,13 @@ struct CronChild {
 };
 
 struct CronStep {
-    enum class Act { Event, Delete, Create };
+    // Adopt puts a Job that exists already into the status, and has no event.
+    enum class Act { Event, Delete, Create, Adopt };
     Act act = Act::Event;
     Text type, reason; // of the event; of the others the one that follows when it has succeeded
     std::string message;
     CronChild job;       // Delete
-    sim::Time scheduled; // Create
+    sim::Time scheduled; // Create and Adopt have it.
 };
 
 struct CronLook {
@@ -48,6 +49,8 @@ struct CronInput {
 };
 
 CronLook lookAtCronJob(const CronInput& input);
+// Returns the next time of the schedule; times that were missed do not count.
+std::optional<sim::Time> nextCronLook(const CronInput& input);
 // "backup-29127360": the minutes since 1970 make it the same at every try.
 std::string cronJobName(const Text& cronJob, sim::Time scheduled);
 

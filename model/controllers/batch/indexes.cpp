@@ -1,16 +1,43 @@
 #include "controllers/batch/indexes.h"
 
+#include "api/codec/parts.h"
+
 #include <algorithm>
 #include <charconv>
 
 namespace maqueta::controllers {
 namespace {
 
+constexpr std::string_view indexAnnotation = "batch.kubernetes.io/job-completion-index";
+constexpr std::string_view failureCountAnnotation = "batch.kubernetes.io/job-index-failure-count";
+constexpr std::string_view ignoredCountAnnotation =
+    "batch.kubernetes.io/job-index-ignored-failure-count";
+// The API server cuts a longer generateName (names.MaxGeneratedNameLength).
+constexpr std::size_t longestGenerateName = 58;
+
 std::optional<std::int32_t> wholeNumber(std::string_view text) {
     std::int32_t value = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
     if (error != std::errc() || end != text.data() + text.size() || value < 0) return std::nullopt;
     return value;
+}
+
+std::optional<std::int32_t> annotatedNumber(const api::Pod& pod, std::string_view annotation) {
+    const api::Text* text = pod.meta.annotations.find(annotation);
+    return text ? wholeNumber(text->view()) : std::nullopt;
+}
+
+void addIndexVariable(api::Container& container) {
+    constexpr std::string_view name = "JOB_COMPLETION_INDEX";
+    base::Json rest = container.rest ? container.rest->value : base::Json::object();
+    base::Json& variables = rest["env"];
+    for (const base::Json& variable : variables)
+        if (api::codec::textAt(variable, "name") == name) return;
+    const std::string path = "metadata.labels['" + std::string(indexAnnotation) + "']";
+    variables.push_back(
+        {{"name", name},
+         {"valueFrom", {{"fieldRef", {{"apiVersion", "v1"}, {"fieldPath", path}}}}}});
+    container.rest = base::shareJson(std::move(rest));
 }
 
 } // namespace
@@ -48,6 +75,15 @@ void Indexes::insert(std::int64_t first, std::int64_t last) {
     ranges_.emplace_hint(range, first, last);
 }
 
+void Indexes::insert(const Indexes& other) {
+    for (const auto& [first, last] : other.ranges_) insert(first, last);
+}
+
+bool Indexes::contains(std::int64_t index) const {
+    const auto after = ranges_.upper_bound(index);
+    return after != ranges_.begin() && std::prev(after)->second >= index;
+}
+
 std::int64_t Indexes::size() const {
     std::int64_t count = 0;
     for (const auto& [first, last] : ranges_) count += last - first + 1;
@@ -56,7 +92,7 @@ std::int64_t Indexes::size() const {
 
 std::int64_t Indexes::countShared(const Indexes& other) const {
     Indexes either = *this;
-    for (const auto& [first, last] : other.ranges_) either.insert(first, last);
+    either.insert(other);
     return size() + other.size() - either.size();
 }
 
@@ -73,9 +109,34 @@ std::vector<std::int32_t> Indexes::firstMissing(std::size_t most, std::int64_t c
 }
 
 std::optional<std::int32_t> indexOf(const api::Pod& pod, std::int64_t completions) {
-    const api::Text* text = pod.meta.annotations.find(indexAnnotation);
-    const auto index = text ? wholeNumber(text->view()) : std::nullopt;
+    const auto index = annotatedNumber(pod, indexAnnotation);
     return index && *index < completions ? index : std::nullopt;
+}
+
+void addCompletionIndex(api::Pod& pod, const api::Text& job, std::int32_t index) {
+    const std::string number = std::to_string(index);
+    const std::string suffix = "-" + number + "-";
+    pod.meta.generateName = job.str().substr(0, longestGenerateName - suffix.size()) + suffix;
+    pod.meta.labels.set(indexAnnotation, number);
+    pod.meta.annotations.set(indexAnnotation, number);
+    api::PodSpec spec = *pod.spec;
+    base::Json rest = spec.rest ? spec.rest->value : base::Json::object();
+    rest["hostname"] = job + "-" + number;
+    spec.rest = base::shareJson(std::move(rest));
+    for (auto* list : {&spec.initContainers, &spec.containers})
+        for (api::Container& container : *list) addIndexVariable(container);
+    pod.spec = sim::Cow<api::PodSpec>(std::move(spec));
+}
+
+IndexFailures indexFailuresOf(const api::Pod& pod) {
+    return {annotatedNumber(pod, failureCountAnnotation).value_or(0),
+            annotatedNumber(pod, ignoredCountAnnotation).value_or(0)};
+}
+
+void addIndexFailures(api::Pod& pod, const IndexFailures& failures) {
+    pod.meta.annotations.set(failureCountAnnotation, std::to_string(failures.counted));
+    if (failures.ignored > 0)
+        pod.meta.annotations.set(ignoredCountAnnotation, std::to_string(failures.ignored));
 }
 
 } // namespace maqueta::controllers

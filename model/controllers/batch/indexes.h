@@ -20,6 +20,8 @@ public:
     std::string text() const;
 
     void insert(std::int64_t index) { insert(index, index); }
+    void insert(const Indexes& other);
+    bool contains(std::int64_t index) const;
     std::int64_t size() const;
     // How many indexes are in both.
     std::int64_t countShared(const Indexes& other) const;
@@ -32,8 +34,18 @@ private:
     std::map<std::int64_t, std::int64_t> ranges_; // the last index by the first; no two touch
 };
 
-inline constexpr std::string_view indexAnnotation = "batch.kubernetes.io/job-completion-index";
-// Absent when the pod has none that counts.
+// Returns nothing when the pod has no index below `completions`.
 std::optional<std::int32_t> indexOf(const api::Pod& pod, std::int64_t completions);
+// Tells the pod its index: in its name, its host name, a label, an annotation and a variable.
+void addCompletionIndex(api::Pod& pod, const api::Text& job, std::int32_t index);
+
+// With backoffLimitPerIndex each pod says in annotations how often its index has failed before it.
+struct IndexFailures {
+    std::int64_t counted = 0;
+    std::int64_t ignored = 0; // The podFailurePolicy forgave these.
+    std::int64_t all() const { return counted + ignored; }
+};
+IndexFailures indexFailuresOf(const api::Pod& pod);
+void addIndexFailures(api::Pod& pod, const IndexFailures& failures);
 
 } // namespace maqueta::controllers

@@ -11,10 +11,7 @@ namespace {
 using api::Kind;
 using api::Versioned;
 
-// job_controller.go, syncJobBatchPeriod: what pods do is looked at together.
-constexpr sim::Duration batchPeriod = sim::seconds(1);
-
-constexpr PodOwners jobOwners{Kind::Job, Loop::Job, batchPeriod};
+constexpr PodOwners jobOwners{Kind::Job, Loop::Job, syncJobBatchPeriod};
 
 bool hasJobTrackingFinalizer(const Versioned& pod) {
     return pod && pod->meta.hasFinalizer(trackingFinalizer);
@@ -28,21 +25,31 @@ Versioned jobOf(const Seen& seen, const api::Object& pod) {
     return job && job->meta.uid == owner->uid ? job : Versioned();
 }
 
-void onTrackedPod(Step& step, const Versioned& before, const Versioned& now) {
-    const api::Object& pod = now ? *now.object : *before.object;
-    if (hasJobTrackingFinalizer(before) && !hasJobTrackingFinalizer(now))
-        if (const api::OwnerReference* owner = pod.meta.controller())
-            step.expectations().deletionObserved(
-                finalizerExpectationsKey({pod.meta.ns, owner->name}), {pod.meta.ns, pod.meta.name});
-    if (!hasJobTrackingFinalizer(now)) return;
-    const bool changed = !before || *before->meta.owners != *now->meta.owners;
-    if (changed && !jobOf(step.seen(), pod))
-        step.add(Loop::JobOrphans, {pod.meta.ns, pod.meta.name});
+// Returns whether nobody is left to count the pod (handleSingleOrphanPod).
+bool isOrphan(const Seen& seen, const api::Object& pod) {
+    const api::OwnerReference* owner = pod.meta.controller();
+    if (owner && (owner->kind != "Job" || owner->apiVersion != "batch/v1")) return false;
+    const Versioned found = jobOf(seen, pod);
+    if (!found) return true;
+    const api::Job job = api::readJob(*found.object);
+    return job.status.finished() && !job.spec.managedByExternalController();
 }
 
-void onJobGone(Step& step, const Versioned& job) {
-    step.expectations().forget(finalizerExpectationsKey({job->meta.ns, job->meta.name}));
-    step.seen().forEachControlledBy(job->meta.uid, Kind::Pod, job->meta.ns, [&](const Owned& pod) {
+void onTrackedPod(Step& step, const Versioned& before, const Versioned& now) {
+    const Key key =
+        now ? Key{now->meta.ns, now->meta.name} : Key{before->meta.ns, before->meta.name};
+    if (hasJobTrackingFinalizer(before) && !hasJobTrackingFinalizer(now))
+        if (const api::OwnerReference* owner = before->meta.controller())
+            step.expectations().deletionObserved(finalizerExpectationsKey({key.ns, owner->name}),
+                                                 key);
+    if (!hasJobTrackingFinalizer(now)) return;
+    const bool changed = !before || *before->meta.owners != *now->meta.owners;
+    if (now->meta.terminating() || (changed && !jobOf(step.seen(), *now.object)))
+        step.add(Loop::JobOrphans, key);
+}
+
+void cleanupPodFinalizers(Step& step, const api::Object& job) {
+    step.seen().forEachControlledBy(job.meta.uid, Kind::Pod, job.meta.ns, [&](const Owned& pod) {
         if (hasJobTrackingFinalizer(pod.object))
             step.add(Loop::JobOrphans, {pod.object->meta.ns, pod.object->meta.name});
     });
@@ -80,14 +87,20 @@ bool isCountedSuccess(const api::Pod& pod) {
 
 void onChangeForJobs(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     if (kind == Kind::Pod) onTrackedPod(step, before, now);
-    if (kind == Kind::Job && !now) onJobGone(step, before);
+    if (kind == Kind::Job && before) {
+        const bool gone = !now || now->meta.uid != before->meta.uid;
+        if (gone)
+            step.expectations().forget(
+                finalizerExpectationsKey({before->meta.ns, before->meta.name}));
+        if (gone || api::readJob(*now.object).status.finished())
+            cleanupPodFinalizers(step, *before.object);
+    }
     onChangeForOwners(jobOwners, step, kind, before, now);
 }
 
 Outcome reconcileJobOrphan(Sync& sync) {
     const Versioned pod = sync.seen().find(Kind::Pod, sync.key().ns, sync.key().name);
-    if (!pod || !hasJobTrackingFinalizer(pod) || jobOf(sync.seen(), *pod.object))
-        return Outcome::Done;
+    if (!hasJobTrackingFinalizer(pod) || !isOrphan(sync.seen(), *pod.object)) return Outcome::Done;
     const Answer* answer = sync.ask([&] { return removeTrackingFinalizer(*pod.object); });
     if (!answer) return Outcome::Waiting;
     return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
@@ -98,15 +111,22 @@ void onChangeForFinishedJobs(Step& step, Kind kind, const Versioned&, const Vers
         step.add(Loop::FinishedJobs, {now->meta.ns, now->meta.name});
 }
 
-// pkg/controller/ttlafterfinished: with all that belongs to it.
 Outcome reconcileFinishedJob(Sync& sync) {
-    const Versioned job = sync.seen().find(Kind::Job, sync.key().ns, sync.key().name);
-    const auto due = job ? expiresAt(*job.object) : std::nullopt;
-    if (!due) return Outcome::Done;
-    if (*due > sync.now()) {
-        if (sync.live()) sync.step().addAfter(Loop::FinishedJobs, sync.key(), *due - sync.now());
+    const auto hasExpired = [&](const Versioned& object) {
+        const auto due = object ? expiresAt(*object.object) : std::nullopt;
+        if (due && *due > sync.now() && sync.live())
+            sync.step().addAfter(Loop::FinishedJobs, sync.key(), *due - sync.now());
+        return due && *due <= sync.now();
+    };
+    if (!hasExpired(sync.seen().find(Kind::Job, sync.key().ns, sync.key().name)))
         return Outcome::Done;
-    }
+    // Somebody may have given the Job more time since it was seen.
+    const Answer* fresh =
+        sync.ask([&] { return getRequest(Kind::Job, sync.key().ns, sync.key().name); });
+    if (!fresh) return Outcome::Waiting;
+    if (!fresh->ok()) return fresh->notFound() ? Outcome::Done : Outcome::Failed;
+    const Versioned job = fresh->object;
+    if (!hasExpired(job)) return Outcome::Done;
     const Answer* answer = sync.ask([&] {
         api::DeleteOptions options;
         options.propagation = api::Propagation::Foreground;

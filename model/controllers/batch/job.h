@@ -3,16 +3,28 @@
 #pragma once
 
 #include "controllers/loop/registry.h"
+#include "sim/time.h"
 
 namespace maqueta::controllers {
 
 // Keeps a pod until its end was counted in the Job's status.
 inline constexpr std::string_view trackingFinalizer = "batch.kubernetes.io/job-tracking";
 
+// What the pods of a Job do within this time is looked at together.
+inline constexpr sim::Duration syncJobBatchPeriod = sim::seconds(1);
+
+// The controller remembers a Job's failures since its last success, because failed pods may be
+// deleted. A controller that starts anew has forgotten them.
+struct JobBackoff {
+    api::Text job; // It is the uid: another Job of the same name begins without failures.
+    std::int64_t failures = 0;
+    sim::Time lastFailure = {};
+};
+
 void onChangeForJobs(Step& step, api::Kind kind, const api::Versioned& before,
                      const api::Versioned& now);
 Outcome reconcileJob(Sync& sync);
-// A pod whose Job is gone, and which nobody will count any more.
+// Takes the finalizer from a pod that nobody will count, because its Job is gone or over.
 Outcome reconcileJobOrphan(Sync& sync);
 
 void onChangeForFinishedJobs(Step& step, api::Kind kind, const api::Versioned& before,

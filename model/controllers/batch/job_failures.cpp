@@ -34,7 +34,29 @@ const api::Condition* matchOnPodConditions(const FailureRule& rule, const Pod& p
     return nullptr;
 }
 
+// Returns nothing while a container or a sidecar has not ended.
+std::optional<sim::Time> lastContainerEnd(const Pod& pod) {
+    std::optional<sim::Time> last;
+    const auto hasEnded = [&](const api::ContainerStatus& container) {
+        const api::ContainerState& state = container.state;
+        if (state.type != api::ContainerState::Type::Terminated || !state.finishedAt) return false;
+        if (!last || *state.finishedAt > *last) last = *state.finishedAt;
+        return true;
+    };
+    for (const api::ContainerStatus& container : *pod.status.containerStatuses)
+        if (!hasEnded(container)) return std::nullopt;
+    for (const api::ContainerStatus& container : *pod.status.initContainerStatuses)
+        if (isSidecar(pod, container) && !hasEnded(container)) return std::nullopt;
+    return last;
+}
+
 } // namespace
+
+bool isSidecar(const Pod& pod, const api::ContainerStatus& initContainer) {
+    return std::ranges::any_of(pod.spec->initContainers, [&](const api::Container& container) {
+        return container.name == initContainer.name && container.restartPolicy == "Always";
+    });
+}
 
 FailureVerdict matchPodFailurePolicy(const api::JobSpec& job, const Pod& pod) {
     for (std::size_t i = 0; i < job.podFailurePolicy.size(); ++i) {
@@ -50,42 +72,45 @@ FailureVerdict matchPodFailurePolicy(const api::JobSpec& job, const Pod& pod) {
                    condition->type.str();
         }
         if (what.empty()) continue;
-        if (rule.action == "Ignore") return {false, {}};
-        if (rule.action != "FailJob") return {};
-        return {true, what + " matching FailJob rule at index " + std::to_string(i)};
+        if (rule.action != "FailJob")
+            return {.counts = rule.action != "Ignore", .failsIndex = rule.action == "FailIndex"};
+        return {.failsJob = what + " matching FailJob rule at index " + std::to_string(i)};
     }
     return {};
 }
 
 sim::Time finishedAt(const Pod& pod) {
-    std::optional<sim::Time> last;
-    for (const api::ContainerStatus& container : *pod.status.containerStatuses)
-        if (container.state.finishedAt && (!last || *container.state.finishedAt > *last))
-            last = *container.state.finishedAt;
-    if (!last)
-        if (const auto* ready = api::findCondition(pod.status.conditions, "Ready"))
-            if (ready->lastTransitionTime) last = *ready->lastTransitionTime;
-    if (!last && pod.meta.deletionTime) last = *pod.meta.deletionTime;
-    return wholeSeconds(last.value_or(pod.meta.creationTime));
+    if (const auto last = lastContainerEnd(pod)) return wholeSeconds(*last);
+    const api::Condition* ready = api::findCondition(pod.status.conditions, "Ready");
+    if (ready && ready->status == api::ConditionStatus::False && ready->lastTransitionTime)
+        return wholeSeconds(*ready->lastTransitionTime);
+    if (!pod.meta.deletionTime) return wholeSeconds(pod.meta.creationTime);
+    return wholeSeconds(*pod.meta.deletionTime -
+                        sim::seconds(pod.meta.deletionGraceSeconds.value_or(0)));
 }
 
-sim::Duration remainingBackoff(const std::vector<const Pod*>& succeeded,
-                               const std::vector<const Pod*>& failed, sim::Time now) {
-    sim::Time success{INT64_MIN};
+JobBackoff newBackoffRecord(JobBackoff known, const std::vector<const Pod*>& succeeded,
+                            const std::vector<const Pod*>& failed) {
+    constexpr sim::Time earliest{INT64_MIN};
+    if (!succeeded.empty()) known.failures = 0;
+    sim::Time success = earliest;
     for (const Pod* pod : succeeded) success = std::max(success, finishedAt(*pod));
-    int failures = 0;
-    sim::Time last{INT64_MIN};
-    for (const Pod* pod : failed) {
-        const sim::Time ended = finishedAt(*pod);
-        if (ended <= success) continue;
-        ++failures;
-        last = std::max(last, ended);
-    }
+    sim::Time last = earliest;
+    for (const Pod* pod : failed)
+        if (const sim::Time ended = finishedAt(*pod); ended > success) {
+            ++known.failures;
+            last = std::max(last, ended);
+        }
+    if (last != earliest) known.lastFailure = last;
+    return known;
+}
+
+sim::Duration remainingBackoff(std::int64_t failures, sim::Time lastFailure, sim::Time now) {
     if (failures == 0) return {};
     sim::Duration wait = firstWait;
-    for (int i = 1; i < failures && wait < longestWait; ++i) wait = wait * 2;
+    for (std::int64_t i = 1; i < failures && wait < longestWait; ++i) wait = wait * 2;
     wait = std::min(wait, longestWait);
-    return now - last < wait ? wait - (now - last) : sim::Duration{};
+    return std::max(wait - (now - lastFailure), sim::Duration{});
 }
 
 } // namespace maqueta::controllers

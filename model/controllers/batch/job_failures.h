@@ -1,8 +1,10 @@
-// What a failed pod means for its Job: whether it counts, ends the Job, or makes the next pod wait
-// (pkg/controller/job/pod_failure_policy.go, backoff_utils.go).
+// These functions say what a failed pod means for its Job: whether it counts, ends its index or the
+// Job, and how long the next pod waits (pkg/controller/job/pod_failure_policy.go,
+// backoff_utils.go).
 #pragma once
 
 #include "api/kinds/workloads/batch.h"
+#include "controllers/batch/job.h"
 
 #include <string>
 #include <vector>
@@ -11,15 +13,18 @@ namespace maqueta::controllers {
 
 struct FailureVerdict {
     bool counts = true;
-    std::string failsJob; // why; empty = it does not
+    bool failsIndex = false;
+    std::string failsJob = {}; // It says why, and is empty while the Job goes on.
 };
 FailureVerdict matchPodFailurePolicy(const api::JobSpec& job, const api::Pod& pod);
 
-// When the pod ended, in whole seconds.
+bool isSidecar(const api::Pod& pod, const api::ContainerStatus& initContainer);
+// Returns when the pod ended, in whole seconds.
 sim::Time finishedAt(const api::Pod& pod);
-// How long no new pod is made after these: 10 s after the first failure since the last success,
-// doubled with each one more.
-sim::Duration remainingBackoff(const std::vector<const api::Pod*>& succeeded,
-                               const std::vector<const api::Pod*>& failed, sim::Time now);
+// Adds the pods that have just ended to what was known before.
+JobBackoff newBackoffRecord(JobBackoff known, const std::vector<const api::Pod*>& succeeded,
+                            const std::vector<const api::Pod*>& failed);
+// The next pod waits 10 s after the first failure, and twice as long after each further one.
+sim::Duration remainingBackoff(std::int64_t failures, sim::Time lastFailure, sim::Time now);
 
 } // namespace maqueta::controllers

@@ -1,8 +1,7 @@
-// One reconcile of one Job (pkg/controller/job/job_controller.go, syncJob).
-#include "api/kinds/workloads/batch.h"
-#include "controllers/batch/indexes.h"
+// This is one reconcile of one Job (pkg/controller/job/job_controller.go, syncJob).
 #include "controllers/batch/job.h"
 #include "controllers/batch/job_failures.h"
+#include "controllers/batch/job_pods.h"
 #include "controllers/batch/tracked_pods.h"
 #include "controllers/loop/kept.h"
 #include "controllers/loop/step.h"
@@ -19,29 +18,12 @@ using api::Kind;
 using api::Pod;
 using api::PodPhase;
 using api::Versioned;
-using base::Json;
 
-constexpr int maxPodCreateDeletePerSync = 500;
+constexpr std::int64_t maxPodCreateDeletePerSync = 500;
+constexpr std::size_t maxUncountedPods = 500;
 
-// Which of a Job's pods go first when there are too many: those that matter least (ActivePods).
-bool mattersLess(const Pod* a, const Pod* b) {
-    if (a->nodeName.empty() != b->nodeName.empty()) return a->nodeName.empty();
-    if (a->status.phase != b->status.phase) return a->status.phase < b->status.phase;
-    if (a->ready() != b->ready()) return !a->ready();
-    const sim::Time madeA = wholeSeconds(a->meta.creationTime);
-    const sim::Time madeB = wholeSeconds(b->meta.creationTime);
-    if (a->ready()) {
-        const auto since = [](const Pod* pod) {
-            const auto* condition = api::findCondition(pod->status.conditions, "Ready");
-            return wholeSeconds(condition->lastTransitionTime.value_or(sim::Time{}));
-        };
-        if (since(a) != since(b)) return since(a) > since(b);
-    }
-    return madeA != madeB ? madeA > madeB : a->meta.name > b->meta.name;
-}
-
-// How a Job ends. What is found out first is an intermediate condition; the last one follows when
-// every pod has ended and was counted.
+// A Job first gets an intermediate condition. The last one follows when every pod has ended and was
+// counted.
 struct FinishedCondition {
     bool success = false;
     Text reason;
@@ -50,366 +32,353 @@ struct FinishedCondition {
 
 class JobSync {
 public:
-    JobSync(Sync& sync, const Versioned& object, api::Job job)
+    JobSync(Sync& sync, const Versioned& object, const api::Job& job, const Claimed& claimed)
         : sync_(sync)
         , object_(object)
         , job_(*object.object)
-        , spec_(std::move(job.spec))
-        , status_(std::move(job.status))
+        , spec_(job.spec)
+        , status_(job.status)
         , awaited_(awaitedKey(Kind::Job, sync.key()))
-        , indexed_(spec_.completionMode == "Indexed") {}
+        , pods_(job, claimed.all())
+        , active_(std::ssize(pods_.active))
+        , ready_(pods_.ready)
+        , terminating_(std::ssize(pods_.terminating)) {}
 
     Outcome run() {
-        if (!spec_.selector || status_.finished()) return Outcome::Done;
-        const Expectations& expected = sync_.seen().expectations();
-        // A pod that is still seen with the finalizer that it has lost would be counted twice.
-        if (!expected.satisfied(finalizerExpectationsKey(sync_.key()), sync_.now()))
-            return Outcome::Done;
-        const bool satisfiedExpectations = expected.satisfied(awaited_, sync_.now());
-        if (const Outcome o = claim(sync_, job_, *spec_.selector, Kind::Pod, claimed_,
-                                    {.finishedToo = true, .fits = nullptr});
-            o != Outcome::Done)
-            return o;
-        lookAtPods();
-        if (!status_.startTime && !spec_.suspend) status_.startTime = wholeSeconds(sync_.now());
+        auto& backoffs = sync_.step().state().jobBackoffs;
+        const JobBackoff* known = backoffs.find(sync_.key());
+        backoff_ = newBackoffRecord(
+            known && known->job == job_.meta.uid ? *known : JobBackoff{job_.meta.uid},
+            pods_.newlySucceeded, pods_.newlyFailed);
+        const Outcome outcome = syncJob();
+        // Each run of this reconcile must find the same record, so only the last run writes it.
+        if (outcome != Outcome::Waiting && flushed_) backoffs.set(sync_.key(), backoff_);
+        return outcome;
+    }
 
-        findFinishedCondition();
+private:
+    Outcome syncJob() {
+        const bool satisfied = sync_.seen().expectations().satisfied(awaited_, sync_.now());
+        if (!status_.startTime && !spec_.suspend) status_.startTime = wholeSeconds(sync_.now());
+        finished_ = findFinishedCondition();
         Outcome outcome = Outcome::Done;
         if (finished_) {
-            outcome = deleteActivePods(satisfiedExpectations);
+            outcome = deleteActivePods(satisfied);
         } else {
-            if (satisfiedExpectations && !job_.meta.terminating()) outcome = manageJob();
-            if (outcome == Outcome::Done) judgeSuccess(satisfiedExpectations);
+            const bool managed = satisfied && !job_.meta.terminating();
+            if (managed) outcome = manageJob();
+            if (outcome == Outcome::Waiting) return outcome;
+            const bool enough = pods_.succeeded >= spec_.completions.value_or(1);
+            if (enough && active_ == 0)
+                finished_ = {true, "CompletionsReached",
+                             "Reached expected number of succeeded pods"};
+            else if (managed)
+                noteSuspension();
         }
         if (outcome == Outcome::Waiting) return outcome;
         const Outcome counted = trackJobStatusAndRemoveFinalizers();
         return counted == Outcome::Done ? outcome : counted;
     }
 
-private:
-    bool hasJobTrackingFinalizer(const Pod& pod) const {
-        return pod.meta.hasFinalizer(trackingFinalizer);
-    }
-    // With the policy "Failed" a pod that is being deleted has not failed yet, and is not replaced.
-    bool onlyReplaceFailedPods() const { return spec_.podReplacementPolicy == "Failed"; }
-    bool isPodFailed(const Pod& pod) const {
-        if (pod.status.phase == PodPhase::Failed) return true;
-        return !onlyReplaceFailedPods() && pod.meta.terminating() &&
-               pod.status.phase != PodPhase::Succeeded;
-    }
-    // Pods of an Indexed Job count by their index alone.
-    bool hasValidIndex(const Pod& pod) const {
-        return !indexed_ || indexOf(pod, spec_.completions.value_or(0));
-    }
-
-    void lookAtPods() {
-        succeededIndexes_ = Indexes(status_.completedIndexes, spec_.completions.value_or(0));
-        succeeded_ = status_.succeeded + static_cast<std::int64_t>(uncounted_.succeeded.size());
-        failed_ = status_.failed + static_cast<std::int64_t>(uncounted_.failed.size());
-        for (const Owned* owned : claimed_.all()) {
-            const Pod& pod = owned->object.as<Pod>();
-            if (isActive(pod)) {
-                active_.push_back(&pod);
-                ready_ += pod.ready();
-            }
-            terminating_ += pod.meta.terminating() && !pod.finished();
-            if (pod.status.phase == PodPhase::Succeeded) succeededPods_.push_back(&pod);
-            if (isPodFailed(pod)) failedPods_.push_back(&pod);
-            if (!hasJobTrackingFinalizer(pod) || !hasValidIndex(pod)) continue;
-            const Text& uid = pod.meta.uid;
-            if (pod.status.phase == PodPhase::Succeeded && !uncounted_.succeeded.contains(uid))
-                ++succeeded_;
-            if (indexed_ && pod.status.phase == PodPhase::Succeeded)
-                succeededIndexes_.insert(*indexOf(pod, *spec_.completions));
-            if (isPodFailed(pod) && !uncounted_.failed.contains(uid))
-                failed_ += matchPodFailurePolicy(spec_, pod).counts;
-        }
-        if (indexed_) succeeded_ = succeededIndexes_.size();
-        activeCount_ = static_cast<std::int64_t>(active_.size());
+    // A Job can meet several criteria at once. What its status says stays, and a failure comes
+    // before a success.
+    std::optional<FinishedCondition> findFinishedCondition() {
+        const auto failure = [](std::string_view reason, std::string message) {
+            return FinishedCondition{false, reason, std::move(message)};
+        };
+        if (const api::JobCondition* known = status_.condition("SuccessCriteriaMet"))
+            return FinishedCondition{true, known->reason, known->message.str()};
+        if (const api::JobCondition* known = status_.condition("FailureTarget"))
+            return failure(known->reason, known->message.str());
+        if (std::string why = failJobMessage(); !why.empty())
+            return failure("PodFailurePolicy", std::move(why));
+        if (pods_.failed > spec_.backoffLimit || pastBackoffLimitOnFailure())
+            return failure("BackoffLimitExceeded", "Job has reached the specified backoff limit");
+        if (pastActiveDeadline())
+            return failure("DeadlineExceeded", "Job was active longer than specified deadline");
+        const std::int64_t lost = pods_.failedIndexes.size();
+        if (spec_.maxFailedIndexes && lost > *spec_.maxFailedIndexes)
+            return failure("MaxFailedIndexesExceeded",
+                           "Job has exceeded the specified maximal number of failed indexes");
+        if (lost > 0 && lost + pods_.succeeded >= spec_.completions)
+            return failure("FailedIndexes", "Job has failed indexes");
+        for (std::size_t i = 0; i < spec_.successPolicy.size(); ++i)
+            if (isMet(spec_.successPolicy[i]))
+                return FinishedCondition{true, "SuccessPolicy",
+                                         "Matched rules at index " + std::to_string(i)};
+        return std::nullopt;
     }
 
-    void findFinishedCondition() {
-        for (const char* type : {"SuccessCriteriaMet", "FailureTarget"})
-            if (const api::JobCondition* known = status_.condition(type)) {
-                finished_ = FinishedCondition{type[0] == 'S', known->reason, known->message.str()};
-                return;
-            }
-        for (const Pod* pod : failedPods_) {
-            if (pod->status.phase != PodPhase::Failed) continue;
-            if (std::string why = matchPodFailurePolicy(spec_, *pod).failsJob; !why.empty()) {
-                finished_ = FinishedCondition{false, "PodFailurePolicy", std::move(why)};
-                return;
-            }
-        }
-        if (failed_ > spec_.backoffLimit || pastBackoffLimitOnFailure()) {
-            finished_ = FinishedCondition{false, "BackoffLimitExceeded",
-                                          "Job has reached the specified backoff limit"};
-        } else if (pastActiveDeadline()) {
-            finished_ = FinishedCondition{false, "DeadlineExceeded",
-                                          "Job was active longer than specified deadline"};
-        } else if (indexed_) {
-            matchSuccessPolicy();
-        }
+    std::string failJobMessage() const {
+        if (spec_.podFailurePolicy.empty()) return {};
+        for (const Pod* pod : pods_.all)
+            if (pods_.isFailed(*pod))
+                if (std::string why = matchPodFailurePolicy(spec_, *pod).failsJob; !why.empty())
+                    return why;
+        return {};
     }
 
     // Containers that are started again in their pod are failures, too.
     bool pastBackoffLimitOnFailure() const {
         if (spec_.podTemplate.restartPolicy() != "OnFailure") return false;
         std::int64_t restarts = 0;
-        for (const Pod* pod : active_)
+        for (const Pod* pod : pods_.all) {
+            if (pod->finished() || pod->status.phase == PodPhase::Unknown) continue;
             for (const auto* list :
                  {&pod->status.containerStatuses, &pod->status.initContainerStatuses})
                 for (const api::ContainerStatus& container : **list)
                     restarts += container.restartCount;
-        return spec_.backoffLimit == 0 ? restarts > 0 : restarts >= spec_.backoffLimit;
+        }
+        return restarts > 0 && restarts >= spec_.backoffLimit;
     }
 
     bool pastActiveDeadline() {
-        if (!spec_.activeDeadlineSeconds || spec_.suspend || !status_.startTime) return false;
+        if (!spec_.activeDeadlineSeconds || spec_.suspend) return false;
         const sim::Time due = *status_.startTime + sim::seconds(*spec_.activeDeadlineSeconds);
         if (due <= sync_.now()) return true;
         if (sync_.live()) sync_.step().addAfter(Loop::Job, sync_.key(), due - sync_.now());
         return false;
     }
 
-    void matchSuccessPolicy() {
-        for (std::size_t i = 0; i < spec_.successPolicy.size(); ++i) {
-            const api::SuccessPolicyRule& rule = spec_.successPolicy[i];
-            std::int64_t counted = succeededIndexes_.size();
-            std::int64_t wanted = rule.succeededCount.value_or(-1);
-            if (rule.succeededIndexes) {
-                const Indexes named(*rule.succeededIndexes, *spec_.completions);
-                counted = succeededIndexes_.countShared(named);
-                if (wanted < 0) wanted = named.size();
-            }
-            if (counted < wanted) continue;
-            finished_ = FinishedCondition{true, "SuccessPolicy",
-                                          "Matched rules at index " + std::to_string(i)};
-            return;
+    bool isMet(const api::SuccessPolicyRule& rule) const {
+        std::int64_t count = pods_.succeededIndexes.size();
+        if (rule.succeededIndexes) {
+            const Indexes named(*rule.succeededIndexes, spec_.completions.value_or(0));
+            count = pods_.succeededIndexes.countShared(named);
+            if (count > 0 && count == named.size()) return true;
         }
+        return count > 0 && rule.succeededCount && count >= *rule.succeededCount;
     }
 
-    // The Job is over: what still runs is deleted.
+    // The pods keep their finalizers, so a Job that has failed counts them as failed.
     Outcome deleteActivePods(bool satisfiedExpectations) {
-        const auto before = static_cast<int>(active_.size());
-        const PodWork work = deletePods(sync_, job_, active_, "Job " + job_.meta.name);
+        const PodWork work = deletePods(sync_, job_, pods_.active, "Job " + job_.meta.name);
         if (work.waiting) return Outcome::Waiting;
-        if (work.done != before || !satisfiedExpectations)
-            finished_.reset(); // not all of them are gone
+        // A pod that is left, or is not seen yet, would keep its finalizer for ever.
+        if (work.done != active_ || !satisfiedExpectations) finished_.reset();
         terminating_ += work.done;
-        activeCount_ = before - work.done;
+        active_ -= work.done;
         ready_ = 0;
         return work.failed ? Outcome::Failed : Outcome::Done;
     }
 
     Outcome manageJob() {
-        std::int64_t wanted = 0;
-        if (!spec_.suspend && spec_.completions)
-            wanted =
-                std::clamp<std::int64_t>(*spec_.completions - succeeded_, 0, spec_.parallelism);
-        else if (!spec_.suspend)
-            wanted = succeeded_ > 0 ? activeCount_ : spec_.parallelism;
-        if (activeCount_ > wanted) return removePods(activeCount_ - wanted);
-        const std::int64_t missing =
-            wanted - activeCount_ - (onlyReplaceFailedPods() ? terminating_ : 0);
-        if (missing <= 0) return Outcome::Done;
-        const sim::Duration wait = remainingBackoff(succeededPods_, failedPods_, sync_.now());
-        if (wait.ns > 0) {
-            if (sync_.live()) sync_.step().addAfter(Loop::Job, sync_.key(), wait);
-            // As the real controller has it: with other pods still ready the API server refuses
-            // such a status, and the Job's stays as it was until the wait is over.
-            activeCount_ = 0;
-            return Outcome::Done;
+        if (spec_.suspend) return deleteJobPods(pods_.active);
+        std::int64_t wanted = pods_.succeeded > 0 ? active_ : spec_.parallelism;
+        if (spec_.completions)
+            wanted = std::clamp<std::int64_t>(*spec_.completions - pods_.succeeded, 0,
+                                              spec_.parallelism);
+        if (JobPods::Pods surplus = pods_.activePodsForRemoval(active_ - wanted);
+            !surplus.empty()) {
+            if (std::ssize(surplus) > maxPodCreateDeletePerSync)
+                surplus.resize(maxPodCreateDeletePerSync);
+            return deleteJobPods(surplus);
         }
-        return addPods(
-            static_cast<int>(std::min<std::int64_t>(missing, maxPodCreateDeletePerSync)));
+        const std::int64_t missing =
+            std::min(wanted - active_ - (pods_.onlyReplaceFailedPods() ? terminating_ : 0),
+                     maxPodCreateDeletePerSync);
+        if (missing <= 0) return Outcome::Done;
+        std::vector<std::int32_t> places;
+        if (spec_.indexed()) places = pods_.firstPendingIndexes(missing);
+        const sim::Duration wait =
+            spec_.backoffLimitPerIndex
+                ? leaveOutWaitingIndexes(places)
+                : remainingBackoff(backoff_.failures, backoff_.lastFailure, sync_.now());
+        if (wait.ns == 0)
+            return createJobPods(static_cast<int>(spec_.indexed() ? std::ssize(places) : missing),
+                                 places);
+        if (sync_.live())
+            sync_.step().addAfter(Loop::Job, sync_.key(), std::max(wait, syncJobBatchPeriod));
+        // The real controller reports no active pod here. With other pods still ready the API
+        // server refuses such a status, and the Job's stays as it was until the wait is over.
+        active_ = 0;
+        return Outcome::Done;
     }
 
-    Outcome removePods(std::int64_t count) {
-        std::vector<const Pod*> chosen = active_;
-        std::stable_sort(chosen.begin(), chosen.end(), mattersLess);
-        chosen.resize(
-            static_cast<std::size_t>(std::min<std::int64_t>(count, maxPodCreateDeletePerSync)));
-        if (sync_.live()) {
-            std::vector<Key> keys;
-            for (const Pod* pod : chosen) keys.push_back({pod->meta.ns, pod->meta.name});
-            sync_.step().expectations().expectDeletions(awaited_, keys, sync_.now());
-        }
-        // They have not failed: nobody is to count them.
-        if (const Outcome o = removeTrackingFinalizerFromPods(chosen); o != Outcome::Done) return o;
-        const PodWork work = deletePods(sync_, job_, chosen, "Job " + job_.meta.name);
+    // Returns the shortest wait when every index has to wait.
+    sim::Duration leaveOutWaitingIndexes(std::vector<std::int32_t>& places) const {
+        sim::Duration shortest;
+        std::erase_if(places, [&](std::int32_t place) {
+            const Pod* last = pods_.replacedAt(place);
+            if (!last) return false;
+            const sim::Duration wait =
+                remainingBackoff(indexFailuresOf(*last).all() + 1, finishedAt(*last), sync_.now());
+            if (wait.ns > 0 && (shortest.ns == 0 || wait < shortest)) shortest = wait;
+            return wait.ns > 0;
+        });
+        return places.empty() ? shortest : sim::Duration{};
+    }
+
+    // These pods have not failed, so they lose their finalizers first and nobody counts them.
+    Outcome deleteJobPods(const JobPods::Pods& pods) {
+        if (pods.empty()) return Outcome::Done;
+        if (const Outcome o = removeTrackingFinalizerFromPods(pods); o != Outcome::Done) return o;
+        expectDeletions(awaited_, pods);
+        const PodWork work = deletePods(sync_, job_, pods, "Job " + job_.meta.name);
         if (work.waiting) return Outcome::Waiting;
-        activeCount_ -= work.done;
+        active_ -= work.done;
         terminating_ += work.done;
-        for (const Pod* pod : chosen) ready_ -= pod->ready();
+        for (const Pod* pod : pods) ready_ -= pod->ready();
         return work.failed ? Outcome::Failed : Outcome::Done;
     }
 
-    Outcome addPods(int count) {
-        std::vector<std::int32_t> places;
-        if (indexed_) {
-            Indexes taken = succeededIndexes_;
-            for (const Pod* pod : active_)
-                if (const auto index = indexOf(*pod, *spec_.completions)) taken.insert(*index);
-            places = taken.firstMissing(static_cast<std::size_t>(count), *spec_.completions);
-            count = static_cast<int>(places.size());
-        }
+    Outcome createJobPods(int count, const std::vector<std::int32_t>& places) {
+        if (count == 0) return Outcome::Done;
         if (sync_.live()) sync_.step().expectations().expectCreations(awaited_, count, sync_.now());
         const sim::Cow<api::PodTemplate> podTemplate = spec_.podTemplate.parse();
         const PodWork work = createPods(sync_, job_, count, [&](int i) {
             base::Ref<Pod> pod = podFromTemplate(*podTemplate, job_);
-            pod->meta.finalizers.write().emplace_back(trackingFinalizer);
-            if (indexed_) addCompletionIndex(*pod, places[static_cast<std::size_t>(i)]);
+            if (!pod->meta.hasFinalizer(trackingFinalizer))
+                pod->meta.finalizers.write().emplace_back(trackingFinalizer);
+            if (!spec_.indexed()) return pod;
+            const std::int32_t place = places[static_cast<std::size_t>(i)];
+            addCompletionIndex(*pod, job_.meta.name, place);
+            if (spec_.backoffLimitPerIndex) addIndexFailures(*pod, failuresAt(place));
             return pod;
         });
         if (work.waiting) return Outcome::Waiting;
-        activeCount_ += work.done;
+        active_ += work.done;
         return work.failed ? Outcome::Failed : Outcome::Done;
     }
 
-    void addCompletionIndex(Pod& pod, std::int32_t index) const {
-        const std::string number = std::to_string(index);
-        pod.meta.generateName = job_.meta.name + "-" + number + "-";
-        pod.meta.labels.set(indexAnnotation, number);
-        pod.meta.annotations.set(indexAnnotation, number);
-        api::PodSpec spec = *pod.spec;
-        Json rest = spec.rest ? spec.rest->value : Json::object();
-        rest["hostname"] = job_.meta.name + "-" + number;
-        spec.rest = base::shareJson(std::move(rest));
-        for (auto* list : {&spec.initContainers, &spec.containers})
-            for (api::Container& container : *list) {
-                Json more = container.rest ? container.rest->value : Json::object();
-                Json& variables = more["env"];
-                if (!variables.is_array()) variables = Json::array();
-                const auto known =
-                    std::find_if(variables.begin(), variables.end(), [](const Json& e) {
-                        return api::codec::textAt(e, "name") == "JOB_COMPLETION_INDEX";
-                    });
-                if (known == variables.end())
-                    variables.push_back(
-                        {{"name", "JOB_COMPLETION_INDEX"},
-                         {"valueFrom",
-                          {{"fieldRef",
-                            {{"apiVersion", "v1"},
-                             {"fieldPath",
-                              "metadata.labels['" + std::string(indexAnnotation) + "']"}}}}}});
-                container.rest = base::shareJson(std::move(more));
-            }
-        pod.spec = sim::Cow<api::PodSpec>(std::move(spec));
+    IndexFailures failuresAt(std::int32_t place) const {
+        const Pod* last = pods_.replacedAt(place);
+        if (!last) return {};
+        IndexFailures failures = indexFailuresOf(*last);
+        ++(matchPodFailurePolicy(spec_, *last).counts ? failures.counted : failures.ignored);
+        return failures;
     }
 
-    void judgeSuccess(bool managed) {
-        const bool enough = spec_.completions ? succeeded_ >= *spec_.completions : succeeded_ > 0;
-        if (enough && activeCount_ == 0) {
-            finished_ = FinishedCondition{true, "CompletionsReached",
-                                          "Reached expected number of succeeded pods"};
-        } else if (managed) {
-            const bool changed = status_.setCondition(
-                "Suspended", spec_.suspend, spec_.suspend ? "JobSuspended" : "JobResumed",
-                spec_.suspend ? "Job suspended" : "Job resumed", sync_.now());
-            if (!changed) return;
-            if (spec_.suspend)
-                status_.startTime.reset();
-            else
-                status_.startTime = wholeSeconds(sync_.now());
-            sync_.event(job_, "Normal", spec_.suspend ? "Suspended" : "Resumed",
-                        spec_.suspend ? "Job suspended" : "Job resumed");
-        }
+    void noteSuspension() {
+        const char* message = spec_.suspend ? "Job suspended" : "Job resumed";
+        if (!status_.setCondition("Suspended", spec_.suspend,
+                                  spec_.suspend ? "JobSuspended" : "JobResumed", message,
+                                  sync_.now()))
+            return;
+        // The deadline counts from the last time that the Job went on.
+        if (!spec_.suspend) status_.startTime = wholeSeconds(sync_.now());
+        sync_.event(job_, "Normal", spec_.suspend ? "Suspended" : "Resumed", message);
     }
 
     // Counts the pods that have ended, each once whatever fails in between: its uid goes into the
-    // status, then its finalizer, then its uid becomes a number.
+    // status, then its finalizer goes, then its uid becomes a number.
     Outcome trackJobStatusAndRemoveFinalizers() {
-        status_.active = activeCount_;
+        status_.active = active_;
         status_.ready = ready_;
         status_.terminating = terminating_;
-        std::set<Text> tracked;
-        std::vector<const Pod*> ended;
-        for (const Owned* owned : claimed_.all())
-            if (const Pod& pod = owned->object.as<Pod>(); hasJobTrackingFinalizer(pod)) {
-                tracked.insert(pod.meta.uid);
-                if (canRemoveFinalizer(pod)) ended.push_back(&pod);
-            }
-        cleanUncountedPodsWithoutFinalizers(tracked);
-        for (const Pod* pod : ended) addUncounted(*pod);
-        if (indexed_) {
-            status_.completedIndexes = succeededIndexes_.text();
-            status_.succeeded = succeededIndexes_.size();
+        cleanUncountedPodsWithoutFinalizers();
+        JobPods::Pods ended;
+        bool more = false;
+        for (const Pod* pod : pods_.tracked) {
+            if (!canRemoveFinalizer(*pod)) continue;
+            more = ended.size() == maxUncountedPods;
+            if (more) break;
+            ended.push_back(pod);
+            addUncounted(*pod);
+        }
+        if (spec_.indexed()) {
+            status_.completedIndexes = pods_.succeededIndexes.text();
+            status_.succeeded = pods_.succeeded;
+            if (spec_.backoffLimitPerIndex) status_.failedIndexes = pods_.failedIndexes.text();
         }
         if (finished_)
             status_.setCondition(finished_->success ? "SuccessCriteriaMet" : "FailureTarget", true,
                                  finished_->reason, finished_->message, sync_.now());
-        Written written = writeStatus(sync_, object_, api::codec::structToJson(status_));
-        if (written.outcome != Outcome::Done) return written.outcome;
+        const Written first = writeStatus(sync_, object_, api::codec::structToJson(status_));
+        if (first.outcome != Outcome::Done) return first.outcome;
+        flushed_ = first.object.resourceVersion != object_.resourceVersion;
+        if (ended.empty() && !finished_) return Outcome::Done;
 
-        if (const Outcome o = removeTrackingFinalizerFromPods(ended); o != Outcome::Done) return o;
-        for (const Pod* pod : ended) tracked.erase(pod->meta.uid);
-        cleanUncountedPodsWithoutFinalizers(tracked);
-        const bool over = finished_ && terminating_ == 0 && uncounted_.failed.empty() &&
-                          uncounted_.succeeded.empty();
-        if (over) {
-            status_.setCondition(finished_->success ? "Complete" : "Failed", true,
-                                 finished_->reason, finished_->message, sync_.now());
-            if (finished_->success) status_.completionTime = sync_.now();
-        }
-        written = writeStatus(sync_, written.object, api::codec::structToJson(status_));
-        if (written.outcome != Outcome::Done || !over) return written.outcome;
-        if (finished_->success)
-            sync_.event(job_, "Normal", "Completed", "Job completed");
-        else
-            sync_.event(job_, "Warning", finished_->reason, finished_->message);
-        return Outcome::Done;
+        const Outcome removed = removeTrackingFinalizerFromPods(ended);
+        if (removed == Outcome::Waiting) return removed;
+        cleanUncountedPodsWithoutFinalizers();
+        const bool over = removed == Outcome::Done && !more && enactJobFinished();
+        const Written last = writeStatus(sync_, first.object, api::codec::structToJson(status_));
+        if (last.outcome != Outcome::Done) return last.outcome;
+        if (over) recordJobFinished();
+        return removed;
     }
 
     bool canRemoveFinalizer(const Pod& pod) const {
-        return job_.meta.terminating() || finished_ || pod.status.phase == PodPhase::Succeeded ||
-               isPodFailed(pod);
+        if (job_.meta.terminating() || finished_ || pod.status.phase == PodPhase::Succeeded)
+            return true;
+        if (!pods_.isFailed(pod)) return false;
+        const auto place = pods_.index(pod);
+        return !place || pods_.replacedAt(*place) != &pod;
     }
 
     void addUncounted(const Pod& pod) {
         const Text& uid = pod.meta.uid;
-        if (!hasValidIndex(pod)) return;
+        if (!pods_.hasValidIndex(pod) || uncounted_.failed.contains(uid)) return;
         if (pod.status.phase == PodPhase::Succeeded) {
-            if (!indexed_) uncounted_.succeeded.insert(uid);
-        } else if (isPodFailed(pod) || (finished_ && !finished_->success)) {
+            if (!spec_.indexed()) uncounted_.succeeded.insert(uid);
+        } else if (pods_.isFailed(pod) || (finished_ && !finished_->success)) {
             // When a Job has failed, so has every pod that did not end before.
             if (matchPodFailurePolicy(spec_, pod).counts) uncounted_.failed.insert(uid);
         }
     }
 
-    void cleanUncountedPodsWithoutFinalizers(const std::set<Text>& tracked) {
-        const auto move = [&](std::set<Text>& uids, std::int64_t& number) {
-            number += static_cast<std::int64_t>(
-                std::erase_if(uids, [&](const Text& uid) { return !tracked.contains(uid); }));
-        };
-        move(uncounted_.succeeded, status_.succeeded);
-        move(uncounted_.failed, status_.failed);
+    void cleanUncountedPodsWithoutFinalizers() {
+        if (uncounted_.succeeded.empty() && uncounted_.failed.empty()) return;
+        api::UncountedTerminatedPods left;
+        for (const Pod* pod : pods_.tracked) {
+            const Text& uid = pod->meta.uid;
+            if (finalizerRemoved_.contains(uid)) continue;
+            if (uncounted_.succeeded.contains(uid)) left.succeeded.insert(uid);
+            if (uncounted_.failed.contains(uid)) left.failed.insert(uid);
+        }
+        status_.succeeded += std::ssize(uncounted_.succeeded) - std::ssize(left.succeeded);
+        status_.failed += std::ssize(uncounted_.failed) - std::ssize(left.failed);
+        uncounted_ = std::move(left);
     }
 
-    Outcome removeTrackingFinalizerFromPods(const std::vector<const Pod*>& pods) {
-        std::vector<const Pod*> tracked;
-        // The snapshot does not show the finalizers that this sync has removed already.
-        for (const Pod* pod : pods)
-            if (hasJobTrackingFinalizer(*pod) && finalizerRemoved_.insert(pod->meta.uid).second)
-                tracked.push_back(pod);
-        if (tracked.empty()) return Outcome::Done;
-        if (sync_.live()) {
-            std::vector<Key> keys;
-            for (const Pod* pod : tracked) keys.push_back({pod->meta.ns, pod->meta.name});
-            sync_.step().expectations().expectDeletions(finalizerExpectationsKey(sync_.key()), keys,
-                                                        sync_.now());
-        }
+    bool enactJobFinished() {
+        if (!finished_ || terminating_ > 0 || !uncounted_.failed.empty() ||
+            !uncounted_.succeeded.empty())
+            return false;
+        status_.setCondition(finished_->success ? "Complete" : "Failed", true, finished_->reason,
+                             finished_->message, sync_.now());
+        if (finished_->success) status_.completionTime = sync_.now();
+        return true;
+    }
+
+    void recordJobFinished() {
+        if (!finished_->success)
+            return sync_.event(job_, "Warning", finished_->reason, finished_->message);
+        if (spec_.completions && status_.succeeded > *spec_.completions)
+            sync_.event(job_, "Warning", "TooManySucceededPods",
+                        "Too many succeeded pods running after completion count reached");
+        sync_.event(job_, "Normal", "Completed", "Job completed");
+    }
+
+    void expectDeletions(const Key& key, const JobPods::Pods& pods) {
+        if (!sync_.live()) return;
+        std::vector<Key> keys;
+        for (const Pod* pod : pods) keys.push_back({pod->meta.ns, pod->meta.name});
+        sync_.step().expectations().expectDeletions(key, keys, sync_.now());
+    }
+
+    Outcome removeTrackingFinalizerFromPods(JobPods::Pods pods) {
+        std::erase_if(pods, [&](const Pod* pod) {
+            return !pod->meta.hasFinalizer(trackingFinalizer) ||
+                   finalizerRemoved_.contains(pod->meta.uid);
+        });
+        if (pods.empty()) return Outcome::Done;
+        const Key expected = finalizerExpectationsKey(sync_.key());
+        expectDeletions(expected, pods);
         const auto answers = sync_.askAll(
-            tracked.size(), [&](std::size_t i) { return removeTrackingFinalizer(*tracked[i]); });
+            pods.size(), [&](std::size_t i) { return removeTrackingFinalizer(*pods[i]); });
         if (!answers) return Outcome::Waiting;
         Outcome outcome = Outcome::Done;
-        for (std::size_t i = 0; i < tracked.size(); ++i) {
-            if ((*answers)[i].ok()) continue;
-            const Pod& pod = *tracked[i];
-            if (sync_.live())
-                sync_.step().expectations().deletionObserved(finalizerExpectationsKey(sync_.key()),
-                                                             {pod.meta.ns, pod.meta.name});
-            if (!(*answers)[i].notFound()) outcome = Outcome::Failed;
+        for (std::size_t i = 0; i < pods.size(); ++i) {
+            const Answer& answer = (*answers)[i];
+            const api::ObjectMeta& pod = pods[i]->meta;
+            if (answer.ok() || answer.notFound())
+                finalizerRemoved_.insert(pod.uid);
+            else
+                outcome = Outcome::Failed;
+            if (!answer.ok() && sync_.live())
+                sync_.step().expectations().deletionObserved(expected, {pod.ns, pod.name});
         }
         return outcome;
     }
@@ -417,22 +386,15 @@ private:
     Sync& sync_;
     const Versioned& object_;
     const api::Object& job_;
-    const api::JobSpec spec_;
+    const api::JobSpec& spec_;
     api::JobStatus status_;
     api::UncountedTerminatedPods& uncounted_ = status_.uncountedTerminatedPods;
     const Key awaited_;
-    std::set<Text> finalizerRemoved_; // It holds the uids of pods.
-    const bool indexed_;
-
-    Claimed claimed_;
-    std::vector<const Pod*> active_;
-    std::vector<const Pod*> succeededPods_, failedPods_;
-    Indexes succeededIndexes_;
-    std::int64_t activeCount_ = 0; // active pods, after what this reconcile did
-    std::int64_t ready_ = 0;
-    std::int64_t terminating_ = 0;
-    std::int64_t succeeded_ = 0; // with those that are not counted yet
-    std::int64_t failed_ = 0;
+    const JobPods pods_;
+    std::int64_t active_, ready_, terminating_; // They follow what this reconcile does.
+    JobBackoff backoff_;
+    bool flushed_ = false;            // The status knows the pods that backoff_ has counted.
+    std::set<Text> finalizerRemoved_; // The picture still shows the pods of these uids with it.
     std::optional<FinishedCondition> finished_;
 };
 
@@ -440,9 +402,20 @@ private:
 
 Outcome reconcileJob(Sync& sync) {
     const Versioned found = sync.seen().find(Kind::Job, sync.key().ns, sync.key().name);
-    if (found) return JobSync(sync, found, api::readJob(*found.object)).run();
-    if (sync.live()) sync.step().expectations().forget(awaitedKey(Kind::Job, sync.key()));
-    return Outcome::Done;
+    const api::Job job = found ? api::readJob(*found.object) : api::Job();
+    if (!found || job.status.finished()) {
+        sync.step().state().jobBackoffs.erase(sync.key());
+        if (!found) sync.step().expectations().forget(awaitedKey(Kind::Job, sync.key()));
+        return Outcome::Done;
+    }
+    if (!job.spec.selector || job.spec.managedByExternalController()) return Outcome::Done;
+    // A pod that is still seen with the finalizer that it has lost would be counted twice.
+    if (!sync.seen().expectations().satisfied(finalizerExpectationsKey(sync.key()), sync.now()))
+        return Outcome::Done;
+    Claimed claimed;
+    const Outcome outcome = claim(sync, *found.object, *job.spec.selector, Kind::Pod, claimed,
+                                  {.finishedToo = true, .finalizer = trackingFinalizer});
+    return outcome == Outcome::Done ? JobSync(sync, found, job, claimed).run() : outcome;
 }
 
 } // namespace maqueta::controllers

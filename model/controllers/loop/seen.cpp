@@ -3,7 +3,6 @@
 #include "api/kinds/network/service.h"
 #include "api/kinds/volumes.h"
 #include "base/hash.h"
-#include "controllers/batch/job_failures.h"
 #include "controllers/batch/tracked_pods.h"
 #include "controllers/workload/pods.h"
 #include "controllers/workload/stateful_identity.h"
@@ -100,13 +99,10 @@ void Seen::noteReferences(Kind kind, const Versioned& before, const Versioned& n
 
 Seen::Controlled Seen::controlledKey(const api::Object& object) {
     const api::OwnerReference* owner = object.meta.controller();
-    Controlled key{
-        owner ? hashOf(owner->uid) : 0, object.kind, object.meta.ns, false, 0, object.meta.name};
-    const auto* pod = api::objectCast<api::Pod>(&object);
-    if (!pod || !owner) return key;
-    if (owner->kind == "StatefulSet") key.order = ordinalIn(key.name).value_or(-1);
-    key.counted = isCountedSuccess(*pod);
-    if (key.counted) key.order = -finishedAt(*pod).ns;
+    Controlled key{owner ? hashOf(owner->uid) : 0, object.kind, object.meta.ns, 0,
+                   object.meta.name};
+    if (object.kind == Kind::Pod && owner && owner->kind == "StatefulSet")
+        key.order = ordinalIn(key.name).value_or(-1);
     return key;
 }
 
@@ -115,10 +111,11 @@ void Seen::onChange(Kind kind, const Versioned& before, const Versioned& now) {
     noteReferences(kind, before, now);
     if (!isClaimed(kind)) return;
     const Controlled key = controlledKey(now ? *now.object : *before.object);
+    const bool listed = now && !(kind == Kind::Pod && isCountedSuccess(now.as<api::Pod>()));
     if (before)
-        if (const Controlled old = controlledKey(*before.object); !now || old != key)
+        if (const Controlled old = controlledKey(*before.object); !listed || old != key)
             controlled_.erase(old);
-    if (now) controlled_.set(key, Owned(now));
+    if (listed) controlled_.set(key, Owned(now));
 
     if (kind != Kind::Pod) return;
     const auto nodeOf = [](const Versioned& v) { return v ? v.as<api::Pod>().nodeName : Text(); };

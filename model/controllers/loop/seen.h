@@ -75,19 +75,14 @@ public:
     }
     // Walks the pods, ReplicaSets, revisions or Jobs whose controller has that uid; the empty uid
     // means those of the namespace that have none. They come by name, but the pods of a StatefulSet
-    // come by ordinal. The pods that a Job has counted as succeeded come last, the newest first,
-    // and no more than `mostCounted` of them.
+    // come by ordinal. The pods that a Job has counted as succeeded are left out.
     template <class F>
-    void forEachControlledBy(const Text& uid, api::Kind kind, const Text& ns, F&& f,
-                             std::size_t mostCounted = SIZE_MAX) const {
+    void forEachControlledBy(const Text& uid, api::Kind kind, const Text& ns, F&& f) const {
         const std::uint64_t owner = hashOf(uid);
-        for (auto it = controlled_.lowerBound(Controlled{owner, kind, ns, false, INT64_MIN, {}});
+        for (auto it = controlled_.lowerBound(Controlled{owner, kind, ns, INT64_MIN, {}});
              !it.atEnd() && it.key().owner == owner && it.key().kind == kind && it.key().ns == ns;
-             ++it) {
-            if (it.value().controller != uid) continue;
-            if (it.key().counted && mostCounted-- == 0) return;
-            f(it.value());
-        }
+             ++it)
+            if (it.value().controller == uid) f(it.value());
     }
     // The objects of a kind that refer to something, in order of name:
     // - pods, by each claim that they mount;
@@ -147,7 +142,6 @@ private:
         std::uint64_t owner = 0; // of the controller's uid
         api::Kind kind = api::Kind::Other;
         Text ns;
-        bool counted = false;
         std::int64_t order = 0;
         Text name;
         friend auto operator<=>(const Controlled&, const Controlled&) = default;

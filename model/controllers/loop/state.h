@@ -4,6 +4,7 @@
 #include "api/client/leader_election.h"
 #include "controllers/autoscaling/cluster_autoscaler.h"
 #include "controllers/autoscaling/scale_memory.h"
+#include "controllers/batch/job.h"
 #include "controllers/loop/recorder.h"
 #include "controllers/loop/sync.h"
 #include "controllers/loop/work_queue.h"
@@ -75,6 +76,7 @@ struct State {
     PodGc podGc;
     CidrTable cidrs;
     DaemonBackoff daemonBackoff;
+    sim::PersistentMap<Key, JobBackoff> jobBackoffs;
     ScaleMemories scales;
     VolumeResync volumes;
     DetachRequests detachRequests;

@@ -15,7 +15,8 @@ base::Json ownersPatch(const api::Object& object, base::Json reference) {
     return {{"metadata", std::move(metadata)}};
 }
 
-base::Json adoptionPatch(const api::Object& owner, const api::Object& object) {
+base::Json adoptionPatch(const api::Object& owner, const api::Object& object,
+                         std::string_view finalizer) {
     const api::KindInfo& kind = api::info(owner.kind);
     base::Json reference;
     reference["apiVersion"] = kind.apiVersion();
@@ -24,7 +25,9 @@ base::Json adoptionPatch(const api::Object& owner, const api::Object& object) {
     reference["uid"] = owner.meta.uid.str();
     reference["controller"] = true;
     reference["blockOwnerDeletion"] = true;
-    return ownersPatch(object, std::move(reference));
+    base::Json json = ownersPatch(object, std::move(reference));
+    if (!finalizer.empty()) json["metadata"]["finalizers"].push_back(finalizer);
+    return json;
 }
 
 base::Json releasePatch(const api::Object& owner, const api::Object& object) {
@@ -61,11 +64,10 @@ Outcome claim(Sync& sync, const api::Object& owner, const api::LabelSelector& se
         else if (!owner.meta.terminating())
             released.push_back(owned.object);
     };
-    // A Job needs only the newest of the pods that it has counted: its back-off ends there.
-    sync.seen().forEachControlledBy(owner.meta.uid, kind, owner.meta.ns, sort, 1);
+    sync.seen().forEachControlledBy(owner.meta.uid, kind, owner.meta.ns, sort);
     if (owner.meta.terminating()) return Outcome::Done;
     sync.seen().forEachControlledBy({}, kind, owner.meta.ns, [&](const Owned& orphan) {
-        if (orphan.claimable && belongs(orphan) && !orphan.object->meta.terminating())
+        if ((orphan.claimable || rules.finishedToo) && !orphan.terminating && belongs(orphan))
             adopted.push_back(orphan.object);
     });
     if (adopted.empty() && released.empty()) return Outcome::Done;
@@ -81,7 +83,8 @@ Outcome claim(Sync& sync, const api::Object& owner, const api::LabelSelector& se
     }
     const auto answers = sync.askAll(adopted.size() + released.size(), [&](std::size_t i) {
         if (i < adopted.size())
-            return patch(*adopted[i].object, adoptionPatch(owner, *adopted[i].object));
+            return patch(*adopted[i].object,
+                         adoptionPatch(owner, *adopted[i].object, rules.finalizer));
         const api::Object& object = *released[i - adopted.size()].object;
         return patch(object, releasePatch(owner, object));
     });

@@ -29,6 +29,7 @@ private:
 struct ClaimRules {
     bool finishedToo = false; // pods that have ended or are being deleted belong to it as well
     bool (*fits)(const api::Object& owner, const api::Object& object) = nullptr;
+    std::string_view finalizer = {}; // An object gets it when it is adopted.
 };
 
 // Outcome::Done when `claimed` holds; else to be returned by the caller.

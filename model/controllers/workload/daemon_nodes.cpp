@@ -15,7 +15,7 @@ void addToleration(std::vector<api::Toleration>& all, std::string_view key,
                    std::string_view effect) {
     const api::Toleration added{key, "Exists", {}, effect, std::nullopt};
     const auto same = std::find_if(all.begin(), all.end(), [&](const api::Toleration& t) {
-        return t.key == key && t.effect == effect && t.value.empty();
+        return t.key == key && t.effect == effect && t.op == "Exists";
     });
     if (same == all.end())
         all.push_back(added);

@@ -10,6 +10,7 @@ namespace maqueta::controllers {
 struct Wish {
     bool run = false;  // a pod should be there
     bool stay = false; // one that is there may stay
+    friend bool operator==(const Wish&, const Wish&) = default;
 };
 
 class DaemonNodes {

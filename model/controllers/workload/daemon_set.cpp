@@ -30,6 +30,8 @@ constexpr sim::Duration longestBackoff = sim::minutes(15);
 
 constexpr PodOwners daemonSets{Kind::DaemonSet, Loop::DaemonSet};
 
+constexpr std::string_view templateGenerationLabel = "pod-template-generation";
+
 // The oldest first; those without a node last.
 void sortByAge(std::vector<const Pod*>& pods) {
     std::stable_sort(pods.begin(), pods.end(), [](const Pod* a, const Pod* b) {
@@ -39,6 +41,14 @@ void sortByAge(std::vector<const Pod*>& pods) {
         return madeA != madeB ? madeA < madeB : a->meta.name < b->meta.name;
     });
 }
+
+// This is a node, or the name of one that pods were made for and that does not exist.
+struct DaemonPlace {
+    Text node;
+    bool exists = true;
+    Wish wish = {};
+    std::vector<const Pod*> pods = {}; // The oldest comes first.
+};
 
 // One reconcile (daemon_controller.go, update.go).
 class DaemonSync {
@@ -50,6 +60,7 @@ public:
         , spec_(set.spec)
         , before_(set.status)
         , awaited_(awaitedKey(Kind::DaemonSet, sync.key()))
+        , generation_(set_.meta.annotations.find(api::names::templateGeneration))
         , wishes_(*spec_.podTemplate.parse())
         , history_(sync, object, spec_.podTemplate, before_.collisionCount,
                    api::names::labelRevisionHash) {}
@@ -75,7 +86,7 @@ public:
         Outcome outcome = manage();
         // What manage() has begun must be seen before templates are changed.
         if (outcome == Outcome::Done && !changed_) outcome = rollOut();
-        if (outcome == Outcome::Done) outcome = forgetRevisions();
+        if (outcome == Outcome::Done) outcome = cleanupHistory();
         if (outcome == Outcome::Waiting) return outcome;
         const Outcome written = writeStatus(true);
         return written == Outcome::Done ? outcome : written;
@@ -86,50 +97,66 @@ private:
         const Text* hash = labels.find(api::names::labelRevisionHash);
         return hash ? *hash : Text();
     }
-    bool isUpdated(const Pod& pod) const { return hashIn(pod.meta.labels) == hash_; }
+    bool hasHash(const Pod& pod) const { return hashIn(pod.meta.labels) == hash_; }
+    // The generation is enough, so a set keeps the pods that it adopts from a namesake of the same
+    // generation, whatever their template.
+    bool isUpdated(const Pod& pod) const {
+        if (hasHash(pod)) return true;
+        const Text* generation = pod.meta.labels.find(templateGenerationLabel);
+        return generation && generation_ && *generation == *generation_;
+    }
+    bool isRolling() const { return spec_.updateStrategy == "RollingUpdate"; }
     bool available(const Pod& pod) const {
         return isAvailable(pod, spec_.minReadySeconds, sync_.now());
     }
 
     void findPods() {
+        sync_.seen().forEach(Kind::Node, {}, [&](const Versioned& node) {
+            places_.push_back(
+                {.node = node->meta.name, .wish = wishes_.wishFor(node.as<api::Node>())});
+        });
+        std::map<Text, std::vector<const Pod*>> lost;
         for (const Owned* owned : claimed_.all()) {
             const Pod& pod = owned->object.as<Pod>();
-            if (pod.finished() && pod.meta.terminating()) continue;
-            byNode_[targetNode(pod)].push_back(&pod);
+            const Text node = targetNode(pod);
+            if (node.empty() || (pod.finished() && pod.meta.terminating())) continue;
+            const auto place = std::ranges::lower_bound(places_, node, {}, &DaemonPlace::node);
+            (place != places_.end() && place->node == node ? place->pods : lost[node])
+                .push_back(&pod);
         }
-        for (auto& [node, pods] : byNode_) sortByAge(pods);
-        sync_.seen().forEach(Kind::Node, {}, [&](const Versioned& each) {
-            const auto& node = each.as<api::Node>();
-            nodes_.emplace(node.meta.name, wishes_.wishFor(node));
-        });
+        for (auto& [node, pods] : lost) places_.push_back({node, false, {}, std::move(pods)});
+        for (DaemonPlace& place : places_)
+            if (place.pods.size() > 1) sortByAge(place.pods);
     }
 
     Outcome manage() {
+        const bool surges = isRolling() && spec_.maxSurge.scaled(1, true) > 0;
         std::vector<const Pod*> gone;
         std::vector<Text> empty;
-        for (const auto& [node, wish] : nodes_) {
-            const auto there = byNode_.find(node);
-            if (there == byNode_.end()) {
-                if (wish.run) empty.push_back(node);
-            } else if (wish.stay) {
-                pruneNode(node, there->second, gone);
-            } else {
-                for (const Pod* pod : there->second)
-                    if (!pod->meta.terminating()) gone.push_back(pod);
+        for (const DaemonPlace& place : places_) {
+            if (!place.wish.stay) {
+                // The pod garbage collector takes the pods that are bound to a missing node.
+                for (const Pod* pod : place.pods)
+                    if (!pod->meta.terminating() && (place.exists || pod->nodeName.empty()))
+                        gone.push_back(pod);
+                continue;
             }
+            const std::vector<const Pod*> running = removeEnded(place.node, place.pods, gone);
+            // A set that surges does not wait until the pods that leave a node are gone.
+            if (place.wish.run && (surges ? running : place.pods).empty())
+                empty.push_back(place.node);
+            if (running.size() <= 1) continue;
+            if (surges)
+                keepOnePair(running, gone);
+            else
+                gone.insert(gone.end(), running.begin() + 1, running.end());
         }
-        // Pods that were made for a node that is no more, and that no other takes.
-        for (const auto& [node, pods] : byNode_)
-            for (const Pod* pod : pods)
-                if (!nodes_.contains(node) && pod->nodeName.empty() && !pod->meta.terminating())
-                    gone.push_back(pod);
         return change(gone, empty);
     }
 
-    // A node keeps one pod that runs; while a surge is rolled out, the old one beside the new one
-    // until that is ready.
-    void pruneNode(const Text& node, const std::vector<const Pod*>& pods,
-                   std::vector<const Pod*>& gone) {
+    // Returns the pods that still run.
+    std::vector<const Pod*> removeEnded(const Text& node, const std::vector<const Pod*>& pods,
+                                        std::vector<const Pod*>& gone) {
         std::vector<const Pod*> running;
         for (const Pod* pod : pods) {
             if (pod->meta.terminating()) continue;
@@ -144,15 +171,15 @@ private:
                 running.push_back(pod);
             }
         }
-        if (running.size() <= 1) return;
-        if (spec_.maxSurge.scaled(1, true) == 0) {
-            gone.insert(gone.end(), running.begin() + 1, running.end());
-            return;
-        }
+        return running;
+    }
+
+    // The old pod stays beside the new one while it is ready and the new one is not available.
+    void keepOnePair(const std::vector<const Pod*>& running, std::vector<const Pod*>& gone) const {
         const Pod* fresh = nullptr;
         const Pod* old = nullptr;
         for (const Pod* pod : running) {
-            const Pod*& first = isUpdated(*pod) ? fresh : old;
+            const Pod*& first = hasHash(*pod) ? fresh : old;
             if (first)
                 gone.push_back(pod);
             else
@@ -166,19 +193,20 @@ private:
     }
 
     bool mayReplace(const Text& node, const Pod& pod) {
-        const Key key{set_.meta.ns, set_.meta.name + "/" + node};
-        auto& entries = sync_.step().state().daemonBackoff.entries;
-        const DaemonBackoff::Entry* known = entries.find(key);
-        // Decided in an earlier run of this reconcile.
-        if (!sync_.live()) return known && known->since == sync_.now();
+        auto& entries = sync_.step().state().daemonBackoff.sets.write(sync_.key());
+        const DaemonBackoff::Entry* known = entries.find(node);
+        // An earlier run of this reconcile has decided it.
+        if (!sync_.live())
+            return known && known->since == sync_.now() && known->pod == pod.meta.uid;
+        if (known && known->generation != before_.observedGeneration) known = nullptr;
         if (known && sync_.now() < known->since + known->delay) {
             sync_.step().addAfter(Loop::DaemonSet, sync_.key(), known->delay);
             return false;
         }
-        const bool recent = known && sync_.now() - known->since < longestBackoff + longestBackoff;
-        entries.set(key,
-                    {sync_.now(), recent ? std::min(known->delay + known->delay, longestBackoff)
-                                         : firstBackoff});
+        const bool recent = known && sync_.now() - known->since <= longestBackoff * 2;
+        const sim::Duration delay =
+            recent ? std::min(known->delay * 2, longestBackoff) : firstBackoff;
+        entries.set(node, {pod.meta.uid, before_.observedGeneration, sync_.now(), delay});
         sync_.event(set_, "Warning", "FailedDaemonPod",
                     describe("Found failed daemon pod ", pod, node) + ", will try to kill it");
         return true;
@@ -208,8 +236,7 @@ private:
     base::Ref<Pod> podFor(const Text& node) const {
         base::Ref<Pod> pod = podFromTemplate(wishes_.templateFor(node), set_);
         pod->meta.labels.set(api::names::labelRevisionHash, hash_);
-        const Text* generation = set_.meta.annotations.find(api::names::templateGeneration);
-        if (generation) pod->meta.labels.set("pod-template-generation", *generation);
+        if (generation_) pod->meta.labels.set(templateGenerationLabel, *generation_);
         return pod;
     }
 
@@ -231,26 +258,22 @@ private:
     }
 
     Outcome rollOut() {
-        if (spec_.updateStrategy != "RollingUpdate") return Outcome::Done;
+        if (!isRolling()) return Outcome::Done;
         std::int32_t wanted = 0;
-        std::map<Text, std::vector<const Pod*>> pods = byNode_;
-        for (const auto& [node, wish] : nodes_)
-            if (wish.run) {
-                ++wanted;
-                pods.try_emplace(node);
-            }
+        for (const DaemonPlace& place : places_) wanted += place.wish.run;
         const std::int32_t above = spec_.maxSurge.scaled(wanted, true);
         std::int32_t missing = spec_.maxUnavailable.scaled(wanted, true);
         if (above == 0 && missing == 0) missing = 1;
-        return above == 0 ? replaceOld(pods, missing) : surgeBesideOld(pods, above);
+        return above == 0 ? replaceOld(missing) : surgeBesideOld(above, wanted);
     }
 
     // Deletes old pods while no more than `missing` are not available; manage() makes the new ones.
-    Outcome replaceOld(const std::map<Text, std::vector<const Pod*>>& pods, std::int32_t missing) {
+    Outcome replaceOld(std::int32_t missing) {
         std::int32_t unavailable = 0;
         std::vector<const Pod*> gone, candidates;
-        for (const auto& [node, there] : pods) {
-            const Pair pair = pairOf(there);
+        for (const DaemonPlace& place : places_) {
+            if (!place.wish.run && place.pods.empty()) continue;
+            const Pair pair = pairOf(place.pods);
             if (!pair.clear || !pair.fresh == !pair.old) {
                 ++unavailable;
             } else if (pair.fresh) {
@@ -269,39 +292,43 @@ private:
     }
 
     // Makes new pods beside the old ones, which go when the new ones are available.
-    Outcome surgeBesideOld(const std::map<Text, std::vector<const Pod*>>& pods,
-                           std::int32_t above) {
-        std::int32_t surging = 0;
-        std::vector<const Pod*> gone;
+    Outcome surgeBesideOld(std::int32_t above, std::int32_t wanted) {
+        std::int32_t surging = 0, serving = 0;
+        std::vector<const Pod*> gone, unwanted;
         std::vector<Text> fresh, candidates;
-        for (const auto& [node, there] : pods) {
-            const Pair pair = pairOf(there);
-            if (!pair.clear) {
-                ++surging;
-            } else if (!pair.old) {
-                continue;
-            } else if (!pair.fresh) {
-                if (!available(*pair.old))
-                    fresh.push_back(node);
-                else if (surging < above)
-                    candidates.push_back(node);
-            } else if (!available(*pair.fresh)) {
-                ++surging;
+        for (const DaemonPlace& place : places_) {
+            const Pair pair = pairOf(place.pods);
+            surging += !pair.clear;
+            if (const Pod* first = pair.old ? pair.old : pair.fresh) serving += available(*first);
+            if (!pair.old) continue;
+            if (pair.fresh) {
+                if (available(*pair.fresh))
+                    gone.push_back(pair.old);
+                else
+                    ++surging;
+            } else if (!place.exists) {
+                return Outcome::Failed; // The update waits for the pod garbage collector.
+            } else if (!place.wish.run) {
+                (available(*pair.old) ? unwanted : gone).push_back(pair.old);
             } else {
-                gone.push_back(pair.old);
+                (available(*pair.old) ? candidates : fresh).push_back(place.node);
             }
         }
+        // An old pod that gets no successor on its node goes when the others are enough without it.
+        unwanted.resize(
+            std::min(unwanted.size(), static_cast<std::size_t>(std::max(0, serving - wanted))));
+        gone.insert(gone.end(), unwanted.begin(), unwanted.end());
         const auto left = static_cast<std::size_t>(std::max(0, above - surging));
         candidates.resize(std::min(candidates.size(), left));
         fresh.insert(fresh.end(), candidates.begin(), candidates.end());
         return change(std::move(gone), std::move(fresh));
     }
 
-    Outcome forgetRevisions() {
+    Outcome cleanupHistory() {
+        const std::int64_t old = std::ssize(history_.all()) - 1;
+        if (old <= spec_.revisionHistoryLimit) return Outcome::Done;
         std::set<Text> used;
-        for (const auto& [node, pods] : byNode_)
-            for (const Pod* pod : pods) used.insert(hashIn(pod->meta.labels));
-        const auto old = static_cast<std::int64_t>(history_.all().size()) - 1;
+        for (const Owned* pod : claimed_.all()) used.insert(hashIn(pod->labels));
         return history_.deleteOldest(old - spec_.revisionHistoryLimit, [&](const Versioned& r) {
             return used.contains(hashIn(r->meta.labels));
         });
@@ -312,17 +339,16 @@ private:
         status.observedGeneration = observed ? set_.meta.generation : before_.observedGeneration;
         status.collisionCount = history_.collisions();
         status.conditions = before_.conditions;
-        for (const auto& [node, wish] : nodes_) {
-            const auto there = byNode_.find(node);
-            const bool has = there != byNode_.end();
-            if (!wish.run) {
+        for (const DaemonPlace& place : places_) {
+            const bool has = place.exists && !place.pods.empty();
+            if (!place.wish.run) {
                 status.numberMisscheduled += has;
                 continue;
             }
             ++status.desiredNumberScheduled;
             if (!has) continue;
             ++status.currentNumberScheduled;
-            const Pod& pod = *there->second.front();
+            const Pod& pod = *place.pods.front();
             status.numberReady += pod.ready();
             status.numberAvailable += pod.ready() && available(pod);
             status.updatedNumberScheduled += isUpdated(pod);
@@ -343,39 +369,48 @@ private:
     const api::DaemonSetSpec& spec_;
     const api::DaemonSetStatus& before_;
     const Key awaited_;
+    const Text* generation_; // It counts the changes of the template.
     const DaemonNodes wishes_;
     RevisionHistory history_;
     Text hash_;
     Claimed claimed_;
-    std::map<Text, Wish> nodes_;
-    std::map<Text, std::vector<const Pod*>> byNode_;
+    std::vector<DaemonPlace> places_;
     bool changed_ = false;
 };
 
-// Only what decides where pods go: not every heartbeat.
-bool mattersToDaemons(const Versioned& before, const Versioned& now) {
-    if (!now) return false; // its pods are collected first
-    if (!before) return true;
-    const auto& a = before.as<api::Node>();
-    const auto& b = now.as<api::Node>();
-    return !(a.meta.labels == b.meta.labels) || *a.taints != *b.taints ||
-           a.unschedulable != b.unschedulable;
+// A set looks again when it wants something else of the node. It does not when a node is deleted:
+// the pods there are collected first.
+void onDaemonNode(Step& step, const api::Node* before, const api::Node& now) {
+    if (before && before->meta.labels == now.meta.labels && *before->taints == *now.taints) return;
+    step.seen().forEach(Kind::DaemonSet, {}, [&](const Versioned& set) {
+        const DaemonNodes wishes(*api::readDaemonSet(*set.object).spec.podTemplate.parse());
+        const Wish wish = wishes.wishFor(now);
+        if (before ? wishes.wishFor(*before) != wish : wish.run)
+            step.add(Loop::DaemonSet, {set->meta.ns, set->meta.name});
+    });
+}
+
+void onDaemonRevision(Step& step, const api::Object& revision) {
+    const api::OwnerReference* owner = revision.meta.controller();
+    if (owner && owner->kind == "DaemonSet")
+        step.add(Loop::DaemonSet, {revision.meta.ns, owner->name});
 }
 
 } // namespace
 
 void onChangeForDaemonSets(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     onChangeForOwners(daemonSets, step, kind, before, now);
-    if (kind != Kind::Node || !mattersToDaemons(before, now)) return;
-    step.seen().forEach(Kind::DaemonSet, {}, [&](const Versioned& set) {
-        step.add(Loop::DaemonSet, {set->meta.ns, set->meta.name});
-    });
+    if (kind == Kind::Node && now)
+        onDaemonNode(step, before ? &before.as<api::Node>() : nullptr, now.as<api::Node>());
+    if (kind == Kind::ControllerRevision)
+        onDaemonRevision(step, now ? *now.object : *before.object);
 }
 
 Outcome reconcileDaemonSet(Sync& sync) {
     const Versioned found = sync.seen().find(Kind::DaemonSet, sync.key().ns, sync.key().name);
     if (found) return DaemonSync(sync, found, api::readDaemonSet(*found.object)).run();
-    if (sync.live()) sync.step().expectations().forget(awaitedKey(Kind::DaemonSet, sync.key()));
+    sync.step().expectations().forget(awaitedKey(Kind::DaemonSet, sync.key()));
+    sync.step().state().daemonBackoff.sets.erase(sync.key());
     return Outcome::Done;
 }
 

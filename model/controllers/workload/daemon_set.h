@@ -11,10 +11,12 @@ namespace maqueta::controllers {
 // Nodes where a DaemonSet's pods fail again and again get new ones later and later.
 struct DaemonBackoff {
     struct Entry {
+        api::Text pod;               // The pod of this uid was deleted last.
+        std::int64_t generation = 0; // A changed set begins without failures.
         sim::Time since;
         sim::Duration delay;
     };
-    sim::PersistentMap<Key, Entry> entries; // ns, "set/node"
+    sim::PersistentMap<Key, sim::PersistentMap<api::Text, Entry>> sets; // Each has its nodes.
 };
 
 void onChangeForDaemonSets(Step& step, api::Kind kind, const api::Versioned& before,

@@ -1,5 +1,7 @@
 #include "controllers/workload/pods.h"
 
+#include "api/codec/parts.h"
+
 #include <algorithm>
 #include <bit>
 #include <charconv>
@@ -90,6 +92,10 @@ base::Ref<api::Pod> podFromTemplate(const api::PodTemplate& podTemplate, const a
     pod->meta.generateName = owner.meta.name + "-";
     pod->meta.labels = podTemplate.labels;
     pod->meta.annotations = podTemplate.annotations;
+    if (podTemplate.rest)
+        for (const api::Text& finalizer :
+             api::codec::textsAt(api::codec::at(podTemplate.rest->value, "metadata"), "finalizers"))
+            pod->meta.finalizers.write().push_back(finalizer);
     pod->meta.owners.write().push_back(controllerReference(owner));
     pod->spec = podTemplate.spec;
     pod->nodeName = podTemplate.nodeName;

@@ -1,6 +1,5 @@
 #include "controllers/workload/stateful_identity.h"
 
-#include "api/codec/codec.h"
 #include "api/names.h"
 #include "controllers/workload/pods.h"
 
@@ -13,6 +12,9 @@ namespace {
 using api::ClaimTemplate;
 using api::Text;
 using base::Json;
+
+constexpr std::string_view podNameLabel = "statefulset.kubernetes.io/pod-name";
+constexpr std::string_view podIndexLabel = "apps.kubernetes.io/pod-index";
 
 Json volumeOf(const api::Object& set, const ClaimTemplate& claim, std::int64_t ordinal) {
     return {{"name", claim.name.view()},
@@ -58,11 +60,19 @@ Text podName(const api::Object& set, std::int64_t ordinal) {
     return set.meta.name + "-" + std::to_string(ordinal);
 }
 
-void giveIdentity(const api::Object& set, const api::StatefulSetSpec& spec, api::Pod& pod,
-                  std::int64_t ordinal) {
+bool identityMatches(const api::Object& set, const api::Pod& pod, std::int64_t ordinal) {
+    const Text* name = pod.meta.labels.find(podNameLabel);
+    return name && *name == pod.meta.name && *name == podName(set, ordinal);
+}
+
+void updateIdentity(const api::Object& set, api::Pod& pod, std::int64_t ordinal) {
     pod.meta.name = podName(set, ordinal);
     pod.meta.labels.set(podNameLabel, pod.meta.name);
     pod.meta.labels.set(podIndexLabel, std::to_string(ordinal));
+}
+
+void updateStorage(const api::Object& set, const api::StatefulSetSpec& spec, api::Pod& pod,
+                   std::int64_t ordinal) {
     if (spec.volumeClaimTemplates.empty()) return;
     api::PodSpec podSpec = *pod.spec;
     Json rest = podSpec.rest ? podSpec.rest->value : Json::object();
@@ -71,17 +81,15 @@ void giveIdentity(const api::Object& set, const api::StatefulSetSpec& spec, api:
     pod.spec = sim::Cow<api::PodSpec>(std::move(podSpec));
 }
 
-bool hasIdentity(const api::Object& set, const api::StatefulSetSpec& spec, const api::Pod& pod,
-                 std::int64_t ordinal) {
-    const Text* name = pod.meta.labels.find(podNameLabel);
-    const Text* index = pod.meta.labels.find(podIndexLabel);
-    if (!name || *name != podName(set, ordinal) || !index || *index != std::to_string(ordinal))
-        return false;
+bool storageMatches(const api::Object& set, const api::StatefulSetSpec& spec, const api::Pod& pod,
+                    std::int64_t ordinal) {
     const auto mounts = [&](const ClaimTemplate& claim) {
         if (!pod.spec->rest) return false;
-        const Json& volumes = api::codec::at(pod.spec->rest->value, "volumes");
-        const Json wanted = volumeOf(set, claim, ordinal);
-        return std::find(volumes.begin(), volumes.end(), wanted) != volumes.end();
+        for (const Json& volume : api::codec::at(pod.spec->rest->value, "volumes"))
+            if (api::codec::textAt(volume, "name") == claim.name)
+                return api::codec::textAt(api::codec::at(volume, "persistentVolumeClaim"),
+                                          "claimName") == claim.name + "-" + podName(set, ordinal);
+        return false;
     };
     return std::ranges::all_of(spec.volumeClaimTemplates, mounts);
 }
@@ -93,37 +101,14 @@ base::Ref<api::Pod> statefulPod(const api::Object& set, const api::StatefulSetSp
     api::PodSpec podSpec = *pod->spec;
     Json rest = podSpec.rest ? podSpec.rest->value : Json::object();
     rest["hostname"] = podName(set, ordinal).view();
+    rest.erase("subdomain");
     if (!spec.serviceName.empty()) rest["subdomain"] = spec.serviceName.view();
     podSpec.rest = base::shareJson(std::move(rest));
     pod->spec = sim::Cow<api::PodSpec>(std::move(podSpec));
-    giveIdentity(set, spec, *pod, ordinal);
+    updateIdentity(set, *pod, ordinal);
+    updateStorage(set, spec, *pod, ordinal);
     pod->meta.labels.set(api::names::labelRevisionHash, revision);
     return pod;
-}
-
-std::vector<Text> claimPrefixes(const api::Object& set, const api::StatefulSetSpec& spec) {
-    std::vector<Text> prefixes;
-    for (const ClaimTemplate& claim : spec.volumeClaimTemplates)
-        prefixes.emplace_back(
-            claim.name.str().append("-").append(set.meta.name.view()).append("-"));
-    return prefixes;
-}
-
-base::Ref<api::Object> claimFromTemplate(const api::Object& set, const api::StatefulSetSpec& spec,
-                                         std::size_t nth) {
-    Json json = *spec.volumeClaimTemplates[nth].json;
-    if (!json.is_object()) return nullptr;
-    json["apiVersion"] = "v1";
-    json["kind"] = "PersistentVolumeClaim";
-    json.erase("status");
-    const auto decoded = api::decode(json);
-    if (!decoded) return nullptr;
-    base::Ref<api::Object> claim = (*decoded)->copy();
-    claim->meta.ns = set.meta.ns;
-    if (spec.selector)
-        for (const auto& [name, value] : spec.selector->matchLabels)
-            claim->meta.labels.set(name, value);
-    return claim;
 }
 
 } // namespace maqueta::controllers

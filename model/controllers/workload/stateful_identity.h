@@ -1,5 +1,5 @@
-// What makes a pod of a StatefulSet this one and no other: its ordinal, its name, its labels and
-// its claims (pkg/controller/statefulset/stateful_set_utils.go).
+// A pod of a StatefulSet is this one and no other by its ordinal, its name, its labels and its
+// volumes (pkg/controller/statefulset/stateful_set_utils.go).
 #pragma once
 
 #include "api/kinds/workloads/apps.h"
@@ -8,9 +8,6 @@
 #include <vector>
 
 namespace maqueta::controllers {
-
-inline constexpr std::string_view podNameLabel = "statefulset.kubernetes.io/pod-name";
-inline constexpr std::string_view podIndexLabel = "apps.kubernetes.io/pod-index";
 
 // 2 of "db-2".
 std::optional<std::int64_t> ordinalIn(std::string_view name);
@@ -22,16 +19,13 @@ api::Text podName(const api::Object& set, std::int64_t ordinal);
 base::Ref<api::Pod> statefulPod(const api::Object& set, const api::StatefulSetSpec& spec,
                                 const api::PodTemplate& podTemplate, std::int64_t ordinal,
                                 std::string_view revision);
-// Name, labels and claims are as the set gives them.
-bool hasIdentity(const api::Object& set, const api::StatefulSetSpec& spec, const api::Pod& pod,
-                 std::int64_t ordinal);
-void giveIdentity(const api::Object& set, const api::StatefulSetSpec& spec, api::Pod& pod,
-                  std::int64_t ordinal);
-
-// "data-db-" for each claim template: with an ordinal that is the name of a claim.
-std::vector<api::Text> claimPrefixes(const api::Object& set, const api::StatefulSetSpec& spec);
-// A claim from the nth template, still without its name; nullptr when the template is no claim.
-base::Ref<api::Object> claimFromTemplate(const api::Object& set, const api::StatefulSetSpec& spec,
-                                         std::size_t nth);
+// Returns whether the pod has its ordinal's name, and that name as a label.
+bool identityMatches(const api::Object& set, const api::Pod& pod, std::int64_t ordinal);
+void updateIdentity(const api::Object& set, api::Pod& pod, std::int64_t ordinal);
+// Returns whether the pod has a volume for each of its claims.
+bool storageMatches(const api::Object& set, const api::StatefulSetSpec& spec, const api::Pod& pod,
+                    std::int64_t ordinal);
+void updateStorage(const api::Object& set, const api::StatefulSetSpec& spec, api::Pod& pod,
+                   std::int64_t ordinal);
 
 } // namespace maqueta::controllers

@@ -8,6 +8,7 @@
 #include "controllers/workload/pod_changes.h"
 #include "controllers/workload/pods.h"
 #include "controllers/workload/revision_history.h"
+#include "controllers/workload/stateful_claims.h"
 #include "controllers/workload/stateful_identity.h"
 
 #include <algorithm>
@@ -34,14 +35,6 @@ bool isHealthy(const Owned& pod) {
     return isReady(pod) && !pod.terminating;
 }
 
-// A pod of the set, and what was seen of its claims.
-struct Replica {
-    const Owned* pod = nullptr;
-    std::int64_t ordinal = 0;
-    std::size_t claims = 0;   // that exist
-    bool wrongOwners = false; // one of them has other owners than the retention policy says
-};
-
 // One reconcile (stateful_set_control.go, updateStatefulSet). Steps return whether the reconcile
 // may go on to the next pod. It takes time and memory for the pods that exist, however many
 // replicas are asked for, and reads no pod that needs nothing.
@@ -56,10 +49,10 @@ public:
         , history_(sync, object, spec_.podTemplate, before_.collisionCount,
                    "controller.kubernetes.io/hash")
         , ordered_(spec_.podManagementPolicy != "Parallel")
-        , claimPrefixes_(claimPrefixes(set_, spec_)) {
-        if (spec_.whenDeleted == "Delete") setAsOwner_ = controllerReference(set_);
+        , claims_(sync, set_, spec_) {
         identity_ = base::hashBytes(set_.meta.name);
-        for (const Text& prefix : claimPrefixes_) identity_ = base::hashBytes(prefix, identity_);
+        for (const Text& prefix : claims_.prefixes())
+            identity_ = base::hashBytes(prefix, identity_);
     }
 
     Outcome run() {
@@ -78,9 +71,10 @@ public:
         if (!set_.meta.terminating()) outcome = work();
         if (outcome == Outcome::Waiting) return outcome;
         const Outcome written = writeStatus();
-        if (written != Outcome::Done) return written;
-        if (outcome != Outcome::Done) return outcome;
-        return forgetRevisions();
+        if (written == Outcome::Waiting) return written;
+        const Outcome truncated = truncateHistory();
+        if (truncated != Outcome::Done) return truncated;
+        return outcome == Outcome::Done ? written : outcome;
     }
 
 private:
@@ -97,21 +91,20 @@ private:
                 isAvailable(pod.object.as<Pod>(), spec_.minReadySeconds, sync_.now()));
     }
     const Text& newest() const { return history_.newest()->meta.name; }
-    bool isCondemned(const Replica& replica) const {
-        return replica.ordinal < spec_.ordinalsStart ||
-               replica.ordinal >= spec_.ordinalsStart + spec_.replicas;
-    }
 
     void sortPods() {
         std::vector<Replica> all;
         all.reserve(claimed_.all().size());
-        for (const Owned* pod : claimed_.all()) all.push_back({pod, pod->ordinal});
+        for (const Owned* pod : claimed_.all()) {
+            const std::int64_t place = pod->ordinal - spec_.ordinalsStart;
+            all.push_back({pod, pod->ordinal, place < 0 || place >= spec_.replicas});
+        }
         if (!std::ranges::is_sorted(all, {}, &Replica::ordinal))
             std::ranges::stable_sort(all, {}, &Replica::ordinal);
-        lookAtClaims(all);
+        claims_.lookAt(all);
         wanted_.reserve(all.size());
         for (const Replica& replica : all) {
-            if (isCondemned(replica))
+            if (replica.condemned)
                 condemned_.push_back(replica);
             else if (!wanted_.empty() && wanted_.back().ordinal == replica.ordinal)
                 wanted_.back() = replica; // "db-01" and "db-1"
@@ -122,22 +115,6 @@ private:
             for (const Replica& replica : *list)
                 if (!firstUnhealthy_ && !isHealthy(*replica.pod)) firstUnhealthy_ = replica.pod;
         std::ranges::reverse(condemned_);
-    }
-
-    void lookAtClaims(std::vector<Replica>& all) const {
-        for (const Text& prefix : claimPrefixes_)
-            sync_.seen().forEachWithPrefix(
-                Kind::PersistentVolumeClaim, set_.meta.ns, prefix, [&](const api::Object& claim) {
-                    const std::string_view name = claim.meta.name.view();
-                    const std::string_view rest = name.substr(prefix.size());
-                    const auto ordinal = ordinalIn(name);
-                    if (!ordinal || rest != std::to_string(*ordinal)) return;
-                    auto its = std::ranges::lower_bound(all, *ordinal, {}, &Replica::ordinal);
-                    for (; its != all.end() && its->ordinal == *ordinal; ++its) {
-                        ++its->claims;
-                        if (!hasRightOwners(claim, *its)) its->wrongOwners = true;
-                    }
-                });
     }
 
     // Handles `count` pods one by one, or in batches that double when the set is Parallel
@@ -163,7 +140,10 @@ private:
                                       static_cast<std::int64_t>(count));
                       });
         for (const Replica& replica : condemned_)
-            if (next == Next::Go) next = keepClaims(replica);
+            if (next == Next::Go && replica.wrongOwners) {
+                const auto error = claims_.applyRetentionPolicy(replica);
+                next = !error ? Next::Waiting : error->empty() ? Next::Go : Next::Failed;
+            }
         if (next == Next::Go)
             next = inBatches(condemned_.size(), [&](std::size_t first, std::size_t count) {
                 return dismiss(std::span(condemned_).subspan(first, count));
@@ -174,14 +154,13 @@ private:
     // Gives these ordinals their pods, and sees to it that the pods are what they should be
     // (processReplica).
     Next tend(std::int64_t first, std::int64_t count) {
-        std::vector<std::int64_t> withoutPod, withoutClaims;
+        std::vector<std::int64_t> withoutPod;
         std::vector<const Owned*> finished;
-        std::vector<const Replica*> wrong;
+        std::vector<const Replica*> pending, wrong;
         Next next = Next::Go;
         for (std::int64_t ordinal = first; ordinal < first + count; ++ordinal) {
             if (tended_ == wanted_.size() || wanted_[tended_].ordinal != ordinal) {
-                withoutPod.push_back(ordinal);
-                withoutClaims.push_back(ordinal);
+                if (!claims_.isStale(ordinal)) withoutPod.push_back(ordinal);
                 next = Next::Stop;
                 continue;
             }
@@ -190,40 +169,58 @@ private:
             // Whatever its exit code says: it may have been the node's end.
             const bool ended = pod.phase == PodPhase::Succeeded || pod.phase == PodPhase::Failed;
             if (ended && !pod.terminating) finished.push_back(&pod);
-            if (pod.phase == PodPhase::Pending && replica.claims < claimPrefixes_.size())
-                withoutClaims.push_back(ordinal);
+            const bool isPending = pod.phase == PodPhase::Pending;
+            if (isPending &&
+                (replica.wrongOwners || replica.soundClaims < claims_.prefixes().size()))
+                pending.push_back(&replica);
             if (ended || (ordered_ && (pod.terminating || !available(pod))))
                 next = Next::Stop;
-            else if (replica.wrongOwners || !isIdentified(pod))
+            else if ((replica.wrongOwners && !isPending) || !isIdentified(pod))
                 wrong.push_back(&replica);
         }
         const auto goOnWith = [&](auto&& step) {
             if (next != Next::Waiting) next = std::max(next, step());
         };
         if (!finished.empty()) goOnWith([&] { return remove(finished); });
-        if (!withoutClaims.empty()) goOnWith([&] { return createClaims(withoutClaims); });
-        std::erase_if(withoutPod, [&](std::int64_t ordinal) {
-            return !std::ranges::binary_search(withoutClaims, ordinal);
-        });
+        if (!pending.empty()) goOnWith([&] { return createMissingClaims(pending); });
         if (!withoutPod.empty()) goOnWith([&] { return create(withoutPod); });
         for (const Replica* replica : wrong) goOnWith([&] { return correct(*replica); });
         return next;
     }
 
-    Next create(const std::vector<std::int64_t>& ordinals) {
+    // A pod that has not started gets its claims back when somebody has deleted them.
+    Next createMissingClaims(const std::vector<const Replica*>& replicas) {
+        std::vector<std::int64_t> ordinals;
+        for (const Replica* replica : replicas) ordinals.push_back(replica->ordinal);
+        const auto errors = claims_.create(ordinals);
+        if (!errors) return Next::Waiting;
+        Next next = errors->empty() ? Next::Go : Next::Failed;
+        for (const Replica* replica : replicas)
+            if (next != Next::Waiting && !errors->contains(replica->ordinal))
+                next = std::max(next, applyRetentionPolicy(*replica));
+        return next;
+    }
+
+    Next create(std::vector<std::int64_t> ordinals) {
+        const auto errors = claims_.create(ordinals);
+        if (!errors) return Next::Waiting;
+        for (const auto& [ordinal, error] : *errors) {
+            recordPodEvent("create", podName(set_, ordinal), error);
+            std::erase(ordinals, ordinal);
+        }
         const auto answers = sync_.askAll(ordinals.size(), [&](std::size_t i) {
             const Versioned& revision = isOfCurrent(ordinals[i]) ? current_ : history_.newest();
             return createRequest(statefulPod(set_, spec_, *templateOfRevision(revision),
                                              ordinals[i], revision->meta.name));
         });
         if (!answers) return Next::Waiting;
-        Next next = Next::Go;
+        Next next = errors->empty() ? Next::Go : Next::Failed;
         for (std::size_t i = 0; i < ordinals.size(); ++i) {
             const Answer& answer = (*answers)[i];
             if (!answer.ok()) next = Next::Failed;
             if (!sync_.live() || answer.exists()) continue; // an old picture: look again
             const Text name = podName(set_, ordinals[i]);
-            tell("create", name, answer);
+            recordPodEvent("create", name, answer.failure.message);
             if (answer.ok())
                 sync_.note(
                     PodCreated{set_.meta.ns, name, set_.kind, set_.meta.name, sync_.component()});
@@ -250,7 +247,7 @@ private:
             if (!answer.ok()) next = Next::Failed;
             if (!sync_.live()) continue;
             const Text& name = pods[i]->object->meta.name;
-            tell("delete", name, answer);
+            recordPodEvent("delete", name, answer.failure.message);
             if (answer.ok())
                 sync_.note(PodDeleted{set_.meta.ns, name, sync_.component(),
                                       "StatefulSet " + set_.meta.name});
@@ -258,115 +255,60 @@ private:
         return next;
     }
 
-    // recordPodEvent: "create Pod db-0 in StatefulSet db successful".
-    void tell(const std::string& verb, const Text& pod, const Answer& answer) {
+    // The error is empty after a success.
+    void recordPodEvent(const std::string& verb, const Text& pod, std::string_view error) {
         if (!sync_.live()) return;
         std::string reason = verb;
         reason[0] = static_cast<char>(reason[0] - 'a' + 'A');
         const std::string what = verb + " Pod " + pod + " in StatefulSet " + set_.meta.name.str();
-        if (answer.ok())
+        if (error.empty())
             sync_.event(set_, "Normal", "Successful" + reason, what + " successful");
         else
             sync_.event(set_, "Warning", "Failed" + reason,
-                        what + " failed error: " + answer.failure.message);
+                        what + " failed error: " + std::string(error));
     }
 
-    Text claimName(std::size_t nth, std::int64_t ordinal) const {
-        return claimPrefixes_[nth].str() + std::to_string(ordinal);
-    }
-    Versioned findClaim(std::size_t nth, std::int64_t ordinal) const {
-        return sync_.seen().find(Kind::PersistentVolumeClaim, set_.meta.ns,
-                                 claimName(nth, ordinal));
-    }
-
-    // Creates the claims that are missing. An ordinal whose claim is refused leaves the list.
-    Next createClaims(std::vector<std::int64_t>& ordinals) {
-        Next next = Next::Go;
-        for (std::size_t nth = 0; nth < claimPrefixes_.size(); ++nth) {
-            std::vector<std::int64_t> missing;
-            for (const std::int64_t ordinal : ordinals)
-                if (!findClaim(nth, ordinal)) missing.push_back(ordinal);
-            const auto pattern = missing.empty() ? nullptr : claimFromTemplate(set_, spec_, nth);
-            if (!pattern) continue;
-            if (setAsOwner_) pattern->meta.owners.write().push_back(*setAsOwner_);
-            const auto answers = sync_.askAll(missing.size(), [&](std::size_t i) {
-                const base::Ref<api::Object> claim = pattern->copy();
-                claim->meta.name = claimName(nth, missing[i]);
-                return createRequest(claim);
-            });
-            if (!answers) return Next::Waiting;
-            for (std::size_t i = 0; i < missing.size(); ++i) {
-                const Answer& answer = (*answers)[i];
-                if (answer.exists()) continue;
-                tellOfClaim(nth, missing[i], answer);
-                if (answer.ok()) continue;
-                std::erase(ordinals, missing[i]);
-                next = Next::Failed;
-            }
-        }
-        return next;
+    bool isIdentified(const Owned& owned) const {
+        if (owned.identifiedBy == identity_) return true;
+        const Pod& pod = owned.object.as<Pod>();
+        if (!identityMatches(set_, pod, owned.ordinal) ||
+            !storageMatches(set_, spec_, pod, owned.ordinal))
+            return false;
+        owned.identifiedBy = identity_;
+        return true;
     }
 
-    void tellOfClaim(std::size_t nth, std::int64_t ordinal, const Answer& answer) {
-        if (!sync_.live()) return;
-        const std::string what = "create Claim " + claimName(nth, ordinal) + " Pod " +
-                                 podName(set_, ordinal) + " in StatefulSet " + set_.meta.name;
-        if (answer.ok())
-            sync_.event(set_, "Normal", "SuccessfulCreate", what + " success");
-        else
-            sync_.event(set_, "Warning", "FailedCreate",
-                        what + " failed error: " + answer.failure.message);
+    Next failUpdate(const Replica& replica, const std::string& error) {
+        recordPodEvent("update", replica.pod->object->meta.name, error);
+        return Next::Failed;
     }
 
-    bool isIdentified(const Owned& pod) const {
-        if (pod.identifiedBy != identity_ &&
-            hasIdentity(set_, spec_, pod.object.as<Pod>(), pod.ordinal))
-            pod.identifiedBy = identity_;
-        return pod.identifiedBy == identity_;
+    Next applyRetentionPolicy(const Replica& replica) {
+        const auto error = claims_.applyRetentionPolicy(replica);
+        if (!error) return Next::Waiting;
+        return error->empty() ? Next::Go : failUpdate(replica, *error);
     }
 
+    // The API server refuses other volumes, so a pod that lacks one holds the set up until somebody
+    // deletes it (UpdateStatefulPod).
     Next correct(const Replica& replica) {
-        if (const Next next = keepClaims(replica); next != Next::Go) return next;
         const Versioned& there = replica.pod->object;
-        const Answer* answer = sync_.ask([&] {
-            base::Ref<Pod> pod = api::mutableCopy(there.as<Pod>());
-            giveIdentity(set_, spec_, *pod, replica.ordinal);
-            return updateRequest(pod, there.resourceVersion);
-        });
-        if (!answer) return Next::Waiting;
-        tell("update", there->meta.name, *answer);
-        return answer->ok() ? Next::Go : Next::Failed;
-    }
-
-    // The pod that has to go takes its claims along, or the set does when it is deleted, or nobody
-    // (persistentVolumeClaimRetentionPolicy). Owners of other kinds stay.
-    std::vector<api::OwnerReference> ownersWanted(const api::Object& claim,
-                                                  const Replica& replica) const {
-        std::vector<api::OwnerReference> owners;
-        if (spec_.whenScaled == "Delete" && isCondemned(replica))
-            owners.push_back(controllerReference(*replica.pod->object.object));
-        else if (setAsOwner_)
-            owners.push_back(*setAsOwner_);
-        for (const api::OwnerReference& owner : *claim.meta.owners)
-            if (owner.kind != "StatefulSet" && owner.kind != "Pod") owners.push_back(owner);
-        return owners;
-    }
-    bool hasRightOwners(const api::Object& claim, const Replica& replica) const {
-        return *claim.meta.owners == ownersWanted(claim, replica);
-    }
-    Next keepClaims(const Replica& replica) {
-        for (std::size_t nth = 0; replica.wrongOwners && nth < claimPrefixes_.size(); ++nth) {
-            const Versioned claim = findClaim(nth, replica.ordinal);
-            if (!claim || hasRightOwners(*claim.object, replica)) continue;
-            const Answer* answer = sync_.ask([&] {
-                base::Ref<api::Object> copy = claim->copy();
-                copy->meta.owners.write() = ownersWanted(*claim.object, replica);
-                return updateRequest(copy, claim.resourceVersion);
-            });
-            if (!answer) return Next::Waiting;
-            if (!answer->ok()) return Next::Failed;
+        const base::Ref<Pod> pod = api::mutableCopy(there.as<Pod>());
+        if (!identityMatches(set_, *pod, replica.ordinal))
+            updateIdentity(set_, *pod, replica.ordinal);
+        if (!storageMatches(set_, spec_, *pod, replica.ordinal)) {
+            updateStorage(set_, spec_, *pod, replica.ordinal);
+            const auto errors = claims_.create({replica.ordinal});
+            if (!errors) return Next::Waiting;
+            if (!errors->empty()) return failUpdate(replica, errors->begin()->second);
         }
-        return Next::Go;
+        if (replica.wrongOwners && replica.pod->phase != PodPhase::Pending)
+            if (const Next next = applyRetentionPolicy(replica); next != Next::Go) return next;
+        const Answer* answer = sync_.ask([&] { return updateRequest(pod, there.resourceVersion); });
+        if (!answer) return Next::Waiting;
+        if (answer->conflict()) return Next::Failed; // Kubernetes tries again without a word.
+        recordPodEvent("update", there->meta.name, answer->failure.message);
+        return answer->ok() ? Next::Go : Next::Failed;
     }
 
     // Pods above the number that is wanted go (processCondemned).
@@ -429,9 +371,9 @@ private:
         return written.outcome;
     }
 
-    Outcome forgetRevisions() {
+    Outcome truncateHistory() {
         const std::int64_t limit = spec_.revisionHistoryLimit;
-        if (std::ssize(history_.all()) <= limit) return Outcome::Done;
+        if (limit < 0 || std::ssize(history_.all()) <= limit) return Outcome::Done;
         std::set<Text> used{current_->meta.name, newest()};
         for (const Owned* pod : claimed_.all()) used.insert(pod->revision);
         const auto isUsed = [&](const Versioned& r) { return used.contains(r->meta.name); };
@@ -448,9 +390,8 @@ private:
     RevisionHistory history_;
     Versioned current_;
     const bool ordered_;
-    std::optional<api::OwnerReference> setAsOwner_; // when its claims go with it
-    std::vector<Text> claimPrefixes_;
-    std::uint64_t identity_ = 0; // the digest of all that hasIdentity() reads from the set
+    StatefulClaims claims_;
+    std::uint64_t identity_ = 0; // It is the digest of all that isIdentified() reads from the set.
     Claimed claimed_;
     std::vector<Replica> wanted_;    // by ordinal
     std::size_t tended_ = 0;         // This many of them are looked after.

@@ -52,12 +52,18 @@ void fields(A& a, SuccessPolicyRule& r) {
 struct JobSpec {
     std::int64_t parallelism = 1, backoffLimit = 6;
     std::optional<std::int64_t> completions, activeDeadlineSeconds, ttlSecondsAfterFinished;
-    Text completionMode, podReplacementPolicy;
+    std::optional<std::int64_t> backoffLimitPerIndex, maxFailedIndexes;
+    Text completionMode, podReplacementPolicy, managedBy;
     bool suspend = false;
     std::vector<PodFailurePolicyRule> podFailurePolicy;
     std::vector<SuccessPolicyRule> successPolicy;
     std::optional<LabelSelector> selector;
     UnparsedTemplate podTemplate;
+
+    bool indexed() const { return completionMode == "Indexed"; }
+    bool managedByExternalController() const {
+        return !managedBy.empty() && managedBy != "kubernetes.io/job-controller";
+    }
 };
 template <class A>
 void fields(A& a, JobSpec& s) {
@@ -66,6 +72,9 @@ void fields(A& a, JobSpec& s) {
     a("completions", s.completions);
     a("activeDeadlineSeconds", s.activeDeadlineSeconds);
     a("ttlSecondsAfterFinished", s.ttlSecondsAfterFinished);
+    a("backoffLimitPerIndex", s.backoffLimitPerIndex);
+    a("maxFailedIndexes", s.maxFailedIndexes);
+    a("managedBy", s.managedBy);
     a("completionMode", s.completionMode);
     a("podReplacementPolicy", s.podReplacementPolicy);
     a("suspend", s.suspend);
@@ -102,6 +111,7 @@ struct JobStatus {
     std::int64_t active = 0, ready = 0, terminating = 0, succeeded = 0, failed = 0;
     UncountedTerminatedPods uncountedTerminatedPods;
     Text completedIndexes;
+    std::optional<Text> failedIndexes; // A Job has it, even empty, with backoffLimitPerIndex.
     sim::MaybeTime startTime, completionTime;
     std::vector<JobCondition> conditions;
 
@@ -122,6 +132,7 @@ void fields(A& a, JobStatus& s) {
     a("failed", s.failed);
     a(always("uncountedTerminatedPods"), s.uncountedTerminatedPods);
     a("completedIndexes", s.completedIndexes);
+    a("failedIndexes", s.failedIndexes);
     a("startTime", s.startTime);
     a("completionTime", s.completionTime);
     a("conditions", s.conditions);
