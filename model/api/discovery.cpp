@@ -2,6 +2,7 @@
 
 #include "api/client/client.h"
 #include "api/codec/parts.h"
+#include "api/custom/definitions.h"
 
 #include <algorithm>
 
@@ -115,6 +116,7 @@ bool CustomKind::serves(std::string_view apiVersion, std::string_view name) cons
 }
 
 std::optional<CustomKind> definedBy(const Json& definition) {
+    if (custom::hasCondition(definition, "Established", "False")) return std::nullopt;
     const Json& spec = codec::at(definition, "spec");
     const Json& names = codec::at(spec, "names");
     CustomKind custom;
@@ -155,16 +157,13 @@ std::optional<CustomKind> findCustomKind(const store::Table& table, std::string_
     return found && found->serves(apiVersion, kind) ? found : std::nullopt;
 }
 
-const Json* findCustomVersion(const store::Table& table, std::string_view apiVersion,
-                              std::string_view kind) {
+const Json* findCustomSpec(const store::Table& table, std::string_view apiVersion,
+                           std::string_view kind) {
     const Json* found = nullptr;
     forEach(table, Kind::CustomResourceDefinition, {}, [&](const Versioned& definition) {
-        if (found || !definition->rest) return;
-        const auto custom = definedBy(definition->rest->value);
-        if (!custom || !custom->serves(apiVersion, kind)) return;
-        for (const Json& version :
-             codec::at(codec::at(definition->rest->value, "spec"), "versions"))
-            if (apiVersion.ends_with("/" + codec::textAt(version, "name").str())) found = &version;
+        const auto custom = found ? std::nullopt : definedBy(*definition.object);
+        if (custom && custom->serves(apiVersion, kind))
+            found = &codec::at(definition->rest->value, "spec");
     });
     return found;
 }

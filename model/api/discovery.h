@@ -29,7 +29,7 @@ struct CustomKind {
     bool serves(std::string_view apiVersion, std::string_view name) const;
 };
 // What the JSON of a definition says, as it was written or as it is kept; nothing when a part that
-// counts is missing.
+// counts is missing, or when its names were never accepted.
 std::optional<CustomKind> definedBy(const base::Json& definition);
 std::optional<CustomKind> definedBy(const Object& definition);
 // By the definitions in a store or in a server's picture of it.
@@ -39,10 +39,10 @@ std::optional<CustomKind> findCustomKind(const store::Table& table, std::string_
 std::optional<CustomKind> findDefinition(const store::Table& table, std::string_view apiVersion,
                                          std::string_view kind);
 
-// What a definition says about one version of its kind: an entry of `spec.versions`, or nullptr. It
-// lives as long as the table.
-const base::Json* findCustomVersion(const store::Table& table, std::string_view apiVersion,
-                                    std::string_view kind);
+// Returns the spec of the definition that serves the kind in that version, or nullptr. It lives as
+// long as the table.
+const base::Json* findCustomSpec(const store::Table& table, std::string_view apiVersion,
+                                 std::string_view kind);
 
 // `no matches for kind "Ingress" in version "extensions/v1beta1"`, as kubectl says it, and what to
 // write instead: the version that took its place, or the kind that was probably meant.

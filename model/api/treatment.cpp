@@ -1,5 +1,8 @@
 #include "api/treatment.h"
 
+#include "api/custom/values.h"
+#include "api/custom/versions.h"
+#include "api/discovery.h"
 #include "api/kinds/volumes.h"
 #include "api/schema/schema.h"
 
@@ -57,8 +60,7 @@ constexpr KindTreatment kindTable[] = {
     {Kind::RoleBinding, Treatment::Decides, notForAdministrator},
     {Kind::ClusterRole, Treatment::Decides, notForAdministrator},
     {Kind::ClusterRoleBinding, Treatment::Decides, notForAdministrator},
-    {Kind::CustomResourceDefinition, Treatment::Decides,
-     MAQUETA_TEXT("Treatment", "its rules in CEL are not checked")},
+    {Kind::CustomResourceDefinition, Treatment::Decides},
     {Kind::ValidatingWebhookConfiguration, Treatment::Stored, noWebhook},
     {Kind::MutatingWebhookConfiguration, Treatment::Stored, noWebhook},
     {Kind::APIService, Treatment::Stored,
@@ -98,6 +100,12 @@ bool auditsSecurity(const Json& value) {
     return value.is_object() && value.contains("pod-security.kubernetes.io/audit");
 }
 
+bool hasRulesInCel(const Json& schema) {
+    return custom::usesKeyword(schema, custom::celRules);
+}
+bool convertsByWebhook(const Json& value) {
+    return value == "Webhook";
+}
 bool isForeignManager(const Json& value) {
     return value != "kubernetes.io/job-controller";
 }
@@ -113,7 +121,14 @@ constexpr char noVariable[] = MAQUETA_TEXT(
 constexpr char noServer[] =
     MAQUETA_TEXT("Treatment", "no storage is mounted: the pod finds an empty folder there");
 
+constexpr char noRules[] = MAQUETA_TEXT("Treatment", "its rules in CEL are not checked");
+
 constexpr FieldTreatment fieldTable[] = {
+    {"CustomResourceValidation", "openAPIV3Schema", noRules, Kind::Other, hasRulesInCel},
+    {"CustomResourceConversion", "strategy",
+     MAQUETA_TEXT("Treatment",
+                  "no webhook is called: between versions only the apiVersion changes"),
+     Kind::Other, convertsByWebhook},
     {"ResourceRequirements", "limits",
      MAQUETA_TEXT("Treatment", "no pod is evicted for its use of ephemeral-storage"), Kind::Other,
      limitsFiles},
@@ -226,11 +241,8 @@ constexpr FieldTreatment fieldTable[] = {
     {"VolumeAttachmentSource", "inlineVolumeSpec"},
     // A volume finds its claim by namespace, name and uid.
     {"ObjectReference", "apiVersion kind resourceVersion fieldPath"},
-    // No cloud knows the nodes, and custom objects are stored as they come.
+    // No cloud knows the nodes.
     {"NodeSpec", "providerID externalID configSource"},
-    {"CustomResourceDefinitionSpec", "conversion preserveUnknownFields"},
-    {"CustomResourceDefinitionVersion", "deprecated deprecationWarning selectableFields"},
-    {"CustomResourceSubresources", "scale"},
 };
 
 // The publisher of root certificates gives every namespace this ConfigMap; pods mount it with the
@@ -334,6 +346,10 @@ std::span<const FieldTreatment> ignoredFields() {
     return fieldTable;
 }
 
+const Json* StoredObjects::customSpec(std::string_view apiVersion, std::string_view kind) const {
+    return findCustomSpec(table_, apiVersion, kind);
+}
+
 bool namesMissingObject(const base::Sentence& remark) {
     return remark.pattern == std::data(noVolume) || remark.pattern == std::data(noVariable);
 }
@@ -344,6 +360,10 @@ std::vector<Remark> remarksOn(const Json& object, const OtherObjects* others) {
     std::vector<Remark> remarks;
     if (base::Sentence says = remarkOnKind(kind); !says.empty())
         remarks.push_back({{}, std::move(says)});
+    if (const std::string version = stringAt(object, "apiVersion"); others && kind == Kind::Other)
+        if (const Json* spec = others->customSpec(version, stringAt(object, "kind"));
+            spec && custom::meetsRules(object, custom::schemaIn(custom::versionIn(*spec, version))))
+            remarks.push_back({{}, {noRules}});
     // The fields of what is only stored are ignored with it.
     if (treatmentOf(kind).treatment == Treatment::Stored) return remarks;
     const auto meta = object.find("metadata");

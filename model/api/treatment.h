@@ -70,6 +70,11 @@ class OtherObjects {
 public:
     virtual ~OtherObjects() = default;
     virtual bool has(Kind kind, std::string_view ns, std::string_view name) const = 0;
+    // Returns the spec of the definition of a custom kind. It is null when none is known.
+    virtual const base::Json* customSpec(std::string_view /*apiVersion*/,
+                                         std::string_view /*kind*/) const {
+        return nullptr;
+    }
 };
 // Those of a cluster; the table must stay.
 class StoredObjects : public OtherObjects {
@@ -78,6 +83,7 @@ public:
     bool has(Kind kind, std::string_view ns, std::string_view name) const override {
         return table_.find(keyOf(kind, ns, name)) != nullptr;
     }
+    const base::Json* customSpec(std::string_view apiVersion, std::string_view kind) const override;
 
 private:
     const store::Table& table_;

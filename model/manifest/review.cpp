@@ -1,5 +1,6 @@
 #include "manifest/review.h"
 
+#include "api/discovery.h"
 #include "cluster/kubectl/dry_run.h"
 #include "manifest/image_remarks.h"
 
@@ -18,15 +19,26 @@ using base::Json;
 class Present final : public api::StoredObjects {
 public:
     Present(const store::Root& cluster, const std::vector<ReviewedObject>& objects)
-        : StoredObjects(cluster.table) {
+        : StoredObjects(cluster.table), objects_(objects) {
         for (const ReviewedObject& object : objects) keys_.insert(object.key);
     }
     bool has(Kind kind, std::string_view ns, std::string_view name) const override {
         return keys_.contains(api::keyOf(kind, ns, name).str()) ||
                StoredObjects::has(kind, ns, name);
     }
+    const base::Json* customSpec(std::string_view apiVersion,
+                                 std::string_view kind) const override {
+        for (const ReviewedObject& object : objects_) {
+            if (object.kind != Kind::CustomResourceDefinition) continue;
+            const auto defined = api::definedBy(object.manifest.json);
+            if (defined && defined->serves(apiVersion, kind))
+                return &object.manifest.json.at("spec");
+        }
+        return StoredObjects::customSpec(apiVersion, kind);
+    }
 
 private:
+    const std::vector<ReviewedObject>& objects_;
     std::set<std::string> keys_;
 };
 

@@ -1,6 +1,7 @@
 #include "api/defaulting/defaults.h"
 
 #include "api/codec/parts.h"
+#include "api/custom/definitions.h"
 #include "api/defaulting/pod_spec.h"
 #include "api/names.h"
 #include "base/base64.h"
@@ -160,6 +161,7 @@ void defaultNetworkPolicy(Json& tree) {
 void applyDefaults(Kind kind, Json& tree) {
     switch (kind) {
     case Kind::HorizontalPodAutoscaler: defaultAutoscaler(tree); break;
+    case Kind::CustomResourceDefinition: custom::defaultDefinition(tree); break;
     case Kind::LimitRange: defaultLimitRange(tree); break;
     case Kind::Service: defaultService(tree); break;
     case Kind::Endpoints: defaultEndpoints(tree); break;

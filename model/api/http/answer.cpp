@@ -2,6 +2,8 @@
 
 #include "api/codec/codec.h"
 #include "api/codec/versions.h"
+#include "api/custom/definitions.h"
+#include "api/custom/versions.h"
 #include "api/http/custom_columns.h"
 #include "api/http/dates.h"
 #include "api/http/request.h"
@@ -41,8 +43,21 @@ Json metadataJson(const Versioned& object, const AnswerStyle& style) {
 }
 
 const Json& customColumnsOf(const Resource& resource) {
-    static const Json none;
-    return resource.columns ? resource.columns->value : none;
+    return codec::at(resource.customVersion(), "additionalPrinterColumns");
+}
+
+Versioned inVersionOf(const Resource& resource, const Versioned& object) {
+    if (!resource.definition) return object;
+    return {custom::converted(object.object, resource.customSpec(), resource.apiVersion),
+            object.resourceVersion};
+}
+
+Json objectJson(const Versioned& stored, const Resource& resource, const AnswerStyle& style) {
+    const Versioned object = inVersionOf(resource, stored);
+    Json tree = encodeForApi(*object.object, printedVersion(object.resourceVersion, style));
+    shiftDates(tree, object->kind, style.shown.ahead);
+    codec::convertFromStored(object->kind, resource.apiVersion, tree);
+    return tree;
 }
 
 Json columnDefinitions(const Resource& resource) {
@@ -71,14 +86,14 @@ Json endOf(const Object& object) {
 }
 
 Json rowOf(const Versioned& object, const Resource& resource, const AnswerStyle& style) {
-    Json row = {
-        {"cells", resource.kind == Kind::Other
-                      ? customCells(encode(object), customColumnsOf(resource), style.shown.now)
-                      : cellsOf(*object.object, style.shown.now)},
-        {"object", nullptr}};
+    Json row = {{"cells", resource.kind == Kind::Other
+                              ? customCells(encode(inVersionOf(resource, object)),
+                                            customColumnsOf(resource), style.shown.now)
+                              : cellsOf(*object.object, style.shown.now)},
+                {"object", nullptr}};
     if (Json end = endOf(*object.object); !end.is_null()) row["conditions"] = std::move(end);
     if (style.includeObject == "Object")
-        row["object"] = objectJson(object, resource.apiVersion, style);
+        row["object"] = objectJson(object, resource, style);
     else if (style.includeObject != "None")
         row["object"] = metadataJson(object, style);
     return row;
@@ -124,16 +139,19 @@ Json listJson(const Response& response, const Request& request, const Resource& 
     const bool partial = style.accepted.form == Form::Metadata;
     Json items = Json::array();
     forEachItem(response, request, [&](const Versioned& item) {
-        items.push_back(partial ? metadataJson(item, style)
-                                : objectJson(item, resource.apiVersion, style));
+        items.push_back(partial ? metadataJson(item, style) : objectJson(item, resource, style));
         // A list of a built-in kind names that kind once, and its items do not repeat it.
         if (partial || resource.kind == Kind::Other) return;
         items.back().erase("kind");
         items.back().erase("apiVersion");
     });
-    return {{"kind", partial ? "PartialObjectMetadataList" : resource.kindName + "List"},
+    std::string kind = codec::textAt(codec::at(resource.customSpec(), "names"), "listKind").str();
+    if (kind.empty()) kind = resource.kindName + "List";
+    Json metadata = listMetadata(response, style);
+    if (resource.definition && !partial) metadata.emplace("continue", "");
+    return {{"kind", partial ? "PartialObjectMetadataList" : kind},
             {"apiVersion", partial ? metaVersion : resource.apiVersion},
-            {"metadata", listMetadata(response, style)},
+            {"metadata", std::move(metadata)},
             {"items", std::move(items)}};
 }
 
@@ -182,16 +200,9 @@ Text movedToken(std::string_view token, std::int64_t by) {
     return std::to_string(revision > 0 ? revision + by : revision).append(end, last);
 }
 
-Json objectJson(const Versioned& object, const std::string& apiVersion, const AnswerStyle& style) {
-    Json tree = encodeForApi(*object.object, printedVersion(object.resourceVersion, style));
-    shiftDates(tree, object->kind, style.shown.ahead);
-    codec::convertFromStored(object->kind, apiVersion, tree);
-    return tree;
-}
-
 Json styledObject(const Versioned& object, const Resource& resource, const AnswerStyle& style) {
     if (style.accepted.form == Form::Metadata) return metadataJson(object, style);
-    if (style.accepted.form != Form::Table) return objectJson(object, resource.apiVersion, style);
+    if (style.accepted.form != Form::Table) return objectJson(object, resource, style);
     Json table =
         tableOf({{"resourceVersion", versionText(object.resourceVersion, style)}}, resource, true);
     table["rows"].push_back(rowOf(object, resource, style));
@@ -211,7 +222,8 @@ Json answerBody(const Response& response, const Request& request, const Resource
         return listJson(response, request, resource, style);
     if (request.sub == Subresource::Scale) {
         const Versioned& object = response.object;
-        Json scale = scaleOf({object.object, printedVersion(object.resourceVersion, style)});
+        Json scale = scaleOf({object.object, printedVersion(object.resourceVersion, style)},
+                             resource.definition ? &resource.customVersion() : nullptr);
         shiftDates(scale, Kind::Other, style.shown.ahead);
         return scale;
     }
@@ -219,7 +231,11 @@ Json answerBody(const Response& response, const Request& request, const Resource
         return successJson(201);
     if (request.verb == Verb::Delete && response.gone && !returnsDeleted(resource.kind))
         return deletedJson(*response.object.object, resource);
-    return styledObject(response.object, resource, style);
+    Json body = styledObject(response.object, resource, style);
+    if (response.code == 201 && resource.kind == Kind::CustomResourceDefinition &&
+        body.contains("status"))
+        custom::showUnsettled(body);
+    return body;
 }
 
 } // namespace maqueta::api::http

@@ -23,8 +23,6 @@ struct AnswerStyle {
     ShownMoment shown;
 };
 
-base::Json objectJson(const Versioned& object, const std::string& apiVersion,
-                      const AnswerStyle& style);
 // One object as the client wants it.
 base::Json styledObject(const Versioned& object, const Resource& resource,
                         const AnswerStyle& style);

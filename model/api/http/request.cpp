@@ -1,6 +1,7 @@
 #include "api/http/request.h"
 
 #include "api/codec/parts.h"
+#include "api/custom/versions.h"
 #include "api/serving/failures.h"
 #include "api/validation/field_error.h"
 #include "base/base64.h"
@@ -229,7 +230,7 @@ bool readSubresource(const std::string& sub, Request& request) {
         request.sub = Subresource::Status;
     else if (sub == "approval" && kind == Kind::CertificateSigningRequest)
         request.sub = Subresource::Status; // its conditions are in the status
-    else if (sub == "scale" && scales(kind))
+    else if (sub == "scale" && (scales(kind) || kind == Kind::Other))
         request.sub = Subresource::Scale;
     else if (sub == "binding" && kind == Kind::Pod)
         request.sub = Subresource::Binding;
@@ -312,10 +313,20 @@ std::variant<base::Ref<Request>, Failure> requestOf(const Call& call, const Url&
         request->kindName = resource.kindName;
         if (resource.plural != guessPlural(resource.kindName)) request->plural = resource.plural;
     }
-    if (!readSubresource(route.sub, *request)) return noSuchResource();
+    const bool known = readSubresource(route.sub, *request);
+    if (resource.kind == Kind::Other && !route.sub.empty() &&
+        !(known && custom::hasSubresource(resource.customVersion(), request->sub))) {
+        request->sub = Subresource::None;
+        return notFound(*request, route.name);
+    }
+    if (!known) return noSuchResource();
     if (!mayDo(call, *request, !route.ns.empty())) return methodNotAllowed();
     setVerb(call.method, *request);
     if (auto why = readOptions(call, url, *request)) return std::move(*why);
+    if (resource.kind == Kind::Other)
+        if (const auto why = custom::unselectableField(resource.customSpec(), resource.apiVersion,
+                                                       request->list.fieldSelector))
+            return badRequest(*why);
     return request;
 }
 

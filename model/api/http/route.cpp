@@ -1,6 +1,7 @@
 #include "api/http/route.h"
 
 #include "api/codec/parts.h"
+#include "api/custom/versions.h"
 #include "api/metrics/node_metrics.h"
 #include "api/walk.h"
 
@@ -36,19 +37,13 @@ std::optional<Route> routeOf(const Url& url) {
     return route;
 }
 
-namespace {
-
-base::JsonRef columnsIn(const Object& definition, const Route& route) {
-    for (const base::Json& version :
-         codec::at(codec::at(definition.rest->value, "spec"), "versions")) {
-        const base::Json& columns = codec::at(version, "additionalPrinterColumns");
-        if (codec::textAt(version, "name") == route.version && !columns.empty())
-            return base::shareJson(columns);
-    }
-    return {};
+const base::Json& Resource::customSpec() const {
+    return codec::at(codec::valueOf(definition), "spec");
 }
 
-} // namespace
+const base::Json& Resource::customVersion() const {
+    return custom::versionIn(customSpec(), apiVersion);
+}
 
 std::optional<Resource> findResource(const store::Table& definitions, const Route& route) {
     const std::string apiVersion = route.apiVersion();
@@ -67,9 +62,8 @@ std::optional<Resource> findResource(const store::Table& definitions, const Rout
         if (found || !definition->rest) return;
         const std::optional<CustomKind> custom = definedBy(definition->rest->value);
         if (custom && custom->plural == route.plural && custom->serves(apiVersion, custom->kind))
-            found =
-                Resource{Kind::Other,    apiVersion,         custom->kind,
-                         custom->plural, custom->namespaced, columnsIn(*definition.object, route)};
+            found = Resource{Kind::Other,    apiVersion,         custom->kind,
+                             custom->plural, custom->namespaced, definition->rest};
     });
     return found;
 }

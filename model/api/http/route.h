@@ -31,7 +31,11 @@ struct Resource {
     std::string kindName;
     std::string plural;
     bool namespaced = true;
-    base::JsonRef columns = {}; // of a custom resource's tables; empty = the usual ones
+    base::JsonRef definition = {}; // A custom resource has the content of its definition here.
+
+    // Both are null for a resource without a definition.
+    const base::Json& customSpec() const;
+    const base::Json& customVersion() const;
 };
 // `definitions`: of custom resources, in a store or in a server's picture of it.
 std::optional<Resource> findResource(const store::Table& definitions, const Route& route);

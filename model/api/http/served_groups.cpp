@@ -1,6 +1,8 @@
 #include "api/http/served_groups.h"
 
 #include "api/codec/parts.h"
+#include "api/custom/definitions.h"
+#include "api/custom/versions.h"
 #include "api/discovery.h"
 #include "api/kind.h"
 #include "api/walk.h"
@@ -103,9 +105,8 @@ Names usualVerbs(bool collections) {
 }
 
 // apiserver/pkg/endpoints/discovery/storageversionhash.go
-std::string storageHash(const KindInfo& kind) {
-    const std::string text =
-        std::string(kind.group).append("/").append(kind.version).append("/").append(kind.name);
+std::string storageHash(const std::string& groupAndVersion, std::string_view kind) {
+    const std::string text = std::string(groupAndVersion).append("/").append(kind);
     return base::encodeBase64(base::sha256(text).substr(0, 8));
 }
 
@@ -158,7 +159,8 @@ public:
         resource.verbs = usualVerbs(kind.kind != Kind::Namespace);
         resource.shortNames = shortNamesOf(kind);
         resource.categories = categoriesOf(kind);
-        resource.storageHash = storageHash(kind);
+        resource.storageHash =
+            storageHash(std::string(kind.group).append("/").append(kind.version), kind.name);
         const ServedResource whole = resource;
         add(group, version, std::move(resource));
         if (kind.has(Trait::Status)) add(group, version, statusOf(whole));
@@ -167,33 +169,48 @@ public:
     void addCustom(const base::Json& definition) {
         const auto custom = definedBy(definition);
         if (!custom) return;
-        const base::Json& names = codec::at(codec::at(definition, "spec"), "names");
+        const bool terminating = custom::hasCondition(definition, "Terminating", "True");
+        const base::Json& spec = codec::at(definition, "spec");
+        const base::Json& names = custom::hasCondition(definition, "NamesAccepted", "False")
+                                      ? codec::at(codec::at(definition, "status"), "acceptedNames")
+                                      : codec::at(spec, "names");
         ServedResource resource;
         resource.name = custom->plural;
         resource.singular = codec::textAt(names, "singular").str();
         if (resource.singular.empty()) resource.singular = lowerCase(custom->kind);
         resource.kind = custom->kind;
         resource.namespaced = custom->namespaced;
-        resource.verbs = usualVerbs(true);
+        resource.verbs =
+            wordsOf(terminating ? "delete deletecollection get list watch"
+                                : "delete deletecollection get list patch create update watch");
+        resource.storageHash = storageHash(custom::storageVersionOf(spec), custom->kind);
         for (const base::Text& name : codec::textsAt(names, "shortNames"))
             resource.shortNames.push_back(name.str());
         for (const base::Text& name : codec::textsAt(names, "categories"))
             resource.categories.push_back(name.str());
-        for (const base::Json& version : codec::at(codec::at(definition, "spec"), "versions")) {
-            if (!codec::flagAt(version, "served")) continue;
-            const std::string name = codec::textAt(version, "name").str();
+        for (const std::string& name : custom->versions) {
+            const base::Json& version = custom::versionIn(spec, name);
             add(custom->group, name, resource);
-            const base::Json& subresources = codec::at(version, "subresources");
-            if (subresources.is_object() && subresources.contains("status"))
+            if (custom::hasSubresource(version, Subresource::Status))
                 add(custom->group, name, statusOf(resource));
+            if (custom::hasSubresource(version, Subresource::Scale))
+                add(custom->group, name, scaleResourceOf(resource));
         }
+        auto& versions = groupNamed(custom->group).versions;
+        std::stable_sort(versions.begin(), versions.end(), [](const auto& a, const auto& b) {
+            return custom::isPreferred(a.version, b.version);
+        });
     }
 
-    std::vector<ServedGroup> take() {
+    // Custom resources keep the order in which they were added, as on a real server.
+    void sortByName() {
         for (ServedGroup& group : groups_)
             for (ServedVersion& version : group.versions)
                 std::stable_sort(version.resources.begin(), version.resources.end(),
                                  [](const auto& a, const auto& b) { return a.name < b.name; });
+    }
+
+    std::vector<ServedGroup> take() {
         std::erase_if(groups_, [](const ServedGroup& group) { return group.versions.empty(); });
         return std::move(groups_);
     }
@@ -213,6 +230,15 @@ private:
         status.namespaced = whole.namespaced;
         status.verbs = wordsOf(changeVerbs);
         return status;
+    }
+
+    static ServedResource scaleResourceOf(const ServedResource& whole) {
+        ServedResource scale = statusOf(whole);
+        scale.name = whole.name + "/scale";
+        scale.kind = "Scale";
+        scale.group = "autoscaling";
+        scale.version = "v1";
+        return scale;
     }
 
     std::vector<ServedGroup> groups_;
@@ -242,6 +268,7 @@ std::vector<ServedGroup> servedGroups(const store::Table& definitions) {
         if (extra.name == "componentstatuses") resource.shortNames = {"cs"};
         all.add(extra.group, extra.version, std::move(resource));
     }
+    all.sortByName();
     forEach(definitions, Kind::CustomResourceDefinition, {}, [&](const Versioned& definition) {
         if (definition->rest) all.addCustom(definition->rest->value);
     });

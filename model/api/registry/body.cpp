@@ -1,10 +1,10 @@
 #include "api/registry/body.h"
 
+#include "api/custom/writes.h"
 #include "api/defaulting/defaults.h"
 #include "api/discovery.h"
 #include "api/registry/limits.h"
 #include "api/registry/refusals.h"
-#include "api/validation/custom_schema.h"
 
 namespace maqueta::api::registering {
 namespace {
@@ -35,17 +35,7 @@ RequestBody readRequestBody(const RequestContext& context, Kind kind, const base
         return refuseOtherKind(body->apiVersion, body->kindName);
     if (kind == Kind::Other && !mayBeCustom(body->apiVersion, body->kindName))
         return unknownKind(body->apiVersion, body->kindName);
-    const base::Json nothing;
-    const base::Json& schema =
-        codec::at(codec::at(context.customVersion ? *context.customVersion : nothing, "schema"),
-                  "openAPIV3Schema");
-    if (schema.is_object()) {
-        // Files and scripts keep the fields that a definition does not declare, as they always did.
-        const bool ofRealClient = !context.manager.empty();
-        if (!fitToSchema(body->tree, schema, ofRealClient ? &unknown : nullptr)) return tooLarge();
-        const FieldErrors errors = checkBySchema(body->tree, schema);
-        if (!errors.empty()) return refuseInvalid(*codec::fromTree(body->kind, body->tree), errors);
-    }
+    if (auto failure = custom::decode(context, *body, unknown)) return *std::move(failure);
     applyDefaults(body->kind, body->tree);
     if (auto failure = checkSize(body->tree)) return *std::move(failure);
     if (unknown.empty() || lenient || context.fieldValidation == FieldValidation::Ignore)

@@ -4,6 +4,7 @@
 #include "api/authentication/namespace_objects.h"
 #include "api/authorization/escalation.h"
 #include "api/codec/parts.h"
+#include "api/custom/writes.h"
 #include "api/kinds/all.h"
 #include "api/registry/body.h"
 #include "api/registry/refusals.h"
@@ -56,11 +57,13 @@ Outcome create(const RequestContext& context, base::Ref<Object> object, base::Js
     meta.creationTime = context.now;
     meta.uid = uidFor(*object, context);
     prepareNew(*object);
-    if (context.customVersion) prepareNewCustom(*object, *context.customVersion);
+    custom::prepare(context, *object, nullptr, Subresource::None);
     if (object->kind == Kind::Service)
         if (auto failure = giveAddress(*object, nullptr, context.source, *context.rng))
             return *failure;
-    if (const FieldErrors errors = validateCreate(*object, tree); !errors.empty())
+    const auto ofCustom = custom::validate(context, *object, nullptr, Subresource::None);
+    if (const FieldErrors errors = ofCustom ? *ofCustom : validateCreate(*object, tree);
+        !errors.empty())
         return refuseInvalid(*object, errors);
     if (auto failure =
             admission::validate({.operation = Verb::Create, .object = *object, .context = context}))

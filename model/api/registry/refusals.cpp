@@ -56,14 +56,14 @@ Failure refuseInvalid(const Object& object, const FieldErrors& errors) {
 }
 
 Failure forbid(const Object& object, const std::string& why) {
-    const KindInfo& kind = info(object.kind);
+    const ResourceName resource = resourceOf(object);
     const Text& name = object.meta.name.empty() ? object.meta.generateName : object.meta.name;
     Failure failure;
     failure.code = 403;
     failure.reason = "Forbidden";
-    failure.message = kind.qualifiedPlural() + " \"" + name + "\" is forbidden: " + why;
-    base::Json details{{"name", name.view()}, {"kind", kind.plural}};
-    if (!kind.group.empty()) details["group"] = kind.group;
+    failure.message = resource.qualified() + " \"" + name + "\" is forbidden: " + why;
+    base::Json details{{"name", name.view()}, {"kind", resource.plural}};
+    if (!resource.group.empty()) details["group"] = resource.group;
     failure.details = base::shareJson(std::move(details));
     return failure;
 }

@@ -31,6 +31,7 @@ struct RequestContext {
     // What the definition of a custom resource says about this version: its fields, and whether its
     // status is written apart. null = it is taken as it comes.
     const base::Json* customVersion = nullptr;
+    const base::Json* customSpec = nullptr; // The definition's spec comes with the version.
     Text plural; // of a custom resource, where it is not the one that guessPlural() finds
     // The version that a typed body or a patch was made from (Request::resourceVersion); 0 = any. A
     // JSON body says it itself.
@@ -89,8 +90,8 @@ Outcome prepareBinding(const RequestContext& context, const Versioned& pod, std:
 std::variant<Text, Failure> bindingTarget(const RequestContext& context, const base::Json& body);
 
 // The Scale of a ReplicaSet or Deployment (autoscaling/v1); of other kinds that have spec.replicas
-// too. Empty when the kind has none.
-base::Json scaleOf(const Versioned& object);
+// too, and of a custom object whose version has one. Empty when the kind has none.
+base::Json scaleOf(const Versioned& object, const base::Json* customVersion = nullptr);
 // A PUT or PATCH of it.
 Outcome prepareScale(const RequestContext& context, const Versioned& current,
                      const base::Json& body);

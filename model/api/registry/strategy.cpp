@@ -108,34 +108,6 @@ void prepare(Pod& pod) {
     if (!pod.spec->schedulingGates.empty()) setCondition(pod.status.conditions, gated());
 }
 
-// The API server's own controllers accept the names of a definition within a moment
-// (apiextensions-apiserver/pkg/controller/{status,establish}). Here it is served from the start.
-Json statusOfDefinition(const Object& definition) {
-    const std::string since = sim::rfc3339(definition.meta.creationTime);
-    const auto isTrue = [&](const char* type, const char* reason, const char* message) {
-        return Json{{"type", type},
-                    {"status", "True"},
-                    {"lastTransitionTime", since},
-                    {"reason", reason},
-                    {"message", message}};
-    };
-    const Json& spec = partOf(definition.rest, "spec");
-    Json names = codec::at(spec, "names");
-    const std::string kind = codec::textAt(names, "kind").str();
-    if (names.is_object() && !names.contains("singular")) names["singular"] = lowerCase(kind);
-    if (names.is_object() && !names.contains("listKind")) names["listKind"] = kind + "List";
-    Json stored = Json::array();
-    if (const Json& versions = codec::at(spec, "versions"); versions.is_array())
-        for (const Json& version : versions)
-            if (codec::flagAt(version, "storage")) stored.push_back(codec::at(version, "name"));
-    return {
-        {"conditions",
-         {isTrue("NamesAccepted", "NoConflicts", "no conflicts found"),
-          isTrue("Established", "InitialNamesAccepted", "the initial names have been accepted")}},
-        {"acceptedNames", std::move(names)},
-        {"storedVersions", std::move(stored)}};
-}
-
 void prepare(Namespace& ns) {
     ns.terminatingPhase = false;
     ns.conditions = {};
@@ -232,10 +204,6 @@ void countTemplateAgain(const Object& before, Object& now) {
     countTemplate(now.meta, number + changed);
 }
 
-bool writesStatusApart(const Json& version) {
-    return codec::at(codec::at(version, "subresources"), "status").is_object();
-}
-
 } // namespace
 
 void prepareNew(Object& object) {
@@ -248,8 +216,6 @@ void prepareNew(Object& object) {
         setPart(object.rest, "status", {});
     if (object.kind == Kind::DaemonSet) countTemplate(object.meta, 1);
     if (object.kind == Kind::Job) selectByUid(object);
-    if (object.kind == Kind::CustomResourceDefinition)
-        setPart(object.rest, "status", statusOfDefinition(object));
     const bool claim = object.kind == Kind::PersistentVolumeClaim;
     if (claim || object.kind == Kind::PersistentVolume) {
         Json status = {{"phase", "Pending"}};
@@ -269,19 +235,6 @@ void prepareChanged(const Object& before, base::Ref<Object>& now, Subresource su
         as<Namespace>(*now).specFinalizers = as<Namespace>(before).specFinalizers;
     if (now->kind == Kind::DaemonSet) countTemplateAgain(before, *now);
     if (info(now->kind).has(Trait::Generations) && !sameSpecs(before, *now)) ++now->meta.generation;
-}
-
-void prepareNewCustom(Object& object, const Json& version) {
-    if (writesStatusApart(version)) setPart(object.rest, "status", {});
-}
-
-void prepareChangedCustom(const Object& before, Object& now, const Json& version, Subresource sub) {
-    if (sub == Subresource::Status) return;
-    if (writesStatusApart(version)) return copyStatus(before, now);
-    // The status is a field as any other.
-    const bool counted = bareTree(before.rest) != bareTree(now.rest);
-    if (!counted && partOf(before.rest, "status") != partOf(now.rest, "status"))
-        ++now.meta.generation;
 }
 
 } // namespace maqueta::api::registering

@@ -12,10 +12,4 @@ void prepareNew(Object& object);
 // Carries over from `before` what this kind of write does not change, and counts the generation.
 void prepareChanged(const Object& before, base::Ref<Object>& now, Subresource sub);
 
-// The same for a custom resource, by what its definition says about the version
-// (apiextensions-apiserver/pkg/registry/customresource/strategy.go).
-void prepareNewCustom(Object& object, const base::Json& version);
-void prepareChangedCustom(const Object& before, Object& now, const base::Json& version,
-                          Subresource sub);
-
 } // namespace maqueta::api::registering

@@ -1,11 +1,15 @@
 #include "api/registry/registry.h"
 
 #include "api/codec/parts.h"
+#include "api/custom/scale.h"
+#include "api/custom/versions.h"
 #include "api/kinds/all.h"
 #include "api/patching/patch.h"
 #include "api/registry/refusals.h"
 #include "api/registry/strategy.h"
+#include "api/registry/update.h"
 #include "api/schema/tree.h"
+#include "api/serving/failures.h"
 #include "api/validation/field_error.h"
 
 namespace maqueta::api {
@@ -29,13 +33,20 @@ bool scales(Kind kind) {
            kind == Kind::ReplicationController;
 }
 
+// A custom object may lack its replicas. A patch of its Scale must then bring them.
+constexpr std::int32_t noReplicas = INT32_MIN;
+
 struct Scale {
     std::int32_t wanted = 0;
     std::int32_t have = 0;
     std::string selector;
 };
 
-Scale scaleIn(const Object& object) {
+Scale scaleIn(const Object& object, const Json* customVersion) {
+    if (customVersion) {
+        const custom::ScaleFields fields = custom::readScale(object, *customVersion);
+        return {fields.wanted.value_or(noReplicas), fields.have, fields.selector};
+    }
     if (const auto* d = objectCast<Deployment>(&object))
         return {d->replicas, d->status.replicas, d->selector.text()};
     if (const auto* r = objectCast<ReplicaSet>(&object))
@@ -67,6 +78,18 @@ Failure refuseScale(std::string_view name, std::int64_t replicas) {
     return invalidObject(scale, name,
                          {{FieldError::Type::Invalid, "spec.replicas", std::to_string(replicas),
                            "must be greater than or equal to 0"}});
+}
+
+// The object is judged as after any other change of its spec.
+Outcome scaleCustom(const RequestContext& context, const Versioned& current,
+                    std::int64_t replicas) {
+    const Json* version = context.customVersion;
+    if (!version || !custom::hasSubresource(*version, Subresource::Scale)) return noSuchResource();
+    if (replicas == noReplicas)
+        return badRequest(custom::replicasFieldOf(*version) + " cannot be empty");
+    Json tree = encode(current);
+    custom::setReplicas(tree, *version, replicas);
+    return updateToPatched(context, current, tree, Subresource::None);
 }
 
 } // namespace
@@ -110,12 +133,14 @@ Outcome prepareBinding(const RequestContext& context, const Versioned& current,
     return ObjectRef(pod);
 }
 
-Json scaleOf(const Versioned& object) {
-    if (!scales(object->kind)) return {};
-    const Scale scale = scaleIn(*object.object);
+Json scaleOf(const Versioned& object, const Json* customVersion) {
+    if (customVersion ? !custom::hasSubresource(*customVersion, Subresource::Scale)
+                      : !scales(object->kind))
+        return {};
+    const Scale scale = scaleIn(*object.object, customVersion);
     Json meta = Json::object();
     meta["name"] = object->meta.name.view();
-    meta["namespace"] = object->meta.ns.view();
+    if (!object->meta.ns.empty()) meta["namespace"] = object->meta.ns.view();
     meta["uid"] = object->meta.uid.view();
     meta["resourceVersion"] = std::to_string(object.resourceVersion);
     meta["creationTimestamp"] = sim::rfc3339(object->meta.creationTime);
@@ -150,6 +175,7 @@ Outcome prepareScale(const RequestContext& context, const Versioned& current, co
                 std::string(wanted.is_number() ? "number " + wanted.dump() : "string") +
                 " into Go struct field ScaleSpec.spec.replicas of type int32");
     const std::int64_t replicas = wanted.is_null() ? 0 : wanted.get<std::int64_t>();
+    if (current->kind == Kind::Other) return scaleCustom(context, current, replicas);
     if (replicas < 0) return refuseScale(current->meta.name, replicas);
     base::Ref<Object> now = current->copy();
     setScale(*now, static_cast<std::int32_t>(replicas));
@@ -160,7 +186,8 @@ Outcome prepareScale(const RequestContext& context, const Versioned& current, co
 
 Outcome prepareScalePatch(const RequestContext& context, const Versioned& current, PatchType type,
                           const Json& patch) {
-    Patched patched = applyPatch(type, Kind::ConfigMap, scaleOf(current), patch);
+    Patched patched =
+        applyPatch(type, Kind::ConfigMap, scaleOf(current, context.customVersion), patch);
     if (const auto* failure = std::get_if<Failure>(&patched)) return *failure;
     return prepareScale(context, current, std::get<Json>(patched));
 }

@@ -3,6 +3,7 @@
 #include "api/admission/chain.h"
 #include "api/authorization/escalation.h"
 #include "api/codec/parts.h"
+#include "api/custom/writes.h"
 #include "api/defaulting/defaults.h"
 #include "api/kinds/all.h"
 #include "api/patching/patch.h"
@@ -79,11 +80,13 @@ Outcome settle(const RequestContext& context, const Versioned& current, base::Re
         return *failure;
     if (auto failure = authorization::confirmNoEscalation(context, *now, &before)) return *failure;
     prepareChanged(before, now, sub);
-    if (context.customVersion) prepareChangedCustom(before, *now, *context.customVersion, sub);
+    custom::prepare(context, *now, &before, sub);
     if (now->kind == Kind::Service && sub == Subresource::None && context.rng)
         if (auto failure = giveAddress(*now, &before, context.source, *context.rng))
             return *failure;
-    const FieldErrors errors = sub == Subresource::Status ? validateStatusUpdate(before, *now)
+    const auto ofCustom = custom::validate(context, *now, &before, sub);
+    const FieldErrors errors = ofCustom                     ? *ofCustom
+                               : sub == Subresource::Status ? validateStatusUpdate(before, *now)
                                : sub == Subresource::EphemeralContainers && tree
                                    ? validateEphemeralUpdate(*treeBefore, *tree)
                                    : validateUpdate(before, *now, treeBefore, tree);

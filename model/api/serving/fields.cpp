@@ -95,13 +95,15 @@ Text restField(const Object& object, std::string_view path) {
         at = &*next;
         path.remove_prefix(std::min(dot + 1, path.size()));
     }
-    if (!at) return {};
+    if (!at || at->is_null()) return {};
     return at->is_string() ? at->get<std::string>() : at->dump();
 }
 
 } // namespace
 
 std::optional<std::string> unsupportedField(Kind kind, const FieldSelector& selector) {
+    // The definition of a custom resource names its fields, and is asked where the URL is read.
+    if (kind == Kind::Other) return std::nullopt;
     const auto own = fieldsOf(kind);
     for (const FieldRequirement& requirement : selector) {
         if (requirement.path == nameField || requirement.path == namespaceField) continue;

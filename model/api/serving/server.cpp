@@ -1,5 +1,6 @@
 #include "api/serving/server.h"
 
+#include "api/custom/versions.h"
 #include "api/discovery.h"
 #include "api/serving/failures.h"
 #include "api/serving/timers.h"
@@ -119,6 +120,8 @@ void ApiServer::finish(const Operation& op, base::Ref<Response> response, Server
     if (paying && op.budget && op.request->sub != Subresource::Eviction)
         releaseQuotaLine(op.budget->meta.ns, {}, out);
     if (!op.client.valid()) return;
+    if (op.request && op.request->kind == Kind::Other)
+        custom::amendAnswer(*response, *op.request, picture_.table);
     if (response->code >= 400) out.record(RequestRefused{op.request, response->failure, op.client});
     const sim::Duration think = op.mutating ? options_.writeTime : options_.readTime;
     out.sendToClient(op.client, ReplyMessage{op.call, std::move(response)}, think);

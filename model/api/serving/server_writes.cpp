@@ -6,7 +6,8 @@
 #include "api/admission/chain.h"
 #include "api/authentication/namespace_objects.h"
 #include "api/codec/codec.h"
-#include "api/discovery.h"
+#include "api/custom/versions.h"
+#include "api/custom/writes.h"
 #include "api/kinds/event.h"
 #include "api/kinds/kept.h"
 #include "api/managed_fields/managers.h"
@@ -294,9 +295,18 @@ WritePlan ApiServer::planChange(const Operation& op, sim::Time now) {
     about.warnings = &warnings;
     const Request& request = *op.request;
     if (request.kind == Kind::Other && request.fieldValidation != FieldValidation::AsBefore)
-        about.customVersion =
-            findCustomVersion(picture_.table, request.apiVersion, request.kindName);
-    WritePlan made = planBody(op, about);
+        custom::describeKind(about, picture_.table, request.apiVersion, request.kindName);
+    // A custom object is changed in the version of the request, and stored in that of its kind.
+    const base::Json* spec = about.customSpec;
+    std::optional<Operation> asAsked;
+    if (spec && op.before) {
+        asAsked = op;
+        asAsked->before.object =
+            custom::converted(op.before.object, *spec, request.apiVersion.str());
+    }
+    WritePlan made = planBody(asAsked ? *asAsked : op, about);
+    if (spec && made.object && made.object->kind == Kind::Other)
+        made.object = custom::converted(made.object, *spec, custom::storageVersionOf(*spec));
     made.warnings = std::move(warnings);
     return made;
 }

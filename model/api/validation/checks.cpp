@@ -46,6 +46,15 @@ void Checks::tooLong(const Path& path, std::size_t limit) {
                        "may not be more than " + std::to_string(limit) + " bytes"});
 }
 
+void Checks::tooMany(const Path& path, std::size_t count, std::size_t limit) {
+    errors_.push_back({FieldError::Type::TooMany, path.text(), std::to_string(count),
+                       "must have at most " + std::to_string(limit) + " items"});
+}
+
+void Checks::add(FieldErrors more) {
+    for (FieldError& error : more) errors_.push_back(std::move(error));
+}
+
 void Checks::notNegative(const Path& path, std::int64_t value) {
     if (value < 0) invalidNumber(path, value, notNegativeDetail);
 }

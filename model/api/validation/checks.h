@@ -50,6 +50,8 @@ public:
     void duplicate(const Path& path, std::string value, std::string_view detail = {});
     void notFound(const Path& path, std::string_view value);
     void tooLong(const Path& path, std::size_t limit);
+    void tooMany(const Path& path, std::size_t count, std::size_t limit);
+    void add(FieldErrors more);
 
     void notNegative(const Path& path, std::int64_t value);
     void immutable(const Path& path, std::string value) {

@@ -29,7 +29,7 @@ const TypeWords& wordsOf(FieldError::Type type) {
 bool showsValue(FieldError::Type type) {
     using Type = FieldError::Type;
     return type != Type::Required && type != Type::Forbidden && type != Type::TooLong &&
-           type != Type::TooMany && type != Type::Internal;
+           type != Type::Internal;
 }
 
 } // namespace

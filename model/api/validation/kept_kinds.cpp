@@ -2,7 +2,6 @@
 // autoscaling and core, validation.go).
 #include "api/codec/parts.h"
 #include "api/names.h"
-#include "api/validation/custom_schema.h"
 #include "api/validation/kept_checks.h"
 #include "api/validation/kind_checks.h"
 #include "api/validation/rbac.h"
@@ -131,7 +130,6 @@ void check(Checks& checks, const Kept& object, const Json* tree) {
     case Kind::PersistentVolumeClaim: return checkVolumeClaim(checks, *tree);
     case Kind::NetworkPolicy: return checkNetworkPolicy(checks, *tree);
     case Kind::Ingress: return checkIngress(checks, *tree);
-    case Kind::CustomResourceDefinition: return checkDefinitionPatterns(checks, spec);
     // With the addresses that it was given.
     case Kind::Service: return checkService(checks, object.rest ? object.rest->value : *tree);
     default: break;

@@ -1,6 +1,7 @@
 #include "cluster/kubectl/dry_run.h"
 
 #include "api/codec/codec.h"
+#include "api/custom/writes.h"
 #include "api/discovery.h"
 #include "cluster/kubectl/kubectl_apply.h"
 
@@ -76,8 +77,7 @@ std::optional<Refusal> DryRun::apply(const Errand& errand) {
     context.ns = ns;
     context.fieldValidation = errand.validation;
     if (custom) context.plural = custom->plural;
-    if (custom)
-        context.customVersion = api::findCustomVersion(table_, errand.apiVersion, errand.kindName);
+    if (custom) api::custom::describeKind(context, table_, errand.apiVersion, errand.kindName);
     if (runs_) context.source = this;
     const Versioned before = custom ? Versioned{} : find(errand.kind, ns, errand.name);
     if (before) context.name = errand.name;

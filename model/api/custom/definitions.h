@@ -1,0 +1,33 @@
+// What the API server does with a CustomResourceDefinition (apiextensions-apiserver/pkg/apis/
+// apiextensions, pkg/registry/customresourcedefinition and pkg/controller).
+#pragma once
+
+#include "api/custom/keywords.h"
+#include "api/object.h"
+
+#include <vector>
+
+namespace maqueta::api::custom {
+
+// The table of fields does not look into `items` and `additionalProperties`. This brings the
+// schemas in there into their normal form, or says why they cannot be read.
+base::Status readInnerSchemas(Json& definition);
+void defaultDefinition(Json& definition);
+
+// Returns the status that a definition has once its names are judged against those of `all`.
+Json settledStatus(const Object& definition, const std::vector<ObjectRef>& all, sim::Time now);
+// Tells whether the status has the condition, and with that value.
+bool hasCondition(const Json& definition, std::string_view type, std::string_view value);
+// The answer to a create shows a definition as it is before its names are judged.
+void showUnsettled(Json& definition);
+
+// Checks all but the metadata. `before` is null for a new definition.
+FieldErrors checkDefinition(const Object& definition, const Object* before);
+FieldErrors checkDefinitionStatus(const Object& definition);
+
+// A group that belongs to Kubernetes needs this annotation.
+inline constexpr std::string_view approvalAnnotation = "api-approved.kubernetes.io";
+enum class Approval : std::uint8_t { Needless, Missing, Given, Bypassed, Invalid };
+Approval approvalOf(const Object& definition);
+
+} // namespace maqueta::api::custom

@@ -1,0 +1,26 @@
+// The registry calls these for each write of a definition or of a custom object
+// (apiextensions-apiserver/pkg/apiserver/customresource_handler.go and pkg/registry).
+#pragma once
+
+#include "api/custom/keywords.h"
+#include "api/registry/registry.h"
+
+#include <optional>
+
+namespace maqueta::api::custom {
+
+// Puts into the context what the definitions in a table say about a kind in that version.
+void describeKind(RequestContext& context, const store::Table& table, std::string_view apiVersion,
+                  std::string_view kind);
+
+// Prunes a body and fills in its defaults. The paths of what it loses are added to `unknown`.
+std::optional<Failure> decode(const RequestContext& context, codec::Body& body,
+                              std::vector<std::string>& unknown);
+// Resets and carries over, after the registry has done so as for every kind. `before` is null for a
+// new object.
+void prepare(const RequestContext& context, Object& now, const Object* before, Subresource sub);
+// Returns nothing when the object is none of ours, and is judged as its kind always is.
+std::optional<FieldErrors> validate(const RequestContext& context, const Object& now,
+                                    const Object* before, Subresource sub);
+
+} // namespace maqueta::api::custom
