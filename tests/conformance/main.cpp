@@ -42,7 +42,7 @@ CaseResult failed(const std::string& path, const std::string& why) {
 
 using Results = std::vector<CaseResult>;
 
-Results controllers(const std::string& path, std::istream& in) {
+Results scenario(const std::string& path, std::istream& in) {
     const maqueta::base::Json json = maqueta::base::Json::parse(in, nullptr, false);
     if (json.is_discarded() || !json.is_object()) return {failed(path, "is not a JSON object")};
     try {
@@ -72,6 +72,12 @@ Results lines(const std::string& path, std::istream& in,
         }
     }
     return results;
+}
+
+// A file holds one scenario, or one on each line.
+Results controllers(const std::string& path, std::istream& in) {
+    if (path.find(".jsonl") == std::string::npos) return scenario(path, in);
+    return lines(path, in, maqueta::tests::replayScenario);
 }
 
 Results api(const std::string& path, std::istream& in) {

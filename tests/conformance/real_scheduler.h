@@ -6,6 +6,16 @@
 
 namespace maqueta::tests {
 
+// The controllers were recorded with these settings (tests/data/README.md).
+inline SmallClusterOptions recordedOptions() {
+    SmallClusterOptions options;
+    options.controllers.qps = 500;
+    options.controllers.burst = 1000;
+    options.controllers.clusterCidr = {};
+    options.binder = false;
+    return options;
+}
+
 class RealScheduler final : public scheduler::Outbox {
 public:
     RealScheduler(SmallCluster& cluster, std::uint64_t seed)

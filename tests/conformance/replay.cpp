@@ -4,64 +4,15 @@
 #include "conformance/http_request.h"
 #include "conformance/real_scheduler.h"
 #include "conformance/scripted_kubelet.h"
+#include "conformance/sequence_replay.h"
 
 #include <algorithm>
 #include <regex>
-#include <set>
 
 namespace maqueta::tests {
 namespace {
 
 using api::Kind;
-
-const std::set<std::string>& simulatedKinds() {
-    static const std::set<std::string> kinds{"Namespace",
-                                             "Node",
-                                             "Pod",
-                                             "ReplicaSet",
-                                             "Deployment",
-                                             "Lease",
-                                             "Event",
-                                             "PodDisruptionBudget",
-                                             "PersistentVolume",
-                                             "PersistentVolumeClaim",
-                                             "StorageClass",
-                                             "PriorityClass",
-                                             "StatefulSet",
-                                             "DaemonSet",
-                                             "ReplicationController",
-                                             "ControllerRevision",
-                                             "ConfigMap",
-                                             "Service",
-                                             "Job",
-                                             "Endpoints",
-                                             "EndpointSlice",
-                                             "ResourceQuota",
-                                             "CronJob",
-                                             "HorizontalPodAutoscaler",
-                                             "LimitRange"};
-    return kinds;
-}
-
-// The first kind that the scenario uses and the model does not simulate.
-std::string otherKind(const Json& scenario) {
-    const auto isOther = [](const std::string& kind) { return !simulatedKinds().contains(kind); };
-    for (const Json& step : scenario["steps"]) {
-        if (step.contains("path")) {
-            const std::string path = step["path"];
-            const Kind kind = kindOfPath(path);
-            const std::string name(api::info(kind).name);
-            if (kind == Kind::Other || isOther(name)) return name.empty() ? path : name;
-        }
-        const Json state = step.value("state", Json());
-        if (state.is_object())
-            for (const auto& [kind, objects] : state.items())
-                if (isOther(kind)) return kind;
-    }
-    for (const Json& event : scenario["events"])
-        if (const std::string kind = event.value("kind", ""); isOther(kind)) return kind;
-    return {};
-}
 
 std::string describe(const Json& step) {
     std::string text = "step " + std::to_string(step.value("step", 0)) + " (";
@@ -72,12 +23,7 @@ std::string describe(const Json& step) {
 }
 
 SmallClusterOptions optionsFor(const Json& scenario) {
-    SmallClusterOptions options;
-    // As the recordings were made (tests/data/README.md).
-    options.controllers.qps = 500;
-    options.controllers.burst = 1000;
-    options.controllers.clusterCidr = {};
-    options.binder = false;
+    SmallClusterOptions options = recordedOptions();
     if (scenario.value("id", "").starts_with("19-node-"))
         options.controllers.nodeLifecycle.monitorGracePeriod = sim::seconds(10);
     return options;
@@ -209,11 +155,9 @@ private:
         }
         if (const auto at = path.find("<node>"); at != std::string::npos)
             path.replace(at, 6, anyNode(step));
-        const Json* body = step.contains("body") ? &step["body"] : nullptr;
-        const HttpRequest http =
-            fromHttp(step["method"], path, step.value("contentType", ""), body);
-        if (!http.request) return http.error;
-        const int code = cluster_.ask(http.request)->code;
+        Json sent = step;
+        sent["path"] = path;
+        const int code = askByHttp(cluster_, sent)->code;
         const int recorded = step["response"]["code"];
         if (code == recorded) return {};
         return "recorded code " + std::to_string(recorded) + ", here " + std::to_string(code);
@@ -298,10 +242,10 @@ private:
     // The recorder took the volumes away at the end, protected or not; no step says so.
     void removeVolumes() {
         for (const api::Versioned& volume : cluster_.list(Kind::PersistentVolume, {})) {
-            const base::Ref<api::Object> bare = volume->copy();
-            bare->meta.finalizers = {};
-            cluster_.update(bare);
-            cluster_.remove(Kind::PersistentVolume, {}, volume->meta.name.str());
+            const std::string name = volume->meta.name.str();
+            cluster_.remove(Kind::PersistentVolume, {}, name);
+            cluster_.patch(Kind::PersistentVolume, {}, name,
+                           {{"metadata", {{"finalizers", nullptr}}}}, api::PatchType::Merge);
         }
         settle();
     }
@@ -351,8 +295,11 @@ CaseResult replayScenario(const Json& scenario) {
         result.text = why;
         return result;
     };
-    if (const std::string kind = otherKind(scenario); !kind.empty())
-        return excluded("uses " + kind + ", which is kept and not simulated");
+    if (scenario.contains("compared")) {
+        result.text = replaySequence(scenario);
+        if (!result.text.empty()) result.outcome = CaseResult::Outcome::Failed;
+        return result;
+    }
     if (scenario["reproducible"]["verdict"] == "differs")
         return excluded("two runs of the real controllers differ");
     if (scenario.value("family", "") == "revision-history")

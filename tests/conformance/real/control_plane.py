@@ -72,6 +72,13 @@ class Client:
         except ValueError:
             return Answer(response.status, text, warnings)
 
+    def watch(self, path: str) -> Iterator[Any]:
+        """Yields the events of a watch until the server ends it."""
+        self._connection.timeout = None
+        self._connection.request("GET", path, headers=self._headers)
+        for line in self._connection.getresponse():
+            yield json.loads(line)
+
 
 def real_programs() -> Path:
     """Gives the folder of the real programs, or ends the test as skipped if they are missing."""
@@ -152,6 +159,9 @@ class ControlPlane:
 
     def start_scheduler(self, *flags: str) -> None:
         self._start("kube-scheduler", self._as_component(), flags)
+
+    def process_ids(self) -> list[int]:
+        return [child.pid for child in self._children.values()]
 
     def stop(self) -> None:
         for child in reversed(self._children.values()):
