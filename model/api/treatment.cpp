@@ -3,6 +3,7 @@
 #include "api/custom/values.h"
 #include "api/custom/versions.h"
 #include "api/discovery.h"
+#include "api/kinds/attachments.h"
 #include "api/kinds/volumes.h"
 #include "api/schema/schema.h"
 
@@ -87,8 +88,9 @@ bool isTrue(const Json& value) {
 bool isWindows(const Json& value) {
     return value == "windows";
 }
-bool provisions(const Json& value) {
-    return value.is_string() && value != names::noProvisioner && value != names::localProvisioner;
+bool needsDriver(const Json& value) {
+    return value.is_string() && value != names::noProvisioner &&
+           !knownDriver(value.get<std::string>());
 }
 bool limitsFiles(const Json& value) {
     return value.is_object() && value.contains("ephemeral-storage");
@@ -152,12 +154,10 @@ constexpr FieldTreatment fieldTable[] = {
      MAQUETA_TEXT("Treatment", "unless there is a CSIDriver for it, no provisioner of this name "
                                "runs: a claim of this class waits until "
                                "you apply a PersistentVolume that fits it"),
-     Kind::Other, provisions},
+     Kind::CSIDriver, needsDriver},
     {"MetricSpec", "type",
      MAQUETA_TEXT("Treatment", "only what pods use is measured: no API serves other metrics"),
      Kind::Other, isForeignMetric},
-    {"StorageClass", "allowVolumeExpansion", MAQUETA_TEXT("Treatment", "volumes do not grow"),
-     Kind::Other, isTrue},
     // A label that means something on namespaces alone.
     {"ObjectMeta", "labels",
      MAQUETA_TEXT("Treatment", "there is no audit log: only the labels enforce and warn act"),
@@ -184,7 +184,6 @@ constexpr FieldTreatment fieldTable[] = {
     {"ServiceSpec", "clusterIPs ipFamilies ipFamilyPolicy allocateLoadBalancerNodePorts "
                     "healthCheckNodePort loadBalancerClass sessionAffinityConfig"},
     // Another row, or the kind that is named, has the remark.
-    {"MetricSpec", "object pods external"},
     {"MetricTarget", "value"},
     {"LifecycleHandler", "tcpSocket"},
     {"IngressSpec", "ingressClassName"},

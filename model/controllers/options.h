@@ -69,9 +69,12 @@ struct Options {
     std::int32_t terminatedPodThreshold = 12500;
     // pkg/controller/volume/attachdetach: ReconcilerMaxWaitForUnmountDuration
     sim::Duration maxWaitForUnmount = sim::minutes(6);
+    // The controller manager stands in for the drivers that make, attach and grow volumes.
+    bool storageDrivers = true;
     // The model's own estimates for the disk of a cloud.
     sim::Duration attachTime = sim::seconds(5);
     sim::Duration detachTime = sim::seconds(5);
+    sim::Duration resizeTime = sim::seconds(5);
     // --cluster-cidr, --node-cidr-mask-size; an empty CIDR = the nodes get none
     api::Text clusterCidr = "10.244.0.0/16";
     int nodeCidrMaskSize = 24;

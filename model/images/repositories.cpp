@@ -39,6 +39,8 @@ constexpr Repository table[] = {
      .base = Base::Debian,
      .versions = {"13.2", 6, 17, 20, 0, {}, true},
      .cmd = "bash"},
+    // The volume controller empties a volume with it.
+    {.names = "registry.k8s.io/build-image/debian-base", .base = Base::Debian, .cmd = "/bin/sh"},
     {.names = "ubuntu",
      .base = Base::Ubuntu,
      .versions = {"24.04", 10, 32, 10, 6, {}, true},

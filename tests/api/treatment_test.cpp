@@ -138,10 +138,13 @@ private Q_SLOTS:
                         {"kind", "StorageClass"},
                         {"metadata", {{"name", "fast"}}},
                         {"provisioner", "disks.example.org"}};
-        QCOMPARE(fieldsOf(remarksOn(storage)), QStringList({"provisioner"}));
-        for (const char* known : {"kubernetes.io/no-provisioner", "rancher.io/local-path"}) {
+        const Others none({}), driver({"/registry/csidrivers/disks.example.org"});
+        QCOMPARE(fieldsOf(remarksOn(storage, &none)), QStringList({"provisioner"}));
+        QVERIFY(remarksOn(storage, &driver).empty());
+        for (const char* known : {"kubernetes.io/no-provisioner", "rancher.io/local-path",
+                                  "k8s.io/minikube-hostpath", "kubernetes.io/aws-ebs"}) {
             storage["provisioner"] = known;
-            QVERIFY(remarksOn(storage).empty());
+            QVERIFY(remarksOn(storage, &none).empty());
         }
     }
 

@@ -16,8 +16,8 @@ std::optional<Failure> mutate(const MutableAttributes& attributes,
                               std::initializer_list<std::string_view> disabled = {});
 // The registry asks this after validation, about the object as it would be stored.
 std::optional<Failure> validate(const Attributes& attributes);
-// The server asks this last, about a new object. The plan is to store it, to refuse it, or to write
-// another object first and ask again.
+// The server asks this last, about the object to write. The plan is to store it, to refuse it, or
+// to write another object first and ask again.
 WritePlan charge(const Operation& op, const ObjectRef& object, const store::Table& cache);
 
 } // namespace maqueta::api::admission

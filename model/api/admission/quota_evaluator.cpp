@@ -1,54 +1,97 @@
 #include "api/admission/quota_evaluator.h"
 
 #include "api/defaulting/defaults.h"
+#include "api/kinds/kept.h"
 #include "api/kinds/network/service.h"
 #include "api/kinds/volumes.h"
 #include "api/names.h"
 
 #include <algorithm>
-#include <array>
 
 namespace maqueta::api::admission {
 namespace {
 
 using base::Quantity;
 
-void addUse(ResourceList& use, const std::string& name, Quantity amount) {
-    const Quantity* known = use.find(name);
-    use.set(name, known ? *known + amount : amount);
+constexpr std::string_view ofStorageClass = ".storageclass.storage.k8s.io/";
+
+Quantity countOf(std::int64_t count) {
+    return Quantity::fromMilli(count * 1000);
+}
+
+// A quota names these with "requests.", with "limits." or alone.
+bool isComputeResource(std::string_view name) {
+    return name == names::cpu || name == names::memory || name == names::ephemeralStorage;
+}
+
+bool countsPods(std::string_view resource) {
+    if (resource.starts_with("limits.")) return isComputeResource(resource.substr(7));
+    const bool request = resource.starts_with("requests.");
+    const std::string_view name = request ? resource.substr(9) : resource;
+    const bool extended = name.find('/') != name.npos && name.find("kubernetes.io/") == name.npos;
+    return isComputeResource(name) || name.starts_with("hugepages-") || (request && extended);
+}
+
+// These kinds were counted before there was "count/".
+bool hasShortCount(Kind kind) {
+    return kind == Kind::Pod || kind == Kind::Service || kind == Kind::ConfigMap ||
+           kind == Kind::Secret || kind == Kind::ReplicationController ||
+           kind == Kind::ResourceQuota || kind == Kind::PersistentVolumeClaim;
+}
+
+std::string countNameOf(const Object& object) {
+    if (object.kind != Kind::Other) return "count/" + info(object.kind).qualifiedPlural();
+    const auto& custom = static_cast<const Kept&>(object);
+    const std::string_view version = custom.apiVersion;
+    return "count/" + (custom.plural.empty() ? guessPlural(custom.kindName) : custom.plural.str()) +
+           "." + std::string(version.substr(0, version.find('/')));
 }
 
 void addPod(ResourceList& use, const Pod& pod) {
-    if (pod.finished()) return;
-    const Quantity one = Quantity::fromMilli(1000);
-    use.set("pods", one);
-    use.set("count/pods", one);
+    const auto add = [&use](const std::string& name, Quantity amount) {
+        if (countsPods(name)) use.set(name, amount);
+    };
     for (const auto& [name, amount] : podRequests(*pod.spec)) {
-        addUse(use, "requests." + name.str(), amount);
-        if (name == names::cpu || name == names::memory || name == names::ephemeralStorage)
-            use.set(name, amount);
+        add("requests." + name.str(), amount);
+        add(name.str(), amount);
     }
-    for (const auto& [name, amount] : podLimits(*pod.spec))
-        addUse(use, "limits." + name.str(), amount);
+    // The overhead does not limit what has no limit.
+    for (const auto& [name, amount] : podLimits(*pod.spec)) {
+        const Quantity* overhead = pod.spec->overhead.find(name);
+        add("limits." + name.str(), overhead && !amount.isZero() ? amount + *overhead : amount);
+    }
 }
 
-void addService(ResourceList& use, const Object& service) {
-    const Text& type = readService(service).type;
-    const auto& ports = readService(service).ports;
-    if (type == "LoadBalancer") use.set("services.loadbalancers", Quantity::fromMilli(1000));
-    if ((type == "LoadBalancer" || type == "NodePort") && !ports.empty())
-        use.set("services.nodeports",
-                Quantity::fromMilli(static_cast<std::int64_t>(ports.size()) * 1000));
+// The registry has given the node ports out before admission counts them.
+void addService(ResourceList& use, const Object& object) {
+    const auto& service = readService(object);
+    if (service.type == "LoadBalancer") use.set("services.loadbalancers", countOf(1));
+    use.set("services.nodeports",
+            countOf(std::count_if(service.ports.begin(), service.ports.end(),
+                                  [](const auto& port) { return port.nodePort != 0; })));
 }
 
-void addClaim(ResourceList& use, const Object& claim) {
-    const PersistentVolumeClaim read = readClaim(claim);
-    use.set("requests.storage", read.request);
-    const Text name = read.storageClassName.value_or(Text());
-    if (name.empty()) return;
-    const std::string prefix = name + ".storageclass.storage.k8s.io/";
-    use.set(prefix + "requests.storage", read.request);
-    use.set(prefix + "persistentvolumeclaims", Quantity::fromMilli(1000));
+void addClaim(ResourceList& use, const Object& object) {
+    const PersistentVolumeClaim claim = readClaim(object);
+    Quantity storage = std::max(claim.request, claim.allocated);
+    if (const Quantity whole = Quantity::fromBytes(storage.value()); whole != storage)
+        storage = whole;
+    use.set("requests.storage", storage);
+    if (claim.className.empty()) return;
+    const std::string prefix = claim.className + ofStorageClass;
+    use.set(prefix + "requests.storage", storage);
+    use.set(prefix + "persistentvolumeclaims", countOf(1));
+}
+
+bool looksIntoOtherNamespaces(const PodAffinity& affinity) {
+    const auto crosses = [](const PodAffinityTerm& term) {
+        return term.namespaceSelector || !term.namespaces.empty();
+    };
+    return std::any_of(affinity.required.begin(), affinity.required.end(), crosses) ||
+           std::any_of(affinity.preferred.begin(), affinity.preferred.end(),
+                       [&](const auto& weighted) {
+                           return weighted.podAffinityTerm && crosses(*weighted.podAffinityTerm);
+                       });
 }
 
 bool matchesScope(std::string_view scope, const Pod& pod) {
@@ -59,7 +102,9 @@ bool matchesScope(std::string_view scope, const Pod& pod) {
     if (scope == "Terminating") return ends;
     if (scope == "NotTerminating") return !ends;
     if (scope == "PriorityClass") return !pod.spec->priorityClassName.empty();
-    return false;
+    const auto& rest = readRest(*pod.spec);
+    return scope == "CrossNamespacePodAffinity" && (looksIntoOtherNamespaces(rest.podAffinity) ||
+                                                    looksIntoOtherNamespaces(rest.podAntiAffinity));
 }
 
 bool matchesExpression(const ScopeRequirement& wanted, const Pod& pod) {
@@ -73,23 +118,43 @@ bool matchesExpression(const ScopeRequirement& wanted, const Pod& pod) {
 
 } // namespace
 
-ResourceList usageOf(const Object& object) {
+ResourceList usageOf(const Object& object, sim::Time now) {
     ResourceList use;
-    if (const auto* pod = objectCast<Pod>(&object)) {
-        addPod(use, *pod);
-        return use;
-    }
-    const Quantity one = Quantity::fromMilli(1000);
-    const KindInfo& kind = info(object.kind);
-    use.set("count/" + kind.qualifiedPlural(), one);
-    constexpr std::array<Kind, 6> ownNames{Kind::Service,       Kind::ConfigMap,
-                                           Kind::Secret,        Kind::ReplicationController,
-                                           Kind::ResourceQuota, Kind::PersistentVolumeClaim};
-    if (std::find(ownNames.begin(), ownNames.end(), object.kind) != ownNames.end())
-        use.set(kind.plural, one);
+    use.set(countNameOf(object), countOf(1));
+    const auto* pod = objectCast<Pod>(&object);
+    if (pod && !holdsResources(*pod, now)) return use;
+    if (hasShortCount(object.kind)) use.set(info(object.kind).plural, countOf(1));
+    if (pod) addPod(use, *pod);
     if (object.kind == Kind::Service) addService(use, object);
     if (object.kind == Kind::PersistentVolumeClaim) addClaim(use, object);
     return use;
+}
+
+// The time of a deletion lies a grace period ahead already, so a pod has two of them.
+bool holdsResources(const Pod& pod, sim::Time now) {
+    const ObjectMeta& meta = pod.meta;
+    const bool overdue = meta.terminating() && meta.deletionGraceSeconds &&
+                         now > *meta.deletionTime + sim::seconds(*meta.deletionGraceSeconds);
+    return !pod.finished() && !overdue;
+}
+
+bool countsFor(Kind kind, std::string_view resource) {
+    const KindInfo& its = info(kind);
+    if (!its.namespaced || kind == Kind::Event) return false;
+    if (resource.starts_with("count/")) return resource.substr(6) == its.qualifiedPlural();
+    if (hasShortCount(kind) && resource == its.plural) return true;
+    if (kind == Kind::Pod) return countsPods(resource);
+    if (kind == Kind::Service)
+        return resource == "services.nodeports" || resource == "services.loadbalancers";
+    if (kind != Kind::PersistentVolumeClaim) return false;
+    if (const std::size_t at = resource.find(ofStorageClass); at != resource.npos)
+        resource.remove_prefix(at + ofStorageClass.size());
+    return resource == "requests.storage" || resource == its.plural;
+}
+
+bool countsFor(const Object& object, std::string_view resource) {
+    return object.kind == Kind::Other ? resource == countNameOf(object)
+                                      : countsFor(object.kind, resource);
 }
 
 bool matchesScopes(const ResourceQuota& quota, const Object& object) {
@@ -104,6 +169,7 @@ bool matchesScopes(const ResourceQuota& quota, const Object& object) {
 ResourceList podLimits(PodSpec spec) {
     for (auto* list : {&spec.containers, &spec.initContainers})
         for (Container& container : *list) container.requests = container.limits;
+    spec.overhead = {};
     return podRequests(spec);
 }
 

@@ -1,5 +1,6 @@
-// ResourceQuota lets each quota of the namespace pay before an object is created. The status of a
-// quota says how much is used, and of two creations at one moment only one finds it as it was
+// ResourceQuota lets each quota of the namespace pay before an object is created, or before a
+// claim or a Service grows. The status of a quota says how much is used, and of two writes at one
+// moment only one finds it as it was
 // (apiserver/pkg/admission/plugin/resourcequota).
 #include "api/admission/plugins.h"
 #include "api/admission/quota_evaluator.h"
@@ -29,9 +30,10 @@ std::string missingAmounts(const ResourceList& hard, const Pod& pod) {
             (kind != "requests" && kind != "limits"))
             continue;
         std::set<std::string> silent;
-        for (const Container& container : pod.spec->containers)
-            if (!(kind == "limits" ? container.limits : container.requests).find(resource))
-                silent.insert(container.name.str());
+        for (const auto* list : {&pod.spec->containers, &pod.spec->initContainers})
+            for (const Container& container : *list)
+                if (!(kind == "limits" ? container.limits : container.requests).find(resource))
+                    silent.insert(container.name.str());
         if (silent.empty()) continue;
         std::string who;
         for (const std::string& container : silent) who += (who.empty() ? "" : ",") + container;
@@ -45,69 +47,90 @@ void addAmount(std::string& text, const Text& name, const Quantity& amount) {
     text += (text.empty() ? "" : ",") + name + "=" + amount.text();
 }
 
-struct Verdict {
-    std::string refused; // It is empty when the object may come.
-    ObjectRef spent;     // This is the quota after it has paid; it is empty when it counts nothing.
-};
-
-Verdict checkQuota(const ObjectRef& stored, const Object& object) {
-    const ResourceQuota quota = readResourceQuota(*stored);
-    if (!matchesScopes(quota, object)) return {};
-    const ResourceList use = usageOf(object);
-    const Text& name = stored->meta.name;
+// Says why a quota that counts this object cannot judge it; the text is empty when it can.
+std::string obstacleIn(const ResourceQuota& quota, const Text& name, const Object& object) {
     if (const auto* pod = objectCast<Pod>(&object))
-        if (const std::string missing = missingAmounts(quota.hard, *pod); !missing.empty())
-            return {"failed quota: " + name + ": " + missing, {}};
-    ResourceList used = quota.used;
-    std::string requested, before, limited, unknown;
-    bool counts = false;
-    for (const auto& [resource, limit] : quota.hard) {
-        const Quantity* its = use.find(resource);
-        if (!its) continue;
-        counts = true;
-        const Quantity* known = used.find(resource);
-        if (!known) {
-            unknown += (unknown.empty() ? "" : ",") + resource.str();
-            continue;
-        }
-        const Quantity old = *known;
-        const Quantity next = old.isZero() ? *its : old + *its;
-        if (next > limit && its->sign() > 0) {
-            addAmount(requested, resource, *its);
-            addAmount(before, resource, old);
-            addAmount(limited, resource, limit);
-        }
-        used.set(resource, next);
+        if (const std::string missing = missingAmounts(quota.enforced, *pod); !missing.empty())
+            return "failed quota: " + name + ": " + missing;
+    std::string counted;
+    bool unknown = false;
+    for (const auto& [resource, limit] : quota.enforced) {
+        if (!countsFor(object, resource)) continue;
+        counted += (counted.empty() ? "" : ",") + resource.str();
+        unknown = unknown || !quota.used.find(resource);
     }
-    if (!unknown.empty())
-        return {"status unknown for quota: " + name + ", resources: " + unknown, {}};
-    if (!requested.empty())
-        return {"exceeded quota: " + name + ", requested: " + requested + ", used: " + before +
-                    ", limited: " + limited,
-                {}};
-    return {{}, counts ? withQuotaStatus(stored, quota.hard, used) : ObjectRef()};
+    return unknown ? "status unknown for quota: " + name + ", resources: " + counted : "";
+}
+
+// Adds to what the quota has used. Says why that is too much; the text is empty when it is not.
+std::string pay(ResourceQuota& quota, const Text& name, const ResourceList& more) {
+    std::string requested, before, limited;
+    for (const auto& [resource, amount] : more) {
+        const Quantity* limit = quota.enforced.find(resource);
+        const Quantity* known = quota.used.find(resource);
+        if (!limit || !known) continue;
+        const Quantity used = *known;
+        quota.used.set(resource, used + amount);
+        if (used + amount <= *limit) continue;
+        addAmount(requested, resource, amount);
+        addAmount(before, resource, used);
+        addAmount(limited, resource, *limit);
+    }
+    if (requested.empty()) return {};
+    return "exceeded quota: " + name + ", requested: " + requested + ", used: " + before +
+           ", limited: " + limited;
+}
+
+// An update pays for what it adds. What it frees, the controller gives back.
+ResourceList addedBy(const Object& object, const Object* old) {
+    const ResourceList before = old ? usageOf(*old) : ResourceList();
+    ResourceList more;
+    for (const auto& [resource, amount] : usageOf(object)) {
+        const Quantity* had = before.find(resource);
+        if (const Quantity added = had ? amount - *had : amount; added.sign() > 0)
+            more.set(resource, added);
+    }
+    return more;
+}
+
+bool isCharged(const Operation& op, const Object& object) {
+    if (object.meta.ns.empty()) return false;
+    const bool whole = op.request->sub == Subresource::None;
+    if (!op.before) return whole;
+    if (object.kind == Kind::PersistentVolumeClaim)
+        return whole || readClaim(object).allocated != readClaim(*op.before.object).allocated;
+    return whole && object.kind == Kind::Service;
 }
 
 } // namespace
 
 WritePlan chargeQuotas(const Operation& op, const ObjectRef& object, const store::Table& cache) {
     WritePlan plan = WritePlan::put(object);
-    if (op.request->dryRun) return plan;
+    if (!isCharged(op, *object)) return plan;
+    std::vector<std::pair<Versioned, ResourceQuota>> quotas;
     forEach(cache, Kind::ResourceQuota, object->meta.ns, [&](const Versioned& seen) {
-        // No quota pays while another one refuses.
-        if (plan.act == WritePlan::Act::Refuse) return;
         const Text& name = seen->meta.name;
-        const std::vector<Text>& paid = *op.paid;
-        if (std::find(paid.begin(), paid.end(), name) != paid.end()) return;
+        if (std::find(op.paid->begin(), op.paid->end(), name) != op.paid->end()) return;
         const bool newer = op.budget && op.budget->meta.name == name &&
                            op.budget.resourceVersion > seen.resourceVersion;
-        const Versioned& quota = newer ? op.budget : seen;
-        const Verdict verdict = checkQuota(quota.object, *object);
-        if (!verdict.refused.empty())
-            plan = WritePlan::refuse(registering::forbid(*object, verdict.refused));
-        else if (plan.act == WritePlan::Act::Put && verdict.spent && verdict.spent != quota.object)
-            plan = WritePlan::spend(quota, verdict.spent);
+        const Versioned& stored = newer ? op.budget : seen;
+        if (ResourceQuota quota = readResourceQuota(*stored.object); matchesScopes(quota, *object))
+            quotas.emplace_back(stored, std::move(quota));
     });
+    if (quotas.empty()) return plan;
+    for (const auto& [stored, quota] : quotas)
+        if (const std::string why = obstacleIn(quota, stored->meta.name, *object); !why.empty())
+            return WritePlan::refuse(registering::forbid(*object, why));
+    const ResourceList more = addedBy(*object, op.before.object.get());
+    // No quota pays while another one refuses.
+    for (auto& [stored, quota] : quotas) {
+        const ResourceList before = quota.used;
+        if (const std::string why = pay(quota, stored->meta.name, more); !why.empty())
+            return WritePlan::refuse(registering::forbid(*object, why));
+        if (plan.act == WritePlan::Act::Put && quota.used != before && !op.request->dryRun)
+            plan = WritePlan::spend(stored,
+                                    withQuotaStatus(stored.object, quota.enforced, quota.used));
+    }
     return plan;
 }
 

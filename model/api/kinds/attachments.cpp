@@ -1,5 +1,6 @@
 #include "api/kinds/attachments.h"
 
+#include "api/codec/parts.h"
 #include "api/codec/typed.h"
 #include "api/kinds/volumes.h"
 #include "base/hash.h"
@@ -8,13 +9,82 @@
 #include <cstdio>
 
 namespace maqueta::api {
+namespace {
+
+using Makes = KnownDriver::Makes;
+
+constexpr KnownDriver knownDrivers[] = {
+    {names::localProvisioner, Makes::Folder, "/var/local-path-provisioner"}, // kind, k3s
+    {"k8s.io/minikube-hostpath", Makes::Folder, "/tmp/hostpath-provisioner"},
+    {"hostpath.csi.k8s.io", Makes::Folder, "/var/lib/csi-hostpath-data"}, // minikube's add-on
+    {"docker.io/hostpath", Makes::Folder, "/var/lib/k8s-pvs"},
+    {"microk8s.io/hostpath", Makes::Folder, "/var/snap/microk8s/common/default-storage"},
+    {"kubevirt.io.hostpath-provisioner", Makes::Folder, "/var/lib/csi-hostpath-data"}, // CRC
+    {"openebs.io/local", Makes::Folder, "/var/openebs/local"},                         // k0s
+    {"ebs.csi.aws.com"},
+    {"ebs.csi.eks.amazonaws.com"},
+    {"pd.csi.storage.gke.io"},
+    {"disk.csi.azure.com"},
+    {"cinder.csi.openstack.org"},
+    {"csi.vsphere.vmware.com"},
+    {"dobs.csi.digitalocean.com"},
+    {"linodebs.csi.linode.com"},
+    {"csi.hetzner.cloud"},
+    {"blockvolume.csi.oraclecloud.com"},
+    {"efs.csi.aws.com", Makes::Share},
+    {"filestore.csi.storage.gke.io", Makes::Share},
+    {"file.csi.azure.com", Makes::Share},
+};
+
+struct Migration {
+    std::string_view plugin;
+    const char* source; // A volume of the plugin has this field in its spec.
+    std::string_view driver;
+};
+constexpr Migration migrations[] = {
+    {"kubernetes.io/aws-ebs", "awsElasticBlockStore", "ebs.csi.aws.com"},
+    {"kubernetes.io/gce-pd", "gcePersistentDisk", "pd.csi.storage.gke.io"},
+    {"kubernetes.io/azure-disk", "azureDisk", "disk.csi.azure.com"},
+    {"kubernetes.io/azure-file", "azureFile", "file.csi.azure.com"},
+    {"kubernetes.io/cinder", "cinder", "cinder.csi.openstack.org"},
+    {"kubernetes.io/vsphere-volume", "vsphereVolume", "csi.vsphere.vmware.com"},
+    {"kubernetes.io/portworx-volume", "portworxVolume", "pxd.portworx.com"},
+};
+
+} // namespace
+
+const KnownDriver* knownDriver(std::string_view provisioner) {
+    const std::string_view migrated = migratedDriverOf(provisioner);
+    for (const KnownDriver& driver : knownDrivers)
+        if (driver.name == provisioner || driver.name == migrated) return &driver;
+    return nullptr;
+}
+
+std::string_view migratedDriverOf(std::string_view plugin) {
+    for (const Migration& migration : migrations)
+        if (migration.plugin == plugin) return migration.driver;
+    return {};
+}
+
+std::string_view migratedPluginOf(const Object& volume) {
+    const base::Json& spec = codec::at(codec::valueOf(volume.rest), "spec");
+    for (const Migration& migration : migrations)
+        if (spec.contains(migration.source)) return migration.plugin;
+    return {};
+}
+
+Text csiDriverOf(const Object& volume) {
+    const auto& csi = codec::readCached<PersistentVolume>(volume.rest).csi;
+    return csi ? csi->driver : Text(migratedDriverOf(migratedPluginOf(volume)));
+}
 
 Text attacherOf(const Object& volume, const ObjectLookup& find) {
-    const std::optional<CsiVolumeSource> csi = readVolume(volume).csi;
-    if (!csi || csi->driver.empty()) return {};
-    const Object* driver = find(Kind::CSIDriver, {}, csi->driver);
-    return !driver || codec::readCached<CsiDriver>(driver->rest).attachRequired ? csi->driver
-                                                                                : Text();
+    const Text name = csiDriverOf(volume);
+    if (name.empty()) return {};
+    if (const Object* driver = find(Kind::CSIDriver, {}, name))
+        return codec::readCached<CsiDriver>(driver->rest).attachRequired ? name : Text();
+    const KnownDriver* known = knownDriver(name);
+    return !known || known->makes == Makes::Disk ? name : Text();
 }
 
 const CsiNode& readCsiNode(const Object& csiNode) {

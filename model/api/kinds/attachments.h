@@ -1,6 +1,7 @@
 // These structs hold the fields of VolumeAttachments, CSIDrivers and CSINodes that something acts
-// on. The controller, the kubelet and the picture all decide here which volumes must be attached to
-// a node before a pod there can mount them, and whether they are (pkg/volume/csi/csi_attacher.go).
+// on. The controllers, the kubelet and the picture all decide here which storage drivers run, which
+// volumes must be attached to a node before a pod there can mount them, and whether they are
+// (pkg/volume/csi/csi_attacher.go).
 #pragma once
 
 #include "api/object.h"
@@ -11,6 +12,24 @@ namespace maqueta::api {
 
 // Finds an object wherever the caller keeps them; nullptr when there is none.
 using ObjectLookup = std::function<const Object*(Kind kind, const Text& ns, const Text& name)>;
+
+// The model stands in for this provisioner without a CSIDriver object, because a cluster for
+// learning or a cloud brings it along.
+struct KnownDriver {
+    enum class Makes : std::uint8_t { Folder, Disk, Share };
+    std::string_view name;
+    Makes makes = Makes::Disk;
+    std::string_view folder = {}; // The folders lie below this one, on a node.
+};
+// It returns nullptr for any other name. A plugin of Kubernetes is known by its CSI driver.
+const KnownDriver* knownDriver(std::string_view provisioner);
+// Returns the CSI driver that has taken over a plugin such as kubernetes.io/aws-ebs, or an empty
+// text (csi-translation-lib).
+std::string_view migratedDriverOf(std::string_view plugin);
+// Returns the plugin of a volume that a CSI driver has taken over, or an empty text.
+std::string_view migratedPluginOf(const Object& volume);
+// Returns the CSI driver of a PersistentVolume, or an empty text.
+Text csiDriverOf(const Object& volume);
 
 // The CSI driver that attaches a PersistentVolume. Empty when it needs no attaching: it is a folder
 // of a node or a share, or its CSIDriver says `attachRequired: false`.

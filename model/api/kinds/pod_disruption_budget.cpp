@@ -9,7 +9,7 @@ void fields(A& a, BudgetCondition& c) {
     a("status", c.status);
     a("reason", c.reason);
     a(always("message"), c.message);
-    a(always("observedGeneration"), c.observedGeneration);
+    a("observedGeneration", c.observedGeneration);
     a("lastTransitionTime", c.lastTransitionTime);
 }
 

@@ -13,8 +13,9 @@ ResourceQuota readResourceQuota(const Object& object) {
 ObjectRef withQuotaStatus(const ObjectRef& quota, const ResourceList& hard,
                           const ResourceList& used) {
     base::Json content = quota->rest ? quota->rest->value : base::Json::object();
-    content["status"]["hard"] = codec::treeOf(hard);
-    content["status"]["used"] = codec::treeOf(used);
+    base::Json& status = content["status"] = base::Json::object();
+    if (!hard.empty()) status["hard"] = codec::treeOf(hard);
+    if (!used.empty()) status["used"] = codec::treeOf(used);
     if (quota->rest && content == quota->rest->value) return quota;
     base::Ref<Object> next = quota->copy();
     next->rest = base::shareJson(std::move(content));

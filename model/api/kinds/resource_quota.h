@@ -25,6 +25,7 @@ struct ResourceQuota {
     ResourceList hard;
     std::vector<Text> scopes;
     std::vector<ScopeRequirement> scopeSelector;
+    ResourceList enforced; // Admission reads this copy of `hard`, which the controller makes.
     ResourceList used;
 };
 template <class A>
@@ -32,6 +33,7 @@ void fields(A& a, ResourceQuota& q) {
     a("spec.hard", q.hard);
     a("spec.scopes", q.scopes);
     a("spec.scopeSelector.matchExpressions", q.scopeSelector);
+    a("status.hard", q.enforced);
     a("status.used", q.used);
 }
 

@@ -20,19 +20,12 @@ bool matches(const NodeSelectorTerm& term, const StringMap& labels) {
     return all(term.matchExpressions, labels) && all(term.matchFields, noFields);
 }
 
-bool hasModes(const PersistentVolume& volume, const PersistentVolumeClaim& claim) {
-    return std::all_of(claim.accessModes.begin(), claim.accessModes.end(), [&](const Text& mode) {
-        return std::find(volume.accessModes.begin(), volume.accessModes.end(), mode) !=
-               volume.accessModes.end();
-    });
-}
-
 // The volume is bound to nobody.
 bool suits(const PersistentVolume& volume, const PersistentVolumeClaim& claim, const Node* node) {
     if (volume.phase != "Available") return false;
     if (claim.selector && !claim.selector->matches(volume.labels)) return false;
     if (volume.className != claim.className) return false;
-    return !node || hasModes(volume, claim);
+    return !node || volume.hasModesOf(claim);
 }
 
 } // namespace
@@ -83,6 +76,12 @@ bool PersistentVolume::reachableFrom(const Node& node) const {
     return !nodeAffinity ||
            std::any_of(nodeAffinity->begin(), nodeAffinity->end(),
                        [&node](const auto& term) { return matches(term, node.meta.labels); });
+}
+
+bool PersistentVolume::hasModesOf(const PersistentVolumeClaim& claim) const {
+    return std::all_of(claim.accessModes.begin(), claim.accessModes.end(), [&](const Text& mode) {
+        return std::find(accessModes.begin(), accessModes.end(), mode) != accessModes.end();
+    });
 }
 
 // A node selector without terms matches no node, nor does a term whose operator does not exist.

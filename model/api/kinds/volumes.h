@@ -20,6 +20,7 @@ namespace names {
 inline constexpr std::string_view bindCompleted = "pv.kubernetes.io/bind-completed";
 inline constexpr std::string_view boundByController = "pv.kubernetes.io/bound-by-controller";
 inline constexpr std::string_view provisionedBy = "pv.kubernetes.io/provisioned-by";
+inline constexpr std::string_view storageProvisioner = "volume.kubernetes.io/storage-provisioner";
 inline constexpr std::string_view selectedNode = "volume.kubernetes.io/selected-node";
 inline constexpr std::string_view noProvisioner = "kubernetes.io/no-provisioner";
 // Of the default StorageClass.
@@ -37,6 +38,8 @@ struct PersistentVolumeClaim {
     Text volumeMode = "Filesystem";
     std::optional<LabelSelector> selector;
     Text phase;
+    base::Quantity capacity;  // A pod finds this much room.
+    base::Quantity allocated; // A resizer has asked the storage for this much.
     // The reader takes the following from the metadata.
     Text ns, name, uid;
     Text className;        // An old annotation goes before `storageClassName`.
@@ -57,6 +60,8 @@ void fields(A& a, PersistentVolumeClaim& c) {
     a("spec.volumeMode", c.volumeMode);
     a("spec.selector", c.selector);
     a("status.phase", c.phase);
+    a("status.capacity.storage", c.capacity);
+    a("status.allocatedResources.storage", c.allocated);
 }
 PersistentVolumeClaim readClaim(const Object& claim);
 // The claims that a pod mounts, of generic ephemeral volumes too.
@@ -120,6 +125,7 @@ struct PersistentVolume : PersistentVolumeSpec {
     // Whether it is bound to this claim already, by a person or by the controller.
     bool belongsTo(const PersistentVolumeClaim& claim) const;
     bool reachableFrom(const Node& node) const;
+    bool hasModesOf(const PersistentVolumeClaim& claim) const;
 };
 template <class A>
 void fields(A& a, PersistentVolume& v) {
@@ -153,6 +159,8 @@ struct StorageClass {
     Text volumeBindingMode;
     Text reclaimPolicy;
     std::vector<TopologySelectorTerm> allowedTopologies;
+    std::vector<Text> mountOptions;
+    bool allowVolumeExpansion = false;
 
     bool waitsForConsumer() const { return volumeBindingMode == "WaitForFirstConsumer"; }
     bool provisions() const { return !provisioner.empty() && provisioner != names::noProvisioner; }
@@ -164,6 +172,8 @@ void fields(A& a, StorageClass& c) {
     a("volumeBindingMode", c.volumeBindingMode);
     a("reclaimPolicy", c.reclaimPolicy);
     a("allowedTopologies", c.allowedTopologies);
+    a("mountOptions", c.mountOptions);
+    a("allowVolumeExpansion", c.allowVolumeExpansion);
 }
 const StorageClass& readStorageClass(const Object& storageClass);
 // The class that claims get which name none: of those that are marked as default the newest, of

@@ -39,22 +39,14 @@ Failure tooManyRequests(const std::string& cause, int retryAfterSeconds) {
 
 Failure forbidden(const Object& budget, const std::string& why) {
     return {403, "Forbidden",
-            "poddisruptionbudgets.policy \"" + budget.meta.name + "\" is forbidden: " + why,
+            "poddisruptionbudget.policy \"" + budget.meta.name + "\" is forbidden: " + why,
             base::shareJson({{"name", budget.meta.name.view()},
                              {"group", "policy"},
                              {"kind", "poddisruptionbudget"}})};
 }
 
 Failure exhausted(const Budget& budget, const Budget::Status& status) {
-    const std::string name = budget.meta.name.str();
-    const BudgetCondition condition = status.disruptionAllowed();
-    if (condition.status == ConditionStatus::False && condition.reason == "SyncFailed")
-        return tooManyRequests("The disruption budget " + name +
-                                   " does not allow evicting pods currently because it "
-                                   "failed sync: " +
-                                   condition.message.str(),
-                               0);
-    return tooManyRequests("The disruption budget " + name + " needs " +
+    return tooManyRequests("The disruption budget " + budget.meta.name + " needs " +
                                std::to_string(status.desiredHealthy) + " healthy pods and has " +
                                std::to_string(status.currentHealthy) + " currently",
                            0);

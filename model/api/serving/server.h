@@ -59,6 +59,7 @@ struct ServerOptions {
     // scrapes ahead and waits for 10 s; here somebody waits for the answer.
     sim::Duration metricsResolution = sim::seconds(15);
     sim::Duration metricsTimeout = sim::seconds(1);
+    bool metricsServer = true; // Without it the API metrics.k8s.io is not served.
     // Makes the StorageClass "standard" with a new cluster, as kind does.
     bool defaultStorageClass = true;
     // And what kubeadm puts into kube-system: CoreDNS and kube-proxy (system_objects.h).

@@ -29,8 +29,7 @@ WritePlan ApiServer::planEviction(const Operation& op, sim::Time now) {
     const Pod* pod = objectCast<Pod>(op.before.object);
     if (!pod) return WritePlan::refuse(badRequest("only pods can be evicted"));
     const DeleteOptions& options = op.request->remove;
-    if (ignoresBudgets(*pod)) return planDeletion(*pod, op.before.resourceVersion, options, now);
-    if (!op.budgetSpent) {
+    if (!op.budgetSpent && !ignoresBudgets(*pod)) {
         const BudgetVerdict verdict = op.budget ? spendBudget(op.budget, *pod, now)
                                                 : judgeEviction(picture_.table, *pod, now);
         if (verdict.refused) return WritePlan::refuse(*verdict.refused);
@@ -46,8 +45,8 @@ WritePlan ApiServer::planEviction(const Operation& op, sim::Time now) {
     condition.reason = "EvictionByEvictionAPI";
     condition.message = "Eviction API: evicting";
     condition.lastTransitionTime = now;
-    setCondition(next->status.conditions, condition);
-    return WritePlan::put(next);
+    if (setCondition(next->status.conditions, condition)) return WritePlan::put(next);
+    return planDeletion(*pod, op.before.resourceVersion, options, now);
 }
 
 void ApiServer::spend(Operation op, WritePlan made, ServerOutbox& out) {

@@ -1,4 +1,4 @@
-// Admission can ask that a quota is written before a new object (admission::charge). The creations
+// Admission can ask that a quota is written before an object (admission::charge). The writes
 // of one namespace then pay one after the other, so that they do not try again and again.
 #include "api/serving/server.h"
 

@@ -143,7 +143,8 @@ void ApiServer::advance(Operation op, bool verified, ServerOutbox& out) {
         made = WritePlan::refuse(internalError(*thrown));
     if (!made.warnings.empty()) op.warnings.write() = std::move(made.warnings);
     using Act = WritePlan::Act;
-    if (made.act == Act::Spend && makesNew(op)) return charge(std::move(op), std::move(made), out);
+    if (made.act == Act::Spend && op.request->sub != Subresource::Eviction)
+        return charge(std::move(op), std::move(made), out);
     if (made.act == Act::Spend) return spend(std::move(op), std::move(made), out);
     const std::int64_t before = op.before.resourceVersion;
     const bool idle = made.act == Act::Put && op.before && !made.removeNext &&
@@ -320,8 +321,7 @@ WritePlan ApiServer::planBody(const Operation& op, const RequestContext& about) 
         const ObjectRef object = noteManager(op, outcome.object(), about.now);
         const bool measured = request.json && request.sub != Subresource::Binding;
         if (auto failure = checkLimits(*object, measured)) return WritePlan::refuse(*failure);
-        return makesNew(op) ? admission::charge(op, object, picture_.table)
-                            : WritePlan::put(object);
+        return admission::charge(op, object, picture_.table);
     };
     if (request.verb == Verb::Create && request.sub == Subresource::Binding) {
         Text node = request.node;

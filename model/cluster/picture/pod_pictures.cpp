@@ -80,7 +80,7 @@ base::Sentence obstacleOf(const store::Root& root, const api::Pod& pod, const Po
         if (storage.waitsForConsumer() &&
             (claim.selectedNode.empty() || known.reason == "Unschedulable"))
             continue;
-        if (storage.provisions() && storage.provisioner != api::names::localProvisioner &&
+        if (storage.provisions() && !api::knownDriver(storage.provisioner) &&
             !objectAt(root, api::keyOf(api::Kind::CSIDriver, {}, storage.provisioner)))
             return {MAQUETA_TEXT("Reasons",
                                  "its claim {claim} waits for a volume that {provisioner} would "

@@ -1,11 +1,11 @@
 #include "controllers/autoscaling/horizontal.h"
 
-#include "api/kinds/workloads/apps.h"
+#include "controllers/autoscaling/scale_client.h"
 #include "controllers/loop/condition_of.h"
 #include "controllers/loop/kept.h"
 #include "controllers/loop/step.h"
 
-#include <array>
+#include <algorithm>
 
 namespace maqueta::controllers {
 namespace {
@@ -23,12 +23,56 @@ void setScaleCondition(api::Conditions& conditions, const char* type, bool statu
     api::setCondition(conditions, conditionOf(type, state, reason, message, now));
 }
 
+// Kubernetes says this where no adapter serves custom or external metrics.
+std::string unservedError(const api::MetricSpec& metric, const Text& ns) {
+    const std::string noCustom = "unable to fetch metrics from custom metrics API: no custom "
+                                 "metrics API (custom.metrics.k8s.io) registered";
+    if (metric.type == "Pods") return "unable to get metric " + metric.name + ": " + noCustom;
+    if (metric.type == "Object")
+        return "unable to get metric " + metric.name + ": " + metric.objectKind + " on " + ns +
+               " " + metric.objectName + "/" + noCustom;
+    return "unable to get external metric " + ns + "/" + metric.name + "/" +
+           goTextOf(metric.selector) +
+           ": unable to fetch metrics from external metrics API: the server could not find the "
+           "requested resource (get " +
+           metric.name + ".external.metrics.k8s.io)";
+}
+
+// The event FailedComputeMetricsReplicas puts this before the error of a metric.
+std::string failurePrefixOf(const api::MetricSpec& metric) {
+    const auto failed = [](const std::string& what) { return "failed to get " + what + ": "; };
+    const bool average = !metric.target.averageValue.empty();
+    if (metric.type == "Resource") return failed(metric.name + " resource metric value");
+    if (metric.type == "ContainerResource")
+        return failed(metric.container + " container metric value");
+    if (metric.type == "Pods") return failed("pods metric value");
+    if (metric.type == "Object")
+        return failed("object metric value") +
+               (average ? failed(metric.name + " object metric") : "");
+    return failed(metric.name + " external metric value") +
+           failed(average ? metric.name + " external metric" : "external metric " + metric.name);
+}
+
+void refuseSelector(const ScaleLook& look, ScaleDecision& decision) {
+    const std::string &reason = look.target.selectorReason, &error = look.target.selectorError;
+    const bool missing = reason == "SelectorRequired";
+    setScaleCondition(decision.conditions, scalingActive, false,
+                      missing ? "InvalidSelector" : reason,
+                      missing ? "the HPA target's scale is missing a selector" : error, look.now);
+    decision.events.push_back({"Warning", reason, error});
+    decision.events.push_back({"Warning", "FailedComputeMetricsReplicas", error});
+}
+
 // computeReplicasForMetrics: the largest number wins; where a metric fails, the others may only
 // add.
 std::optional<std::int64_t> byMetrics(const ScaleLook& look, const HorizontalOptions& options,
                                       ScaleDecision& decision, std::string& name) {
+    if (!look.target.selectorReason.empty()) {
+        refuseSelector(look, decision);
+        return std::nullopt;
+    }
     std::int64_t wanted = 0, failures = 0, count = 0;
-    std::string firstError, firstReason;
+    std::string firstError, firstReason, firstPrefix;
     for (const api::MetricSpec& metric : look.spec.metrics) {
         ++count;
         const Text& type = metric.type;
@@ -36,7 +80,7 @@ std::optional<std::int64_t> byMetrics(const ScaleLook& look, const HorizontalOpt
         if (type == "Resource" || type == "ContainerResource")
             proposal = proposeReplicas(metric, look.target, options, look.now);
         else
-            proposal.error = "unable to get metrics: no API serves metrics of the type " + type;
+            proposal.error = unservedError(metric, look.ns);
         if (proposal.error.empty()) {
             decision.metrics.push_back(std::move(proposal.status));
             if (wanted == 0 || proposal.replicas > wanted) {
@@ -51,6 +95,7 @@ std::optional<std::int64_t> byMetrics(const ScaleLook& look, const HorizontalOpt
         if (failures++ > 0) continue;
         firstError = proposal.error;
         firstReason = reason;
+        firstPrefix = failurePrefixOf(metric);
     }
     if (failures >= count || (failures > 0 && wanted < look.target.replicas)) {
         setScaleCondition(decision.conditions, scalingActive, false, firstReason,
@@ -59,7 +104,7 @@ std::optional<std::int64_t> byMetrics(const ScaleLook& look, const HorizontalOpt
         decision.events.push_back({"Warning", "FailedComputeMetricsReplicas",
                                    "invalid metrics (" + std::to_string(failures) +
                                        " invalid out of " + std::to_string(count) +
-                                       "), first error is: " + firstError});
+                                       "), first error is: " + firstPrefix + firstError});
         return std::nullopt;
     }
     setScaleCondition(decision.conditions, scalingActive, true, "ValidMetricFound",
@@ -123,23 +168,7 @@ void takeScaled(const ScaleLook& look, ScaleDecision& decision, ScaleMemory& mem
 
 namespace {
 
-struct Scalable {
-    Kind kind = Kind::Other;
-    std::string unknown; // why there is no such kind
-};
-
-Scalable targetKind(const Text& version, const Text& name) {
-    constexpr std::array<Kind, 4> known{Kind::Deployment, Kind::ReplicaSet, Kind::StatefulSet,
-                                        Kind::ReplicationController};
-    const Kind kind = api::findKind(version, name);
-    if (std::find(known.begin(), known.end(), kind) != known.end()) return {kind, {}};
-    if (kind != Kind::Other)
-        return {Kind::Other, "the server could not find the requested resource"};
-    const std::size_t slash = version.view().find('/');
-    const std::string group(slash == std::string_view::npos ? std::string_view()
-                                                            : version.view().substr(0, slash));
-    return {Kind::Other, "no matches for kind \"" + name + "\" in group \"" + group + "\""};
-}
+constexpr std::string_view noSuchResource = "the server could not find the requested resource";
 
 class ScaleSync {
 public:
@@ -148,37 +177,32 @@ public:
 
     Outcome run() {
         const api::ObjectReference& ref = spec_.scaleTargetRef;
-        const Scalable scalable = targetKind(ref.apiVersion, ref.kind);
-        if (!scalable.unknown.empty()) return noScale(scalable.unknown);
-        const Answer* answer = sync_.ask([&] {
-            RequestDraft request = getRequest(scalable.kind, object_->meta.ns, ref.name);
-            request->sub = api::Subresource::Scale;
-            return request;
-        });
+        const Text& ns = object_->meta.ns;
+        const auto [group, version] = groupAndVersion(ref.apiVersion);
+        if (version.find('/') != std::string_view::npos)
+            return noScale("unexpected GroupVersion string: " + ref.apiVersion);
+        const std::optional<ScaleKind> kind = findScaleKind(sync_.seen(), group, {}, ref.kind);
+        if (!kind)
+            return noScale("no matches for kind \"" + ref.kind + "\" in group \"" +
+                           std::string(group) + "\"");
+        if (!kind->hasScale) return noScale(std::string(noSuchResource));
+        const Answer* answer = sync_.ask([&] { return getScaleRequest(*kind, ns, ref.name); });
         if (!answer) return Outcome::Waiting;
         if (!answer->ok()) return noScale(answer->failure.message.str());
-        const api::Object& found = *answer->object.object;
-        const api::Workload workload = api::readWorkload(found);
-        target_.replicas = workload.replicas;
-        sync_.seen().forEach(Kind::Pod, object_->meta.ns, [&](const Versioned& pod) {
-            if (workload.selector.matches(pod->meta.labels)) target_.pods.push_back(&pod.as<Pod>());
-        });
-        const bool needsMetrics = workload.replicas != 0 &&
-                                  workload.replicas <= spec_.maxReplicas &&
-                                  workload.replicas >= spec_.minReplicas;
-        if (needsMetrics && !measure(workload.selector)) return Outcome::Waiting;
-
-        const HorizontalOptions& options = sync_.step().state().options.horizontal;
+        const Scale scale = scaleIn(*kind, *answer);
+        target_.replicas = scale.replicas;
         const ScaleMemory* known = sync_.step().state().scales.find(sync_.key());
         ScaleMemory memory = known ? *known : ScaleMemory();
-        const ScaleLook look{spec_, before_, target_, sync_.now()};
+        const bool needsMetrics = scale.replicas != 0 && scale.replicas <= spec_.maxReplicas &&
+                                  scale.replicas >= spec_.minReplicas;
+        if (needsMetrics && !measure(scale.selector, memory)) return Outcome::Waiting;
+
+        const HorizontalOptions& options = sync_.step().state().options.horizontal;
+        const ScaleLook look{spec_, before_, target_, sync_.now(), ns};
         ScaleDecision decision = decideScale(look, options, memory);
         if (decision.rescale) {
-            const Answer* scaled = sync_.ask([&] {
-                return patchRequest(
-                    scalable.kind, found.meta.ns, found.meta.name, api::PatchType::Merge,
-                    {{"spec", {{"replicas", decision.replicas}}}}, api::Subresource::Scale);
-            });
+            const Answer* scaled =
+                sync_.ask([&] { return setScaleRequest(*kind, ns, ref.name, decision.replicas); });
             if (!scaled) return Outcome::Waiting;
             if (!scaled->ok()) return notScaled(decision, scaled->failure.message.str());
             takeScaled(look, decision, memory);
@@ -193,18 +217,64 @@ public:
     }
 
 private:
-    // false = no answer yet.
-    bool measure(const api::LabelSelector& selector) {
-        const Answer* answer =
-            sync_.ask([&] { return api::podMetricsRequest(object_->meta.ns, selector); });
+    bool noSelector(std::string reason, std::string error) {
+        target_.selectorReason = std::move(reason);
+        target_.selectorError = std::move(error);
+        return true;
+    }
+
+    // It returns false while an answer is missing.
+    bool measure(const Text& text, ScaleMemory& memory) {
+        const Text& ns = object_->meta.ns;
+        if (text.empty()) return noSelector("SelectorRequired", "selector is required");
+        const auto selector = api::parseLabelSelector(text);
+        if (!selector)
+            return noSelector("InvalidSelector",
+                              "couldn't convert selector into a corresponding internal selector "
+                              "object: " +
+                                  selector.error().sentence.text());
+        sync_.seen().forEach(Kind::Pod, ns, [&](const Versioned& pod) {
+            if (selector->matches(pod->meta.labels)) target_.pods.push_back(&pod.as<Pod>());
+        });
+        // The others' selectors may change before the next answer, so the verdict is kept.
+        if (sync_.live()) {
+            memory.selector = *selector;
+            memory.rivals = rivals();
+            sync_.step().state().scales.set(sync_.key(), memory);
+        }
+        if (!memory.rivals.empty())
+            return noSelector("AmbiguousSelector", "pods by selector " + text +
+                                                       " are controlled by multiple HPAs: [" +
+                                                       memory.rivals + "]");
+        const Answer* answer = sync_.ask([&] { return api::podMetricsRequest(ns, *selector); });
         if (!answer) return false;
         for (const Versioned& item : answer->items)
             if (auto usage = api::podUsageIn(*item.object))
                 target_.measured.push_back(std::move(*usage));
         if (!answer->ok())
             target_.noMetrics =
-                "unable to fetch metrics from resource metrics API: " + answer->failure.message;
+                "unable to fetch metrics from resource metrics API: " + answer->failure.message +
+                (answer->notFound() ? " (get pods.metrics.k8s.io)" : "");
         return true;
+    }
+
+    // Lists all autoscalers of these pods; the text is empty when this is the only one.
+    std::string rivals() {
+        const Key& own = sync_.key();
+        const auto sharesPods = [&](const ScaleMemory* other) {
+            return other && other->selector &&
+                   std::any_of(target_.pods.begin(), target_.pods.end(), [&](const Pod* pod) {
+                       return other->selector->matches(pod->meta.labels);
+                   });
+        };
+        std::string all;
+        int count = 0;
+        sync_.seen().forEach(Kind::HorizontalPodAutoscaler, own.ns, [&](const Versioned& each) {
+            const Key key{own.ns, each->meta.name};
+            if (key == own || sharesPods(sync_.step().state().scales.find(key)))
+                all += (count++ == 0 ? "" : " ") + key.ns + "/" + key.name;
+        });
+        return count > 1 ? all : std::string();
     }
 
     Outcome noScale(const std::string& why) {

@@ -28,6 +28,7 @@ struct ScaleLook {
     const api::HpaStatus& status;
     const ScaleTarget& target;
     sim::Time now;
+    Text ns = {};
 };
 ScaleDecision decideScale(const ScaleLook& look, const HorizontalOptions& options,
                           ScaleMemory& memory);

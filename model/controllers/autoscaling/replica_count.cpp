@@ -51,7 +51,7 @@ public:
         }
         proposal.replicas = *wanted;
         proposal.name =
-            container_.empty() ? resource_ + " resource" : resource_ + " container resource";
+            resource_ + (container_.empty() || averageValue_ ? " resource" : " container resource");
         if (!averageValue_) proposal.name += " utilization (percentage of request)";
         const Text average = base::Quantity::fromMilli(first_.average).text();
         proposal.status = {metric_.type, resource_, container_, {average, {}}};
@@ -71,6 +71,11 @@ private:
     }
 
     bool readMeasured() {
+        if (target_.measured.empty())
+            return fail("unable to get metrics for resource " + resource_ + ": " +
+                        (target_.noMetrics.empty() ? "no metrics returned from resource metrics API"
+                                                   : target_.noMetrics));
+        if (resource_ != api::names::cpu && resource_ != api::names::memory) return true;
         for (const PodUsage& pod : target_.measured) {
             std::int64_t sum = 0;
             bool found = container_.empty() && !pod.containers.empty();
@@ -87,10 +92,7 @@ private:
             measured_[pod.name] = sum;
             samples_[pod.name] = &pod;
         }
-        if (!measured_.empty()) return true;
-        return fail("unable to get metrics for resource " + resource_ + ": " +
-                    (target_.noMetrics.empty() ? "no metrics returned from resource metrics API"
-                                               : target_.noMetrics));
+        return true;
     }
 
     // Whether a sample of a pod's start would mislead.
@@ -126,14 +128,18 @@ private:
     bool readRequests() {
         for (const Pod* pod : target_.pods) {
             std::int64_t sum = 0;
-            for (const api::Container& container : pod->spec->containers) {
-                if (!container_.empty() && container.name != container_) continue;
-                const base::Quantity* request = container.requests.find(resource_);
-                if (!request)
-                    return fail("missing request for " + resource_ + " in container " +
-                                container.name + " of Pod " + pod->meta.name);
-                sum += request->milliValue();
-            }
+            for (const auto* list : {&pod->spec->containers, &pod->spec->initContainers})
+                for (const api::Container& container : *list) {
+                    // Of the init containers only the sidecars go on running.
+                    if (list == &pod->spec->initContainers && container.restartPolicy != "Always")
+                        continue;
+                    if (!container_.empty() && container.name != container_) continue;
+                    const base::Quantity* request = container.requests.find(resource_);
+                    if (!request)
+                        return fail("missing request for " + resource_ + " in container " +
+                                    container.name + " of Pod " + pod->meta.name);
+                    sum += request->milliValue();
+                }
             requests_[pod->meta.name] = sum;
         }
         return true;
@@ -179,9 +185,9 @@ private:
         if (target_.pods.empty())
             return fail("no pods returned by selector while calculating replica count");
         groupPods();
-        if (!averageValue_ && !readRequests()) return false;
-        return !measured_.empty() ||
-               fail("did not receive metrics for targeted pods (pods might be unready)");
+        if (measured_.empty())
+            return fail("did not receive metrics for targeted pods (pods might be unready)");
+        return averageValue_ || readRequests();
     }
 
     std::optional<std::int64_t> replicas() {

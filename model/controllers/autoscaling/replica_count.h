@@ -16,6 +16,8 @@ struct ScaleTarget {
     std::vector<const api::Pod*> pods;   // all that its selector finds
     std::vector<api::PodUsage> measured; // what the metrics API says of them
     std::string noMetrics;               // why it says nothing
+    // Nothing is measured when the selector is missing or shared. These two then say so.
+    std::string selectorReason, selectorError;
 };
 
 struct Proposal {

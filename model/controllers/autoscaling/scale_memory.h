@@ -1,10 +1,13 @@
 // The controller remembers this of each HorizontalPodAutoscaler, and forgets it when it restarts.
 #pragma once
 
+#include "api/selectors/selector.h"
 #include "controllers/loop/key.h"
 #include "sim/persistent_map.h"
 #include "sim/time.h"
 
+#include <optional>
+#include <string>
 #include <vector>
 
 namespace maqueta::controllers {
@@ -20,6 +23,8 @@ struct ScaleMemory {
     };
     std::vector<Recommendation> recommendations;
     std::vector<Change> added, removed;
+    std::optional<api::LabelSelector> selector; // It last measured the pods of this selector.
+    std::string rivals; // These autoscalers, itself among them, had the same pods then.
 };
 using ScaleMemories = sim::PersistentMap<Key, ScaleMemory>;
 

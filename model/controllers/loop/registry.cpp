@@ -19,6 +19,7 @@
 #include "controllers/policy/resource_quota.h"
 #include "controllers/volume/attach_detach.h"
 #include "controllers/volume/ephemeral.h"
+#include "controllers/volume/expand.h"
 #include "controllers/volume/persistent_volume.h"
 #include "controllers/volume/protection.h"
 #include "controllers/volume/provisioner.h"
@@ -74,8 +75,8 @@ constexpr std::array<ControllerInfo, static_cast<std::size_t>(Component::Count)>
      nullptr, nullptr},
     {Component::EphemeralVolume, "ephemeral_volume", nullptr, onChangeForEphemeralVolumes, nullptr,
      nullptr},
-    {Component::Provisioner, "rancher.io/local-path", nullptr, onChangeForProvisioner, nullptr,
-     nullptr},
+    {Component::Provisioner, "storage-driver", nullptr, onChangeForProvisioner, nullptr, nullptr},
+    {Component::VolumeExpand, "volume_expand", nullptr, onChangeForExpansion, nullptr, nullptr},
     {Component::ClusterAutoscaler, "cluster-autoscaler", nullptr, onChangeForClusterAutoscaler,
      nextClusterAutoscalerTick, tickClusterAutoscaler},
     {Component::AttachDetach, "attachdetach-controller", nullptr, onChangeForAttachments, nullptr,
@@ -128,6 +129,8 @@ constexpr std::array<LoopInfo, static_cast<std::size_t>(Loop::Count)> loopTable{
     {Loop::Namespace, Component::Namespace, &Options::namespaceWorkers, reconcileNamespace, 0},
     {Loop::NodeIpam, Component::NodeIpam, &Options::nodeIpamWorkers, reconcileNodeIpam, 0},
     {Loop::Disruption, Component::Disruption, &Options::disruptionWorkers, reconcileDisruption, 0},
+    {Loop::StaleDisruption, Component::Disruption, &Options::disruptionWorkers,
+     reconcileStaleDisruption, 0},
     {Loop::ResourceQuota, Component::ResourceQuota, &Options::resourceQuotaWorkers, reconcileQuota,
      0},
     {Loop::Claims, Component::PersistentVolume, &Options::volumeWorkers, reconcileClaim, 0},
@@ -139,6 +142,8 @@ constexpr std::array<LoopInfo, static_cast<std::size_t>(Loop::Count)> loopTable{
     {Loop::Provisioning, Component::Provisioner, &Options::volumeWorkers, reconcileProvisioning,
      15},
     {Loop::Reclaiming, Component::Provisioner, &Options::volumeWorkers, reconcileReclaiming, 15},
+    {Loop::Expanding, Component::VolumeExpand, &Options::volumeWorkers, reconcileExpanding, 0},
+    {Loop::Resizing, Component::Provisioner, &Options::volumeWorkers, reconcileResizing, 0},
     {Loop::SpareNodes, Component::ClusterAutoscaler, &Options::autoscalerWorkers,
      reconcileSpareNode, 0},
     {Loop::Attaching, Component::AttachDetach, &Options::volumeWorkers, reconcileAttaching, 0},

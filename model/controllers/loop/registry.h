@@ -42,6 +42,7 @@ enum class Component : std::uint8_t {
     VolumeProtection,
     EphemeralVolume,
     Provisioner,
+    VolumeExpand,
     ClusterAutoscaler,
     AttachDetach,
     CrdFinalizer,
@@ -77,6 +78,7 @@ enum class Loop : std::uint8_t {
     Namespace,
     NodeIpam,
     Disruption,
+    StaleDisruption, // pods that were to be disrupted and are still there
     ResourceQuota,
     Claims,
     Volumes,
@@ -84,6 +86,8 @@ enum class Loop : std::uint8_t {
     Ephemeral,
     Provisioning,
     Reclaiming,
+    Expanding,
+    Resizing,
     SpareNodes, // empty ones, that the cluster autoscaler gives back
     Attaching,
     Attachment,

@@ -76,10 +76,10 @@ void Step::onChange(api::Kind kind, const api::Versioned& before, const api::Ver
 }
 
 void Step::event(Component component, const api::ObjectReference& about, std::string_view type,
-                 std::string_view reason, std::string_view message) {
+                 std::string_view reason, std::string_view message, std::string_view source) {
     const auto index = static_cast<std::size_t>(component);
-    auto write =
-        state_.recorders[index].record(about, info(component).name, type, reason, message, now());
+    if (source.empty()) source = info(component).name;
+    auto write = state_.recorders[index].record(about, source, type, reason, message, now());
     EventLine& line = state_.eventLines[index];
     if (!write || line.waiting.size() >= mostQueuedEvents) return;
     PendingCall call;

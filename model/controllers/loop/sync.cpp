@@ -44,8 +44,9 @@ std::span<const Answer> Sync::use(std::size_t count) {
 }
 
 void Sync::event(const api::Object& about, std::string_view type, std::string_view reason,
-                 std::string_view message) {
-    if (live()) step_.event(info(task_.loop).component, referenceTo(about), type, reason, message);
+                 std::string_view message, std::string_view source) {
+    if (live())
+        step_.event(info(task_.loop).component, referenceTo(about), type, reason, message, source);
 }
 
 void Sync::note(Note note) {

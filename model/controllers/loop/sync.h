@@ -91,7 +91,7 @@ public:
     }
 
     void event(const api::Object& about, std::string_view type, std::string_view reason,
-               std::string_view message);
+               std::string_view message, std::string_view source = {});
     void note(Note note);
 
 private:

@@ -2,12 +2,14 @@
 
 #include "api/kinds/pod_disruption_budget.h"
 #include "api/kinds/workloads/apps.h"
-#include "controllers/loop/requests.h"
+#include "controllers/autoscaling/scale_client.h"
+#include "controllers/loop/condition_of.h"
 #include "controllers/loop/step.h"
 #include "controllers/workload/claim.h"
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace maqueta::controllers {
 namespace {
@@ -19,6 +21,7 @@ using Budget = api::PodDisruptionBudget;
 
 // How long a pod that was let go counts as gone although it is still there.
 constexpr sim::Duration deletionTimeout = sim::minutes(2);
+constexpr sim::Duration stalePodDisruptionTimeout = sim::minutes(2);
 
 std::vector<Versioned> podsOf(const Seen& seen, const Budget& budget) {
     std::vector<Versioned> pods;
@@ -29,67 +32,80 @@ std::vector<Versioned> podsOf(const Seen& seen, const Budget& budget) {
     return pods;
 }
 
-// How many pods the owner of this one wants; absent when nobody knows such an owner.
-struct Scale {
-    Text uid;
-    std::int64_t replicas = 0;
-};
-std::optional<Scale> scaleOf(const Seen& seen, const api::OwnerReference& owner, const Text& ns) {
+// The informers know the usual owners. The pods of a Deployment count for the Deployment.
+std::optional<Scale> seenScaleOf(const Seen& seen, const api::OwnerReference& owner,
+                                 const Text& ns) {
     const Kind kind = api::findKind(owner.apiVersion, owner.kind);
-    if (kind == Kind::ReplicaSet) {
-        const auto* set = seen.get<api::ReplicaSet>(ns, owner.name);
-        if (!set || set->meta.uid != owner.uid) return std::nullopt;
-        const api::OwnerReference* above = set->meta.controller();
-        const auto* deployment = above ? seen.get<api::Deployment>(ns, above->name) : nullptr;
-        if (deployment && deployment->meta.uid == above->uid)
-            return Scale{deployment->meta.uid, deployment->replicas};
-        return Scale{set->meta.uid, set->replicas};
-    }
-    if (kind != Kind::StatefulSet && kind != Kind::ReplicationController) return std::nullopt;
+    if (kind != Kind::ReplicaSet && kind != Kind::StatefulSet &&
+        kind != Kind::ReplicationController)
+        return std::nullopt;
     const Versioned found = seen.find(kind, ns, owner.name);
     if (!found || found->meta.uid != owner.uid) return std::nullopt;
-    return Scale{owner.uid, api::readWorkload(*found.object).replicas};
+    const api::OwnerReference* above = found->meta.controller();
+    if (kind == Kind::ReplicaSet && above)
+        if (const auto* deployment = seen.get<api::Deployment>(ns, above->name);
+            deployment && deployment->meta.uid == above->uid)
+            return Scale{above->uid, deployment->replicas, {}};
+    return Scale{owner.uid, api::readWorkload(*found.object).replicas, {}};
 }
 
 struct Wanted {
-    std::int64_t expected = 0; // pods that should be there
-    std::int64_t healthy = 0;  // of those, at least
-    std::string failure;       // why it cannot be told; empty = it can
+    std::int64_t expected = 0; // This many pods should be there.
+    std::int64_t healthy = 0;  // At least this many of them should be ready.
+    std::string failure = {};  // It says why that cannot be told.
+    bool unmanaged = false;    // Some pod has no owner, and so counts for nothing.
 };
 
-// What the owners of the pods want together.
-Wanted expectedScale(const Seen& seen, const std::vector<Versioned>& pods) {
+// Adds up what the owners of the pods want. It returns nothing while an answer is missing.
+std::optional<Wanted> expectedScale(Sync& sync, const std::vector<Versioned>& pods) {
+    Wanted wanted;
     std::map<Text, std::int64_t> scales;
-    const api::OwnerReference* last = nullptr;
+    std::set<Text> owners;
     for (const Versioned& pod : pods) {
         const api::OwnerReference* owner = pod->meta.controller();
-        if (!owner) continue; // it belongs to nobody, and counts for nothing
-        if (last && *last == *owner) continue;
-        last = owner;
-        const auto scale = scaleOf(seen, *owner, pod->meta.ns);
-        if (!scale) return {0, 0, "found no controllers for pod \"" + pod->meta.name + "\""};
+        wanted.unmanaged = wanted.unmanaged || !owner;
+        if (!owner || !owners.insert(owner->uid).second) continue;
+        std::optional<Scale> scale = seenScaleOf(sync.seen(), *owner, pod->meta.ns);
+        if (!scale) {
+            const auto [group, version] = groupAndVersion(owner->apiVersion);
+            const auto kind = findScaleKind(sync.seen(), group, version, owner->kind);
+            if (!kind)
+                return Wanted{.failure = "no matches for kind \"" + owner->kind +
+                                         "\" in version \"" + owner->apiVersion + "\""};
+            if (!kind->hasScale)
+                return Wanted{.failure =
+                                  kind->resource + " does not implement the scale subresource"};
+            const Answer* answer =
+                sync.ask([&] { return getScaleRequest(*kind, pod->meta.ns, owner->name); });
+            if (!answer) return std::nullopt;
+            if (!answer->ok() && !answer->notFound())
+                return Wanted{.failure = answer->failure.message.str()};
+            if (answer->notFound() || answer->object->meta.uid != owner->uid)
+                return Wanted{.failure = "found no controllers for pod \"" + pod->meta.name + "\""};
+            scale = scaleIn(*kind, *answer);
+        }
         scales[scale->uid] = scale->replicas;
     }
-    Wanted wanted;
     for (const auto& [uid, replicas] : scales) wanted.expected += replicas;
     return wanted;
 }
 
-Wanted wantedOf(const Seen& seen, const Budget& budget, const std::vector<Versioned>& pods) {
+std::optional<Wanted> wantedOf(Sync& sync, const Budget& budget,
+                               const std::vector<Versioned>& pods) {
     // A limit that is neither a number nor a percentage is set all the same.
     const auto isSet = [&](const std::optional<api::IntOrPercent>& limit, const char* name) {
         return limit || (budget.specRest && budget.specRest->value.contains(name));
     };
     const bool most = isSet(budget.maxUnavailable, "maxUnavailable");
     if (!most && budget.minAvailable && !budget.minAvailable->percent)
-        return {static_cast<std::int64_t>(pods.size()), budget.minAvailable->number, {}};
-    if (!most && !isSet(budget.minAvailable, "minAvailable")) return {};
-    Wanted wanted = expectedScale(seen, pods);
-    if (!wanted.failure.empty()) return wanted;
+        return Wanted{static_cast<std::int64_t>(pods.size()), budget.minAvailable->number};
+    if (!most && !isSet(budget.minAvailable, "minAvailable")) return Wanted{};
+    std::optional<Wanted> wanted = expectedScale(sync, pods);
+    if (!wanted || !wanted->failure.empty()) return wanted;
     const auto& limit = most ? budget.maxUnavailable : budget.minAvailable;
-    if (!limit) return {0, 0, "invalid value for IntOrString"};
-    const std::int64_t bound = limit->scaled(static_cast<std::int32_t>(wanted.expected), true);
-    wanted.healthy = most ? std::max<std::int64_t>(0, wanted.expected - bound) : bound;
+    if (!limit) return Wanted{.failure = "invalid value for IntOrString"};
+    const std::int64_t bound = limit->scaled(static_cast<std::int32_t>(wanted->expected), true);
+    wanted->healthy = most ? std::max<std::int64_t>(0, wanted->expected - bound) : bound;
     return wanted;
 }
 
@@ -103,9 +119,9 @@ std::map<Text, sim::Time> disrupted(Sync& sync, const Budget& budget,
         if (since == budget.status->disruptedPods.end() || pod->meta.terminating()) continue;
         if (since->second + deletionTimeout > sync.now())
             still[pod->meta.name] = since->second;
-        else
+        else // Kubernetes names the namespace twice here.
             sync.event(*pod.object, "Warning", "NotDeleted",
-                       "Pod was expected by PDB " + budget.meta.ns + "/" + budget.meta.name +
+                       "Pod was expected by PDB " + budget.meta.ns + "/" + budget.meta.ns +
                            " to be deleted but it wasn't");
     }
     return still;
@@ -123,14 +139,23 @@ Outcome writeStatus(Sync& sync, const Versioned& versioned, Budget::Status statu
     return answer->ok() ? Outcome::Done : Outcome::Failed;
 }
 
+// Allows nothing. The generation stays unobserved, and only the next change brings another try.
 Outcome failSync(Sync& sync, const Versioned& versioned, const std::string& why) {
     const auto& budget = versioned.as<Budget>();
     Budget::Status status = budget.status.value_or(Budget::Status());
     status.disruptionsAllowed = 0;
-    status.observedGeneration = budget.meta.generation;
     status.setDisruptionAllowed(false, "SyncFailed", why, sync.now());
-    const Outcome outcome = writeStatus(sync, versioned, std::move(status));
-    return outcome == Outcome::Done ? Outcome::Failed : outcome;
+    return writeStatus(sync, versioned, std::move(status));
+}
+
+// Returns when the pod's condition DisruptionTarget is stale. A kubelet may take as long as it
+// needs.
+sim::Time staleAt(const Pod& pod) {
+    const api::Condition* target = api::findCondition(pod.status.conditions, "DisruptionTarget");
+    if (!target || target->status != api::ConditionStatus::True ||
+        target->reason == "TerminationByKubelet" || pod.meta.terminating() || pod.finished())
+        return sim::Time::never();
+    return target->lastTransitionTime.value_or(sim::Time()) + stalePodDisruptionTimeout;
 }
 
 } // namespace
@@ -140,12 +165,39 @@ void onChangeForDisruption(Step& step, Kind kind, const Versioned& before, const
         return step.add(Loop::Disruption, {now->meta.ns, now->meta.name});
     if (kind != Kind::Pod) return;
     const api::Object& pod = now ? *now.object : *before.object;
-    step.seen().forEach(Kind::PodDisruptionBudget, pod.meta.ns, [&](const Versioned& versioned) {
-        const auto& budget = versioned.as<Budget>();
-        const bool was = before && budget.covers(before->meta.labels);
-        if (was || (now && budget.covers(now->meta.labels)))
-            step.add(Loop::Disruption, {budget.meta.ns, budget.meta.name});
+    // As in Kubernetes, the budget that a pod has left by a change of labels is not looked at.
+    std::vector<Text> budgets;
+    step.seen().forEach(Kind::PodDisruptionBudget, pod.meta.ns, [&](const Versioned& budget) {
+        if (budget.as<Budget>().covers(pod.meta.labels)) budgets.push_back(budget->meta.name);
     });
+    for (const Text& name : budgets) step.add(Loop::Disruption, {pod.meta.ns, name});
+    if (budgets.size() > 1)
+        step.event(Component::Disruption, referenceTo(pod), "Warning",
+                   "MultiplePodDisruptionBudgets",
+                   "Pod \"" + pod.meta.ns + "\"/\"" + pod.meta.name +
+                       "\" matches multiple PodDisruptionBudgets.  Chose \"" + budgets.front() +
+                       "\" arbitrarily.");
+    if (now && staleAt(now.as<Pod>()) != sim::Time::never())
+        step.add(Loop::StaleDisruption, {pod.meta.ns, pod.meta.name});
+}
+
+Outcome reconcileStaleDisruption(Sync& sync) {
+    const Versioned found = sync.seen().find(Kind::Pod, sync.key().ns, sync.key().name);
+    const sim::Time stale = found ? staleAt(found.as<Pod>()) : sim::Time::never();
+    if (stale > sync.now()) {
+        if (stale != sim::Time::never())
+            sync.step().addAfter(Loop::StaleDisruption, sync.key(), stale - sync.now());
+        return Outcome::Done;
+    }
+    const Answer* answer = sync.ask([&] {
+        const base::Ref<Pod> copy = api::mutableCopy(found.as<Pod>());
+        api::setCondition(
+            copy->status.conditions,
+            conditionOf("DisruptionTarget", api::ConditionStatus::False, {}, {}, sync.now()));
+        return updateRequest(copy, found.resourceVersion, api::Subresource::Status);
+    });
+    if (!answer) return Outcome::Waiting;
+    return answer->ok() ? Outcome::Done : Outcome::Failed;
 }
 
 Outcome reconcileDisruption(Sync& sync) {
@@ -155,12 +207,22 @@ Outcome reconcileDisruption(Sync& sync) {
     const auto& budget = found.as<Budget>();
     const std::vector<Versioned> pods = podsOf(sync.seen(), budget);
     if (pods.empty()) sync.event(budget, "Normal", "NoPods", "No matching pods found");
-    const Wanted wanted = wantedOf(sync.seen(), budget, pods);
+    const std::optional<Wanted> known = wantedOf(sync, budget, pods);
+    if (!known) return Outcome::Waiting;
+    const Wanted& wanted = *known;
     if (!wanted.failure.empty()) {
         sync.event(budget, "Warning", "CalculateExpectedPodCountFailed",
                    "Failed to calculate the number of expected pods: " + wanted.failure);
         return failSync(sync, found, wanted.failure);
     }
+    if (wanted.unmanaged)
+        sync.event(
+            budget, "Warning", "UnmanagedPods",
+            "Pods selected by this PodDisruptionBudget (selector: " + goTextOf(budget.selector) +
+                ") were found to be unmanaged. As a result, the status of the PDB cannot be "
+                "calculated correctly, which may result in undefined behavior. To account "
+                "for these pods please set \".spec.minAvailable\" field of the PDB to an "
+                "integer value.");
     Budget::Status status;
     status.disruptedPods = disrupted(sync, budget, pods);
     for (const Versioned& pod : pods)

@@ -10,5 +10,7 @@ namespace maqueta::controllers {
 void onChangeForDisruption(Step& step, api::Kind kind, const api::Versioned& before,
                            const api::Versioned& now);
 Outcome reconcileDisruption(Sync& sync);
+// The key is a pod. It is told that it is no target any more when nobody came to delete it.
+Outcome reconcileStaleDisruption(Sync& sync);
 
 } // namespace maqueta::controllers

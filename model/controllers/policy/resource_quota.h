@@ -1,5 +1,5 @@
-// The quota controller: counts anew what is used when something has gone; what comes is counted by
-// the API server (pkg/controller/resourcequota).
+// The quota controller counts anew what is used when something has gone, and every five minutes.
+// The API server counts what comes (pkg/controller/resourcequota).
 #pragma once
 
 #include "controllers/loop/registry.h"

@@ -114,6 +114,7 @@ Outcome finishDetach(Sync& sync, const Versioned& object) {
 } // namespace
 
 void onChangeForAttachments(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
+    if (!step.state().options.storageDrivers) return;
     const Versioned& object = now ? now : before;
     const auto lookAtClaimOf = [&](const Text& volume) {
         if (const auto claim = claimOfVolume(step.seen(), volume))

@@ -1,11 +1,13 @@
 #include "controllers/volume/persistent_volume.h"
 
 #include "api/codec/parts.h"
+#include "api/kinds/attachments.h"
 #include "api/kinds/volumes.h"
-#include "controllers/loop/kept.h"
 #include "controllers/loop/step.h"
+#include "controllers/volume/reclaim.h"
 
-#include <algorithm>
+#include <map>
+#include <set>
 
 namespace maqueta::controllers {
 namespace {
@@ -26,14 +28,12 @@ std::optional<api::StorageClass> classOf(const Seen& seen, const PersistentVolum
     return api::readStorageClass(*found.object);
 }
 
-Written setPhase(Sync& sync, const Versioned& object, std::string_view phase,
-                 const std::string& message = {}) {
+// A claim without a volume has no capacity and no modes.
+Written setClaimPhase(Sync& sync, const Versioned& object, std::string_view phase) {
     return writeKept(sync, object, api::Subresource::Status, [&](api::ObjectMeta&, Json& content) {
         content["status"]["phase"] = phase;
-        if (message.empty())
-            content["status"].erase("message");
-        else
-            content["status"]["message"] = message;
+        content["status"].erase("accessModes");
+        content["status"].erase("capacity");
     });
 }
 
@@ -59,7 +59,7 @@ Outcome bind(Sync& sync, const Versioned& volumeObject, const Versioned& claimOb
                                         meta.annotations.set(api::names::boundByController, "yes");
                                 });
     if (written.outcome != Outcome::Done) return written.outcome;
-    written = setPhase(sync, written.object, "Bound");
+    written = updateVolumePhase(sync, written.object, "Bound");
     if (written.outcome != Outcome::Done) return written.outcome;
     written = writeKept(sync, claimObject, api::Subresource::None,
                         [&](api::ObjectMeta& meta, Json& content) {
@@ -70,70 +70,77 @@ Outcome bind(Sync& sync, const Versioned& volumeObject, const Versioned& claimOb
                             meta.annotations.set(api::names::bindCompleted, "yes");
                         });
     if (written.outcome != Outcome::Done) return written.outcome;
-    // The capacity is copied whole, with amounts that nothing reads.
     const Json& its = api::codec::at(api::codec::valueOf(volumeObject->rest), "spec");
     return writeKept(sync, written.object, api::Subresource::Status,
                      [&](api::ObjectMeta&, Json& content) {
                          Json& status = content["status"];
                          status["phase"] = "Bound";
                          status["accessModes"] = its.value("accessModes", Json::array());
-                         status["capacity"] = its.value("capacity", Json::object());
+                         // A volume that grows later is larger than its file system for a while.
+                         if (claim.phase != "Bound")
+                             status["capacity"] = its.value("capacity", Json::object());
                      })
         .outcome;
 }
 
-// The name of a pod that uses the claim and has no node yet; empty = none does.
-Text waitingPod(const Seen& seen, const PersistentVolumeClaim& claim) {
-    for (const Versioned& object : seen.referringTo(Kind::Pod, {claim.ns, claim.name}))
-        if (const auto& pod = object.as<api::Pod>(); pod.nodeName.empty() && !pod.finished())
-            return pod.meta.name;
-    return {};
+void tellOfConsumers(Sync& sync, const Versioned& object) {
+    std::string pods;
+    int count = 0;
+    for (const Versioned& each : sync.seen().referringTo(Kind::Pod, sync.key()))
+        if (const auto& pod = each.as<api::Pod>(); pod.nodeName.empty() && !pod.finished())
+            pods += (count++ == 0 ? "" : ",") + pod.meta.name;
+    if (count == 0)
+        return sync.event(*object.object, "Normal", "WaitForFirstConsumer",
+                          "waiting for first consumer to be created before binding");
+    sync.event(*object.object, "Normal", "WaitForPodScheduled",
+               (count == 1 ? "waiting for pod " : "waiting for pods ") + pods + " to be scheduled");
 }
 
-// Says for what a claim without a volume waits.
-void tellWhy(Sync& sync, const Versioned& object, const PersistentVolumeClaim& claim) {
-    const auto its = classOf(sync.seen(), claim);
-    const auto event = [&](std::string_view type, std::string_view reason,
-                           const std::string& message) {
-        sync.event(*object.object, type, reason, message);
+// Names the driver that is to make the volume. The plugins of Kubernetes itself make none.
+Outcome provisionClaim(Sync& sync, const Versioned& object, const PersistentVolumeClaim& claim) {
+    const auto fail = [&](const std::string& why) {
+        sync.event(*object.object, "Warning", "ProvisioningFailed", why);
+        return Outcome::Done;
     };
-    if (its && its->waitsForConsumer() && claim.selectedNode.empty()) {
-        const Text pod = waitingPod(sync.seen(), claim);
-        if (pod.empty())
-            return event("Normal", "WaitForFirstConsumer",
-                         "waiting for first consumer to be created before binding");
-        return event("Normal", "WaitForPodScheduled",
-                     "waiting for pod " + pod + " to be scheduled");
-    }
-    if (claim.className.empty())
-        return event("Normal", "FailedBinding",
-                     "no persistent volumes available for this claim and no storage class is set");
-    if (!its)
-        return event("Warning", "ProvisioningFailed",
-                     "storageclass.storage.k8s.io \"" + claim.className + "\" not found");
-    if (!its->provisions())
-        return event("Warning", "ProvisioningFailed",
-                     "no volume plugin matched name: " + its->provisioner);
-    event("Normal", "ExternalProvisioning",
-          "Waiting for a volume to be created either by the external provisioner '" +
-              its->provisioner +
-              "' or manually by the system administrator. If volume creation is delayed, please "
-              "verify that the provisioner is running and correctly registered.");
+    const auto its = classOf(sync.seen(), claim);
+    if (!its) return fail("storageclass.storage.k8s.io \"" + claim.className + "\" not found");
+    const std::string_view migrated = api::migratedDriverOf(its->provisioner);
+    const Text driver = migrated.empty() ? its->provisioner : Text(migrated);
+    const bool hostPath = driver == "kubernetes.io/host-path";
+    if (driver == "kubernetes.io/nfs") return fail("no provisionable volume plugin matched");
+    if (driver.view().starts_with("kubernetes.io/") && !hostPath)
+        return fail("no volume plugin matched name: " + driver);
+    const Written written =
+        writeKept(sync, object, api::Subresource::None, [&](api::ObjectMeta& meta, Json&) {
+            meta.annotations.set("volume.beta.kubernetes.io/storage-provisioner", driver);
+            meta.annotations.set(api::names::storageProvisioner, driver);
+        });
+    if (written.outcome != Outcome::Done) return written.outcome;
+    if (hostPath)
+        return fail("Failed to create provisioner: provisioning in volume plugin \"" + driver +
+                    "\" is disabled");
+    sync.event(*object.object, "Normal", "ExternalProvisioning",
+               "Waiting for a volume to be created either by the external provisioner '" + driver +
+                   "' or manually by the system administrator. If volume creation is delayed, "
+                   "please verify that the provisioner is running and correctly registered.");
+    return Outcome::Done;
 }
 
-struct Known {
-    std::vector<Versioned> objects;
-    std::vector<PersistentVolume> volumes;
-};
-// The volumes that a claim can get: those that are kept for it, and the free ones.
-Known volumesFor(const Seen& seen, const PersistentVolumeClaim& claim) {
-    Known known;
+// The volumes with the fewest access modes that suffice are searched first, whatever their size
+// (index.go, findByClaim).
+Versioned findBestMatch(const Seen& seen, const PersistentVolumeClaim& claim, bool delayed) {
+    std::map<std::pair<std::size_t, std::set<Text>>, std::vector<PersistentVolume>> byModes;
     for (const Key& keptFor : {Key{claim.ns, claim.name}, Key{}})
         for (const Versioned& object : seen.referringTo(Kind::PersistentVolume, keptFor)) {
-            known.objects.push_back(object);
-            known.volumes.push_back(api::readVolume(*object.object));
+            PersistentVolume volume = api::readVolume(*object.object);
+            const std::set<Text> modes(volume.accessModes.begin(), volume.accessModes.end());
+            if (volume.hasModesOf(claim))
+                byModes[{modes.size(), modes}].push_back(std::move(volume));
         }
-    return known;
+    for (const auto& [modes, volumes] : byModes)
+        if (const auto found = api::findMatchingVolume(claim, volumes, nullptr, {}, delayed))
+            return seen.find(Kind::PersistentVolume, {}, volumes[*found].name);
+    return {};
 }
 
 // Gives a claim that named no class, and found no volume without one, the class that became the
@@ -156,79 +163,88 @@ std::optional<Outcome> giveDefaultClass(Sync& sync, const Versioned& object,
 Outcome findVolume(Sync& sync, const Versioned& object, const PersistentVolumeClaim& claim) {
     const auto its = classOf(sync.seen(), claim);
     const bool delayed = its && its->waitsForConsumer();
-    const Known known = volumesFor(sync.seen(), claim);
-    const auto found = api::findMatchingVolume(claim, known.volumes, nullptr, {}, delayed);
-    if (found) return bind(sync, known.objects[*found], object);
+    if (const Versioned found = findBestMatch(sync.seen(), claim, delayed))
+        return bind(sync, found, object);
     if (const auto given = giveDefaultClass(sync, object, claim)) return *given;
-    tellWhy(sync, object, claim);
-    return setPhase(sync, object, "Pending").outcome;
+    if (delayed && claim.selectedNode.empty())
+        tellOfConsumers(sync, object);
+    else if (!claim.className.empty())
+        return provisionClaim(sync, object, claim);
+    else
+        sync.event(*object.object, "Normal", "FailedBinding",
+                   "no persistent volumes available for this claim and no storage class is set");
+    return setClaimPhase(sync, object, "Pending").outcome;
 }
 
-Outcome lose(Sync& sync, const Versioned& object, std::string_view reason,
-             std::string_view message) {
-    const Written written =
-        writeKept(sync, object, api::Subresource::Status, [](api::ObjectMeta&, Json& content) {
-            content["status"] = {{"phase", "Lost"}};
-        });
-    const bool changed = written.object.resourceVersion != object.resourceVersion;
-    if (written.outcome == Outcome::Done && changed)
-        sync.event(*object.object, "Warning", reason, message);
-    return written.outcome;
+// Says why a volume that a claim names does not do; the text is empty when it does. The claim's
+// selector is not asked.
+std::string mismatchOf(const PersistentVolume& volume, const PersistentVolumeClaim& claim) {
+    if (volume.terminating) return "the volume is marked for deletion \"" + volume.name + "\"";
+    if (volume.capacity.value() < claim.request.value()) return "requested PV is too small";
+    if (volume.className != claim.className) return "storageClassName does not match";
+    if (volume.volumeMode != claim.volumeMode) return "incompatible volumeMode";
+    return volume.hasModesOf(claim) ? "" : "incompatible accessMode";
 }
 
-// A claim that names its volume, or that was bound to it before.
-Outcome claimNamed(Sync& sync, const Versioned& object, const PersistentVolumeClaim& claim) {
-    const Versioned volumeObject = sync.seen().find(Kind::PersistentVolume, {}, claim.volumeName);
-    if (!volumeObject) {
-        if (claim.bindCompleted)
-            return lose(sync, object, "ClaimLost",
-                        "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
-        return setPhase(sync, object, "Pending").outcome;
+// A person has written the name of a volume into the claim.
+Outcome bindNamed(Sync& sync, const Versioned& object, const PersistentVolumeClaim& claim) {
+    if (const Versioned found = sync.seen().find(Kind::PersistentVolume, {}, claim.volumeName)) {
+        const PersistentVolume volume = api::readVolume(*found.object);
+        const std::string mismatch = mismatchOf(volume, claim);
+        if (volume.claimRef ? volume.belongsTo(claim) : mismatch.empty())
+            return bind(sync, found, object);
+        if (volume.claimRef)
+            sync.event(*object.object, "Warning", "FailedBinding",
+                       "volume \"" + volume.name + "\" already bound to a different claim.");
+        else
+            sync.event(*object.object, "Warning", "VolumeMismatch",
+                       "Cannot bind to requested volume \"" + volume.name + "\": " + mismatch);
     }
-    const PersistentVolume volume = api::readVolume(*volumeObject.object);
-    if (!volume.claimRef || volume.belongsTo(claim)) {
-        const bool fits = volume.capacity >= claim.request && volume.className == claim.className &&
-                          volume.volumeMode == claim.volumeMode;
-        if (claim.bindCompleted || volume.claimRef || fits) return bind(sync, volumeObject, object);
-        sync.event(*object.object, "Warning", "VolumeMismatch",
-                   "Cannot bind to requested volume \"" + volume.name + "\"");
-        return setPhase(sync, object, "Pending").outcome;
-    }
-    if (claim.bindCompleted)
-        return lose(sync, object, "ClaimMisbound",
+    return setClaimPhase(sync, object, "Pending").outcome;
+}
+
+Outcome syncBoundClaim(Sync& sync, const Versioned& object, const PersistentVolumeClaim& claim) {
+    const auto lose = [&](std::string_view reason, std::string_view message) {
+        if (claim.phase == "Lost") return Outcome::Done;
+        const Outcome outcome = setClaimPhase(sync, object, "Lost").outcome;
+        if (outcome == Outcome::Done) sync.event(*object.object, "Warning", reason, message);
+        return outcome;
+    };
+    if (claim.volumeName.empty())
+        return lose("ClaimLost",
+                    "Bound claim has lost reference to PersistentVolume. Data on the volume is "
+                    "lost!");
+    const Versioned volume = sync.seen().find(Kind::PersistentVolume, {}, claim.volumeName);
+    if (!volume)
+        return lose("ClaimLost",
+                    "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
+    if (const auto& named = api::claimOfVolume(*volume.object); named && named->uid != claim.uid)
+        return lose("ClaimMisbound",
                     "Two claims are bound to the same volume, this one is bound incorrectly");
-    return setPhase(sync, object, "Pending").outcome;
+    return bind(sync, volume, object);
 }
 
-// Its claim has gone.
-Outcome release(Sync& sync, const Versioned& object, const PersistentVolume& volume) {
-    if (volume.phase != "Released" && volume.phase != "Failed") {
-        const Written written = setPhase(sync, object, "Released");
-        if (written.outcome != Outcome::Done) return written.outcome;
+// The volume names a claim that exists.
+Outcome followClaim(Sync& sync, const Versioned& object, const Versioned& claimObject) {
+    const PersistentVolume volume = api::readVolume(*object.object);
+    const PersistentVolumeClaim claim = api::readClaim(*claimObject.object);
+    if (claim.volumeName == volume.name) return updateVolumePhase(sync, object, "Bound").outcome;
+    if (!claim.volumeName.empty()) {
+        const bool madeForIt = object->meta.annotations.contains(api::names::provisionedBy) &&
+                               volume.persistentVolumeReclaimPolicy == "Delete";
+        return madeForIt ? releaseVolume(sync, object) : unbindVolume(sync, object);
     }
-    // A driver outside deletes volumes of CSI; of other sorts Kubernetes itself deletes few.
-    const bool outside = volume.csi || object->meta.annotations.contains(api::names::provisionedBy);
-    if (volume.persistentVolumeReclaimPolicy != "Delete" || outside || volume.phase != "Released")
+    if (claim.volumeMode == volume.volumeMode) {
+        if (sync.live()) sync.step().add(Loop::Claims, {claim.ns, claim.name});
         return Outcome::Done;
-    const std::string why = "error getting deleter volume plugin for volume \"" + volume.name +
-                            "\": no deletable volume plugin matched";
-    sync.event(*object.object, "Warning", "VolumeFailedDelete", why);
-    return setPhase(sync, object, "Failed", why).outcome;
-}
-
-// The volume's claim has another volume: the one that the controller bound is let go.
-Outcome unbind(Sync& sync, const Versioned& object) {
-    const Written written =
-        writeKept(sync, object, api::Subresource::None, [](api::ObjectMeta& meta, Json& content) {
-            if (meta.annotations.contains(api::names::boundByController)) {
-                content["spec"].erase("claimRef");
-                meta.annotations.erase(api::names::boundByController);
-            } else {
-                content["spec"]["claimRef"].erase("uid");
-            }
-        });
-    if (written.outcome != Outcome::Done) return written.outcome;
-    return setPhase(sync, written.object, "Available").outcome;
+    }
+    sync.event(*object.object, "Warning", "VolumeMismatch",
+               "Cannot bind PersistentVolume to requested PersistentVolumeClaim \"" + claim.name +
+                   "\" due to incompatible volumeMode.");
+    sync.event(*claimObject.object, "Warning", "VolumeMismatch",
+               "Cannot bind PersistentVolume \"" + volume.name +
+                   "\" to requested PersistentVolumeClaim due to incompatible volumeMode.");
+    return Outcome::Done;
 }
 
 // Marks a claim or a volume for the next resync, and the other one that it names.
@@ -274,6 +290,9 @@ void resyncMarked(Step& step, Kind kind, Loop loop, sim::PersistentMap<Key, Noth
 } // namespace
 
 void onChangeForVolumes(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
+    if (kind == Kind::Pod && now && now.as<api::Pod>().finished())
+        if (const Text volume = recycledBy(*now.object); !volume.empty())
+            step.add(Loop::Volumes, {{}, volume});
     if (kind != Kind::PersistentVolume && kind != Kind::PersistentVolumeClaim) return;
     VolumeResync& resync = step.state().volumes;
     if (resync.next == sim::Time::never()) resync.next = step.now() + resyncPeriod;
@@ -309,29 +328,31 @@ Outcome reconcileClaim(Sync& sync) {
         sync.seen().find(Kind::PersistentVolumeClaim, sync.key().ns, sync.key().name);
     if (!object) return Outcome::Done;
     const PersistentVolumeClaim claim = api::readClaim(*object.object);
-    if (claim.bindCompleted && claim.volumeName.empty())
-        return lose(sync, object, "ClaimLost",
-                    "Bound claim has lost reference to PersistentVolume. Data on the volume is "
-                    "lost!");
+    if (claim.bindCompleted) return syncBoundClaim(sync, object, claim);
     return claim.volumeName.empty() ? findVolume(sync, object, claim)
-                                    : claimNamed(sync, object, claim);
+                                    : bindNamed(sync, object, claim);
 }
 
 Outcome reconcileVolume(Sync& sync) {
-    const Versioned object = sync.seen().find(Kind::PersistentVolume, {}, sync.key().name);
-    if (!object) return Outcome::Done;
+    const Versioned found = sync.seen().find(Kind::PersistentVolume, {}, sync.key().name);
+    if (!found) return Outcome::Done;
+    const auto [outcome, object] = markDeleter(sync, found);
+    if (outcome != Outcome::Done) return outcome;
     const PersistentVolume volume = api::readVolume(*object.object);
     if (!volume.claimRef || volume.claimRef->uid.empty())
-        return setPhase(sync, object, "Available").outcome;
-    const Versioned claimObject =
-        sync.seen().find(Kind::PersistentVolumeClaim, volume.claimRef->ns, volume.claimRef->name);
-    if (!claimObject || claimObject->meta.uid != volume.claimRef->uid)
-        return release(sync, object, volume);
-    const PersistentVolumeClaim claim = api::readClaim(*claimObject.object);
-    if (claim.volumeName == volume.name) return setPhase(sync, object, "Bound").outcome;
-    if (!claim.volumeName.empty()) return unbind(sync, object);
-    if (sync.live()) sync.step().add(Loop::Claims, {claim.ns, claim.name});
-    return Outcome::Done;
+        return updateVolumePhase(sync, object, "Available").outcome;
+    const api::ClaimReference& named = *volume.claimRef;
+    Versioned claim = sync.seen().find(Kind::PersistentVolumeClaim, named.ns, named.name);
+    const auto isNamed = [&] { return claim && claim->meta.uid == named.uid; };
+    // Data are at stake, so the server is asked whether the informer is only late.
+    if (!isNamed() && volume.phase != "Released" && volume.phase != "Failed") {
+        const Answer* answer =
+            sync.ask([&] { return getRequest(Kind::PersistentVolumeClaim, named.ns, named.name); });
+        if (!answer) return Outcome::Waiting;
+        if (!answer->ok() && !answer->notFound()) return Outcome::Failed;
+        claim = answer->object;
+    }
+    return isNamed() ? followClaim(sync, object, claim) : releaseVolume(sync, object);
 }
 
 } // namespace maqueta::controllers

@@ -1,8 +1,8 @@
 // The persistent volume controller: binds claims to volumes that fit, and says what became of both
 // (pkg/controller/volume/persistentvolume/pv_controller.go).
 //
-// Volumes are never made or destroyed here: what provisions and deletes them is a driver outside of
-// Kubernetes, and none is simulated.
+// It makes no volume itself, but names the driver that is to make one (provisioner.h). reclaim.h
+// has what becomes of a volume after its claim.
 #pragma once
 
 #include "controllers/loop/registry.h"

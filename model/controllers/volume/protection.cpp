@@ -12,35 +12,49 @@ namespace {
 using api::Kind;
 using api::Versioned;
 
-// Kubelets do not start a pod whose claim is being deleted: one without a node does not use it.
-bool isUsed(const Seen& seen, const api::Object& claim) {
-    const auto pods = seen.referringTo(Kind::Pod, {claim.meta.ns, claim.meta.name});
-    return std::any_of(pods.begin(), pods.end(), [](const Versioned& object) {
-        const auto& pod = object.as<api::Pod>();
-        return !pod.nodeName.empty() && !pod.finished();
+// Its kubelet has done with it, or somebody forced it to go.
+bool isShutDown(const api::Pod& pod) {
+    return pod.meta.terminating() && pod.meta.deletionGraceSeconds.value_or(1) == 0;
+}
+
+// Kubelets do not start a pod whose claim is being deleted, so one without a node does not use it.
+// A pod that has ended uses it until the pod is deleted.
+bool usesClaim(const api::Pod& pod, const api::Object& claim) {
+    if (pod.nodeName.empty()) return false;
+    const api::OwnerReference* owner = claim.meta.controller();
+    const bool holdsItsOwn = owner && owner->uid == pod.meta.uid && !isShutDown(pod);
+    const auto& volumes = api::readRest(*pod.spec).volumes;
+    return std::any_of(volumes.begin(), volumes.end(), [&](const api::Volume& volume) {
+        return volume.claimIn(pod) == claim.meta.name && (!volume.ephemeral || holdsItsOwn);
     });
 }
 
-Outcome letGo(Sync& sync, const Versioned& object, std::string_view finalizer) {
-    if (!object->meta.terminating() || !object->meta.hasFinalizer(finalizer)) return Outcome::Done;
-    return writeKept(sync, object, api::Subresource::None,
-                     [finalizer](api::ObjectMeta& meta, base::Json&) {
-                         auto& list = meta.finalizers.write();
-                         list.erase(std::remove(list.begin(), list.end(), finalizer), list.end());
-                     })
-        .outcome;
+bool isUsed(const Seen& seen, const api::Object& object) {
+    if (object.kind == Kind::PersistentVolume) return api::readVolume(object).phase == "Bound";
+    const auto pods = seen.referringTo(Kind::Pod, {object.meta.ns, object.meta.name});
+    return std::any_of(pods.begin(), pods.end(),
+                       [&](const Versioned& pod) { return usesClaim(pod.as<api::Pod>(), object); });
+}
+
+std::string_view protectionOf(Kind kind) {
+    return kind == Kind::PersistentVolume ? api::names::volumeProtection
+                                          : api::names::claimProtection;
+}
+
+// The finalizer is to go when the object is being deleted, and to come back when it is not.
+bool needsChange(const api::Object& object) {
+    return object.meta.terminating() == object.meta.hasFinalizer(protectionOf(object.kind));
 }
 
 } // namespace
 
 void onChangeForProtection(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
-    if (kind == Kind::PersistentVolume && now && now->meta.terminating())
-        step.add(Loop::Protection, {{}, now->meta.name});
-    if (kind == Kind::PersistentVolumeClaim && now && now->meta.terminating())
+    if ((kind == Kind::PersistentVolume || kind == Kind::PersistentVolumeClaim) && now &&
+        needsChange(*now.object))
         step.add(Loop::Protection, {now->meta.ns, now->meta.name});
     if (kind != Kind::Pod || !before) return;
     const auto& was = before.as<api::Pod>();
-    if (now && !now.as<api::Pod>().finished()) return;
+    if (now && now->meta.uid == was.meta.uid && !isShutDown(now.as<api::Pod>())) return;
     for (const Text& claim : api::claimsOf(was)) step.add(Loop::Protection, {was.meta.ns, claim});
 }
 
@@ -48,13 +62,15 @@ Outcome reconcileProtection(Sync& sync) {
     const Key& key = sync.key();
     const Kind kind = key.ns.empty() ? Kind::PersistentVolume : Kind::PersistentVolumeClaim;
     const Versioned object = sync.seen().find(kind, key.ns, key.name);
-    if (!object) return Outcome::Done;
-    if (kind == Kind::PersistentVolume)
-        return api::readVolume(*object.object).phase == "Bound"
-                   ? Outcome::Done
-                   : letGo(sync, object, api::names::volumeProtection);
-    return isUsed(sync.seen(), *object.object) ? Outcome::Done
-                                               : letGo(sync, object, api::names::claimProtection);
+    if (!object || !needsChange(*object.object)) return Outcome::Done;
+    if (object->meta.terminating() && isUsed(sync.seen(), *object.object)) return Outcome::Done;
+    const auto edit = [finalizer = Text(protectionOf(kind))](api::ObjectMeta& meta, base::Json&) {
+        if (meta.terminating())
+            std::erase(meta.finalizers.write(), finalizer);
+        else
+            meta.finalizers.write().push_back(finalizer);
+    };
+    return writeKept(sync, object, api::Subresource::None, edit).outcome;
 }
 
 } // namespace maqueta::controllers

@@ -1,6 +1,7 @@
 #include "controllers/volume/provisioner.h"
 
-#include "api/kinds/volumes.h"
+#include "api/codec/typed.h"
+#include "api/kinds/attachments.h"
 #include "controllers/loop/kept.h"
 #include "controllers/loop/requests.h"
 #include "controllers/loop/step.h"
@@ -12,10 +13,7 @@ using api::Kind;
 using api::Versioned;
 using base::Json;
 
-bool isInstalled(const Seen& seen, const Text& provisioner) {
-    return provisioner == api::names::localProvisioner ||
-           seen.find(Kind::CSIDriver, {}, provisioner);
-}
+using Makes = api::KnownDriver::Makes;
 
 Json affinityTo(std::string_view label, const Text& value) {
     const Json match{{"key", label}, {"operator", "In"}, {"values", Json::array({value.view()})}};
@@ -23,30 +21,42 @@ Json affinityTo(std::string_view label, const Text& value) {
     return {{"required", {{"nodeSelectorTerms", Json::array({term})}}}};
 }
 
-// The class of a claim, when this provisioner serves it.
-std::optional<api::StorageClass> servedClass(const Seen& seen,
-                                             const api::PersistentVolumeClaim& claim) {
-    if (claim.className.empty()) return std::nullopt;
-    const Versioned found = seen.find(Kind::StorageClass, {}, claim.className);
-    if (!found) return std::nullopt;
-    api::StorageClass its = api::readStorageClass(*found.object);
-    if (!isInstalled(seen, its.provisioner)) return std::nullopt;
-    return its;
+// A pod that waits has chosen the node. Otherwise it is the first that can have pods, so that all
+// claims of a pod get the same one, as they do in a cluster of one machine.
+const api::Node* nodeFor(const Seen& seen, const api::PersistentVolumeClaim& claim,
+                         const api::StorageClass& its) {
+    if (!claim.selectedNode.empty()) return seen.get<api::Node>({}, claim.selectedNode);
+    const api::Node* first = nullptr;
+    seen.forEach(Kind::Node, {}, [&](const Versioned& each) {
+        const auto& node = each.as<api::Node>();
+        if (!first && !node.unschedulable && node.taints->empty() && its.allows(node))
+            first = &node;
+    });
+    return first;
 }
 
-Json volumeFor(const Seen& seen, const Versioned& object, const api::PersistentVolumeClaim& claim,
-               const api::StorageClass& its, const Text& node) {
+// Says why the driver of a cloud makes no volume for this claim; the text is empty when it does.
+std::string_view driverRefusal(const Text& driver, const api::PersistentVolumeClaim& claim) {
+    const api::KnownDriver* known = api::knownDriver(driver);
+    if (!known || known->makes == Makes::Folder) return {};
+    if (claim.selector) return "claim Selector is not supported";
+    if (known->makes == Makes::Disk && claim.hasMode("ReadWriteMany") &&
+        claim.volumeMode != "Block")
+        return "rpc error: code = InvalidArgument desc = Volume capabilities not supported";
+    return {};
+}
+
+Json volumeFor(const Versioned& object, const api::PersistentVolumeClaim& claim,
+               const api::StorageClass& its, const Text& driver, const api::Node& node) {
     const std::string name = "pvc-" + claim.uid.str();
-    Json accessModes = Json::array();
-    for (const Text& mode : claim.accessModes) accessModes.push_back(mode.view());
     Json volume = {
         {"apiVersion", "v1"},
         {"kind", "PersistentVolume"},
         {"metadata",
-         {{"name", name}, {"annotations", {{api::names::provisionedBy, its.provisioner.view()}}}}},
+         {{"name", name}, {"annotations", {{api::names::provisionedBy, driver.view()}}}}},
         {"spec",
          {{"capacity", {{"storage", claim.request.text()}}},
-          {"accessModes", accessModes},
+          {"accessModes", api::codec::treeOf(claim.accessModes)},
           {"volumeMode", claim.volumeMode.view()},
           {"persistentVolumeReclaimPolicy",
            its.reclaimPolicy.empty() ? "Delete" : its.reclaimPolicy.str()},
@@ -59,26 +69,36 @@ Json volumeFor(const Seen& seen, const Versioned& object, const api::PersistentV
             {"uid", claim.uid.view()},
             {"resourceVersion", std::to_string(object.resourceVersion)}}}}}};
     Json& made = volume["spec"];
-    if (its.provisioner == api::names::localProvisioner) {
+    if (const api::KnownDriver* known = api::knownDriver(driver);
+        known && known->makes == Makes::Folder) {
         made["hostPath"] = {
-            {"path", "/var/local-path-provisioner/" + name + "_" + claim.ns + "_" + claim.name},
+            {"path", std::string(known->folder) + "/" + name + "_" + claim.ns + "_" + claim.name},
             {"type", "DirectoryOrCreate"}};
-        made["nodeAffinity"] = affinityTo(api::names::labelHostname, node);
+        made["nodeAffinity"] = affinityTo(api::names::labelHostname, node.meta.name);
         return volume;
     }
-    made["csi"] = {{"driver", its.provisioner.view()}, {"volumeHandle", "vol-" + claim.uid}};
-    // A disk stays in its zone; what many nodes write to is a share.
-    const auto* first = seen.get<api::Node>({}, node);
-    const Text* zone = first ? first->meta.labels.find(api::names::labelZone) : nullptr;
-    if (zone && !claim.hasMode("ReadWriteMany"))
+    made["csi"] = {{"driver", driver.view()}, {"volumeHandle", "vol-" + claim.uid}};
+    if (!its.mountOptions.empty()) made["mountOptions"] = api::codec::treeOf(its.mountOptions);
+    // A disk stays in its zone.
+    const Text* zone = node.meta.labels.find(api::names::labelZone);
+    if (zone && !makesShare(driver, claim))
         made["nodeAffinity"] = affinityTo(api::names::labelZone, *zone);
     return volume;
 }
 
 } // namespace
 
+bool isInstalled(const Seen& seen, const Text& driver) {
+    return api::knownDriver(driver) || seen.find(Kind::CSIDriver, {}, driver);
+}
+
+bool makesShare(const Text& driver, const api::PersistentVolumeClaim& claim) {
+    const api::KnownDriver* known = api::knownDriver(driver);
+    return known ? known->makes == Makes::Share : claim.hasMode("ReadWriteMany");
+}
+
 void onChangeForProvisioner(Step& step, Kind kind, const Versioned&, const Versioned& now) {
-    if (!now) return;
+    if (!now || !step.state().options.storageDrivers) return;
     if (kind == Kind::CSIDriver || kind == Kind::StorageClass)
         step.seen().forEach(Kind::PersistentVolumeClaim, {}, [&](const Versioned& claim) {
             step.add(Loop::Provisioning, {claim->meta.ns, claim->meta.name});
@@ -94,36 +114,43 @@ Outcome reconcileProvisioning(Sync& sync) {
         sync.seen().find(Kind::PersistentVolumeClaim, sync.key().ns, sync.key().name);
     if (!object || object->meta.terminating()) return Outcome::Done;
     const api::PersistentVolumeClaim claim = api::readClaim(*object.object);
-    const auto its = servedClass(sync.seen(), claim);
-    if (!its || !claim.volumeName.empty()) return Outcome::Done;
-    Text node = claim.selectedNode;
-    if (node.empty()) {
-        // Without a pod that waits the volume may be anywhere; such a class is rare with this
-        // provisioner, and takes the first node that can have pods.
-        if (its->waitsForConsumer()) return Outcome::Done;
-        sync.seen().forEach(Kind::Node, {}, [&](const Versioned& each) {
-            const auto& candidate = each.as<api::Node>();
-            if (node.empty() && !candidate.unschedulable && candidate.taints->empty())
-                node = candidate.meta.name;
-        });
-        if (node.empty()) return Outcome::Failed;
-    }
-    if (sync.seen().find(Kind::PersistentVolume, {}, "pvc-" + claim.uid)) return Outcome::Done;
+    // The volume controller names the driver once it has found no volume that fits.
+    const Text* driver = object->meta.annotations.find(api::names::storageProvisioner);
+    if (!driver || !isInstalled(sync.seen(), *driver) || !claim.volumeName.empty())
+        return Outcome::Done;
+    const Versioned storageClass = sync.seen().find(Kind::StorageClass, {}, claim.className);
+    if (!storageClass || sync.seen().find(Kind::PersistentVolume, {}, "pvc-" + claim.uid))
+        return Outcome::Done;
+    const api::StorageClass& its = api::readStorageClass(*storageClass.object);
+    if (its.waitsForConsumer() && claim.selectedNode.empty()) return Outcome::Done;
+    const api::Node* node = nodeFor(sync.seen(), claim, its);
+    if (!node) return Outcome::Failed;
+    const auto fail = [&](std::string_view why) {
+        sync.event(*object.object, "Warning", "ProvisioningFailed",
+                   "failed to provision volume with StorageClass \"" + claim.className +
+                       "\": " + std::string(why),
+                   *driver);
+    };
     sync.event(*object.object, "Normal", "Provisioning",
                "External provisioner is provisioning volume for claim \"" + claim.ns + "/" +
-                   claim.name + "\"");
+                   claim.name + "\"",
+               *driver);
+    if (const std::string_view why = driverRefusal(*driver, claim); !why.empty()) {
+        fail(why);
+        return Outcome::Done;
+    }
     const Answer* answer = sync.ask([&] {
         return createRequest(Kind::PersistentVolume, {},
-                             volumeFor(sync.seen(), object, claim, *its, node));
+                             volumeFor(object, claim, its, *driver, *node));
     });
     if (!answer) return Outcome::Waiting;
     if (answer->exists()) return Outcome::Done;
     if (!answer->ok()) {
-        sync.event(*object.object, "Warning", "ProvisioningFailed", answer->failure.message);
+        fail(answer->failure.message);
         return Outcome::Failed;
     }
     sync.event(*object.object, "Normal", "ProvisioningSucceeded",
-               "Successfully provisioned volume pvc-" + claim.uid);
+               "Successfully provisioned volume pvc-" + claim.uid, *driver);
     return Outcome::Done;
 }
 

@@ -1,12 +1,16 @@
-// The provisioner of the default StorageClass: makes a volume on the disk of the node where a
-// claim's first pod was placed, and takes it away with its claim. In kind it is a pod of its own
-// (rancher/local-path-provisioner); here the controller manager does its work. It also
-// stands in for each driver that has a CSIDriver object, and makes a disk in that node's zone.
+// Provisioners make a volume for a claim, and delete it with the claim. In a real cluster each is a
+// pod of its own; here the controller manager stands in for those that api::knownDriver() lists,
+// and for each that has a CSIDriver object.
 #pragma once
 
-#include "controllers/loop/registry.h"
+#include "api/kinds/volumes.h"
+#include "controllers/loop/sync.h"
 
 namespace maqueta::controllers {
+
+bool isInstalled(const Seen& seen, const Text& driver);
+// Whether the driver serves this claim with a share, which all nodes reach, rather than a disk.
+bool makesShare(const Text& driver, const api::PersistentVolumeClaim& claim);
 
 void onChangeForProvisioner(Step& step, api::Kind kind, const api::Versioned& before,
                             const api::Versioned& now);

@@ -17,10 +17,13 @@ void fields(A& a, MetricValue& v) {
     a("averageUtilization", v.averageUtilization);
 }
 
-// Validation lets a metric have one source, so both sources are read into the same members.
+// Validation lets a metric have one source, so all sources are read into the same members.
 struct MetricSpec {
     Text type, name, container;
     MetricValue target;
+    // Only the messages about metrics that no API serves name these.
+    Text objectKind, objectName;
+    std::optional<LabelSelector> selector;
 };
 template <class A>
 void fields(A& a, MetricSpec& m) {
@@ -30,6 +33,15 @@ void fields(A& a, MetricSpec& m) {
     a("containerResource.name", m.name);
     a("containerResource.container", m.container);
     a("containerResource.target", m.target);
+    a("pods.metric.name", m.name);
+    a("pods.target", m.target);
+    a("object.metric.name", m.name);
+    a("object.describedObject.kind", m.objectKind);
+    a("object.describedObject.name", m.objectName);
+    a("object.target", m.target);
+    a("external.metric.name", m.name);
+    a("external.metric.selector", m.selector);
+    a("external.target", m.target);
 }
 
 // The type is empty when the metric could not be measured.
