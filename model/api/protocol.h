@@ -84,8 +84,8 @@ struct Request : base::RefCounted {
     // somebody did so before (managed_fields/managers.h).
     Text fieldManager;
     bool force = false; // Apply: takes fields that others own
-    // Kind::Other: the custom resource's apiVersion and kind. The server adds the plural that its
-    // definition says.
+    // A custom resource needs its apiVersion and kind, and the server adds the plural that its
+    // definition says. For another kind, an empty apiVersion is the one that is stored.
     Text apiVersion;
     Text kindName;
     Text plural;

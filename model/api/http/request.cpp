@@ -308,8 +308,8 @@ std::variant<base::Ref<Request>, Failure> requestOf(const Call& call, const Url&
     request->ns = route.ns;
     request->name = route.name;
     request->userAgent = call.userAgent.substr(0, call.userAgent.find('/'));
+    request->apiVersion = resource.apiVersion;
     if (resource.kind == Kind::Other) {
-        request->apiVersion = resource.apiVersion;
         request->kindName = resource.kindName;
         if (resource.plural != guessPlural(resource.kindName)) request->plural = resource.plural;
     }

@@ -3,11 +3,9 @@
 #include <algorithm>
 
 namespace maqueta::api::ownership {
-namespace {
 
 using base::Json;
 
-// "f:image" -> ".image", `k:{"name":"c"}` -> `[name="c"]`, `v:"a"` -> `[="a"]`
 std::string shownElement(const std::string& element) {
     const std::string rest = element.substr(std::min<std::size_t>(2, element.size()));
     if (element.starts_with("f:")) return "." + rest;
@@ -19,8 +17,6 @@ std::string shownElement(const std::string& element) {
             text += (text.empty() ? "" : ",") + name + "=" + value.dump();
     return "[" + text + "]";
 }
-
-} // namespace
 
 FieldSet FieldSet::fromJson(const Json& json) {
     FieldSet set;
@@ -81,9 +77,12 @@ FieldSet FieldSet::sharedWith(const FieldSet& other) const {
     return result;
 }
 
-FieldSet FieldSet::withoutAll(const std::string& element) const {
+FieldSet FieldSet::withoutAll(const FieldSet& other) const {
+    if (other.member_) return {};
     FieldSet result = *this;
-    result.inner_.erase(element);
+    for (auto& [element, inner] : result.inner_)
+        if (const FieldSet* taken = other.find(element)) inner = inner.withoutAll(*taken);
+    result.prune();
     return result;
 }
 
@@ -93,7 +92,8 @@ void FieldSet::forEachPath(const std::function<void(const std::string&)>& f) con
 
 void FieldSet::walk(const std::string& path,
                     const std::function<void(const std::string&)>& f) const {
-    if (member_) f(path);
+    for (const auto& [element, inner] : inner_)
+        if (inner.member_) f(path + shownElement(element));
     for (const auto& [element, inner] : inner_) inner.walk(path + shownElement(element), f);
 }
 

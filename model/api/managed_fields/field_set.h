@@ -10,6 +10,9 @@
 
 namespace maqueta::api::ownership {
 
+// "f:image" is shown as ".image", `k:{"name":"c"}` as `[name="c"]`, and `v:"a"` as `[="a"]`.
+std::string shownElement(const std::string& element);
+
 class FieldSet {
 public:
     // From the JSON of fieldsV1, and back.
@@ -23,13 +26,12 @@ public:
     FieldSet& at(const std::string& element) { return inner_[element]; }
     const FieldSet* find(const std::string& element) const;
     const std::map<std::string, FieldSet>& inner() const { return inner_; }
-    void erase(const std::string& element) { inner_.erase(element); }
 
     FieldSet with(const FieldSet& other) const;
     FieldSet without(const FieldSet& other) const;
     FieldSet sharedWith(const FieldSet& other) const;
-    // Without a field and everything inside it: "f:status".
-    FieldSet withoutAll(const std::string& element) const;
+    // Also takes out everything inside the members of `other`.
+    FieldSet withoutAll(const FieldSet& other) const;
 
     // Calls f with the path of every member, as messages show it:
     // `.spec.containers[name="c"].image`.

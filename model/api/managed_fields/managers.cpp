@@ -2,7 +2,9 @@
 
 #include "api/codec/codec.h"
 #include "api/codec/parts.h"
+#include "api/codec/versions.h"
 #include "api/managed_fields/typed_tree.h"
+#include "api/patching/patch.h"
 #include "api/schema/tree.h"
 
 #include <algorithm>
@@ -36,6 +38,11 @@ Managers managersIn(const Json& tree) {
     const Json& list = at(at(tree, "metadata"), "managedFields");
     if (!list.is_array()) return managers;
     for (const Json& one : list) {
+        // A list that cannot be read counts as none.
+        const Text operation = textAt(one, "operation");
+        if ((operation != applyOperation && operation != updateOperation) ||
+            textAt(one, "apiVersion").empty() || textAt(one, "fieldsType") != "FieldsV1")
+            return {};
         Manager manager{one, FieldSet::fromJson(at(one, "fieldsV1"))};
         manager.entry.erase("fieldsV1");
         if (!manager.fields.empty()) managers.push_back(std::move(manager));
@@ -76,43 +83,106 @@ Manager& managerFor(Managers& managers, const Json& entry) {
     return managers.back();
 }
 
-// What belongs to the server, and what this kind of write does not change, has no manager.
-Json owned(Json tree, Subresource sub) {
-    for (const char* field : {"apiVersion", "kind"}) tree.erase(field);
-    tree.erase(sub == Subresource::Status ? "spec" : "status");
-    const auto meta = tree.find("metadata");
-    if (meta == tree.end() || !meta->is_object()) return tree;
-    for (const char* field : {"name", "namespace", "creationTimestamp", "selfLink", "uid",
-                              "generation", "managedFields", "resourceVersion"})
-        meta->erase(field);
-    if (meta->empty()) tree.erase("metadata");
-    return tree;
+// Gives the fields that this kind of write cannot change (GetResetFields of the kind's strategy).
+FieldSet resetFields(const Writer& writer) {
+    FieldSet set;
+    const bool statusApart =
+        writer.customVersion ? at(at(*writer.customVersion, "subresources"), "status").is_object()
+                             : info(writer.kind).has(Trait::Status);
+    if (writer.sub != Subresource::Status) {
+        if (statusApart) set.at("f:status").insert();
+        return set;
+    }
+    set.at("f:spec").insert();
+    switch (writer.kind) {
+    case Kind::Deployment: set.at("f:metadata").at("f:labels").insert(); break;
+    case Kind::Pod:
+        set.at("f:metadata").at("f:deletionTimestamp").insert();
+        set.at("f:metadata").at("f:ownerReferences").insert();
+        break;
+    case Kind::APIService:
+    case Kind::CustomResourceDefinition:
+    case Kind::FlowSchema:
+    case Kind::Other:
+    case Kind::PriorityLevelConfiguration:
+    case Kind::ValidatingAdmissionPolicy:
+    case Kind::VolumeAttachment: set.at("f:metadata").insert(); break;
+    default: break;
+    }
+    return set;
 }
 
-const schema::Struct* typeOf(const Object& object) {
-    return schema::structOf(object.kind);
+// What belongs to the server has no manager.
+FieldSet ownable(const FieldSet& fields, const Writer& writer) {
+    FieldSet servers;
+    for (const char* field : {"f:apiVersion", "f:kind", "f:metadata"}) servers.at(field).insert();
+    for (const char* field : {"f:name", "f:namespace", "f:creationTimestamp", "f:selfLink", "f:uid",
+                              "f:generation", "f:resourceVersion"})
+        servers.at("f:metadata").at(field).insert();
+    return fields.without(servers).withoutAll(resetFields(writer));
 }
 
-// As Go prints an object of the type that has nothing in it.
-Json emptyObject(const schema::Struct* type) {
-    Json tree = Json::object();
-    if (type) schema::addEmpty(tree, *type);
-    return tree;
-}
-
-// Quantities in one spelling, and nothing that is only there because Go prints it.
-Json canonical(Json tree, const schema::Struct* type) {
+// Gives a tree of the stored version as Go holds it in the writer's version, without its managers.
+Json viewOf(Json tree, const Writer& writer) {
+    if (tree.contains("metadata")) tree["metadata"].erase("managedFields");
+    codec::convertFromStored(writer.kind, writer.apiVersion, tree);
+    const schema::Struct* type = codec::schemaOf(writer.kind, writer.apiVersion);
     if (!type) return tree;
-    auto read = schema::read(tree, *type);
-    return read ? *std::move(read) : tree;
+    tree = schema::readWhatFits(tree, *type);
+    schema::addEmpty(tree, *type);
+    schema::dropUnknown(tree, *type);
+    return tree;
 }
 
-ObjectRef withList(const ObjectRef& object, Json list) {
-    Json rest = object->rest ? object->rest->value : Json::object();
-    rest["metadata"]["managedFields"] = std::move(list);
-    const base::Ref<Object> copy = object->copy();
-    copy->rest = base::shareJson(std::move(rest));
-    return copy;
+// A Write holds both states of an object in the writer's version.
+struct Write {
+    const Writer& writer;
+    Json before, after;
+
+    Changes changes() const {
+        Changes found = changesBetween(before, after, writer.place());
+        found.changed = ownable(found.changed, writer);
+        found.removed = found.removed.withoutAll(resetFields(writer));
+        return found;
+    }
+    // A manager that came through another version may know the fields by other names.
+    Changes changesFor(const Manager& manager, const Changes& usual) const {
+        Writer other = writer;
+        other.apiVersion = textAt(manager.entry, "apiVersion").str();
+        if (codec::schemaOf(writer.kind, other.apiVersion) ==
+            codec::schemaOf(writer.kind, writer.apiVersion))
+            return usual;
+        const auto converted = [&](const Json& tree) {
+            codec::Body body{writer.kind, writer.apiVersion, {}, tree};
+            codec::convertToStored(body);
+            return viewOf(std::move(body.tree), other);
+        };
+        return Write{other, converted(before), converted(after)}.changes();
+    }
+};
+
+// Beyond ten managers that update, the oldest are merged into one (capmanagers.go).
+void capUpdaters(Managers& managers) {
+    constexpr std::ptrdiff_t most = 10;
+    const auto counts = [](const Manager& m) { return !m.applies() && !m.fields.empty(); };
+    constexpr const char* ancient = "ancient-changes";
+    while (std::count_if(managers.begin(), managers.end(), counts) > most) {
+        const auto age = [&](const Manager& m) {
+            const Text name = textAt(m.entry, "manager");
+            return std::tuple(!counts(m) || name == ancient, textAt(m.entry, "time").str(),
+                              name.str());
+        };
+        const auto oldest =
+            std::min_element(managers.begin(), managers.end(),
+                             [&](const Manager& a, const Manager& b) { return age(a) < age(b); });
+        if (std::get<0>(age(*oldest))) return;
+        Manager gone = std::move(*oldest);
+        managers.erase(oldest);
+        gone.entry["manager"] = ancient;
+        gone.entry.erase("subresource");
+        Manager& bucket = managerFor(managers, gone.entry);
+        bucket = {gone.entry, bucket.fields.with(gone.fields)};
+    }
 }
 
 std::string shownManager(const Json& entry) {
@@ -154,85 +224,116 @@ Failure refusedApply(const std::vector<Conflict>& conflicts) {
     return {409, "Conflict", message, base::shareJson({{"causes", std::move(causes)}})};
 }
 
-// Of what a manager does not want any more: what nobody else has.
-FieldSet unwanted(const FieldSet& last, const FieldSet& kept) {
-    FieldSet result;
-    if (last.member() && kept.empty()) result.insert();
-    for (const auto& [element, inner] : last.inner()) {
-        const FieldSet* others = kept.find(element);
-        FieldSet gone = unwanted(inner, others ? *others : FieldSet());
-        if (!gone.empty()) result.at(element) = std::move(gone);
-    }
-    return result;
+// kubectl may take over what its own client-side apply has set, unless somebody has changed that
+// since (lastappliedmanager.go).
+FieldSet freeForKubectl(const Json& live, const Writer& writer) {
+    const Json last = lastAppliedOf(live);
+    if (writer.manager != "kubectl" || textAt(last, "apiVersion") != writer.apiVersion ||
+        !typeErrors(last, writer.place()).empty())
+        return {};
+    const Changes since = changesBetween(last, live, writer.place());
+    return fieldsOf(last, writer.place()).without(since.changed).without(since.removed);
+}
+
+// So a later client-side apply still knows what to remove (lastappliedupdater.go).
+void renewLastApplied(Json& object, Json wanted) {
+    const std::string name(lastAppliedAnnotation);
+    if (textAt(at(at(object, "metadata"), "annotations"), name.c_str()).empty()) return;
+    if (at(at(wanted, "metadata"), "annotations").is_object())
+        wanted["metadata"]["annotations"].erase(name);
+    object["metadata"]["annotations"][name] = wanted.dump() + "\n";
 }
 
 } // namespace
+
+Place Writer::place() const {
+    if (const schema::Struct* type = codec::schemaOf(kind, apiVersion))
+        return Place::ofStruct(*type);
+    static const Json none;
+    return Place::ofCustomObject(
+        at(at(customVersion ? *customVersion : none, "schema"), "openAPIV3Schema"));
+}
 
 bool isTracked(const Object& object) {
     return object.rest && !at(at(object.rest->value, "metadata"), "managedFields").is_null();
 }
 
-ObjectRef withManagers(const Object* before, const ObjectRef& now, const Writer& writer) {
-    const schema::Struct* type = typeOf(*now);
-    const Json after = encode(*now, 0);
-    const Json old = before ? encode(*before, 0) : emptyObject(type);
-    // Whoever writes the list itself means it, unless it is empty.
-    Managers managers = managersIn(after);
+Json managersAfter(const Object* before, const Json& after, const Writer& writer) {
+    const Json old = before ? encode(*before, 0) : Json::object();
+    // A body may bring a list of its own. One empty entry clears the list.
+    const bool mayBring = writer.sub == Subresource::None;
+    const bool clears =
+        mayBring && at(at(after, "metadata"), "managedFields") == Json::array({Json::object()});
+    if (clears && before) return Json::array();
+    Managers managers = mayBring ? managersIn(after) : Managers();
     if (managers.empty()) managers = managersIn(old);
-    const Changes changes = changesBetween(owned(old, writer.sub), owned(after, writer.sub), type);
-    const Json entry = entryOf(writer, updateOperation);
+    const Write write{writer, viewOf(old, writer), viewOf(after, writer)};
+    const Changes changes = write.changes();
     for (Manager& manager : managers) {
-        if (!manager.is(entry)) manager.fields = manager.fields.without(changes.changed);
-        manager.fields = manager.fields.without(changes.removed);
+        const Changes seen = write.changesFor(manager, changes);
+        manager.fields = manager.fields.without(seen.changed).without(seen.removed);
     }
     if (!changes.changed.empty()) {
-        Manager& self = managerFor(managers, entry);
+        Manager& self = managerFor(managers, entryOf(writer, updateOperation));
         self.fields = self.fields.with(changes.changed);
-        // managedfields/internal/scalehandler.go notes no time.
+        // managedfields/scalehandler.go notes no time.
         if (writer.sub != Subresource::Scale) self.entry["time"] = sim::rfc3339(writer.now);
     }
-    return withList(now, printed(std::move(managers)));
+    capUpdaters(managers);
+    return printed(std::move(managers));
+}
+
+void setManagers(Object& object, const Json& managers) {
+    if (managers.empty() && !isTracked(object)) return;
+    Json rest = object.rest ? object.rest->value : Json::object();
+    rest["metadata"]["managedFields"] = managers;
+    if (managers.empty()) rest["metadata"].erase("managedFields");
+    if (rest["metadata"].empty()) rest.erase("metadata");
+    object.rest = rest.empty() ? base::JsonRef() : base::shareJson(std::move(rest));
 }
 
 std::variant<Json, Failure> applied(const Object* live, const Json& wanted, const Writer& writer,
                                     bool force) {
-    const schema::Struct* type = schema::structOf(
-        findKind(textAt(wanted, "apiVersion").view(), textAt(wanted, "kind").view()));
-    const Json before = live ? canonical(encode(*live, 0), type) : Json::object();
-    Managers managers = managersIn(before);
-    const Json entry = entryOf(writer, applyOperation);
+    const Place place = writer.place();
+    const Json stored = live ? encode(*live, 0) : Json::object();
+    Managers managers = managersIn(stored);
+    Write write{writer, viewOf(stored, writer), {}};
     // Nobody noted who made an object of the cluster's own parts.
     if (live && managers.empty()) {
-        Json first = entryOf(writer, updateOperation);
-        first["manager"] = "before-first-apply";
-        first.erase("subresource");
-        managers.push_back({first, fieldsOf(owned(before, writer.sub), type)});
+        Writer first = writer;
+        first.manager = "before-first-apply";
+        const Write making{first, viewOf(Json::object(), first), write.before};
+        managers.push_back({entryOf(first, updateOperation), making.changes().changed});
+        managers.back().entry["time"] = sim::rfc3339(writer.now);
     }
-    const FieldSet asked = fieldsOf(owned(wanted, writer.sub), type);
-    const FieldSet last = managerFor(managers, entry).fields;
-    managerFor(managers, entry).fields = asked;
+    const Json entry = entryOf(writer, applyOperation);
+    Manager& self = managerFor(managers, entry);
+    const FieldSet asked = fieldsOf(wanted, place).withoutAll(resetFields(writer));
+    const FieldSet last = std::exchange(self.fields, ownable(asked, writer));
+    self.entry["apiVersion"] = writer.apiVersion;
 
-    Json after = merged(before, wanted, type);
-    FieldSet kept;
+    FieldSet kept = asked;
     for (const Manager& manager : managers) kept = kept.with(manager.fields);
-    after = canonical(withoutFields(after, unwanted(last, kept), type), type);
+    write.after = pruned(merged(write.before, wanted, place), last, kept, place);
+    if (write.after != write.before && writer.sub != Subresource::Scale)
+        self.entry["time"] = sim::rfc3339(writer.now);
 
-    const Changes changes =
-        changesBetween(owned(before, writer.sub), owned(after, writer.sub), type);
+    const Changes changes = write.changes();
+    const FieldSet free = freeForKubectl(write.before, writer);
     std::vector<Conflict> conflicts;
     for (Manager& manager : managers) {
         if (manager.is(entry)) continue;
-        const FieldSet taken = manager.fields.sharedWith(changes.changed);
-        taken.forEachPath([&](const std::string& path) {
+        const Changes seen = write.changesFor(manager, changes);
+        const FieldSet taken = manager.fields.sharedWith(seen.changed);
+        taken.without(free).forEachPath([&](const std::string& path) {
             conflicts.push_back({shownManager(manager.entry), path});
         });
-        manager.fields = manager.fields.without(taken).without(changes.removed);
+        manager.fields = manager.fields.without(taken).without(seen.removed);
     }
     if (!conflicts.empty() && !force) return refusedApply(conflicts);
-    const bool changed = !changes.changed.empty() || !changes.removed.empty();
-    if (changed || !live) managerFor(managers, entry).entry["time"] = sim::rfc3339(writer.now);
-    after["metadata"]["managedFields"] = printed(std::move(managers));
-    return after;
+    if (writer.manager == "kubectl") renewLastApplied(write.after, wanted);
+    write.after["metadata"]["managedFields"] = printed(std::move(managers));
+    return std::move(write.after);
 }
 
 } // namespace maqueta::api::ownership

@@ -5,9 +5,9 @@
 // none, and their writes are noted only on objects that are tracked already.
 #pragma once
 
+#include "api/managed_fields/place.h"
 #include "api/object.h"
 #include "api/protocol.h"
-#include "api/schema/schema.h"
 
 #include <string>
 #include <variant>
@@ -16,18 +16,25 @@ namespace maqueta::api::ownership {
 
 struct Writer {
     std::string manager;
-    std::string apiVersion;
+    Kind kind = Kind::Other;
+    std::string apiVersion; // Its fields are named as this version names them.
+    // For a custom object, this is that version's entry in the definition.
+    const base::Json* customVersion = nullptr;
     Subresource sub = Subresource::None;
     sim::Time now;
+
+    Place place() const;
 };
 
 bool isTracked(const Object& object);
 
-// The object with its managers after a plain write; `before` is null when it is new.
-ObjectRef withManagers(const Object* before, const ObjectRef& now, const Writer& writer);
+// Gives managedFields after a plain write of the tree `after`. `before` is null when the object is
+// new. A person's body is compared before admission changes it, so nobody owns what that adds.
+base::Json managersAfter(const Object* before, const base::Json& after, const Writer& writer);
+void setManagers(Object& object, const base::Json& managers);
 
-// What an object becomes when its manager applies `wanted`, with its managers; or the conflict.
-// `live` is null when it does not exist yet.
+// Gives what an object becomes when a manager applies `wanted`, with its managers and in the
+// writer's version; or the conflict. `live` is null when the object does not exist yet.
 std::variant<base::Json, Failure> applied(const Object* live, const base::Json& wanted,
                                           const Writer& writer, bool force);
 

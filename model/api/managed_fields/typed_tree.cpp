@@ -1,267 +1,258 @@
 #include "api/managed_fields/typed_tree.h"
 
-#include <algorithm>
-#include <array>
-#include <optional>
+#include "api/patching/patch.h"
+
 #include <set>
 
 namespace maqueta::api::ownership {
 namespace {
 
 using base::Json;
-using schema::Field;
-using schema::Leaf;
-using schema::Shape;
-using schema::Struct;
 
-// "+structType=atomic"
-constexpr std::array atomicStructs{std::string_view("ConfigMapKeySelector"),
-                                   std::string_view("LabelSelector"),
-                                   std::string_view("LocalObjectReference"),
-                                   std::string_view("NodeSelector"),
-                                   std::string_view("NodeSelectorTerm"),
-                                   std::string_view("ObjectFieldSelector"),
-                                   std::string_view("ObjectReference"),
-                                   std::string_view("ResourceFieldSelector"),
-                                   std::string_view("RoleRef"),
-                                   std::string_view("ScopeSelector"),
-                                   std::string_view("SecretKeySelector"),
-                                   std::string_view("SecretReference"),
-                                   std::string_view("Subject"),
-                                   std::string_view("TypedLocalObjectReference"),
-                                   std::string_view("TypedObjectReference"),
-                                   std::string_view("UncountedTerminatedPods"),
-                                   std::string_view("IngressServiceBackend")};
-// "+mapType=atomic"
-constexpr std::array atomicMaps{std::string_view("nodeSelector"), std::string_view("selector"),
-                                std::string_view("deprecatedTopology")};
-// Lists whose elements have a second key in server-side apply ("+listMapKey").
-constexpr std::pair<std::string_view, std::pair<std::string_view, std::string_view>> secondKeys[] =
-    {{"containerPort", {"protocol", "TCP"}},
-     {"port", {"protocol", "TCP"}},
-     {"topologyKey", {"whenUnsatisfiable", ""}}};
-
-// What is known of the place where a value stands.
-struct Place {
-    const Struct* record = nullptr; // the value is such a struct
-    const Field* field = nullptr;   // or it is a list or a map of this field
-    bool typed = false;             // whether anything is known at all
+// A Child is a member of a map or an element of a list.
+struct Child {
+    const Json* value = nullptr;
+    Place place;
+    // A stored list may have one key twice. Such elements count as one atomic value.
+    std::vector<const Json*> twins;
 };
+using Children = std::map<std::string, Child>;
 
-Place placeOf(const Struct* record) {
-    return {record, nullptr, record != nullptr};
-}
-
-bool isAtomic(const Place& place, const Json& value) {
-    if (!value.is_structured()) return true;
-    if (!place.typed) return value.is_array();
-    if (place.record)
-        return std::find(atomicStructs.begin(), atomicStructs.end(), place.record->name) !=
-               atomicStructs.end();
-    const Field& field = *place.field;
-    if (field.leaf == Leaf::Any) return true;
-    if (field.shape == Shape::List) return field.mergeKey.empty();
-    return std::find(atomicMaps.begin(), atomicMaps.end(), field.name) != atomicMaps.end();
-}
-
-Place inner(const Place& place, const std::string& name) {
-    if (!place.typed) return {};
-    if (!place.record) // an element of a list or a map
-        return place.field->leaf == Leaf::Struct ? placeOf(place.field->record)
-                                                 : Place{nullptr, place.field, true};
-    const Field* field = place.record->find(name);
-    if (!field) return {};
-    if (field->leaf == Leaf::Struct && field->shape != Shape::List && field->shape != Shape::Map)
-        return placeOf(field->record);
-    return {nullptr, field, true};
-}
-
-// `k:{"name":"c"}`, or `v:"a"` of a set of values.
-std::string elementName(const Place& place, const Json& element) {
-    const std::string& key = place.field->mergeKey;
-    if (key == "." || !element.is_object()) return "v:" + element.dump();
-    Json keys = Json::object();
-    keys[key] = element.value(key, Json());
-    for (const auto& [first, second] : secondKeys)
-        if (first == key) {
-            const std::string name(second.first);
-            keys[name] = element.value(name, Json(second.second));
-        }
-    return "k:" + keys.dump();
-}
-
-std::optional<std::size_t> indexOf(const Place& place, const Json& list, const std::string& name) {
-    for (std::size_t i = 0; i < list.size(); ++i)
-        if (elementName(place, list[i]) == name) return i;
-    return std::nullopt;
-}
-
-const Json* findElement(const Place& place, const Json& list, const std::string& name) {
-    const auto index = indexOf(place, list, name);
-    return index ? &list[*index] : nullptr;
-}
-
-void collect(const Json& value, const Place& place, FieldSet& set) {
-    if (isAtomic(place, value)) return set.insert();
-    if (value.is_array()) {
-        for (const Json& element : value) {
-            FieldSet& child = set.at(elementName(place, element));
-            collect(element, inner(place, ""), child);
-            child.insert();
-        }
-        return;
+Children childrenOf(const Json& value, const Place& place) {
+    Children children;
+    if (place.isAtomic(value)) return children;
+    if (value.is_object()) {
+        for (const auto& [name, member] : value.items())
+            children["f:" + name] = {&member, place.member(name), {}};
+        return children;
     }
-    const bool free = !place.record; // of a map any name may stand there
-    for (const auto& [name, member] : value.items()) {
-        FieldSet& child = set.at("f:" + name);
-        collect(member, inner(place, name), child);
-        if (free || member.is_null() || (member.is_object() && member.empty())) child.insert();
+    for (const Json& element : value) {
+        const auto [at, first] =
+            children.try_emplace(place.nameOf(element), Child{&element, place.element(), {}});
+        if (!first) at->second.twins.push_back(&element);
     }
+    return children;
 }
 
-// Everything inside a value that has come or gone, and the value itself.
-FieldSet whole(const Json& value, const Place& place) {
+bool isDeclared(const std::string& element, const Place& place) {
+    return element.starts_with("f:") && place.declares(element.substr(2));
+}
+
+// Gives a value that has come or gone, with everything inside it.
+FieldSet whole(const Child& child) {
     FieldSet set;
     set.insert();
-    if (isAtomic(place, value)) return set;
-    if (value.is_array())
-        for (const Json& element : value)
-            set.at(elementName(place, element)) = whole(element, inner(place, ""));
-    else
-        for (const auto& [name, member] : value.items())
-            set.at("f:" + name) = whole(member, inner(place, name));
+    if (child.twins.empty())
+        for (const auto& [element, inner] : childrenOf(*child.value, child.place))
+            set.at(element) = whole(inner);
     return set;
 }
 
-void compare(const Json& before, const Json& after, const Place& place, FieldSet& changed,
-             FieldSet& removed) {
-    if (before == after) return;
-    // Go prints an empty list of a struct as null.
-    if (before.is_null() && after.is_structured() && !isAtomic(place, after))
-        return compare(Json(after.type()), after, place, changed, removed);
-    if (isAtomic(place, before) || isAtomic(place, after) || before.type() != after.type())
-        return changed.insert();
-    const auto each = [&](const std::string& element, const Json* old, const Json* now,
-                          const Place& at) {
-        if (!old) {
-            changed.at(element) = whole(*now, at);
-        } else if (!now) {
-            removed.at(element) = whole(*old, at);
-        } else if (*old != *now) {
-            FieldSet newer, gone;
-            compare(*old, *now, at, newer, gone);
-            if (!newer.empty()) changed.at(element) = newer;
-            if (!gone.empty()) removed.at(element) = gone;
-        }
-    };
-    if (before.is_array()) {
-        for (const Json& element : after) {
-            const std::string name = elementName(place, element);
-            each(name, findElement(place, before, name), &element, inner(place, ""));
-        }
-        for (const Json& element : before) {
-            const std::string name = elementName(place, element);
-            if (!findElement(place, after, name)) each(name, &element, nullptr, inner(place, ""));
-        }
-        return;
-    }
-    for (const auto& [name, member] : after.items()) {
-        const auto old = before.find(name);
-        each("f:" + name, old == before.end() ? nullptr : &*old, &member, inner(place, name));
-    }
-    for (const auto& [name, member] : before.items())
-        if (!after.contains(name)) each("f:" + name, &member, nullptr, inner(place, name));
+bool sameTwins(const Child& a, const Child& b) {
+    return *a.value == *b.value &&
+           std::equal(a.twins.begin(), a.twins.end(), b.twins.begin(), b.twins.end(),
+                      [](const Json* x, const Json* y) { return *x == *y; });
 }
 
-Json merge(const Json& value, const Json& wanted, const Place& place) {
-    if (value.type() != wanted.type() || isAtomic(place, wanted)) return wanted;
-    Json result = value;
-    if (wanted.is_array()) {
-        for (const Json& element : wanted) {
-            const std::string name = elementName(place, element);
-            if (const auto index = indexOf(place, value, name))
-                result[*index] = merge(value[*index], element, inner(place, ""));
-            else
-                result.push_back(element);
+Changes changesOf(const Child* before, const Child* after) {
+    if (!before) return {whole(*after), {}};
+    if (!after) return {{}, whole(*before)};
+    if (before->twins.empty() && after->twins.empty())
+        return changesBetween(*before->value, *after->value, after->place);
+    if (sameTwins(*before, *after)) return {};
+    const bool both = !before->twins.empty() && !after->twins.empty();
+    return {whole(*after), both ? FieldSet() : whole(*before)};
+}
+
+Json mergedList(const Json& list, const Json& wanted, const Place& place) {
+    const Children stored = childrenOf(list, place), named = childrenOf(wanted, place);
+    std::vector<std::string> shared;
+    for (const Json& element : wanted)
+        if (std::string name = place.nameOf(element); stored.contains(name))
+            shared.push_back(std::move(name));
+    Json result = Json::array();
+    auto next = list.begin();
+    // Takes the elements that only `list` has, up to the one with that name.
+    const auto takeUpTo = [&](const std::string& stop) {
+        for (; next != list.end(); ++next) {
+            const std::string name = place.nameOf(*next);
+            if (name == stop) return;
+            if (!named.contains(name)) result.push_back(*next);
         }
-        return result;
+    };
+    std::size_t done = 0;
+    for (const Json& element : wanted) {
+        takeUpTo(done < shared.size() ? shared[done] : "");
+        const auto old = stored.find(place.nameOf(element));
+        if (old != stored.end()) ++done;
+        const bool merges = old != stored.end() && old->second.twins.empty();
+        result.push_back(merges ? merged(*old->second.value, element, place.element()) : element);
     }
-    for (const auto& [name, member] : wanted.items())
-        result[name] =
-            result.contains(name) ? merge(result[name], member, inner(place, name)) : member;
+    takeUpTo("");
     return result;
 }
 
-Json remove(const Json& value, const FieldSet& fields, const Place& place) {
+// In pruning, a declared field counts as owned as soon as something inside it is.
+FieldSet withDeclaredFields(const FieldSet& set, const Place& place) {
+    FieldSet result;
+    if (set.member()) result.insert();
+    for (const auto& [element, inner] : set.inner()) {
+        const bool member = element.starts_with("f:");
+        FieldSet& child = result.at(element);
+        child =
+            withDeclaredFields(inner, member ? place.member(element.substr(2)) : place.element());
+        if (isDeclared(element, place)) child.insert();
+    }
+    return result;
+}
+
+// A map or a list that loses all that it had becomes null.
+Json withoutFields(const Json& value, const FieldSet& fields, const Place& place) {
     if (fields.inner().empty() || !value.is_structured()) return value;
-    Json result = value.is_array() ? Json::array() : Json::object();
-    const auto keep = [&](const std::string& element, const Json& member, const Place& at,
-                          auto&& put) {
-        const FieldSet* gone = fields.find(element);
-        if (gone && gone->member()) return;
-        put(gone ? remove(member, *gone, at) : member);
-    };
-    if (value.is_array()) {
-        for (const Json& element : value)
-            keep(elementName(place, element), element, inner(place, ""),
-                 [&](Json left) { result.push_back(std::move(left)); });
-        return result;
+    Json result;
+    for (const auto& [name, one] : value.items()) {
+        const bool member = value.is_object();
+        const FieldSet* gone = fields.find(member ? "f:" + name : place.nameOf(one));
+        if (gone && gone->member()) continue;
+        Json left =
+            gone ? withoutFields(one, *gone, member ? place.member(name) : place.element()) : one;
+        if (member)
+            result[name] = std::move(left);
+        else
+            result.push_back(std::move(left));
     }
-    for (const auto& [name, member] : value.items())
-        keep("f:" + name, member, inner(place, name),
-             [&, key = name](Json left) { result[key] = std::move(left); });
     return result;
 }
 
-std::string duplicateIn(const Json& value, const Place& place, const std::string& path) {
-    if (isAtomic(place, value)) return {};
-    if (value.is_object()) {
+std::string wrongType(const Json& value, Place::Type type) {
+    const std::string shown = "&value.valueUnstructured{Value:" + value.dump() + "}";
+    const std::string plain = "&{" + printedByGo(value) + "}";
+    switch (type) {
+    case Place::Type::Unknown: break;
+    case Place::Type::Scalar:
+        return value.is_structured() ? "expected any scalar, got " + plain : "";
+    case Place::Type::Text: return value.is_string() ? "" : "expected string, got " + shown;
+    case Place::Type::Flag: return value.is_boolean() ? "" : "expected boolean, got " + plain;
+    case Place::Type::List: return value.is_array() ? "" : "expected list, got " + plain;
+    case Place::Type::Map: return value.is_object() ? "" : "expected map, got " + plain;
+    case Place::Type::Number:
+        if (value.is_number()) break;
+        return std::string("expected numeric (int or float), got ") +
+               (value.is_string()    ? "string"
+                : value.is_boolean() ? "bool"
+                : value.is_array()   ? "[]interface {}"
+                                     : "map[string]interface {}");
+    }
+    return "";
+}
+
+std::string whyNameless(const Json& element, const Place& list) {
+    const std::vector<std::string> keys = list.keys();
+    if (keys.empty()) {
+        if (element.is_null())
+            return "associative list without keys has an element that's an explicit null";
+        if (!element.is_structured()) return "";
+        return element.is_object()
+                   ? "associative list without keys has an element that's a map type"
+                   : "not supported: associative list with lists as elements";
+    }
+    if (element.is_null()) return "associative list with keys may not have a null element";
+    if (!element.is_object()) return "associative list with keys may not have non-map elements";
+    for (const std::string& key : keys)
+        if (!element.contains(key) && list.keyOf(element, key).is_null())
+            return "associative list with keys has an element that omits key field \"" + key +
+                   "\" (and doesn't have default value)";
+    return "";
+}
+
+void findTypeErrors(const Json& value, const Place& place, const std::string& path,
+                    std::vector<std::string>& errors) {
+    if (value.is_null()) return;
+    const auto report = [&](const std::string& why) { errors.push_back(path + ": " + why); };
+    if (const std::string why = wrongType(value, place.type()); !why.empty()) return report(why);
+    if (value.is_object())
         for (const auto& [name, member] : value.items()) {
-            std::string within = path;
-            within.append(".").append(name);
-            if (std::string found = duplicateIn(member, inner(place, name), within); !found.empty())
-                return found;
+            const std::string inner = std::string(path).append(".").append(name);
+            if (!place.allows(name))
+                return errors.push_back(inner + ": field not declared in schema");
+            findTypeErrors(member, place.member(name), inner, errors);
         }
-        return {};
-    }
+    if (!value.is_array()) return;
     std::set<std::string> seen;
-    for (const Json& element : value) {
-        const std::string name = elementName(place, element);
-        FieldSet shown;
-        shown.at(name).insert();
-        std::string text;
-        shown.forEachPath([&](const std::string& one) { text = path + one; });
-        if (!seen.insert(name).second) return text;
-        if (std::string found = duplicateIn(element, inner(place, ""), text); !found.empty())
-            return found;
+    for (std::size_t i = 0; i < value.size(); ++i) {
+        std::string shown = "[" + std::to_string(i) + "]";
+        if (!place.isAtomic(value)) {
+            if (const std::string why = whyNameless(value[i], place); !why.empty())
+                return report("element " + std::to_string(i) + ": " + why);
+            shown = shownElement(place.nameOf(value[i]));
+            if (!seen.insert(shown).second) report("duplicate entries for key " + shown);
+        }
+        findTypeErrors(value[i], place.element(), path + shown, errors);
     }
-    return {};
 }
 
 } // namespace
 
-FieldSet fieldsOf(const Json& tree, const Struct* type) {
+FieldSet fieldsOf(const Json& tree, const Place& place) {
     FieldSet set;
-    collect(tree, placeOf(type), set);
+    if (place.isAtomic(tree)) set.insert();
+    for (const auto& [element, child] : childrenOf(tree, place)) {
+        FieldSet inner = child.twins.empty() ? fieldsOf(*child.value, child.place) : FieldSet();
+        if (!isDeclared(element, place) || (child.value->is_object() && child.value->empty()))
+            inner.insert();
+        if (!inner.empty()) set.at(element) = std::move(inner);
+    }
     return set;
 }
 
-Changes changesBetween(const Json& before, const Json& after, const Struct* type) {
+Changes changesBetween(const Json& before, const Json& after, const Place& place) {
     Changes changes;
-    compare(before, after, placeOf(type), changes.changed, changes.removed);
+    if (before == after) return changes;
+    const Children old = childrenOf(before, place), now = childrenOf(after, place);
+    // Null stands for an empty map or list. Any other value is compared as a whole.
+    const auto opens = [&](const Json& value) { return value.is_null() || !place.isAtomic(value); };
+    if (!opens(before) || !opens(after) || (old.empty() && now.empty())) changes.changed.insert();
+    const auto note = [&](const std::string& element, Changes inner) {
+        if (!inner.changed.empty()) changes.changed.at(element) = std::move(inner.changed);
+        if (!inner.removed.empty()) changes.removed.at(element) = std::move(inner.removed);
+    };
+    for (const auto& [element, child] : now) {
+        const auto found = old.find(element);
+        note(element, changesOf(found == old.end() ? nullptr : &found->second, &child));
+    }
+    for (const auto& [element, child] : old)
+        if (!now.contains(element)) note(element, changesOf(&child, nullptr));
     return changes;
 }
 
-Json merged(const Json& tree, const Json& wanted, const Struct* type) {
-    return merge(tree, wanted, placeOf(type));
+Json merged(const Json& tree, const Json& wanted, const Place& place) {
+    if (place.isAtomic(tree) || tree.empty()) return wanted;
+    if (wanted.is_null()) return tree;
+    if (tree.type() != wanted.type()) return wanted;
+    if (wanted.is_array()) return mergedList(tree, wanted, place);
+    Json result = tree;
+    for (const auto& [name, member] : wanted.items())
+        result[name] = merged(result[name], member, place.member(name));
+    return result;
 }
 
-Json withoutFields(const Json& tree, const FieldSet& fields, const Struct* type) {
-    return remove(tree, fields, placeOf(type));
+Json pruned(const Json& tree, const FieldSet& last, const FieldSet& kept, const Place& place) {
+    if (last.empty()) return tree;
+    const auto allOf = [&](const Json& one) {
+        return withDeclaredFields(fieldsOf(one, place), place);
+    };
+    const FieldSet all = allOf(tree), applied = withDeclaredFields(last, place);
+    const auto lostWith = [&](const FieldSet& fields) {
+        return all.without(allOf(withoutFields(tree, fields, place)));
+    };
+    const FieldSet unowned = lostWith(applied).without(withDeclaredFields(kept, place));
+    return withoutFields(tree, lostWith(unowned).sharedWith(applied), place);
 }
 
-std::string duplicateElement(const Json& tree, const Struct* type) {
-    return duplicateIn(tree, placeOf(type), "");
+std::vector<std::string> typeErrors(const Json& tree, const Place& place) {
+    std::vector<std::string> errors;
+    findTypeErrors(tree, place, "", errors);
+    return errors;
 }
 
 } // namespace maqueta::api::ownership

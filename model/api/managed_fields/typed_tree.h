@@ -1,33 +1,32 @@
-// Objects as server-side apply sees them: which lists have named elements, and which parts are one
-// value that belongs to one manager as a whole (structured-merge-diff/typed; the markers listType,
-// mapType and structType in staging/src/k8s.io/api/*/types.go).
+// These functions compare, merge and prune objects as server-side apply does
+// (structured-merge-diff/typed).
 #pragma once
 
 #include "api/managed_fields/field_set.h"
-#include "api/schema/schema.h"
+#include "api/managed_fields/place.h"
 
 namespace maqueta::api::ownership {
 
-// Of a custom resource `type` is null: its maps are merged, its lists are one value.
-FieldSet fieldsOf(const base::Json& tree, const schema::Struct* type);
+// Gives what a manager owns when it applies `tree`.
+FieldSet fieldsOf(const base::Json& tree, const Place& place);
 
-// What has changed between two states of an object.
+// This is what has changed between two states of an object.
 struct Changes {
-    FieldSet changed; // new or different
+    FieldSet changed; // These are new or different.
     FieldSet removed;
 };
-Changes changesBetween(const base::Json& before, const base::Json& after,
-                       const schema::Struct* type);
+Changes changesBetween(const base::Json& before, const base::Json& after, const Place& place);
 
-// `tree` with everything that `wanted` says. Lists with named elements are merged, with the
-// elements of `tree` first.
-base::Json merged(const base::Json& tree, const base::Json& wanted, const schema::Struct* type);
-// `tree` without the members of the set.
-base::Json withoutFields(const base::Json& tree, const FieldSet& fields,
-                         const schema::Struct* type);
+// Gives `tree` with everything that `wanted` says. The elements that `wanted` names come in its
+// order, and the others keep their places between them.
+base::Json merged(const base::Json& tree, const base::Json& wanted, const Place& place);
+// Gives `tree` without what a manager applied the `last` time, unless it is among the `kept`. A
+// struct in which nobody keeps a field goes whole, with its defaults.
+base::Json pruned(const base::Json& tree, const FieldSet& last, const FieldSet& kept,
+                  const Place& place);
 
-// The first element of a list that has the keys of one before it: `.spec.containers[name="x"]`.
-// Empty when every list is sound.
-std::string duplicateElement(const base::Json& tree, const schema::Struct* type);
+// Says what keeps `tree` from being applied: wrong types, unknown fields, and keys that stand
+// twice.
+std::vector<std::string> typeErrors(const base::Json& tree, const Place& place);
 
 } // namespace maqueta::api::ownership

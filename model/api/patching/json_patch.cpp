@@ -41,15 +41,16 @@ std::optional<std::vector<std::string>> tokensOf(const Json& pointer) {
     return tokens;
 }
 
-// An index of a list: "0" to size - 1, or size itself where an element may be added behind.
+// `behind` also allows the place behind the last element. A negative index counts from the end.
 std::optional<std::size_t> indexIn(const Json& list, const std::string& token, bool behind) {
     if (behind && token == "-") return list.size();
-    std::size_t index = 0;
+    const auto places = static_cast<std::int64_t>(list.size()) + (behind ? 1 : 0);
+    std::int64_t index = 0;
     const char* end = token.data() + token.size();
     const auto parsed = std::from_chars(token.data(), end, index);
     if (parsed.ec != std::errc() || parsed.ptr != end) return std::nullopt;
-    if (index > list.size() || (index == list.size() && !behind)) return std::nullopt;
-    return index;
+    if (index >= places || index < -places) return std::nullopt;
+    return static_cast<std::size_t>(index < 0 ? index + places : index);
 }
 
 class JsonPatcher {
@@ -64,14 +65,14 @@ public:
         if (op == "remove") return remove(*path);
         if (op == "add" || op == "replace") {
             const Json& value = at(operation, "value");
-            if (!operation.contains("value") || !fits(*path, value)) return false;
+            if (!fits(*path, value)) return false;
             return op == "add" ? add(*path, value) : replace(*path, value);
         }
         if (op == "test") return test(*path, at(operation, "value"));
         const auto from = tokensOf(at(operation, "from"));
         if (!from || (op != "move" && op != "copy")) return false;
         Json* source = find(*from, from->size());
-        if (!source) return false;
+        if (!source) return op == "copy" && isAbsentMember(*from) && add(*path, nullptr);
         const bool mayGrow = op == "copy" || path->size() > from->size();
         if (mayGrow && !fits(*path, *source)) return false;
         if (op == "copy") return add(*path, *source);
@@ -148,7 +149,12 @@ private:
     }
     bool test(const Tokens& path, const Json& value) {
         const Json* found = find(path, path.size());
-        return found ? *found == value : value.is_null();
+        return found ? *found == value : value.is_null() && isAbsentMember(path);
+    }
+    // A member that an existing object lacks reads as null.
+    bool isAbsentMember(const Tokens& path) {
+        const Json* parent = find(path, path.size() - 1);
+        return parent && parent->is_object();
     }
 
     Json document_;

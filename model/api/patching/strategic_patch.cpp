@@ -1,6 +1,7 @@
 #include "api/patching/patch.h"
 
 #include "api/codec/parts.h"
+#include "api/codec/versions.h"
 #include "api/patching/lists.h"
 #include "api/schema/schema.h"
 
@@ -26,107 +27,126 @@ Failure patchFailure(int code, std::string_view reason, const std::string& messa
     return failure;
 }
 
+// Gives what a patch brings to a place that had nothing: it has no nulls and no directives.
+Json asNewValue(const Json& value) {
+    if (!value.is_structured()) return value;
+    Json result(value.type());
+    for (const auto& [name, one] : value.items()) {
+        if (one.contains(directive)) continue;
+        if (value.is_array())
+            result.push_back(asNewValue(one));
+        else if (!one.is_null())
+            result[name] = asNewValue(one);
+    }
+    return result;
+}
+
 class StrategicPatcher {
 public:
     Json mergeMap(Json original, Json patch, const schema::Struct* type) {
-        if (const Text order = codec::textAt(patch, directive); !order.empty()) {
+        if (patch.contains(directive)) {
+            const Json order = patch[directive];
+            if (order != "replace" && order != "delete") failDirective(patch);
             patch.erase(directive);
-            if (order == "replace") return patch;
-            if (order == "delete") return Json::object();
-            if (order != "merge") fail("Unrecognized patch directive");
+            return order == "replace" ? patch : Json::object();
         }
-        if (const Json& keep = at(patch, retainKeys); keep.is_array()) {
-            for (auto member = original.begin(); member != original.end();)
-                member = patching::hasElement(keep, member.key(), ".") ? std::next(member)
-                                                                       : original.erase(member);
-            patch.erase(retainKeys);
+        if (patch.contains(retainKeys)) retainOnly(original, patch);
+        const Json whole = patch;
+        for (const auto& [name, order] : whole.items())
+            if (name.starts_with(orderPrefix))
+                mergeInOrder(original, patch, name.substr(orderPrefix.size()), order, type);
+        for (const auto& [name, value] : patch.items()) {
+            if (name.starts_with(deletePrefix))
+                removeValues(original, name.substr(deletePrefix.size()), value);
+            else if (!name.starts_with(orderPrefix))
+                mergeField(original, name, value, type ? type->find(name) : nullptr);
         }
-        Json orders = Json::object();
-        for (auto member = patch.begin(); member != patch.end();) {
-            const std::string& name = member.key();
-            if (name.starts_with(orderPrefix)) {
-                orders[name.substr(orderPrefix.size())] = *member;
-                member = patch.erase(member);
-            } else if (name.starts_with(deletePrefix)) {
-                removeValues(original, name.substr(deletePrefix.size()), *member);
-                member = patch.erase(member);
-            } else {
-                ++member;
-            }
-        }
-        const Json before = original;
-        for (const auto& [name, value] : patch.items()) mergeField(original, name, value, type);
-        for (const auto& [name, order] : orders.items())
-            putInOrder(original, before, name, order, type);
         return original;
     }
 
-    std::optional<std::string> error;
+    std::optional<Failure> failure;
 
 private:
-    void fail(std::string message) {
-        if (!error) error = std::move(message);
+    void fail(const std::string& message, int code = 500) {
+        if (!failure) failure = patchFailure(code, code == 400 ? "BadRequest" : "", message);
+    }
+    void failDirective(const Json& map) {
+        fail("unknown patch type: " + printedByGo(map[directive]) + " in map: " + printedByGo(map));
+    }
+    bool hasKey(const Json& element, const std::string& key) {
+        if (!element.contains(key))
+            fail("map: " + printedByGo(element) + " does not contain declared merge key: " + key);
+        return element.contains(key);
+    }
+
+    void retainOnly(Json& original, Json& patch) {
+        const Json keep = patch[retainKeys];
+        patch.erase(retainKeys);
+        bool complete = keep.is_array();
+        for (const auto& [name, value] : patch.items())
+            complete = complete &&
+                       (value.is_null() || name.starts_with(deletePrefix) ||
+                        name.starts_with(orderPrefix) || patching::hasElement(keep, name, "."));
+        if (!complete) return fail("invalid patch format of retainKeys", 400);
+        for (auto member = original.begin(); member != original.end();)
+            member = patching::hasElement(keep, member.key(), ".") ? std::next(member)
+                                                                   : original.erase(member);
     }
 
     static void removeValues(Json& original, const std::string& name, const Json& values) {
         const auto list = original.find(name);
-        if (list == original.end() || !list->is_array()) return;
-        Json kept = Json::array();
-        for (const Json& value : *list)
-            if (!patching::hasElement(values, value, ".")) kept.push_back(value);
-        *list = std::move(kept);
+        if (list == original.end() || !list->is_array() || !values.is_array()) return;
+        for (const Json& value : values) removeElement(*list, value, ".");
     }
 
     void mergeField(Json& original, const std::string& name, const Json& value,
-                    const schema::Struct* type) {
-        if (value.is_null()) {
+                    const schema::Field* field) {
+        const Json old = at(original, name.c_str());
+        const bool fresh = old.type() != value.type();
+        if (value.is_null() || (fresh && value.contains(directive)))
             original.erase(name);
-            return;
-        }
-        const schema::Field* field = type ? type->find(name) : nullptr;
-        if (value.is_object() && !(field && field->replaces)) {
-            const Json old = at(original, name.c_str());
-            original[name] = mergeMap(old.is_object() ? old : Json::object(), value,
-                                      field ? field->record : nullptr);
-        } else if (value.is_array() && field && !field->mergeKey.empty()) {
-            const Json old = at(original, name.c_str());
-            original[name] = mergeList(old.is_array() ? old : Json::array(), value, *field);
-        } else {
+        else if (fresh)
+            original[name] = asNewValue(value);
+        else if (value.is_object() && !(field && field->replaces))
+            original[name] = mergeMap(old, value, field ? field->record : nullptr);
+        else if (value.is_array() && field && !field->mergeKey.empty())
+            original[name] = mergeList(old, value, *field);
+        else
             original[name] = value;
-        }
     }
 
-    Json mergeList(const Json& original, const Json& patch, const schema::Field& field) {
+    Json mergeList(Json list, const Json& patch, const schema::Field& field) {
         const std::string& key = field.mergeKey;
-        Json merged = original;
         Json plain = Json::array(); // the patch without directives
         bool replaces = false;
         for (const Json& element : patch) {
-            const Text order = codec::textAt(element, directive);
-            if (order == "replace") {
-                replaces = true;
-                if (element.size() == 1) continue;
-            }
-            if (key != "." && at(element, key.c_str()).is_null()) {
-                fail("map: " + printedByGo(element) +
-                     " does not contain declared merge key: " + key);
-                return merged;
-            }
-            if (order == "delete")
-                removeElement(merged, element, key);
-            else
+            if (element.type() != (list.empty() ? patch : list).front().type()) {
+                fail("list element types are not identical: " +
+                     printedByGo(Json::array({list, patch})));
+            } else if (!element.contains(directive)) {
                 plain.push_back(element);
+            } else if (element[directive] == "replace") {
+                replaces = true;
+            } else if (element[directive] == "merge") {
+                fail("merging lists cannot yet be specified in the patch");
+            } else if (element[directive] != "delete") {
+                failDirective(element);
+            } else if (hasKey(element, key)) {
+                removeElement(list, element, key);
+            }
         }
+        for (const Json& element : plain)
+            if (key != "." && !hasKey(element, key)) return list;
         if (replaces) return plain;
+        Json merged = list;
         for (const Json& element : plain) {
             Json* old = patching::findElement(merged, element, key);
             if (!old)
-                merged.push_back(key == "." ? element
-                                            : mergeMap(Json::object(), element, field.record));
+                merged.push_back(element);
             else if (key != ".")
                 *old = mergeMap(*old, element, field.record);
         }
-        return patching::inOrder(merged, plain, original, key);
+        return patching::inOrder(merged, plain, list, key);
     }
 
     static void removeElement(Json& list, const Json& element, const std::string& key) {
@@ -136,12 +156,39 @@ private:
         list = std::move(kept);
     }
 
-    static void putInOrder(Json& original, const Json& before, const std::string& name,
-                           const Json& order, const schema::Struct* type) {
+    // The order must name all that the patch sets, and as the patch has it.
+    void checkOrder(const Json& list, const Json& order, const std::string& key) {
+        if (order.empty()) return;
+        auto next = order.begin();
+        for (const Json& element : list) {
+            if (at(element, directive) == "delete") continue;
+            const bool named = element.contains(directive);
+            if (!named && key != "." && !hasKey(element, key)) return;
+            if (!named)
+                next = std::find_if(next, order.end(), [&](const Json& other) {
+                    return patching::sameElement(element, other, key);
+                });
+            if (next == order.end())
+                return fail("The order in patch list:\n" + printedByGo(list) +
+                            "\n doesn't match $setElementOrder list:\n" + printedByGo(order) +
+                            "\n");
+            if (!named) ++next;
+        }
+    }
+
+    // Merges the list of that name, and takes it out of the patch.
+    void mergeInOrder(Json& original, Json& patch, const std::string& name, const Json& order,
+                      const schema::Struct* type) {
         const schema::Field* field = type ? type->find(name) : nullptr;
-        const auto list = original.find(name);
-        if (!field || field->mergeKey.empty() || list == original.end()) return;
-        *list = patching::inOrder(*list, order, at(before, name.c_str()), field->mergeKey);
+        const Json old = at(original, name.c_str()), list = at(patch, name.c_str());
+        if (!order.is_array() || (patch.contains(name) && !list.is_array()))
+            return fail("expected a []interface {}, but received another value");
+        if (!field || field->mergeKey.empty() || (old.is_null() && list.is_null())) return;
+        checkOrder(list, order, field->mergeKey);
+        if (!list.is_null()) mergeField(original, name, list, field);
+        patch.erase(name);
+        if (old.empty() && list.empty()) return fail("no elements in any of the given lists");
+        original[name] = patching::inOrder(original[name], order, old, field->mergeKey);
     }
 };
 
@@ -165,8 +212,9 @@ std::string printedByGo(const Json& value) {
 
 Patched applyStrategicPatch(Kind kind, const Json& target, const Json& patch) {
     StrategicPatcher patcher;
-    Json patched = patcher.mergeMap(target, patch, schema::structOf(kind));
-    if (patcher.error) return patchFailure(500, "", *patcher.error);
+    Json patched =
+        patcher.mergeMap(target, patch, codec::schemaOf(kind, codec::textAt(target, "apiVersion")));
+    if (patcher.failure) return *patcher.failure;
     return patched;
 }
 

@@ -3,6 +3,7 @@
 #include "api/codec/versions.h"
 #include "api/managed_fields/managers.h"
 #include "api/managed_fields/typed_tree.h"
+#include "api/registry/body.h"
 #include "api/registry/refusals.h"
 #include "api/registry/registry.h"
 #include "api/registry/update.h"
@@ -23,37 +24,34 @@ std::string shownKind(const Json& wanted) {
     return version + ", Kind=" + codec::textAt(wanted, "kind");
 }
 
-// What keeps the manager's wish from being read as an object of its kind.
-std::string whyUntyped(Kind kind, const Json& wanted) {
-    const schema::Struct* type = codec::schemaOf(kind, codec::textAt(wanted, "apiVersion"));
-    if (!type) {
-        const auto body = codec::readBody(wanted, {});
-        return body ? "" : body.error().message;
-    }
-    std::vector<std::string> unknown;
-    const auto read = schema::read(wanted, *type, &unknown);
-    if (!read) return read.error().message;
-    if (!unknown.empty()) return "." + unknown.front() + ": field not declared in schema";
-    const std::string twice = ownership::duplicateElement(wanted, type);
-    const std::size_t key = twice.rfind('[');
-    return twice.empty()
-               ? ""
-               : twice.substr(0, key) + ": duplicate entries for key " + twice.substr(key);
+std::string objectName(const Json& wanted) {
+    const Json& meta = codec::at(wanted, "metadata");
+    return codec::textAt(meta, "namespace") + "/" + codec::textAt(meta, "name");
 }
 
-std::optional<Failure> refusedWish(const RequestContext& context, Kind kind,
+std::string typeErrorsIn(const Json& wanted, const ownership::Writer& writer) {
+    const std::vector<std::string> errors = ownership::typeErrors(wanted, writer.place());
+    if (errors.size() < 2) return errors.empty() ? "" : errors.front();
+    std::string text = "errors:";
+    for (const std::string& one : errors) text += "\n  " + one;
+    return text;
+}
+
+std::optional<Failure> refusedWish(const RequestContext& context, const ownership::Writer& writer,
                                    const Versioned& current, const Json& wanted) {
+    const Kind kind = writer.kind;
     const Json& meta = codec::at(wanted, "metadata");
     const Text kindName = codec::textAt(wanted, "kind");
     const Text apiVersion = codec::textAt(wanted, "apiVersion");
-    if (kindName.empty() || apiVersion.empty() || findKind(apiVersion, kindName) != kind)
+    if (kindName.empty() || apiVersion != writer.apiVersion ||
+        findKind(apiVersion, kindName) != kind)
         return refuse(400, "BadRequest", "invalid object type: " + shownKind(wanted));
     if (!codec::at(meta, "managedFields").is_null())
         return refuse(400, "BadRequest", "metadata.managedFields must be nil");
-    if (const std::string why = whyUntyped(kind, wanted); !why.empty())
+    if (const std::string why = typeErrorsIn(wanted, writer); !why.empty())
         return refuse(500, "",
-                      "failed to create typed patch object (" + context.ns + "/" + context.name +
-                          "; " + shownKind(wanted) + "): " + why);
+                      "failed to create typed patch object (" + objectName(wanted) + "; " +
+                          shownKind(wanted) + "): " + why);
     const Text uid = codec::textAt(meta, "uid");
     if (current || uid.empty()) return std::nullopt;
     const KindInfo& about = info(kind);
@@ -76,19 +74,23 @@ Json withoutManagersTimes(const Object& object) {
 
 } // namespace
 
-Outcome prepareApply(const RequestContext& context, Kind kind, const Versioned& current,
+Outcome prepareApply(const RequestContext& asked, Kind kind, const Versioned& current,
                      const Json& wanted, Subresource sub) {
-    if (auto failure = refusedWish(context, kind, current, wanted)) return *std::move(failure);
-    // Fields are merged and owned in the version that is stored.
-    codec::Body stored{kind, codec::textAt(wanted, "apiVersion").str(), {}, wanted};
-    codec::convertToStored(stored);
-    const ownership::Writer writer{.manager = context.manager.str(),
-                                   .apiVersion = stored.apiVersion,
-                                   .sub = sub,
-                                   .now = context.now};
-    auto made = ownership::applied(current.object.get(), stored.tree, writer, context.force);
+    RequestContext context = asked;
+    context.applied = true;
+    const ownership::Writer writer =
+        writerOf(context, kind, codec::textAt(wanted, "apiVersion").str(), sub);
+    if (auto failure = refusedWish(context, writer, current, wanted)) return *std::move(failure);
+    auto made = ownership::applied(current.object.get(), wanted, writer, context.force);
     if (auto* failure = std::get_if<Failure>(&made)) return std::move(*failure);
     Json& tree = std::get<Json>(made);
+    if (const schema::Struct* type = codec::schemaOf(kind, writer.apiVersion))
+        if (const auto read = schema::read(tree, *type); !read)
+            return refuse(500, "",
+                          "failed to convert new object (" + objectName(wanted) + "; " +
+                              shownKind(wanted) +
+                              ") to proper version: unable to convert unstructured object to " +
+                              shownKind(wanted) + ": " + read.error().message);
     if (current) {
         // An apply builds on what is there, unless it names a version itself.
         if (codec::textAt(codec::at(tree, "metadata"), "resourceVersion").empty())
@@ -100,8 +102,8 @@ Outcome prepareApply(const RequestContext& context, Kind kind, const Versioned& 
                                          withoutManagersTimes(*current.object);
         return same ? Outcome(current.object) : updated;
     }
-    if (codec::textAt(codec::at(tree, "metadata"), "name").empty())
-        tree["metadata"]["name"] = context.name.view();
+    const Text name = codec::textAt(codec::at(tree, "metadata"), "name");
+    if (auto failure = checkName(context, name)) return *std::move(failure);
     return prepareCreate(context, kind, tree);
 }
 

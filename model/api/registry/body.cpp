@@ -47,6 +47,32 @@ RequestBody readRequestBody(const RequestContext& context, Kind kind, const base
     return std::move(*body);
 }
 
+ownership::Writer writerOf(const RequestContext& context, Kind kind, std::string apiVersion,
+                           Subresource sub) {
+    if (!context.apiVersion.empty()) apiVersion = context.apiVersion.str();
+    return {context.manager.str(), kind, std::move(apiVersion),
+            context.customVersion, sub,  context.now};
+}
+
+void noteManager(const RequestContext& context, const Object* before, const base::Json& tree,
+                 Object& object, Subresource sub) {
+    if (context.manager.empty() || context.applied) return;
+    const ownership::Writer writer = writerOf(context, object.kind, apiVersionOf(object), sub);
+    ownership::setManagers(object, ownership::managersAfter(before, tree, writer));
+}
+
+std::optional<Failure> checkName(const RequestContext& context, const Text& name) {
+    if (name.empty())
+        return refuse(400, "BadRequest",
+                      "the name of the object (" + context.name +
+                          " based on URL) was undeterminable: name must be provided");
+    if (!context.name.empty() && name != context.name)
+        return refuse(400, "BadRequest",
+                      "the name of the object (" + name + ") does not match the name on the URL (" +
+                          context.name + ")");
+    return std::nullopt;
+}
+
 std::optional<Failure> placeInNamespace(const RequestContext& context, Object& object) {
     const bool namespaced =
         object.kind == Kind::Other ? !context.ns.empty() : info(object.kind).namespaced;

@@ -80,6 +80,7 @@ Outcome prepareCreate(const RequestContext& context, Kind kind, const base::Json
     const base::Ref<Object> object = codec::fromTree(body.kind(), tree)->copy();
     if (object->kind == Kind::Other) static_cast<Kept&>(*object).plural = context.plural;
     const Text version = codec::textAt(codec::at(tree, "metadata"), "resourceVersion");
+    noteManager(context, nullptr, tree, *object, Subresource::None);
     Outcome created = create(context, object, &tree);
     if (created && !version.empty() && version != "0")
         return refuse(500, "", "resourceVersion should not be set on objects to be created");

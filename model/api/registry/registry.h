@@ -28,6 +28,7 @@ struct RequestContext {
     const ObjectSource* source = nullptr; // for admission; nullptr = what is referred to exists
     Text ns;                              // of the URL
     Text name;                            // of the URL; empty on create
+    Text apiVersion;                      // of the URL; empty when the request has no URL
     // What the definition of a custom resource says about this version: its fields, and whether its
     // status is written apart. null = it is taken as it comes.
     const base::Json* customVersion = nullptr;
@@ -37,8 +38,9 @@ struct RequestContext {
     // JSON body says it itself.
     std::int64_t resourceVersion = 0;
     FieldValidation fieldValidation = FieldValidation::Warn;
-    Text manager;                                 // of the fields that a server-side apply names
-    bool force = false;                           // it takes fields that others own
+    Text manager;         // It comes to own the fields that a JSON body changes.
+    bool force = false;   // A server-side apply takes fields that others own.
+    bool applied = false; // The body was made by a server-side apply, and has its managers.
     std::vector<std::string>* warnings = nullptr; // receives `unknown field "spec.bogus"`
     // Whoever may not do everything is named here, and `objects` has the roles that judge them.
     const authorization::UserInfo* user = nullptr;

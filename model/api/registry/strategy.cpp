@@ -147,6 +147,7 @@ void copyStatus(const Object& from, Object& to) {
 base::Ref<Object> withStatus(const Object& before, const Object& now) {
     base::Ref<Object> object = before.copy();
     object->meta = now.meta;
+    setPart(object->rest, "metadata", partOf(now.rest, "metadata"));
     copyStatus(now, *object);
     if (object->kind == Kind::Pod) {
         // Old kubelets got the owners wrong.

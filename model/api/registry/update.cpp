@@ -3,6 +3,7 @@
 #include "api/admission/chain.h"
 #include "api/authorization/escalation.h"
 #include "api/codec/parts.h"
+#include "api/codec/versions.h"
 #include "api/custom/writes.h"
 #include "api/defaulting/defaults.h"
 #include "api/kinds/all.h"
@@ -25,18 +26,6 @@ using namespace registering;
 namespace {
 
 using base::Json;
-
-std::optional<Failure> checkName(const RequestContext& context, const Object& object) {
-    if (object.meta.name.empty())
-        return refuse(400, "BadRequest",
-                      "the name of the object (" + context.name +
-                          " based on URL) was undeterminable: name must be provided");
-    if (!context.name.empty() && object.meta.name != context.name)
-        return refuse(400, "BadRequest",
-                      "the name of the object (" + object.meta.name +
-                          ") does not match the name on the URL (" + context.name + ")");
-    return std::nullopt;
-}
 
 // The resourceVersion that a JSON body builds on; 0 = any.
 std::variant<std::int64_t, FieldError> versionIn(const Json& tree) {
@@ -124,7 +113,7 @@ Outcome updateFromTree(const RequestContext& context, const Versioned& current, 
     if (now->kind == Kind::Other)
         static_cast<Kept&>(*now).plural = objectAs<Kept>(*current.object).plural;
     if (auto failure = placeInNamespace(context, *now)) return *failure;
-    if (auto failure = checkName(context, *now)) return *failure;
+    if (auto failure = checkName(context, now->meta.name)) return *failure;
     if (now->kind == Kind::Other && now->key() != current->key())
         return refuseOtherKind(apiVersionOf(*now), kindNameOf(*now));
     if (!patched && !now->meta.uid.empty() && now->meta.uid != current->meta.uid)
@@ -135,6 +124,7 @@ Outcome updateFromTree(const RequestContext& context, const Versioned& current, 
     if (wanted == 0 && info(kind).has(Trait::Versioned))
         return refuseInvalid(*now, missingVersion());
     if (wanted != 0 && wanted != current.resourceVersion) return refuseModified(*current.object);
+    noteManager(context, current.object.get(), tree, *now, sub);
     return settle(context, current, std::move(now), sub, &treeBefore, &tree);
 }
 
@@ -182,7 +172,7 @@ Outcome prepareUpdate(const RequestContext& context, const Versioned& current,
     if (body->kind != current->kind) return refuseOtherKind(apiVersionOf(*body), kindNameOf(*body));
     base::Ref<Object> now = body->copy();
     if (auto failure = placeInNamespace(context, *now)) return *failure;
-    if (auto failure = checkName(context, *now)) return *failure;
+    if (auto failure = checkName(context, now->meta.name)) return *failure;
     if (!now->meta.uid.empty() && now->meta.uid != current->meta.uid)
         return refuseUid(*current.object, *now);
     return settle(context, current, std::move(now), sub, nullptr, nullptr);
@@ -192,7 +182,13 @@ Outcome preparePatch(const RequestContext& context, const Versioned& current, Pa
                      const Json& patch, Subresource sub) {
     if (context.resourceVersion != 0 && context.resourceVersion != current.resourceVersion)
         return refuseModified(*current.object);
-    Patched patched = applyPatch(type, current->kind, encode(current), patch);
+    // The patch is about the object as its sender would read it.
+    Json target = encode(current);
+    codec::convertFromStored(current->kind, context.apiVersion, target);
+    if (const schema::Struct* fields = codec::schemaOf(current->kind, context.apiVersion);
+        fields && type != PatchType::Merge)
+        schema::addEmpty(target, *fields);
+    Patched patched = applyPatch(type, current->kind, target, patch);
     if (const auto* failure = std::get_if<Failure>(&patched)) return *failure;
     return updateToPatched(context, current, std::get<Json>(patched), sub,
                            type == PatchType::StrategicMerge ? &patch : nullptr);

@@ -86,18 +86,21 @@ std::string managerOf(const Request& request) {
     return ownProgram ? std::string(part) : "kube-controller-manager";
 }
 
-// Notes who wrote which field, on objects where somebody wants to know.
-ObjectRef noteManager(const Operation& op, const ObjectRef& now, sim::Time at) {
+// The registry notes the managers of whole JSON bodies that name one. This notes the other writes,
+// on objects where somebody wants to know.
+ObjectRef withManagers(const Operation& op, const ObjectRef& now, const RequestContext& about) {
     const Request& request = *op.request;
+    const bool named = !request.fieldManager.empty();
     const bool tracked = op.before && ownership::isTracked(*op.before.object);
-    const bool noted =
-        isApply(request) || request.sub == Subresource::Binding || now == op.before.object;
-    if (noted || (request.fieldManager.empty() && !tracked)) return now;
-    return ownership::withManagers(op.before.object.get(), now,
-                                   {.manager = managerOf(request),
-                                    .apiVersion = apiVersionOf(*now),
-                                    .sub = request.sub,
-                                    .now = at});
+    const bool noted = isApply(request) || request.sub == Subresource::Binding ||
+                       (named && request.json && request.sub != Subresource::Scale);
+    if (noted || now == op.before.object || (!named && !tracked)) return now;
+    const ownership::Writer writer{managerOf(request),  now->kind,   apiVersionOf(*now),
+                                   about.customVersion, request.sub, about.now};
+    const base::Ref<Object> next = now->copy();
+    ownership::setManagers(
+        *next, ownership::managersAfter(op.before.object.get(), encode(*now, 0), writer));
+    return next;
 }
 
 } // namespace
@@ -258,6 +261,7 @@ RequestContext ApiServer::context(const Operation& op, sim::Time now) {
     context.podSpecCache = &podSpecCache_;
     context.ns = op.request->ns;
     context.name = op.request->name;
+    context.apiVersion = op.request->apiVersion;
     context.plural = op.request->plural;
     context.fieldValidation = op.request->fieldValidation;
     context.resourceVersion = op.request->resourceVersion;
@@ -318,7 +322,7 @@ WritePlan ApiServer::planBody(const Operation& op, const RequestContext& about) 
         if (!outcome) return WritePlan::refuse(outcome.failure());
         if (op.before && goesWithUpdate(*op.before.object, *outcome.object()))
             return WritePlan::remove(outcome.object());
-        const ObjectRef object = noteManager(op, outcome.object(), about.now);
+        const ObjectRef object = withManagers(op, outcome.object(), about);
         const bool measured = request.json && request.sub != Subresource::Binding;
         if (auto failure = checkLimits(*object, measured)) return WritePlan::refuse(*failure);
         return admission::charge(op, object, picture_.table);

@@ -65,7 +65,8 @@ void ApiAgreement::replay(std::istream& rows) {
         const Json row = Json::parse(line);
         const app::HttpResponse response = recording.answer(row);
         if (!row.contains("verb")) continue;
-        if (row["story"] == partedStory_)
+        const bool applies = row["request"]["contentType"] == "application/apply-patch+yaml";
+        if (row["story"] == partedStory_ || (applies && row["story"] == storyOfOtherManagers_))
             ++leftOut_;
         else
             compare(row, response);
@@ -78,6 +79,7 @@ void ApiAgreement::compare(const Json& row, const app::HttpResponse& response) {
     Json ours = Json::parse(response.body, nullptr, false);
     const std::string both =
         "recorded " + toldBriefly(code, real) + "; here " + toldBriefly(response.status, ours);
+    const bool dry = row["request"]["path"].get<std::string>().ends_with("dryRun=All");
     const bool taken = code < 300;
     bool same = count(row, Verdict, taken == (response.status < 300) ? "" : both);
     if (same) count(row, Code, code == response.status ? "" : both);
@@ -85,13 +87,14 @@ void ApiAgreement::compare(const Json& row, const app::HttpResponse& response) {
         const Json realManagers = takeManagers(real), ourManagers = takeManagers(ours);
         forgetWhatSettles(real);
         forgetWhatSettles(ours);
-        same = count(row, Object, Placeholders().difference(real, ours)) &&
-               count(row, Managers, Placeholders().difference(realManagers, ourManagers));
+        same = count(row, Object, Placeholders().difference(real, ours));
+        if (same && row["story"] != storyOfOtherManagers_ &&
+            !count(row, Managers, Placeholders().difference(realManagers, ourManagers)) && !dry)
+            storyOfOtherManagers_ = row["story"];
     } else if (code == response.status && (code == 422 || code == 409)) {
         const Json wanted = placesIn(real), got = placesIn(ours);
         count(row, Places, wanted == got ? "" : wanted.dump() + " and " + got.dump() + ": " + both);
     }
-    const bool dry = row["request"]["path"].get<std::string>().ends_with("dryRun=All");
     if (!same && !dry) partedStory_ = row["story"];
 }
 

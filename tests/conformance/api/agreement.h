@@ -32,6 +32,7 @@ private:
     std::map<std::string, Shares> byVerb_;
     // Once the two servers have stored different objects, the rest of that story says nothing.
     std::string partedStory_;
+    std::string storyOfOtherManagers_; // Its plain writes can still be compared.
     int leftOut_ = 0;
 };
 

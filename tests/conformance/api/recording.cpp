@@ -198,6 +198,14 @@ std::string ApiRecording::compare(const Json& recorded, const HttpResponse& got)
     if (recorded["code"] != got.status)
         return "recorded code " + recorded["code"].dump() + ", here " + std::to_string(got.status) +
                ": " + got.body.substr(0, 300);
+    if (recorded.contains("warnings")) {
+        Json warnings = Json::array();
+        for (const auto& [name, value] : got.headers)
+            if (name == "Warning") warnings.push_back(Json::parse(value.substr(value.find('"'))));
+        if (std::string d = placeholders_.difference(recorded["warnings"], warnings, "warnings");
+            !d.empty())
+            return d;
+    }
     if (recorded.contains("events")) {
         Json events = Json::array();
         std::istringstream lines(got.body);
