@@ -1,5 +1,6 @@
 #include "controllers/garbage/garbage_collector.h"
 
+#include "api/discovery.h"
 #include "api/kinds/kept.h"
 #include "api/names.h"
 #include "controllers/loop/step.h"
@@ -33,8 +34,26 @@ void addVirtual(Step& step, const api::Object& dependent, const OwnerReference& 
     addToDelete(step, ref.uid);
 }
 
+void reportInvalidNamespace(Step& step, const api::Object& dependent, const OwnerReference& ref) {
+    const std::string ns = dependent.meta.ns.str();
+    step.event(Component::GarbageCollector, referenceTo(dependent), "Warning",
+               "OwnerRefInvalidNamespace",
+               "ownerRef [" + ref.apiVersion + "/" + ref.kind.str() + ", namespace: " + ns +
+                   ", name: " + ref.name.str() + ", uid: " + ref.uid.str() +
+                   "] does not exist in namespace \"" + ns + "\"");
+}
+
+// A reference that does not lead to the object of its uid may leave the dependent without an owner.
 void connect(Step& step, const api::Object& object, const OwnerReference& ref) {
-    if (!graphOf(step).find(ref.uid)) addVirtual(step, object, ref);
+    if (const GraphNode* owner = graphOf(step).find(ref.uid)) {
+        const bool elsewhere = !owner->ns.empty() && owner->ns != object.meta.ns;
+        const bool misnamed = owner->name != ref.name || (owner->kind != Kind::Other &&
+                                                          api::info(owner->kind).name != ref.kind);
+        if (elsewhere && !owner->isVirtual) reportInvalidNamespace(step, object, ref);
+        if (elsewhere || misnamed) addToDelete(step, object.meta.uid);
+    } else {
+        addVirtual(step, object, ref);
+    }
     graphOf(step).connect(object.meta.uid, ref.uid);
 }
 
@@ -79,9 +98,10 @@ void onGone(Step& step, const Text& uid) {
     const GraphNode* node = graph.find(uid);
     if (!node) return;
     const Owners owners = node->owners;
+    const Graph::Address address{uid, node->ns, node->name, node->kind};
     graph.remove(uid);
     const std::vector<Text> dependents = graph.dependentsOf(uid);
-    if (!dependents.empty()) graph.rememberAbsent(uid);
+    if (!dependents.empty()) graph.rememberAbsent(address);
     for (const Text& dependent : dependents) addToDelete(step, dependent);
     for (const OwnerReference& ref : *owners) {
         const GraphNode* owner = graph.find(ref.uid);
@@ -127,23 +147,41 @@ struct Classified {
     std::vector<OwnerReference> solid, dangling, waiting;
 };
 
-// Which owners are there, which are gone, and which wait for their dependents to go.
-Outcome classify(Sync& sync, const api::Object& object, Classified& result) {
+// Returns nothing for a kind that the API does not serve.
+std::optional<bool> isNamespaced(const Seen& seen, const Text& apiVersion, const Text& kindName) {
+    if (const Kind kind = api::servedKind(apiVersion, kindName); kind != Kind::Other)
+        return api::info(kind).namespaced;
+    std::optional<bool> namespaced;
+    seen.forEach(Kind::CustomResourceDefinition, {}, [&](const Versioned& definition) {
+        const auto custom = api::definedBy(*definition.object);
+        if (custom && custom->serves(apiVersion, kindName)) namespaced = custom->namespaced;
+    });
+    return namespaced;
+}
+
+// Finds out which owners are there, which are gone, and which wait for their dependents to go.
+// Returns an outcome when the reconcile ends here: an owner that cannot be looked up keeps the
+// object. Its kind may be defined later, but no object outside a namespace can have one inside.
+std::optional<Outcome> classify(Sync& sync, const api::Object& object, Classified& result) {
+    const Graph& graph = sync.seen().graph();
     for (const OwnerReference& ref : *object.meta.owners) {
-        if (sync.seen().graph().isAbsent(ref.uid)) {
+        const Kind kind = api::findKind(ref.apiVersion, ref.kind);
+        if (graph.isAbsent({ref.uid, {}, ref.name, kind}) ||
+            graph.isAbsent({ref.uid, object.meta.ns, ref.name, kind})) {
             result.dangling.push_back(ref);
             continue;
         }
+        const auto namespaced = isNamespaced(sync.seen(), ref.apiVersion, ref.kind);
+        if (!namespaced) return Outcome::Failed;
+        if (*namespaced && object.meta.ns.empty()) return Outcome::Done;
+        const Text ns = *namespaced ? object.meta.ns : Text();
         const Answer* owner = sync.ask([&] {
-            const Kind kind = api::findKind(ref.apiVersion, ref.kind);
-            const bool namespaced = kind == Kind::Other || api::info(kind).namespaced;
-            return withCustomKind(getRequest(kind, namespaced ? object.meta.ns : Text(), ref.name),
-                                  ref.apiVersion, ref.kind);
+            return withCustomKind(getRequest(kind, ns, ref.name), ref.apiVersion, ref.kind);
         });
         if (!owner) return Outcome::Waiting;
         if (!owner->ok() && !owner->notFound()) return Outcome::Failed;
         if (owner->notFound() || owner->object->meta.uid != ref.uid) {
-            if (sync.live()) graphOf(sync.step()).rememberAbsent(ref.uid);
+            if (sync.live()) graphOf(sync.step()).rememberAbsent({ref.uid, ns, ref.name, kind});
             result.dangling.push_back(ref);
         } else if (owner->object->meta.terminating() &&
                    owner->object->meta.hasFinalizer(api::names::finalizerForeground)) {
@@ -152,7 +190,7 @@ Outcome classify(Sync& sync, const api::Object& object, Classified& result) {
             result.solid.push_back(ref);
         }
     }
-    return Outcome::Done;
+    return std::nullopt;
 }
 
 base::Json withoutOwners(const Text& uid, const std::vector<Text>& owners) {
@@ -241,10 +279,29 @@ Outcome deleteDependents(Sync& sync, const Text& uid, const GraphNode& node) {
     return Outcome::Done;
 }
 
+// Objects that own each other in a circle would wait for each other for ever.
+Outcome unblockOwners(Sync& sync, const GraphNode& node, const api::Object& live) {
+    base::Json patch = base::Json::array();
+    for (std::size_t i = 0; i < live.meta.owners->size(); ++i) {
+        const OwnerReference& ref = (*live.meta.owners)[i];
+        if (!ref.blockOwnerDeletion) continue;
+        const std::string path = "/metadata/ownerReferences/" + std::to_string(i);
+        patch.push_back({{"op", "test"}, {"path", path + "/uid"}, {"value", ref.uid.view()}});
+        patch.push_back({{"op", "add"}, {"path", path + "/blockOwnerDeletion"}, {"value", false}});
+    }
+    const Answer* answer = sync.ask([&] {
+        return aboutNode(
+            patchRequest(node.kind, node.ns, node.name, api::PatchType::Json, std::move(patch)),
+            node);
+    });
+    if (!answer) return Outcome::Waiting;
+    return answer->ok() ? Outcome::Done : Outcome::Failed;
+}
+
 Outcome deleteByOwners(Sync& sync, const Text& uid, const GraphNode& node,
                        const api::Object& live) {
     Classified owners;
-    if (const Outcome o = classify(sync, live, owners); o != Outcome::Done) return o;
+    if (const auto outcome = classify(sync, live, owners)) return *outcome;
     const Graph& graph = sync.seen().graph();
     if (!owners.solid.empty()) {
         std::vector<Text> drop;
@@ -255,18 +312,23 @@ Outcome deleteByOwners(Sync& sync, const Text& uid, const GraphNode& node,
         if (!answer) return Outcome::Waiting;
         return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
     }
-    if (!owners.waiting.empty()) {
-        const std::vector<Text> dependents = graph.dependentsOf(uid);
-        if (!dependents.empty())
-            return deleteObject(sync, live, owners.waiting, api::Propagation::Foreground);
-        return deleteObject(sync, live, owners.waiting, api::Propagation::Background);
+    const std::vector<Text> dependents = graph.dependentsOf(uid);
+    if (!owners.waiting.empty() && !dependents.empty()) {
+        const auto waits = [&](const Text& dependent) {
+            const GraphNode* found = graph.find(dependent);
+            return found && found->deletingDependents;
+        };
+        if (std::any_of(dependents.begin(), dependents.end(), waits))
+            if (const Outcome o = unblockOwners(sync, node, live); o != Outcome::Done) return o;
+        return deleteObject(sync, live, owners.waiting, api::Propagation::Foreground);
     }
     api::Propagation propagation = api::Propagation::Background;
     if (live.meta.hasFinalizer(api::names::finalizerOrphan))
         propagation = api::Propagation::Orphan;
     else if (live.meta.hasFinalizer(api::names::finalizerForeground))
         propagation = api::Propagation::Foreground;
-    return deleteObject(sync, live, owners.dangling, propagation);
+    return deleteObject(sync, live, owners.waiting.empty() ? owners.dangling : owners.waiting,
+                        propagation);
 }
 
 } // namespace
@@ -286,6 +348,11 @@ Outcome reconcileGarbageDelete(Sync& sync) {
     const GraphNode& node = *found;
     if (node.beingDeleted && !node.deletingDependents) return Outcome::Done;
     if (!node.isVirtual && !node.deletingDependents && node.owners->empty()) return Outcome::Done;
+    if (node.isVirtual) {
+        const auto namespaced = isNamespaced(sync.seen(), node.apiVersion, node.kindName);
+        if (!namespaced) return Outcome::Failed;
+        if (*namespaced && node.ns.empty()) return Outcome::Done;
+    }
     const Answer* live = sync.ask([&] { return getNode(node); });
     if (!live) return Outcome::Waiting;
     if (!live->ok() && !live->notFound()) return Outcome::Failed;

@@ -36,9 +36,9 @@ void Graph::remove(const Text& uid) {
     nodes_.erase(uid);
 }
 
-void Graph::rememberAbsent(const Text& uid) {
+void Graph::rememberAbsent(const Address& owner) {
     if (absent_.size() >= mostAbsent) absent_.clear();
-    absent_.set(uid, {});
+    absent_.set(owner, {});
 }
 
 } // namespace maqueta::controllers

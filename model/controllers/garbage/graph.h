@@ -30,6 +30,15 @@ struct GraphNode {
 
 class Graph {
 public:
+    // A reference with the right uid may still look for its owner in the wrong place.
+    struct Address {
+        Text uid;
+        Text ns;
+        Text name;
+        api::Kind kind = api::Kind::Other;
+        friend auto operator<=>(const Address&, const Address&) = default;
+    };
+
     const GraphNode* find(const Text& uid) const { return nodes_.find(uid); }
     // Walks the uids of the objects that name `owner`.
     template <class F>
@@ -41,7 +50,7 @@ public:
     std::vector<Text> dependentsOf(const Text& owner) const;
     // Those that owner must wait for when it is deleted in the foreground.
     std::vector<Text> blockingDependentsOf(const Text& owner) const;
-    bool isAbsent(const Text& uid) const { return absent_.contains(uid); }
+    bool isAbsent(const Address& owner) const { return absent_.contains(owner); }
 
     GraphNode& write(const Text& uid) { return nodes_.write(uid); }
     void connect(const Text& dependent, const Text& owner) { edges_.set({owner, dependent}, {}); }
@@ -50,7 +59,7 @@ public:
     }
     // Takes the object out; who depends on it stays connected to its uid.
     void remove(const Text& uid);
-    void rememberAbsent(const Text& uid);
+    void rememberAbsent(const Address& owner);
 
 private:
     struct Edge {
@@ -60,7 +69,7 @@ private:
     };
     sim::PersistentMap<Text, GraphNode> nodes_;
     sim::PersistentMap<Edge, Nothing> edges_;
-    sim::PersistentMap<Text, Nothing> absent_;
+    sim::PersistentMap<Address, Nothing> absent_;
 };
 
 } // namespace maqueta::controllers

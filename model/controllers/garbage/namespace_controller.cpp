@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace maqueta::controllers {
 namespace {
@@ -33,32 +34,43 @@ std::vector<Collection> contentOfNamespace(const Seen& seen, const Text& ns) {
     return content;
 }
 
+// "/v1, Resource=pods"
+std::string gvrOf(const Collection& collection) {
+    const std::string version = collection.kind == Kind::Other
+                                    ? collection.apiVersion.str()
+                                    : std::string(api::info(collection.kind).apiVersion());
+    return (version == "v1" ? "/v1" : version) +
+           ", Resource=" + collection.resource.substr(0, collection.resource.find('.'));
+}
+
 // What is left in the namespace.
 struct Remaining {
     std::map<std::string, int> kinds;      // "pods.": how many
     std::map<std::string, int> finalizers; // by name
-    std::int64_t podSeconds = 0;           // the longest grace of a pod that still runs
-    bool unexpected = false;               // something without a finalizer is still there
-
-    std::int64_t estimate() const {
-        if (podSeconds > 0)
-            return finalizers.empty() ? podSeconds : std::max(podSeconds, finalizerEstimate);
-        return finalizers.empty() ? 0 : finalizerEstimate;
-    }
+    std::set<std::string> failures;
+    std::int64_t estimate = 0; // seconds until all may have gone
 };
 
-void count(Remaining& left, const std::string& resource, const Versioned& v, sim::Time deletedAt,
-           sim::Time now) {
-    ++left.kinds[resource];
-    for (const Text& finalizer : *v->meta.finalizers) ++left.finalizers[finalizer.str()];
-    if (v->kind == Kind::Pod) {
-        const api::Pod& pod = v.as<api::Pod>();
-        const std::int64_t grace = pod.spec->terminationGracePeriodSeconds.value_or(30);
-        if (!pod.finished())
-            left.podSeconds = std::max(left.podSeconds, grace - (now - deletedAt).wholeSeconds());
-    } else if (v->meta.finalizers->empty()) {
-        left.unexpected = true;
+// Pods are given their grace, and finalizers a fixed time. Whatever else remains is a failure.
+void count(Remaining& left, const Collection& collection, const std::vector<Versioned>& objects,
+           sim::Duration sinceDeletion) {
+    if (objects.empty()) return;
+    std::int64_t grace = 0;
+    bool held = false;
+    for (const Versioned& v : objects) {
+        ++left.kinds[collection.resource];
+        for (const Text& finalizer : *v->meta.finalizers) ++left.finalizers[finalizer.str()];
+        held = held || !v->meta.finalizers->empty();
+        if (const auto* pod = api::objectCast<api::Pod>(v.object); pod && !pod->finished())
+            grace = std::max(grace, pod->spec->terminationGracePeriodSeconds.value_or(0));
     }
+    if (sinceDeletion < sim::seconds(grace))
+        left.estimate = std::max(left.estimate, grace);
+    else if (held)
+        left.estimate = std::max(left.estimate, finalizerEstimate);
+    else
+        left.failures.insert("unexpected items still remain in namespace: " + collection.ns +
+                             " for gvr: " + gvrOf(collection));
 }
 
 std::string listed(const std::map<std::string, int>& counts, const char* between) {
@@ -70,8 +82,7 @@ std::string listed(const std::map<std::string, int>& counts, const char* between
     return text;
 }
 
-void setConditions(Namespace& ns, const Remaining& left, const std::string& failure,
-                   sim::Time now) {
+void setConditions(Namespace& ns, const Remaining& left, sim::Time now) {
     const auto set = [&](std::string_view type, bool problem, std::string_view reason,
                          const std::string& message) {
         api::setCondition(
@@ -83,12 +94,16 @@ void setConditions(Namespace& ns, const Remaining& left, const std::string& fail
         "All resources successfully discovered");
     set("NamespaceDeletionGroupVersionParsingFailure", false, "ParsedGroupVersions",
         "All legacy kube types successfully parsed");
-    if (failure.empty())
+    std::string failures;
+    for (const std::string& failure : left.failures)
+        failures += (failures.empty() ? "" : ", ") + failure;
+    if (failures.empty())
         set("NamespaceDeletionContentFailure", false, "ContentDeleted",
             "All content successfully deleted, may be waiting on finalization");
     else
         set("NamespaceDeletionContentFailure", true, "ContentDeletionFailed",
-            "Failed to delete all resource types, 1 remaining: " + failure);
+            "Failed to delete all resource types, " + std::to_string(left.failures.size()) +
+                " remaining: " + failures);
     if (left.kinds.empty())
         set("NamespaceContentRemaining", false, "ContentRemoved",
             "All content successfully removed");
@@ -106,14 +121,14 @@ void setConditions(Namespace& ns, const Remaining& left, const std::string& fail
 
 // Deletes what there is of each kind, one after the other, and looks what is left of it
 // (deletion/namespaced_resources_deleter.go).
-Outcome empty(Sync& sync, const Namespace& ns, Remaining& left, std::string& failure) {
+Outcome empty(Sync& sync, const Namespace& ns, Remaining& left) {
     for (const Collection& collection : contentOfNamespace(sync.seen(), ns.meta.name)) {
         std::vector<Versioned> objects;
+        std::string failure;
         if (deleteCollection(sync, collection, objects, failure) == Outcome::Waiting)
             return Outcome::Waiting;
-        for (const Versioned& v : objects)
-            count(left, collection.resource, v, ns.meta.deletionTime.value_or(sync.now()),
-                  sync.now());
+        if (!failure.empty()) left.failures.insert(failure);
+        count(left, collection, objects, sync.now() - ns.meta.deletionTime.value_or(sync.now()));
     }
     return Outcome::Done;
 }
@@ -136,11 +151,10 @@ Outcome reconcileNamespace(Sync& sync) {
     if (!ns.meta.terminating() || ns.specFinalizers->empty()) return Outcome::Done;
 
     Remaining left;
-    std::string failure;
-    if (const Outcome o = empty(sync, ns, left, failure); o != Outcome::Done) return o;
+    if (const Outcome o = empty(sync, ns, left); o != Outcome::Done) return o;
     base::Ref<Namespace> copy = api::mutableCopy(ns);
     copy->terminatingPhase = true;
-    setConditions(*copy, left, failure, sync.now());
+    setConditions(*copy, left, sync.now());
     std::int64_t version = live->object.resourceVersion;
     if (!ns.terminatingPhase || *copy->conditions != *ns.conditions) {
         const Answer* written =
@@ -150,11 +164,10 @@ Outcome reconcileNamespace(Sync& sync) {
         if (!written->ok()) return Outcome::Failed;
         version = written->object.resourceVersion;
     }
-    if (!failure.empty() || (left.unexpected && left.estimate() == 0)) return Outcome::Failed;
+    if (!left.failures.empty()) return Outcome::Failed;
     if (!left.kinds.empty()) {
         if (sync.live())
-            sync.step().addAfter(Loop::Namespace, sync.key(),
-                                 sim::seconds(left.estimate() / 2 + 1));
+            sync.step().addAfter(Loop::Namespace, sync.key(), sim::seconds(left.estimate / 2 + 1));
         return Outcome::Done;
     }
     const Answer* finalized = sync.ask([&] {

@@ -7,8 +7,6 @@
 
 namespace maqueta::controllers {
 
-using api::ReplicaSet;
-
 // What the newest ReplicaSet may have now: never more in all than replicas + surge.
 std::int32_t Rollout::newestSize(std::int32_t current) const {
     if (!rolling()) return d_->replicas;
@@ -70,8 +68,10 @@ Outcome Rollout::shrinkUnhealthy(std::int32_t most, std::int32_t& by) {
 }
 
 Outcome Rollout::shrinkAvailable(std::int32_t& by) {
-    std::int32_t available = 0;
-    for (const ReplicaSet* rs : all()) available += rs->status.availableReplicas;
+    // An old set that was scaled to nothing may still report the pods that are about to go.
+    std::int32_t available = newest_->status.availableReplicas;
+    for (const RsView& rs : old_)
+        if (rs->replicas > 0) available += rs->status.availableReplicas;
     const std::int32_t most = available - (d_->replicas - maxUnavailable());
     for (RsView& rs : old_) {
         if (by >= most) break;
