@@ -10,6 +10,10 @@ using base::Json;
 
 // Puts the value there when the field is absent.
 void setDefault(Json& tree, const char* field, Json value);
+// Rounds each amount of a list of resources up to a thousandth.
+void roundAmounts(Json& amounts);
+// `holder` is the volume of a pod, or the spec of a PersistentVolume.
+void defaultVolumeSources(Json& holder);
 void defaultPodSpec(Json& spec);
 // What pods have and templates have not.
 void defaultPod(Json& spec);

@@ -48,7 +48,7 @@ void defaultReplicaSet(Json& tree) {
 void defaultReplicationController(Json& tree) {
     setDefault(tree, "spec", Json::object());
     Json& spec = tree["spec"];
-    defaultTemplate(spec);
+    if (spec.contains("template")) defaultTemplate(spec);
     const Json labels = codec::at(codec::at(codec::at(spec, "template"), "metadata"), "labels");
     if (labels.is_object() && !labels.empty()) {
         setDefault(spec, "selector", labels);
@@ -64,11 +64,11 @@ void defaultStatefulSet(Json& tree) {
     setDefault(spec, "podManagementPolicy", "OrderedReady");
     setDefault(spec, "updateStrategy", Json::object());
     Json& strategy = spec["updateStrategy"];
+    // A strategy that names its type gets no partition unless it has `rollingUpdate`.
+    if (!strategy.contains("type")) setDefault(strategy, "rollingUpdate", Json::object());
     setDefault(strategy, "type", "RollingUpdate");
-    if (strategy["type"] == "RollingUpdate") {
-        setDefault(strategy, "rollingUpdate", Json::object());
+    if (strategy["type"] == "RollingUpdate" && strategy.contains("rollingUpdate"))
         setDefault(strategy["rollingUpdate"], "partition", 0);
-    }
     setDefault(spec, "persistentVolumeClaimRetentionPolicy", Json::object());
     setDefault(spec["persistentVolumeClaimRetentionPolicy"], "whenDeleted", "Retain");
     setDefault(spec["persistentVolumeClaimRetentionPolicy"], "whenScaled", "Retain");
@@ -77,8 +77,8 @@ void defaultStatefulSet(Json& tree) {
     const Json& claims = codec::at(spec, "volumeClaimTemplates");
     if (!claims.is_array()) return;
     for (Json& claim : spec["volumeClaimTemplates"]) {
-        setDefault(claim, "apiVersion", "v1");
-        setDefault(claim, "kind", "PersistentVolumeClaim");
+        claim["apiVersion"] = "v1";
+        claim["kind"] = "PersistentVolumeClaim";
         applyDefaults(Kind::PersistentVolumeClaim, claim);
     }
 }
@@ -133,8 +133,7 @@ void defaultCronJob(Json& tree) {
     setDefault(spec, "suspend", false);
     setDefault(spec, "successfulJobsHistoryLimit", 3);
     setDefault(spec, "failedJobsHistoryLimit", 1);
-    if (codec::at(codec::at(spec, "jobTemplate"), "spec").is_object())
-        defaultTemplate(spec["jobTemplate"]["spec"]);
+    defaultTemplate(spec["jobTemplate"]["spec"]);
 }
 
 bool hasUnset(const Container& c) {
@@ -176,6 +175,7 @@ void defaulting::defaultWorkload(Kind kind, Json& tree) {
         defaultPodSpec(tree["spec"]);
         defaultPod(tree["spec"]);
         break;
+    case Kind::PodTemplate: defaultTemplate(tree); break;
     case Kind::Deployment: defaultDeployment(tree); break;
     case Kind::ReplicaSet: defaultReplicaSet(tree); break;
     case Kind::ReplicationController: defaultReplicationController(tree); break;
@@ -198,6 +198,7 @@ bool completePodSpec(PodSpec& spec) {
                 for (ContainerPort& port : c.ports)
                     if (port.hostPort == 0) port.hostPort = port.containerPort;
         }
+    if (spec.terminationGracePeriodSeconds.value_or(0) < 0) spec.terminationGracePeriodSeconds = 1;
     const Json* rest = spec.rest ? &spec.rest->value : nullptr;
     if (!rest || !rest->contains("enableServiceLinks")) {
         Json links = rest ? *rest : Json::object();

@@ -7,6 +7,7 @@
 #include "api/custom/writes.h"
 #include "api/kinds/all.h"
 #include "api/registry/body.h"
+#include "api/registry/pod_strategy.h"
 #include "api/registry/refusals.h"
 #include "api/registry/service_address.h"
 #include "api/registry/strategy.h"
@@ -57,6 +58,7 @@ Outcome create(const RequestContext& context, base::Ref<Object> object, base::Js
     meta.creationTime = context.now;
     meta.uid = uidFor(*object, context);
     prepareNew(*object);
+    if (object->kind == Kind::Pod) completeNewPod(static_cast<Pod&>(*object), tree);
     custom::prepare(context, *object, nullptr, Subresource::None);
     if (object->kind == Kind::Service)
         if (auto failure = giveAddress(*object, nullptr, context.source, *context.rng))
@@ -77,6 +79,7 @@ Outcome prepareCreate(const RequestContext& context, Kind kind, const base::Json
     auto body = readRequestBody(context, kind, json);
     if (!body.ok()) return body.failure();
     base::Json& tree = body.tree();
+    dropGatedPodFields(body.kind(), tree, nullptr);
     const base::Ref<Object> object = codec::fromTree(body.kind(), tree)->copy();
     if (object->kind == Kind::Other) static_cast<Kept&>(*object).plural = context.plural;
     const Text version = codec::textAt(codec::at(tree, "metadata"), "resourceVersion");

@@ -182,10 +182,10 @@ void selectByUid(Object& job) {
     Json& labels = spec["template"]["metadata"]["labels"];
     const std::string name = job.meta.name.str(), uid = job.meta.uid.str();
     for (const char* prefix : {"batch.kubernetes.io/", ""}) {
-        labels[std::string(prefix) + "controller-uid"] = uid;
-        labels[std::string(prefix) + "job-name"] = name;
+        labels.emplace(std::string(prefix) + "controller-uid", uid);
+        labels.emplace(std::string(prefix) + "job-name", name);
     }
-    spec["selector"]["matchLabels"]["batch.kubernetes.io/controller-uid"] = uid;
+    spec["selector"]["matchLabels"].emplace("batch.kubernetes.io/controller-uid", uid);
     // Labels that were taken from the template are the same object there.
     if (sameLabels) codec::readInto(labels, job.meta.labels);
     job.rest = base::shareJson(std::move(content));

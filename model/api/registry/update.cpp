@@ -10,6 +10,7 @@
 #include "api/patching/patch.h"
 #include "api/registry/body.h"
 #include "api/registry/limits.h"
+#include "api/registry/pod_strategy.h"
 #include "api/registry/refusals.h"
 #include "api/registry/service_address.h"
 #include "api/registry/strategy.h"
@@ -58,7 +59,7 @@ Json storedTree(const Versioned& object) {
     const schema::Struct* type = schema::structOf(object->kind);
     if (!type) return encode(object);
     Json tree = schema::readWhatFits(encode(object), *type);
-    if (!hasStruct(object->kind)) applyDefaults(object->kind, tree);
+    if (!hasStruct(object->kind) || object->kind == Kind::Pod) applyDefaults(object->kind, tree);
     return tree;
 }
 
@@ -74,10 +75,11 @@ Outcome settle(const RequestContext& context, const Versioned& current, base::Re
         if (auto failure = giveAddress(*now, &before, context.source, *context.rng))
             return *failure;
     const auto ofCustom = custom::validate(context, *now, &before, sub);
-    const FieldErrors errors = ofCustom                     ? *ofCustom
-                               : sub == Subresource::Status ? validateStatusUpdate(before, *now)
+    const FieldErrors errors = ofCustom ? *ofCustom
+                               : sub == Subresource::Status
+                                   ? validateStatusUpdate(before, *now, treeBefore, tree)
                                : sub == Subresource::EphemeralContainers && tree
-                                   ? validateEphemeralUpdate(*treeBefore, *tree)
+                                   ? validateEphemeralUpdate(*now, *treeBefore, *tree)
                                    : validateUpdate(before, *now, treeBefore, tree);
     if (!errors.empty()) return refuseInvalid(*now, errors);
     if (auto failure = admission::validate({Verb::Update, sub, *now, &before, nullptr, context}))
@@ -109,6 +111,7 @@ Outcome updateFromTree(const RequestContext& context, const Versioned& current, 
     const Json treeBefore = storedTree(current);
     if (sub == Subresource::EphemeralContainers && kind == Kind::Pod)
         tree = withEphemeralContainers(treeBefore, tree);
+    dropGatedPodFields(kind, tree, &treeBefore);
     base::Ref<Object> now = codec::fromTree(kind, tree)->copy();
     if (now->kind == Kind::Other)
         static_cast<Kept&>(*now).plural = objectAs<Kept>(*current.object).plural;

@@ -88,24 +88,8 @@ void checkTaintEffect(Checks& checks, const Path& path, std::string_view effect,
 
 // A selector of a spec, as JSON.
 void checkLabelSelector(Checks& checks, const Path& path, const Json& selector);
-bool hasKnownOperators(const Json& selector);
 
-// A pod spec as checked and defaulted JSON.
-void checkPodSpec(Checks& checks, const Path& path, const Json& spec);
-// What pods have and templates have not.
-void checkPodOnly(Checks& checks, const Path& path, const Json& spec);
-void checkVolumes(Checks& checks, const Path& path, const Json& volumes,
-                  std::vector<std::string>& names);
-void checkContainers(Checks& checks, const Path& path, const Json& spec,
-                     const std::vector<std::string>& volumes);
-void checkEphemeralContainers(Checks& checks, const Json& specBefore, const Json& spec);
-void checkScheduling(Checks& checks, const Path& path, const Json& spec);
-void checkAffinity(Checks& checks, const Path& path, const Json& affinity);
-void checkTolerations(Checks& checks, const Path& path, const Json& tolerations);
-void checkTopologySpread(Checks& checks, const Path& path, const Json& constraints);
-void checkResources(Checks& checks, const Path& path, const Json& resources);
-void checkProbe(Checks& checks, const Path& path, const Json& probe, bool oneSuccess);
-void checkLifecycle(Checks& checks, const Path& path, const Json& lifecycle);
+// Some resources come only in whole numbers.
 void checkResourceAmount(Checks& checks, const Path& path, std::string_view name,
                          const std::string& amount);
 

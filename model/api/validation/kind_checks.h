@@ -35,8 +35,4 @@ void checkUpdate(Checks& checks, const Kept& before, const Kept& now, const Json
 void checkUpdate(Checks& checks, const Node& before, const Node& now, const Json* treeBefore,
                  const Json* tree);
 
-void checkStatus(Checks& checks, const ReplicaSet& set);
-void checkJobStatus(Checks& checks, const Json& status);
-void checkStatus(Checks& checks, const Deployment& before, const Deployment& now);
-
 } // namespace maqueta::api::validation

@@ -12,9 +12,6 @@ constexpr std::string_view qualifiedPattern = "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Z
 bool isLower(char c) {
     return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');
 }
-bool isAlphanumeric(char c) {
-    return isLower(c) || (c >= 'A' && c <= 'Z');
-}
 
 bool isDnsLabel(std::string_view name) {
     return !name.empty() && isLower(name.front()) && isLower(name.back()) &&
@@ -61,6 +58,10 @@ std::string subdomainPattern() {
 }
 
 } // namespace
+
+bool isAlphanumeric(char c) {
+    return isLower(c) || (c >= 'A' && c <= 'Z');
+}
 
 Complaints dns1123LabelErrors(std::string_view name) {
     Complaints wrong;

@@ -27,6 +27,7 @@ std::string rangeError(long long low, long long high);
 // The end of a generated name is cut so that the random suffix fits, and may end with a dash.
 std::string_view withoutTrailingDash(std::string_view prefix);
 
+bool isAlphanumeric(char c);
 // In double quotes, escaped as Go's %q does.
 std::string goQuoted(std::string_view text);
 std::vector<std::string_view> splitAt(std::string_view text, char separator);

@@ -1,7 +1,7 @@
 #include "api/validation/validation.h"
 
-#include "api/codec/parts.h"
 #include "api/validation/kind_checks.h"
+#include "api/validation/workloads/workloads.h"
 
 namespace maqueta::api {
 
@@ -27,21 +27,18 @@ FieldErrors validateUpdate(const Object& before, const Object& now, const Json* 
     return checks.take();
 }
 
-FieldErrors validateEphemeralUpdate(const Json& treeBefore, const Json& tree) {
+FieldErrors validateEphemeralUpdate(const Object& pod, const Json& treeBefore, const Json& tree) {
     Checks checks;
-    checkEphemeralContainers(checks, codec::at(treeBefore, "spec"), codec::at(tree, "spec"));
+    checkEphemeralUpdate(checks, objectAs<Pod>(pod), treeBefore, tree);
     return checks.take();
 }
 
-FieldErrors validateStatusUpdate(const Object& before, const Object& now) {
+FieldErrors validateStatusUpdate(const Object& before, const Object& now, const Json* treeBefore,
+                                 const Json* tree) {
     Checks checks;
     checkMetaUpdate(checks, before.meta, now.meta);
     if (checks.any()) checkMetaUpdate(checks, before.meta, now.meta);
-    if (now.kind == Kind::ReplicaSet) checkStatus(checks, objectAs<ReplicaSet>(now));
-    if (now.kind == Kind::Job && now.rest)
-        checkJobStatus(checks, codec::at(now.rest->value, "status"));
-    if (now.kind == Kind::Deployment)
-        checkStatus(checks, objectAs<Deployment>(before), objectAs<Deployment>(now));
+    checkWorkloadStatus(checks, before, now, treeBefore, tree);
     return checks.take();
 }
 

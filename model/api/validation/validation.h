@@ -18,8 +18,10 @@ FieldErrors validateCreate(const Object& object, const base::Json* tree = nullpt
 FieldErrors validateUpdate(const Object& before, const Object& now,
                            const base::Json* treeBefore = nullptr,
                            const base::Json* tree = nullptr);
-FieldErrors validateStatusUpdate(const Object& before, const Object& now);
+FieldErrors validateStatusUpdate(const Object& before, const Object& now,
+                                 const base::Json* treeBefore, const base::Json* tree);
 // A pod may gain ephemeral containers, and keeps those that it has as they are.
-FieldErrors validateEphemeralUpdate(const base::Json& treeBefore, const base::Json& tree);
+FieldErrors validateEphemeralUpdate(const Object& pod, const base::Json& treeBefore,
+                                    const base::Json& tree);
 
 } // namespace maqueta::api

@@ -1,135 +1,141 @@
 #include "api/codec/parts.h"
-#include "api/validation/checks.h"
-
-#include <algorithm>
-#include <array>
-#include <limits>
+#include "api/codec/typed.h"
+#include "api/validation/addresses.h"
+#include "api/validation/workloads/pod_checks.h"
 
 namespace maqueta::api::validation {
 namespace {
 
-using codec::at;
-using codec::flagAt;
-using codec::numberAt;
-using codec::textAt;
-
-constexpr std::int64_t largestInt32 = std::numeric_limits<std::int32_t>::max();
-
-void checkInRange(Checks& checks, const Path& path, const Json& value, std::int64_t low) {
-    if (!value.is_number_integer()) return;
-    const auto number = value.get<std::int64_t>();
-    if (number < low || number > largestInt32)
-        checks.invalidNumber(path, number, rangeError(low, largestInt32));
+// A template may leave the host's port out, because its pods get it when they are made.
+void checkHostNetworkPorts(const Field& spec, bool ofPod) {
+    for (const Field& container : spec["containers"].items())
+        for (const Field& port : container["ports"].items())
+            if (const Field host = port["hostPort"];
+                (host || ofPod) && host.number() != port["containerPort"].number())
+                host.invalidNumber("must match `containerPort` when `hostNetwork` is true");
 }
 
-void checkHostNetworkPorts(Checks& checks, const Path& path, const Json& spec) {
-    if (!flagAt(spec, "hostNetwork")) return;
-    const bool isPod = path.text() == "spec";
-    const Json& containers = at(spec, "containers");
-    for (std::size_t c = 0; c < containers.size(); ++c) {
-        const Json& ports = at(containers[c], "ports");
-        for (std::size_t p = 0; p < ports.size(); ++p)
-            // A template may leave it out: pods get it when they are made.
-            if (const auto given = numberAt(ports[p], "hostPort");
-                given != numberAt(ports[p], "containerPort") && (isPod || given != 0))
-                checks.invalidNumber(
-                    path.child("containers").index(c).child("ports").index(p).child("hostPort"),
-                    numberAt(ports[p], "hostPort"),
-                    "must match `containerPort` when `hostNetwork` is true");
+void checkSearchDomains(const Field& searches) {
+    if (searches.size() > 32) searches.invalid("must not have more than 32 search paths");
+    std::size_t length = 0;
+    for (const Field& search : searches.items()) length += search.text().size() + 1;
+    if (length > 2049)
+        searches.invalid(
+            "must not have more than 2048 characters (including spaces) in the search list");
+    for (const Field& search : searches.items()) {
+        std::string_view domain = search.text();
+        if (domain.ends_with('.')) domain.remove_suffix(1);
+        search.checks().invalidText(search.path(), domain, dns1123SubdomainErrors(domain));
     }
 }
 
-void checkPodSecurity(Checks& checks, const Path& specPath, const Json& spec) {
-    const Json& security = at(spec, "securityContext");
-    if (security.is_null()) return;
-    const Path path = specPath.child("securityContext");
-    checkHostNetworkPorts(checks, specPath, spec);
-    if (flagAt(spec, "hostPID") && flagAt(spec, "shareProcessNamespace"))
-        checks.invalid(path.child("shareProcessNamespace"), "true",
-                       "ShareProcessNamespace and HostPID cannot both be enabled");
-    for (const char* field : {"fsGroup", "runAsUser", "runAsGroup"})
-        checkInRange(checks, path.child(field), at(security, field), 0);
-    const Json& groups = at(security, "supplementalGroups");
-    for (std::size_t i = 0; i < groups.size(); ++i)
-        checkInRange(checks, path.child("supplementalGroups").index(i), groups[i], 0);
+void checkDnsConfig(const Field& spec) {
+    const Field config = spec["dnsConfig"], servers = config["nameservers"];
+    if (spec["dnsPolicy"].is("None")) {
+        if (!config) return config.required("must provide `dnsConfig` when `dnsPolicy` is None");
+        if (!servers.need("must provide at least one DNS nameserver when `dnsPolicy` is None"))
+            return;
+    }
+    if (servers.size() > 3) servers.invalid("must not have more than 3 nameservers");
+    for (const Field& server : servers.items()) server.follows(ipErrors);
+    checkSearchDomains(config["searches"]);
+    for (const Field& option : config["options"].items())
+        if (!option["name"]) option.required("must not be empty");
 }
 
-void checkEnds(Checks& checks, const Path& path, const Json& spec) {
-    const auto named = [&](const char* field, Complaints (*rule)(std::string_view)) {
-        if (const Text value = textAt(spec, field); !value.empty())
-            checks.invalidText(path.child(field), value, rule(value));
-    };
-    named("serviceAccountName", dns1123SubdomainErrors);
-    named("nodeName", dns1123SubdomainErrors);
-    checkInRange(checks, path.child("activeDeadlineSeconds"), at(spec, "activeDeadlineSeconds"), 1);
-    named("hostname", dns1123LabelErrors);
-    named("subdomain", dns1123LabelErrors);
-    checkTolerations(checks, path.child("tolerations"), at(spec, "tolerations"));
-    named("priorityClassName", dns1123SubdomainErrors);
-    named("runtimeClassName", dns1123SubdomainErrors);
-    const Text preemption = textAt(spec, "preemptionPolicy");
-    if (!preemption.empty() && preemption != "PreemptLowerPriority" && preemption != "Never")
-        checks.notSupported(path.child("preemptionPolicy"), goQuoted(preemption),
-                            {"Never", "PreemptLowerPriority"});
-    for (const auto& [name, amount] : at(spec, "overhead").items())
-        checkResourceAmount(checks, path.child("overhead").child("limits").key(name), name,
-                            amount.get<std::string>());
-}
-
-void checkGates(Checks& checks, const Path& path, const Json& gates) {
-    std::vector<Text> seen;
-    for (std::size_t i = 0; i < gates.size(); ++i) {
-        const Text name = textAt(gates[i], "name");
-        checks.invalidText(path.index(i), name, qualifiedNameErrors(name));
-        if (std::find(seen.begin(), seen.end(), name) != seen.end())
-            checks.duplicate(path.index(i), goQuoted(name));
-        seen.push_back(name);
+void checkPodGates(const Field& spec) {
+    for (const Field& gate : spec["readinessGates"].items())
+        gate["conditionType"].follows(qualifiedNameErrors);
+    NameSet seen;
+    for (const Field& gate : spec["schedulingGates"].items()) {
+        const Field name = gate["name"].under(gate);
+        name.follows(qualifiedNameErrors);
+        if (!seen.insert(name.text()).second) name.duplicate();
     }
 }
 
 } // namespace
 
-void checkPodSpec(Checks& checks, const Path& path, const Json& spec) {
-    std::vector<std::string> volumes;
-    checkVolumes(checks, path.child("volumes"), at(spec, "volumes"), volumes);
-    checkContainers(checks, path, spec, volumes);
-    const Text restart = textAt(spec, "restartPolicy");
-    if (restart.empty())
-        checks.required(path.child("restartPolicy"));
-    else if (restart != "Always" && restart != "OnFailure" && restart != "Never")
-        checks.notSupported(path.child("restartPolicy"), goQuoted(restart),
-                            {"Always", "OnFailure", "Never"});
-    constexpr std::array<std::string_view, 4> dns{"ClusterFirstWithHostNet", "ClusterFirst",
-                                                  "Default", "None"};
-    const Text policy = textAt(spec, "dnsPolicy");
-    if (policy.empty())
-        checks.required(path.child("dnsPolicy"));
-    else if (std::find(dns.begin(), dns.end(), policy.view()) == dns.end())
-        checks.notSupported(path.child("dnsPolicy"), goQuoted(policy),
-                            {dns[0], dns[1], dns[2], dns[3]});
-    checkLabels(checks, path.child("nodeSelector"), codec::stringMapAt(spec, "nodeSelector"));
-    checkPodSecurity(checks, path, spec);
-    const Json& secrets = at(spec, "imagePullSecrets");
-    for (std::size_t i = 0; i < secrets.size(); ++i)
-        if (textAt(secrets[i], "name").empty())
-            checks.invalid(path.child("imagePullSecrets").index(i),
-                           "core.LocalObjectReference{Name:\"\"}", "");
-    checkAffinity(checks, path.child("affinity"), at(spec, "affinity"));
-    const Json& readiness = at(spec, "readinessGates");
-    for (std::size_t i = 0; i < readiness.size(); ++i) {
-        const Text type = textAt(readiness[i], "conditionType");
-        checks.invalidText(path.child("readinessGates").index(i).child("conditionType"), type,
-                           qualifiedNameErrors(type));
+void checkPodSpec(const Field& spec, const ObjectMeta* pod) {
+    const auto named = [&](const char* field, Complaints (*rule)(std::string_view)) {
+        if (const Field name = spec[field]) name.follows(rule);
+    };
+    checkContainers(spec, checkVolumes(spec["volumes"], pod ? pod->name.view() : ""));
+    if (spec["hostNetwork"]) checkHostNetworkPorts(spec, pod != nullptr);
+    checkRequiredChoice(spec["restartPolicy"], {"Always", "OnFailure", "Never"});
+    checkRequiredChoice(spec["dnsPolicy"],
+                        {"ClusterFirstWithHostNet", "ClusterFirst", "Default", "None"});
+    checkLabelMap(spec["nodeSelector"]);
+    checkPodSecurity(spec);
+    checkPodAffinities(spec["affinity"]);
+    checkDnsConfig(spec);
+    checkPodGates(spec);
+    checkTopologySpread(spec["topologySpreadConstraints"]);
+    checkHostProcesses(spec);
+    named("serviceAccountName", dns1123SubdomainErrors);
+    named("nodeName", dns1123SubdomainErrors);
+    checkWithin(spec["activeDeadlineSeconds"], 1, INT32_MAX);
+    named("hostname", dns1123LabelErrors);
+    named("subdomain", dns1123LabelErrors);
+    checkTolerations(spec["tolerations"]);
+    for (const Field& alias : spec["hostAliases"].items()) {
+        alias["ip"].follows(ipErrors);
+        for (const Field& name : alias["hostnames"].items()) name.follows(dns1123SubdomainErrors);
     }
-    checkGates(checks, path.child("schedulingGates"), at(spec, "schedulingGates"));
-    checkTopologySpread(checks, path.child("topologySpreadConstraints"),
-                        at(spec, "topologySpreadConstraints"));
-    checkEnds(checks, path, spec);
+    named("priorityClassName", dns1123SubdomainErrors);
+    named("runtimeClassName", dns1123SubdomainErrors);
+    if (const Field policy = spec["preemptionPolicy"])
+        checkRequiredChoice(policy, {"PreemptLowerPriority", "Never"});
+    checkOverhead(spec["overhead"]);
+    checkOperatingSystem(spec);
 }
 
-void checkPodOnly(Checks& checks, const Path& path, const Json& spec) {
-    if (!at(spec, "ephemeralContainers").empty())
-        checks.forbidden(path.child("ephemeralContainers"), "cannot be set on create");
+void checkTemplateMetadata(const Field& podTemplate) {
+    const Field meta = podTemplate["metadata"].under(podTemplate);
+    checkLabelMap(meta["labels"]);
+    checkAnnotations(meta.checks(), meta["annotations"].path(),
+                     codec::stringMapAt(meta.json(), "annotations"));
+    checkPodAnnotations(meta["annotations"], podTemplate["spec"]);
+}
+
+void checkPodTemplate(const Field& podTemplate) {
+    const Field spec = podTemplate["spec"];
+    checkTemplateMetadata(podTemplate);
+    checkPodSpec(spec, nullptr);
+    checkProfilesAgree(podTemplate["metadata"]["annotations"], spec);
+    if (const Field list = spec["ephemeralContainers"])
+        list.forbidden("ephemeral containers not allowed in pod template");
+}
+
+void checkLabelMap(const Field& labels) {
+    if (!labels) return;
+    StringMap map;
+    codec::readInto(labels.json(), map);
+    checkLabels(labels.checks(), labels.path(), map);
+}
+
+void checkRequiredChoice(const Field& choice, Field::Names supported) {
+    if (choice.need()) choice.oneOf(supported);
+}
+
+void checkWithin(const Field& number, std::int64_t low, std::int64_t high) {
+    if (number && (number.number() < low || number.number() > high))
+        number.invalid(rangeError(low, high));
+}
+
+void checkNotNegative(const Field& owner, std::initializer_list<const char*> numbers) {
+    for (const char* name : numbers)
+        if (codec::numberAt(owner.json(), name) < 0) owner[name].notNegative();
+}
+
+void checkAtMost(const Field& number, std::int64_t limit, std::string_view detail) {
+    if (number.number() > limit) number.invalidNumber(detail);
+}
+
+bool isPadded(std::string_view text) {
+    constexpr std::string_view blanks = " \t\n\v\f\r";
+    return !text.empty() && (blanks.find(text.front()) != std::string_view::npos ||
+                             blanks.find(text.back()) != std::string_view::npos);
 }
 
 } // namespace maqueta::api::validation

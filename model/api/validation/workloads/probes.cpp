@@ -1,72 +1,83 @@
-#include "api/codec/parts.h"
-#include "api/validation/checks.h"
+#include "api/validation/workloads/pod_checks.h"
+
+#include <algorithm>
 
 namespace maqueta::api::validation {
 namespace {
 
-using codec::at;
-using codec::numberAt;
-using codec::textAt;
-
-void checkPort(Checks& checks, const Path& path, const Json& port) {
-    if (port.is_string()) {
-        const auto& name = port.get_ref<const std::string&>();
-        checks.invalidText(path, name, portNameErrors(name));
-        return;
-    }
-    const std::int64_t number = port.is_number_integer() ? port.get<std::int64_t>() : 0;
-    if (number < 1 || number > 65535) checks.invalidNumber(path, number, rangeError(1, 65535));
+void checkHandlerPort(const Field& port) {
+    if (port.json().is_string())
+        port.follows(portNameErrors);
+    else if (port.number() < 1 || port.number() > 65535)
+        port.invalidNumber(rangeError(1, 65535));
 }
 
-void checkHandler(Checks& checks, const Path& path, const Json& handler) {
-    bool found = false;
-    // True when the handler is the first one, and so to be looked at.
-    const auto take = [&](const char* field) {
-        if (at(handler, field).is_null()) return false;
-        if (found) checks.forbidden(path.child(field), "may not specify more than 1 handler type");
-        return !std::exchange(found, true);
-    };
-    if (take("exec") && at(at(handler, "exec"), "command").empty())
-        checks.required(path.child("exec").child("command"));
-    if (take("httpGet")) {
-        const Json& get = at(handler, "httpGet");
-        const Path one = path.child("httpGet");
-        if (textAt(get, "path").empty()) checks.required(one.child("path"));
-        checkPort(checks, one.child("port"), at(get, "port"));
-        const Text scheme = textAt(get, "scheme");
-        if (scheme != "HTTP" && scheme != "HTTPS")
-            checks.notSupported(one.child("scheme"), goQuoted(scheme), {"HTTP", "HTTPS"});
+void checkHttpGet(const Field& get) {
+    get["path"].need();
+    checkHandlerPort(get["port"]);
+    get["scheme"].oneOf({"HTTP", "HTTPS"});
+    for (const Field& header : get["httpHeaders"].items()) {
+        const std::string& name = header["name"].text();
+        const auto fits = [](char c) { return isAlphanumeric(c) || c == '-'; };
+        if (name.empty() || !std::all_of(name.begin(), name.end(), fits))
+            get["httpHeaders"].invalidAs(
+                goQuoted(name),
+                "a valid HTTP header must consist of alphanumeric characters or '-' "
+                "(e.g. 'X-Header-Name', regex used for validation is '[-A-Za-z0-9]+')");
     }
-    if (take("tcpSocket"))
-        checkPort(checks, path.child("tcpSocket").child("port"),
-                  at(at(handler, "tcpSocket"), "port"));
-    if (take("grpc"))
-        checkPort(checks, path.child("grpc").child("port"), at(at(handler, "grpc"), "port"));
-    take("sleep");
-    if (!found) checks.required(path, "must specify a handler type");
+}
+
+void checkSleep(const Field& sleep, std::int64_t grace) {
+    if (const Field seconds = sleep["seconds"].under(sleep);
+        seconds.number() <= 0 || seconds.number() > grace)
+        seconds.invalidNumber(
+            "must be greater than 0 and less than terminationGracePeriodSeconds (" +
+            std::to_string(grace) +
+            "). Enable AllowPodLifecycleSleepActionZeroValue feature gate for zero sleep.");
+}
+
+// `extra` is the action that only this sort of handler has: "grpc" or "sleep".
+void checkHandler(const Field& handler, const char* extra, std::int64_t grace) {
+    bool found = false;
+    for (const char* name : {"exec", "httpGet", "tcpSocket", extra}) {
+        const Field action = handler[name];
+        if (!action) continue;
+        const std::string_view type = name;
+        if (std::exchange(found, true))
+            action.forbidden("may not specify more than 1 handler type");
+        else if (type == "exec")
+            action["command"].need();
+        else if (type == "httpGet")
+            checkHttpGet(action);
+        else if (type == "sleep")
+            checkSleep(action, grace);
+        else
+            checkHandlerPort(action["port"]);
+    }
+    if (!found) handler.required("must specify a handler type");
+}
+
+void checkProbe(const Field& probe, bool readiness) {
+    if (!probe) return;
+    checkHandler(probe, "grpc", 0);
+    checkNotNegative(probe, {"initialDelaySeconds", "timeoutSeconds", "periodSeconds",
+                             "successThreshold", "failureThreshold"});
+    const Field grace = probe["terminationGracePeriodSeconds"],
+                successes = probe["successThreshold"];
+    if (grace && grace.number() <= 0) grace.invalid("must be greater than 0");
+    if (readiness && grace) grace.invalid("must not be set for readinessProbes");
+    if (!readiness && successes.number() != 1) successes.invalidNumber("must be 1");
 }
 
 } // namespace
 
-void checkProbe(Checks& checks, const Path& path, const Json& probe, bool oneSuccess) {
-    if (probe.is_null()) return;
-    checkHandler(checks, path, probe);
-    for (const char* field : {"initialDelaySeconds", "timeoutSeconds", "periodSeconds",
-                              "successThreshold", "failureThreshold"})
-        checks.notNegative(path.child(field), numberAt(probe, field));
-    const Json& grace = at(probe, "terminationGracePeriodSeconds");
-    if (grace.is_number_integer() && grace.get<std::int64_t>() <= 0)
-        checks.invalidNumber(path.child("terminationGracePeriodSeconds"), grace.get<std::int64_t>(),
-                             "must be greater than 0");
-    if (oneSuccess && numberAt(probe, "successThreshold") != 1)
-        checks.invalidNumber(path.child("successThreshold"), numberAt(probe, "successThreshold"),
-                             "must be 1");
-}
-
-void checkLifecycle(Checks& checks, const Path& path, const Json& lifecycle) {
-    for (const char* field : {"postStart", "preStop"})
-        if (const Json& handler = at(lifecycle, field); !handler.is_null())
-            checkHandler(checks, path.child(field), handler);
+void checkProbesAndHooks(const Field& container, std::int64_t graceSeconds) {
+    if (const Field hooks = container["lifecycle"])
+        for (const char* name : {"postStart", "preStop"})
+            if (hooks[name]) checkHandler(hooks[name], "sleep", graceSeconds);
+    checkProbe(container["livenessProbe"], false);
+    checkProbe(container["readinessProbe"], true);
+    checkProbe(container["startupProbe"], false);
 }
 
 } // namespace maqueta::api::validation

@@ -1,130 +1,131 @@
-#include "api/codec/parts.h"
-#include "api/validation/checks.h"
-
-#include "base/quantity.h"
+#include "api/validation/workloads/pod_checks.h"
 
 #include <algorithm>
-#include <array>
-#include <cstdlib>
 
 namespace maqueta::api::validation {
 namespace {
 
-using codec::at;
+constexpr std::string_view hugePagesPrefix = "hugepages-";
 
-bool isHugePages(std::string_view name) {
-    return name.starts_with("hugepages-");
-}
-
-// pkg/apis/core/helper/helpers.go, IsStandardContainerResourceName
 bool isContainerResource(std::string_view name) {
-    return name == "cpu" || name == "memory" || name == "ephemeral-storage" || isHugePages(name);
+    return name == "cpu" || name == "memory" || name == "ephemeral-storage" ||
+           name.starts_with(hugePagesPrefix);
 }
 
-// IsStandardResourceName: what a quota may count besides.
-bool isStandard(std::string_view name) {
-    constexpr std::array<std::string_view, 20> counted{"requests.cpu",
-                                                       "requests.memory",
-                                                       "requests.ephemeral-storage",
-                                                       "limits.cpu",
-                                                       "limits.memory",
-                                                       "limits.ephemeral-storage",
-                                                       "pods",
-                                                       "resourcequotas",
-                                                       "services",
-                                                       "replicationcontrollers",
-                                                       "secrets",
-                                                       "persistentvolumeclaims",
-                                                       "configmaps",
-                                                       "services.nodeports",
-                                                       "services.loadbalancers",
-                                                       "requests.storage",
-                                                       "storage",
-                                                       "bindings",
-                                                       "events",
-                                                       "limitranges"};
-    return isContainerResource(name) ||
-           std::find(counted.begin(), counted.end(), name) != counted.end();
+// A quota counts objects under these names.
+bool isObjectCount(std::string_view name) {
+    constexpr std::string_view counted[] = {"pods",
+                                            "resourcequotas",
+                                            "services",
+                                            "replicationcontrollers",
+                                            "secrets",
+                                            "configmaps",
+                                            "persistentvolumeclaims",
+                                            "services.nodeports",
+                                            "services.loadbalancers"};
+    return std::find(std::begin(counted), std::end(counted), name) != std::end(counted);
 }
 
-// "kubernetes.io/" and names without a slash are Kubernetes' own; others are extended resources.
-bool isNative(std::string_view name) {
+// pkg/apis/core/helper/helpers.go, IsStandardResourceName
+bool isStandardResource(std::string_view name) {
+    if (name.starts_with("limits."))
+        return isContainerResource(name.substr(7)) && !name.substr(7).starts_with(hugePagesPrefix);
+    if (isObjectCount(name)) return true;
+    if (name.starts_with("requests.")) name.remove_prefix(9);
+    return name == "storage" || isContainerResource(name);
+}
+
+bool isExtendedResource(std::string_view name) {
+    return !isNativeResource(name) && !name.starts_with("requests.") &&
+           qualifiedNameErrors("requests." + std::string(name)).empty();
+}
+
+bool fillsWholePages(std::string_view name, const base::Quantity& amount) {
+    const auto page = base::Quantity::parse(name.substr(hugePagesPrefix.size()));
+    return page && page->sign() > 0 && page->milliValue() % 1000 == 0 &&
+           amount.value() % page->value() == 0;
+}
+
+void checkContainerAmount(const Field& amount, const std::string& name) {
+    amount.checks().invalidText(amount.path(), name, containerResourceNameErrors(name));
+    checkResourceAmount(amount.checks(), amount.path(), name, amount.text());
+}
+
+void checkWholePages(const Field& amount, const std::string& name) {
+    const auto read = amount.amount();
+    if (name.starts_with(hugePagesPrefix) && read && !fillsWholePages(name, *read))
+        amount.invalid(amount.text() + " is not positive integer multiple of " + name);
+}
+
+void checkRequestFitsLimit(const Field& requests, const Field& limits, const std::string& name) {
+    const bool overcommits = allowsOvercommit(name);
+    const Field request = requests.key(name).under(requests);
+    const auto wanted = request.amount(), limit = limits.key(name).amount();
+    if (!limit) {
+        if (!overcommits) limits.required("Limit must be set for non overcommitable resources");
+    } else if (!overcommits && wanted != limit) {
+        request.invalid("must be equal to " + name + " limit of " + limit->text());
+    } else if (wanted && *wanted > *limit) {
+        request.invalid("must be less than or equal to " + name + " limit of " + limit->text());
+    }
+}
+
+} // namespace
+
+bool isNativeResource(std::string_view name) {
     return name.find('/') == std::string_view::npos ||
            name.find("kubernetes.io/") != std::string_view::npos;
 }
 
-bool isExtended(std::string_view name) {
-    return !isNative(name) && !name.starts_with("requests.");
-}
-
 bool allowsOvercommit(std::string_view name) {
-    return isNative(name) && !isHugePages(name);
+    return isNativeResource(name) && !name.starts_with(hugePagesPrefix);
 }
 
-void checkName(Checks& checks, const Path& path, std::string_view name) {
-    checks.invalidText(path, name, qualifiedNameErrors(name));
-    if (name.find('/') == std::string_view::npos) {
-        if (!isStandard(name))
-            checks.invalidText(path, name, "must be a standard resource type or fully qualified");
-        if (!isContainerResource(name))
-            checks.invalidText(path, name, "must be a standard resource for containers");
-    } else if (!isNative(name) && !isExtended(name)) {
-        checks.invalidText(path, name, "doesn't follow extended resource name standard");
-    }
+Complaints resourceNameErrors(std::string_view name) {
+    Complaints wrong = qualifiedNameErrors(name);
+    if (wrong.empty() && name.find('/') == std::string_view::npos && !isStandardResource(name))
+        wrong.emplace_back("must be a standard resource type or fully qualified");
+    return wrong;
 }
 
-// Go's %#v of a quantity that was read from this text, as far as whole and milli amounts go.
-std::string goQuantity(const std::string& text) {
-    std::string digits = text;
-    std::string scale = "0";
-    if (digits.ends_with("m")) {
-        digits.pop_back();
-        scale = "-3";
-    }
-    return "resource.Quantity{i:resource.int64Amount{value:" + digits + ", scale:" + scale +
-           "}, d:resource.infDecAmount{Dec:(*inf.Dec)(nil)}, s:" + goQuoted(text) +
-           ", Format:\"DecimalSI\"}";
+Complaints containerResourceNameErrors(std::string_view name) {
+    Complaints wrong = resourceNameErrors(name);
+    if (name.find('/') == std::string_view::npos && !isContainerResource(name))
+        wrong.emplace_back("must be a standard resource for containers");
+    else if (!isNativeResource(name) && !isExtendedResource(name))
+        wrong.emplace_back("doesn't follow extended resource name standard");
+    return wrong;
 }
-
-} // namespace
 
 void checkResourceAmount(Checks& checks, const Path& path, std::string_view name,
                          const std::string& amount) {
     const auto quantity = base::Quantity::parse(amount);
     if (!quantity) return;
     if (quantity->sign() < 0) checks.invalidText(path, amount, notNegativeDetail);
-    if (isExtended(name) && quantity->milliValue() % 1000 != 0)
-        checks.invalid(path, goQuantity(amount), "must be an integer");
+    if ((isObjectCount(name) || isExtendedResource(name)) && quantity->milliValue() % 1000 != 0)
+        checks.invalid(path, "resource.Quantity{}", "must be an integer");
 }
 
-void checkResources(Checks& checks, const Path& path, const Json& resources) {
-    const Path limitsPath = path.child("limits");
-    const Path requestsPath = path.child("requests");
-    const Json& limits = at(resources, "limits");
-    for (const auto& [name, amount] : limits.items()) {
-        checkName(checks, limitsPath.key(name), name);
-        checkResourceAmount(checks, limitsPath.key(name), name, amount.get<std::string>());
-    }
-    for (const auto& [name, amount] : at(resources, "requests").items()) {
-        checkName(checks, requestsPath.key(name), name);
-        checkResourceAmount(checks, requestsPath.key(name), name, amount.get<std::string>());
-        const auto request = base::Quantity::parse(amount.get<std::string>());
-        const Json& limitText = at(limits, name.c_str());
-        if (limitText.is_null()) {
-            if (!allowsOvercommit(name))
-                checks.required(limitsPath, "Limit must be set for non overcommitable resources");
-            continue;
+void checkResources(const Field& resources) {
+    if (!resources) return;
+    const Field limits = resources["limits"], requests = resources["requests"];
+    bool hugePages = false, cpuOrMemory = false;
+    for (const Field* list : {&limits, &requests})
+        for (const std::string& name : list->keys()) {
+            checkContainerAmount(list->key(name), name);
+            if (list == &requests) checkRequestFitsLimit(requests, limits, name);
+            checkWholePages(list->key(name), name);
+            hugePages = hugePages || name.starts_with(hugePagesPrefix);
+            cpuOrMemory = cpuOrMemory || name == "cpu" || name == "memory";
         }
-        const auto limit = base::Quantity::parse(limitText.get<std::string>());
-        if (!request || !limit) continue;
-        if (!allowsOvercommit(name) && *request != *limit)
-            checks.invalidText(requestsPath, request->text(),
-                               "must be equal to " + name + " limit of " + limit->text());
-        else if (*request > *limit)
-            checks.invalidText(requestsPath, request->text(),
-                               "must be less than or equal to " + name + " limit of " +
-                                   limit->text());
-    }
+    if (hugePages && !cpuOrMemory) resources.forbidden("HugePages require cpu or memory");
+}
+
+// Kubernetes checks it as the limits of a container.
+void checkOverhead(const Field& amounts) {
+    if (!amounts) return;
+    const Json resources{{"limits", amounts.json()}};
+    checkResources({amounts.checks(), resources, amounts.path()});
 }
 
 } // namespace maqueta::api::validation

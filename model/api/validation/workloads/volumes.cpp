@@ -1,194 +1,199 @@
 #include "api/codec/parts.h"
-#include "api/validation/checks.h"
-
-#include <algorithm>
-#include <optional>
+#include "api/validation/kept_checks.h"
+#include "api/validation/workloads/pod_checks.h"
 
 namespace maqueta::api::validation {
 namespace {
 
-using codec::at;
-using codec::textAt;
-
-bool stepsBack(std::string_view path) {
-    while (true) {
-        const std::size_t slash = path.find('/');
-        if (path.substr(0, slash) == "..") return true;
-        if (slash == std::string_view::npos) return false;
-        path.remove_prefix(slash + 1);
-    }
+void checkFileMode(const Field& mode) {
+    if (mode.number() < 0 || mode.number() > 0777)
+        mode.invalid("must be a number between 0 and 0777 (octal), both inclusive");
 }
 
-void requireText(Checks& checks, const Path& path, const Json& tree, const char* field) {
-    if (textAt(tree, field).empty()) checks.required(path.child(field));
-}
-
-void checkMode(Checks& checks, const Path& path, const Json& mode) {
-    if (!mode.is_number_integer()) return;
-    const auto bits = mode.get<std::int64_t>();
-    if (bits < 0 || bits > 0777)
-        checks.invalidNumber(path, bits,
-                             "must be a number between 0 and 0777 (octal), both inclusive");
-}
-
-void checkRelativePath(Checks& checks, const Path& path, const Text& value) {
-    if (value.view().starts_with("/")) checks.invalidText(path, value, "must be a relative path");
-    if (stepsBack(value)) checks.invalidText(path, value, "must not contain '..'");
+void checkFilePath(const Field& path) {
+    path.need();
+    checkDescendingPath(path);
     // "..data" and its like belong to the kubelet.
-    if (value.view().starts_with("..") && !value.view().starts_with("../"))
-        checks.invalidText(path, value, "must not start with '..'");
+    if (path.text().starts_with("..") && !path.text().starts_with("../"))
+        path.invalid("must not start with '..'");
 }
 
-void checkItems(Checks& checks, const Path& path, const Json& items) {
-    for (std::size_t i = 0; i < items.size(); ++i) {
-        const Path one = path.index(i);
-        requireText(checks, one, items[i], "key");
-        requireText(checks, one, items[i], "path");
-        checkRelativePath(checks, one.child("path"), textAt(items[i], "path"));
-        checkMode(checks, one.child("mode"), at(items[i], "mode"));
+void checkKeyFile(const Field& item) {
+    item["key"].need();
+    checkFilePath(item["path"]);
+    checkFileMode(item["mode"]);
+}
+
+// Kubernetes reports the errors of such a file at its source, without the index.
+void checkDownwardFile(const Field& item, const Field& source) {
+    const Field file = item.under(source);
+    checkFilePath(file["path"]);
+    if (const Field reference = file["fieldRef"]) {
+        checkFieldReference(reference, {"metadata.annotations", "metadata.labels", "metadata.name",
+                                        "metadata.namespace", "metadata.uid"});
+        if (file["resourceFieldRef"])
+            file.invalidAs("\"resource\"",
+                           "fieldRef and resourceFieldRef can not be specified simultaneously");
+    } else if (file["resourceFieldRef"]) {
+        checkResourceReference(file["resourceFieldRef"], true);
+    } else {
+        file.required("one of fieldRef and resourceFieldRef is required");
     }
+    checkFileMode(file["mode"]);
 }
 
-void checkHostPath(Checks& checks, const Path& path, const Json& source) {
-    const Text place = textAt(source, "path");
-    if (place.empty()) return checks.required(path.child("path"));
-    if (stepsBack(place)) checks.invalidText(path.child("path"), place, "must not contain '..'");
-    const Text type = textAt(source, "type");
-    constexpr std::string_view types[] = {
-        "",     "BlockDevice",  "CharDevice", "Directory", "DirectoryOrCreate",
-        "File", "FileOrCreate", "Socket"};
-    if (std::find(std::begin(types), std::end(types), type.view()) == std::end(types))
-        checks.notSupported(path.child("type"), goQuoted(type),
-                            {"BlockDevice", "CharDevice", "Directory", "DirectoryOrCreate", "File",
-                             "FileOrCreate", "Socket", ""});
+void checkTokenProjection(const Field& token, const Field& projected) {
+    const Field seconds = token["expirationSeconds"];
+    if (seconds.number() < 600) seconds.invalid("may not specify a duration less than 10 minutes");
+    checkAtMost(seconds, std::int64_t{1} << 32,
+                "may not specify a duration larger than 2^32 seconds");
+    checkFilePath(token["path"].under(projected["path"]));
 }
 
-void checkEmptyDir(Checks& checks, const Path& path, const Json& source) {
-    if (textAt(source, "sizeLimit").view().starts_with("-"))
-        checks.forbidden(path.child("sizeLimit"),
-                         "SizeLimit field must be a valid resource quantity");
-}
-
-void checkSecret(Checks& checks, const Path& path, const Json& source) {
-    requireText(checks, path, source, "secretName");
-    checkMode(checks, path.child("defaultMode"), at(source, "defaultMode"));
-    checkItems(checks, path.child("items"), at(source, "items"));
-}
-
-void checkConfigMap(Checks& checks, const Path& path, const Json& source) {
-    requireText(checks, path, source, "name");
-    checkMode(checks, path.child("defaultMode"), at(source, "defaultMode"));
-    checkItems(checks, path.child("items"), at(source, "items"));
-}
-
-void checkNfs(Checks& checks, const Path& path, const Json& source) {
-    requireText(checks, path, source, "server");
-    requireText(checks, path, source, "path");
-    const Text place = textAt(source, "path");
-    if (!place.empty() && !place.view().starts_with("/"))
-        checks.invalidText(path.child("path"), place, "must be an absolute path");
-}
-
-void checkClaim(Checks& checks, const Path& path, const Json& source) {
-    requireText(checks, path, source, "claimName");
-}
-
-void checkProjected(Checks& checks, const Path& path, const Json& source) {
-    checkMode(checks, path.child("defaultMode"), at(source, "defaultMode"));
-    const Json& sources = at(source, "sources");
-    for (std::size_t i = 0; i < sources.size(); ++i) {
-        const Path one = path.child("sources").index(i);
-        std::size_t kinds = 0;
-        for (const char* field :
-             {"secret", "configMap", "downwardAPI", "serviceAccountToken", "clusterTrustBundle"}) {
-            const Json& part = at(sources[i], field);
-            if (part.is_null()) continue;
-            if (kinds++ > 0)
-                checks.forbidden(one.child(field), "may not specify more than 1 volume type");
-            if (std::string_view(field) == "secret" || std::string_view(field) == "configMap") {
-                requireText(checks, one.child(field), part, "name");
-                checkItems(checks, one.child(field).child("items"), at(part, "items"));
-            } else if (std::string_view(field) == "serviceAccountToken") {
-                requireText(checks, one.child(field), part, "path");
+void checkProjected(const Field& projected) {
+    checkFileMode(projected["defaultMode"]);
+    NameSet paths;
+    const auto occupy = [&](const Field& path, const Field& shown) {
+        if (!path.empty() && !paths.insert(path.text()).second)
+            shown.under(projected).invalid("conflicting duplicate paths");
+    };
+    for (const Field& source : projected["sources"].items()) {
+        int count = 0;
+        for (const char* type : {"secret", "configMap"})
+            if (const Field keys = source[type]) {
+                ++count;
+                keys["name"].need();
+                for (const Field& item : keys["items"].items()) {
+                    checkKeyFile(item);
+                    occupy(item["path"], keys["name"]);
+                }
+            }
+        if (const Field downward = source["downwardAPI"]) {
+            ++count;
+            for (const Field& item : downward["items"].items()) {
+                checkDownwardFile(item, downward);
+                occupy(item["path"], item["path"]);
             }
         }
+        if (const Field token = source["serviceAccountToken"]) {
+            ++count;
+            checkTokenProjection(token, projected);
+        }
+        if (count > 1) source.forbidden("may not specify more than 1 volume type per source");
     }
 }
 
-void checkCsi(Checks& checks, const Path& path, const Json& source) {
-    requireText(checks, path, source, "driver");
+void checkClaimTemplate(const Field& claim) {
+    if (!claim) return claim.required();
+    const Field meta = claim["metadata"];
+    checkAnnotations(meta.checks(), meta["annotations"].path(),
+                     codec::stringMapAt(meta.json(), "annotations"));
+    checkLabelMap(meta["labels"]);
+    for (const char* name : {"name", "generateName", "namespace", "selfLink", "resourceVersion",
+                             "generation", "creationTimestamp", "deletionTimestamp",
+                             "deletionGracePeriodSeconds", "ownerReferences", "finalizers"})
+        if (meta[name]) meta[name].forbidden("cannot be set");
+    if (meta["uid"]) meta["uID"].forbidden("cannot be set");
+    checkClaimSpec(claim.checks(), claim["spec"].path(), claim["spec"].json());
 }
 
-void checkNothing(Checks&, const Path&, const Json&) {}
+void checkInlineCsi(const Field& source) {
+    checkCsiDriverName(source["driver"]);
+    const Field secret = source["nodePublishSecretRef"];
+    if (secret && secret["name"].need())
+        secret["name"].under(source["name"]).follows(dns1123SubdomainErrors);
+}
 
-struct Source {
-    const char* field;
-    void (*check)(Checks&, const Path&, const Json&);
-};
-// In the order in which Kubernetes looks at them (validateVolumeSource).
-constexpr Source sources[] = {{"emptyDir", checkEmptyDir},
-                              {"hostPath", checkHostPath},
-                              {"gitRepo", checkNothing},
-                              {"gcePersistentDisk", checkNothing},
-                              {"awsElasticBlockStore", checkNothing},
-                              {"secret", checkSecret},
-                              {"nfs", checkNfs},
-                              {"iscsi", checkNothing},
-                              {"glusterfs", checkNothing},
-                              {"flocker", checkNothing},
-                              {"persistentVolumeClaim", checkClaim},
-                              {"rbd", checkNothing},
-                              {"cinder", checkNothing},
-                              {"cephfs", checkNothing},
-                              {"quobyte", checkNothing},
-                              {"downwardAPI", checkNothing},
-                              {"fc", checkNothing},
-                              {"flexVolume", checkNothing},
-                              {"configMap", checkConfigMap},
-                              {"azureFile", checkNothing},
-                              {"vsphereVolume", checkNothing},
-                              {"photonPersistentDisk", checkNothing},
-                              {"portworxVolume", checkNothing},
-                              {"azureDisk", checkNothing},
-                              {"storageos", checkNothing},
-                              {"projected", checkProjected},
-                              {"scaleIO", checkNothing},
-                              {"csi", checkCsi},
-                              {"ephemeral", checkNothing},
-                              {"image", checkNothing}};
+void checkSourceOfPod(const Field& source, std::string_view type) {
+    if (type == "emptyDir") {
+        if (source["sizeLimit"].text().starts_with('-'))
+            source["sizeLimit"].forbidden("SizeLimit field must be a valid resource quantity");
+    } else if (type == "secret" || type == "configMap") {
+        source[type == "secret" ? "secretName" : "name"].need();
+        checkFileMode(source["defaultMode"]);
+        for (const Field& item : source["items"].items()) checkKeyFile(item);
+    } else if (type == "downwardAPI") {
+        checkFileMode(source["defaultMode"]);
+        for (const Field& item : source["items"].items()) checkDownwardFile(item, source);
+    } else if (type == "gitRepo") {
+        source["repository"].need();
+        checkDescendingPath(source["directory"]);
+    } else if (type == "persistentVolumeClaim") {
+        source["claimName"].need();
+    } else if (type == "projected") {
+        checkProjected(source);
+    } else if (type == "csi") {
+        checkInlineCsi(source);
+    } else if (type == "ephemeral") {
+        checkClaimTemplate(source["volumeClaimTemplate"]);
+    } else {
+        checkVolumeSource(source, type, false);
+    }
+}
 
-void checkSource(Checks& checks, const Path& path, const Json& volume) {
+// Kubernetes looks at them in this order, and takes the first that is there.
+// clang-format off
+constexpr const char* podVolumeTypes[] = {
+    "emptyDir", "hostPath", "gitRepo", "gcePersistentDisk", "awsElasticBlockStore", "secret", "nfs",
+    "iscsi", "glusterfs", "flocker", "persistentVolumeClaim", "rbd", "cinder", "cephfs", "quobyte",
+    "downwardAPI", "fc", "flexVolume", "configMap", "azureFile", "vsphereVolume",
+    "photonPersistentDisk", "portworxVolume", "azureDisk", "storageos", "projected", "scaleIO",
+    "csi", "ephemeral", "image"};
+// clang-format on
+
+std::string claimNameOf(const Field& volume, std::string_view podName) {
+    return std::string(podName) + "-" + volume["name"].text();
+}
+
+void checkOneSource(const Field& volume, std::string_view podName) {
+    const Field name = volume["name"];
     bool found = false;
-    for (const Source& source : sources) {
-        const Json& tree = at(volume, source.field);
-        if (tree.is_null()) continue;
-        if (found)
-            checks.forbidden(path.child(source.field), "may not specify more than 1 volume type");
-        else
-            source.check(checks, path.child(source.field), tree);
-        found = true;
+    for (const char* field : podVolumeTypes) {
+        if (!volume.json().contains(field)) continue;
+        const std::string_view type = field;
+        const Field source = volume[field];
+        if (std::exchange(found, true)) {
+            // Kubernetes misspells two of them here.
+            volume[type == "downwardAPI" ? "downwarAPI"
+                   : type == "cephfs"    ? "cephFS"
+                                         : field]
+                .forbidden("may not specify more than 1 volume type");
+        } else {
+            checkSourceOfPod(source, type);
+            if (type == "ephemeral" && !podName.empty() && !name.empty()) {
+                const std::string claim = claimNameOf(volume, podName);
+                for (const std::string& wrong : dns1123SubdomainErrors(claim))
+                    name.invalid("PVC name " + goQuoted(claim) + ": " + wrong);
+            }
+        }
+        if (source["initiatorName"] &&
+            name.text().size() + source["targetPortal"].text().size() >= 64)
+            name.invalid("Total length of <volume name>:<iscsi.targetPortal> must be under 64 "
+                         "characters if iscsi.initiatorName is specified.");
     }
-    if (!found) checks.required(path, "must specify a volume type");
+    if (!found) volume.required("must specify a volume type");
 }
 
 } // namespace
 
-void checkVolumes(Checks& checks, const Path& path, const Json& volumes,
-                  std::vector<std::string>& names) {
-    for (std::size_t i = 0; i < volumes.size(); ++i) {
-        const std::size_t before = checks.count();
-        const Path one = path.index(i);
-        const std::string name = textAt(volumes[i], "name").str();
-        checkSource(checks, one, volumes[i]);
-        if (name.empty())
-            checks.required(one.child("name"));
-        else
-            checks.invalidText(one.child("name"), name, dns1123LabelErrors(name));
-        if (std::find(names.begin(), names.end(), name) != names.end())
-            checks.duplicate(one.child("name"), goQuoted(name));
-        // A volume with an error is not there for the mounts.
-        if (checks.count() == before) names.push_back(name);
+SoundVolumes checkVolumes(const Field& volumes, std::string_view podName) {
+    const std::vector<Field> all = volumes.items();
+    NameSet ownClaims;
+    for (const Field& volume : all)
+        if (volume["ephemeral"] && !podName.empty()) ownClaims.insert(claimNameOf(volume, podName));
+    SoundVolumes sound;
+    for (const Field& volume : all) {
+        const std::size_t errors = volumes.checks().count();
+        const Field name = volume["name"], claim = volume["persistentVolumeClaim"];
+        checkOneSource(volume, podName);
+        if (name.need()) name.follows(dns1123LabelErrors);
+        if (sound.contains(name.text())) name.duplicate();
+        if (volumes.checks().count() == errors) sound[name.text()] = claim || volume["ephemeral"];
+        if (ownClaims.contains(claim["claimName"].text()))
+            claim["claimName"].invalid(
+                "must not reference a PVC that gets created for an ephemeral volume");
     }
+    return sound;
 }
 
 } // namespace maqueta::api::validation

@@ -1,15 +1,24 @@
-// These check the kinds that hold a pod template and that the API keeps as JSON.
+// These check pods and the kinds that hold a pod template, and find what Kubernetes warns of.
 #pragma once
 
 #include "api/kinds/all.h"
-#include "api/validation/checks.h"
+#include "api/validation/field.h"
 
 namespace maqueta::api::validation {
 
+// These three are about the kinds that the API keeps as JSON. An object of another kind passes.
 bool isWorkload(Kind kind);
-// An object of another kind passes.
 void checkWorkload(Checks& checks, const Kept& object);
 void checkWorkloadUpdate(Checks& checks, const Kept& before, const Kept& now,
                          const Json* treeBefore, const Json* tree);
+
+// The trees are null when one of the cluster's own parts writes a typed object.
+void checkWorkloadStatus(Checks& checks, const Object& before, const Object& now,
+                         const Json* treeBefore, const Json* tree);
+void checkEphemeralUpdate(Checks& checks, const Pod& pod, const Json& treeBefore, const Json& tree);
+
+// `before` is null for a new object.
+std::vector<std::string> workloadWarnings(const Object& object, const Object* before,
+                                          const Json& tree);
 
 } // namespace maqueta::api::validation

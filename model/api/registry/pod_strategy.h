@@ -1,0 +1,17 @@
+// The registry does this to pods and templates before they are checked
+// (pkg/registry/core/pod/strategy.go, pkg/api/pod/util.go).
+#pragma once
+
+#include "api/kinds/pod.h"
+
+namespace maqueta::api::registering {
+
+// Takes out the fields whose feature gates are off in Kubernetes 1.32. An object that had such a
+// field when it was stored may keep it. `before` is null for a new object.
+void dropGatedPodFields(Kind kind, base::Json& tree, const base::Json* before);
+
+// Writes into a new pod what follows from its labels and annotations. Validation reads `tree`,
+// which may be null.
+void completeNewPod(Pod& pod, base::Json* tree);
+
+} // namespace maqueta::api::registering

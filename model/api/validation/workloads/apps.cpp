@@ -1,0 +1,237 @@
+// These check the workloads whose pods run until they are deleted (pkg/apis/apps/validation).
+#include "api/codec/parts.h"
+#include "api/validation/kept_checks.h"
+#include "api/validation/kind_checks.h"
+#include "api/validation/workloads/kind_rules.h"
+
+#include <algorithm>
+
+namespace maqueta::api::validation {
+namespace {
+
+bool isPercentage(std::string_view text) {
+    return text.size() > 1 && text.back() == '%' &&
+           std::all_of(text.begin(), text.end() - 1, [](char c) { return c >= '0' && c <= '9'; });
+}
+
+void checkRunsForEver(const Field& spec, std::string_view kind) {
+    const Field pod = spec["template"]["spec"];
+    pod["restartPolicy"].oneOf({"Always"});
+    if (const Field deadline = pod["activeDeadlineSeconds"])
+        deadline.forbidden("activeDeadlineSeconds in " + std::string(kind) + " is not Supported");
+}
+
+void checkSelectsSomething(const Field& selector, const char* kind) {
+    if (selector && selector.empty())
+        selector.invalidAs(shownSelector(selector),
+                           std::string("empty selector is invalid for ") + kind);
+}
+
+// Returns whether the template is to be checked. `unusable` is what is said of a broken selector.
+bool checkOwnSelector(const Field& spec, const char* kind, std::string_view unusable) {
+    const Field selector = spec["selector"];
+    if (!selector) selector.required();
+    const bool usable = checkUsableSelector(selector);
+    checkSelectsSomething(selector, kind);
+    if (usable)
+        checkSelectsTemplate(spec);
+    else
+        selector.invalidAs(shownSelector(selector), unusable);
+    return usable;
+}
+
+// Deployments and ReplicaSets share this. The cluster's own parts copy a template that was checked.
+template <class T>
+void checkReplicated(Checks& checks, const T& set, const Json* tree) {
+    if (!tree) {
+        if (!set.selector.matches(set.podTemplate->labels))
+            checks.invalid("spec.template.metadata.labels", goMap(set.podTemplate->labels),
+                           "`selector` does not match template `labels`");
+        return;
+    }
+    const Field spec = Field(checks, *tree)["spec"];
+    if (!checkOwnSelector(spec, "deployment", "invalid label selector")) return;
+    checkPodTemplate(spec["template"]);
+    checkRunsForEver(spec, "ReplicaSet");
+}
+
+void checkShareAt(const Field& share) {
+    checkShare(share.checks(), share.path(), share.json());
+}
+
+void checkAtMostAll(const Field& share) {
+    if (share.json().is_string() && shareAmount(share.json()) > 100)
+        share.invalidAs(goShare(share.json()), "must not be greater than 100%");
+}
+
+void checkDeploymentStrategy(const Field& strategy) {
+    const Field rolling = strategy["rollingUpdate"];
+    if (strategy["type"].is("Recreate")) {
+        if (rolling) rolling.forbidden("may not be specified when strategy `type` is 'Recreate'");
+    } else if (strategy["type"].is("RollingUpdate")) {
+        const Field unavailable = rolling["maxUnavailable"], surge = rolling["maxSurge"];
+        checkShareAt(unavailable);
+        checkShareAt(surge);
+        if (shareAmount(unavailable.json()) == 0 && shareAmount(surge.json()) == 0)
+            unavailable.invalidAs(goShare(unavailable.json()), "may not be 0 when `maxSurge` is 0");
+        checkAtMostAll(unavailable);
+    } else {
+        strategy.checks().notSupported(strategy.path(),
+                                       "apps.DeploymentStrategy{Type:" + strategy["type"].shown() +
+                                           ", RollingUpdate:(*apps.RollingUpdateDeployment)(" +
+                                           (rolling ? "0xc000000000)}" : "nil)}"),
+                                       {"Recreate", "RollingUpdate"});
+    }
+}
+
+void checkDaemonStrategy(const Field& strategy) {
+    if (strategy["type"].is("OnDelete")) return;
+    if (!strategy["type"].is("RollingUpdate"))
+        return strategy.checks().notSupported(strategy.path(), "apps.DaemonSetUpdateStrategy{}",
+                                              {"RollingUpdate", "OnDelete"});
+    const Field unavailable = strategy["rollingUpdate"]["maxUnavailable"];
+    const Field surge = strategy["rollingUpdate"]["maxSurge"];
+    for (const Field& share : {unavailable, surge}) checkShareAt(share);
+    for (const Field& share : {unavailable, surge}) checkAtMostAll(share);
+    const bool down = shareAmount(unavailable.json()) != 0, more = shareAmount(surge.json()) != 0;
+    if (down && more)
+        surge.invalidAs(goShare(surge.json()), "may not be set when maxUnavailable is non-zero");
+    else if (!down && !more)
+        unavailable.required("cannot be 0 when maxSurge is 0");
+}
+
+void checkSetStrategy(const Field& strategy) {
+    const Field rolling = strategy["rollingUpdate"];
+    if (strategy["type"].is("RollingUpdate"))
+        rolling["partition"].notNegative();
+    else if (!strategy["type"].is("OnDelete"))
+        strategy.invalidAs("apps.StatefulSetUpdateStrategy{}",
+                           "must be 'RollingUpdate' or 'OnDelete'");
+    else if (rolling)
+        rolling.invalidAs("apps.RollingUpdateStatefulSetStrategy{}",
+                          "only allowed for updateStrategy 'RollingUpdate'");
+}
+
+// Typed objects come often, so no path is made while their numbers are right.
+void checkCount(Checks& checks, const char* path, std::int64_t value) {
+    if (value < 0) checks.notNegative(path, value);
+}
+
+template <class T>
+void checkTypedSelectorStays(Checks& checks, const T& before, const T& now, const Json* treeBefore,
+                             const Json* tree) {
+    if (tree && treeBefore)
+        checkSelectorStays(Field(checks, *treeBefore)["spec"]["selector"],
+                           Field(checks, *tree)["spec"]["selector"]);
+    else if (now.selector != before.selector)
+        checks.immutable("spec.selector", goSelector(codec::toJson(now.selector)));
+}
+
+} // namespace
+
+std::int64_t shareAmount(const Json& share) {
+    if (!share.is_string()) return share.is_null() ? 0 : share.get<std::int64_t>();
+    const auto& text = share.get_ref<const std::string&>();
+    return isPercentage(text) && text.size() < 19 ? std::stoll(text) : 0;
+}
+
+void checkShare(Checks& checks, const Path& path, const Json& share) {
+    if (!share.is_string())
+        checks.notNegative(path, shareAmount(share));
+    else if (!isPercentage(share.get_ref<const std::string&>()))
+        checks.invalid(path, goShare(share),
+                       "a valid percent string must be a numeric string followed by an ending "
+                       "'%' (e.g. '1%',  or '93%', regex used for validation is '[0-9]+%')");
+}
+
+void check(Checks& checks, const Deployment& deployment, const Json* tree) {
+    checkCount(checks, "spec.replicas", deployment.replicas);
+    checkReplicated(checks, deployment, tree);
+    if (tree) checkDeploymentStrategy(Field(checks, *tree)["spec"]["strategy"]);
+    checkCount(checks, "spec.minReadySeconds", deployment.minReadySeconds);
+    checkCount(checks, "spec.revisionHistoryLimit", deployment.revisionHistoryLimit.value_or(0));
+    if (const auto& deadline = deployment.progressDeadlineSeconds) {
+        checkCount(checks, "spec.progressDeadlineSeconds", *deadline);
+        if (*deadline <= deployment.minReadySeconds)
+            checks.invalidNumber("spec.progressDeadlineSeconds", *deadline,
+                                 "must be greater than minReadySeconds");
+    }
+}
+
+void check(Checks& checks, const ReplicaSet& set, const Json* tree) {
+    checkCount(checks, "spec.replicas", set.replicas);
+    checkCount(checks, "spec.minReadySeconds", set.minReadySeconds);
+    checkReplicated(checks, set, tree);
+}
+
+void checkUpdate(Checks& checks, const Deployment& before, const Deployment& now,
+                 const Json* treeBefore, const Json* tree) {
+    check(checks, now, tree);
+    checkTypedSelectorStays(checks, before, now, treeBefore, tree);
+}
+
+void checkUpdate(Checks& checks, const ReplicaSet& before, const ReplicaSet& now,
+                 const Json* treeBefore, const Json* tree) {
+    // The strategy checks the set as a new one and then as an update.
+    check(checks, now, tree);
+    if (checks.any()) check(checks, now, tree);
+    checkTypedSelectorStays(checks, before, now, treeBefore, tree);
+}
+
+void checkReplicationSpec(const Field& spec) {
+    spec["minReadySeconds"].notNegative();
+    spec["selector"].need();
+    spec["replicas"].notNegative();
+    const Field podTemplate = spec["template"];
+    if (!podTemplate) return podTemplate.required();
+    LabelSelector selector;
+    selector.matchLabels = codec::stringMapAt(spec.json(), "selector");
+    const StringMap labels = codec::stringMapAt(podTemplate["metadata"].json(), "labels");
+    if (!selector.matches(labels))
+        podTemplate["metadata"]["labels"].invalidAs(goMap(labels),
+                                                    "`selector` does not match template `labels`");
+    checkPodTemplate(podTemplate);
+    checkRunsForEver(spec, "ReplicationController");
+}
+
+void checkStatefulSetSpec(const Field& spec) {
+    if (const Field policy = spec["podManagementPolicy"];
+        !policy.isOneOf({"OrderedReady", "Parallel"}))
+        policy.invalid("must be 'OrderedReady' or 'Parallel'");
+    checkSetStrategy(spec["updateStrategy"]);
+    for (const char* name : {"whenDeleted", "whenScaled"})
+        spec["persistentVolumeClaimRetentionPolicy"][name].oneOf({"Retain", "Delete"});
+    checkNotNegative(spec, {"replicas", "minReadySeconds"});
+    spec["ordinals"]["start"].notNegative();
+    // Kubernetes does not look into the pods' spec, because some volumes come with their claims.
+    if (checkOwnSelector(spec, "statefulset", "")) checkTemplateMetadata(spec["template"]);
+    checkRunsForEver(spec, "StatefulSet");
+}
+
+void checkStatefulSetChange(const Field& old, const Field& spec) {
+    for (const char* name : {"selector", "volumeClaimTemplates", "serviceName",
+                             "podManagementPolicy", "revisionHistoryLimit"})
+        if (old[name].json() != spec[name].json())
+            return spec.forbidden(
+                "updates to statefulset spec for fields other than 'replicas', "
+                "'ordinals', 'template', 'updateStrategy', "
+                "'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden");
+}
+
+void checkDaemonSetSpec(const Field& spec) {
+    if (checkUsableSelector(spec["selector"])) checkSelectsTemplate(spec);
+    checkSelectsSomething(spec["selector"], "daemonset");
+    checkPodTemplate(spec["template"]);
+    checkRunsForEver(spec, "DaemonSet");
+    spec["minReadySeconds"].notNegative();
+    checkDaemonStrategy(spec["updateStrategy"]);
+    spec["revisionHistoryLimit"].notNegative();
+}
+
+void checkControllerRevision(const Field& revision) {
+    revision["revision"].notNegative();
+    if (const Field data = revision["data"]; !data.json().is_object())
+        data.required(data ? "data must be a valid JSON object" : "data is mandatory");
+}
+
+} // namespace maqueta::api::validation

@@ -1,0 +1,281 @@
+// These check Jobs and CronJobs (pkg/apis/batch/validation).
+#include "api/codec/parts.h"
+#include "api/schedule.h"
+#include "api/validation/workloads/kind_rules.h"
+
+#include <algorithm>
+
+namespace maqueta::api::validation {
+namespace {
+
+void checkAtMostItems(const Field& list, std::size_t limit) {
+    if (list.size() > limit) list.checks().tooMany(list.path(), list.size(), limit);
+}
+
+void checkListedChoice(const Field& choice, Field::Names supported) {
+    Complaints quoted;
+    for (const std::string_view name : supported) quoted.push_back(goQuoted(name));
+    if (choice.need("valid values: [" + joined(quoted, " ") + "]")) choice.oneOf(supported);
+}
+
+void checkExitCodes(const Field& codes, const Field& pod) {
+    checkListedChoice(codes["operator"], {"In", "NotIn"});
+    const std::vector<Field> containers = allContainers(pod);
+    const Field name = codes["containerName"], values = codes["values"];
+    if (name && std::none_of(containers.begin(), containers.end(),
+                             [&](const Field& c) { return c["name"].is(name.text()); }))
+        name.invalid("must be one of the container or initContainer names in the pod template");
+    if (values.empty())
+        values.invalidAs(values.shownList("int32"), "at least one value is required");
+    checkAtMostItems(values, 255);
+    std::set<std::int64_t> seen;
+    for (const Field& value : values.items()) {
+        if (codes["operator"].is("In") && value.number() == 0)
+            value.invalid("must not be 0 for the In operator");
+        if (!seen.insert(value.number()).second) value.duplicate();
+    }
+    if (!std::is_sorted(values.json().begin(), values.json().end()))
+        values.invalidAs(values.shownList("int32"), "must be ordered");
+}
+
+void checkFailurePolicy(const Field& spec) {
+    const Field rules = spec["podFailurePolicy"]["rules"];
+    checkAtMostItems(rules, 20);
+    for (const Field& rule : rules.items()) {
+        const Field action = rule["action"], codes = rule["onExitCodes"],
+                    patterns = rule["onPodConditions"];
+        checkListedChoice(action, {"Count", "FailIndex", "FailJob", "Ignore"});
+        if (action.is("FailIndex") && !spec["backoffLimitPerIndex"])
+            action.invalid("requires the backoffLimitPerIndex to be set");
+        if (codes) checkExitCodes(codes, spec["template"]["spec"]);
+        checkAtMostItems(patterns, 20);
+        for (const Field& pattern : patterns.items()) {
+            pattern["type"].follows(qualifiedNameErrors);
+            checkListedChoice(pattern["status"], {"False", "True", "Unknown"});
+        }
+        if (codes && patterns)
+            rule.invalidAs("", "specifying both OnExitCodes and OnPodConditions is not supported");
+        if (!codes && !patterns)
+            rule.invalidAs("", "specifying one of OnExitCodes and OnPodConditions is required");
+    }
+}
+
+std::string notAbove(std::int64_t limit) {
+    return "must be less than or equal to " + std::to_string(limit);
+}
+
+void checkSuccessPolicy(const Field& policy, std::int64_t completions) {
+    const Field rules = policy["rules"];
+    rules.need("at least one rules must be specified when the successPolicy is specified");
+    checkAtMostItems(rules, 20);
+    for (const Field& rule : rules.items()) {
+        const Field indexes = rule["succeededIndexes"], count = rule["succeededCount"];
+        if (!indexes && !count)
+            rule.required("at least one of succeededCount or succeededIndexes must be specified");
+        if (indexes.text().size() > 65536) indexes.checks().tooLong(indexes.path(), 65536);
+        const std::int64_t named = checkIndexes(indexes, "succeededIndexes", completions);
+        if (!count) continue;
+        count.notNegative();
+        checkAtMost(count, completions,
+                    notAbove(completions) + " (the number of specified completions)");
+        if (indexes)
+            checkAtMost(count, named,
+                        notAbove(named) +
+                            " (the number of indexes in the specified succeededIndexes field)");
+    }
+}
+
+void checkJobManager(const Field& manager) {
+    const std::string_view text = manager.text();
+    const std::size_t slash = text.find('/');
+    if (!manager || !manager.need()) return;
+    if (slash == std::string_view::npos || slash == 0 || slash + 1 == text.size()) {
+        manager.invalid("must be a domain-prefixed path (such as \"acme.io/foo\")");
+    } else {
+        const std::string_view domain = text.substr(0, slash), path = text.substr(slash + 1);
+        manager.checks().invalidText(manager.path(), domain, dns1123SubdomainErrors(domain));
+        const auto fits = [](char c) {
+            return isAlphanumeric(c) ||
+                   std::string_view("/-._~%!$&'()*+,;=:").find(c) != std::string_view::npos;
+        };
+        if (!std::all_of(path.begin(), path.end(), fits))
+            manager.invalidAs(
+                goQuoted(path),
+                R"(Invalid path (regex used for validation is '[A-Za-z0-9/\-._~%!$&'()*+,;=:]+'))");
+    }
+    if (text.size() > 63) manager.checks().tooLong(manager.path(), 63);
+}
+
+// The status names indexes one by one, so their numbers have limits.
+void checkIndexedJob(const Field& spec) {
+    constexpr std::int64_t most = 100'000, mostOfMany = 10'000;
+    const Field completions = spec["completions"], parallelism = spec["parallelism"],
+                failed = spec["maxFailedIndexes"];
+    if (!completions) completions.required("when completion mode is Indexed");
+    checkAtMost(parallelism, most, notAbove(most) + " when completion mode is Indexed");
+    if (completions && failed)
+        checkAtMost(failed, completions.number(), "must be less than or equal to completions");
+    checkAtMost(failed, most, notAbove(most));
+    if (completions.number() <= most || !spec["backoffLimitPerIndex"]) return;
+    if (!failed) failed.required("must be specified when completions is above 100000");
+    for (const Field& number : {parallelism, failed})
+        checkAtMost(number, mostOfMany,
+                    notAbove(mostOfMany) +
+                        " when completions are above 100000 and used with backoff limit per index");
+}
+
+// A CronJob's template has such a spec, too.
+void checkJobSpec(const Field& spec) {
+    constexpr std::string_view needsIndexes = "requires indexed completion mode";
+    checkNotNegative(spec, {"parallelism", "completions", "activeDeadlineSeconds", "backoffLimit",
+                            "ttlSecondsAfterFinished", "backoffLimitPerIndex", "maxFailedIndexes"});
+    if (spec["maxFailedIndexes"] && !spec["backoffLimitPerIndex"])
+        spec["backoffLimitPerIndex"].required("when maxFailedIndexes is specified");
+    checkJobManager(spec["managedBy"]);
+    const Field mode = spec["completionMode"];
+    if (mode) mode.oneOf({"NonIndexed", "Indexed"});
+    if (mode.is("Indexed")) checkIndexedJob(spec);
+    for (const char* name : {"backoffLimitPerIndex", "maxFailedIndexes"})
+        if (spec[name] && (!mode || mode.is("NonIndexed"))) spec[name].invalid(needsIndexes);
+    checkFailurePolicy(spec);
+    if (const Field policy = spec["successPolicy"]; policy && !mode.is("Indexed"))
+        policy.invalidAs("batch.SuccessPolicy{}", needsIndexes);
+    else if (policy)
+        checkSuccessPolicy(policy, spec["completions"].number());
+    if (const Field policy = spec["podReplacementPolicy"]; policy && spec["podFailurePolicy"])
+        policy.oneOf({"Failed"});
+    else if (policy)
+        policy.oneOf({"Failed", "TerminatingOrFailed"});
+    checkPodTemplate(spec["template"]);
+    const Field restart = spec["template"]["spec"]["restartPolicy"];
+    if (restart.isOneOf({"Always", ""}))
+        restart.required(R"(valid values: "OnFailure", "Never")");
+    else if (restart.is("OnFailure") && spec["podFailurePolicy"])
+        restart.invalid("only \"Never\" is supported when podFailurePolicy is specified");
+    else
+        restart.oneOf({"OnFailure", "Never"});
+}
+
+void checkJobSpecAndSelector(const Field& spec) {
+    checkJobSpec(spec);
+    if (!spec["selector"]) spec["selector"].required();
+    if (checkUsableSelector(spec["selector"])) checkSelectsTemplate(spec);
+}
+
+// Unless it has a selector of its own, a Job knows its pods by labels with its uid and its name.
+void checkGeneratedSelector(const ObjectMeta& meta, const Field& old, const Field& spec) {
+    const Field selector = spec["selector"], labels = spec["template"]["metadata"]["labels"];
+    if (spec["manualSelector"].json() == true || !selector) return;
+    const std::string prefix = "batch.kubernetes.io/";
+    const Field oldLabels = old["template"]["metadata"]["labels"];
+    const bool prefixed =
+        !old || (oldLabels.key(prefix + "job-name") && oldLabels.key(prefix + "controller-uid"));
+    StringMap expected;
+    const auto expect = [&](const std::string& key, const Text& value) {
+        const std::string detail = "must be '" + value.str() + "'";
+        if (const Field label = labels.key(key); !label)
+            label.required(detail);
+        else if (!label.is(value))
+            label.invalidAs(goMap(labels.json()), detail);
+        expected.set(key, value);
+    };
+    expect("controller-uid", meta.uid);
+    expect("job-name", meta.name);
+    if (prefixed) {
+        expect(prefix + "controller-uid", meta.uid);
+        expect(prefix + "job-name", meta.name);
+    }
+    Checks apart;
+    if (checkUsableSelector({apart, selector.json()}) &&
+        !codec::selectorAt(spec.json(), "selector").matches(expected))
+        selector.invalidAs(shownSelector(selector), "`selector` not auto-generated");
+}
+
+// Returns what may not change of the template of a Job that is suspended and has never run.
+Json fixedPartOfWaitingJob(const Field& podTemplate) {
+    Json meta = podTemplate["metadata"] ? podTemplate["metadata"].json() : Json::object();
+    Json pod = withoutChoiceOfNodes(podTemplate["spec"].json());
+    for (const char* name : {"labels", "annotations"}) meta.erase(name);
+    if (pod.is_object())
+        for (const char* name : {"tolerations", "schedulingGates"}) pod.erase(name);
+    return Json::array({meta, pod});
+}
+
+void checkTimeZone(const Field& zone) {
+    const std::string& name = zone.text();
+    if (name.empty()) return zone.invalid("timeZone must be nil or non-empty string");
+    if (lowerCase(name) == "local")
+        zone.invalid(
+            "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones");
+    if (name != "Local" && !isTimeZone(name)) zone.invalid("unknown time zone " + name);
+}
+
+void checkCronSchedule(const Field& schedule, const Field& old, const Field& zone) {
+    const auto namesZone = [](const Field& one) {
+        return one.text().find("TZ") != std::string::npos;
+    };
+    if (!schedule.need()) return;
+    if (!namesZone(schedule)) {
+        if (const auto read = Schedule::parse(schedule.text()); !read)
+            schedule.invalid(read.error().message);
+    } else if (!namesZone(old)) {
+        schedule.invalid("cannot use TZ or CRON_TZ in schedule, use timeZone field instead");
+    } else if (zone) {
+        schedule.invalid("cannot use both timeZone field and TZ or CRON_TZ in schedule");
+    }
+}
+
+} // namespace
+
+void checkJob(const ObjectMeta& meta, const Field& old, const Field& spec) {
+    checkGeneratedSelector(meta, old, spec);
+    checkJobSpecAndSelector(spec);
+    const std::int64_t completions = spec["completions"].number();
+    if (!spec["completionMode"].is("Indexed") || completions <= 0) return;
+    if (const std::string host = meta.name.str() + "-" + std::to_string(completions - 1);
+        !dns1123LabelErrors(host).empty())
+        spec.checks().invalidText("metadata.name", meta.name,
+                                  "will not able to create pod with invalid DNS label: " + host);
+}
+
+void checkJobChange(const Field& oldJob, const Field& spec) {
+    const Field old = oldJob["spec"], completions = spec["completions"];
+    const auto stays = [&](const char* name, std::string_view type = {}) {
+        if (spec[name])
+            spec[name].keeps(old[name], type);
+        else if (old[name])
+            spec.checks().immutable(spec[name].path(), shownNull);
+    };
+    // The strategy checks the Job as a new one and then as an update.
+    if (spec.checks().any()) checkJobSpecAndSelector(spec);
+    if (!spec["completionMode"].is("Indexed"))
+        stays("completions");
+    else if (completions && completions.json() != old["completions"].json() &&
+             completions.json() != spec["parallelism"].json())
+        completions.invalid("can only be modified in tandem with spec.parallelism");
+    checkSelectorStays(old["selector"], spec["selector"]);
+    const bool waits = old["suspend"].json() == true && !oldJob["status"]["startTime"];
+    if (!waits || fixedPartOfWaitingJob(old["template"]) != fixedPartOfWaitingJob(spec["template"]))
+        stays("template", "core.PodTemplateSpec");
+    stays("completionMode");
+    stays("podFailurePolicy", "batch.PodFailurePolicy");
+    stays("backoffLimitPerIndex");
+    stays("managedBy");
+    stays("successPolicy", "batch.SuccessPolicy");
+}
+
+void checkCronJobSpec(const Field& old, const Field& spec) {
+    const Field zone = spec["timeZone"], job = spec["jobTemplate"]["spec"];
+    checkCronSchedule(spec["schedule"], old["schedule"], zone);
+    spec["startingDeadlineSeconds"].notNegative();
+    if (zone && zone.json() != old["timeZone"].json()) checkTimeZone(zone);
+    checkRequiredChoice(spec["concurrencyPolicy"], {"Allow", "Forbid", "Replace"});
+    checkJobSpec(job);
+    if (const Field selector = job["selector"])
+        selector.invalidAs(shownSelector(selector), "`selector` will be auto-generated");
+    if (const Field manual = job["manualSelector"]; manual.json() == true)
+        manual.unsupported({"nil", "false"});
+    checkNotNegative(spec, {"successfulJobsHistoryLimit", "failedJobsHistoryLimit"});
+}
+
+} // namespace maqueta::api::validation

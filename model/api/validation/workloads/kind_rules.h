@@ -1,0 +1,39 @@
+// These are the checks of one kind each, behind workloads.h.
+#pragma once
+
+#include "api/kinds/all.h"
+#include "api/validation/workloads/pod_checks.h"
+
+namespace maqueta::api::validation {
+
+void checkStatefulSetSpec(const Field& spec);
+void checkStatefulSetChange(const Field& old, const Field& spec);
+void checkDaemonSetSpec(const Field& spec);
+void checkReplicationSpec(const Field& spec);
+void checkControllerRevision(const Field& revision);
+// `old` is absent for a new object.
+void checkJob(const ObjectMeta& meta, const Field& old, const Field& spec);
+void checkJobChange(const Field& oldJob, const Field& spec);
+void checkCronJobSpec(const Field& old, const Field& spec);
+
+void checkPodStatus(const Field& old, const Field& pod);
+void checkJobStatus(const Field& old, const Field& status, const Field& spec);
+void checkAppsStatus(Checks& checks, const Object& before, const Object& now);
+
+// Returns whether the selector can be used. Kubernetes reports its errors and then does without it.
+bool checkUsableSelector(const Field& selector);
+// A spec without a selector selects nothing.
+void checkSelectsTemplate(const Field& spec);
+void checkSelectorStays(const Field& old, const Field& selector);
+// Returns the selector as an error shows it.
+std::string shownSelector(const Field& selector);
+// Returns a pod's spec without its node selector and its affinity to nodes.
+Json withoutChoiceOfNodes(Json spec);
+// This is how Go prints a pointer to nothing.
+constexpr const char* shownNull = "\"null\"";
+
+// A Job names some of its indexes as "1,3-5". This returns how many the field names, or 0 after an
+// error. `name` is that of the field.
+std::int64_t checkIndexes(const Field& indexes, const char* name, std::int64_t completions);
+
+} // namespace maqueta::api::validation

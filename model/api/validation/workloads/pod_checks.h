@@ -1,0 +1,75 @@
+// These check the parts of a pod's spec (pkg/apis/core/validation/validation.go). Each reports its
+// errors in Kubernetes' order, and passes a part that is absent.
+#pragma once
+
+#include "api/validation/field.h"
+
+#include <map>
+#include <set>
+
+namespace maqueta::api::validation {
+
+using NameSet = std::set<std::string, std::less<>>;
+
+// A volume is here by its name, unless it has an error. The value says whether a claim gives it.
+using SoundVolumes = std::map<std::string, bool, std::less<>>;
+
+// `pod` is the metadata of a pod, and null for a template.
+void checkPodSpec(const Field& spec, const ObjectMeta* pod);
+void checkPodTemplate(const Field& podTemplate);
+// Kubernetes leaves "metadata" out of the paths of these errors.
+void checkTemplateMetadata(const Field& podTemplate);
+// Returns the init containers, the regular ones and the ephemeral ones, in this order.
+std::vector<Field> allContainers(const Field& spec);
+
+// Some annotations have a meaning on pods.
+void checkPodAnnotations(const Field& annotations, const Field& spec);
+void checkProfilesAgree(const Field& annotations, const Field& spec);
+
+SoundVolumes checkVolumes(const Field& volumes, std::string_view podName);
+// This has the rules of hostPath, nfs and the plugins of old clouds and stores, which a
+// PersistentVolume may have, too. `type` is the name of the field.
+void checkVolumeSource(const Field& source, std::string_view type, bool persistent);
+void checkCsiDriverName(const Field& name);
+bool stepsBack(std::string_view path);
+void checkDescendingPath(const Field& path);
+
+void checkContainers(const Field& spec, const SoundVolumes& volumes);
+void checkImageIsTrimmed(const Field& container);
+void checkEnvironment(const Field& container);
+void checkFieldReference(const Field& reference, Field::Names known);
+void checkResourceReference(const Field& reference, bool inVolume);
+void checkProbesAndHooks(const Field& container, std::int64_t graceSeconds);
+
+void checkResources(const Field& resources);
+void checkOverhead(const Field& amounts);
+bool isNativeResource(std::string_view name);
+bool allowsOvercommit(std::string_view name);
+Complaints resourceNameErrors(std::string_view name);
+Complaints containerResourceNameErrors(std::string_view name);
+
+void checkPodSecurity(const Field& spec);
+void checkContainerSecurity(const Field& security);
+void checkWindowsOptions(const Field& options);
+void checkHostProcesses(const Field& spec);
+void checkOperatingSystem(const Field& spec);
+
+constexpr const char* requiredTerms = "requiredDuringSchedulingIgnoredDuringExecution";
+constexpr const char* preferredTerms = "preferredDuringSchedulingIgnoredDuringExecution";
+void checkSelector(const Field& selector);
+void checkNodeSelector(const Field& selector);
+void checkPodAffinities(const Field& affinity);
+void checkTolerations(const Field& tolerations);
+void checkTopologySpread(const Field& constraints);
+// Returns nothing for a label that nodes still have.
+std::string oldNodeLabelWarning(std::string_view key);
+
+// These small rules stand in many places.
+void checkLabelMap(const Field& labels);
+void checkRequiredChoice(const Field& choice, Field::Names supported);
+void checkWithin(const Field& number, std::int64_t low, std::int64_t high);
+void checkNotNegative(const Field& owner, std::initializer_list<const char*> numbers);
+void checkAtMost(const Field& number, std::int64_t limit, std::string_view detail);
+bool isPadded(std::string_view text);
+
+} // namespace maqueta::api::validation
