@@ -2,10 +2,11 @@
 
 #include "api/codec/parts.h"
 #include "api/codec/versions.h"
+#include "api/custom/versions.h"
+#include "api/descriptions/descriptions.h"
 #include "api/discovery.h"
 #include "api/http/served_groups.h"
 #include "api/schema/schema.h"
-#include "api/walk.h"
 #include "app/server/handler/answer.h"
 
 #include <algorithm>
@@ -24,6 +25,24 @@ using api::schema::Struct;
 using base::Json;
 
 constexpr const char *jsonType = "application/json", *title = "Kubernetes", *release = "v1.32.13";
+
+void addSentence(Json& schema, const std::string& subject) {
+    const char* says = api::descriptionOf(subject);
+    if (!says) return;
+    // OpenAPI ignores whatever stands beside a reference.
+    if (const auto reference = schema.find("$ref"); reference != schema.end()) {
+        Json inner = Json::array({{{"$ref", *reference}}});
+        schema.erase(reference);
+        schema["allOf"] = std::move(inner);
+    }
+    schema["description"] = says;
+}
+
+std::string subjectOf(const std::string& type, const std::string& field) {
+    const bool ofAll = api::custom::isMetaField(field) || field == "spec" || field == "status";
+    if (ofAll && api::descriptionOf(type)) return "Object." + field;
+    return (type == "EphemeralContainer" ? "Container" : type) + "." + field;
+}
 
 // One document: the schemas that its kinds need, each once.
 class Schemas {
@@ -44,15 +63,27 @@ public:
         Json properties = Json::object(), required = Json::array();
         for (const Field& field : type.fields) {
             properties[field.name] = property(field);
+            addSentence(properties[field.name], subjectOf(type.name, field.name));
             if (!field.omitEmpty) required.push_back(field.name);
             if (field.record) add(*field.record);
         }
         Json& schema = all_[name];
         schema["type"] = "object";
+        addSentence(schema, type.name);
         schema["properties"] = std::move(properties);
         if (!required.empty()) schema["required"] = std::move(required);
     }
-    void put(const std::string& type, Json schema) { all_[nameOf(type)] = std::move(schema); }
+    // A custom kind has the schema of its definition, and the fields that every object has.
+    void addCustom(const std::string& kind, Json schema) {
+        add(api::schema::structNamed("ObjectMeta"));
+        Json& properties = schema["properties"];
+        if (!properties.is_object()) properties = Json::object();
+        properties["apiVersion"] = properties["kind"] = simple("string");
+        properties["metadata"] = reference("ObjectMeta");
+        for (const std::string field : {"apiVersion", "kind", "metadata"})
+            addSentence(properties[field], "Object." + field);
+        all_[nameOf(kind)] = std::move(schema);
+    }
     Json take() { return std::move(all_); }
 
 private:
@@ -151,25 +182,15 @@ void addPaths(Json& paths, const std::string& root, const ServedResource& resour
     if (!custom) content["application/strategic-merge-patch+json"]["schema"] = {{"type", "object"}};
 }
 
-// What a definition says about the fields of its kind.
-Json customSchema(const store::Table& definitions, const std::string& group,
-                  const std::string& version, const std::string& kind) {
-    Json found = {{"type", "object"}, {"x-kubernetes-preserve-unknown-fields", true}};
-    api::forEachObject(definitions, api::Kind::CustomResourceDefinition, {},
-                       [&](const api::Object& definition) {
-                           if (!definition.rest) return;
-                           const Json& spec = api::codec::at(definition.rest->value, "spec");
-                           if (api::codec::textAt(spec, "group") != group ||
-                               api::codec::textAt(api::codec::at(spec, "names"), "kind") != kind)
-                               return;
-                           for (const Json& one : api::codec::at(spec, "versions")) {
-                               const Json& schema =
-                                   api::codec::at(api::codec::at(one, "schema"), "openAPIV3Schema");
-                               if (api::codec::textAt(one, "name") == version && schema.is_object())
-                                   found = schema;
-                           }
-                       });
-    return found;
+// The metrics have no definition, and one that was stored unchecked may have no schema.
+Json customSchema(const Json* spec, const std::string& apiVersion, const std::string& kind) {
+    if (spec)
+        if (const Json& own = api::custom::schemaIn(api::custom::versionIn(*spec, apiVersion));
+            own.is_object())
+            return own;
+    Json open = {{"type", "object"}, {api::custom::keepsUnknown, true}};
+    if (!spec) addSentence(open, kind);
+    return open;
 }
 
 HttpResponse documentOf(const ServedGroup& group, const ServedVersion& version,
@@ -184,14 +205,16 @@ HttpResponse documentOf(const ServedGroup& group, const ServedVersion& version,
         const Json kind = {
             {"group", group.name}, {"version", version.version}, {"kind", resource.kind}};
         const api::Kind known = api::servedKind(apiVersion, resource.kind);
-        const Struct* type = known == api::Kind::Other ? api::schema::findStruct(resource.kind)
-                                                       : api::codec::schemaOf(known, apiVersion);
+        const Json* spec = api::findCustomSpec(definitions, apiVersion, resource.kind);
+        const Struct* type = known != api::Kind::Other ? api::codec::schemaOf(known, apiVersion)
+                             : spec                    ? nullptr
+                                                       : api::schema::findStruct(resource.kind);
         if (type) {
             schemas.add(*type, Json::array({kind}));
         } else {
-            Json schema = customSchema(definitions, group.name, version.version, resource.kind);
+            Json schema = customSchema(spec, apiVersion, resource.kind);
             schema["x-kubernetes-group-version-kind"] = Json::array({kind});
-            schemas.put(resource.kind, std::move(schema));
+            schemas.addCustom(resource.kind, std::move(schema));
         }
         addPaths(paths, root, resource, kind, schemas.reference(type ? type->name : resource.kind),
                  !type);

@@ -1,5 +1,6 @@
 // The API's description of itself (OpenAPI v3), made from the table of fields: what `kubectl
-// explain` shows, and how `kubectl apply` merges lists. Texts that explain a field are not in it.
+// explain` shows, and how `kubectl apply` merges lists. The sentences are those of
+// api/descriptions, or those of a definition.
 #pragma once
 
 #include "api/http/url.h"

@@ -1,5 +1,6 @@
 #include "views/editor/fields/field.h"
 
+#include "api/descriptions/descriptions.h"
 #include "views/editor/fields/lenses.h"
 
 namespace maqueta::views::form {
@@ -70,6 +71,10 @@ Field Field::through(Lens other) && {
 void Field::write(Json& scope, Json value) const {
     writeAt(scope, path, std::move(value), required ? Parents::Kept : Parents::Removed);
     if (after) after(scope);
+}
+
+QString about(std::string_view subject) {
+    return QCoreApplication::translate("Fields", api::descriptionOf(subject));
 }
 
 Field line(std::string path, Lens lens, QString label, QString help) {

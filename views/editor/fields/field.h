@@ -103,6 +103,10 @@ struct Field {
     void write(Json& scope, Json value) const;
 };
 
+// Returns the sentence that `kubectl explain` has for a field such as "PodSpec.nodeName", in the
+// language that is shown.
+QString about(std::string_view subject);
+
 Field line(std::string path, Lens lens, QString label, QString help = {});
 Field line(std::string path, QString label, QString help = {});
 Field number(std::string path, QString label, QString help = {});

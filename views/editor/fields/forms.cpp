@@ -27,11 +27,11 @@ public:
 
     static Field ownLabels() {
         return chips("/metadata/labels", labels(), tr("Labels"),
-            tr("Selectors find this object by its labels."));
+            about("ObjectMeta.labels"));
     }
     static Field annotations() {
         return keyed("/metadata/annotations", tr("Annotations"),
-            tr("Annotations are notes for people and tools, and no selector reads them."),
+            about("ObjectMeta.annotations"),
             valueCell(Editor::Text, severalLines()));
     }
     static Field facts() {
@@ -51,12 +51,12 @@ private:
         return choice("/spec/accessModes",
             {{"ReadWriteOnce", tr("one node writes")}, {"ReadWriteOncePod", tr("one pod writes")},
              {"ReadOnlyMany", tr("many nodes read")}, {"ReadWriteMany", tr("many nodes write")}},
-            tr("Access"), tr("A claim is bound only to a volume that allows its kind of access."))
+            tr("Access"), about("PersistentVolumeClaimSpec.accessModes"))
             .through(joined(words()));
     }
     static Field storageClass() {
         return line("/spec/storageClassName", tr("Storage class"),
-            tr("A claim and a volume fit together only when they name the same class."));
+            about("PersistentVolumeClaimSpec.storageClassName"));
     }
 
     static std::vector<Column> configMap() {
@@ -69,7 +69,7 @@ private:
         return {{4, {keyed("/data", tr("Data"),
                     tr("Type values as they are; the form writes them in base64, which hides them "
                        "from nobody."), valueCell(Editor::HiddenText, codedLines()))}},
-                {1, {line("/type", tr("Type"), tr("The type says which keys a Secret must have."))
+                {1, {line("/type", tr("Type"), about("Secret.type"))
                     .offering(spelled({"Opaque", "kubernetes.io/tls", "kubernetes.io/basic-auth",
                                        "kubernetes.io/dockerconfigjson"})).hint("Opaque"),
                      immutable()}}};
@@ -78,7 +78,7 @@ private:
     static std::vector<Column> claim() {
         return {
             {1, {line("/spec/resources/requests/storage", bytes(), tr("Size"),
-                    tr("The claim asks for a volume of at least this size.")),
+                    about("VolumeResourceRequirements.requests")),
                  accessModes()}},
             {1, {storageClass()}},
             {1, {links(EdgeType::Uses, tr("Volume"),
@@ -87,7 +87,7 @@ private:
     static std::vector<Column> volume() {
         return {
             {1, {line("/spec/capacity/storage", bytes(), tr("Size"),
-                    tr("The volume serves a claim that asks for this much or less.")),
+                    about("PersistentVolumeSpec.capacity")),
                  accessModes()}},
             {1, {storageClass(),
                  choice("/spec/persistentVolumeReclaimPolicy",
@@ -95,7 +95,7 @@ private:
                     tr("When its claim goes"),
                     tr("A volume that keeps its data is not given to another claim."))}},
             {2, {line("/spec/hostPath/path", tr("Folder on the node"),
-                    tr("The data lies in this folder of whichever node runs the pod."))
+                    about("HostPathVolumeSource.path"))
                     .when(has("/spec/hostPath")),
                  nodeTerms("/spec/nodeAffinity/required/nodeSelectorTerms", tr("Reachable from"),
                     tr("Pods that use the volume run only on nodes that match one of these "
@@ -105,9 +105,9 @@ private:
     static std::vector<Column> autoscaler() {
         return {
             {1, {number("/spec/minReplicas", tr("Fewest pods"),
-                    tr("The autoscaler never asks for fewer pods than this.")).hint("1"),
+                    about("HorizontalPodAutoscalerSpec.minReplicas")).hint("1"),
                  number("/spec/maxReplicas", tr("Most pods"),
-                    tr("The autoscaler never asks for more pods than this.")).besidePrevious(),
+                    about("HorizontalPodAutoscalerSpec.maxReplicas")).besidePrevious(),
                  number("/spec/behavior/scaleDown/stabilizationWindowSeconds",
                     tr("Seconds before it shrinks"),
                     tr("The load must stay low for this long before pods are taken away."))
@@ -119,25 +119,25 @@ private:
                     tr("Pods are added while they use more than this share of the memory that "
                        "they request.")).besidePrevious()}},
             {1, {links(EdgeType::Scales, tr("Scales"),
-                    tr("The autoscaler sets the replicas of this workload."))}}};
+                    about("HorizontalPodAutoscalerSpec.scaleTargetRef"))}}};
     }
     static std::vector<Column> budget() {
         return {
             {1, {line("/spec/minAvailable", numberOrText(), tr("Keep at least"),
-                    tr("A drain evicts no pod when fewer than this number or share would stay "
-                       "ready.")).excluding("/spec/maxUnavailable"),
+                    about("PodDisruptionBudgetSpec.minAvailable"))
+                    .excluding("/spec/maxUnavailable"),
                  line("/spec/maxUnavailable", numberOrText(), tr("Or take at most"),
-                    tr("A drain waits while this number or share of the pods is not ready."))
+                    about("PodDisruptionBudgetSpec.maxUnavailable"))
                     .excluding("/spec/minAvailable").besidePrevious()}},
             {1, {chips("/spec/selector", labelSelector(), tr("Selector"),
-                    tr("The budget counts the pods that have all of these labels."))
+                    about("PodDisruptionBudgetSpec.selector"))
                     .offering(podLabels)}},
             {1, {links(EdgeType::Protects, tr("Protects"),
                     tr("The selector finds the pods of these workloads."))}}};
     }
     static std::vector<Column> quota() {
         Field all = keyed("/spec/hard", tr("All limits"),
-            tr("The API refuses whatever would take the namespace beyond one of these limits."),
+            about("ResourceQuotaSpec.hard"),
             line("/value", anyAmount(), tr("At most")).needed());
         all.cells.front() = std::move(all.cells.front()).offering(spelled(
             {"limits.cpu", "limits.memory", "requests.storage", "persistentvolumeclaims",
@@ -165,10 +165,10 @@ private:
                     tr("The machine is switched off, and starts again in this zone."))
                     .offering(zones),
                  toggle("/spec/unschedulable", true, tr("Cordoned"),
-                    tr("A cordoned node keeps its pods and gets no new ones."))}},
+                    about("NodeSpec.unschedulable"))}},
             {5, {ownLabels()}},
             {4, {rows("/spec/taints", tr("Taints"),
-                    tr("A taint keeps away every pod that does not tolerate it."),
+                    about("NodeSpec.taints"),
                     {line("/key", tr("Key")).needed().wide(3), line("/value", tr("Value")),
                      choice("/effect", taintEffects(), tr("Effect")).wide(3)})
                     .startingWith(R"({"effect": "NoSchedule"})")}}};

@@ -77,15 +77,15 @@ public:
         const auto ports = [](bool onNodes) {
             std::vector<Field> cells{
                 line("/port", wholeNumber(), tr("Port"),
-                    tr("Callers reach the Service at this port.")).needed(),
+                    about("ServicePort.port")).needed(),
                 line("/targetPort", numberOrText(), tr("Port of the pods"),
-                    tr("The Service passes connections on to this number or name of a port."))
+                    about("ServicePort.targetPort"))
                     .offering(containerPorts).hint(tr("the same")).wide(3),
                 line("/name", tr("Name")),
                 choice("/protocol", protocols(), tr("Protocol"))};
             if (onNodes)
                 cells.push_back(line("/nodePort", wholeNumber(), tr("Node port"),
-                    tr("Every node opens this port, and the API chooses one if you do not.")));
+                    about("ServicePort.nodePort")));
             return rows("/spec/ports", tr("Ports"),
                 tr("Each row leads one port of the Service to a port of its pods."),
                 std::move(cells)).then(namePorts)
@@ -94,13 +94,12 @@ public:
         return {{FormText::tr("Basics"), {
             {3, {choice("/spec/type",
                     spelled({"ClusterIP", "NodePort", "LoadBalancer", "ExternalName"}), tr("Type"),
-                    tr("The type says who can reach it: the cluster alone, or also those "
-                       "outside.")).then(fitToType),
+                    about("ServiceSpec.type")).then(fitToType),
                  line("/spec/externalName", tr("External name"),
-                    tr("The DNS answers with this name, and no pod is asked."))
+                    about("ServiceSpec.externalName"))
                     .when(is("/spec/type", "ExternalName")),
                  chips("/spec/selector", labels(), tr("Selector"),
-                    tr("The Service leads to the ready pods that have all of these labels."))
+                    about("ServiceSpec.selector"))
                     .offering(podLabels).when(inside),
                  toggle("/spec/clusterIP", "None", tr("Headless"),
                     tr("A headless Service has no address, and the DNS answers with those of its "
@@ -113,31 +112,31 @@ public:
             detailsPage({choice("/spec/sessionAffinity",
                 {{"None", tr("to any pod")}, {"ClientIP", tr("to the same pod")}},
                 tr("A caller's next connection goes"),
-                tr("With session affinity a caller's address decides which pod answers."))
+                about("ServiceSpec.sessionAffinity"))
                 .then([](Json& spec) { writeAt(spec, "/spec/sessionAffinityConfig", nullptr); })})};
     }
 
     static std::vector<Page> ingress() {
         const Field paths = rows("/http/paths", tr("Path"),
-            tr("The longest path that matches a request decides which Service gets it."),
+            about("HTTPIngressRuleValue.paths"),
             {line("/path", tr("Path")).needed().wide(3),
              choice("/pathType", {{"Prefix", tr("and below")}, {"Exact", tr("exactly")},
                                   {"ImplementationSpecific", tr("as the class says")}}, tr("Match"),
-                tr("A prefix also matches every path below it.")).wide(3),
+                about("HTTPIngressPath.pathType")).wide(3),
              line("/backend/service/name", "Service").offering(namesOf("Service")).needed().wide(3),
              line("/backend/service/port", backendPort(), tr("Port")).offering(servicePorts)
                 .needed()})
             .startingWith(R"({"path": "/", "pathType": "Prefix"})");
         return {{FormText::tr("Basics"), {
             {2, {rows("/spec/rules", tr("Rules"),
-                    tr("A rule takes the requests for one host name, or for all if it has none."),
+                    about("IngressSpec.rules"),
                     {line("/host", tr("Host")).hint(tr("every host")), Field(paths).wide(7)})
                     .startingWith(
                         R"({"http": {"paths": [{"path": "/", "pathType": "Prefix"}]}})")}},
             {1, {line("/spec/ingressClassName", tr("Class"),
-                    tr("The class says which ingress controller carries out these rules.")),
+                    about("IngressSpec.ingressClassName")),
                  rows("/spec/tls", "TLS",
-                    tr("These hosts are served over HTTPS with the certificate in the Secret."),
+                    about("IngressSpec.tls"),
                     {line("/hosts", joined(words()), tr("Hosts")),
                      line("/secretName", "Secret").offering(namesOf("Secret")).needed()}),
                  links(EdgeType::Routes, tr("Leads to"),
@@ -147,21 +146,21 @@ public:
 
     static std::vector<Page> policy() {
         const Field in = rows("/spec/ingress", tr("Lets in"),
-            tr("A connection comes in when one rule allows both its caller and its port."),
+            about("NetworkPolicySpec.ingress"),
             {peers("/from", tr("Caller")), ports()})
             .then([](Json& spec) { judgeDirection(spec, "Ingress", "/spec/ingress"); });
         const Field out = rows("/spec/egress", tr("Lets out"),
-            tr("A connection goes out when one rule allows both its target and its port."),
+            about("NetworkPolicySpec.egress"),
             {peers("/to", tr("Destination")), ports()})
             .then([](Json& spec) { judgeDirection(spec, "Egress", "/spec/egress"); });
         return {{FormText::tr("Basics"), {
             {1, {chips("/spec/podSelector", labelSelector(), tr("Selector"),
-                    tr("The policy fences in the pods that have all of these labels."))
+                    about("NetworkPolicySpec.podSelector"))
                     .offering(podLabels).hint(tr("all pods")),
                  choice("/spec/policyTypes",
                     {{"Ingress", tr("what comes in")}, {"Egress", tr("what goes out")},
                      {"Ingress, Egress", tr("both directions")}}, tr("Judges"),
-                    tr("In a direction that is judged, whatever no rule allows is refused."))
+                    about("NetworkPolicySpec.policyTypes"))
                     .through(judgedDirections()),
                  links(EdgeType::Protects, tr("Protects"),
                     tr("The selector finds the pods of these workloads."))}},
@@ -178,13 +177,13 @@ private:
              line("/namespaceSelector", peerNamespaces(), tr("In namespace")).offering(namespaces)
                 .hint(tr("this one")).when(inside),
              line("/ipBlock/cidr", tr("Or addresses"),
-                tr("A range such as 10.0.0.0/24 stands for addresses outside the cluster."))
+                about("IPBlock.cidr"))
                 .when([](const Json& peer) { return peer.empty() || peer.contains("ipBlock"); })})
             .hint(tr("anybody")).wide(4);
     }
     static Field ports() {
         return rows("/ports", tr("Port"),
-            tr("These are ports of the pods, and not those of their Service."),
+            about("NetworkPolicyIngressRule.ports"),
             {line("/port", numberOrText(), tr("Port")).offering(containerPorts).needed(),
              choice("/protocol", protocols(), tr("Protocol"))})
             .hint(tr("any")).wide(2);

@@ -22,11 +22,11 @@ private:
 
     static Field weight() {
         return line("/weight", wholeNumber(), tr("Weight"),
-            tr("A wish with a higher weight, from 1 to 100, counts for more.")).needed().wide(1);
+            about("PreferredSchedulingTerm.weight")).needed().wide(1);
     }
     static Field place(const std::string& term) {
         return line(term + "/topologyKey", tr("Place"),
-            tr("Nodes with the same value of this label count as one place."))
+            about("PodAffinityTerm.topologyKey"))
             .offering(Options{{api::names::labelHostname.data(), tr("a node")},
                               {api::names::labelZone.data(), tr("a zone")}}).needed().wide(3);
     }
@@ -56,7 +56,7 @@ private:
         const std::string affinity = spec_ + "/affinity/nodeAffinity";
         return {
             chips(spec_ + "/nodeSelector", labels(), tr("Node selector"),
-                tr("The pods run only on nodes that have all of these labels."))
+                about("PodSpec.nodeSelector"))
                 .offering(nodeLabels).hint(tr("any node")),
             rows(spec_ + "/tolerations", tr("Tolerations"),
                 tr("The pods may run on a node in spite of a taint that matches one of these "
@@ -69,7 +69,7 @@ private:
                      if (valueAt(row, "/effect") != "NoExecute") row.erase("tolerationSeconds");
                  }),
                  line("/tolerationSeconds", wholeNumber(), tr("For (s)"),
-                    tr("The pods are evicted this many seconds after the taint has come."))
+                    about("Toleration.tolerationSeconds"))
                     .when(is("/effect", "NoExecute")).wide(1)})
                 .startingWith(R"({"operator": "Exists"})"),
             nodeTerms(affinity + must + "/nodeSelectorTerms", tr("Node affinity, required"),
@@ -81,13 +81,13 @@ private:
                     FormText::tr("Nodes with")).offering(nodeLabels).needed().wide(5), weight()})
                 .startingWith(R"({"weight": 100})"),
             line(spec_ + "/schedulerName", tr("Scheduler"),
-                tr("Only the scheduler of this name places the pods.")).offering(schedulers)
+                about("PodSpec.schedulerName")).offering(schedulers)
                 .hint("default-scheduler"),
             line(spec_ + "/nodeName", tr("Fixed node"),
-                tr("The pods go to this node, and no scheduler is asked.")).offering(nodeNames)
+                about("PodSpec.nodeName")).offering(nodeNames)
                 .besidePrevious(),
             line(spec_ + "/priorityClassName", tr("Priority class"),
-                tr("A pod of higher priority may push others off a full node.")).besidePrevious()};
+                about("PodSpec.priorityClassName")).besidePrevious()};
     }
     static Options anyEffect() {
         Options options = taintEffects();
@@ -98,23 +98,23 @@ private:
     std::vector<Field> byPods() const {
         return {
             rows(spec_ + "/topologySpreadConstraints", tr("Spread"),
-                tr("The scheduler keeps the numbers of these pods in all places close together."),
+                about("PodSpec.topologySpreadConstraints"),
                 {pods({}), place({}),
                  line("/maxSkew", wholeNumber(), tr("Skew"),
-                    tr("One place may have this many pods more than another.")).needed().wide(1),
+                    about("TopologySpreadConstraint.maxSkew")).needed().wide(1),
                  choice("/whenUnsatisfiable",
                     {{"DoNotSchedule", tr("wait")}, {"ScheduleAnyway", tr("run anyway")}},
-                    tr("Otherwise"), tr("This says what a pod does that would exceed the skew."))})
+                    tr("Otherwise"), about("TopologySpreadConstraint.whenUnsatisfiable"))})
                 .startingWith(
                     ownPods({}, R"({"maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule"})")),
             rule("/affinity/podAntiAffinity", tr("Pod anti-affinity, required"),
-                tr("A pod never goes to a place where one of these pods runs.")),
+                about("PodAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution")),
             wish("/affinity/podAntiAffinity", tr("Pod anti-affinity, preferred"),
-                tr("The scheduler avoids places where one of these pods runs.")),
+                about("PodAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution")),
             rule("/affinity/podAffinity", tr("Pod affinity, required"),
-                tr("A pod only goes to a place where one of these pods runs.")),
+                about("PodAffinity.requiredDuringSchedulingIgnoredDuringExecution")),
             wish("/affinity/podAffinity", tr("Pod affinity, preferred"),
-                tr("The scheduler prefers places where one of these pods runs."))};
+                about("PodAffinity.preferredDuringSchedulingIgnoredDuringExecution"))};
     }
 
     std::string pod_;

@@ -45,7 +45,7 @@ private:
     Page basics() const {
         Column first{4, {
             line(in_ + "/image", tr("Image"),
-                tr("The container runs this image, and another one replaces the pods.")),
+                about("Container.image")),
             cpuRequest(), memoryRequest().besidePrevious(),
             chips(pod_ + "/metadata/labels", labels(),
                 pod_.empty() ? tr("Labels") : tr("Labels of its pods"),
@@ -62,7 +62,7 @@ private:
         std::vector<Field> fields;
         if (kind_ != "Pod" && kind_ != "DaemonSet")
             fields.push_back(number("/spec/replicas", tr("Replicas"),
-                tr("The controller keeps this many pods, unless an autoscaler sets the number."))
+                about("DeploymentSpec.replicas"))
                 .hint("1"));
         fields.push_back(line(in_ + "/ports", portNumbers(), tr("Port"),
             tr("The program in the container listens on these ports.")).besidePrevious());
@@ -75,14 +75,13 @@ private:
     std::vector<Field> work() const {
         std::vector<Field> fields{command(),
             number(job() + "/completions", tr("Completions"),
-                tr("The Job is done when this many pods have succeeded.")).hint("1"),
+                about("JobSpec.completions")).hint("1"),
             number(job() + "/parallelism", tr("At once"),
-                tr("The Job runs at most this many pods at the same time.")).hint("1")
+                about("JobSpec.parallelism")).hint("1")
                 .besidePrevious()};
         if (kind_ == "CronJob")
             fields.insert(fields.begin(), line("/spec/schedule", tr("Schedule"),
-                tr("The five parts say at which minute, hour, day, month and weekday a Job "
-                   "starts."))
+                about("CronJobSpec.schedule"))
                 .offering(Options{{"* * * * *", tr("every minute")},
                                   {"*/5 * * * *", tr("every five minutes")},
                                   {"0 * * * *", tr("every hour")},
@@ -107,13 +106,13 @@ private:
         return {tr("Container"), {
             {4, {command(),
                  line(in_ + "/args", commandLine(), tr("Arguments"),
-                    tr("The program gets these arguments, and $(NAME) stands for a variable.")),
+                    about("Container.args")),
                  line(in_ + "/name", tr("Name"),
-                    tr("Logs and events call the container by this name.")),
+                    about("Container.name")),
                  choice(in_ + "/imagePullPolicy",
                     {{"IfNotPresent", tr("if missing")}, {"Always", tr("always")},
                      {"Never", tr("never")}}, tr("Pull the image"),
-                    tr("This says when the kubelet fetches the image before a start."))
+                    about("Container.imagePullPolicy"))
                     .through(pullPolicy()).besidePrevious()}},
             {4, {cpuRequest(),
                  line(in_ + "/resources/limits/cpu", cores(), tr("CPU limit"),
@@ -124,7 +123,7 @@ private:
                     tr("A container that uses more memory than this is killed."))
                     .besidePrevious()}},
             {5, {rows(in_ + "/ports", tr("Ports"),
-                    tr("A Service or a probe can ask for a port by its number or by its name."),
+                    about("Container.ports"),
                     {line("/containerPort", wholeNumber(), tr("Number")).needed(),
                      line("/name", tr("Name")),
                      choice("/protocol", protocols(), tr("Protocol"))})}}}};
@@ -140,8 +139,7 @@ private:
         };
         return {tr("Variables"), {
             {2, {rows(in_ + "/env", tr("Variables"),
-                tr("The container gets these variables when it starts, and never sees later "
-                   "changes."),
+                about("Container.env"),
                 {line("/name", tr("Name")).needed().wide(3),
                  choice("/valueFrom",
                     {{"", tr("a value")}, {"configMapKeyRef", "ConfigMap"},
@@ -155,7 +153,7 @@ private:
                                        "status.podIP"}))
                     .when(has("/valueFrom/fieldRef")).needed().wide(4)})}},
             {1, {rows(in_ + "/envFrom", tr("All keys as variables"),
-                tr("Each key of these objects becomes a variable of the same name."),
+                about("Container.envFrom"),
                 {choice({}, {{"configMapRef", "ConfigMap"}, {"secretRef", "Secret"}}, tr("From"))
                     .through(oneOf({"configMapRef", "secretRef"})),
                  name("/configMapRef", "ConfigMap"), name("/secretRef", "Secret")})
@@ -168,31 +166,31 @@ private:
     }
     Field readiness() const {
         return check("/readinessProbe", tr("Ready when"),
-            tr("A pod gets traffic only while this readiness probe succeeds."));
+            about("Container.readinessProbe"));
     }
     static Column timed(Field asked) {
         const std::string at = asked.path;
         return {1, {std::move(asked),
             number(at + "/initialDelaySeconds", tr("First after (s)"),
-                tr("The kubelet waits this many seconds before the first try."))
+                about("Probe.initialDelaySeconds"))
                 .hint("0").when(has(at)),
             number(at + "/periodSeconds", tr("Every (s)"),
-                tr("The kubelet tries again after this many seconds."))
+                about("Probe.periodSeconds"))
                 .hint("10").when(has(at)).besidePrevious(),
             number(at + "/timeoutSeconds", tr("Timeout (s)"),
-                tr("A try fails when it has no answer within this many seconds."))
+                about("Probe.timeoutSeconds"))
                 .hint("1").when(has(at)),
             number(at + "/failureThreshold", tr("Failures"),
-                tr("The probe has failed after this many failed tries in a row."))
+                about("Probe.failureThreshold"))
                 .hint("3").when(has(at)).besidePrevious()}};
     }
     Page probes() const {
         return {tr("Probes"), {
             timed(readiness()),
             timed(check("/livenessProbe", tr("Alive when"),
-                tr("The kubelet restarts the container when this liveness probe fails."))),
+                about("Container.livenessProbe"))),
             timed(check("/startupProbe", tr("Started when"),
-                tr("The other probes wait until this startup probe has succeeded once.")))}};
+                about("Container.startupProbe")))}};
     }
 
     Page storage() const {
@@ -202,7 +200,7 @@ private:
         };
         Page page{tr("Storage"), {
             {1, {rows(pod_ + "/spec/volumes", tr("Volumes"),
-                tr("A volume belongs to the pod, and each container may mount it."),
+                about("PodSpec.volumes"),
                 {line("/name", tr("Name")).needed(),
                  choice({}, {{"emptyDir", tr("an empty folder")}, {"configMap", "ConfigMap"},
                              {"secret", "Secret"}, {"persistentVolumeClaim", tr("a claim")}},
@@ -213,14 +211,14 @@ private:
                  source("/persistentVolumeClaim", "/claimName", "PersistentVolumeClaim")})
                 .startingWith(R"({"emptyDir": {}})")}},
             {1, {rows(in_ + "/volumeMounts", tr("Mounts"),
-                tr("The container sees the files of each volume in this folder."),
+                about("Container.volumeMounts"),
                 {line("/name", tr("Volume")).offering(volumeNames).needed(),
                  line("/mountPath", tr("Folder")).hint("/data").needed().wide(3),
                  toggle("/readOnly", true, tr("Read only")).wide(0)})}}}};
         std::vector<Field>& first = page.columns.front().fields;
         if (kind_ == "StatefulSet")
             first.insert(first.begin(), rows("/spec/volumeClaimTemplates", tr("Claim templates"),
-                tr("Each pod gets a claim of its own from each template, and keeps it."),
+                about("StatefulSetSpec.volumeClaimTemplates"),
                 {line("/metadata/name", tr("Name")).needed(),
                  line("/spec/resources/requests/storage", bytes(), tr("Size")).needed(),
                  line("/spec/storageClassName", tr("Storage class"))})
@@ -231,7 +229,7 @@ private:
 
     static Field strategy(const std::string& at, Option other) {
         return choice(at + "/type", {{"RollingUpdate", tr("a few at a time")}, std::move(other)},
-            tr("Replace pods"), tr("The strategy says how pods follow a change of the template."))
+            tr("Replace pods"), about("DeploymentSpec.strategy"))
             .then([at](Json& manifest) {
                 if (valueAt(manifest, at + "/type") != "RollingUpdate")
                     writeAt(manifest, at + "/rollingUpdate", nullptr);
@@ -242,23 +240,23 @@ private:
         const Condition rolls = isNot(at + "/type", other.value.toStdString());
         return {1, {strategy(at, std::move(other)),
             line(at + "/rollingUpdate/maxSurge", numberOrText(), tr("Surge"),
-                tr("An update may run this number or share of pods more than wanted."))
+                about("RollingUpdateDeployment.maxSurge"))
                 .hint(surge).when(rolls),
             line(at + "/rollingUpdate/maxUnavailable", numberOrText(), tr("Unavailable"),
-                tr("An update may leave this number or share of the wanted pods unavailable."))
+                about("RollingUpdateDeployment.maxUnavailable"))
                 .hint(unavailable).when(rolls).besidePrevious()}};
     }
     Column pace() const {
         return {1, {
             number("/spec/minReadySeconds", tr("Ready for at least (s)"),
-                tr("A new pod counts as available once it has been ready for this many seconds."))
+                about("DeploymentSpec.minReadySeconds"))
                 .hint("0"),
             number(pod_ + "/spec/terminationGracePeriodSeconds", tr("Time to end (s)"),
-                tr("A pod that is told to end is killed after this many seconds.")).hint("30")}};
+                about("PodSpec.terminationGracePeriodSeconds")).hint("30")}};
     }
     static Field history() {
         return number("/spec/revisionHistoryLimit", tr("Revisions kept"),
-            tr("This many old templates are kept, so that an update can be taken back."))
+            about("DeploymentSpec.revisionHistoryLimit"))
             .hint("10");
     }
     Page deploymentUpdates() const {
@@ -266,8 +264,7 @@ private:
             rolling("/spec/strategy", {"Recreate", tr("all at once")}, "25%", "25%"), pace(),
             {1, {history(),
                  number("/spec/progressDeadlineSeconds", tr("Deadline (s)"),
-                    tr("An update without progress is reported as failed after this many "
-                       "seconds.")).hint("600").besidePrevious(),
+                    about("DeploymentSpec.progressDeadlineSeconds")).hint("600").besidePrevious(),
                  toggle("/spec/paused", true, tr("Paused"),
                     tr("Changes of the template wait while this is on."))}}}};
     }
@@ -284,7 +281,7 @@ private:
         return {tr("Updates"), {
             {1, {strategy(at, {"OnDelete", tr("when they are deleted")}),
                  number(at + "/rollingUpdate/partition", tr("From pod number"),
-                    tr("Pods with a lower number than this partition keep the old template."))
+                    about("RollingUpdateStatefulSetStrategy.partition"))
                     .hint("0").when(isNot(at + "/type", "OnDelete"))}},
             pace(),
             {1, {choice("/spec/podManagementPolicy",
@@ -298,30 +295,30 @@ private:
         Options options{{"OnFailure", tr("after a failure")}, {"Never", tr("never")}};
         if (!isBatch()) options.insert(options.begin(), {"Always", tr("always")});
         return choice(pod_ + "/spec/restartPolicy", std::move(options), tr("Restart containers"),
-            tr("This says when the kubelet starts a container again that has ended."));
+            about("PodSpec.restartPolicy"));
     }
     Page runs() const {
         Page page{tr("Runs"), {
             {1, {restartPolicy(),
                  number(job() + "/backoffLimit", tr("Retries"),
-                    tr("The Job gives up after this many failures.")).hint("6"),
+                    about("JobSpec.backoffLimit")).hint("6"),
                  toggle("/spec/suspend", true, tr("Suspended"),
                     tr("Nothing new is started while this is on."))}},
             {1, {number(job() + "/activeDeadlineSeconds", tr("Deadline (s)"),
-                    tr("The Job fails when it has run for this many seconds.")),
+                    about("JobSpec.activeDeadlineSeconds")),
                  number(job() + "/ttlSecondsAfterFinished", tr("Deleted after (s)"),
-                    tr("The Job and its pods are deleted this many seconds after its end."))}}}};
+                    about("JobSpec.ttlSecondsAfterFinished"))}}}};
         if (kind_ == "CronJob")
             page.columns.push_back({1, {
                 choice("/spec/concurrencyPolicy",
                     {{"Allow", tr("start another")}, {"Forbid", tr("wait")},
                      {"Replace", tr("replace it")}}, tr("While a Job still runs"),
-                    tr("This says what happens when the next run is due too early.")),
+                    about("CronJobSpec.concurrencyPolicy")),
                 line("/spec/timeZone", tr("Time zone"),
-                    tr("The schedule is read in this time zone, such as Europe/Madrid."))
+                    about("CronJobSpec.timeZone"))
                     .hint("UTC"),
                 number("/spec/successfulJobsHistoryLimit", tr("Jobs kept"),
-                    tr("This many Jobs that succeeded are kept with their pods.")).hint("3")}});
+                    about("CronJobSpec.successfulJobsHistoryLimit")).hint("3")}});
         return page;
     }
 
@@ -332,15 +329,14 @@ private:
         else if (!isBatch())
             more.push_back(chips("/spec/selector",
                 kind_ == "ReplicationController" ? labels() : labelSelector(), tr("Selector"),
-                tr("The workload owns the pods that match, so its own pods must have these "
-                   "labels.")).offering(podLabels));
+                about("DeploymentSpec.selector")).offering(podLabels));
         if (kind_ == "StatefulSet")
             more.push_back(line("/spec/serviceName", tr("Headless Service"),
-                tr("Each pod gets a name of its own in the DNS below this Service."))
+                about("StatefulSetSpec.serviceName"))
                 .offering(namesOf("Service")));
         // The API fills an empty name from the older field beside it.
         more.push_back(line(pod_ + "/spec/serviceAccountName", tr("Service account"),
-            tr("The pods speak to the API as this account, and have its roles.")).hint("default")
+            about("PodSpec.serviceAccountName")).hint("default")
             .then([old = pod_ + "/spec/serviceAccount"](Json& manifest) {
                 writeAt(manifest, old, nullptr);
             }));
