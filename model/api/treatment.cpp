@@ -134,8 +134,6 @@ constexpr FieldTreatment fieldTable[] = {
     {"ResourceRequirements", "limits",
      MAQUETA_TEXT("Treatment", "no pod is evicted for its use of ephemeral-storage"), Kind::Other,
      limitsFiles},
-    {"PodSpec", "readinessGates",
-     MAQUETA_TEXT("Treatment", "the pod is Ready without these conditions")},
     {"PodSpec", "resourceClaims",
      MAQUETA_TEXT("Treatment", "the pod starts without these devices")},
     {"PodOS", "name",

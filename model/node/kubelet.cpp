@@ -156,13 +156,17 @@ void Kubelet::onPod(const api::Versioned& before, const api::Versioned& now, Wor
     const bool marks = !heard && p.stage == PodStage::Syncing &&
                        (p.pod->meta.labels != now->meta.labels ||
                         p.pod->meta.annotations != now->meta.annotations);
+    const bool gates = !heard && p.stage == PodStage::Syncing && p.reported &&
+                       closedGates(p.object()) != closedGates(now.as<api::Pod>());
     p.pod = now;
     if (heard) {
         s.out.record(PodSeen{{now->meta.ns, now->meta.name, now->meta.uid}});
         if (podsSynced_) advance(entry->number, s);
         return;
     }
-    if (p.reported && !p.sending && !p.dirty) {
+    if (gates) {
+        refreshStatus(entry->number, p, s);
+    } else if (p.reported && !p.sending && !p.dirty) {
         if (sameStatus(now.as<api::Pod>().status, api::objectCast<api::Pod>(p.reported)->status))
             p.reported = now.object; // keeps the API's object instead of a copy
         else

@@ -1,5 +1,6 @@
 #include "node/static_pods.h"
 
+#include "api/kinds/workloads/pod_annotations.h"
 #include "api/names.h"
 #include "base/hash.h"
 #include "node/kubelet.h"
@@ -13,8 +14,6 @@
 
 namespace maqueta::node {
 namespace {
-
-constexpr std::string_view mirrorNote = "kubernetes.io/config.mirror";
 
 // cmd/kubeadm/app/phases/controlplane/manifests.go and phases/etcd/local.go
 struct Component {
@@ -51,7 +50,7 @@ Text mirrorName(const StaticPod& pod, const NodeConfig& node) {
 }
 
 bool isMirror(const api::Pod& pod) {
-    return pod.meta.annotations.contains(mirrorNote);
+    return pod.meta.annotations.contains(api::mirrorAnnotation);
 }
 
 base::Json mirrorPod(const StaticPod& pod, const NodeConfig& node) {
@@ -67,7 +66,7 @@ base::Json mirrorPod(const StaticPod& pod, const NodeConfig& node) {
               {"labels", {{"component", component.name}, {"tier", "control-plane"}}},
               {"annotations",
                {{"kubernetes.io/config.hash", hash},
-                {std::string(mirrorNote), hash},
+                {std::string(api::mirrorAnnotation), hash},
                 {"kubernetes.io/config.source", "file"}}}}},
             {"spec",
              {{"containers",

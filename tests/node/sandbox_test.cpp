@@ -81,6 +81,33 @@ private Q_SLOTS:
         QCOMPARE(statuses[0].restartCount, 0);
         QVERIFY(w.pod("site")->ready());
     }
+
+    void aReadinessGateHoldsReadyBackUntilItsConditionIsTrue() {
+        SmallWorld w;
+        w.boot();
+        const auto pod = w.newPod("site", "shop/own:1");
+        pod->spec.write().rest = jsonOf(R"({"readinessGates": [{"conditionType": "shop/open"}]})");
+        w.store(pod);
+        const auto whyNotReady = [&] {
+            return api::findCondition(w.pod("site")->status.conditions, "Ready")->message;
+        };
+        const auto say = [&](api::ConditionStatus status) {
+            w.edit<api::Pod>("default", "site", [&](api::Pod& one) {
+                api::Condition open;
+                open.type = "shop/open";
+                open.status = status;
+                api::setCondition(one.status.conditions, open);
+            });
+            w.run(1);
+        };
+        w.run(10);
+        QVERIFY(api::isTrue(w.pod("site")->status.conditions, "ContainersReady"));
+        QVERIFY(whyNotReady().view().ends_with("gate \"shop/open\" does not exist."));
+        say(api::ConditionStatus::True);
+        QVERIFY(w.pod("site")->ready());
+        say(api::ConditionStatus::False);
+        QVERIFY(whyNotReady().view().ends_with("is not \"True\", but False"));
+    }
 };
 
 MAQUETA_TEST(SandboxTest)

@@ -65,11 +65,19 @@ std::optional<Failure> setPriority(const MutableAttributes& attributes, PodSpecE
             pod, "the integer value of priority (" + std::to_string(*given) +
                      ") must not be provided in pod spec; priority admission controller computed " +
                      std::to_string(found->value) + " from the given PriorityClass name");
-    edits.add(static_cast<std::uint64_t>(found->value), [found](PodSpec& spec, base::Json& rest) {
-        spec.priorityClassName = found->name;
-        spec.priority = found->value;
-        rest.emplace("preemptionPolicy", found->preemptionPolicy.view());
-    });
+    if (const base::Json& given = codec::at(codec::valueOf(pod.spec->rest), "preemptionPolicy");
+        given.is_string() && given != found->preemptionPolicy.view())
+        return registering::forbid(
+            pod, "the string value of PreemptionPolicy (" + given.get<std::string>() +
+                     ") must not be provided in pod spec; priority admission controller computed " +
+                     found->preemptionPolicy.str() + " from the given PriorityClass name");
+    edits.add(
+        base::mix(static_cast<std::uint64_t>(found->value), found->preemptionPolicy == "Never"),
+        [found](PodSpec& spec, base::Json& rest) {
+            spec.priorityClassName = found->name;
+            spec.priority = found->value;
+            rest.emplace("preemptionPolicy", found->preemptionPolicy.view());
+        });
     return std::nullopt;
 }
 

@@ -2,6 +2,7 @@
 // (plugin/pkg/admission/serviceaccount).
 #include "api/admission/plugins.h"
 #include "api/codec/parts.h"
+#include "api/kinds/workloads/pod_annotations.h"
 #include "api/registry/refusals.h"
 
 namespace maqueta::api::admission {
@@ -27,10 +28,12 @@ std::optional<Failure> setServiceAccount(const MutableAttributes& attributes, Po
     const ObjectSource* source = attributes.context.source;
     // Every pod draws a name, whether it mounts the token or not. Later draws depend on that.
     const std::string volume = generateName("kube-api-access-", *attributes.context.rng);
-    const bool mirror = pod.meta.annotations.contains("kubernetes.io/config.mirror");
+    const bool mirror = pod.meta.annotations.contains(mirrorAnnotation);
     const base::Json& named = fieldOf(pod.spec->rest, "serviceAccountName");
     std::string_view name;
     if (named.is_string()) name = named.get_ref<const std::string&>();
+    if (mirror && !name.empty())
+        return registering::forbid(pod, "a mirror pod may not reference service accounts");
     base::JsonRef ofAccount;
     if (!mirror) {
         if (name.empty()) name = "default";

@@ -313,7 +313,11 @@ std::variant<base::Ref<Request>, Failure> requestOf(const Call& call, const Url&
         request->kindName = resource.kindName;
         if (resource.plural != guessPlural(resource.kindName)) request->plural = resource.plural;
     }
-    const bool known = readSubresource(route.sub, *request);
+    // The old resource "bindings" is pods/binding with the pod's name in the body.
+    const bool binds = resource.kind == Kind::Pod && route.plural == "bindings";
+    if (binds)
+        request->name = codec::textAt(codec::at(codec::valueOf(call.body), "metadata"), "name");
+    const bool known = readSubresource(binds ? "binding" : route.sub, *request);
     if (resource.kind == Kind::Other && !route.sub.empty() &&
         !(known && custom::hasSubresource(resource.customVersion(), request->sub))) {
         request->sub = Subresource::None;

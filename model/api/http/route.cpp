@@ -51,6 +51,8 @@ std::optional<Resource> findResource(const store::Table& definitions, const Rout
         if (k.kind != Kind::Other && k.plural == route.plural &&
             servedKind(apiVersion, k.name) == k.kind)
             return Resource{k.kind, apiVersion, std::string(k.name), route.plural, k.namespaced};
+    if (apiVersion == "v1" && route.plural == "bindings" && route.name.empty())
+        return Resource{Kind::Pod, apiVersion, "Pod", route.plural};
     if (apiVersion == metricsVersion) {
         const bool nodes = route.plural == "nodes";
         if (!nodes && route.plural != "pods") return std::nullopt;

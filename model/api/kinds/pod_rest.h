@@ -459,6 +459,15 @@ void fields(A& a, HostAlias& h) {
     a("hostnames", h.hostnames);
 }
 
+// The pod is Ready only while its status has this condition, which somebody else writes.
+struct PodReadinessGate {
+    Text conditionType;
+};
+template <class A>
+void fields(A& a, PodReadinessGate& g) {
+    a("conditionType", g.conditionType);
+}
+
 // --- the pod
 
 struct PodSpecRest {
@@ -477,6 +486,7 @@ struct PodSpecRest {
     std::optional<std::int64_t> fsGroup;
     std::vector<std::int64_t> supplementalGroups;
     std::vector<EphemeralContainer> ephemeralContainers;
+    std::vector<PodReadinessGate> readinessGates;
 };
 template <class A>
 void fields(A& a, PodSpecRest& s) {
@@ -497,6 +507,7 @@ void fields(A& a, PodSpecRest& s) {
     a("securityContext.fsGroup", s.fsGroup);
     a("securityContext.supplementalGroups", s.supplementalGroups);
     a("ephemeralContainers", s.ephemeralContainers);
+    a("readinessGates", s.readinessGates);
 }
 const PodSpecRest& readRest(const PodSpec& spec);
 

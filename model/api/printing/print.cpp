@@ -7,6 +7,7 @@
 #include "api/kinds/lease.h"
 #include "api/kinds/namespace.h"
 #include "api/kinds/node.h"
+#include "api/kinds/pod_rest.h"
 #include "api/kinds/replica_set.h"
 #include "api/printing/kept_row.h"
 #include "api/printing/pod_row.h"
@@ -70,6 +71,15 @@ Json textOr(std::string_view text, std::string_view absent) {
     return text.empty() ? absent : text;
 }
 
+std::string openGates(const Pod& pod) {
+    const std::vector<PodReadinessGate>& gates = readRest(*pod.spec).readinessGates;
+    if (gates.empty()) return std::string(none);
+    const auto open = std::count_if(gates.begin(), gates.end(), [&](const PodReadinessGate& gate) {
+        return isTrue(pod.status.conditions, gate.conditionType);
+    });
+    return std::to_string(open) + "/" + std::to_string(gates.size());
+}
+
 Cells cells(const Pod& pod, sim::Time now) {
     const printing::PodRow row = printing::rowOf(pod);
     std::string restarts = std::to_string(row.restarts);
@@ -83,7 +93,7 @@ Cells cells(const Pod& pod, sim::Time now) {
             textOr(pod.status.podIp, none),
             textOr(pod.nodeName, none),
             textOr(pod.status.nominatedNodeName, none),
-            none};
+            openGates(pod)};
 }
 
 void addTemplateCells(Cells& row, const PodTemplate& podTemplate, const LabelSelector& selector) {

@@ -1,6 +1,7 @@
 #include "api/registry/pod_strategy.h"
 
 #include "api/codec/parts.h"
+#include "api/kinds/pod_rest.h"
 #include "api/kinds/workloads/pod_annotations.h"
 
 #include <algorithm>
@@ -189,6 +190,11 @@ void completeAppArmor(Pod& pod) {
         }
 }
 
+bool isKubeletCondition(std::string_view type) {
+    return type == "Ready" || type == "ContainersReady" || type == "Initialized" ||
+           type == "PodReadyToStartContainers";
+}
+
 } // namespace
 
 void dropGatedPodFields(Kind kind, Json& tree, const Json* before) {
@@ -209,6 +215,13 @@ void dropGatedPodFields(Kind kind, Json& tree, const Json* before) {
 void completeNewPod(Pod& pod, Json* tree) {
     completeAffinity(pod, tree);
     completeAppArmor(pod);
+}
+
+void keepGateConditions(const Pod& before, Pod& now) {
+    for (const PodReadinessGate& gate : readRest(*before.spec).readinessGates)
+        if (const Condition* stored = findCondition(before.status.conditions, gate.conditionType);
+            stored && !isKubeletCondition(gate.conditionType))
+            setCondition(now.status.conditions, *stored);
 }
 
 } // namespace maqueta::api::registering

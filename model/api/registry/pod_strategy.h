@@ -14,4 +14,8 @@ void dropGatedPodFields(Kind kind, base::Json& tree, const base::Json* before);
 // which may be null.
 void completeNewPod(Pod& pod, base::Json* tree);
 
+// A real kubelet patches only its own conditions. The model's sends a whole status, which must not
+// undo what somebody has just written for a readiness gate.
+void keepGateConditions(const Pod& before, Pod& now);
+
 } // namespace maqueta::api::registering

@@ -86,8 +86,9 @@ Outcome preparePatch(const RequestContext& context, const Versioned& current, Pa
 Outcome prepareApply(const RequestContext& context, Kind kind, const Versioned& current,
                      const base::Json& wanted, Subresource sub);
 
-// pods/binding: writes spec.nodeName and the condition PodScheduled.
-Outcome prepareBinding(const RequestContext& context, const Versioned& pod, std::string_view node);
+// pods/binding: writes spec.nodeName, the condition PodScheduled and the Binding's annotations.
+Outcome prepareBinding(const RequestContext& context, const Versioned& pod, std::string_view node,
+                       const StringMap& annotations = {});
 // The node that a Binding names, or the refusal.
 std::variant<Text, Failure> bindingTarget(const RequestContext& context, const base::Json& body);
 

@@ -112,7 +112,7 @@ std::variant<Text, Failure> bindingTarget(const RequestContext& context, const J
 }
 
 Outcome prepareBinding(const RequestContext& context, const Versioned& current,
-                       std::string_view node) {
+                       std::string_view node, const StringMap& annotations) {
     const auto& before = current.as<Pod>();
     const std::string name = before.meta.name.str();
     if (before.meta.terminating())
@@ -125,6 +125,7 @@ Outcome prepareBinding(const RequestContext& context, const Versioned& current,
         return refuseBinding(before, "pod " + name + " has non-empty .spec.schedulingGates");
     auto pod = mutableCopy(before);
     pod->nodeName = node;
+    for (const auto& [key, value] : annotations) pod->meta.annotations.set(key, value);
     Condition scheduled;
     scheduled.type = "PodScheduled";
     scheduled.status = ConditionStatus::True;

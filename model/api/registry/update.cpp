@@ -70,6 +70,8 @@ Outcome settle(const RequestContext& context, const Versioned& current, base::Re
         return *failure;
     if (auto failure = authorization::confirmNoEscalation(context, *now, &before)) return *failure;
     prepareChanged(before, now, sub);
+    if (now->kind == Kind::Pod && sub == Subresource::Status && !tree)
+        keepGateConditions(objectAs<Pod>(before), static_cast<Pod&>(*now));
     custom::prepare(context, *now, &before, sub);
     if (now->kind == Kind::Service && sub == Subresource::None && context.rng)
         if (auto failure = giveAddress(*now, &before, context.source, *context.rng))

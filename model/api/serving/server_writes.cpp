@@ -334,7 +334,10 @@ WritePlan ApiServer::planBody(const Operation& op, const RequestContext& about) 
             if (auto* failure = std::get_if<Failure>(&target)) return WritePlan::refuse(*failure);
             node = std::get<Text>(target);
         }
-        return planned(prepareBinding(about, op.before, node));
+        return planned(
+            prepareBinding(about, op.before, node,
+                           codec::stringMapAt(codec::at(codec::valueOf(request.json), "metadata"),
+                                              "annotations")));
     }
     if (request.body) {
         if (request.verb == Verb::Create) return planned(prepareCreate(about, request.body));

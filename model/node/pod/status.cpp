@@ -273,6 +273,9 @@ void Maker::conditions(api::PodStatus& status) const {
     const Condition all = containersReady(status);
     Condition ready = all;
     ready.type = conditionWords().ready;
+    if (const std::string closed = closedGates(pod_);
+        all.status == ConditionStatus::True && !closed.empty())
+        ready = conditionOf(ready.type, false, "ReadinessGatesNotReady", closed);
     const Condition* scheduled = api::findCondition(pod_.status.conditions, "PodScheduled");
     std::vector<Condition> mine{conditionOf(conditionWords().readyToStart, sandbox && !ending_),
                                 initialized(status), std::move(ready), all,
@@ -408,6 +411,22 @@ api::PodStatus makePodStatus(const PodState& state, const PodRecord* record, con
                                               {},
                                               {}});
     return status;
+}
+
+std::string closedGates(const api::Pod& pod) {
+    std::string words;
+    for (const api::PodReadinessGate& gate : api::readRest(*pod.spec).readinessGates) {
+        const Condition* condition = api::findCondition(pod.status.conditions, gate.conditionType);
+        if (condition && condition->status == ConditionStatus::True) continue;
+        if (!words.empty()) words += ", ";
+        words += condition ? "the status of" : "corresponding condition of";
+        words.append(" pod readiness gate \"").append(gate.conditionType.view());
+        if (condition)
+            words.append("\" is not \"True\", but ").append(api::text(condition->status));
+        else
+            words += "\" does not exist.";
+    }
+    return words;
 }
 
 bool sameStatus(const api::PodStatus& a, const api::PodStatus& b) {

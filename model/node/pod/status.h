@@ -35,6 +35,8 @@ const Run* visibleRun(const ContainerRecord* record, sim::Time seen);
 // `ending`: the pod will not be started any more, whatever its restart policy.
 api::PodStatus makePodStatus(const PodState& state, const PodRecord* record, const Text& hostIp,
                              sim::Time now, bool ending, bool readsCommands);
+// Says which readiness gates keep the pod from being Ready. The text is empty when none does.
+std::string closedGates(const api::Pod& pod);
 // Equal except for the times of transitions.
 bool sameStatus(const api::PodStatus& a, const api::PodStatus& b);
 

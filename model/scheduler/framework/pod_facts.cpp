@@ -43,7 +43,7 @@ AffinityTerm readTerm(const api::PodAffinityTerm& given, const api::ObjectMeta& 
                       std::int32_t weight, PodFacts& facts) {
     AffinityTerm term{given.namespaces, given.namespaceSelector, given.labelSelector,
                       given.topologyKey, weight};
-    // The API server writes these into the selector of a new pod; here it is done when reading.
+    // The API server writes these into the selector of a new pod. One from a file may lack them.
     demandOwn(given.matchLabelKeys, owner.labels, api::SelectorOperator::In, term.selector, facts);
     demandOwn(given.mismatchLabelKeys, owner.labels, api::SelectorOperator::NotIn, term.selector,
               facts);
